@@ -12,6 +12,7 @@ export {
   type ServerRequest,
   type StatementText,
   UnmergeableError,
+  type WireProtocol,
 } from "./core/server.ts";
 export type { ServerStep, StateFacts } from "./core/server-states.ts";
 export { oneQuerySession } from "./postgres/one-query.ts";

@@ -73,8 +73,12 @@ export type TraceEvent =
       readonly call: TraceCall;
       readonly hasArrived: boolean;
       readonly error: string;
-      /** Set if the caller gets the beginning of an HTTP response before the error. */
+      /** Set if the caller gets the beginning of an HTTP response, or of a database's answer, before the error. */
       readonly isTruncated?: boolean;
+      /** Set if the peer closes the connection normally, and does not reset it. */
+      readonly isClosed?: boolean;
+      /** Set if the call opens a connection, which is accepted and ends in a later step, before its handshake is answered. */
+      readonly isInHandshake?: boolean;
     }
   /** An abandoned call is lost before it arrives. If `isDisconnect`, only the end of its HTTP connection is lost. */
   | { readonly kind: "lose"; readonly call: TraceCall; readonly isDisconnect?: boolean }
@@ -85,7 +89,7 @@ export type TraceEvent =
   /** A server ends all of its sessions, and begins to refuse connections. */
   | { readonly kind: "outage" }
   /**
-   * In a search with outages, a node learns what has become of a connection. `recovered` is the first one that is accepted
+   * With `outage` or `fail`, a node learns what has become of a connection. `recovered` is the first one that is accepted
    * after an outage, and `cut` is one that has ended with an answer still on its way. `number` counts from 1.
    */
   | {
@@ -93,6 +97,8 @@ export type TraceEvent =
       readonly store: string;
       readonly number: number;
       readonly status: "accepted" | "recovered" | "refused" | "ended" | "cut";
+      /** Set if a `refused` connection is accepted, and ends in a later step: `closed`, or with 57P03 while `stopping` or `starting`. */
+      readonly handshake?: string;
       readonly source?: SourceLine;
     }
   /** A node freezes, or continues after `ms` milliseconds. */

@@ -112,6 +112,7 @@ export class NodeInstance {
       new OpenConnections(options.routes, {
         id: `${name}.${incarnation}`,
         hasOutages: options.hasOutages ?? false,
+        connectsForFail: options.connectsForFail ?? false,
         lines: this.#lines,
         await: (call) => this.#await(call, undefined),
         hangUp: (call) => this.#hangUp(call),

@@ -2,7 +2,7 @@
 
 import type { ExploreOutcome, Omission } from "../outcome/outcome.ts";
 import { type Failure, messageOf, sourceOf } from "../outcome/violations.ts";
-import { errorSite, type HttpHosts } from "../runtime/index.ts";
+import { type CallSite, errorSite, type HttpHosts } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { UserCode } from "../scenario/user-code.ts";
 import type { CheckedSystem } from "../system/checked-system.ts";
@@ -41,6 +41,7 @@ export class ActivitySummary {
   readonly #outlasted = new Map<string, string>();
   readonly #awaitedHosts = new Set<string>();
   readonly #uncounted: OmissionSite[] = [];
+  readonly #shortBodies = new Map<string, CallSite | undefined>();
   readonly #statuses = new Set<number>();
   readonly #usedStores = new Set<string>();
   /** For each database server, whether a node other than the absent HTTP servers has used it. */
@@ -83,6 +84,7 @@ export class ActivitySummary {
     for (const index of system.http.limited) this.#awaitedHosts.add(system.names[index]!);
     for (const [kind, { owner, name }] of system.effects?.uncounted ?? [])
       this.#uncounted.push({ kind, owner, subject: name });
+    for (const [url, site] of system.http.shortBodies) this.#shortBodies.set(url, site);
     for (const status of system.traffic.statuses) this.#statuses.add(status);
     for (const name of system.traffic.storeUsers.keys()) this.#usedStores.add(name);
     for (const { name } of system.servers.flatMap((server) => server ?? [])) {
@@ -194,6 +196,9 @@ export class ActivitySummary {
     if (this.#leaseStore) sites.push({ kind: "longLease", owner: this.#leaseStore, subject: this.#leaseStore });
     for (const [owner, subject] of this.#outlasted) sites.push({ kind: "longOutage", owner, subject });
     for (const host of this.#awaitedHosts) sites.push({ kind: "downtime", owner: host, subject: host });
+    // A retry case of `operations` fails only the requests of the test's own client.
+    for (const [url, site] of this.#settings.staging?.isRetry ? [] : this.#shortBodies)
+      if (this.#hosts.readUrls.has(url)) sites.push({ kind: "shortBody", owner: url, subject: url, ...sourceOf(site) });
     return omissionsOf(sites, this.#settings);
   }
 

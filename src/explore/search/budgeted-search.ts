@@ -20,7 +20,7 @@ export class BudgetedSearch implements Search {
   readonly #exhaustive: Search;
   readonly #polling: LongPolling;
   readonly #settings: Settings;
-  readonly #newSystem: (seed: number) => CheckedSystem;
+  readonly #newSystem: (seed: number, omitsAdded?: boolean) => CheckedSystem;
   readonly #seconds: () => number;
   #runs: RandomRuns | undefined;
   #active: Search;
@@ -30,7 +30,7 @@ export class BudgetedSearch implements Search {
     exhaustive: Search,
     polling: LongPolling,
     settings: Settings,
-    newSystem: (seed: number) => CheckedSystem,
+    newSystem: (seed: number, omitsAdded?: boolean) => CheckedSystem,
     seconds: () => number,
   ) {
     this.#exhaustive = exhaustive;

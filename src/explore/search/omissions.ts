@@ -25,7 +25,8 @@ export interface OmissionSite {
     | "clockInStep"
     | "longLease"
     | "longOutage"
-    | "downtime";
+    | "downtime"
+    | "shortBody";
   /** The store, or a description of the code, such as `node shop`. */
   readonly owner: string;
   /** The statement, the signal or the node. */
@@ -85,6 +86,10 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
       : undefined,
   longOutage: (owner, subject, { refusals }) =>
     `an outage of ${owner} ends before ${subject} gives up connecting; raise \`refusals\` from ${refusals} for longer ones`,
+  loading: (owner, subject, { faults }) =>
+    faults.outage
+      ? `after an outage, ${owner} never answers ${subject} with LOADING, as a server does while it reads its data; retry that error, or use a client that waits for it, such as ioredis`
+      : undefined,
   tie: (owner, subject) =>
     `${owner} does not try each order of the rows that tie in ${subject}; if it matters, add a unique column to ORDER BY`,
   collation: (owner, subject) =>
@@ -93,6 +98,8 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
     `the statistics of ${owner} show no counts, ages or idle sessions to ${subject}; test the code that reacts to them separately`,
   clientTime: (owner, subject) =>
     `${subject} compares with the client's time, but clock skew with ${owner} and mixed request speeds were not explored; if the other value comes from now(), compare with now()`,
+  shortBody: (_, subject) =>
+    `the short body of ${subject} never breaks after its headers; if it is longer in production, test with more than 1,460 bytes`,
   downtime: (_, subject, { refusals }) =>
     `after a crash, ${subject} listens again before a client gives up; raise \`refusals\` from ${refusals} for slower restarts`,
 };

@@ -32,14 +32,14 @@ export class RandomRuns implements Search {
   readonly counts = new Counts();
   found: Violated | undefined;
   readonly #settings: Settings;
-  readonly #newSystem: (seed: number) => CheckedSystem;
+  readonly #newSystem: (seed: number, omitsAdded?: boolean) => CheckedSystem;
   #run: Run | undefined;
   /** The search of a negative seed, while it runs. */
   #placing: DelaySearch | undefined;
   /** The values of `firstRunWith` for the choices that the latest run has met. */
   readonly #metChoices = new Set<number>();
 
-  constructor(newSystem: (seed: number) => CheckedSystem, settings: Settings) {
+  constructor(newSystem: (seed: number, omitsAdded?: boolean) => CheckedSystem, settings: Settings) {
     this.#newSystem = newSystem;
     this.#settings = settings;
   }
@@ -47,7 +47,7 @@ export class RandomRuns implements Search {
   *run(): Pausable<Finding | undefined> {
     let unfinished: Finding | undefined;
     for (const { seed, runNumber } of this.#selectedRuns()) {
-      const finding = yield* seed < 0 ? this.#place(-seed) : this.#runSeed(seed, runNumber);
+      const finding = yield* seed < 0 ? this.#place(-seed, runNumber) : this.#runSeed(seed, runNumber);
       if (finding && "failure" in finding) {
         this.found = { seed, ...finding };
         return yield* shrink(this.found);
@@ -89,12 +89,15 @@ export class RandomRuns implements Search {
    */
   *#selectedRuns(): Generator<{ readonly seed: number; readonly runNumber: number }> {
     const { seeds = 0, faults } = this.#settings;
-    if (typeof seeds === "number" && Object.values(faults).some(Boolean)) yield { seed: -seeds, runNumber: 0 };
     const count = typeof seeds === "number" ? seeds : seeds.length;
     const repeated = new Map([1, 2].map((runNumber) => [runNumber, new Set<number>()]));
     const noteChoices = (seed: number) => {
-      if (seed >= 0) for (const runNumber of this.#metChoices) repeated.get(runNumber)?.add(seed);
+      for (const runNumber of this.#metChoices) repeated.get(runNumber)?.add(seed);
     };
+    if (typeof seeds === "number" && Object.values(faults).some(Boolean)) {
+      yield { seed: -seeds, runNumber: 0 };
+      noteChoices(-seeds);
+    }
     for (let at = 0; at < count; at++) {
       const seed = typeof seeds === "number" ? at + 1 : seeds[at]!;
       this.counts.runs++;
@@ -109,12 +112,14 @@ export class RandomRuns implements Search {
   }
 
   /** All schedules have the random values of seed 1. A failure has the seed of its own schedule. */
-  *#place(sample: number): Pausable<Finding | undefined> {
-    const checked = this.#newSystem(1);
+  *#place(sample: number, runNumber: number): Pausable<Finding | undefined> {
+    const checked = this.#newSystem(1, runNumber < 2);
     const search = new DelaySearch(checked, this.#settings, { bound: 0, sample });
     this.#placing = search;
     const finding = yield* search.run();
     [this.#placing, this.#run] = [undefined, undefined];
+    this.#metChoices.clear();
+    if (checked.system.enabled.hasOmitted) this.#metChoices.add(2);
     // A sample claims nothing about the faults that it has left out.
     checked.polling.hasFolded = false;
     if (finding && "failure" in finding) {
@@ -134,13 +139,13 @@ export class RandomRuns implements Search {
       const { nodes, servers } = this.#run!.checked.system;
       return [...nodes, ...servers].some((one) => one?.hasUsedRandom);
     };
-    if (last && isShareable(last) && !usesRandom()) {
+    if (last?.system.omitsAdded === runNumber < 2 && isShareable(last) && !usesRandom()) {
       const before = { ...this.counts };
       const finding = yield* this.#walk(last, new WeightedScheduler(seed, runNumber), runNumber);
       if (!usesRandom()) return finding;
       Object.assign(this.counts, before);
     }
-    return yield* this.#walk(this.#newSystem(seed), new WeightedScheduler(seed, runNumber), runNumber);
+    return yield* this.#walk(this.#newSystem(seed, runNumber < 2), new WeightedScheduler(seed, runNumber), runNumber);
   }
 
   *#walk(checked: CheckedSystem, scheduler: Scheduler, runNumber = 2): Pausable<Finding | undefined> {
@@ -149,6 +154,7 @@ export class RandomRuns implements Search {
     const run = new Run(checked);
     this.#run = run;
     this.#metChoices.clear();
+    checked.system.enabled.hasOmitted = false;
     const idle = new IdleWatch(run, this.#settings);
     for (;;) {
       if (counts.states >= maxStates)
@@ -162,6 +168,7 @@ export class RandomRuns implements Search {
       const failure = run.examine();
       if (failure) return { failure, run };
       counts.addProgress(checked);
+      if (checked.system.enabled.hasOmitted) this.#metChoices.add(2);
       const move = scheduler.choose(run);
       if (!move) return undefined;
       if (idle.skipsBefore(move)) continue;

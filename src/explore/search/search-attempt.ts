@@ -12,7 +12,13 @@ import type { UnexplorableError } from "../stores/index.ts";
 import { isUnexplorable } from "../stores/index.ts";
 import { CheckedSystem } from "../system/checked-system.ts";
 import { repetitionIn } from "../trace/repetition.ts";
-import { hasPlainHttpCalls, isFirstFormat, savedFailureOf } from "../trace/saved-failure.ts";
+import {
+  format,
+  hasPlainHttpCalls,
+  isFirstFormat,
+  precedesFourthFormat,
+  savedFailureOf,
+} from "../trace/saved-failure.ts";
 import { settleStatementLines } from "../trace/statement-trace.ts";
 import { finalStateOf, traceOf } from "../trace/trace.ts";
 import { ActivitySummary } from "./activity-summary.ts";
@@ -147,11 +153,11 @@ export class SearchAttempt {
 
   *#find(): Pausable<Finding | undefined> {
     const { settings, saved, mode, code, plan, seconds } = this.#input;
-    const nextSystem = (seed: number) => {
+    const nextSystem = (seed: number, omitsAdded = precedesFourthFormat(saved)) => {
       this.#exact?.system.verify();
       if (this.#exact) this.activity.add(this.#exact);
       if (this.#exact && mode === "random") this.#follower?.forgetIds();
-      this.#exact = this.#newSystem(seed, false);
+      this.#exact = this.#newSystem(seed, false, omitsAdded);
       return this.#exact;
     };
     if (saved) this.search = new Replay(nextSystem(saved.seed ?? 0), saved.steps, isFirstFormat(saved));
@@ -181,13 +187,14 @@ export class SearchAttempt {
     }
   }
 
-  #newSystem(seed: number, isReduced: boolean, findsLines = false): CheckedSystem {
+  #newSystem(seed: number, isReduced: boolean, omitsAdded = false, findsLines = false): CheckedSystem {
     const { settings, code, plan, saved } = this.#input;
     const options = {
       code,
       plan,
       seed,
       isReduced,
+      omitsAdded,
       findsLines,
       isTested: this.activity.nodeStates > 0,
       minDelay: isFirstFormat(saved) ? 0 : 1,
@@ -205,7 +212,10 @@ export class SearchAttempt {
       throw new Restart();
     }
     if (!system.reductions.hasMerged && !system.hasServers && !plan.makesWholeRuns) return violated;
-    const finding = yield* new Replay(this.#newSystem(seed, false, system.hasServers), run.labels).run();
+    const finding = yield* new Replay(
+      this.#newSystem(seed, false, system.omitsAdded, system.hasServers),
+      run.labels,
+    ).run();
     if (finding && "failure" in finding && finding.run.steps.length <= run.steps.length)
       return { ...violated, ...finding };
     yield* this.#repeat(run.checked);
@@ -249,7 +259,12 @@ export class SearchAttempt {
       replay:
         isFirstFormat(saved) || hasPlainHttpCalls(saved)
           ? saved!
-          : savedFailureOf(run.labels, run.checked.seed, { now, dataTime, predicates }),
+          : savedFailureOf(run.labels, run.checked.seed, {
+              now,
+              dataTime,
+              predicates,
+              format: run.checked.system.connectsForFail ? format : undefined,
+            }),
     };
     return { verdict: "violated", counterexample };
   }

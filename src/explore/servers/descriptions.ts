@@ -1,13 +1,14 @@
 /** Describes a server's requests and data for people. */
 import { type StatementText, wireProtocols } from "../databases/index.ts";
 import { type PendingCall, partsOfConnection } from "../runtime/index.ts";
-import { bytesOf, isClose, type ServerTable } from "./server-table.ts";
+import { bytesOf, isClose, isConnect, type ServerTable } from "./server-table.ts";
 
 /** A larger table is shown by its new and changed rows. */
 const maxRows = 20;
 
 /** `earlier` are the previous requests of the connection. */
 export function statementOf({ search }: ServerTable, call: PendingCall, earlier: readonly string[]): StatementText {
+  if (isConnect(call)) return { text: "(connects)", parameters: [] };
   if (call.method !== "send") return { text: isClose(call) ? "(disconnects)" : "(listens)", parameters: [] };
   return wireProtocols[search.server.kind].describe(bytesOf(call), earlier);
 }

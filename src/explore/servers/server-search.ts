@@ -61,7 +61,7 @@ export class ServerSearch {
       target: name,
       store,
       defaultPort: Number(defaultPorts[server.kind]),
-      createFramer: () => wireProtocols[server.kind].createFramer(this.#start!.greeting),
+      createFramer: () => wireProtocols[server.kind].createFramer(this.#start!.greeting, this.#note),
     };
   }
 
@@ -110,8 +110,7 @@ export class ServerSearch {
     if (!asked.ok) throw cached(this.#problems, key, () => asked.error);
     const step = asked.value;
     this.#restartFor(step.reply);
-    for (const omission of step.reply.omissions ?? [])
-      cached(this.omissions, omission, () => wireProtocols[this.server.kind].describe(bytes, []).text);
+    for (const omission of step.reply.omissions ?? []) this.#note(omission, bytes);
     this.#steps.set(step.reply.usesRandom ? `${key} ${seed}` : key, step);
     return step;
   }
@@ -135,6 +134,9 @@ export class ServerSearch {
   view(state: StateFacts, now: number): object {
     return userRealm().Object.fromEntries(this.entries(state, now).map(({ name, json }) => [name, dataOf(json)]));
   }
+
+  readonly #note = (omission: ServerOmission, bytes: string): void =>
+    void cached(this.omissions, omission, () => wireProtocols[this.server.kind].describe(bytes, []).text);
 
   #restartFor({ counters = [], setupTimes }: ServerStep["reply"]): void {
     const untracked = counters.filter((counter) => !this.tracked.includes(counter));

@@ -25,6 +25,7 @@ export interface SystemParts {
   readonly outages: Outages;
   readonly pauses: Pauses;
   readonly http: HttpFailures;
+  readonly omitsAdded: boolean;
   readonly scheduling: ServerScheduling | undefined;
   valueOf(row: Row, node: NodeColumn): ColumnValue;
   nodeAt(index: number): NodeColumn | undefined;
@@ -35,6 +36,8 @@ export class EnabledMoves {
   readonly moves: NodeMove[] = [];
   moveCount = 0;
   regularCount = 0;
+  /** Set when `list` leaves out a move because of `omitsAdded`. */
+  hasOmitted = false;
   readonly #system: SystemParts;
   readonly #settings: Settings;
   readonly #stalls: readonly NodeMove[];
@@ -160,7 +163,9 @@ export class EnabledMoves {
   }
 
   #enable(moves: readonly NodeMove[]): void {
-    for (let at = 0; at < moves.length; at++) this.moves[this.moveCount++] = moves[at]!;
+    for (let at = 0; at < moves.length; at++)
+      if (moves[at]!.ending?.isAdded && this.#system.omitsAdded) this.hasOmitted = true;
+      else this.moves[this.moveCount++] = moves[at]!;
   }
 
   #keepOnlyInvisibleClose(row: Row): boolean {

@@ -9,34 +9,27 @@ import {
   abandoned,
   attempt,
   bytesOf,
+  type CallSite,
   connectionClosed,
   connectionRefused,
   connectionReset,
   decode,
-  type Encoded,
   encode,
+  type NodeState,
   replyOf,
   segmentSize,
 } from "../runtime/index.ts";
 import type { Answer, Request } from "../stores/index.ts";
+import type { Ending } from "./moves.ts";
 import type { NumberedAnswer, PendingCall, PendingCalls } from "./pending-calls.ts";
-
-/** An error that a move gives to the caller, in place of the call's own answer. */
-export interface Ending {
-  /** The end of the move's label, which tells it from the other moves of its call. */
-  readonly suffix: string;
-  readonly answer: NumberedAnswer;
-  /** The part of the response whose beginning arrives before the error. */
-  readonly truncated?: Encoded;
-  /** If set, the server must be down, and must have turned away fewer than this many new requests of the caller. */
-  readonly refusalLimit?: number;
-}
 
 export class HttpFailures {
   /** What a request gets if the node that serves it crashes. */
   readonly closed: NumberedAnswer;
   /** The indexes of the servers for which a request has waited because of the option `refusals`. */
   readonly limited = new Set<number>();
+  /** By URL, the first request that `fail` could have broken within its body, if that were longer. */
+  readonly shortBodies = new Map<string, CallSite | undefined>();
   readonly #maxRefusals: number;
   readonly #reset: NumberedAnswer;
   readonly #answerOf: (answer: Answer) => NumberedAnswer;
@@ -54,8 +47,18 @@ export class HttpFailures {
   /** The ways in which the fault `fail` ends a request. */
   injected(call: PendingCall): readonly Ending[] {
     const reset = { suffix: "", answer: this.#reset };
-    if (this.#bodySize(call) <= segmentSize) return [reset];
-    return [reset, { ...reset, suffix: " within the body", truncated: call.answer!.value }];
+    const endings = [reset, { suffix: " closed", answer: this.closed, isClose: true, isAdded: true }];
+    if (this.#bodySize(call) <= segmentSize) return endings;
+    const truncated = call.answer!.value;
+    return [...endings, ...endings.map((one) => ({ ...one, suffix: `${one.suffix} within the body`, truncated }))];
+  }
+
+  /** Call it when `fail` ends a call of a node in this state. */
+  noteFailure(call: PendingCall, { calls }: NodeState): void {
+    const size = call.request.isHttp && !call.answer?.isPartial ? this.#bodySize(call) : 0;
+    if (size === 0 || size > segmentSize) return;
+    const [url] = decode(call.request.args) as [string];
+    cached(this.shortBodies, url, () => calls.find((one) => one.call === call.call)?.site);
   }
 
   /** The ways in which a crash of the server ends a request, at no further cost. */

@@ -1,9 +1,8 @@
 /** The choices of the search, and what it remembers about where they lead. */
 
 import type { Failure } from "../outcome/violations.ts";
-import type { NodeEffect, StepResult } from "../runtime/index.ts";
-import type { Ending } from "./http-failures.ts";
-import type { PendingCall, PendingCalls } from "./pending-calls.ts";
+import type { Encoded, HandshakeFailure, NodeEffect, StepResult } from "../runtime/index.ts";
+import type { NumberedAnswer, PendingCall, PendingCalls } from "./pending-calls.ts";
 
 export type MoveKind =
   | "start"
@@ -46,6 +45,24 @@ export interface Shortcut {
   readonly time: number;
 }
 
+/** What a move gives to the caller in place of the call's own answer (see `http-failures.ts` and `socket-failures.ts`). */
+export interface Ending {
+  /** The end of the move's label, which tells it from the other moves of its call. */
+  readonly suffix: string;
+  readonly answer: NumberedAnswer;
+  /** The part of an HTTP response whose beginning arrives before the error. */
+  readonly truncated?: Encoded;
+  /** Whether the beginning of a database's answer arrives before the error. */
+  readonly isSplit?: boolean;
+  /** Whether the peer closes the connection normally, and does not reset it. */
+  readonly isClose?: boolean;
+  readonly handshake?: HandshakeFailure;
+  /** If set, the server must be down, and must have turned away fewer than this many new requests of the caller. */
+  readonly refusalLimit?: number;
+  /** Whether it belongs to format 4, and is therefore missing from the runs that released seeds select. */
+  readonly isAdded?: boolean;
+}
+
 /** A choice of the search. */
 export class Move<Owner> {
   readonly kind: MoveKind;
@@ -57,7 +74,7 @@ export class Move<Owner> {
    * timer, an immediate, a task or an ended connection.
    */
   readonly argument: number;
-  /** The error that a move of the kind `answer` or `fail` gives to an HTTP request. */
+  /** How a move of the kind `answer`, `fail` or `refuse` ends its call. */
   readonly ending: Ending | undefined;
   /** The timers that a move of the kind `skip` postpones. */
   shifts: readonly TimerShift[] | undefined = undefined;

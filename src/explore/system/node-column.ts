@@ -29,8 +29,7 @@ import {
   postponedLoop,
   shiftedLoop,
 } from "./event-loop.ts";
-import type { Ending } from "./http-failures.ts";
-import { type CallerEdit, Move, type NodeStep, StepCache } from "./moves.ts";
+import { type CallerEdit, type Ending, Move, type NodeStep, StepCache } from "./moves.ts";
 import {
   abandon,
   afterPart,
@@ -45,6 +44,7 @@ import {
   type PendingCalls,
 } from "./pending-calls.ts";
 import type { SlowOutcome } from "./slow-waits.ts";
+import type { SocketFailures } from "./socket-failures.ts";
 import type { Traffic } from "./traffic.ts";
 
 export type NodeMove = Move<NodeColumn>;
@@ -111,6 +111,7 @@ export interface ColumnSetting extends EditSetting {
   /** The index of each store and node. */
   readonly indexes: ReadonlyMap<string, number>;
   readonly traffic: Traffic;
+  readonly sockets: SocketFailures;
   requestOf(call: NodeCall): Request;
   answerOf(answer: Answer): NumberedAnswer;
 }
@@ -279,7 +280,7 @@ export class NodeColumn {
   #inputOf({ calls }: ColumnValue, move: NodeMove): NodeInput {
     const { kind, call, argument, ending } = move;
     if (kind === "start") return { kind };
-    if (kind === "connect" || kind === "refuse")
+    if (kind === "connect" || (kind === "refuse" && !ending))
       return { kind: "answer", call: call!.call, ok: kind === "connect", value: this.#setting.failure.value };
     if (kind === "disconnect") {
       const connection = this.connectionOf(move);
@@ -339,7 +340,8 @@ export class NodeColumn {
         failure ??= assertionIn(this.name, effect.error);
         if (resemblesAssertion(effect.error)) setting.caughtAssertions.set(this.name, effect.error);
       } else if (effect.kind === "throw") failure ??= thrownBy(this.name, effect);
-    const ended = value.ended.filter((one) => resets.some(({ connection }) => connection === one));
+    const doomed = move.ending?.handshake ? [...value.ended, this.connectionOf(move)].sort() : value.ended;
+    const ended = doomed.filter((one) => resets.some(({ connection }) => connection === one));
     const isDelayed =
       loop.tasks.length + ended.length > 0 &&
       loop.tasks.every((task) => task !== fired && value.loop.tasks.includes(task));
@@ -413,19 +415,25 @@ export class NodeColumn {
     const regular: NodeMove[] = state.status === "new" ? [new Move("start", this)] : [];
     const failures: NodeMove[] = [];
     const afterCrash: NodeMove[] = [];
-    const { http, storeCount } = this.#setting;
+    const { http, sockets, storeCount } = this.#setting;
     for (const [at, call] of calls.entries()) {
       const isHeard = loop.checking === 0 && !call.isDeferred;
+      const moveOf = (kind: NodeMove["kind"]) => (ending: Ending) => new Move(kind, this, call, 0, ending);
       if (isConnect(call.request)) {
-        if (isHeard) regular.push(new Move("connect", this, call), new Move("refuse", this, call));
+        if (!isHeard) continue;
+        regular.push(new Move("connect", this, call), new Move("refuse", this, call));
+        regular.push(...sockets.inOutage(call).map(moveOf("refuse")));
+        failures.push(...sockets.injectedInHandshake().map(moveOf("fail")));
         continue;
       }
       const mayFail = call.call !== abandoned && isHeard && isFirstOfConnection(calls, at);
       if (mayFail && call.request.isHttp) {
-        const moveOf = (kind: NodeMove["kind"]) => (ending: Ending) => new Move(kind, this, call, 0, ending);
         failures.push(...http.injected(call).map(moveOf("fail")));
         if (call.target >= storeCount) afterCrash.push(...http.afterCrash(call).map(moveOf("answer")));
       } else if (mayFail) failures.push(new Move("fail", this, call));
+      // Like a `disconnect`, the end of a stream follows the immediates that the poll phase has queued.
+      if (mayFail && call.request.connection && !loop.isPolling)
+        failures.push(...sockets.injected(call).map(moveOf("fail")));
       if (call.phase === "accepted" || !isNext(calls, at, this.#setting.isOrdered)) continue;
       // A call with a callback needs its caller.
       const isFree = call.phase !== "answered" && !call.request.hasCallback;

@@ -2,6 +2,7 @@
  * The fault `outage` (decision 0081). It ends all sessions of a server at once, and each node notices the end of each of its
  * connections in a later step. Only an attempt to connect can tell whether the server is back, so recovery is no move of its
  * own: while the server is down, each attempt is either refused, or accepted as the first one after the outage.
+ * An attempt that fails in its handshake is the last one that an outage turns away, which keeps the number of histories low.
  */
 
 import type { TraceEvent } from "../outcome/outcome.ts";
@@ -49,10 +50,12 @@ export class Outages {
   }
 
   /** Whether a `refuse` move is enabled. The attempts that a node makes at the same time count as one refusal. */
-  mayRefuse(row: Row, { call, owner }: NodeMove, now: number): boolean {
+  mayRefuse(row: Row, { call, owner, ending }: NodeMove, now: number): boolean {
     const server = this.#servers[call!.target]!;
     const refusals = server.refusalsIn(row[columns.actors + call!.target]!);
     if (!refusals) return false;
+    // A server stops before it refuses connections, and starts afterwards.
+    if (ending && (ending.handshake === "starting") !== refusals.length > 0) return false;
     const times = refusals.flatMap(({ node, time }) => (node === owner!.index ? time : []));
     const isWithinLimits =
       new Set([...times, now]).size <= this.#maxRefusals &&
@@ -67,7 +70,8 @@ export class Outages {
     const connection = move.owner!.connectionOf(move);
     const store = [...state.calls, ...state.resets].find((call) => call.connection === connection)!.target;
     const event = { kind: "connection", store, number: partsOfConnection(connection, store)[2] } as const;
-    if (move.kind === "refuse") return { ...event, status: "refused" };
+    const handshake = move.ending?.handshake;
+    if (move.kind === "refuse") return { ...event, status: "refused", ...(handshake && { handshake }) };
     if (move.call) return { ...event, status: this.#isDown(row, move.call.target) ? "recovered" : "accepted" };
     return { ...event, status: calls.some(({ request }) => request.connection === connection) ? "cut" : "ended" };
   }
@@ -82,11 +86,11 @@ export class Outages {
   }
 
   /** Applies the server's part of a `connect` or `refuse` move to a row. */
-  answerAttempt(row: Row, { kind, call, owner }: NodeMove, time: number): void {
+  answerAttempt(row: Row, { kind, call, owner, ending }: NodeMove, time: number): void {
     const server = this.#servers[call!.target]!;
     const column = columns.actors + call!.target;
     row[column] =
-      kind === "refuse"
+      kind === "refuse" && !ending
         ? server.afterRefusal(row[column]!, { node: owner!.index, time })
         : server.afterRecovery(row[column]!);
   }

@@ -3,6 +3,7 @@
  * lead. A table that lacks an entry runs the user's code, so all of this must be called inside a turn of the runtime.
  */
 import { Interner } from "../../base/row-search/index.ts";
+import { wireProtocols } from "../databases/index.ts";
 import { assertionIn, type Failure, resemblesAssertion, Violations } from "../outcome/violations.ts";
 import { encode, type HttpHosts, hasCallback, NodeTable } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
@@ -24,6 +25,7 @@ import { Reductions } from "./reductions.ts";
 import { columns, type Row } from "./rows.ts";
 import { ServerScheduling } from "./server-scheduling.ts";
 import { slowOutcomes } from "./slow-waits.ts";
+import { SocketFailures } from "./socket-failures.ts";
 import { Stages } from "./stages.ts";
 import { StoredDeadlines } from "./stored-deadlines.ts";
 import { Traffic } from "./traffic.ts";
@@ -55,6 +57,8 @@ export interface SystemOptions {
   readonly isTested: boolean;
   /** Whether to find the user's line for each statement, for a trace. */
   readonly findsLines: boolean;
+  /** Whether it lacks the endings with `isAdded`, as released seeds and the saved failures before format 4 expect. */
+  readonly omitsAdded: boolean;
   /** Selects the random values of the nodes. */
   readonly seed: number;
 }
@@ -83,6 +87,9 @@ export class System {
   readonly violations = new Violations();
   readonly failure: NumberedAnswer;
   readonly http: HttpFailures;
+  readonly omitsAdded: boolean;
+  /** Whether connecting is a call only so that `fail` can break a handshake. */
+  readonly connectsForFail: boolean;
   /** The node's step in the last move that `apply` made, if a node ran. */
   lastStep: NodeStep | undefined;
   /** How many outcomes of that move have a slow wait. They follow the others. */
@@ -127,6 +134,9 @@ export class System {
     });
     this.servers = this.stores.map((store) => (store instanceof ServerTable ? store : undefined));
     this.hasServers = code.servers.size > 0;
+    // A retry case of `operations` starts the operation again, whatever its error is.
+    this.omitsAdded = options.omitsAdded || settings.staging?.isRetry === true;
+    this.connectsForFail = this.hasServers && settings.faults.fail > 0 && !settings.faults.outage && !this.omitsAdded;
     const objects = this.stores.filter((store) => store instanceof StoreTable);
     this.#directory = new MemberDirectory(objects);
     for (const [at, store] of objects.entries())
@@ -141,6 +151,10 @@ export class System {
       edits: new Interner<CallerEdit>(),
       failure: this.failure,
       http: this.http,
+      sockets: new SocketFailures(
+        this.servers.map((server) => server && wireProtocols[server.search.server.kind]),
+        (answer) => this.#answerOf(answer),
+      ),
       traffic: this.traffic,
       requestOf: ({ method, args, connection, isHttp }) =>
         this.#requests.intern(`${isHttp ? "http " : ""}${args}${method}`, (id) => ({
@@ -167,6 +181,7 @@ export class System {
       makesWholeRuns: () => plan.makesWholeRuns || options.findsLines,
       afterStep,
       hasOutages: Boolean(settings.faults.outage),
+      connectsForFail: this.connectsForFail,
     };
     // The order in which faults are tried depends on whose statements they hit. The first steps of a node tell that.
     const ranksFaults = this.hasServers && !options.isTested && Object.values(settings.faults).some(Boolean);
@@ -307,6 +322,7 @@ export class System {
       case "fail":
         this.made.fail = true;
         target[columns.fail]!++;
+        this.http.noteFailure(move.call!, value.state);
         break;
       case "connect":
       case "refuse":

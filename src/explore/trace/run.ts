@@ -365,14 +365,18 @@ export class Run {
           answer: traceAnswer(ending?.answer ?? pending!.answer!),
         });
       case "fail": {
-        abandon([pending!]);
+        if (!ending?.handshake) abandon([pending!]);
         const hasArrived = pending!.phase !== "sent";
+        const { failure, http } = this.#system;
+        const error = ending?.isClose ? http.closed : ending?.answer.ok === false ? ending.answer : failure;
         return () => ({
           kind,
           call: traceCall(call!),
           hasArrived,
-          error: valueText((ending?.answer ?? this.#system.failure).value),
-          ...(ending?.truncated !== undefined && { isTruncated: true }),
+          error: valueText(error.value),
+          ...((ending?.truncated !== undefined || ending?.isSplit) && { isTruncated: true }),
+          ...(ending?.isClose && { isClosed: true }),
+          ...(ending?.handshake && { isInHandshake: true }),
         });
       }
       default:

@@ -6,10 +6,13 @@ import type { TimerShift } from "../system/moves.ts";
 
 /** Increase it when the labels change, and keep reading the older ones. */
 const version = 4;
-const format = `lockstep/explore/${version}`;
+export const format = `lockstep/explore/${version}`;
 
 /** In format 1, an immediate is labelled as a timer, a timeout of 0 takes no time, and the clock starts in 2030. */
 export const isFirstFormat = (saved: SavedFailure | undefined): boolean => saved?.format === "lockstep/explore/1";
+
+/** Before format 4, connecting is a call only with `outage`, and `fail` always resets a connection. */
+export const precedesFourthFormat = (saved: SavedFailure | undefined): boolean => /\/[123]$/.test(saved?.format ?? "");
 
 /** Whether a label runs a request to a server only until its next pause. Format 3 adds these labels. */
 export const isPause = (label: string): boolean => label.startsWith("pause ");
@@ -58,7 +61,11 @@ const needsThirdFormat = (label: string): boolean =>
   /^(?:outage|connect|refuse|disconnect|expire|elapse|freeze|resume|skip) /.test(label);
 
 /** The labels that format 4 adds. */
-const fourthFormatLabels: readonly RegExp[] = [/^(?:outlast|defer) /, slowWaitPattern];
+const fourthFormatLabels: readonly RegExp[] = [
+  /^(?:outlast|defer) /,
+  slowWaitPattern,
+  /^(?:fail|refuse) .* #\d+ (?:closed|\w+ in the handshake)/,
+];
 
 /** The oldest format that can hold the steps, so that more versions can read it. */
 function oldestFormat(steps: readonly string[], predicates: SavedFailure["predicates"]): string {

@@ -19,6 +19,8 @@ export interface Frame {
   readonly length: number;
   /** Set if the answer does not depend on the server's state, as in a handshake. It then takes no step of the search. */
   readonly reply?: string;
+  /** Whether it begins a handshake, by asking for encryption or by logging in. The handshake can break after its reply. */
+  readonly isNegotiation?: boolean;
   /** Whether the server closes the connection afterwards. */
   readonly ends?: boolean;
   /** Set if the client does something unsupported: a predicate, such as `cancels a query`, and a sentence of advice. */
@@ -29,17 +31,21 @@ export interface Frame {
 export interface Framer {
   /** What the handshake has chosen for the session. */
   readonly settings: string;
-  /** What the server sends on an open connection when it shuts down. */
-  readonly shutdownMessage: string;
+  /** What a restarting server sends on an open connection, and on a new one while it stops or starts. */
+  readonly lastMessages: Readonly<Partial<Record<"open" | "stopping" | "starting", string>>>;
   /** Undefined if the first request is incomplete. */
   next(bytes: string): Frame | undefined;
 }
 
 export interface WireProtocol {
-  /** `greeting` is the result of `Machine.begin`. */
-  createFramer(greeting: string): Framer;
+  /** Whether a server that stops or starts answers new connections with an error. */
+  readonly rejectsInRestart: boolean;
+  /** `greeting` is the result of `Machine.begin`. `note` gets a request that touches an omission. */
+  createFramer(greeting: string, note: (omission: ServerOmission, bytes: string) => void): Framer;
   /** `earlier` are the previous requests of the connection, which may have prepared the statement. */
   describe(bytes: string, earlier: readonly string[]): StatementText;
+  /** The beginning of an answer that a client hands over in several parts. Undefined for any other answer. */
+  firstPartOf(answer: string): string | undefined;
   /** Whether a session's first request neither sees nor affects anything else, so that it can run with the next one. */
   isDeferrable?(bytes: string): boolean;
 }
@@ -102,6 +108,7 @@ export interface DataChange {
  *     repeatedConflict  it fails the check of SERIALIZABLE, which one slow commit can cause many times
  *     queryLocks    it is a query that locks several rows, tests a lock after its snapshot, or holds its locks only while it runs
  *     secondIndex   it is an upsert that could collide with a concurrent insert in a unique index that it does not name
+ *     loading       it goes to Redis on a connection that has not asked whether the server is still loading its data
  *     tie           it sorts rows that agree in the sorted columns
  *     collation     it sorts text whose order in the C collation is not that of a language
  *     statistics    it reads a statistics view
@@ -115,6 +122,7 @@ export type ServerOmission =
   | "queryLocks"
   | "repeatedConflict"
   | "secondIndex"
+  | "loading"
   | "tie"
   | "collation"
   | "statistics"

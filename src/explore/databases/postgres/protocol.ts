@@ -13,13 +13,19 @@ import {
   statementNameOf,
 } from "./messages.ts";
 
+const fatal = (code: string, text: string, file: string, routine: string): string =>
+  message("E", `SFATAL\0VFATAL\0C${code}\0M${text}\0F${file}\0R${routine}\0\0`);
+
+const lastMessages = {
+  open: fatal("57P01", "terminating connection due to administrator command", "postgres.c", "ProcessInterrupts"),
+  stopping: fatal("57P03", "the database system is shutting down", "postmaster.c", "ProcessStartupPacket"),
+  starting: fatal("57P03", "the database system is starting up", "postmaster.c", "ProcessStartupPacket"),
+};
+
 class PostgresFramer implements Framer {
   /** The parameters of the startup message. */
   settings = "";
-  readonly shutdownMessage = message(
-    "E",
-    "SFATAL\0VFATAL\0C57P01\0Mterminating connection due to administrator command\0Fpostgres.c\0RProcessInterrupts\0\0",
-  );
+  readonly lastMessages = lastMessages;
   readonly #greeting: string;
 
   constructor(greeting: string) {
@@ -43,7 +49,7 @@ class PostgresFramer implements Framer {
     if (!opening) return undefined;
     const { length, kind } = opening;
     // The client then calls `tls.connect`, which leaves a virtual socket unencrypted.
-    if (kind === "encrypt") return { length, reply: "S" };
+    if (kind === "encrypt") return { length, reply: "S", isNegotiation: true };
     if (kind === "cancel")
       return { length, refusal: ["cancels a PostgreSQL query", "Use `statement_timeout` or `lock_timeout` instead."] };
     this.settings = bytes.slice(8, length);
@@ -87,7 +93,15 @@ function isBegin(bytes: string): boolean {
   return !isPreparation && /^(?:begin|start transaction)[\w ,]*;?$/i.test(text);
 }
 
+/** The first of several rows. */
+function firstPartOf(answer: string): string | undefined {
+  const [first, second] = messagesIn(answer).filter(({ type }) => type === "D");
+  return second && answer.slice(0, first!.end);
+}
+
 export const postgresProtocol: WireProtocol = {
+  rejectsInRestart: true,
+  firstPartOf,
   createFramer: (greeting) => new PostgresFramer(greeting),
   describe,
   isDeferrable: isBegin,

@@ -14,8 +14,9 @@ export interface Greeting {
 const endsTransaction = (words: Words): boolean => /^(?:EXEC|DISCARD)$/.test(nameOf(words));
 
 class RedisFramer implements Framer {
-  readonly shutdownMessage = "";
+  readonly lastMessages = {};
   readonly #greeting: Greeting;
+  readonly #noteUnchecked: (bytes: string) => void;
   #protocol = "2";
   #database = "0";
   #clientName = "";
@@ -23,8 +24,11 @@ class RedisFramer implements Framer {
   #hasSent = false;
   #hasSubscribed = false;
   #isQueuing = false;
+  /** Whether the client has asked for INFO, which says whether the server is still loading its data. */
+  #hasChecked = false;
 
-  constructor(greeting: string) {
+  constructor(greeting: string, noteUnchecked: (bytes: string) => void) {
+    this.#noteUnchecked = noteUnchecked;
     this.#greeting = JSON.parse(greeting);
   }
 
@@ -40,10 +44,12 @@ class RedisFramer implements Framer {
     const name = nameOf(words);
     if (words.length === 0) return { length, refusal: ["sends Redis a malformed command", "Use a Redis client."] };
     if (name === "QUIT") return { length, ends: true, ...(!this.#hasSubscribed && { reply: ok }) };
+    this.#hasChecked ||= name === "INFO";
     const reply = this.#isQueuing ? undefined : this.#answer(name, words);
-    if (reply !== undefined) return { length, reply };
+    if (reply !== undefined) return { length, reply, isNegotiation: name === "AUTH" || name === "HELLO" };
     this.#hasSent = true;
     this.#hasSubscribed ||= subscribing.has(name);
+    if (!this.#hasChecked && !this.#hasSubscribed && name !== "PUBLISH") this.#noteUnchecked(bytes.slice(0, length));
     if (name === "MULTI" && words.length === 1 && !this.#isQueuing) {
       for (const later of commandsIn(bytes)) {
         if (later.words.length === 0) break;
@@ -90,4 +96,10 @@ class RedisFramer implements Framer {
   }
 }
 
-export const redisProtocol: WireProtocol = { createFramer: (greeting) => new RedisFramer(greeting), describe };
+export const redisProtocol: WireProtocol = {
+  rejectsInRestart: false,
+  // The replies to a transaction, without that to EXEC.
+  firstPartOf: (answer) => /^\+OK\r\n(?:\+QUEUED\r\n)+/.exec(answer)?.[0],
+  createFramer: (greeting, note) => new RedisFramer(greeting, (bytes) => note("loading", bytes)),
+  describe,
+};

@@ -93,6 +93,7 @@ const addRequest: Substitute = ({ activity, self }, request: ClientRequest, opti
   const remotePort = Number(options.port);
   const url = urlOf(request, remotePort);
   const target = node.network.targetOf(url, what);
+  node.network.hosts.readUrls.add(url);
   // The call is made in a later tick, whose stack has no line of the user's.
   const site = activity.isReplay ? undefined : outsideActivity(callerSite);
   let resumeParser: () => void;

@@ -29,6 +29,7 @@ export class IncomingResponse {
   /** Resolves when the headers have arrived. */
   readonly head: Promise<HttpReply>;
   readonly #url: string;
+  readonly #readUrls: Set<string>;
   readonly #signal: AbortSignal | undefined;
   readonly #closeConnection: () => void;
   readonly #unread: Buffer[] = [];
@@ -51,6 +52,7 @@ export class IncomingResponse {
       this.#rejectHead = reject;
     });
     this.#url = url;
+    this.#readUrls = node.network.hosts.readUrls;
     this.#signal = signal;
     this.#closeConnection = startExchange(node, outgoing, {
       head: (reply, _, mayLag) => {
@@ -112,6 +114,7 @@ export class IncomingResponse {
       let resume: (() => void) | undefined;
       if (isBodySlow(() => resume?.())) await new Promise<void>((resolve) => (resume = resolve));
     }
+    this.#readUrls.add(this.#url);
     while (this.#unread.length === 0 && !this.#hasEnded) await new Promise<void>((wake) => (this.#wake = wake));
     if (this.#failure) throw this.#failure.error;
     if (this.#signal?.aborted) throw this.#signal.reason;

@@ -18,6 +18,8 @@ export class HttpHosts {
    * every failure is `ECONNRESET`, a crashed server refuses nothing, and an abort reaches no server.
    */
   usesPlainCalls = false;
+  /** The URLs of the responses whose bodies a client reads. */
+  readonly readUrls = new Set<string>();
   readonly #roles = new Map<string, "assumed" | "server" | "other">();
 
   /** The nodes whose requests go to `http`, because they never listen. */

@@ -3,7 +3,13 @@ import { AsyncResource } from "node:async_hooks";
 import type { CallSite } from "../../../instrumentation/interception/index.ts";
 import { callerSite } from "../errors/source-lines.ts";
 import { currentActivity, outsideActivity } from "../step/activity.ts";
-import type { ConnectionAnswer, NodeConnection, NodeConnections, Route } from "../step/connections.ts";
+import type {
+  ConnectionAnswer,
+  HandshakeFailure,
+  NodeConnection,
+  NodeConnections,
+  Route,
+} from "../step/connections.ts";
 import { abandoned, type PendingCall } from "../step/steps.ts";
 import { encode } from "../values/encode.ts";
 import type { StatementLines } from "./statement-lines.ts";
@@ -12,6 +18,7 @@ export interface ConnectionOwner {
   /** The node's name and incarnation, as in `shop.0`. */
   readonly id: string;
   readonly hasOutages: boolean;
+  readonly connectsForFail: boolean;
   readonly lines: StatementLines | undefined;
   await(call: Omit<PendingCall, "call">): Promise<unknown>;
   /** Makes a call that nothing awaits, and forgets the other calls of its connection. */
@@ -37,18 +44,29 @@ export class OpenConnections implements NodeConnections {
     const connection = `${target} ${this.#owner.id}/${count}`;
     const reset = { call: abandoned, target, method: "reset", args: encode([connection]), connection, site: {} };
     let isConnecting = false;
-    const connect = async (onEnd: (isAbrupt: boolean) => void): Promise<void> => {
+    const connect = async (onEnd: (isAbrupt: boolean) => void): Promise<HandshakeFailure | undefined> => {
       isConnecting = true;
+      let answer: unknown;
       try {
-        await this.#owner.await({ target, method: "connect", args: reset.args, connection, site: { ...this.site() } });
+        answer = await this.#owner.await({
+          target,
+          method: "connect",
+          args: reset.args,
+          connection,
+          site: { ...this.site() },
+        });
       } finally {
         isConnecting = false;
       }
-      this.resets = [...this.resets, reset];
-      this.#endListeners.set(connection, AsyncResource.bind(onEnd));
+      const failure = typeof answer === "string" ? (answer as HandshakeFailure) : undefined;
+      if (this.#owner.hasOutages || failure) {
+        this.resets = [...this.resets, reset];
+        this.#endListeners.set(connection, AsyncResource.bind(onEnd));
+      }
+      return failure;
     };
     return {
-      connect: (onEnd) => (this.#owner.hasOutages ? connect(onEnd) : undefined),
+      connect: (onEnd) => (this.#owner.hasOutages || this.#owner.connectsForFail ? connect(onEnd) : undefined),
       call: (method, args, site = {}) => {
         if (!this.resets.includes(reset)) this.resets = [...this.resets, reset];
         const call = { target, method, args: encode([connection, ...args]), connection, site: { ...site } };

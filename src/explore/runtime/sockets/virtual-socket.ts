@@ -6,8 +6,15 @@ import type { Framer } from "../../databases/index.ts";
 import type { Patches } from "../globals/patches.ts";
 import { realNextTick, soon } from "../globals/real-functions.ts";
 import { refuseIo } from "../globals/real-io.ts";
+import { connectionReset, isConnectionClosed } from "../http/connection-errors.ts";
 import { currentActivity, type NodeServices } from "../step/activity.ts";
-import type { ConnectionAnswer, NodeConnection, NodeConnections, Route } from "../step/connections.ts";
+import type {
+  ConnectionAnswer,
+  HandshakeFailure,
+  NodeConnection,
+  NodeConnections,
+  Route,
+} from "../step/connections.ts";
 import { shortWait } from "../step/short-waits.ts";
 import type { VirtualTimer } from "../step/virtual-timers.ts";
 
@@ -54,6 +61,7 @@ class VirtualSocket {
   #written = "";
   #site: CallSite = {};
   #state: "connecting" | "open" | "ending" | "closed" = "open";
+  #handshakeFailure: HandshakeFailure | undefined;
   #isReceiving = false;
   /** The short wait for answers that need no call. Nothing is delivered during a slow one. */
   #wait: "short" | "slow" | undefined;
@@ -99,7 +107,10 @@ class VirtualSocket {
     if (attempt) {
       this.#state = "connecting";
       attempt.then(
-        () => realNextTick(() => this.#onConnect()),
+        (failure) => {
+          this.#handshakeFailure = failure;
+          realNextTick(() => this.#onConnect());
+        },
         (error: Error) => this.#onRefusal(error, port),
       );
     } else if (shortWait("connecting", () => this.#onConnect())) this.#state = "connecting";
@@ -128,14 +139,25 @@ class VirtualSocket {
     Object.assign(this.#socket, { connecting: false }).destroy(error);
   }
 
-  /** As on a real socket, the promise callbacks that the server's last message causes run before the stream ends. */
   #onShutdown(isAbrupt: boolean): void {
+    const failure = this.#handshakeFailure;
+    if (failure === "reset") this.#onReset(connectionReset());
+    else this.#onEnd(isAbrupt || failure === "closed" ? "" : this.#framer.lastMessages[failure ?? "open"]);
+  }
+
+  /** As on a real socket, the promise callbacks that the server's last bytes cause run before the stream ends. */
+  #onEnd(lastBytes = ""): void {
     const socket = this.#socket;
-    const { shutdownMessage } = this.#framer;
     this.#close("reset");
     explainIfUnhandled(socket);
-    if (shutdownMessage && !isAbrupt) socket.push(Buffer.from(shutdownMessage, "latin1"));
+    if (lastBytes) socket.push(Buffer.from(lastBytes, "latin1"));
     soon(() => socket.push(null));
+  }
+
+  #onReset(error: Error): void {
+    this.#close("reset");
+    explainIfUnhandled(this.#socket, error);
+    this.#socket.destroy(Object.assign(error, { message: "read ECONNRESET", errno: -104, syscall: "read" }));
   }
 
   #setTimeout(delay: number, listener?: () => void): Socket {
@@ -159,7 +181,8 @@ class VirtualSocket {
   #sendRequests(): void {
     while (this.#state === "open") {
       const frame = this.#framer.next(this.#written);
-      if (!frame) break;
+      const failure = this.#handshakeFailure;
+      if (!frame || failure === "reset" || (failure && !frame.isNegotiation)) break;
       if (frame.refusal) throw currentActivity()!.refuse("io", ...frame.refusal, this.#site);
       const bytes = this.#written.slice(0, frame.length);
       this.#written = this.#written.slice(frame.length);
@@ -175,7 +198,7 @@ class VirtualSocket {
     }
   }
 
-  /** A failed call is a reset of the connection. As in Node, listeners run in a tick, where an exception is uncaught. */
+  /** A failed call breaks the connection. As in Node, listeners run in a tick, where an exception is uncaught. */
   #await(call: Promise<ConnectionAnswer>, onAnswer: (bytes: string) => unknown): void {
     call.then(
       ([bytes, listens]) => {
@@ -183,11 +206,8 @@ class VirtualSocket {
         if (listens && !this.#isReceiving) this.#receive();
         realNextTick(() => this.#deliver());
       },
-      (error: Error) => {
-        this.#close("reset");
-        explainIfUnhandled(this.#socket, error);
-        this.#socket.destroy(Object.assign(error, { message: "read ECONNRESET", errno: -104, syscall: "read" }));
-      },
+      (error: Error) =>
+        isConnectionClosed(error) ? realNextTick(() => this.#onEnd(Object(error).received)) : this.#onReset(error),
     );
   }
 

@@ -1,7 +1,7 @@
 /**
  * A node's connections to database servers. Each request on one is a call of the server's store:
  *
- *     connect(connection)                 only in a search with outages; it fails if the server is down
+ *     connect(connection)                 only in a search with `outage` or `fail`; it fails if the server is down
  *     send(connection, settings, bytes)   a request; those of one connection arrive in order
  *     receive(connection)                 waits for pushed messages
  *     close(connection)                   arrives after the requests before it
@@ -16,6 +16,12 @@ type ConnectionMethod = "send" | "receive" | "close" | "reset";
 /** The answer to each of those calls. */
 export type ConnectionAnswer = readonly [bytes: string, listens: boolean];
 
+/**
+ * How a connection ends whose handshake does not complete. A `reset` precedes all replies, and the others follow those to the
+ * frames with `isNegotiation`. A server that is `stopping` or `starting` says so.
+ */
+export type HandshakeFailure = "reset" | "closed" | "stopping" | "starting";
+
 /** The store that has a port. */
 export interface Route {
   readonly target: string;
@@ -28,10 +34,10 @@ export interface Route {
 
 export interface NodeConnection {
   /**
-   * Rejects if the server refuses the connection. `onEnd` is called if an outage ends it later. In a search without outages,
-   * the result is undefined, and the connection is open at once.
+   * Rejects if the server refuses the connection. `onEnd` is called if an outage or a failed handshake ends it later. In a
+   * search without `outage` and `fail`, the result is undefined, and connecting takes no call.
    */
-  connect(onEnd: (isAbrupt: boolean) => void): Promise<void> | undefined;
+  connect(onEnd: (isAbrupt: boolean) => void): Promise<HandshakeFailure | undefined> | undefined;
   call(method: ConnectionMethod, args: readonly string[], site?: CallSite): Promise<ConnectionAnswer>;
   /** Tells the server, and waits for no more answers. */
   end(method: "close" | "reset"): void;

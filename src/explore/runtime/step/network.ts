@@ -3,7 +3,7 @@ import type { Server } from "node:net";
 import type { Duplex } from "node:stream";
 
 export interface Network {
-  readonly hosts: { isServer(node: string): boolean; readonly usesPlainCalls: boolean };
+  readonly hosts: { isServer(node: string): boolean; readonly usesPlainCalls: boolean; readonly readUrls: Set<string> };
   /** By port, in the order in which they began to listen. */
   readonly servers: Map<number, Server>;
   readonly connections: ReadonlyMap<Duplex, Server>;

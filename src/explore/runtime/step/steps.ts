@@ -170,6 +170,8 @@ export interface NodeOptions extends ProcessOptions {
   readonly routes?: ReadonlyMap<number, Route> | undefined;
   /** Whether the servers may refuse and end connections (default false). */
   readonly hasOutages?: boolean | undefined;
+  /** Whether connecting is a call even without outages (default false). */
+  readonly connectsForFail?: boolean | undefined;
   /** Whether a step that is taken now finds the user's line for each statement, which is slow. */
   readonly findsLines?: (() => boolean) | undefined;
   /** Evaluates the module that defines the node. Its result replaces `main` and `show`. */

@@ -151,7 +151,7 @@ it.each([
   ["merged", () => new Map()],
 ])("a service can react to the end of a connection if the orders of requests are %s", (_, createLanes) => {
   const port = 1;
-  const framer = { settings: "", shutdownMessage: "", next: () => undefined };
+  const framer = { settings: "", lastMessages: {}, next: () => undefined };
   const routes = new Map([[port, { target: "db", store: {}, defaultPort: port, createFramer: () => framer }]]);
   function main() {
     const fired = [];

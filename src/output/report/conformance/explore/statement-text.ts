@@ -55,7 +55,14 @@ export function statementText(
   return abridged(whole, width, width > maxReferenceWidth ? width / 2 : 0);
 }
 
-export function connectionText({ store, number, status }: Extract<TraceEvent, { kind: "connection" }>): string {
+export function connectionText({
+  store,
+  number,
+  status,
+  handshake,
+}: Extract<TraceEvent, { kind: "connection" }>): string {
+  if (handshake)
+    return `reaches ${store}, which ${handshake === "closed" ? "stops before it answers the handshake" : `is ${handshake} (57P03)`}`;
   const loss = `loses ${number > 1 ? `connection ${number}` : "its connection"} to ${store}`;
   return {
     accepted: `connects to ${store}`,
@@ -83,9 +90,13 @@ export function statementRow(event: TraceEvent, namesServer: boolean, shorten: S
     results: results.filter(Boolean),
   });
   const brief = statementText(statement, shorten, maxReferenceWidth);
-  if (event.kind === "fail" && method !== "send") return row("loses its connection");
-  if (event.kind === "fail")
-    return row(`loses its connection ${event.hasArrived ? "and the answer to" : "during"} ${brief}`);
+  if (event.kind === "fail") {
+    const how = event.isClosed ? "closed by the peer" : "";
+    if (event.isInHandshake) return row("connects, and gets no answer to its handshake", how);
+    if (method !== "send") return row("loses its connection", how);
+    const when = event.isTruncated ? "within the answer to" : event.hasArrived ? "and the answer to" : "during";
+    return row(`loses its connection ${when} ${brief}`, how);
+  }
   if (event.kind !== "arrive") return row(method === "send" ? `gets the answer to ${brief}` : "gets a message");
   const { text, isError, isBlocked, isResumed, isPaused, waitsFor } = event.result!;
   if (method === "receive") return row("is sent a message", shorten(text));
