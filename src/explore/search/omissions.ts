@@ -45,7 +45,7 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
   storeWithoutData: (_, subject) =>
     `calls of ${subject} are not compared, because that store has no data; if one must not be repeated, record it in a field`,
   harmlessEffect: (_, subject) =>
-    `${subject} is not compared, because requests for tokens and the signals of job queues are assumed to be harmless to repeat`,
+    `${subject} is not compared, because requests for tokens, telemetry and the signals of job queues are assumed to be harmless`,
   repeatedEffect: (_, subject) =>
     `${subject} is sent more than ${maxRepeats} times in a run, and further ones are not compared; if they matter, record them in a store`,
   signal: (owner, subject) =>

@@ -59,7 +59,7 @@ export class Effects {
     const { target, request, phase } = call!;
     const [sender, receiver] = [owner!.name, this.#parts.names[target]!];
     const store = this.#parts.stores[target];
-    // A node passes on what it receives, or the final read asks for it. Otherwise it only stands for another host.
+    // A node that makes no calls, and that the final read does not ask, is like a store `http` that records nothing.
     this.recordedKinds.add(sender);
     if (sender === this.#staging.last) this.recordedKinds.add(receiver);
     for (const message of (step as ServerTableStep | undefined)?.reply?.published ?? [])
@@ -74,7 +74,7 @@ export class Effects {
     if (store instanceof StoreTable && store.differs(before[column]!, after[column]!))
       this.recordedKinds.add(effect.kind);
     if (this.recordedKinds.has(effect.kind)) return;
-    if (sent.isForToken) cached(this.uncounted, "harmlessEffect", () => effect);
+    if (sent.isHarmless) cached(this.uncounted, "harmlessEffect", () => effect);
     else this.#add(effect, sent.key, after);
   }
 

@@ -6,8 +6,8 @@ import type { Effect } from "../scenario/staging.ts";
 export interface OutgoingRequest extends Omit<Effect, "owner"> {
   /** Requests with the same name and key count once. */
   readonly key: string | undefined;
-  /** Whether it asks for an access token without using anything up, as a service does whose cached token is missing. */
-  readonly isForToken: boolean;
+  /** Whether it only asks for an access token, which a service caches, or exports telemetry, which it batches. */
+  readonly isHarmless: boolean;
 }
 
 /** The methods that HTTP defines as safe. */
@@ -16,6 +16,8 @@ const keyHeader = /idempoten(?:cy|ce|t)[-_]?(?:key|token|id)$|^(?:paypal|repeata
 const keyField = /^idempotency[-_]?(?:key|token)$/i;
 /** The grants of OAuth that can be repeated. A refresh token or an authorization code may be valid only once. */
 const repeatableGrant = /^(?:client_credentials|password|urn:ietf:params:oauth:grant-type:jwt-bearer)$/;
+/** The endpoints of OpenTelemetry, Zipkin and Sentry. */
+const telemetryPath = /^\/(?:v1\/(?:traces|metrics|logs)|api\/v2\/spans|api\/\d+\/envelope\/)$/;
 const form = /^[\w%.[\]-]+=[^\s&]*(?:&[\w%.[\]-]+=[^\s&]*)*$/;
 
 /** Bytes that are not text become hexadecimal digits. */
@@ -80,6 +82,6 @@ export function outgoingRequestOf([address, request]: readonly unknown[]): Outgo
     kind: nameWith(url.pathname.replace(/\/(?!v\d+\b)[^/]*\d[^/]*/g, "/*")),
     content: url.search ? JSON.stringify({ query, ...(data !== "" && { body: data }) }) : textOf(data),
     key: find(Object(headers), keyHeader) ?? find(fields, keyField),
-    isForToken: repeatableGrant.test(String(find(fields, /^grant_?type$/i))),
+    isHarmless: telemetryPath.test(url.pathname) || repeatableGrant.test(String(find(fields, /^grant_?type$/i))),
   };
 }
