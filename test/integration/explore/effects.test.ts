@@ -130,7 +130,7 @@ describe("a request that can change something", () => {
     expect(await differencesOf(retried(racing(() => post())))).toMatchObject([{ effect: refunds, actual: '""' }]);
     expect(await differencesOf(retried(racing(() => post("", { "idempotency-key": "1" }))))).toBe("holds");
     const { counterexample } = await outcomeOf(
-      retried(async ({ db }) => void ((await db.has("closed")) || (await db.set("closed", true), await post()))),
+      retried(({ db }) => db.has("closed").then((isClosed) => isClosed || db.set("closed", true).then(() => post()))),
     );
     expect(counterexample.violation.message).toContain(`one ${refunds} is missing`);
   });
@@ -166,7 +166,8 @@ describe("the receiver's data decides", () => {
   });
 
   it("for a node that makes calls, or that the final read asks", async () => {
-    expect(await differencesOf(services(() => {}))).toMatchObject([{ ignore: "bank.POST bank/refunds" }]);
+    const ignore = ["bank.POST bank/mails"];
+    expect(await differencesOf(services(() => {}, { ignore }))).toMatchObject([{ ignore: "bank.POST bank/refunds" }]);
     const stores = { db: new Map(), http };
     expect(await differencesOf(services(() => fetch(url), { stores }))).toBe("holds");
     expect(await differencesOf(services(() => {}, { finalRead: () => fetch("http://bank/") }))).toBe("holds");
@@ -197,7 +198,7 @@ describe("the verdict names", () => {
   });
 
   it("a stand-in", async () => {
-    const close = async ({ db, load }) => void (await db.get("closed"), load("nodemailer").sendMail());
+    const close = racing(({ load }) => load("nodemailer").sendMail());
     const standIns = { nodemailer: "noop" };
     expect(await omissionsOf(systemOf(close, { standIns }))).toEqual([["standInCall", "nodemailer"]]);
   });
