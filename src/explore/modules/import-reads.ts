@@ -1,29 +1,37 @@
-/** The first `import()` of a module reads its file asynchronously, so other HTTP requests can run meanwhile. */
-import { currentActivity } from "../runtime/index.ts";
+/** The first `import()` of a module reads its file asynchronously, so other requests can run meanwhile. */
+import { currentActivity, shortWait } from "../runtime/index.ts";
 import type { ModuleCopy } from "./module-copy.ts";
 import type { ModuleRecord } from "./module-record.ts";
 
 export class ImportReads {
-  /** By file: the imports that wait for it, which continue together and in order. Undefined once it has been read. */
+  /** By wait: the imports that share it, which continue together and in order. Undefined once it has ended. */
   readonly state = new Map<string, (() => void)[] | undefined>();
 
-  /** Returns undefined if the import need not wait. Failures that were saved with plain HTTP calls have no such step. */
-  start(from: ModuleRecord, target: ModuleRecord, { status }: ModuleCopy): Promise<void> | undefined {
+  /** Returns undefined if the import need not wait. `isLoading` says that a module's top-level code has not ended. */
+  start(
+    from: ModuleRecord,
+    target: ModuleRecord,
+    { status }: ModuleCopy,
+    isLoading: boolean,
+  ): Promise<void> | undefined {
     const node = currentActivity()?.node;
-    if (!node || from.package !== undefined || from.typeScript?.requiresImports) return undefined;
-    const { file } = target;
-    if (!this.state.has(file)) {
+    if (!node || from.typeScript?.requiresImports) return undefined;
+    // Saved failures expect a task in the application's HTTP requests, unless those are plain calls.
+    const { connections, hosts } = node.network;
+    const isTask = from.package === undefined && !isLoading && connections.size > 0 && !hosts.usesPlainCalls;
+    const key = isTask || this.state.has(target.file) ? target.file : `short ${target.file}`;
+    if (!this.state.has(key)) {
       // The status of a package depends on whether the nodes share it, which must not change their steps.
-      const isNew = target.package !== undefined || (status === "new" && target.kind !== "external");
-      if (!isNew || node.network.connections.size === 0 || node.network.hosts.usesPlainCalls) return undefined;
+      if (target.package === undefined && (status !== "new" || target.kind === "external")) return undefined;
       const callback = () => {
-        for (const resume of this.state.get(file)!) resume();
-        this.state.set(file, undefined);
+        for (const resume of this.state.get(key)!) resume();
+        this.state.set(key, undefined);
       };
-      this.state.set(file, []);
-      node.timers.create({ callback, delay: 0, repeats: false, task: "import" });
+      this.state.set(key, []);
+      if (isTask) node.timers.create({ callback, delay: 0, repeats: false, task: "import" });
+      else shortWait("import", callback, (run) => run());
     }
-    const waiting = this.state.get(file);
+    const waiting = this.state.get(key);
     return waiting && new Promise((resume) => waiting.push(resume));
   }
 }

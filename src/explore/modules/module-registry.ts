@@ -343,9 +343,12 @@ export class ModuleRegistry implements NodeModules {
   #importerOf(record: ModuleRecord, { isNativeModule, usesImporter, syntax }: CompiledFile, copy: ModuleCopy) {
     const honoursMarker = !isNativeModule && !/\.c?js$/.test(record.file);
     const importer = async (specifier: unknown) => {
+      const own = currentActivity()?.node?.process.modules as ModuleRegistry | undefined;
+      // Only one instance evaluates a shared package, so the imports of its top-level code must not wait.
+      const mayWait = own && !(record.package !== undefined && (this.isLoading || own.isLoading));
       await undefined;
       const target = outside(() => this.#graph.resolve(record, String(specifier)));
-      const reading = !this.isLoading && this.#importReads.start(record, target, this.#copyOf(target));
+      const reading = mayWait && own.#importReads.start(record, target, own.#copyOf(target), own.isLoading);
       if (reading) await reading;
       await this.#evaluate(target);
       return this.#namespaceOf(target, honoursMarker);

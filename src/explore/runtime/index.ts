@@ -2,7 +2,7 @@
 
 export type { CallSite } from "../../instrumentation/interception/index.ts";
 export { atSite, NodeError, Restart } from "./errors/node-error.ts";
-export { errorSite, isOwn } from "./errors/source-lines.ts";
+export { callerSite, errorSite, isOwn } from "./errors/source-lines.ts";
 export { noteFileRead, numberedFilesOf } from "./files/file-call.ts";
 export { hookedAddon } from "./globals/native-addons.ts";
 export { type AnyFunction, hookOf, isHook } from "./globals/patches.ts";
@@ -26,6 +26,7 @@ export type { StatementSite } from "./sockets/statement-lines.ts";
 export { type Attempt, attempt, clockReadCount, currentActivity, outsideActivity, restart } from "./step/activity.ts";
 export type { ConnectionAnswer, HandshakeFailure, Route } from "./step/connections.ts";
 export type { NodeModules, NodeProcess } from "./step/node-process.ts";
+export { shortWait } from "./step/short-waits.ts";
 export {
   abandoned,
   type Directory,

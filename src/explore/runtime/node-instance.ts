@@ -239,6 +239,8 @@ export class NodeInstance {
     this.#wasRefused = activity.refusal !== undefined;
     if (activity.refusal) throw activity.refusal;
     if (!drained.ok) throw drained.error;
+    if (activity.importSite?.file)
+      this.#runtime.sharedImport ??= { node: this.#options.name, site: activity.importSite };
     const showReadsClock = this.#show(now);
     // What the step has deferred, such as printing, must not be taken for the next step's work.
     drainMicrotasks();

@@ -1,6 +1,6 @@
 /** Installs the virtual globals for the duration of one search, and restores the real ones however it ends. */
 import { syncBuiltinESMExports } from "node:module";
-import { Inspector, syncImports } from "../../instrumentation/interception/index.ts";
+import { type CallSite, Inspector, syncImports } from "../../instrumentation/interception/index.ts";
 import { ClockTests } from "./clock-tests.ts";
 import { forgetSites } from "./errors/source-lines.ts";
 import { hookFiles } from "./files/file-hooks.ts";
@@ -72,6 +72,8 @@ export class Runtime {
   readonly disk = new DiskSnapshot();
   readonly signalListeners: SignalListeners = new Map();
   readonly clockTests: ClockTests;
+  /** The first `import()` that Node or a test runner has answered, which takes no step. */
+  sharedImport: { readonly node: string; readonly site: CallSite } | undefined;
   /** What a pass assumes about listeners and state that the search does not control. */
   readonly assumptions = new Set<string>();
   /** In milliseconds. Undefined under a debugger. */

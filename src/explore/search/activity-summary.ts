@@ -191,6 +191,8 @@ export class ActivitySummary {
       sites.push({ kind: "signal", owner: who, subject: signal, ...sourceOf(site) });
     for (const { node, site } of runtime.clockTests.repeated.values())
       sites.push({ kind: "clockInStep", owner: node, subject: node, ...sourceOf(site) });
+    const { node, site } = runtime.sharedImport ?? {};
+    if (node && site) sites.push({ kind: "importInStep", owner: node, subject: "import()", ...sourceOf(site) });
     for (const [owner, { omissions }] of servers)
       for (const [kind, subject] of omissions) sites.push({ kind, owner, subject });
     if (this.#leaseStore) sites.push({ kind: "longLease", owner: this.#leaseStore, subject: this.#leaseStore });

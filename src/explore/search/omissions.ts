@@ -23,6 +23,7 @@ export interface OmissionSite {
     | UncomparedEffect
     | "signal"
     | "clockInStep"
+    | "importInStep"
     | "longLease"
     | "longOutage"
     | "downtime"
@@ -52,6 +53,8 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
     `no signal is sent, although ${owner} listens for ${subject}; to test the listener, return it as a method and call that from another node`,
   clockInStep: (_, subject) =>
     `the clock never jumps within a step, although ${subject} reads it twice in one; if something can expire between the readings, read it only once`,
+  importInStep: (owner, subject) =>
+    `nothing else runs in ${owner} during ${subject}; to find races around it, get that file with \`load\``,
   sampledState: (_, subject) =>
     `the nodes share ${subject}, which was compared after only some steps, so a change that is undone can be missed; get the code with \`load\` to give each node its own`,
   sampledCopies: (_, subject) =>

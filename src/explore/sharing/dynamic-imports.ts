@@ -10,6 +10,7 @@ import {
   type AnyFunction,
   type Attempt,
   attempt,
+  callerSite,
   hookOf,
   isCompiledImport,
   isOwn,
@@ -50,8 +51,9 @@ class CompiledImporter {
   #onImport: OnImport | undefined;
 
   constructor(real: AnyFunction) {
-    this.hook = hookOf(real, ({ original }, given) => {
+    this.hook = hookOf(real, ({ activity, original }, given) => {
       const specifier = String(given);
+      if (!isBuiltin(specifier)) activity.importSite ??= outsideActivity(callerSite);
       const result = this.#results.get(specifier);
       if (result)
         return result.ok ? userRealm().Promise.resolve(result.value) : userRealm().Promise.reject(result.error);

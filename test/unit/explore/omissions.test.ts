@@ -79,3 +79,15 @@ test.each([
   });
   expect(omissions).toMatchObject(isNamed ? [{ kind: "clockInStep", source: { file } }] : []);
 });
+
+test("an `import()` is named unless its file comes from `load`", async () => {
+  const file = project({ "app.mjs": 'export const run = () => import("./part.mjs");', "part.mjs": "export {};" });
+  const omissionsOf = async (run) => {
+    const app = ({ db, load }) => run(load).then(() => db.set(1, 1));
+    return (await explore({ stores: { db: new Map() }, nodes: { app } })).omissions;
+  };
+  expect(await omissionsOf(() => import("./checkout.mjs"))).toMatchObject([
+    { kind: "importInStep", source: { file: expect.stringContaining("omissions.test.ts") } },
+  ]);
+  expect(await omissionsOf((load) => load(file).run())).toBeUndefined();
+});

@@ -234,3 +234,20 @@ it.each([
   const nodes = { app: ({ load }) => load(file), a: client, b: client };
   expect(await endsOf({ nodes }, ({ a, b }) => a + b)).toEqual(ends);
 });
+
+it.each([
+  ["await create()", ['"11"', '"12"', '"21"']],
+  ["create()", ['"11"']],
+])("lets calls overlap in a package's `import()`, with `value ??= %s`", async (code, ends) => {
+  const file = project({
+    "main.mjs": `import { loadPart } from "lazy/index.mjs"; let value, count = 0;
+      const create = () => loadPart().then(() => String(++count));
+      export const get = async () => (value ??= ${code});`,
+    "node_modules/lazy/index.mjs": 'import("./eager.mjs"); export const loadPart = () => import("./part.mjs");',
+    "node_modules/lazy/eager.mjs": "export {}",
+    "node_modules/lazy/part.mjs": "export {}",
+  });
+  const client = ({ app }) => app.get();
+  const nodes = { app: ({ load }) => load(file), a: client, b: client };
+  expect(await endsOf({ nodes }, ({ a, b }) => a + b)).toEqual(ends);
+});
