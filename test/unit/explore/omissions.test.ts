@@ -29,9 +29,9 @@ test("with `stalls`, a step that reads the clock twice is named", async () => {
     async function app({ db }) {
       await db.set(
         "times",
-        Array.from({ length: readings }, () => Date.now()),
+        Array.from({ length: readings }, () => performance.now()),
       );
-      await db.set("end", Date.now());
+      await db.set("end", performance.now());
     }
     return (await explore({ stores: { db: new Map() }, nodes: { app }, faults: { late: 1 }, stalls })).omissions;
   };
