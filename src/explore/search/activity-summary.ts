@@ -41,6 +41,7 @@ export class ActivitySummary {
   readonly #outlasted = new Map<string, string>();
   readonly #awaitedHosts = new Set<string>();
   readonly #uncounted: OmissionSite[] = [];
+  #overtakenNode: string | undefined;
   readonly #shortBodies = new Map<string, CallSite | undefined>();
   readonly #statuses = new Set<number>();
   readonly #usedStores = new Set<string>();
@@ -61,7 +62,8 @@ export class ActivitySummary {
     this.#hosts = hosts;
   }
 
-  add({ system, observers, polling, unfinished }: CheckedSystem): void {
+  add({ system, observers, polling, unfinished, hasBoundedWaits }: CheckedSystem): void {
+    if (hasBoundedWaits) this.#overtakenNode ??= system.overtakenNode;
     this.#hasFoldedPolls ||= polling.hasFolded;
     this.#hasSkippedPolls ||= polling.hasSkipped;
     this.#unfinished ??= unfinished;
@@ -195,6 +197,7 @@ export class ActivitySummary {
     if (node && site) sites.push({ kind: "importInStep", owner: node, subject: "import()", ...sourceOf(site) });
     for (const [owner, { omissions }] of servers)
       for (const [kind, subject] of omissions) sites.push({ kind, owner, subject });
+    if (this.#overtakenNode) sites.push({ kind: "slowWait", owner: this.#overtakenNode, subject: this.#overtakenNode });
     if (this.#leaseStore) sites.push({ kind: "longLease", owner: this.#leaseStore, subject: this.#leaseStore });
     for (const [owner, subject] of this.#outlasted) sites.push({ kind: "longOutage", owner, subject });
     for (const host of this.#awaitedHosts) sites.push({ kind: "downtime", owner: host, subject: host });

@@ -226,7 +226,9 @@ export class DelaySearch implements Search {
   #nextOutcome(branch: Branch, firstSlow: number): readonly Branch[] {
     const outcome = branch.outcome + 1;
     if (outcome !== firstSlow) return [{ ...branch, outcome }];
-    return this.#spareDelays(branch) > 0 ? [{ ...branch, outcome, delays: branch.delays + 1 }] : [];
+    // Without a bound, this search stands in for the exhaustive one (see `slow-waits-last.ts`).
+    const isAllowed = Number.isFinite(this.#bound) && this.#spareDelays(branch) > 0;
+    return isAllowed ? [{ ...branch, outcome, delays: branch.delays + 1 }] : [];
   }
 
   #spareDelays({ order, delays }: Pick<Branch, "order" | "delays">): number {

@@ -23,12 +23,14 @@ export class ExhaustiveSearch implements Search {
   readonly #target: Row;
   readonly #stateLimit: StateLimit;
   readonly #maxDepth: number;
+  readonly #takesSlowWaits: boolean;
   #runsAhead = true;
 
-  constructor(checked: CheckedSystem, settings: Settings) {
+  constructor(checked: CheckedSystem, settings: Settings, takesSlowWaits = false) {
     const { system } = checked;
     this.#checked = checked;
     this.#settings = settings;
+    this.#takesSlowWaits = takesSlowWaits;
     this.#row = checked.initialRow();
     this.#target = system.newRow();
     this.#rows = new VisitedRows(system.width);
@@ -73,7 +75,8 @@ export class ExhaustiveSearch implements Search {
   #apply(move: NodeMove, index: number): void {
     const checked = this.#checked;
     const { serverRequests } = checked.system;
-    const branches = checked.apply(this.#row, move, 0, this.#target);
+    const outcomes = checked.apply(this.#row, move, 0, this.#target);
+    const branches = outcomes - (this.#takesSlowWaits ? 0 : checked.system.lastSlowCount);
     // A model follows the whole row, so its steps have no shortcuts.
     if (branches === 1 && !this.#settings.as) checked.system.addShortcut(this.#row, move, this.#target);
     this.#rows.add(this.#target, index);

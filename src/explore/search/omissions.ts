@@ -14,6 +14,8 @@ import { formatCount } from "./findings.ts";
 /** The kinds that only `operations` has. */
 type UncomparedEffect = "fileWrite" | "standInCall" | "storeWithoutData" | "harmlessEffect" | "repeatedEffect";
 
+import { delaysOption } from "./findings.ts";
+
 /** A place at which the code touches something that the search leaves out. */
 export interface OmissionSite {
   readonly kind:
@@ -24,6 +26,7 @@ export interface OmissionSite {
     | "signal"
     | "clockInStep"
     | "importInStep"
+    | "slowWait"
     | "longLease"
     | "longOutage"
     | "downtime"
@@ -87,6 +90,8 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
     faults.late
       ? `a slow call outlasts a time in ${subject} by at most ${formatCount(maxPause)} ms, and may not reach one that is far ahead; if a lease lasts longer, add its length to \`stalls\``
       : undefined,
+  slowWait: (_, subject, settings) =>
+    `the short waits of ${subject}, such as connecting or reading a body, were overtaken only in schedules with 1 delay; ${delaysOption(settings, 2)} tries more`,
   longOutage: (owner, subject, { refusals }) =>
     `an outage of ${owner} ends before ${subject} gives up connecting; raise \`refusals\` from ${refusals} for longer ones`,
   loading: (owner, subject, { faults }) =>

@@ -37,6 +37,7 @@ import {
 import { LongPolling } from "./long-polling.ts";
 import { RandomRuns } from "./random-runs.ts";
 import { Replay } from "./replay.ts";
+import { SlowWaitsLast } from "./slow-waits-last.ts";
 
 export interface AttemptInput {
   readonly settings: Settings;
@@ -169,7 +170,8 @@ export class SearchAttempt {
           ? new DelaysFirst(this.#reduced, settings, plan, seconds)
           : new ExhaustiveSearch(this.#reduced, settings);
       const polling = new LongPolling(this.#reduced, settings);
-      this.search = mode === "bounded" ? search : new BudgetedSearch(search, polling, settings, nextSystem, seconds);
+      const budgeted = new BudgetedSearch(search, polling, settings, nextSystem, seconds);
+      this.search = mode === "bounded" ? search : new SlowWaitsLast(budgeted, this.#reduced, settings);
     }
     const finding = yield* this.search.run();
     this.#reduced?.system.reductions.verify();

@@ -21,6 +21,8 @@ export class CheckedSystem {
   readonly plan: SearchPlan;
   /** What the searches have seen of idle polls, and what they have left out (see `idle-rounds.ts`). */
   readonly polling = { mostIdleRounds: 0, hasFolded: false, hasSkipped: false, hasSkippedUserPolls: false };
+  /** Whether an exhaustive search has tried slow waits only with a bound on delays. */
+  hasBoundedWaits = false;
   /** The first failure of `atEnd` in a row that `until` has cut. */
   unfinished: Failure | undefined;
   readonly observers: readonly Observer<unknown>[];

@@ -94,6 +94,8 @@ export class System {
   lastStep: NodeStep | undefined;
   /** How many outcomes of that move have a slow wait. They follow the others. */
   lastSlowCount = 0;
+  /** The first node that could get another input during a short wait. */
+  overtakenNode: string | undefined;
   /** The store's step in the last move that `apply` made, if a call reached a store. */
   lastStoreStep: StoreStep | undefined;
   /** The kinds of moves that were made, and the errors of stores that look like bugs. */
@@ -468,6 +470,7 @@ export class System {
         : undefined;
     this.#takeStep(node, steps[branch] ?? node.slowStepOf(value, move, now, slow![branch - steps.length]!), target);
     this.lastSlowCount = slow?.length ?? 0;
+    if (this.lastSlowCount > 0) this.overtakenNode ??= node.name;
     return steps.length + this.lastSlowCount;
   }
 

@@ -170,7 +170,8 @@ export class Run {
     if (this.#endedEarly.has(arrival)) return true;
     const wanted = withoutSlowWait(arrival).replace(/ with random [-+e\d., ]+$/, "");
     const move = this.moves.find((one) => this.labelOf(one) === wanted) ?? this.#skipLabelled(label);
-    if (!move || !this.#takeIf(move, () => this.#fullLabelOf(move) === arrival)) return false;
+    if (!move || !this.#takeIf(move, () => this.#fullLabelOf(move) === arrival, withoutSlowWait(label) !== label))
+      return false;
     if (!isPause(label)) this.skipPauses(move);
     else if (!this.steps.at(-1)!.storeStep?.isBlocked) this.#endedEarly.add(arrival);
     return true;
@@ -183,8 +184,10 @@ export class Run {
 
   /** Takes a move that leads to this row. */
   takeTo(wanted: Row): void {
-    for (const move of this.moves)
-      if (this.#takeIf(move, (target) => target.every((value, at) => value === wanted[at]))) return;
+    const isWanted = (target: Row) => target.every((value, at) => value === wanted[at]);
+    // The search may not have run the outcomes with a slow wait.
+    for (const maySlow of [false, true])
+      for (const move of this.moves) if (this.#takeIf(move, isWanted, maySlow)) return;
     assert(false, "no move leads to the next row of a path");
   }
 
@@ -254,10 +257,10 @@ export class Run {
     return this.labelOf(move) + randomSuffix(lastStep) + slowWaitSuffix(lastStep?.slowWait);
   }
 
-  #takeIf(move: NodeMove, isWanted: (target: Row) => boolean): boolean {
+  #takeIf(move: NodeMove, isWanted: (target: Row) => boolean, maySlow: boolean): boolean {
     const target = this.#system.newRow();
     for (let branch = 0, branches = 1; branch < branches; branch++) {
-      branches = this.checked.apply(this.row, move, branch, target);
+      branches = this.checked.apply(this.row, move, branch, target) - (maySlow ? 0 : this.#system.lastSlowCount);
       if (!isWanted(target)) continue;
       this.#record(move, target);
       return true;

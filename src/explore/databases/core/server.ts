@@ -33,6 +33,8 @@ export interface Framer {
   readonly settings: string;
   /** What a restarting server sends on an open connection, and on a new one while it stops or starts. */
   readonly lastMessages: Readonly<Partial<Record<"open" | "stopping" | "starting", string>>>;
+  /** Whether clients show their users that they have connected before the handshake is over. */
+  readonly showsHandshake: boolean;
   /** Undefined if the first request is incomplete. */
   next(bytes: string): Frame | undefined;
 }

@@ -23,6 +23,7 @@ const lastMessages = {
 };
 
 class PostgresFramer implements Framer {
+  readonly showsHandshake = false;
   /** The parameters of the startup message. */
   settings = "";
   readonly lastMessages = lastMessages;

@@ -14,6 +14,7 @@ export interface Greeting {
 const endsTransaction = (words: Words): boolean => /^(?:EXEC|DISCARD)$/.test(nameOf(words));
 
 class RedisFramer implements Framer {
+  readonly showsHandshake = true;
   readonly lastMessages = {};
   readonly #greeting: Greeting;
   readonly #noteUnchecked: (bytes: string) => void;

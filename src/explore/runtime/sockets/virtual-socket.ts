@@ -189,12 +189,14 @@ class VirtualSocket {
       const slot: Slot = { bytes: frame.reply };
       this.#slots.push(slot, ...(frame.ends ? [{ bytes: null }] : []));
       if (frame.ends) this.#state = "ending";
-      if (frame.reply !== undefined) this.#deliverAfterWait(frame.ends ? "closing" : "handshake", realNextTick);
-      else
+      if (frame.reply === undefined)
         this.#await(
           this.#connection.call("send", [this.#framer.settings, bytes], this.#site),
           (answer) => (slot.bytes = answer),
         );
+      else if (frame.ends) this.#deliverAfterWait("closing", realNextTick);
+      else if (this.#framer.showsHandshake) this.#deliverAfterWait("handshake", realNextTick);
+      else realNextTick(() => this.#deliver());
     }
   }
 
