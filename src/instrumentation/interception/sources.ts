@@ -142,6 +142,9 @@ export function currentSources(realm: typeof globalThis = globalThis): readonly 
     randomFillSync: (readings, [target, ...range]) => filled(target, readings, ...(range as [number?, number?])),
     randomFill: nothing,
   });
+  const randomBytes = sources.find(({ name }) => name === "crypto.randomBytes");
+  for (const key of ["pseudoRandomBytes", "prng", "rng"])
+    if (randomBytes && key in randomBytes.owner) sources.push({ ...randomBytes, key });
   const timers = { setTimeout: handle, setInterval: handle, setImmediate: handle };
   add("timer", realm, "", { ...timers, queueMicrotask: nothing });
   add("timer", builtin("node:timers"), "", timers);
