@@ -13,7 +13,7 @@ import { runInThisContext } from "node:vm";
 import { cached } from "../../base/support/index.ts";
 import { packageOf } from "../../instrumentation/interception/index.ts";
 import { assignedGlobals, Syntax } from "../../instrumentation/javascript/index.ts";
-import { attempt, userRealm } from "../runtime/index.ts";
+import { attempt, urlOfCopy, userRealm } from "../runtime/index.ts";
 import { defaultVariable, importVariable, ModuleSyntax } from "./module-syntax.ts";
 
 export type Factory = (this: unknown, ...given: unknown[]) => unknown;
@@ -115,7 +115,7 @@ export class CompiledFile {
       () => {
         const code = `${head}${codeMarker}${rest()}`;
         // The query keeps a test runner from applying the source map of its own copy of the file.
-        const url = `${pathToFileURL(this.#file).href}?node`;
+        const url = urlOfCopy(pathToFileURL(this.#file).href);
         if (realm !== globalThis) return realm.eval(`${code}\n//# sourceURL=${url}`);
         return runInThisContext(code, { filename: packageOf(this.#file) === undefined ? url : this.#file });
       },

@@ -27,6 +27,7 @@ export { type Attempt, attempt, clockReadCount, currentActivity, outsideActivity
 export type { ConnectionAnswer, HandshakeFailure, Route } from "./step/connections.ts";
 export type { NodeModules, NodeProcess } from "./step/node-process.ts";
 export { shortWait } from "./step/short-waits.ts";
+export { strayRefusal, urlOfCopy } from "./step/owners.ts";
 export {
   abandoned,
   type Directory,

@@ -88,7 +88,6 @@ export class NodeInstance {
   #code: NodeCode;
   #result: unknown;
   #hasServed = false;
-  #wasRefused = false;
   #shown: Encoded | undefined;
   #effects: NodeEffect[] = [];
   #recorded: readonly NodeEffect[] | undefined;
@@ -236,7 +235,6 @@ export class NodeInstance {
     const drained = attempt(drainMicrotasks);
     this.#services.network.flush();
     activity.end();
-    this.#wasRefused = activity.refusal !== undefined;
     if (activity.refusal) throw activity.refusal;
     if (!drained.ok) throw drained.error;
     if (activity.importSite?.file)
@@ -384,8 +382,6 @@ export class NodeInstance {
     site?: CallSite,
     onPart?: PartListener,
   ): Promise<unknown> {
-    // Native work that was refused may still complete. Its callback must not end the process with an exception.
-    if (this.#wasRefused && !currentActivity()) return new Promise(() => {});
     this.#running();
     const isFunction = (value: unknown) => typeof value === "function";
     const isCallback = given.some(isFunction) && this.#options.directory?.memberOf(target, method) !== undefined;

@@ -2,6 +2,7 @@
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import { builtinModules } from "node:module";
+import { isGuard } from "./globals/exits.ts";
 import { isParserPool } from "./http/parsers.ts";
 
 /** Properties that identify `expect`, `vi` and `jest`, mock functions, a test's context, and Chai's `assert`. */
@@ -25,5 +26,6 @@ export function platformFilter(): (value: object) => boolean {
     value instanceof AsyncLocalStorage ||
     isNodeTestContext(value) ||
     isParserPool(value) ||
+    isGuard(value) ||
     toolMarkers.some((marker) => Object.hasOwn(value, marker));
 }

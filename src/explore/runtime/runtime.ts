@@ -7,6 +7,8 @@ import { hookFiles } from "./files/file-hooks.ts";
 import { AddonThread } from "./globals/addon-thread.ts";
 import { createResourceHook, hookPlatformListeners } from "./globals/async-resources.ts";
 import { CryptoThread } from "./globals/crypto-thread.ts";
+import { guardExits } from "./globals/exits.ts";
+import { hookListeners, isQueue, type Queue, watchingQueues } from "./globals/left-callbacks.ts";
 import { hookAddons } from "./globals/native-addons.ts";
 import { hookOutput } from "./globals/output.ts";
 import { watchOutsidePromises } from "./globals/outside-promises.ts";
@@ -29,6 +31,7 @@ import { hookTlsClients } from "./sockets/tls-clients.ts";
 import { hookSockets } from "./sockets/virtual-socket.ts";
 import { Activity, type Attempt, attempt, currentActivity, outsideActivity, setActivity } from "./step/activity.ts";
 import { DiskSnapshot } from "./step/disk-snapshot.ts";
+import { beginOwners, endOwners } from "./step/owners.ts";
 import { RandomStream } from "./step/random-stream.ts";
 import { runTurn, terminatedTurn } from "./turn.ts";
 import { copiedClasses } from "./values/classes.ts";
@@ -86,6 +89,8 @@ export class Runtime {
   readonly #scopes: OuterScope[] = [];
   readonly #packageScopes: OuterScope[] = [];
   #patches: Patches | undefined;
+  /** The arrays and sets that nodes can reach outside themselves. */
+  #queues: readonly Queue[] = [];
   #stopWatchingPromises: (() => void) | undefined;
 
   constructor({ turnTimeout, hasStalls = false }: RuntimeOptions) {
@@ -94,6 +99,8 @@ export class Runtime {
     this.turnTimeout = isDebugged ? undefined : (turnTimeout ?? 10_000);
     forgetSites();
     copiedClasses.clear();
+    guardExits();
+    beginOwners();
     setStartTime(epoch);
     setUserRealm(globalThis);
   }
@@ -135,7 +142,7 @@ export class Runtime {
 
   /** Runs synchronous work in which nodes can take steps. It must be short: a turn that takes too long is terminated. */
   turn<Result>(work: () => Result): Promise<Result> {
-    return runTurn(work, this.turnTimeout);
+    return runTurn(() => watchingQueues(this.#queues, work), this.turnTimeout);
   }
 
   /** Calls synchronous user code at a virtual time. Returns what it throws, but throws a `NodeError` for timers and I/O. */
@@ -157,6 +164,7 @@ export class Runtime {
 
   close(): void {
     setActivity(undefined);
+    endOwners();
     this.#uninstall();
     this.#crypto.close();
     this.#addons.close();
@@ -172,7 +180,9 @@ export class Runtime {
     hookHttpClients(patches);
     hookFiles(patches, this.disk);
     hookRealIo(patches);
-    hookPlatformListeners(patches, this.assumptions);
+    const isShared = (value: unknown) => this.#scopes.some((scope) => scope.reaches(value));
+    hookListeners(patches, isShared);
+    hookPlatformListeners(patches, this.assumptions, isShared);
     hookThreadPool(patches, this.#crypto);
     hookAddons(patches, this.#addons);
     // Jest copies some globals into its context on first use, which must happen before they are hooked here.
@@ -188,9 +198,9 @@ export class Runtime {
     for (const scope of this.#scopes)
       scope.hookCaptured(patches, { ...readingSubstitutes, ...work, fetch: virtualFetch });
     this.#resources.enable();
-    this.#stopWatchingPromises = watchOutsidePromises(
-      this.#scopes.flatMap(({ reachable }) => [...reachable.references.keys()]),
-    );
+    const shared = this.#scopes.flatMap(({ reachable }) => [...reachable.references.keys()]);
+    this.#queues = shared.filter(isQueue);
+    this.#stopWatchingPromises = watchOutsidePromises(shared);
   }
 
   #uninstall(): void {

@@ -12,6 +12,7 @@ import {
   Restart,
   type Runtime,
   setStartTime,
+  strayRefusal,
   testNodeInternals,
   withRuntime,
 } from "../runtime/index.ts";
@@ -87,6 +88,11 @@ class Exploration {
 
   async run(): Promise<Explored> {
     const verdict = await this.#decide(this.#input.createRunner())
+      .then((found) => {
+        const refusal = strayRefusal();
+        if (refusal && found.verdict !== "error") throw refusal;
+        return found;
+      })
       .catch((problem: unknown): Verdict => {
         if (!isUnexplorable(problem)) throw problem;
         return { verdict: "error", message: problem.message, ...sourceOf(problem.site), steps: [] };

@@ -12,10 +12,13 @@ export interface CallSite {
 const maxFrames = 30;
 
 /** The stack above `hook`, without formatting it. */
-export function framesAbove(hook: (...given: never[]) => unknown): readonly NodeJS.CallSite[] {
+export function framesAbove(
+  hook: (...given: never[]) => unknown,
+  limit: number = maxFrames,
+): readonly NodeJS.CallSite[] {
   const { prepareStackTrace, stackTraceLimit } = Error;
   Error.prepareStackTrace = (_error, frames) => frames;
-  Error.stackTraceLimit = maxFrames;
+  Error.stackTraceLimit = limit;
   const holder: { stack?: unknown } = {};
   Error.captureStackTrace(holder, hook);
   const { stack } = holder;

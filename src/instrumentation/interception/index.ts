@@ -22,12 +22,14 @@ export {
 export {
   bindingOf,
   destinationOf,
+  type IoFunction,
   ioFunctions,
   isSourceRead,
   isStandardOutput,
   methodsOf,
   usesFiles,
   withoutDeprecation,
+  writesToSocket,
 } from "./io-functions.ts";
 export { hidesState, isModule, isRequire } from "./object-kinds.ts";
 export { PropertyPatches } from "./property-patches.ts";

@@ -13,6 +13,7 @@ export interface IoFunction {
 }
 
 export const usesFiles = "uses the file system";
+export const writesToSocket = "writes to a socket";
 
 const synchronousLoader =
   /^node:assert$|^node:internal\/(?:modules\/cjs|source_map|assert|errors)\/|[\\/](?:jest-runtime|source-map-support|jiti)[\\/.]|[\\/]@jest[\\/]transform/;
@@ -76,7 +77,7 @@ function listIoFunctions(): readonly IoFunction[] {
 
   const net = builtin("node:net");
   add(net?.Socket.prototype, ["connect"], "opens a network connection");
-  add(net?.Socket.prototype, ["_write", "_writev"], "writes to a socket");
+  add(net?.Socket.prototype, ["_write", "_writev"], writesToSocket);
   add(net?.Server.prototype, ["listen"], "listens on a port");
   add(builtin("node:dgram")?.Socket.prototype, ["bind", "connect", "send"], "uses a UDP socket");
   const names = bindingOf("cares_wrap");

@@ -8,6 +8,7 @@ import { callerSite, callingPackages, currentFrames } from "../errors/source-lin
 import { type Activity, currentActivity, type NodeServices, outsideActivity } from "../step/activity.ts";
 import { standInAdvice } from "../step/stand-in-advice.ts";
 import { immediate } from "../step/steps.ts";
+import { ownListener } from "./left-callbacks.ts";
 import type { Patches } from "./patches.ts";
 import { fileBinding, noteImport, refuseIo } from "./real-io.ts";
 import { adopted } from "./timers.ts";
@@ -80,9 +81,11 @@ function init(_id: number, type: string, _trigger: number, resource: object): vo
   else if (/^(?:SCRYPT|PBKDF2|ARGON2|DERIVEBITS|HASH|CIPHER|SIGN|VERIFY|KEY\w+|\w+PRIME)REQUEST$/.test(type))
     // Only a job that runs in the thread pool gets a callback, after it has been announced.
     Object.defineProperty(resource, "ondone", {
-      get: () => () => {},
-      set: () =>
-        activity.refuse("io", "calls a function of `crypto` that was kept before the search", keptFunctionAdvice),
+      configurable: true,
+      set(value) {
+        activity.refuse("io", "calls a function of `crypto` that was kept before the search", keptFunctionAdvice);
+        Object.defineProperty(resource, "ondone", { value });
+      },
     });
   // An `AsyncResource` only carries a context: JavaScript decides when its callbacks run.
   else if (!(resource instanceof AsyncResource) && !controlledResources.has(type)) noteNativeWork(activity, type);
@@ -101,13 +104,19 @@ function noteNativeWork(activity: Activity, type: string): void {
 }
 
 /** Handles the listeners that Node itself would call, outside any step. */
-export function hookPlatformListeners(patches: Patches, assumptions: Set<string>): void {
+export function hookPlatformListeners(
+  patches: Patches,
+  assumptions: Set<string>,
+  isShared: (value: unknown) => boolean,
+): void {
   const refusal = (activity: Activity, what: string): Error =>
     activity.refuse("io", what, `The search cannot control when Node calls the listener. ${standInAdvice(activity)}`);
   const { MessagePort } = process.getBuiltinModule("node:worker_threads");
-  patches.hook(MessagePort.prototype, "addEventListener", ({ activity, original }, event: unknown) => {
-    if (event === "close") throw refusal(activity, "listens for the `close` event of a `MessagePort`");
-    return original();
+  patches.hook(EventTarget.prototype, "addEventListener", ({ activity, self, original }, event: unknown, listener) => {
+    if (event === "close" && self instanceof MessagePort)
+      throw refusal(activity, "listens for the `close` event of a `MessagePort`");
+    original();
+    if (isShared(self)) ownListener(self as object, event, listener, activity.owner);
   });
   const { PerformanceObserver } = process.getBuiltinModule("node:perf_hooks");
   patches.hook(PerformanceObserver.prototype, "observe", ({ activity }, options?: Record<string, unknown>) => {

@@ -1,5 +1,11 @@
 /** Refuses real I/O before it happens, and says what to do instead. Files are handled in the folder `files`. */
-import { bindingOf, hasFrame, ioFunctions, usesFiles } from "../../../instrumentation/interception/index.ts";
+import {
+  bindingOf,
+  hasFrame,
+  ioFunctions,
+  usesFiles,
+  writesToSocket,
+} from "../../../instrumentation/interception/index.ts";
 import type { NodeError } from "../errors/node-error.ts";
 import { callerSite, callingPackages, currentFrames } from "../errors/source-lines.ts";
 import { type Activity, outsideActivity } from "../step/activity.ts";
@@ -64,7 +70,11 @@ const ioKinds: Readonly<Record<string, IoKind>> = {
   },
 };
 
+const outsideSocketAdvice =
+  "The connection was opened outside the search. Create the client inside the node, or get its module with the node's `load`.";
+
 function adviceFor(activity: Activity, what: string, frames: readonly NodeJS.CallSite[]): string {
+  if (what === writesToSocket) return outsideSocketAdvice;
   const general = standInAdvice(activity, frames, ioKinds[what]?.builtin);
   if (!activity.node?.targets.length) return general;
   if (what === "listens on a port")
@@ -128,5 +138,7 @@ export function hookRealIo(patches: Patches): void {
   patches.hookAll(process, { dlopen });
   patches.hookAll(process.getBuiltinModule("node:child_process"), { execFile });
   patches.hookAll(process.getBuiltinModule("node:module"), { register });
-  for (const { owner, key, what } of ioFunctions()) if (what !== usesFiles) patches.hook(owner, key, refusing(what));
+  // `exits.ts` refuses a write to a socket.
+  for (const { owner, key, what } of ioFunctions())
+    if (what !== usesFiles && what !== writesToSocket) patches.hook(owner, key, refusing(what));
 }

@@ -5,6 +5,7 @@ import { callerSite } from "../errors/source-lines.ts";
 import type { NodeConnections } from "./connections.ts";
 import type { Network } from "./network.ts";
 import type { NodeProcess } from "./node-process.ts";
+import { enterOwner, type Owner, ownerNamed } from "./owners.ts";
 import type { RandomStream } from "./random-stream.ts";
 import type { ShortWaits } from "./short-waits.ts";
 import type { PartListener, ThrowOrigin } from "./steps.ts";
@@ -42,16 +43,22 @@ export const clockReadCount = (): number => allClockReads;
 export const currentActivity = (): Activity | undefined => current;
 
 export function setActivity(activity: Activity | undefined): void {
+  enterOwner(activity?.owner);
   current = activity;
 }
 
 let suspended: Activity | undefined;
 
+/** Whether an activity is running, or has called `outsideActivity`. */
+export const isInActivity = (): boolean => (current ?? suspended) !== undefined;
+
 /** Runs Lockstep's own code, or that of a tool, with the real globals. */
 export function outsideActivity<Result>(run: () => Result): Result {
   const [outer, earlier] = [current, suspended];
   [current, suspended] = [undefined, outer ?? earlier];
+  const owner = enterOwner(undefined);
   const result = attempt(run);
+  enterOwner(owner);
   [current, suspended] = [outer, earlier];
   if (!result.ok) throw result.error;
   return result.value;
@@ -84,6 +91,7 @@ export function attempt<Value>(run: () => Value): Attempt<Value> {
 export class Activity {
   /** The subject of error messages, such as `node shop`. */
   readonly who: string;
+  readonly owner: Owner;
   stream: RandomStream;
   readonly node: NodeServices | undefined;
   readonly #now: number;
@@ -113,6 +121,7 @@ export class Activity {
 
   constructor(who: string, now: number, stream: RandomStream, node?: NodeServices) {
     this.who = who;
+    this.owner = ownerNamed(who);
     this.#now = now;
     this.stream = stream;
     this.node = node;
@@ -170,6 +179,7 @@ export class Activity {
   /** Restores the real globals, and does what was deferred. */
   end(): void {
     current = undefined;
+    enterOwner(undefined);
     this.node?.process.leave();
     for (const run of this.deferred.splice(0)) run();
   }

@@ -1,0 +1,69 @@
+/** No code of a node reaches a real socket, process or file, whatever resumes it, during its search or after it. */
+import { spawnSync } from "node:child_process";
+import { EventEmitter, once } from "node:events";
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, it } from "vitest";
+import { Log, outcomeOf, sleep } from "../../unit/explore/outcomes.ts";
+import { project } from "../../unit/explore/project.ts";
+
+const temporaryFolder = () => dirname(project({ "empty.txt": "" }));
+
+it("stops every source at every exit, and lets the test's own code through", () => {
+  const folder = temporaryFolder();
+  const words = ["--expose-gc", join(import.meta.dirname, "escapes-process.mjs"), folder];
+  const { status, stderr } = spawnSync(process.execPath, words, { encoding: "utf8", timeout: 120_000 });
+  expect(stderr).not.toMatch(/^\s+at /m);
+  expect(status).toBe(0);
+  const { exits, tried, arrived, outcomes, warnings } = JSON.parse(readFileSync(join(folder, "result.json"), "utf8"));
+  const tagsOf = (prefix: string) => exits.map((exit) => `tag-${prefix}-${exit}-end`);
+
+  // A known limit: only the stack shows the owner of a copy's function, and a kept `send` takes effect in a later tick.
+  const escaped = arrived.filter((tag) => !/^tag-copy-\w+-keptSend/.test(tag));
+  expect(escaped.sort()).toEqual(tagsOf("test-after").sort());
+  for (const [prefix, outcome] of Object.entries(outcomes)) {
+    const neverRuns = /^(?:exit|collector)-/.test(prefix);
+    expect(tried.filter((tag) => tag.startsWith(`tag-${prefix}-`))).toEqual(neverRuns ? [] : tagsOf(prefix));
+    // A port delivers its message after the verdict.
+    if (/^(?:emitter|once|signal|array|jobs|resolver|copy)-during/.test(prefix))
+      expect(outcome).toMatch(/opens a network connection at \S+escapes-process.mjs:\d+ outside its steps/);
+  }
+  expect(warnings.join("\n")).toMatch(/node app writes to the disk at \S+ after its search has ended/);
+});
+
+it("leaves a node's listeners removable, and a test runner's console working", async () => {
+  const emitter = new EventEmitter();
+  const file = join(temporaryFolder(), "written");
+  const app = () => {
+    const removed = () => {};
+    emitter.on("removed", removed).off("removed", removed).once("removed", removed).off("removed", removed);
+    emitter.once("removed", removed).emit("removed");
+    emitter.once("go", async () => {
+      console.log("printed by a node after its search");
+      await sleep(1);
+      process.getBuiltinModule("node:fs").writeFileSync(file, "");
+    });
+  };
+  await outcomeOf({ stores: { log: new Log() }, nodes: { app } });
+  expect(emitter.listenerCount("removed")).toBe(0);
+  const warned = once(process, "warning");
+  emitter.emit("go");
+  expect((await warned)[0].message).toContain("node app writes to the disk");
+  expect(existsSync(file)).toBe(false);
+});
+
+it("refuses a pool that was connected outside the search, whose server keeps its data", () => {
+  const main = project({
+    "main.mjs": `import { createRequire } from "node:module";
+      import { explore, postgres } from ${JSON.stringify(join(process.cwd(), "dist/index.js"))};
+      const pg = createRequire(${JSON.stringify(join(process.cwd(), "test/clients/package.json"))})("pg");
+      const { url } = await postgres({ setup: "create table customer as select 1" });
+      const pool = new pg.Pool({ connectionString: url, allowExitOnIdle: true });
+      await pool.query("select 1");
+      await explore({ nodes: { app: () => pool.query("delete from customer") } }).catch((error) => console.log(error.message));
+      console.log("rows", (await pool.query("select * from customer")).rowCount);`,
+  });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [main], { encoding: "utf8", timeout: 120_000 });
+  expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
+  expect(stdout.replace(/\s+/g, " ")).toMatch(/writes to a socket.*opened outside the search.*rows 1/);
+});
