@@ -1,6 +1,7 @@
 /** Asynchronous work in native code is a step of the search, or is refused. It never runs unnoticed. */
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { once } from "node:events";
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -65,6 +66,15 @@ it.each([
 ])("refuses work in the background: %s", async (message, start) => {
   const app = ({ load, log }) => void start(load(addonFile).addon, () => log.add("done"));
   expect((await outcomeOf(withLog(app))).message).toContain(message);
+});
+
+it("keeps the callback of refused work from the disk", async () => {
+  const file = join(folder, "written");
+  const warned = once(process, "warning");
+  const app = ({ load }) => new (load(addonFile).addon.Calculator)().square(1, () => writeFileSync(file, ""));
+  expect((await outcomeOf(withLog(app))).verdict).toBe("error");
+  expect((await warned)[0].message).toContain("node app writes to the disk");
+  expect(existsSync(file)).toBe(false);
 });
 
 const { compile, instantiate } = WebAssembly;

@@ -6,6 +6,7 @@
 import { type AsyncHook, AsyncResource, createHook } from "node:async_hooks";
 import { callerSite, callingPackages, currentFrames } from "../errors/source-lines.ts";
 import { type Activity, currentActivity, type NodeServices, outsideActivity } from "../step/activity.ts";
+import { ownNativeWork } from "../step/owners.ts";
 import { standInAdvice } from "../step/stand-in-advice.ts";
 import { immediate } from "../step/steps.ts";
 import { ownListener } from "./left-callbacks.ts";
@@ -61,7 +62,7 @@ const unknownWorkAdvice =
 export const createResourceHook = (): AsyncHook => createHook({ init });
 
 /** An exception here would end the process, so a refusal is only recorded. */
-function init(_id: number, type: string, _trigger: number, resource: object): void {
+function init(id: number, type: string, _trigger: number, resource: object): void {
   const activity = currentActivity();
   if (!activity) return;
   if (type === "PROMISE" || type === "TickObject" || type === "Microtask") {
@@ -88,19 +89,21 @@ function init(_id: number, type: string, _trigger: number, resource: object): vo
       },
     });
   // An `AsyncResource` only carries a context: JavaScript decides when its callbacks run.
-  else if (!(resource instanceof AsyncResource) && !controlledResources.has(type)) noteNativeWork(activity, type);
+  else if (!(resource instanceof AsyncResource) && !controlledResources.has(type)) noteNativeWork(activity, type, id);
 }
 
-function noteNativeWork(activity: Activity, type: string): void {
+function noteNativeWork(activity: Activity, type: string, id: number): void {
   const what = nativeResources.find(([pattern]) => pattern.test(type))?.[1];
   if (what) refuseIo(activity, what);
   else if (activity.onNativeWork) activity.onNativeWork();
-  else
+  else {
+    ownNativeWork(id, activity.owner);
     activity.refuse(
       "io",
       `starts the asynchronous work \`${type}\``,
       `${unknownWorkAdvice} ${standInAdvice(activity)}`,
     );
+  }
 }
 
 /** Handles the listeners that Node itself would call, outside any step. */

@@ -56,9 +56,10 @@ export const isInActivity = (): boolean => (current ?? suspended) !== undefined;
 export function outsideActivity<Result>(run: () => Result): Result {
   const [outer, earlier] = [current, suspended];
   [current, suspended] = [undefined, outer ?? earlier];
-  const owner = enterOwner(undefined);
+  // Stray code keeps its owner.
+  const owner = outer && enterOwner(undefined);
   const result = attempt(run);
-  enterOwner(owner);
+  if (outer) enterOwner(owner);
   [current, suspended] = [outer, earlier];
   if (!result.ok) throw result.error;
   return result.value;

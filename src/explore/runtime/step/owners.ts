@@ -2,7 +2,7 @@
  * Tracks which node, store or check the running code belongs to, also outside a step and after its search. Code that runs
  * there is *stray*: something that the search does not control has resumed it.
  */
-import { AsyncLocalStorage } from "node:async_hooks";
+import { AsyncLocalStorage, createHook } from "node:async_hooks";
 import { cached } from "../../../base/support/index.ts";
 import { fileOf, framesAbove } from "../../../instrumentation/interception/index.ts";
 import { atSite, NodeError } from "../errors/node-error.ts";
@@ -48,6 +48,15 @@ export function enterOwner(owner: Owner | undefined): Owner | undefined {
   const previous = context.getStore();
   if (owner !== previous) context.enterWith(owner);
   return previous;
+}
+
+const nativeOwners = new Map<number, Owner>();
+const nativeHook = createHook({ before: (id) => nativeOwners.has(id) && enterOwner(nativeOwners.get(id)) });
+
+/** Keeps the owner for the callbacks of an add-on's async resource, to which Node 26 passes no context. */
+export function ownNativeWork(asyncId: number, owner: Owner): void {
+  nativeOwners.set(asyncId, owner);
+  nativeHook.enable();
 }
 
 /** Ends the URL of a node's copy of one of the user's modules. */
