@@ -72,6 +72,7 @@ export class Runtime {
   readonly yieldToEventLoop = yieldToEventLoop;
   readonly realNow = realNow;
   readonly hosts = new HttpHosts();
+  readonly addons = new AddonThread();
   readonly disk = new DiskSnapshot();
   readonly signalListeners: SignalListeners = new Map();
   readonly clockTests: ClockTests;
@@ -83,7 +84,6 @@ export class Runtime {
   readonly turnTimeout: number | undefined;
   readonly #resources = createResourceHook();
   readonly #crypto = new CryptoThread();
-  readonly #addons = new AddonThread();
   readonly #realms = new Set<Realm>([globalThis]);
   readonly #prepared = new WeakSet<object>();
   readonly #scopes: OuterScope[] = [];
@@ -167,7 +167,7 @@ export class Runtime {
     endOwners();
     this.#uninstall();
     this.#crypto.close();
-    this.#addons.close();
+    this.addons.close();
     this.inspector?.close();
   }
 
@@ -184,7 +184,7 @@ export class Runtime {
     hookListeners(patches, isShared);
     hookPlatformListeners(patches, this.assumptions, isShared);
     hookThreadPool(patches, this.#crypto);
-    hookAddons(patches, this.#addons);
+    hookAddons(patches, this.addons);
     // Jest copies some globals into its context on first use, which must happen before they are hooked here.
     for (const realm of [...this.#realms].reverse()) {
       hookResourceUsage(patches, realm);

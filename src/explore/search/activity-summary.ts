@@ -195,6 +195,8 @@ export class ActivitySummary {
       sites.push({ kind: "clockInStep", owner: node, subject: node, ...sourceOf(site) });
     const { node, site } = runtime.sharedImport ?? {};
     if (node && site) sites.push({ kind: "importInStep", owner: node, subject: "import()", ...sourceOf(site) });
+    const addon = runtime.addons.assumed;
+    if (addon) sites.push({ kind: "addon", owner: addon.who, subject: addon.name, ...sourceOf(addon.site) });
     for (const [owner, { omissions }] of servers)
       for (const [kind, subject] of omissions) sites.push({ kind, owner, subject });
     if (this.#overtakenNode) sites.push({ kind: "slowWait", owner: this.#overtakenNode, subject: this.#overtakenNode });

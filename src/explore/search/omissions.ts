@@ -24,6 +24,7 @@ export interface OmissionSite {
     | "caughtAssertion"
     | UncomparedEffect
     | "signal"
+    | "addon"
     | "clockInStep"
     | "importInStep"
     | "slowWait"
@@ -70,6 +71,8 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
     `several classes are named ${subject}, and \`instanceof\` can confuse their copies; if the code tests for one, rename it`,
   caughtAssertion: (owner, subject) =>
     `${owner} throws ${subject}, which only reaches the caller; if it must fail the search, use \`node:assert\` or \`expect\``,
+  addon: (owner, subject) =>
+    `the native function ${subject} is assumed only to compute, and really runs when ${owner} calls it; if it has side effects, give its module a stand-in`,
   severalRows: (owner, subject) =>
     `in ${owner}, ${subject} or a concurrent request writes several rows at once, which can hide a deadlock; \`postgres({ overlap: "rows" })\` pauses after each row`,
   oldSnapshot: (owner, subject) =>

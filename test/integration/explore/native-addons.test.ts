@@ -52,6 +52,15 @@ it.each(["load", "require"])("completes the work of an add-on from `%s` in every
   expect(await endsOf(withLog(app), ({ log }) => log.entries[0])).toEqual(['"NOT_A_NUMBER,4,9"', '"NOT_A_NUMBER,9,4"']);
 });
 
+it("names an add-on that is assumed to be a computation, unless it is a known one", async () => {
+  const omissionsOf = async (call) => (await outcomeOf(withLog(({ load, log }) => call(load).then(log.add)))).omissions;
+  expect(await omissionsOf((load) => load(addonFile).addon.square(2))).toMatchObject([
+    { kind: "addon", subject: "square", source: { file: expect.stringContaining("native-addons.test.ts") } },
+  ]);
+  const bcrypt = require.resolve("bcrypt");
+  expect(await omissionsOf((load) => load(bcrypt).hash("text", 4))).toBeUndefined();
+});
+
 const pending = new Promise(() => {});
 
 it.each([

@@ -7,7 +7,8 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { cached } from "../../../base/support/index.ts";
-import { packageOf } from "../../../instrumentation/interception/index.ts";
+import { type CallSite, packageOf } from "../../../instrumentation/interception/index.ts";
+import { callerSite } from "../errors/source-lines.ts";
 import { type Activity, attempt } from "../step/activity.ts";
 import { encode } from "../values/encode.ts";
 import { BlockingThread } from "./blocking-thread.ts";
@@ -72,6 +73,8 @@ const saltingFunctions = /^@node-rs\/.* (?:hash|genSalt)/;
 const repeatedCalls = 8;
 
 export class AddonThread {
+  /** The first call of an add-on that is only assumed to be a computation. */
+  assumed: { readonly who: string; readonly name: string; readonly site: CallSite } | undefined;
   readonly #thread = new BlockingThread<Reply>(answer);
   readonly #replies = new Map<string, Reply>();
   readonly #latest: (readonly [AddonCall, Reply])[] = [];
@@ -85,6 +88,7 @@ export class AddonThread {
     const isNew = !this.#replies.has(key);
     const reply = cached(this.#replies, key, () => this.#thread.ask(call));
     if (typeof reply === "string" || passwordHashers.test(owner)) return structuredClone(reply);
+    this.assumed ??= { who: activity.who, name: call.name, site: callerSite() };
     if (isNew && this.#latest.push([structuredClone(call), reply]) > repeatedCalls) this.#latest.shift();
     const repeats = (isNew ? this.#latest : [[call, reply] as const]).every(([earlier, expected]) =>
       isDeepStrictEqual(this.#thread.ask(earlier), expected),
