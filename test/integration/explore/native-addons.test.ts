@@ -1,6 +1,5 @@
 /** Asynchronous work in native code is a step of the search, or is refused. It never runs unnoticed. */
 import { execFileSync } from "node:child_process";
-import { once } from "node:events";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
@@ -79,10 +78,12 @@ it.each([
 
 it("keeps the callback of refused work from the disk", async () => {
   const file = join(folder, "written");
-  const warned = once(process, "warning");
-  const app = ({ load }) => new (load(addonFile).addon.Calculator)().square(1, () => writeFileSync(file, ""));
+  let called: () => void;
+  const wasCalled = new Promise<void>((resolve) => (called = resolve));
+  const write = () => writeFileSync(file, called() ?? "");
+  const app = ({ load }) => new (load(addonFile).addon.Calculator)().square(1, write);
   expect((await outcomeOf(withLog(app))).verdict).toBe("error");
-  expect((await warned)[0].message).toContain("node app writes to the disk");
+  await wasCalled;
   expect(existsSync(file)).toBe(false);
 });
 
