@@ -26,8 +26,8 @@ export type { StatementSite } from "./sockets/statement-lines.ts";
 export { type Attempt, attempt, clockReadCount, currentActivity, outsideActivity, restart } from "./step/activity.ts";
 export type { ConnectionAnswer, HandshakeFailure, Route } from "./step/connections.ts";
 export type { NodeModules, NodeProcess } from "./step/node-process.ts";
-export { shortWait } from "./step/short-waits.ts";
 export { strayRefusal, urlOfCopy } from "./step/owners.ts";
+export { shortWait } from "./step/short-waits.ts";
 export {
   abandoned,
   type Directory,

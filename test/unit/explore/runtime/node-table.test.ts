@@ -197,6 +197,8 @@ describe("the runtime", () => {
   const globals = () => [Date, Date.now, Math.random, setTimeout, fetch, process.emit, console.log, performance.now];
 
   it("restores the globals after an error", async () => {
+    // The first search of a process leaves a guard on `process.emit`.
+    await withRuntime(async () => {});
     const before = globals();
     await expect(withRuntime(() => Promise.reject(new Error("failed")))).rejects.toThrow("failed");
     expect(globals()).toEqual(before);
