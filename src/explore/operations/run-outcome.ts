@@ -129,7 +129,9 @@ export class OutcomeReader {
   }
 
   #effectEntryOf(effect: Effect): Entry | undefined {
-    const { owner, name, content } = effect;
+    const { owner, content } = effect;
+    // A report may break a line at a space, and its `ignore` line must be fit to copy.
+    const name = effect.name.replaceAll(" ", ":");
     const value = this.#ignoresPath(owner) ? undefined : this.#pruned(treeOfJson(content), `${owner}.${name}`);
     return value === undefined ? undefined : { ...entryOf(owner, [name], value, "item"), effect };
   }

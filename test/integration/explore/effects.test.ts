@@ -44,6 +44,7 @@ const differencesOf = async (system) => {
 const omissionsOf = async (system) => (await outcomeOf(system)).omissions.map(({ kind, subject }) => [kind, subject]);
 
 const refunds = "POST bank.example/refunds";
+const pathOf = (name: string) => `http.${name.replaceAll(" ", ":")}`;
 const token = () => randomBytes(24).toString("base64url");
 const generated: [string, () => unknown, string][] = [
   ["generated fields", () => post({ id: randomUUID(), at: new Date(), token: token() }), refunds],
@@ -73,7 +74,7 @@ describe("a request that can change something", () => {
     ["JSON-RPC", () => post({ jsonrpc: "2.0", id: 1, method: "refund" }), `${refunds} refund`],
     ["a refresh token", () => post("grant_type=refresh_token&refresh_token=a"), refunds],
   ] as [string, () => unknown, string][])("counts each time, with %s", async (_, send, name) => {
-    const ignore = `http.${name}`;
+    const ignore = pathOf(name);
     expect(await differencesOf(systemOf(racing(send)))).toMatchObject([{ actual: expect.any(String), ignore }]);
   });
 
@@ -113,16 +114,16 @@ describe("a request that can change something", () => {
       await db.set("closed", true);
       await post({ order: 1, isClosed });
     };
-    const ignore = `http.${refunds}.isClosed`;
+    const ignore = `${pathOf(refunds)}.isClosed`;
     expect(await differencesOf(systemOf(close))).toMatchObject([{ actual: "false", serial: "true", ignore }]);
-    for (const path of [ignore, `http.${refunds}`, "http"])
+    for (const path of [ignore, pathOf(refunds), "http"])
       expect(await differencesOf(systemOf(close, { ignore: [path] }))).toBe("holds");
   });
 
   it("is shown in the report", async () => {
     const { counterexample } = await outcomeOf(systemOf(racing(() => post({ order: 1 }))));
     expect(counterexample.violation.message).toContain(`an extra ${refunds} with { order: 1 } is sent`);
-    expect(counterexample.violation.message).toContain(`add ignore: ["http.${refunds}"]`);
+    expect(counterexample.violation.message).toContain('add ignore: ["http.POST:bank.example/refunds"]');
   });
 
   it("must be sent once by a retry", async () => {
@@ -166,8 +167,8 @@ describe("the receiver's data decides", () => {
   });
 
   it("for a node that makes calls, or that the final read asks", async () => {
-    const ignore = ["bank.POST bank/mails"];
-    expect(await differencesOf(services(() => {}, { ignore }))).toMatchObject([{ ignore: "bank.POST bank/refunds" }]);
+    const ignore = ["bank.POST:bank/mails"];
+    expect(await differencesOf(services(() => {}, { ignore }))).toMatchObject([{ ignore: "bank.POST:bank/refunds" }]);
     const stores = { db: new Map(), http };
     expect(await differencesOf(services(() => fetch(url), { stores }))).toBe("holds");
     expect(await differencesOf(services(() => {}, { finalRead: () => fetch("http://bank/") }))).toBe("holds");

@@ -64,7 +64,7 @@ export function messageTests(sample: Sample): void {
 
   it.each(share(sent))("finds that %j sends twice", async (steps, effect, actual) => {
     const { operations } = await outcomeFor(steps, true);
-    expect(operations.cases[0].race.differences).toMatchObject([{ effect, actual, ignore: `server.${effect}` }]);
+    expect(operations.cases[0].race.differences).toMatchObject([{ effect, actual }]);
   });
 
   it.each(share(unsent).map((steps) => [steps]))("finds that %j sends nothing", async (steps) => {
@@ -78,7 +78,7 @@ export function messageTests(sample: Sample): void {
   });
 
   it("accepts the line that it prints", async () => {
-    expect((await outcomeFor(["notify closed"], true, { ignore: ["server.NOTIFY closed"] })).verdict).toBe("holds");
+    expect((await outcomeFor(["notify closed"], true, { ignore: ["server.NOTIFY:closed"] })).verdict).toBe("holds");
   });
 
   it("names the signal of a job queue, and does not count it", async () => {
