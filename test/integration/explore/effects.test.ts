@@ -21,13 +21,11 @@ const postWith = (send: typeof request, address: string) =>
   new Promise((done) => send(address, { method: "POST" }, (response) => response.resume().on("end", done)).end("1"));
 
 /** Two copies send twice if they overlap, and leave the same data as one. */
-const racing =
-  (send) =>
-  async ({ db, ...world }) => {
-    if (await db.get("closed")) return;
-    await send(world);
-    await db.set("closed", true);
-  };
+const racing = (send) => async (world) => {
+  if (await world.db.get("closed")) return;
+  await send(world);
+  await world.db.set("closed", true);
+};
 /** Two copies send twice in any order. */
 const always =
   (send) =>
