@@ -2370,8 +2370,12 @@ type TraceEvent = {
   readonly call: TraceCall;
   readonly hasArrived: boolean;
   readonly error: string;
-  /** Set if the caller gets the beginning of an HTTP response before the error. */
+  /** Set if the caller gets the beginning of an HTTP response, or of a database's answer, before the error. */
   readonly isTruncated?: boolean;
+  /** Set if the peer closes the connection normally, and does not reset it. */
+  readonly isClosed?: boolean;
+  /** Set if the call opens a connection, which is accepted and ends in a later step, before its handshake is answered. */
+  readonly isInHandshake?: boolean;
 }
 /** An abandoned call is lost before it arrives. If `isDisconnect`, only the end of its HTTP connection is lost. */
  | {
@@ -2398,7 +2402,7 @@ type TraceEvent = {
   readonly kind: "outage";
 }
 /**
- * In a search with outages, a node learns what has become of a connection. `recovered` is the first one that is accepted
+ * With `outage` or `fail`, a node learns what has become of a connection. `recovered` is the first one that is accepted
  * after an outage, and `cut` is one that has ended with an answer still on its way. `number` counts from 1.
  */
  | {
@@ -2406,6 +2410,8 @@ type TraceEvent = {
   readonly store: string;
   readonly number: number;
   readonly status: "accepted" | "recovered" | "refused" | "ended" | "cut";
+  /** Set if a `refused` connection is accepted, and ends in a later step: `closed`, or with 57P03 while `stopping` or `starting`. */
+  readonly handshake?: string;
   readonly source?: SourceLine;
 }
 /** A node freezes, or continues after `ms` milliseconds. */
@@ -2472,6 +2478,8 @@ interface OutcomeDifference {
   readonly serial?: string;
   /** Set for a row of a table or an item of a list that only one outcome has. `path` is then the table or the list. */
   readonly isItem?: true;
+  /** Set if that item is a request or a message, such as `POST bank.example/refunds`. The value is its content. */
+  readonly effect?: string;
   /** The entry of the option `ignore` that would leave it out. Absent for the status of an operation. */
   readonly ignore?: string;
 }
