@@ -6,15 +6,17 @@
 import type { ExploreOutcome, SavedFailure, Violation } from "../outcome/outcome.ts";
 import type { RunEnd } from "../scenario/staging.ts";
 import type { Explored } from "../search/exploration.ts";
-import { type Comparison, compare } from "./comparison.ts";
+import { compare } from "./comparison.ts";
+import { countersIn, entryPathOf, numbersIn } from "./counters.ts";
 import type { DerivedSystems } from "./derived-systems.ts";
-import { GeneratedValues, type Schemas } from "./generated-values.ts";
-import { distinct } from "./lists.ts";
+import { eventOrderOf } from "./event-order.ts";
+import { GeneratedValues, type MaskedEntry, type Schemas } from "./generated-values.ts";
+import { distinct, without } from "./lists.ts";
 import type { CaseSubject, IgnoredData, OperationCase, Race, SerialResult } from "./outcome.ts";
 import { violationOf } from "./race-text.ts";
-import { failureOf } from "./results.ts";
-import type { OutcomeReader, RunOutcome } from "./run-outcome.ts";
-import { type SerialFailure, SerialRuns } from "./serial-runs.ts";
+import { failureOf, impliedStatusOf } from "./results.ts";
+import type { Entry, OutcomeReader, RunOutcome } from "./run-outcome.ts";
+import { type Probe, type SerialFailure, SerialRuns } from "./serial-runs.ts";
 import { ignoredKeyOf } from "./summary.ts";
 
 export interface CaseInput {
@@ -44,8 +46,6 @@ class MissingRuns {
 
 const conflictStatus = 409;
 
-const absencesIn = ({ ignored }: Comparison): number => ignored.filter(({ reason }) => reason === "absent").length;
-
 export class CaseSearch {
   readonly #input: CaseInput;
   /** The nodes of the operations. */
@@ -55,6 +55,10 @@ export class CaseSearch {
   readonly #ignored: IgnoredData[] = [];
   /** By the message of its violation. */
   readonly #races = new Map<string, Race>();
+  /** The races in which only the results of the operations differ. */
+  readonly #resultRaces = new Set<Race>();
+  /** Set once the search has found one of those, and looks only for a difference in data. */
+  #resultRace: Race | undefined;
   #generated: GeneratedValues | undefined;
 
   constructor(input: CaseInput) {
@@ -69,7 +73,7 @@ export class CaseSearch {
   async run(): Promise<ExploredCase> {
     const { subject, isAccepted, reader } = this.#input;
     const { outcome, thrown, serialOrder }: Explored & Partial<SerialFailure> = await this.#search();
-    const race = outcome.verdict === "violated" ? this.#races.get(outcome.counterexample.violation.message) : undefined;
+    const race = this.#raceOf({ outcome });
     const unreadable = Array.from(reader.unreadable, (path): IgnoredData => ({ path, reason: "unreadable" }));
     const found = {
       ...subject,
@@ -107,14 +111,40 @@ export class CaseSearch {
     this.#generated = new GeneratedValues(schemas, reader.initial);
     // Times are compared, so a replay starts when the serial runs do.
     const replay = saved && { ...saved, now: this.#serial.passed[0]!.outcome.bounds.now, dataTime: undefined };
+    const first = await this.#searchConcurrent(replay);
+    const race = this.#raceOf(first);
+    if (saved || !race || !this.#resultRaces.has(race)) return first;
+    // A harmless difference in a status must not hide a race that damages the data.
+    this.#resultRace = race;
+    const second = await this.#searchConcurrent(undefined);
+    if (this.#raceOf(second)) return second;
+    const { outcome } = second;
+    if (outcome.verdict === "holds") return first;
+    const reason =
+      outcome.verdict === "violated"
+        ? outcome.counterexample.violation.message
+        : outcome.verdict === "error"
+          ? outcome.message
+          : outcome.reason;
+    const warning = `in ${subject.name}, the search for a difference in data has ended early: ${reason.split("\n")[0]}`;
+    return { ...first, outcome: { ...first.outcome, warnings: [...first.outcome.warnings, warning] } };
+  }
+
+  async #searchConcurrent(saved: SavedFailure | undefined): Promise<Explored | SerialFailure> {
+    const { subject, systems } = this.#input;
+    const [nodes, isForRetry] = [this.#nodes, this.#isRetry];
     for (;;)
       try {
-        return await systems.explore({ kind: subject.kind, nodes, isForRetry, saved: replay, judge: this.#judge });
+        return await systems.explore({ kind: subject.kind, nodes, isForRetry, saved, judge: this.#judge });
       } catch (thrown) {
         if (!(thrown instanceof MissingRuns)) throw thrown;
         const stopped = await thrown.make();
         if (stopped) return stopped;
       }
+  }
+
+  #raceOf({ outcome }: Explored): Race | undefined {
+    return outcome.verdict === "violated" ? this.#races.get(outcome.counterexample.violation.message) : undefined;
   }
 
   #unretried(failure: string): SerialFailure {
@@ -140,34 +170,88 @@ export class CaseSearch {
       .map((serial) => {
         const refused = this.#nodes.filter((node) => !serial.order.includes(node));
         const entries = actual.entries.filter(({ owner }) => !refused.includes(owner));
-        return { serial, refused, ...compare({ ...actual, entries }, serial, reader.initial, this.#generated!) };
+        const compared = (keeps: (entry: Entry) => boolean) =>
+          compare(
+            { ...actual, entries: entries.filter(keeps) },
+            { ...serial, entries: serial.entries.filter(keeps) },
+            reader,
+            this.#generated!,
+          );
+        const whole = compared(() => true);
+        const isData = ({ owner }: Entry) => !this.#nodes.includes(owner);
+        const hasSameData = whole.differences.length === 0 || compared(isData).differences.length === 0;
+        return { serial, refused, hasSameData, ...whole };
       });
-    const [nearest] = comparisons.sort(
-      (one, other) => one.differences.length - other.differences.length || absencesIn(one) - absencesIn(other),
+    comparisons.sort(
+      (one, other) => one.differences.length - other.differences.length || one.absent.length - other.absent.length,
     );
-    const { serial, refused, differences, ignored } = nearest!;
+    const sameData = comparisons.filter(({ hasSameData }) => hasSameData);
+    const { serial, refused, differences, ignored, absent } = (this.#resultRace && sameData[0]) ?? comparisons[0]!;
     // Only the repeated runs show whether an absent entry holds a random value.
-    if (differences.length > 0 || absencesIn(nearest!) > 0) this.#requireRuns(orders);
+    if (differences.length > 0 || absent.length > 0) this.#requireRuns(orders);
+    const isExplained = differences.length === 0 || (this.#resultRace !== undefined && sameData.length > 0);
+    if (isExplained && this.#findsCounter(absent)) return this.#judge(end);
     const named = (path: string) => path.replace(/^[^.]+/, (owner) => reader.nameOf(owner));
     this.#ignored.push(...ignored.map(({ path, reason }) => ({ path: named(path), reason })));
-    if (differences.length === 0) {
+    let found = differences;
+    if (isExplained && !this.#isRetry) {
+      const { difference, reordered } = eventOrderOf(
+        actual,
+        comparisons,
+        reader.initial,
+        this.#generated!,
+        this.#probe,
+      );
+      if (!difference) this.#ignored.push(...reordered.map((path): IgnoredData => ({ path, reason: "order" })));
+      found = difference ? [difference] : [];
+    }
+    if (found.length === 0) {
       this.#ignored.push(...refused.map((node): IgnoredData => ({ path: reader.nameOf(node), reason: "conflict" })));
       return undefined;
     }
     const race = {
       nearest: serial.order,
-      differences: differences.map((one) => (one.ignore === undefined ? one : { ...one, ignore: named(one.ignore) })),
+      differences: found.map((one) => (one.ignore === undefined ? one : { ...one, ignore: named(one.ignore) })),
+      ...(this.#resultRace && { resultDifferences: this.#resultRace.differences }),
     };
+    if (!isExplained && sameData.length > 0) this.#resultRaces.add(race);
     const violation = violationOf(subject, race);
     this.#races.set(violation.message, race);
     return violation;
+  };
+
+  /** Whether one of the guessed cache entries turns out to be a counter. */
+  #findsCounter(absent: readonly MaskedEntry[]): boolean {
+    const { reader, systems, subject } = this.#input;
+    const paths = absent.flatMap(({ entry, value }) =>
+      entry.cacheHint !== "declared" && numbersIn(value).length > 0 ? entryPathOf(entry) : [],
+    );
+    if (paths.length === 0) return false;
+    const names = [...new Set(subject.operations)];
+    const writers = this.#probe(names.map((name) => [name])).filter(({ entries }) =>
+      without(entries, reader.initial, ({ key }) => key).some((entry) => paths.includes(entryPathOf(entry))),
+    );
+    for (const once of writers) {
+      const [name] = once.order as [string];
+      for (const twice of this.#probe([[name, systems.twins.get(name)!]]))
+        for (const path of countersIn(once, twice, this.#generated!)) reader.counters.add(path);
+    }
+    return paths.some((path) => reader.counters.has(path));
+  }
+
+  /** Throws `MissingRuns` unless the runs have been made. */
+  readonly #probe: Probe = (orders) => {
+    const serial = this.#serial;
+    const missing = orders.filter((order) => !serial.probes.has(String(order)));
+    if (missing.length > 0) throw new MissingRuns(() => serial.probe(missing));
+    return orders.flatMap((order) => serial.probes.get(String(order)) ?? []);
   };
 
   /** The serial orders that may explain an outcome. An operation with a conflict may have had no effect. */
   #ordersFor({ results }: RunOutcome): readonly (readonly string[])[] {
     const nodes = this.#nodes;
     if (this.#isRetry) return [nodes];
-    const refused = nodes.filter((node) => results.get(node)?.status === conflictStatus);
+    const refused = nodes.filter((node) => impliedStatusOf(results.get(node) ?? {}) === conflictStatus);
     const alone = refused.map((node) => nodes.filter((other) => other !== node));
     return [nodes, nodes.toReversed(), ...alone, ...(refused.length > 1 ? [[]] : [])];
   }

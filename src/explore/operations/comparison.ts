@@ -5,10 +5,11 @@
 import { cached } from "../../base/support/index.ts";
 import { accessorOf } from "../outcome/value-changes.ts";
 import { hasOwnToken } from "./cache-entries.ts";
+import { entryPathOf } from "./counters.ts";
 import { type GeneratedValues, type Label, type MaskedEntry, markers } from "./generated-values.ts";
 import { groupBy, pairsOf, without } from "./lists.ts";
 import type { IgnoredData, OutcomeDifference } from "./outcome.ts";
-import type { Entry, RunOutcome } from "./run-outcome.ts";
+import type { Entry, OutcomeReader, RunOutcome } from "./run-outcome.ts";
 import { isFields, keyOf, type Tree, textOf } from "./trees.ts";
 import { similarityOf } from "./variations.ts";
 
@@ -16,13 +17,17 @@ export interface Comparison {
   /** Empty if the outcomes agree. `ignore` is a path that starts with the store or node. */
   readonly differences: readonly OutcomeDifference[];
   readonly ignored: readonly IgnoredData[];
+  /** The cache entries that the outcome lacks. */
+  readonly absent: readonly MaskedEntry[];
 }
 
 /** The name of each label of an outcome, by its index. */
 type Names = readonly string[];
 
-/** Times count as equal within this many milliseconds, plus the length of the longer run. */
-const timeTolerance = 2000;
+/** Stored times count as equal within this many milliseconds, plus the time until the last change of a store. */
+const timeTolerance = 100;
+/** Rounded and random times, expiries, and times outside the stores are equal within this, plus the length of the run. */
+const roughTimeTolerance = 2000;
 
 const entryKey = ({ key }: Entry): string => key;
 
@@ -35,8 +40,20 @@ class Side {
   entries: readonly MaskedEntry[];
   names: Names = [];
 
-  constructor(entries: readonly Entry[], generated: GeneratedValues, ignored: IgnoredData[]) {
-    this.entries = entries.map((entry) => generated.mask(entry, this.labels, (one) => ignored.push(one)));
+  constructor(
+    { entries, results }: Pick<RunOutcome, "entries" | "results">,
+    generated: GeneratedValues,
+    ignored: IgnoredData[],
+  ) {
+    const { labels } = this;
+    this.entries = entries.map((entry) => {
+      const first = labels.length;
+      const masked = generated.mask(entry, labels, (one) => ignored.push(one));
+      if (entry.kind === "expiry" || entry.effect || results.has(entry.owner))
+        for (let at = first; at < labels.length; at++)
+          if ("time" in labels[at]!) labels[at] = { ...labels[at]!, isRough: true };
+      return masked;
+    });
   }
 
   keyOf({ tree }: MaskedEntry): string {
@@ -74,16 +91,21 @@ class Side {
 }
 
 /** Gives labels their first names. Times that are close to each other get the same one. */
-function nameLabels(sides: readonly Side[], tolerance: number): void {
+function nameLabels(sides: readonly Side[], actual: RunOutcome, serial: RunOutcome): void {
   const times = sides.flatMap(({ labels }) => labels.flatMap((label) => ("time" in label ? label.time : [])));
-  const groups = new Map<number, number>();
-  let previous = Number.NEGATIVE_INFINITY;
-  for (const time of times.sort((one, other) => one - other)) {
-    groups.set(time, time - previous <= tolerance ? groups.get(previous)! : time);
-    previous = time;
-  }
+  times.sort((one, other) => one - other);
+  const groupsWithin = (tolerance: number) => {
+    const groups = new Map<number, number>();
+    for (const [at, time] of times.entries())
+      groups.set(time, time - times[at - 1]! <= tolerance ? groups.get(times[at - 1]!)! : time);
+    return groups;
+  };
+  const rough = groupsWithin(roughTimeTolerance + Math.max(actual.time, serial.time));
+  const exact = groupsWithin(timeTolerance + Math.max(actual.dataTime, serial.dataTime));
   for (const side of sides)
-    side.names = side.labels.map((label) => ("time" in label ? `time ${groups.get(label.time)}` : label.kind));
+    side.names = side.labels.map((label) =>
+      "time" in label ? `time ${(label.isRough ? rough : exact).get(label.time)}` : label.kind,
+    );
 }
 
 /** The entries of the serial side `other` that are copies in a cache, and that `own` merely lacks. */
@@ -104,25 +126,28 @@ function absentCacheEntries(own: Side, other: Side, actual: RunOutcome, serial: 
   });
 }
 
-/** `initial` is the data before the operations of both runs. */
+/** `initial` is the data before the operations of both runs. `counters` are paths. */
 export function compare(
   actual: RunOutcome,
   serial: RunOutcome,
-  initial: readonly Entry[],
+  { initial, counters }: Pick<OutcomeReader, "initial" | "counters">,
   generated: GeneratedValues,
 ): Comparison {
   const ignored: IgnoredData[] = [];
   const keptBy = (entries: readonly Entry[], outcome: RunOutcome) =>
     without(entries, without(entries, outcome.entries, entryKey), entryKey);
   const unchanged = keptBy(keptBy(initial, actual), serial);
-  const sideOf = ({ entries }: RunOutcome) => new Side(without(entries, unchanged, entryKey), generated, ignored);
+  const sideOf = ({ entries, results }: RunOutcome) =>
+    new Side({ entries: without(entries, unchanged, entryKey), results }, generated, ignored);
   const [own, other] = [sideOf(actual), sideOf(serial)];
-  nameLabels([own, other], timeTolerance + Math.max(actual.time, serial.time));
+  nameLabels([own, other], actual, serial);
   const items = own.entries.filter(({ entry }) => entry.kind === "item");
   for (const [path, { length }] of groupBy(items, ({ place }) => place))
     if (length > 1) ignored.push({ path, reason: "order" });
 
-  const absent = absentCacheEntries(own, other, actual, serial);
+  const absent = absentCacheEntries(own, other, actual, serial).filter(
+    ({ entry }) => entry.cacheHint === "declared" || !counters.has(entryPathOf(entry)),
+  );
   ignored.push(...absent.map(({ place }): IgnoredData => ({ path: place, reason: "absent" })));
   const rootOf = ({ owner, keys }: Entry) => `${owner}.${keys[0]}`;
   const absentKeys = new Set(absent.map(({ entry }) => rootOf(entry)));
@@ -133,21 +158,17 @@ export function compare(
   for (let round = 0, nameCount = -1; ; round++) {
     const differences = differencesOf(own, other, round > 0);
     const count = new Set([...own.names, ...other.names]).size;
-    if (differences.length > 0 || count === nameCount) return { differences, ignored };
+    if (differences.length > 0 || count === nameCount) return { differences, ignored, absent };
     nameCount = count;
     const numbers = new Map<string, number>();
     for (const side of [own, other]) side.refine(numbers);
   }
 }
 
-function pathOf({ owner, keys, kind, value }: Entry, namesRow: boolean): string {
+export function pathOf({ owner, keys, kind, value }: Entry, namesRow: boolean): string {
   const id = namesRow && kind === "row" && isFields(value) ? value.get("id") : undefined;
   return `${owner}${keys.map(accessorOf).join("")}${id === undefined ? "" : `[id ${textOf(id)}]`}`;
 }
-
-/** The masked value of an entry, below its owner and keys. */
-const maskedValueOf = ({ entry, tree }: MaskedEntry): Tree =>
-  [entry.owner, ...entry.keys].reduce((part) => (isFields(part) ? ([...part.values()][0] as Tree) : part), tree);
 
 /** If `areReferences`, the entries agree except in what their generated values refer to, so they are shown whole. */
 function differencesOf(own: Side, other: Side, areReferences: boolean): readonly OutcomeDifference[] {
@@ -182,12 +203,7 @@ function differencesOf(own: Side, other: Side, areReferences: boolean): readonly
     const [path, actual, serial] = [pathOf(one.entry, true), textOf(one.entry.value), textOf(two.entry.value)];
     if (one.entry.kind === "status")
       return [{ path, actual: String(one.entry.value), serial: String(two.entry.value) }];
-    const parts = between(
-      path,
-      one.place,
-      [one.entry.value, maskedValueOf(one)],
-      [two.entry.value, maskedValueOf(two)],
-    );
+    const parts = between(path, one.place, [one.entry.value, one.value], [two.entry.value, two.value]);
     return parts.length > 0 ? parts : [{ path, actual, serial, ignore: one.place }];
   });
   const unpaired = (entries: readonly MaskedEntry[], side: "actual" | "serial") =>

@@ -8,8 +8,9 @@ import { OperationNodes, type Roles, serialGap, shiftNode } from "./nodes.ts";
 import { finalReadNode, type GivenOperations, prepareNode } from "./options.ts";
 import type { Sequence } from "./sequences.ts";
 
-/** How a serial run is repeated in order to find generated values. */
+/** A single serial run without faults, such as one that is repeated in order to find generated values. */
 export interface Variant {
+  readonly seed: number;
   readonly now: number;
   readonly shifted: readonly Sequence[];
 }
@@ -81,7 +82,7 @@ export class DerivedSystems {
       operations: nodes,
       isRetry: kind === "retry",
       isSerial: kind === "serial",
-      seed: variant ? 1 : 0,
+      seed: variant?.seed ?? 0,
       judge,
     };
   }

@@ -9,12 +9,16 @@ import { isFields, List, leavesOf, type Tree } from "./trees.ts";
 import { keysPlace, type Variation } from "./variations.ts";
 
 /** A generated value. Equal values with an `identity` refer to each other. */
-export type Label = { readonly kind: string; readonly identity?: string } | { readonly time: number };
+export type Label =
+  | { readonly kind: string; readonly identity?: string }
+  | { readonly time: number; readonly isRough: boolean };
 
 /** An entry as a part of its owner, in whose strings `markerOf` stands for each label. */
 export interface MaskedEntry {
   readonly entry: Entry;
   readonly tree: Tree;
+  /** The part of `tree` below the owner and the keys. */
+  readonly value: Tree;
   /** The path of the entry, with a `*` for each generated part of a key. */
   readonly place: string;
 }
@@ -29,6 +33,8 @@ export const markers = /\uFDD0(\d+)\uFDD1/g;
 /** Shorter random values can be equal by chance. */
 const minTokenLength = 6;
 
+const hasRoughTime = ({ holes }: Template): boolean => holes.some((hole) => hole.reason === "time" && hole.isRough);
+
 export class GeneratedValues {
   readonly sequences: readonly Sequence[];
   readonly #templates = new Map<string, Map<string, Template>>();
@@ -36,6 +42,8 @@ export class GeneratedValues {
   readonly #constants = new Set<string>();
   /** The template of each variation, by its place and its value in the first run. */
   readonly #variations = new Map<string, Template>();
+  /** The places of the times that do not move exactly with the clock. */
+  readonly #roughPlaces = new Set<string>();
   readonly #initialIds = new Map<Sequence, Set<string>>();
 
   constructor(schemas: Schemas, initial: readonly Entry[]) {
@@ -63,6 +71,7 @@ export class GeneratedValues {
   addVariations(variations: readonly Variation[]): void {
     for (const { place, value, template } of variations) {
       this.#add(place, template);
+      if (hasRoughTime(template)) this.#roughPlaces.add(place);
       this.#variations.set(`${place} ${value}`, template);
     }
   }
@@ -75,10 +84,10 @@ export class GeneratedValues {
   }
 
   /** Appends the labels of the entry to `labels`, and reports what it leaves out. */
-  mask(entry: Entry, labels: Label[], onIgnored: (ignored: IgnoredData) => void): MaskedEntry {
+  mask(entry: Entry, labels: Label[], onIgnored: (ignored: IgnoredData) => void = () => {}): MaskedEntry {
     const maskText = (value: string, template: Template, path: string): string =>
       template.fill(value, (hole, part) => {
-        const label = this.#labelOf(hole, part);
+        const label = this.#labelOf(hole, part, hasRoughTime(template) || this.#roughPlaces.has(path));
         if (label) onIgnored({ path, reason: hole.reason });
         return label ? markerOf(labels.push(label) - 1) : part;
       });
@@ -114,7 +123,8 @@ export class GeneratedValues {
       place = masked.place;
       return masked.key;
     });
-    return { entry, place, tree: treeOfEntry({ keys: [entry.owner, ...keys], value: maskTree(entry.value, place) }) };
+    const value = maskTree(entry.value, place);
+    return { entry, place, value, tree: treeOfEntry({ keys: [entry.owner, ...keys], value }) };
   }
 
   #add(place: string, template: Template): void {
@@ -129,8 +139,8 @@ export class GeneratedValues {
       .sort((one, other) => other.text.length - one.text.length)[0];
   }
 
-  #labelOf(hole: Hole, value: string): Label | undefined {
-    if (hole.reason === "time") return { time: timeOf(value, hole.unit) };
+  #labelOf(hole: Hole, value: string, isRough: boolean): Label | undefined {
+    if (hole.reason === "time") return { time: timeOf(value, hole.unit), isRough };
     if (hole.reason === "random") return { kind: "random", ...(value.length >= minTokenLength && { identity: value }) };
     const kind = `id ${hole.sequence.shift}`;
     return this.#initialIds.get(hole.sequence)?.has(value) ? undefined : { kind, identity: `${kind} ${value}` };

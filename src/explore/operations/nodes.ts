@@ -2,7 +2,7 @@
 import { heldValues } from "../runtime/index.ts";
 import { finalReadNode, type GivenOperations, type NodeFunction, prepareNode } from "./options.ts";
 import type { OperationResult } from "./outcome.ts";
-import { failureOf, isResponse, resultOf, settle } from "./results.ts";
+import { failureOf, impliedStatusOf, isResponse, resultOf, settle } from "./results.ts";
 import { type Sequence, shiftSequences } from "./sequences.ts";
 
 /** What the nodes do in one derived system. */
@@ -80,8 +80,7 @@ export class OperationNodes {
     if (this.#given.prepare) await addPrepared(world);
     for (let attempt = 1; ; attempt++) {
       const result = await settle(() => run(world as never, name), this.#given.bodies ?? false);
-      const { error, status = error === undefined ? 200 : 500 } = result;
-      if (status < 500 || attempt === attempts) return result;
+      if (impliedStatusOf(result) < 500 || attempt === attempts) return result;
     }
   });
 

@@ -6,23 +6,29 @@ const maxDifferences = 8;
 const maxValueLength = 160;
 
 const shown = (value: string): string => (value.length > maxValueLength ? `${value.slice(0, maxValueLength)}…` : value);
-const listText = (items: readonly string[]): string => `[${items.map((item) => JSON.stringify(item)).join(", ")}]`;
+export const listText = (items: readonly string[]): string =>
+  `[${items.map((item) => JSON.stringify(item)).join(", ")}]`;
 
 export const orderText = (order: readonly string[]): string =>
   order.length > 1 ? order.join(", then ") : order.length === 1 ? `${order[0]} alone` : "no operation";
 
-function differenceText({ path, actual, serial, isItem, effect, ignore }: OutcomeDifference): string {
+function differenceText({ path, actual, serial, isItem, effect, contradicts, ignore }: OutcomeDifference): string {
   if (effect !== undefined) {
     const content = actual ?? serial!;
     const text = content === '""' ? effect : `${effect} with ${shown(content)}`;
     return actual === undefined ? `one ${text} is missing` : `an extra ${text} is sent`;
   }
+  if (contradicts !== undefined)
+    return `the latest in ${path} is ${shown(actual!)}, but ${contradicts} is ${shown(serial!)}`;
   if (isItem) return actual === undefined ? `${path} lacks ${shown(serial!)}` : `${path} has an extra ${shown(actual)}`;
   if (actual === undefined || serial === undefined)
     return `${path} is ${shown(actual ?? "absent")}, not ${shown(serial ?? "absent")}`;
   if (actual === serial) return `${path} is ${shown(actual)} in both, but is linked to other data`;
   return `${path} ${ignore === undefined ? "ends with" : "is"} ${shown(actual)}, not ${shown(serial)}`;
 }
+
+const summaryOf = (differences: readonly OutcomeDifference[]): string =>
+  differences.slice(0, 3).map(differenceText).join("; ");
 
 /** The options that would let the outcome pass. */
 function remedyOf({ kind, operations }: CaseSubject, { differences }: Race): string {
@@ -35,6 +41,15 @@ function remedyOf({ kind, operations }: CaseSubject, { differences }: Race): str
   return `if that is intended, ${[...ignore, other].join(", or ")}`;
 }
 
+/** Offers `caches` if the outcome only lacks keys of stores. */
+function cacheRemedyOf({ differences }: Race): readonly string[] {
+  if (differences.some(({ actual, isItem, ignore }) => actual !== undefined || isItem || ignore!.endsWith(".body")))
+    return [];
+  const paths = new Set(differences.map(({ ignore }) => ignore!.replace(/\.\(expiry\)$/, "")));
+  const hasValue = differences.some(({ ignore }) => paths.has(ignore!));
+  return hasValue ? [`if that is only a copy in a cache, add caches: ${listText([...paths])}`] : [];
+}
+
 export function violationOf(subject: CaseSubject, race: Race): Violation {
   const lines = race.differences.map(differenceText);
   const isPair = subject.kind === "pair";
@@ -42,6 +57,8 @@ export function violationOf(subject: CaseSubject, race: Race): Violation {
     isPair ? `compared with the nearest serial order (${orderText(race.nearest)}):` : "compared with a single run:",
     ...lines.slice(0, maxDifferences),
     ...(lines.length > maxDifferences ? [`and ${lines.length - maxDifferences} more`] : []),
+    ...(race.resultDifferences ? [`in another schedule, ${summaryOf(race.resultDifferences)}`] : []),
+    ...cacheRemedyOf(race),
     remedyOf(subject, race),
   ].join("\n");
   const title = isPair
@@ -51,4 +68,5 @@ export function violationOf(subject: CaseSubject, race: Race): Violation {
 }
 
 /** One line for a list of checks. */
-export const raceSummary = ({ differences }: Race): string => differences.slice(0, 3).map(differenceText).join("; ");
+export const raceSummary = ({ differences, resultDifferences }: Race): string =>
+  summaryOf(differences) + (resultDifferences ? `; in another schedule, ${summaryOf(resultDifferences)}` : "");

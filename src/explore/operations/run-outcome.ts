@@ -31,6 +31,8 @@ export interface RunOutcome {
   /** By node. Undefined for one that has not ended by `until`. */
   readonly results: ReadonlyMap<string, OperationResult | undefined>;
   readonly time: number;
+  /** See `RunEnd`. */
+  readonly dataTime: number;
   readonly hasFaults: boolean;
 }
 
@@ -62,8 +64,11 @@ function treeOfRedis(value: unknown): Tree {
   return treeOfJson(value);
 }
 
-const statusOf = (result: OperationResult | undefined): Tree =>
-  result?.error === undefined ? (result ? (result.status ?? "returns") : "unfinished") : (result.status ?? "throws");
+function statusOf(result: OperationResult | undefined): Tree {
+  if (!result) return "unfinished";
+  const { status, error, bodyError } = result;
+  return bodyError === undefined ? (status ?? (error === undefined ? "returns" : "throws")) : `a ${bodyError}`;
+}
 
 /** Leaves out the effects of these kinds, to which a later run may add. */
 function withoutRecorded(outcome: RunOutcome, kinds: ReadonlySet<string>): RunOutcome {
@@ -80,6 +85,8 @@ export class OutcomeReader {
   /** The entries of `ignore` that have matched, and the parts of stores that could not be read. */
   readonly usedIgnores = new Set<string>();
   readonly unreadable = new Set<string>();
+  /** The paths of the entries that are known to be counters. */
+  readonly counters = new Set<string>();
   readonly #kinds: ReadonlyMap<string, ServerKind | undefined>;
   readonly #given: GivenOperations;
   readonly #twins: ReadonlyMap<string, string>;
@@ -116,6 +123,7 @@ export class OutcomeReader {
   read(end: RunEnd, order: readonly string[], hasResults: boolean): RunOutcome {
     const stores = [...this.#kinds.keys()];
     this.#initial ??= stores.flatMap((name) => this.#entriesOf(name, end.initialValueOf(name), end));
+    for (const store of stores) for (const key of end.countersOf(store)) this.counters.add(`${store}.${key}`);
     const nodes = [...order, ...(hasResults && this.#given.finalRead ? [finalReadNode] : [])];
     const results = new Map(nodes.map((name) => [name, end.valueOf(name) as OperationResult | undefined]));
     const entries = [
@@ -125,7 +133,8 @@ export class OutcomeReader {
       ...(hasResults ? [...results].flatMap(([name, result]) => this.#resultEntriesOf(name, result, end)) : []),
     ];
     for (const kind of end.recordedKinds) this.#recordedKinds.add(kind);
-    return withoutRecorded({ order, entries, results, time: end.time, hasFaults: end.hasFaults }, this.#recordedKinds);
+    const { time, dataTime, hasFaults } = end;
+    return withoutRecorded({ order, entries, results, time, dataTime, hasFaults }, this.#recordedKinds);
   }
 
   #effectEntryOf(effect: Effect): Entry | undefined {

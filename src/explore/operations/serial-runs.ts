@@ -16,6 +16,9 @@ export interface SerialFailure extends Explored {
   readonly serialOrder: readonly string[];
 }
 
+/** Returns the outcome of one run of each order, unless that run fails. */
+export type Probe = (orders: readonly (readonly string[])[]) => readonly RunOutcome[];
+
 /** Ends a search at its first outcome. */
 class FirstOutcome {
   readonly outcome: RunOutcome;
@@ -35,6 +38,8 @@ export class SerialRuns {
   /** The searches that have passed. */
   readonly passed: Explored[] = [];
   readonly warnings: string[] = [];
+  /** The outcomes of `probe`, by their orders. Undefined for a run that has failed. */
+  readonly probes = new Map<string, RunOutcome | undefined>();
   readonly #systems: DerivedSystems;
   readonly #reader: OutcomeReader;
   readonly #isForRetry: boolean;
@@ -77,6 +82,17 @@ export class SerialRuns {
     return undefined;
   }
 
+  /** Runs each order once, to see what its operations do. Their outcomes explain no concurrent one. */
+  async probe(orders: readonly (readonly string[])[]): Promise<SerialFailure | undefined> {
+    const now = this.passed[0]!.outcome.bounds.now ?? epoch;
+    for (const order of orders) {
+      const found = await this.#run(order, { seed: 0, now, shifted: [] });
+      if (found && "serialOrder" in found) return found;
+      this.probes.set(String(order), found);
+    }
+    return undefined;
+  }
+
   /** Repeats the orders that have been added, and tells `generated` what varies. */
   async repeat(generated: GeneratedValues): Promise<SerialFailure | undefined> {
     for (const [first, start] of this.#unrepeated.splice(0)) {
@@ -92,12 +108,13 @@ export class SerialRuns {
    */
   async #repeat(first: RunOutcome, now: number, generated: GeneratedValues): Promise<SerialFailure | undefined> {
     const { sequences } = generated;
-    const shifted = sequences.length > 0 ? await this.#run(first, { now, shifted: sequences }) : undefined;
+    const shifted =
+      sequences.length > 0 ? await this.#run(first.order, { seed: 1, now, shifted: sequences }) : undefined;
     if (shifted && "serialOrder" in shifted) return shifted;
     const withIds = shifted && align(first, shifted, sequences);
     generated.addVariations(withIds?.variations.filter((one) => !isRandom(one)) ?? []);
     if (withIds?.isComplete && !withIds.variations.some(isRandom)) return undefined;
-    const second = await this.#run(first, { now, shifted: [] });
+    const second = await this.#run(first.order, { seed: 1, now, shifted: [] });
     if (second && "serialOrder" in second) return second;
     const plain = second && align(first, second, []);
     if (!second || !plain?.isComplete) {
@@ -114,7 +131,7 @@ export class SerialRuns {
   }
 
   /** Undefined if the run fails. A `SerialFailure` is a limit or an interrupt. */
-  async #run({ order }: RunOutcome, variant: Variant): Promise<RunOutcome | SerialFailure | undefined> {
+  async #run(order: readonly string[], variant: Variant): Promise<RunOutcome | SerialFailure | undefined> {
     const isForRetry = this.#isForRetry;
     const judge = (end: RunEnd): never => {
       throw new FirstOutcome(this.#reader.read(end, order, !isForRetry));

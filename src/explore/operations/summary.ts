@@ -3,6 +3,7 @@ import type { ExploreOutcome, ExploreStatistics } from "../outcome/outcome.ts";
 import { distinct, groupBy } from "./lists.ts";
 import { casesOf, type GivenOperations } from "./options.ts";
 import type { CaseSubject, IgnoredData, OperationCase, OperationsOutcome, SystemOutcome } from "./outcome.ts";
+import { listText } from "./race-text.ts";
 
 export const ignoredKeyOf = ({ path, reason }: IgnoredData): string => `${path} ${reason}`;
 
@@ -10,16 +11,16 @@ const preparationAssumption = "before the first operation, steps happen in one o
 
 /** The kinds of ignored data that can hide a harmful race, and that a pass therefore states as assumptions. */
 const riskWordings = {
-  absent: (paths: string) =>
-    `${paths} can be lost in a race, which is harmless only in a cache; check other data with \`finalRead\` or \`atEnd\``,
-  expired: (paths: string) =>
-    `keys that the operations left in ${paths} expired before the run ended, and were not compared; set \`until\` below their time to live`,
+  absent: (paths: readonly string[]) =>
+    `${paths.join(", ")} can be lost in a race, which is harmless only in a cache; to confirm that guess, add caches: ${listText(paths)}`,
+  expired: (paths: readonly string[]) =>
+    `keys that the operations left in ${paths.join(", ")} expired before the run ended, and were not compared; set \`until\` below their time to live`,
 } as const;
 
 const riskAssumptions = (ignored: readonly IgnoredData[]): readonly string[] =>
   Object.entries(riskWordings).flatMap(([reason, wording]) => {
     const paths = ignored.flatMap((one) => (one.reason === reason ? one.path : []));
-    return paths.length > 0 ? wording(paths.join(", ")) : [];
+    return paths.length > 0 ? wording(paths) : [];
   });
 
 /** These warnings are about a search that has not reached something, which another case may have. */
@@ -132,7 +133,11 @@ export function summaryOf(
     nodes: [...new Set(outcomes.flatMap(({ nodes }) => nodes))],
     ...(statuses.length > 0 && { statuses }),
     ...(unused.length > 0 && { unusedServers: unused }),
-    assumptions: [...new Set(assumptions), ...riskAssumptions(ignored), ...(isPrepared ? [preparationAssumption] : [])],
+    assumptions: [
+      ...new Set(assumptions),
+      ...riskAssumptions(given.caches ? ignored.filter(({ reason }) => reason !== "absent") : ignored),
+      ...(isPrepared ? [preparationAssumption] : []),
+    ],
     ...(omissions.length > 0 && { omissions: firstOmissions }),
     warnings: warningsOf(given, cases),
     statistics: totalOf(outcomes.map(({ statistics }) => statistics)),

@@ -4,8 +4,11 @@ import { type Sequence, sequenceWithShift } from "./sequences.ts";
 /** A generated part. `pattern` matches it, and has no capturing group. */
 export type Hole = { readonly pattern: string } & (
   | { readonly reason: "id"; readonly sequence: Sequence }
-  /** `unit` is the number of milliseconds in 1. Absent for a date and time in ISO format. */
-  | { readonly reason: "time"; readonly unit?: number }
+  /**
+   * `unit` is the number of milliseconds in 1. Absent for a date and time in ISO format. A time `isRough` if it has not moved
+   * exactly with the clock, because it is rounded or has a random part.
+   */
+  | { readonly reason: "time"; readonly unit?: number; readonly isRough?: boolean }
   | { readonly reason: "random" }
 );
 
@@ -56,7 +59,15 @@ export const idHoleOf = (sequence: Sequence): Hole => ({ reason: "id", sequence,
 /** In milliseconds since 1970. A time without a zone is taken as UTC, which keeps its distance from others. */
 export function timeOf(text: string, unit: number | undefined): number {
   if (unit !== undefined) return Number(text) * unit;
-  return Date.parse(`${text.slice(0, 10)}T${text.slice(11, 19)}Z`);
+  return Date.parse(`${text.slice(0, 10)}T${/^[\d:.]+/.exec(text.slice(11))}Z`);
+}
+
+function timeHoleOf(one: string, other: string, unit?: number): Hole {
+  const isRough = Math.abs(timeOf(other, unit) - timeOf(one, unit) - timeShift) > 2;
+  return {
+    ...(unit === undefined ? isoTimeHole : { reason: "time", unit, pattern: decimal }),
+    ...(isRough && { isRough }),
+  };
 }
 
 const areBoth = (pattern: string, ...texts: readonly string[]): boolean =>
@@ -64,13 +75,13 @@ const areBoth = (pattern: string, ...texts: readonly string[]): boolean =>
 
 /** The hole for two different words, if their form shows where such a value ends. */
 function holeOf(one: string, other: string, sequences: readonly Sequence[]): Hole | undefined {
-  if (areBoth(isoTime, one, other)) return isoTimeHole;
+  if (areBoth(isoTime, one, other)) return timeHoleOf(one, other);
   if (areBoth(uuid, one, other)) return { reason: "random", pattern: uuid };
   if (areBoth(decimal, one, other)) {
     const shift = Number(other) - Number(one);
     const isTimeIn = (unit: number) => Number(one) * unit > 1e11 && Math.abs(shift * unit - timeShift) < 1000;
     const unit = [1000, 1, 0.001].find(isTimeIn);
-    if (unit !== undefined) return { reason: "time", unit, pattern: decimal };
+    if (unit !== undefined) return timeHoleOf(one, other, unit);
     const sequence = Number.isInteger(shift) && sequenceWithShift(sequences, shift);
     if (sequence) return idHoleOf(sequence);
   }

@@ -9,6 +9,7 @@ export { type AnyFunction, hookOf, isHook } from "./globals/patches.ts";
 export { epoch, setStartTime } from "./globals/readings.ts";
 export { refusingUnknownNames } from "./handles.ts";
 export { type EntryOrder, heapReader } from "./heap-contents.ts";
+export { bodyErrorsOf, type LastResponse, replyErrorsOf, watchResponses } from "./http/body-errors.ts";
 export { connectionClosed, connectionRefused, connectionReset } from "./http/connection-errors.ts";
 export { defaultTarget, type HttpHosts, httpMethod, httpMethodOf } from "./http/hosts.ts";
 export { bytesOf, isBytes, replyOf, segmentSize } from "./http/messages.ts";

@@ -19,6 +19,8 @@ export interface RunEnd {
   readonly runtime: Runtime;
   /** The virtual milliseconds since the start. */
   readonly time: number;
+  /** The earliest such time at which a run has had the same data in all stores. They hold no later reading of the clock. */
+  readonly dataTime: number;
   readonly hasFaults: boolean;
   /** In no particular order. Those of `recordedKinds` are incomplete. */
   readonly effects: readonly Effect[];
@@ -33,6 +35,8 @@ export interface RunEnd {
   valueOf(name: string): unknown;
   /** A store just before the first operation. All searches of a case have that state, with the same random values. */
   initialValueOf(store: string): unknown;
+  /** The keys of a server that a run has incremented or decremented. */
+  countersOf(store: string): Iterable<string>;
   /** The keys of a server that have a time to live, and when each expires, in milliseconds since 1970. */
   expiriesOf(store: string): ReadonlyMap<string, number>;
 }

@@ -44,6 +44,7 @@ export class ActivitySummary {
   #overtakenNode: string | undefined;
   readonly #shortBodies = new Map<string, CallSite | undefined>();
   readonly #statuses = new Set<number>();
+  readonly #bodyErrors = new Set<string | undefined>();
   readonly #usedStores = new Set<string>();
   /** For each database server, whether a node other than the absent HTTP servers has used it. */
   readonly #isReached = new Map<string, boolean>();
@@ -95,6 +96,7 @@ export class ActivitySummary {
       this.#isReached.set(name, isReached || this.#isReached.get(name) === true);
     }
     this.#hasRequestReachedStore ||= system.traffic.hasRequestReachedStore;
+    if (!this.#hasRequestReachedStore) for (const error of system.traffic.bodyErrors) this.#bodyErrors.add(error);
     this.#hasFailedRequest ||= system.traffic.hasFailedRequest;
     this.#cutDelay = Math.min(this.#cutDelay, system.clock.cutDelay);
     for (const { name, hasRun, isBlind, hasSeenResult } of observers) {
@@ -122,10 +124,15 @@ export class ActivitySummary {
         reason: "every request failed without a response before it reached a store",
         advice: "check that the server listens on the port of the requests",
       };
-    if (statuses.length === 0 || statuses[0]! < 300) return undefined;
+    if (statuses.length === 0 || this.#bodyErrors.has(undefined)) return undefined;
+    const refusals = statuses.filter((status) => status >= 300).join(" or ");
+    const forms = [
+      ...(refusals ? [`status ${refusals}`] : []),
+      ...Array.from(this.#bodyErrors, (one) => `a ${one} error`),
+    ];
     return {
       cause: "allRejected",
-      reason: `every request was rejected before it reached a store, with status ${statuses.join(" or ")}`,
+      reason: `every request was rejected before it reached a store, with ${forms.join(" or ")}`,
       advice:
         "check the path, body and credentials of the requests, and that the server accepts its node's name as the host",
     };

@@ -33,6 +33,8 @@ export class ServerSearch {
   unmergeable: string | undefined;
   /** The first statement that has touched each kind of omission. */
   readonly omissions = new Map<ServerOmission, string>();
+  /** The keys that a request has incremented or decremented. */
+  readonly counterKeys = new Set<string>();
   /** The counters that a request has shown. A search that adds one starts again. */
   tracked: NonNullable<ServerRequest["tracked"]> = [];
   /** See `ServerRequest`. It may change only together with the start time. */
@@ -111,6 +113,8 @@ export class ServerSearch {
     const step = asked.value;
     this.#restartFor(step.reply);
     for (const omission of step.reply.omissions ?? []) this.#note(omission, bytes);
+    for (const name of wireProtocols[this.server.kind].counterKeysIn?.(bytes, settings) ?? [])
+      this.counterKeys.add(name);
     this.#steps.set(step.reply.usesRandom ? `${key} ${seed}` : key, step);
     return step;
   }

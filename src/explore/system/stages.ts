@@ -38,6 +38,8 @@ export class Stages extends EnabledMoves {
   readonly #peers = new Map<NodeColumn, readonly NodeColumn[]>();
   readonly #verdicts = new Map<string, Violation | null>();
   readonly #leftExpiries: LeftExpiries;
+  /** The earliest time of a row, by the data in its stores. */
+  readonly #dataTimes = new Map<string, number>();
 
   constructor(system: StagedSystem, settings: Settings, staging: Staging, runtime: Runtime) {
     super(system, settings);
@@ -72,6 +74,7 @@ export class Stages extends EnabledMoves {
   override list(row: Row): Progress {
     if (!hasFaults(row) && this.#operations.every((node) => this.#hasReturned(row, node)))
       this.#leftExpiries.record(row);
+    this.#dataTimeOf(row);
     const started = this.startedIn(row);
     const progress = super.list(row, started);
     const regular = this.moves.slice(0, this.regularCount);
@@ -120,6 +123,7 @@ export class Stages extends EnabledMoves {
       this.#staging.judge({
         runtime: this.#runtime,
         time,
+        dataTime: this.#dataTimeOf(row),
         hasFaults: hasFaults(row),
         effects: system.effects!.listIn(row),
         recordedKinds: system.effects!.recordedKinds,
@@ -127,8 +131,22 @@ export class Stages extends EnabledMoves {
         valueOf: (name) => system.servers[indexOf(name)]?.view(idOf(name), 0) ?? system.viewOf(row, indexOf(name)),
         initialValueOf: (store) => system.viewOf(this.prepared, indexOf(store)),
         expiriesOf,
+        countersOf: (store) => system.servers[indexOf(store)]?.search.counterKeys ?? [],
       }) ?? null;
     return cached(this.#verdicts, `${time} ${hasFaults(row)} ${row[columns.effects]} ${views}`, judge) ?? undefined;
+  }
+
+  /** Also records the row. */
+  #dataTimeOf(row: Row): number {
+    const system = this.#system;
+    let key = "";
+    for (const index of system.names.keys()) {
+      const id = row[columns.actors + index]!;
+      if (!system.nodeAt(index)) key += `${system.servers[index]?.stateOf(id).view ?? id} `;
+    }
+    const time = Math.min(system.timeOf(row), this.#dataTimes.get(key) ?? Number.POSITIVE_INFINITY);
+    this.#dataTimes.set(key, time);
+    return time;
   }
 
   #replace(regular: readonly NodeMove[], faults: readonly NodeMove[]): void {

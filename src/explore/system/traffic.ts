@@ -1,6 +1,6 @@
 /** Records what the requests of a search have reached, to notice a scenario that tests nothing. */
 import { cached } from "../../base/support/index.ts";
-import { abandoned, decode, httpMethod, type NodeEffect, type NodeState } from "../runtime/index.ts";
+import { abandoned, decode, httpMethod, type NodeEffect, type NodeState, replyErrorsOf } from "../runtime/index.ts";
 import { isConnect } from "../servers/index.ts";
 import type { Answer } from "../stores/index.ts";
 import type { Move } from "./moves.ts";
@@ -28,6 +28,14 @@ export class Traffic {
   /** The statuses of the HTTP responses that nodes have received from nodes that listen. */
   get statuses(): readonly number[] {
     return [...this.#responses].flatMap(({ value }) => (decode(value) as { status?: number }).status ?? []);
+  }
+
+  /** For each of those responses with a status below 300, the protocol whose error is in its body, if any. */
+  get bodyErrors(): readonly (string | undefined)[] {
+    return [...this.#responses].flatMap(({ value }) => {
+      const reply = decode(value) as Parameters<typeof replyErrorsOf>[0][number];
+      return reply.status < 300 || reply.status === undefined ? [replyErrorsOf([reply])[0]?.protocol] : [];
+    });
   }
 
   /**

@@ -50,6 +50,8 @@ export interface WireProtocol {
   firstPartOf(answer: string): string | undefined;
   /** Whether a session's first request neither sees nor affects anything else, so that it can run with the next one. */
   isDeferrable?(bytes: string): boolean;
+  /** The names of the entries that a request increments or decrements. */
+  counterKeysIn?(bytes: string, settings: string): readonly string[];
 }
 
 export interface StatementText {

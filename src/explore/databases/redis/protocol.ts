@@ -2,7 +2,7 @@
 import type { Frame, Framer, WireProtocol } from "../core/server.ts";
 import { databaseCount, nameOf, subscribing } from "./commands.ts";
 import { bulk, commandsIn, ok, type Words } from "./resp.ts";
-import { describe } from "./trace-text.ts";
+import { describe, readable } from "./trace-text.ts";
 
 export interface Greeting {
   /** The replies to HELLO, by protocol version. */
@@ -97,10 +97,18 @@ class RedisFramer implements Framer {
   }
 }
 
+function counterKeysIn(bytes: string, settings: string): readonly string[] {
+  const database = settings.split(" ")[1] ?? "0";
+  return [...commandsIn(bytes)].flatMap(({ words: [name = "", key = ""] }) =>
+    /^[HZ]?(?:INCR|DECR)/i.test(name) ? (database === "0" ? "" : `db${database}/`) + readable(key) : [],
+  );
+}
+
 export const redisProtocol: WireProtocol = {
   rejectsInRestart: false,
   // The replies to a transaction, without that to EXEC.
   firstPartOf: (answer) => /^\+OK\r\n(?:\+QUEUED\r\n)+/.exec(answer)?.[0],
   createFramer: (greeting, note) => new RedisFramer(greeting, (bytes) => note("loading", bytes)),
   describe,
+  counterKeysIn,
 };

@@ -2,6 +2,7 @@
 import { AsyncResource } from "node:async_hooks";
 import type { CallSite } from "../../../instrumentation/interception/index.ts";
 import type { NodeServices } from "../step/activity.ts";
+import { responseWatcherOf } from "./body-errors.ts";
 import { httpMethodOf } from "./hosts.ts";
 import { bytesOf, type HttpReply, type HttpRequest, replyOf, segmentSize } from "./messages.ts";
 
@@ -27,12 +28,14 @@ export interface Outgoing {
 export function startExchange(node: NodeServices, outgoing: Outgoing, listener: ResponseListener): () => void {
   const { target, url, request, site } = outgoing;
   const { hosts } = node.network;
+  const watch = responseWatcherOf(node);
   let hasHead = false;
   let isClosed = false;
 
   function receive(value: unknown, kind: "part" | "truncated" | "last"): void {
     if (isClosed) return;
     const reply = hosts.isServer(target) ? (value as HttpReply) : replyOf(value);
+    watch?.(reply, kind === "last");
     const bytes = bytesOf(reply.body);
     // How the store `http` would write its response is unknown.
     const mayLag = kind === "last" && bytes.length > (hosts.isServer(target) ? segmentSize : 0);
