@@ -1,4 +1,4 @@
-/** Operations of an ordinary service. Five have a race, which `FIXED` removes in the usual way. Each returns a status. */
+/** Operations of an ordinary service. Most have a race, and `FIXED` selects the usual fix. Each returns a status. */
 import { randomBytes, randomUUID } from "node:crypto";
 import { Redis } from "ioredis";
 import pg from "pg";
@@ -99,5 +99,35 @@ export async function save() {
 
 export async function extend() {
   await openCache().set("draft", "text", "EX", 86_400);
+  return 200;
+}
+
+export async function announce(author) {
+  const client = await pool.connect();
+  if (isFixed) await client.query("begin");
+  await rowsOf(client, "update notes set text = $1", author);
+  await rowsOf(client, "insert into reviews (author) values ($1)", author);
+  if (isFixed) await client.query("commit");
+  client.release();
+  return 200;
+}
+
+export async function stream(author) {
+  const cache = openCache();
+  await cache[isFixed ? "multi" : "pipeline"]().set("author", author).xadd("authors", "*", "name", author).exec();
+  return 200;
+}
+
+/** Only the first vote counts, so repeating it does not show the counter. */
+export async function vote() {
+  const cache = openCache();
+  if (await cache.sadd("voters", "ann")) await cache.hincrby("votes", "yes", 1);
+  return 200;
+}
+
+export async function tally() {
+  const cache = openCache();
+  await query("update rooms set rate = $1", Number(await cache.hget("votes", "yes")));
+  await cache.del("votes");
   return 200;
 }

@@ -77,6 +77,18 @@ export function operationTests(sample: Sample): void {
 
   if (!sample.isExtended) return;
 
+  it.each([
+    ["announce", "db.reviews"],
+    ["stream", "cache.authors"],
+  ])("finds that the last event of %s contradicts the data, and accepts its fix", async (name, path) => {
+    expect((await caseOf([name, name])).race.differences).toMatchObject([{ path, contradicts: expect.any(String) }]);
+    expect((await caseOf([name, name], "1")).outcome.verdict).toBe("holds");
+  });
+
+  it("does not take a key that is incremented for a cache entry", async () => {
+    expect((await caseOf(["vote", "tally"])).outcome.verdict).toBe("violated");
+  });
+
   it("compares the expiry of a key", async () => {
     expect((await caseOf(["save", "extend"])).race.differences).toMatchObject([{ path: 'cache.draft["(expiry)"]' }]);
   });
