@@ -20,6 +20,10 @@ const withoutRetryOf = (code) => (isFixed) =>
 
 const systems = {
   "no retry of UND_ERR_SOCKET": withoutRetryOf("UND_ERR_SOCKET"),
+  "a retry of only ECONNRESET under `fail`": (isFixed) => ({
+    nodes: { api, client: () => retry(getJson, ({ cause }) => isFixed || cause.code === "ECONNRESET") },
+    faults: { fail: 1 },
+  }),
   "no retry of ECONNREFUSED": withoutRetryOf("ECONNREFUSED"),
   "a body that is read outside the retry": (isFixed) => crashing(isFixed ? () => retry(getJson) : bodyOutsideRetry),
   "a store's long body that is read outside the retry": (isFixed) => ({
@@ -94,6 +98,16 @@ it("never delivers a request that was refused", async () => {
 
 it("does not break a short response that was written at once", async () => {
   expect(await resultsOf({ nodes: { api, client: bodyOutsideRetry }, faults: { crash: 1, fail: 1 } })).toEqual([[]]);
+});
+
+it.each([
+  ["a short body that is read", ["shortBody"], "[]", () => retry(getJson), { fail: 1 }],
+  ["a long body", [], `[${" ".repeat(2000)}]`, () => retry(getJson), { fail: 1 }],
+  ["a body that is not read", [], "[]", async () => (await retry(() => fetch(url))).ok, { fail: 1 }],
+  ["a search without `fail`", [], "[]", () => retry(getJson), {}],
+])("for %s, names %j", async (_, kinds, body, client, faults) => {
+  const { omissions = [] } = await explore({ stores: { http: { fetch: () => ({ body }) } }, nodes: { client }, faults });
+  expect(omissions.map(({ kind }) => kind)).toEqual(kinds);
 });
 
 it.each([

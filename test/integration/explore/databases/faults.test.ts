@@ -3,7 +3,7 @@ import { pbkdf2 } from "node:crypto";
 import { connect } from "node:net";
 import { afterAll, describe, expect, it } from "vitest";
 import { counterexampleOf, endsOf, outcomeOf, sleep } from "../../../unit/explore/outcomes.ts";
-import { systemOf as redisSystemOf } from "./redis-scripts.ts";
+import { nodeOf as redisNodeOf, systemOf as redisSystemOf } from "./redis-scripts.ts";
 import { outcomesOf, systemOf } from "./scripts.ts";
 import { clientFile, startPostgres, startRedis } from "./servers.ts";
 
@@ -127,6 +127,66 @@ describe("outage", () => {
       faults,
     });
     expect(warnings).toEqual([expect.stringContaining("`faults.outage` had no effect")]);
+  });
+});
+
+describe("a broken connection", () => {
+  /** Retries every error except the one that matches. */
+  const retryExcept =
+    (unknown: RegExp) =>
+    async ({ withClient }) => {
+      for (;;) {
+        const seen = { place: "handshake", rows: 0 };
+        try {
+          return await withClient((client) => {
+            seen.place = "request";
+            client.connection.on("dataRow", () => seen.rows++);
+            return client.query("select generate_series(1, 2)").then(() => true);
+          });
+        } catch ({ message }) {
+          if (unknown.test(`${seen.place}, ${seen.rows} rows: ${message}`)) return false;
+        }
+      }
+    };
+  const systemWith = (unknown: RegExp, options: object) =>
+    systemOf(db, [retryExcept(unknown)], { refusals: 2, atEnd: ({ a }) => a, ...options });
+
+  describe.each([
+    ["outage", /shutting down/, "stopping in the handshake"],
+    ["outage", /starting up/, "starting in the handshake"],
+    ["outage", /handshake.*terminated unexpectedly/, "closed in the handshake"],
+    ["fail", /handshake.*terminated unexpectedly/, "closed in the handshake"],
+    ["fail", /handshake.*ECONNRESET/, "reset in the handshake"],
+    ["fail", /request, 0.*terminated unexpectedly/, "closed"],
+    ["fail", /request, 1.*terminated unexpectedly/, "closed within the answer"],
+  ])("under `%s`, with %s", (fault, unknown, label) => {
+    it.each([{}, { seeds: 30 }])("is found with %j, and replays", async (search) => {
+      const system = systemWith(unknown, { faults: { [fault]: 1 } });
+      const { replay, steps } = await counterexampleOf({ ...system, ...search });
+      expect(replay.format).toBe("lockstep/explore/4");
+      expect(replay.steps).toContainEqual(expect.stringMatching(`#\\d ${label}$`));
+      expect((await counterexampleOf({ ...system, replay })).steps).toEqual(steps);
+    });
+  });
+
+  it("is survived by a loop that retries every error", async () => {
+    const system = systemWith(/^$/, { faults: { fail: 1, outage: 1 }, refusals: 1 });
+    expect(await outcomeOf(system)).toMatchObject({ verdict: "holds" });
+  });
+
+  it("takes no step to connect without these faults", async () => {
+    const { replay } = await counterexampleOf(systemWith(/^$/, { atEnd: ({ a }) => !a }));
+    expect(replay.steps.join()).not.toContain("connect");
+  });
+
+  it.each([
+    [["loading"], ["GET a"], faults],
+    [[], ["INFO", "GET a"], faults],
+    [[], ["GET a"], { fail: 1 }],
+  ])("names %j for the Redis commands %j with %j", async (kinds, lines, faults) => {
+    const a = (handles) => redisNodeOf(cache, lines)(handles).catch(() => []);
+    const outcome = await outcomeOf({ stores: { cache }, nodes: { a }, faults, refusals: 0 });
+    expect(kindsOf(outcome).filter((kind) => kind === "loading")).toEqual(kinds);
   });
 });
 

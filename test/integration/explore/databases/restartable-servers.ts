@@ -52,5 +52,5 @@ export async function startRestartable(product: "postgres" | "redis") {
     return server.ready;
   };
   await start();
-  return { url, port, password, stop, start, close: () => stop().then(() => rmSync(data, { recursive: true })) };
+  return { url, port, data, password, stop, start, close: () => stop().then(() => rmSync(data, { recursive: true })) };
 }
