@@ -144,7 +144,7 @@ export interface ExploreOptions<
   readonly faults?: {
     /** A node loses its memory and timers, and starts again. The calls that it has made may still arrive. */
     readonly crash?: number;
-    /** A call rejects with `ECONNRESET`, before or after it takes effect. It may still arrive later. */
+    /** A call's connection is reset or closed, before or after the call takes effect. It may still arrive later. */
     readonly fail?: number;
     /** Time moves to the next timer or expiry of a Redis key, or by one of `stalls`, although calls or answers are pending. Those may then outlast further timers. */
     readonly late?: number;

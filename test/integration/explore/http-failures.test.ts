@@ -106,7 +106,11 @@ it.each([
   ["a body that is not read", [], "[]", async () => (await retry(() => fetch(url))).ok, { fail: 1 }],
   ["a search without `fail`", [], "[]", () => retry(getJson), {}],
 ])("for %s, names %j", async (_, kinds, body, client, faults) => {
-  const { omissions = [] } = await explore({ stores: { http: { fetch: () => ({ body }) } }, nodes: { client }, faults });
+  const { omissions = [] } = await explore({
+    stores: { http: { fetch: () => ({ body }) } },
+    nodes: { client },
+    faults,
+  });
   expect(omissions.map(({ kind }) => kind)).toEqual(kinds);
 });
 

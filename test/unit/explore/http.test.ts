@@ -50,8 +50,8 @@ describe.each([
 
   it.each(["fail", "crash"])("gets the errors of the fault `%s`", async (fault) => {
     const shop = () => void http.createServer((_, response) => sleep(5).then(() => response.end("ok"))).listen(80);
-    const afterCrash = ["ECONNREFUSED", "ECONNRESET", ...(name === "fetch" ? ["UND_ERR_SOCKET"] : [])];
-    const errors = fault === "crash" ? afterCrash : ["ECONNRESET"];
+    const broken = ["ECONNRESET", ...(name === "fetch" ? ["UND_ERR_SOCKET"] : [])];
+    const errors = fault === "crash" ? ["ECONNREFUSED", ...broken] : broken;
     expect(await resultsOf({ shop, client }, { faults: { [fault]: 1 } })).toEqual([...errors, "ok"]);
   });
 
@@ -177,7 +177,7 @@ describe("the store `http`", () => {
   it("does not get those for a node that listens late", async () => {
     const late = ({ log }) => void log.add(1).then(shop, () => {});
     const more = { stores: { ...stores, log: new Log() }, faults: { fail: 1 } };
-    expect(await resultsOf({ shop: late }, more)).toEqual(["ECONNREFUSED", "ECONNRESET", "ok"]);
+    expect(await resultsOf({ shop: late }, more)).toEqual(["ECONNREFUSED", "ECONNRESET", "UND_ERR_SOCKET", "ok"]);
   });
 
   it("does not get those of a saved failure that ends before the node listens", async () => {

@@ -40,13 +40,13 @@ describe.each([...drivers.map((name) => `drivers/${name}`), "prisma-6/prisma.js"
 });
 
 it.each([
-  ["pg", "ECONNRESET"],
+  ["pg", "Connection terminated unexpectedly"],
   ["postgres", "CONNECTION_CLOSED"],
-])("lets %s insist on TLS, and reports a reset once", async (name, reset) => {
+])("lets %s insist on TLS, and reports a broken connection once", async (name, closed) => {
   const a = ({ load }) =>
     load(clientFile("tls.js"))
       .clients[name]()
-      .catch(({ code }) => code);
+      .catch(({ code, message }) => code ?? message);
   const system = { stores: { db }, env: { DATABASE_URL: db.url }, nodes: { a }, faults: { fail: 1 } };
-  expect(await endsOf(system, ({ a }) => a)).toEqual([`"${reset}"`, "100"]);
+  expect(await endsOf(system, ({ a }) => a)).toEqual([`"${closed}"`, '"ECONNRESET"', "100"]);
 });

@@ -63,7 +63,7 @@ describe("outage", () => {
 
   it("keeps what has committed, whose answer may be lost", async () => {
     const ends = await endsOf(systemOf(db, [insert], { faults }), ({ a, db }) => [db.item.length, ...a]);
-    expect(ends).toEqual(['[0,"57P01"]', '[0,"ECONNREFUSED"]', "[1,1]", "[1,null]"]);
+    expect(ends).toEqual(['[0,"57P01"]', '[0,"57P03"]', '[0,"ECONNREFUSED"]', "[0,null]", "[1,1]", "[1,null]"]);
   });
 
   it("rolls back paused and waiting statements, with and without merging", async () => {
@@ -113,9 +113,10 @@ describe("outage", () => {
       else await sleep(10);
       return times;
     };
-    // `b` shows that the outage comes at 10, when the task of `a` is already delayed.
+    // `b` shows that the outage comes at 10, when the task of `a` is already delayed. With a refusal, `b` could lose its
+    // connection at 10 in the handshake, after an earlier outage.
     const atEnd = ({ a, b }) => `${[a.open, a.task, a.end, b.open, b.end]}` !== "0,20,20,10,10";
-    const system = { stores: { cache }, nodes: { a: watcher(0), b: watcher(10) }, atEnd };
+    const system = { stores: { cache }, nodes: { a: watcher(0), b: watcher(10) }, atEnd, refusals: 0 };
     expect(await outcomeOf({ ...system, faults: { outage: 1, late: 1 } })).toMatchObject({ verdict: "holds" });
     expect(await outcomeOf({ ...system, faults: { outage: 1, late: 2 } })).toMatchObject({ verdict: "violated" });
   });
