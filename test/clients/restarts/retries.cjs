@@ -19,7 +19,7 @@ exports.pg = async (url, seen) => {
 };
 
 exports.postgres = async (url, seen) => {
-  const client = require("postgres")(url, { fetch_types: false, backoff: 0 });
+  const client = require("postgres").default(url, { fetch_types: false, backoff: 0 });
   await retry(seen, async () => (await client.unsafe(sql)).length);
   await client.end({ timeout: 0 });
 };
