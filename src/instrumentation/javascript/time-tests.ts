@@ -26,9 +26,9 @@ export function timeUseIn(syntax: Syntax, line: number, name: string | undefined
     if ("test" in parent && parent.test === node) return ["tested"];
     switch (parent.type) {
       case "BinaryExpression":
-        // `Date.now() + ttl` is a deadline, and the `start` of `Date.now() - start` is a timestamp.
+        // `now() + ttl` is a deadline, and the `start` of `now() - start` is a timestamp.
         if (parent.operator === "+" || (parent.right === node && readsClock(parent.left))) return [];
-        // `deadline - Date.now()` is the time that remains.
+        // `deadline - now()` is the time that remains.
         if (/^[<>]=?$/.test(parent.operator) || (parent.operator === "-" && parent.right === node)) return ["tested"];
         return usesOf(path.parent);
       case "LogicalExpression":
