@@ -9,12 +9,10 @@ import type { Settings } from "../scenario/options.ts";
 import type { Doubt } from "../scenario/user-code.ts";
 import type { ServerSearch } from "../servers/index.ts";
 import { maxRepeats } from "../system/effects.ts";
-import { formatCount } from "./findings.ts";
+import { delaysOption, formatCount } from "./findings.ts";
 
 /** The kinds that only `operations` has. */
 type UncomparedEffect = "fileWrite" | "standInCall" | "storeWithoutData" | "harmlessEffect" | "repeatedEffect";
-
-import { delaysOption } from "./findings.ts";
 
 /** A place at which the code touches something that the search leaves out. */
 export interface OmissionSite {
