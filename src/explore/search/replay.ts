@@ -29,6 +29,8 @@ export class Replay implements Search {
       counts.addProgress(run.checked);
       const label = this.#labels[at];
       if (label !== undefined) {
+        if (label.startsWith("disconnect ") && !run.moves.some((move) => run.labelOf(move) === label))
+          run.addDisconnects();
         if (!run.takeLabelled(this.#isFirstFormat ? run.upgradeLabel(label) : label)) return this.#stale(at, label);
       } else if (run.regularCount > 0 && at < this.#labels.length + maxFurtherSteps) run.take(run.moves[0]!);
       else return undefined;

@@ -112,7 +112,7 @@ export class EnabledMoves {
   /** Call it after `list`. A slow wait still counts as work, so a run in which nothing overtakes it just stops. */
   omitEarlyEnds(row: Row): void {
     for (let at = this.regularCount - 1; at >= 0; at--) {
-      if (!endsWaitEarly(row, this.moves[at]!)) continue;
+      if (!endsWaitEarly(row, this.moves[at]!, this.regularCount === 1)) continue;
       this.moves.splice(at, 1);
       this.moveCount--;
       this.regularCount--;

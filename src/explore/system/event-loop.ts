@@ -26,6 +26,8 @@ export interface EventLoop {
   readonly tasks: readonly number[];
   /** The task of a slow wait that the node's last step has started. */
   readonly newWait: number | undefined;
+  /** Whether another wait of that step has overtaken it. */
+  readonly isWaitOvertaken: boolean;
   /** Whether the loop is in its poll phase with an immediate queued. It then sees no new input until that has run. */
   readonly isPolling: boolean;
   /** The number of immediates that are left in the running check phase. Nothing else runs before them. */
@@ -50,6 +52,7 @@ export const emptyLoop: EventLoop = {
   immediates: [],
   tasks: [],
   newWait: undefined,
+  isWaitOvertaken: false,
   isPolling: false,
   checking: 0,
   checks: 0,
@@ -68,6 +71,7 @@ export interface LoopStep {
   /** Whether anything keeps the process alive after the step, and whether it awaits a call. */
   readonly isAlive: boolean;
   readonly hasCalls: boolean;
+  readonly isWaitOvertaken: boolean;
 }
 
 export function loopAfter(loop: EventLoop, step: LoopStep): EventLoop {
@@ -112,6 +116,7 @@ export function loopAfter(loop: EventLoop, step: LoopStep): EventLoop {
     immediates,
     tasks,
     newWait,
+    isWaitOvertaken: step.isWaitOvertaken,
     isPolling,
     checking: batch.length,
     checks: checks % maxSpins,
@@ -158,7 +163,7 @@ export const postponedLoop = (loop: EventLoop, postponed: number, by: number): E
 export function keyOfLoop(loop: EventLoop): string {
   if (loop === emptyLoop) return "";
   const { timers, immediates, tasks, newWait, isPolling, checking, checks, prompts, resumesAt } = loop;
-  let key = `;${immediates};${tasks};${newWait};${isPolling} ${checking} ${checks} ${prompts} ${resumesAt}`;
+  let key = `;${immediates};${tasks};${newWait} ${loop.isWaitOvertaken};${isPolling} ${checking} ${checks} ${prompts} ${resumesAt}`;
   for (const { timer, due, isPrompt, isDeferred } of timers) key += `;${timer} ${due} ${isPrompt} ${isDeferred}`;
   return key;
 }

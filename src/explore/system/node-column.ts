@@ -200,6 +200,12 @@ export class NodeColumn {
     return this.#idOf({ ...value, calls, ended, delay: ended.length > value.ended.length ? 0 : value.delay });
   }
 
+  /** The moves in which the node notices the end of a connection. */
+  disconnectsOf({ ended, loop }: Pick<Contents, "ended" | "loop">): readonly NodeMove[] {
+    const idOf = (connection: string) => this.#connections.idOf(connection, () => connection);
+    return loop.checking === 0 ? ended.map((one) => new Move("disconnect", this, undefined, idOf(one))) : noMoves;
+  }
+
   /** The connection of a `connect`, `refuse` or `disconnect` move. */
   connectionOf({ call, argument }: NodeMove): string {
     return call?.request.connection ?? this.#connections.values[argument]!;
@@ -314,6 +320,7 @@ export class NodeColumn {
       minDelay: setting.minDelay,
       isAlive,
       hasCalls: awaited.length > 0,
+      isWaitOvertaken: openings.some((one) => one?.overtakes),
     });
     this.hasSpun ||= isThrottled(loop);
     let { calls } = value;
@@ -447,15 +454,7 @@ export class NodeColumn {
       id === undefined ? noMoves : [new Move(kind, this, undefined, id)];
     if (loop.checking === 0) regular.push(...loop.tasks.flatMap((task) => firing("task", task)));
     // Node emits `close` only after the immediates that its poll phase has queued.
-    for (const connection of loop.checking === 0 && !loop.isPolling ? ended : [])
-      regular.push(
-        new Move(
-          "disconnect",
-          this,
-          undefined,
-          this.#connections.idOf(connection, () => connection),
-        ),
-      );
+    if (!loop.isPolling) regular.push(...this.disconnectsOf({ ended, loop }));
     // A node that has finished its work and serves no calls is not started again.
     const mayCrash = state.status !== "new" && (state.status !== "returned" || state.isAlive);
     return {

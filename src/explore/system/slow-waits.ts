@@ -47,6 +47,12 @@ export function slowOutcomes(
   );
 }
 
-/** Whether a move would end a slow wait before anything has overtaken it. */
-export const endsWaitEarly = (row: Row, { kind, owner, argument }: NodeMove): boolean =>
-  kind === "task" && valueIn(row, owner!).loop.newWait === argument;
+/**
+ * Whether a move would end a slow wait before its node has had another input. A wait that only another wait has overtaken
+ * may end once it is the last work of the row.
+ */
+export function endsWaitEarly(row: Row, { kind, owner, argument }: NodeMove, isLast: boolean): boolean {
+  if (kind !== "task") return false;
+  const { newWait, isWaitOvertaken } = valueIn(row, owner!).loop;
+  return newWait === argument && !(isWaitOvertaken && isLast);
+}

@@ -228,6 +228,12 @@ export class Run {
     return first ? label.replace("timer", first.kind) : label;
   }
 
+  /** A saved failure of format 3 may end a connection between a poll phase and its immediates, which a search does not. */
+  addDisconnects(): void {
+    const system = this.#system;
+    this.moves = [...this.moves, ...system.nodes.flatMap((node) => node.disconnectsOf(system.valueOf(this.row, node)))];
+  }
+
   /** A skip is no choice among the moves of a row. It can be taken if nothing is left to do, and its timers are running. */
   #skipLabelled(label: string): NodeMove | undefined {
     const system = this.#system;

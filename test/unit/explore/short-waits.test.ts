@@ -86,6 +86,11 @@ it("lets an immediate overtake a wait, and a timer only with `late`", async () =
   expect(await winners({ ...timer, faults: { late: 1 } })).toEqual(both);
 });
 
+it("lets two waits of one step end in either order", async () => {
+  const app = () => Promise.race(["first", "second"].map((name) => waits.randomBytes().then(() => name)));
+  expect(await endsOf({ nodes: { app } }, ({ app }) => app)).toEqual(['"first"', '"second"']);
+});
+
 it("adds no state where nothing else can arrive", async () => {
   const statistics = async (wait) => {
     const { app, ann } = claims(wait).nodes;

@@ -45,7 +45,8 @@ export class ShortWaits {
     this.#running++;
     schedule(() => {
       const openings = this.#openingsNow();
-      this.openings[number - 1] = --this.#running > 0 ? { ...openings, hasWork: true } : openings;
+      const overtakes = this.#slow !== undefined && this.#slow <= this.openings.length;
+      this.openings[number - 1] = { ...openings, hasWork: --this.#running > 0 || openings.hasWork, overtakes };
       callback();
     });
     return false;

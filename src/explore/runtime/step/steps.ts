@@ -103,6 +103,8 @@ export interface Openings {
   readonly takesCalls: boolean;
   /** Whether a timer of the user's own code is running. */
   readonly hasOwnTimer: boolean;
+  /** Set if this wait has ended while the slow wait of its step was running. */
+  readonly overtakes?: boolean;
 }
 
 export interface StepResult {
