@@ -11,6 +11,7 @@ import { redisMergingTests } from "../../integration/explore/databases/redis-mer
 import { modelRuleTests } from "../../integration/explore/model-rule.suite.ts";
 import { pollingTests } from "../../integration/explore/polling.suite.ts";
 import { realNodeTests } from "../../integration/explore/real-node.suite.ts";
+import { realWaitTests } from "../../integration/explore/real-waits.suite.ts";
 import { reductionTests } from "../../integration/explore/reductions.suite.ts";
 import { exploreReferenceTests } from "../../integration/explore/reference.suite.ts";
 import { respellingTests } from "../../integration/explore/respelling.suite.ts";
@@ -26,6 +27,7 @@ describe("async/reference", () => exploreReferenceTests(extendedSample));
 describe("async/model-rule", () => modelRuleTests(extendedSample));
 describe("async/polling", () => pollingTests(extendedSample));
 describe("async/real-node", () => realNodeTests(extendedSample));
+describe("async/real-waits", () => realWaitTests(extendedSample));
 describe("async/reductions", () => reductionTests(extendedSample));
 describe("async/respelling", () => respellingTests(extendedSample));
 describe("adapter/timed-services", () => replicatedServiceTests(extendedSample));
