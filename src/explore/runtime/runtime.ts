@@ -8,7 +8,7 @@ import { AddonThread } from "./globals/addon-thread.ts";
 import { createResourceHook, hookPlatformListeners } from "./globals/async-resources.ts";
 import { CryptoThread } from "./globals/crypto-thread.ts";
 import { guardExits } from "./globals/exits.ts";
-import { hookListeners, isQueue, type Queue, watchingQueues } from "./globals/left-callbacks.ts";
+import { hookListeners, SharedObjects } from "./globals/left-callbacks.ts";
 import { hookAddons } from "./globals/native-addons.ts";
 import { hookOutput } from "./globals/output.ts";
 import { watchOutsidePromises } from "./globals/outside-promises.ts";
@@ -89,8 +89,7 @@ export class Runtime {
   readonly #scopes: OuterScope[] = [];
   readonly #packageScopes: OuterScope[] = [];
   #patches: Patches | undefined;
-  /** The arrays and sets that nodes can reach outside themselves. */
-  #queues: readonly Queue[] = [];
+  #shared = new SharedObjects([]);
   #stopWatchingPromises: (() => void) | undefined;
 
   constructor({ turnTimeout, hasStalls = false }: RuntimeOptions) {
@@ -142,7 +141,7 @@ export class Runtime {
 
   /** Runs synchronous work in which nodes can take steps. It must be short: a turn that takes too long is terminated. */
   turn<Result>(work: () => Result): Promise<Result> {
-    return runTurn(() => watchingQueues(this.#queues, work), this.turnTimeout);
+    return runTurn(() => this.#shared.watching(work), this.turnTimeout);
   }
 
   /** Calls synchronous user code at a virtual time. Returns what it throws, but throws a `NodeError` for timers and I/O. */
@@ -180,9 +179,10 @@ export class Runtime {
     hookHttpClients(patches);
     hookFiles(patches, this.disk);
     hookRealIo(patches);
-    const isShared = (value: unknown) => this.#scopes.some((scope) => scope.reaches(value));
-    hookListeners(patches, isShared);
-    hookPlatformListeners(patches, this.assumptions, isShared);
+    const shared = this.#scopes.flatMap(({ reachable }) => [...reachable.references.keys()]);
+    this.#shared = new SharedObjects(shared);
+    hookListeners(patches, this.#shared);
+    hookPlatformListeners(patches, this.assumptions, this.#shared);
     hookThreadPool(patches, this.#crypto);
     hookAddons(patches, this.addons);
     // Jest copies some globals into its context on first use, which must happen before they are hooked here.
@@ -198,8 +198,6 @@ export class Runtime {
     for (const scope of this.#scopes)
       scope.hookCaptured(patches, { ...readingSubstitutes, ...work, fetch: virtualFetch });
     this.#resources.enable();
-    const shared = this.#scopes.flatMap(({ reachable }) => [...reachable.references.keys()]);
-    this.#queues = shared.filter(isQueue);
     this.#stopWatchingPromises = watchOutsidePromises(shared);
   }
 

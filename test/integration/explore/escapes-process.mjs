@@ -119,6 +119,19 @@ const sources = {
   jobs(jobs = new Set()) {
     return { register: (run) => jobs.add({ run }), fire: () => [...jobs][0].run() };
   },
+  method(queue = []) {
+    class Job {
+      onDone = ignore;
+      #run;
+      constructor(run) {
+        this.#run = run;
+      }
+      submit() {
+        this.#run();
+      }
+    }
+    return { register: (run) => queue.push(new Job(run)), fire: () => queue[0].submit() };
+  },
   promise(fire) {
     const promise = new Promise((resolve) => (fire = resolve));
     return { register: (run) => promise.then(run), fire };
@@ -169,6 +182,9 @@ for (const [name, create] of Object.entries(sources))
     outcomes[`${name}-${time}`] = message ?? verdict;
     await sleep(5);
   }
+
+const check = ({ log }) => void Promise.resolve(log).then(() => leave("check-during"));
+outcomes["check-during"] = (await outcomeOf(system(({ log }) => log.add(), check))).message;
 
 // The test's own code still reaches everything, also from a listener beside that of a node.
 const emitter = new EventEmitter().on("go", leave);

@@ -25,7 +25,7 @@ it("stops every source at every exit, and lets the test's own code through", () 
     const neverRuns = /^(?:exit|collector)-/.test(prefix);
     expect(tried.filter((tag) => tag.startsWith(`tag-${prefix}-`))).toEqual(neverRuns ? [] : tagsOf(prefix));
     // A port delivers its message after the verdict.
-    if (/^(?:emitter|once|signal|array|jobs|resolver|copy)-during/.test(prefix))
+    if (/^(?:emitter|once|signal|array|jobs|method|check|resolver|copy)-during/.test(prefix))
       expect(outcome).toMatch(/opens a network connection at \S+escapes-process.mjs:\d+ outside its steps/);
   }
   expect(warnings.join("\n")).toMatch(/node app writes to the disk at \S+ after its search has ended/);

@@ -9,7 +9,7 @@ import { type Activity, currentActivity, type NodeServices, outsideActivity } fr
 import { ownNativeWork } from "../step/owners.ts";
 import { standInAdvice } from "../step/stand-in-advice.ts";
 import { immediate } from "../step/steps.ts";
-import { ownListener } from "./left-callbacks.ts";
+import { ownListener, type SharedObjects } from "./left-callbacks.ts";
 import type { Patches } from "./patches.ts";
 import { fileBinding, noteImport, refuseIo } from "./real-io.ts";
 import { adopted } from "./timers.ts";
@@ -107,11 +107,7 @@ function noteNativeWork(activity: Activity, type: string, id: number): void {
 }
 
 /** Handles the listeners that Node itself would call, outside any step. */
-export function hookPlatformListeners(
-  patches: Patches,
-  assumptions: Set<string>,
-  isShared: (value: unknown) => boolean,
-): void {
+export function hookPlatformListeners(patches: Patches, assumptions: Set<string>, shared: SharedObjects): void {
   const refusal = (activity: Activity, what: string): Error =>
     activity.refuse("io", what, `The search cannot control when Node calls the listener. ${standInAdvice(activity)}`);
   const { MessagePort } = process.getBuiltinModule("node:worker_threads");
@@ -119,7 +115,7 @@ export function hookPlatformListeners(
     if (event === "close" && self instanceof MessagePort)
       throw refusal(activity, "listens for the `close` event of a `MessagePort`");
     original();
-    if (isShared(self)) ownListener(self as object, event, listener, activity.owner);
+    if (shared.has(self)) ownListener(self as object, event, listener, activity.owner);
   });
   const { PerformanceObserver } = process.getBuiltinModule("node:perf_hooks");
   patches.hook(PerformanceObserver.prototype, "observe", ({ activity }, options?: Record<string, unknown>) => {

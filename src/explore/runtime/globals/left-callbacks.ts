@@ -9,7 +9,7 @@ import { attempt, isInActivity } from "../step/activity.ts";
 import { absorbStrayError, enterOwner, type Owner, ownerNamed } from "../step/owners.ts";
 import type { AnyFunction, Patches, Substitute } from "./patches.ts";
 
-/** The original of each function that `owned` has returned. */
+/** The original of each function that has an owner. */
 const originals = new WeakMap<object, AnyFunction>();
 
 function owned<Value>(callback: Value, owner: Owner): Value {
@@ -47,14 +47,14 @@ export function ownListener(target: object, event: unknown, listener: unknown, o
     if (entry.listener === listener) entry.callback = owned(entry.callback, owner);
 }
 
-/** `isShared` tells whether nodes can reach an object outside themselves. */
-export function hookListeners(patches: Patches, isShared: (value: unknown) => boolean): void {
+export function hookListeners(patches: Patches, shared: SharedObjects): void {
   const add: Substitute = ({ activity, self, original }, event: unknown, listener?: { listener?: AnyFunction }) => {
-    if (!isShared(self)) return original();
+    if (!shared.has(self)) return original();
     // `once` passes its own wrapper of a listener that already has an owner.
     const inner = listener?.listener && originals.get(listener.listener);
     if (!inner) return original([event, owned(listener, activity.owner)]);
     listener.listener = inner;
+    originals.set(listener, inner);
     return original();
   };
   for (const key of ["on", "addListener", "prependListener", "once", "prependOnceListener"])
@@ -63,31 +63,58 @@ export function hookListeners(patches: Patches, isShared: (value: unknown) => bo
   patches.hook(FinalizationRegistry.prototype, "register", () => {});
 }
 
-export type Queue = unknown[] | Set<unknown>;
+type Queue = unknown[] | Set<unknown>;
 
-export const isQueue = (value: unknown): value is Queue =>
+const isQueue = (value: unknown): value is Queue =>
   !types.isProxy(value) && (Array.isArray(value) || types.isSet(value));
 
 const sizeOf = (queue: Queue): number => (Array.isArray(queue) ? queue.length : queue.size);
 
-/** Runs steps, and then gives an owner to the functions that they have appended to `queues`, alone or in an object. */
-export function watchingQueues<Result>(queues: readonly Queue[], steps: () => Result): Result {
-  const sizes = queues.map(sizeOf);
-  try {
-    return steps();
-  } finally {
-    for (const [at, queue] of queues.entries()) if (sizeOf(queue) > sizes[at]!) ownEntries(queue, sizes[at]!);
+/** The objects that nodes can reach outside themselves. */
+export class SharedObjects {
+  readonly #all: ReadonlySet<unknown>;
+  readonly #queues: readonly Queue[];
+
+  constructor(all: readonly unknown[]) {
+    this.#all = new Set(all);
+    this.#queues = all.filter(isQueue);
+  }
+
+  has(value: unknown): boolean {
+    return this.#all.has(value);
+  }
+
+  /** Runs steps, and then gives an owner to the functions and jobs that they have appended to an array or a set. */
+  watching<Result>(steps: () => Result): Result {
+    const sizes = this.#queues.map(sizeOf);
+    try {
+      return steps();
+    } finally {
+      for (const [at, queue] of this.#queues.entries()) if (sizeOf(queue) > sizes[at]!) this.#own(queue, sizes[at]!);
+    }
+  }
+
+  #own(queue: Queue, start: number): void {
+    const owner = ownerNamed("a node");
+    for (const [at, entry] of [...queue].slice(start).entries())
+      if (typeof entry !== "function") {
+        if (Object(entry) === entry && !this.has(entry)) ownJob(entry as object, owner);
+      } else if (Array.isArray(queue)) Reflect.set(queue, start + at, owned(entry, owner));
+      else if (queue.delete(entry)) queue.add(owned(entry, owner));
   }
 }
 
-function ownEntries(queue: Queue, start: number): void {
-  const owner = ownerNamed("a node");
-  for (const [at, entry] of [...queue].slice(start).entries()) {
-    if (typeof entry === "function") {
-      if (Array.isArray(queue)) Reflect.set(queue, start + at, owned(entry, owner));
-      else if (queue.delete(entry)) queue.add(owned(entry, owner));
-    } else if (Object(entry) === entry && !types.isProxy(entry) && !ArrayBuffer.isView(entry))
-      for (const [key, { value }] of Object.entries(Object.getOwnPropertyDescriptors(entry)))
-        if (typeof value === "function") Reflect.set(entry as object, key, owned(value, owner));
-  }
+const functionsOf = (object: object): (readonly [string, unknown])[] =>
+  Object.entries(Object.getOwnPropertyDescriptors(object)).flatMap(([key, { value }]) =>
+    typeof value === "function" && key !== "constructor" ? [[key, value] as const] : [],
+  );
+
+/** A job is an object with a callback. The methods of its class count too: a query of pg is sent by its `submit`. */
+function ownJob(job: object, owner: Owner): void {
+  const callbacks = types.isProxy(job) || ArrayBuffer.isView(job) ? [] : functionsOf(job);
+  if (callbacks.length === 0) return;
+  const prototype: object | null = Object.getPrototypeOf(job);
+  const methods = prototype && Object.getPrototypeOf(prototype) ? functionsOf(prototype) : [];
+  for (const [key, fn] of [...methods, ...callbacks])
+    Reflect.defineProperty(job, key, { value: owned(fn, owner), writable: true, configurable: true });
 }
