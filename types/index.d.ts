@@ -1697,6 +1697,8 @@ export interface OperationCase extends CaseSubject {
 export interface OperationResult {
   /** The HTTP status of what it has returned or thrown, if that has one. */
   readonly status?: number;
+  /** The errors that its response reports under a status below 400, such as `GraphQL error FORBIDDEN`. */
+  readonly bodyError?: string;
   /** The message of what it has thrown. */
   readonly error?: string;
   /** The body of its response, parsed if it is JSON, or else a copy of what it has returned. */
@@ -2175,6 +2177,8 @@ interface Race {
   /** The nodes of the serial run with the fewest differences, in their order. */
   readonly nearest: readonly string[];
   readonly differences: readonly OutcomeDifference[];
+  /** The differences of an earlier schedule, in which only the results of the operations were wrong. */
+  readonly resultDifferences?: readonly OutcomeDifference[];
 }
 /** Something that a comparison has left out. */
 interface IgnoredData {
@@ -2480,6 +2484,11 @@ interface OutcomeDifference {
   readonly isItem?: true;
   /** Set if that item is a request or a message, such as `POST bank.example/refunds`. The value is its content. */
   readonly effect?: string;
+  /**
+   * Set if `path` is a list of events whose order is wrong: the path of the stored value that a late event contradicts.
+   * `actual` is then that event, and `serial` the stored value.
+   */
+  readonly contradicts?: string;
   /** The entry of the option `ignore` that would leave it out. Absent for the status of an operation. */
   readonly ignore?: string;
 }
