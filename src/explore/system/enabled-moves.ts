@@ -26,6 +26,7 @@ export interface SystemParts {
   readonly pauses: Pauses;
   readonly http: HttpFailures;
   readonly omitsAdded: boolean;
+  readonly connectsForFail: boolean;
   readonly scheduling: ServerScheduling | undefined;
   valueOf(row: Row, node: NodeColumn): ColumnValue;
   nodeAt(index: number): NodeColumn | undefined;
@@ -75,6 +76,7 @@ export class EnabledMoves {
       due = this.dueInPause(row);
     }
     if (this.#system.scheduling && this.#keepOnlyInvisibleClose(row)) return "running";
+    if (this.#system.connectsForFail && this.#keepOnlyHandshake(row, now)) return "running";
     if (this.#system.scheduling?.isTakingTime(row, now) && this.#system.clock.mayElapse(row)) {
       [this.moves[0], this.moveCount, this.regularCount] = [this.#system.clock.elapse, 1, 1];
       return "running";
@@ -166,6 +168,19 @@ export class EnabledMoves {
     for (let at = 0; at < moves.length; at++)
       if (moves[at]!.ending?.isAdded && this.#system.omitsAdded) this.hasOmitted = true;
       else this.moves[this.moveCount++] = moves[at]!;
+  }
+
+  /**
+   * Without outages, these steps exist only so that a handshake can fail, and they are taken at once. Other inputs overtake
+   * connecting as they do without faults, as a short wait.
+   */
+  #keepOnlyHandshake(row: Row, now: number): boolean {
+    const move = this.moves.slice(0, this.moveCount).find(({ kind }) => kind === "connect" || kind === "disconnect");
+    if (!move) return false;
+    [this.moves[0], this.moveCount, this.regularCount] = [move, 1, 1];
+    if (row[columns.fail]! < this.#settings.faults.fail && now <= this.#settings.faultsUntil)
+      this.#enable(this.#system.valueOf(row, move.owner!).moves!.failures.filter(({ call }) => call === move.call));
+    return true;
   }
 
   #keepOnlyInvisibleClose(row: Row): boolean {

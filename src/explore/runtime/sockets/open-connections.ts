@@ -66,6 +66,7 @@ export class OpenConnections implements NodeConnections {
       return failure;
     };
     return {
+      isConnectingSlow: this.#owner.hasOutages,
       connect: (onEnd) => (this.#owner.hasOutages || this.#owner.connectsForFail ? connect(onEnd) : undefined),
       call: (method, args, site = {}) => {
         if (!this.resets.includes(reset)) this.resets = [...this.resets, reset];

@@ -109,7 +109,8 @@ class VirtualSocket {
       attempt.then(
         (failure) => {
           this.#handshakeFailure = failure;
-          realNextTick(() => this.#onConnect());
+          if (failure || this.#connection.isConnectingSlow) realNextTick(() => this.#onConnect());
+          else shortWait("connecting", () => this.#onConnect(), realNextTick);
         },
         (error: Error) => this.#onRefusal(error, port),
       );

@@ -33,6 +33,8 @@ export interface Route {
 }
 
 export interface NodeConnection {
+  /** Whether other inputs can overtake the call of `connect`. Otherwise connecting is a short wait. */
+  readonly isConnectingSlow: boolean;
   /**
    * Rejects if the server refuses the connection. `onEnd` is called if an outage or a failed handshake ends it later. In a
    * search without `outage` and `fail`, the result is undefined, and connecting takes no call.
