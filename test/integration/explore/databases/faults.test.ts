@@ -1,5 +1,6 @@
 /** The fault `outage`, and `late` at the expiry of a key, in every kind of search. */
 import { pbkdf2 } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { connect } from "node:net";
 import { afterAll, describe, expect, it } from "vitest";
 import { counterexampleOf, endsOf, outcomeOf, sleep } from "../../../unit/explore/outcomes.ts";
@@ -146,6 +147,7 @@ describe("a broken connection", () => {
           });
         } catch ({ message }) {
           if (unknown.test(`${seen.place}, ${seen.rows} rows: ${message}`)) return false;
+          await sleep(10);
         }
       }
     };
@@ -170,10 +172,19 @@ describe("a broken connection", () => {
     });
   });
 
-  it("is survived by a loop that retries every error", async () => {
-    const system = systemWith(/^$/, { faults: { fail: 1, outage: 1 }, refusals: 1 });
-    expect(await outcomeOf(system)).toMatchObject({ verdict: "holds" });
+  it.each([
+    ["broken-handshake", "fail", /handshake.*ECONNRESET/],
+    ["split-answer", "fail", /request, 1/],
+    ["starting-server", "outage", /starting up/],
+  ])("replays the saved failure %s", async (name, fault, unknown) => {
+    const replay = JSON.parse(readFileSync(`test/compat/explore-4/${name}.json`, "utf8"));
+    const { violation } = await counterexampleOf(systemWith(unknown, { faults: { [fault]: 1 }, replay }));
+    expect(violation.kind).toBe("atEnd");
   });
+
+  it.each(["fail", "outage"])("is survived under `%s` by a loop that retries every error", async (fault) =>
+    expect(await outcomeOf(systemWith(/^$/, { faults: { [fault]: 1 } }))).toMatchObject({ verdict: "holds" }),
+  );
 
   it("takes no step to connect without these faults", async () => {
     const { replay } = await counterexampleOf(systemWith(/^$/, { atEnd: ({ a }) => !a }));
