@@ -15,7 +15,7 @@ export const globalsNamedIn = (texts: readonly string[]): readonly unknown[] =>
     .filter((key) => !isPlatformGlobal(userRealm(), key) && texts.some((text) => hasWord(text, key)))
     .map((key) => Reflect.getOwnPropertyDescriptor(userRealm(), key)!.value);
 
-/** The data that other code has put into built-in objects, such as `Math.cache`, by the path of its owner and its key. */
+/** The data that other code has put into built-in objects, such as `Math.cache`. */
 function* builtInData(): Generator<readonly [owner: string, key: string]> {
   const realm = userRealm();
   for (const name of Object.getOwnPropertyNames(realm)) {

@@ -1,4 +1,4 @@
-/** Tells a predicate, such as `({ db }) => db.get("paid")`, from a function that only asserts, by what its text returns. */
+/** Tells a predicate, such as `({ db }) => db.get("paid")`, from a function that only asserts. */
 import type { Node } from "@babel/types";
 import { isNative, sourceOf } from "./function-facts.ts";
 import { isFunction, parseFunction } from "./syntax.ts";
@@ -11,8 +11,8 @@ const functionAround = ({ parent }: Path): Node =>
   isFunction(parent.node) || parent.node.type === "Program" ? parent.node : functionAround(parent);
 
 /**
- * Whether a function visibly returns a value. An assertion is a call too, so a call counts only if it is a lookup, or if all
- * of the functions that `functionsNamed` gives for it return a value. `callers` ends a recursion.
+ * Whether a function visibly returns a value. An assertion is a call too, so a call counts only if it is a lookup, or
+ * if all functions that `functionsNamed` gives for it return a value. `callers` ends a recursion.
  */
 export function returnsValue(
   fn: object,

@@ -64,7 +64,7 @@ export function usesIn(fn: object, select: Selector, flow: ValueFlow = flowWithi
 
 const changingMethods = [...writingMethods, "pop", "shift", "splice", "sort", "reverse", "fill"];
 
-/** Whether a use of a variable that has this value assigns to it or its parts, or gives it to code that may change it. */
+/** Whether a use of a variable assigns to it or its parts, or gives its `value` to code that may change it. */
 export function mayChange(use: Path, { assigned }: Syntax, value: unknown): boolean {
   let path = use;
   while (isObjectOfMember(path)) path = path.parent;
