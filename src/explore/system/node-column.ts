@@ -192,9 +192,10 @@ export class NodeColumn {
   /** The value after an outage of a store. Answers that the server has already given may still reach the node. */
   afterOutage(value: ColumnValue, store: string): number {
     const index = this.#setting.indexes.get(store);
-    const calls = value.calls.filter(
-      (call) => call.target !== index || call.phase !== "sent" || isConnect(call.request),
-    );
+    const calls = value.calls.flatMap((call): PendingCall | PendingCalls => {
+      if (call.target !== index || call.phase !== "sent") return call;
+      return isConnect(call.request) ? { ...call, damage: "crash" } : [];
+    });
     const open = value.state.resets.flatMap(({ target, connection }) => (target === store ? connection! : []));
     const ended = [...new Set([...value.ended, ...open])].sort();
     return this.#idOf({ ...value, calls, ended, delay: ended.length > value.ended.length ? 0 : value.delay });

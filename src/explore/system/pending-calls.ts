@@ -26,7 +26,8 @@ export interface PendingCall {
   readonly laterAnswers: readonly NumberedAnswer[] | undefined;
   /**
    * The fault that has hit an HTTP request. After a `crash` of its server, it may fail (see `http-failures.ts`). After `fail`,
-   * the network is broken, so the server may never notice that the connection has ended.
+   * the network is broken, so the server may never notice that the connection has ended. An attempt to connect
+   * has `crash` if an outage has begun after it.
    */
   readonly damage: "crash" | "fail" | undefined;
   /** If the clock has passed the call, the number of that delay (see `clock.ts`), and otherwise 0. */
@@ -52,7 +53,7 @@ export function keyOfCall(pending: PendingCall): string {
   const { call, target, request, phase, slot, answer, laterAnswers, damage, delay, isDeferred, isPolled } = pending;
   const flags = delay * 16 + phases[phase] * 4 + Number(isDeferred) * 2 + Number(isPolled);
   const key = `${call} ${target} ${request.id} ${slot} ${answer?.id ?? ""} ${flags}`;
-  return request.isHttp || laterAnswers?.length
+  return request.isHttp || laterAnswers?.length || damage
     ? `${key} ${damage ?? ""} ${laterAnswers?.map(({ id }) => id).join(" ") ?? ""}`
     : key;
 }

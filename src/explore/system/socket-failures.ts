@@ -40,9 +40,11 @@ export class SocketFailures {
   }
 
   /** The ways in which a server that is down turns away an attempt to connect, after accepting it. */
-  inOutage({ target }: PendingCall): readonly Ending[] {
-    const errors = this.#protocols[target]!.rejectsInRestart ? (["stopping", "starting"] as const) : [];
-    return [this.#handshake("closed"), ...errors.map((error) => this.#handshake(error))];
+  inOutage({ target, damage }: PendingCall): readonly Ending[] {
+    if (this.#protocols[target]!.rejectsInRestart)
+      return (["closed", "stopping", "starting"] as const).map((failure) => this.#handshake(failure));
+    // Redis stops listening before it ends its sessions, so it accepts only the attempts that the outage has interrupted.
+    return damage ? [this.#handshake("closed")] : [];
   }
 
   #closed(suffix: string, fields = {}): Ending {
