@@ -67,3 +67,18 @@ it("sends what was written during a slow connect only after it", async () => {
     new Set(['"connect,data,close"']),
   );
 });
+
+it("does not let a stopping Redis accept a client whose session it has ended", async () => {
+  const { port } = cache;
+  const attempt = () =>
+    new Promise((resolve) => {
+      let outcome = "refused";
+      const socket = connect(port, "127.0.0.1", () => (outcome = "closed")).on("error", () => {});
+      socket.on("data", () => socket.end(() => (outcome = "answered"))).on("close", () => resolve(outcome));
+      socket.write(request);
+    });
+  const app = async () => [await attempt(), await attempt()].join();
+  const ends = await endsOf({ stores: { cache }, nodes: { app }, faults: { outage: 1 } }, ({ app }) => app);
+  expect(ends).toEqual(expect.arrayContaining(['"closed,refused"', '"closed,answered"']));
+  expect(ends).not.toContain('"closed,closed"');
+});
