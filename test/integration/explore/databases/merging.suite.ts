@@ -104,6 +104,8 @@ function autocommitCaseOf(seed: number) {
   return { scripts, faults, overlap };
 }
 
+const connectionError = /ECONNREFUSED|ECONNRESET|57P03|terminated unexpectedly/;
+
 export function mergingTests(sample: Sample): void {
   const stores = {};
   beforeAll(async () => {
@@ -115,7 +117,9 @@ export function mergingTests(sample: Sample): void {
     const nodes = scripts.map(
       (given) =>
         ({ script }) =>
-          script(...given).catch((error) => (error.code === "ECONNREFUSED" ? "refused" : Promise.reject(error))),
+          script(...given).catch((error) =>
+            connectionError.test(`${error.code} ${error.message}`) ? "refused" : Promise.reject(error),
+          ),
     );
     const expected = await outcomesOf(exact, nodes, { faults });
     expect(await outcomesOf(merged, nodes, { faults }), JSON.stringify(scripts)).toEqual(expected);
