@@ -7,6 +7,7 @@ export { noteFileRead, numberedFilesOf } from "./files/file-call.ts";
 export { hookedAddon } from "./globals/native-addons.ts";
 export { type AnyFunction, hookOf, isHook } from "./globals/patches.ts";
 export { epoch, setStartTime } from "./globals/readings.ts";
+export { shortWait } from "./globals/short-wait.ts";
 export { refusingUnknownNames } from "./handles.ts";
 export { type EntryOrder, heapReader } from "./heap-contents.ts";
 export { bodyErrorsOf, type LastResponse, replyErrorsOf, watchResponses } from "./http/body-errors.ts";
@@ -28,7 +29,6 @@ export { type Attempt, attempt, clockReadCount, currentActivity, outsideActivity
 export type { ConnectionAnswer, HandshakeFailure, Route } from "./step/connections.ts";
 export type { NodeModules, NodeProcess } from "./step/node-process.ts";
 export { strayRefusal, urlOfCopy } from "./step/owners.ts";
-export { shortWait } from "./step/short-waits.ts";
 export {
   abandoned,
   type Directory,

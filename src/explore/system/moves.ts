@@ -119,6 +119,12 @@ export interface NodeStep {
   readonly slowWait?: number;
 }
 
+/** The variant of `step` in which the short wait with this number is slow. */
+export interface SlowOutcome {
+  readonly step: NodeStep;
+  readonly wait: number;
+}
+
 /** The outcomes of one input in one value. They are kept by time only if they depend on it. */
 export class StepCache {
   #always: readonly NodeStep[] | undefined;

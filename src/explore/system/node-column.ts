@@ -29,7 +29,7 @@ import {
   postponedLoop,
   shiftedLoop,
 } from "./event-loop.ts";
-import { type CallerEdit, type Ending, Move, type NodeStep, StepCache } from "./moves.ts";
+import { type CallerEdit, type Ending, Move, type NodeStep, type SlowOutcome, StepCache } from "./moves.ts";
 import {
   abandon,
   afterPart,
@@ -43,7 +43,6 @@ import {
   type PendingCall,
   type PendingCalls,
 } from "./pending-calls.ts";
-import type { SlowOutcome } from "./slow-waits.ts";
 import type { SocketFailures } from "./socket-failures.ts";
 import type { Traffic } from "./traffic.ts";
 

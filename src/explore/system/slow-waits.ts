@@ -3,15 +3,9 @@
  * A slow wait that nothing overtakes would only repeat the usual outcome, so a search does not follow it.
  */
 import type { Openings } from "../runtime/index.ts";
-import type { NodeStep } from "./moves.ts";
+import type { NodeStep, SlowOutcome } from "./moves.ts";
 import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
 import { columns, type Row } from "./rows.ts";
-
-/** The outcome in which the wait with this number is slow, and not as in `step`. */
-export interface SlowOutcome {
-  readonly step: NodeStep;
-  readonly wait: number;
-}
 
 export interface WaitSetting {
   /** The nodes that may move. */

@@ -1,10 +1,10 @@
 /** The virtual clocks and random sources. */
 import { currentSources, temporalClocks, temporalValue } from "../../../instrumentation/interception/index.ts";
 import { type Activity, currentActivity } from "../step/activity.ts";
-import { shortWait } from "../step/short-waits.ts";
 import { type Realm, userRealm, withoutFakeClass } from "../values/realm.ts";
 import { type AnyFunction, hookOf, type Invocation, type Patches, type Substitute } from "./patches.ts";
 import { realNextTick } from "./real-functions.ts";
+import { shortWait } from "./short-wait.ts";
 
 /** What `Date.now()` returns at virtual time 0, by default. */
 export const epoch: number = Date.UTC(2030, 0, 1);

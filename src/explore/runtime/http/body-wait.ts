@@ -1,6 +1,6 @@
 /** Makes the first read of an HTTP message's body a short wait, since a body can arrive later than its headers. */
 import type { IncomingMessage } from "node:http";
-import { shortWait } from "../step/short-waits.ts";
+import { shortWait } from "../globals/short-wait.ts";
 
 interface Parser {
   onIncoming(message: IncomingMessage, ...rest: unknown[]): unknown;

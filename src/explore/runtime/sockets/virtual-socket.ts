@@ -6,6 +6,7 @@ import type { Framer } from "../../databases/index.ts";
 import type { Patches } from "../globals/patches.ts";
 import { realNextTick, soon } from "../globals/real-functions.ts";
 import { refuseIo } from "../globals/real-io.ts";
+import { shortWait } from "../globals/short-wait.ts";
 import { connectionReset, isConnectionClosed } from "../http/connection-errors.ts";
 import { currentActivity, type NodeServices } from "../step/activity.ts";
 import type {
@@ -15,7 +16,6 @@ import type {
   NodeConnections,
   Route,
 } from "../step/connections.ts";
-import { shortWait } from "../step/short-waits.ts";
 import type { VirtualTimer } from "../step/virtual-timers.ts";
 
 type Done = (error?: Error | null) => void;

@@ -3,23 +3,10 @@
  * ends within the step that starts it. If the node could get another input meanwhile, the search also takes the step
  * with that wait as the `slowWait` of its input, which makes the wait a task.
  */
-import { soon } from "../globals/real-functions.ts";
-import { currentActivity } from "./activity.ts";
 import type { Openings } from "./steps.ts";
 import type { VirtualTimers } from "./virtual-timers.ts";
 
-type Schedule = (run: () => void) => void;
-
-/**
- * Calls `callback` after a wait in which Node would run other events. `schedule` decides when, if the wait ends within the
- * step. Returns whether it is slow instead. `task` names it in traces and in the labels of saved failures.
- */
-export function shortWait(task: string, callback: () => void, schedule: Schedule = soon): boolean {
-  const waits = currentActivity()?.shortWaits;
-  if (waits) return waits.start(task, callback, schedule);
-  schedule(callback);
-  return false;
-}
+export type Schedule = (run: () => void) => void;
 
 /** The short waits of one step. */
 export class ShortWaits {
