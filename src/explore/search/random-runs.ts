@@ -19,11 +19,20 @@ import {
   type Violated,
 } from "./findings.ts";
 import { IdleWatch } from "./idle-watch.ts";
-import { firstRunWith, PriorityScheduler, type Scheduler, WeightedScheduler } from "./schedulers.ts";
+import { PriorityScheduler, type Scheduler, WeightedScheduler } from "./schedulers.ts";
 import { shrink } from "./shortening.ts";
 
 /** Runs share their tables until the nodes have this many states. */
 const maxSharedStates = 20_000;
+
+/**
+ * The choices of a run. Later rounds add to the earlier ones, so that the seeds in users' tests keep their runs.
+ *
+ *     basic     nothing happens while a request pauses, and `late` moves to no expiry
+ *     servers   adds those two
+ *     complete  adds slow waits, and the moves with `isAdded`
+ */
+type Round = "basic" | "servers" | "complete";
 
 const isShareable = ({ system }: CheckedSystem): boolean =>
   system.nodes.reduce((sum, { table }) => sum + table.statistics.states, 0) < maxSharedStates;
@@ -36,8 +45,8 @@ export class RandomRuns implements Search {
   #run: Run | undefined;
   /** The search of a negative seed, while it runs. */
   #placing: DelaySearch | undefined;
-  /** The values of `firstRunWith` for the choices that the latest run has met. */
-  readonly #metChoices = new Set<number>();
+  /** The rounds that have a choice which the latest run has met. */
+  readonly #metChoices = new Set<Round>();
 
   constructor(newSystem: (seed: number, omitsAdded?: boolean) => CheckedSystem, settings: Settings) {
     this.#newSystem = newSystem;
@@ -46,8 +55,8 @@ export class RandomRuns implements Search {
 
   *run(): Pausable<Finding | undefined> {
     let unfinished: Finding | undefined;
-    for (const { seed, runNumber } of this.#selectedRuns()) {
-      const finding = yield* seed < 0 ? this.#place(-seed, runNumber) : this.#runSeed(seed, runNumber);
+    for (const { seed, round } of this.#selectedRuns()) {
+      const finding = yield* seed < 0 ? this.#place(-seed, round) : this.#runSeed(seed, round);
       if (finding && "failure" in finding) {
         this.found = { seed, ...finding };
         return yield* shrink(this.found);
@@ -83,43 +92,42 @@ export class RandomRuns implements Search {
   }
 
   /**
-   * Each seed first selects its run 0, which keeps the seeds in users' tests valid. A seed whose runs have left out a choice
-   * then selects the run that can make it (see `firstRunWith`). A seed counts as one run. If there are faults, a number of
-   * seeds begins with as many schedules with placed faults.
+   * Each seed selects a `basic` run, and a run of each later round whose choices it has met. A seed counts as one run. If
+   * there are faults, a number of seeds begins with as many schedules with placed faults.
    */
-  *#selectedRuns(): Generator<{ readonly seed: number; readonly runNumber: number }> {
+  *#selectedRuns(): Generator<{ readonly seed: number; readonly round: Round }> {
     const { seeds = 0, faults } = this.#settings;
     const count = typeof seeds === "number" ? seeds : seeds.length;
-    const repeated = new Map([1, 2].map((runNumber) => [runNumber, new Set<number>()]));
+    const repeated = new Map<Round, Set<number>>().set("servers", new Set()).set("complete", new Set());
     const noteChoices = (seed: number) => {
-      for (const runNumber of this.#metChoices) repeated.get(runNumber)?.add(seed);
+      for (const round of this.#metChoices) repeated.get(round)?.add(seed);
     };
     if (typeof seeds === "number" && Object.values(faults).some(Boolean)) {
-      yield { seed: -seeds, runNumber: 0 };
+      yield { seed: -seeds, round: "basic" };
       noteChoices(-seeds);
     }
     for (let at = 0; at < count; at++) {
       const seed = typeof seeds === "number" ? at + 1 : seeds[at]!;
       this.counts.runs++;
-      yield { seed, runNumber: 0 };
+      yield { seed, round: "basic" };
       noteChoices(seed);
     }
-    for (const [runNumber, later] of repeated)
+    for (const [round, later] of repeated)
       for (const seed of later) {
-        yield { seed, runNumber };
+        yield { seed, round };
         noteChoices(seed);
       }
   }
 
   /** All schedules have the random values of seed 1. A failure has the seed of its own schedule. */
-  *#place(sample: number, runNumber: number): Pausable<Finding | undefined> {
-    const checked = this.#newSystem(1, runNumber < 2);
+  *#place(sample: number, round: Round): Pausable<Finding | undefined> {
+    const checked = this.#newSystem(1, round !== "complete");
     const search = new DelaySearch(checked, this.#settings, { bound: 0, sample });
     this.#placing = search;
     const finding = yield* search.run();
     [this.#placing, this.#run] = [undefined, undefined];
     this.#metChoices.clear();
-    if (checked.system.enabled.hasOmitted) this.#metChoices.add(2);
+    if (checked.system.enabled.hasOmitted) this.#metChoices.add("complete");
     // A sample claims nothing about the faults that it has left out.
     checked.polling.hasFolded = false;
     if (finding && "failure" in finding) {
@@ -133,22 +141,24 @@ export class RandomRuns implements Search {
   }
 
   /** A seed also selects the nodes' random values, so tables are shared only while the code has used none. */
-  *#runSeed(seed: number, runNumber: number): Pausable<Finding | undefined> {
+  *#runSeed(seed: number, round: Round): Pausable<Finding | undefined> {
     const last = this.#run?.checked;
+    const omitsAdded = round !== "complete";
+    const newScheduler = () => new WeightedScheduler(seed, round !== "basic");
     const usesRandom = () => {
       const { nodes, servers } = this.#run!.checked.system;
       return [...nodes, ...servers].some((one) => one?.hasUsedRandom);
     };
-    if (last?.system.omitsAdded === runNumber < 2 && isShareable(last) && !usesRandom()) {
+    if (last?.system.omitsAdded === omitsAdded && isShareable(last) && !usesRandom()) {
       const before = { ...this.counts };
-      const finding = yield* this.#walk(last, new WeightedScheduler(seed, runNumber), runNumber);
+      const finding = yield* this.#walk(last, newScheduler(), round);
       if (!usesRandom()) return finding;
       Object.assign(this.counts, before);
     }
-    return yield* this.#walk(this.#newSystem(seed, runNumber < 2), new WeightedScheduler(seed, runNumber), runNumber);
+    return yield* this.#walk(this.#newSystem(seed, omitsAdded), newScheduler(), round);
   }
 
-  *#walk(checked: CheckedSystem, scheduler: Scheduler, runNumber = 2): Pausable<Finding | undefined> {
+  *#walk(checked: CheckedSystem, scheduler: Scheduler, round: Round = "complete"): Pausable<Finding | undefined> {
     const { counts } = this;
     const { maxDepth = defaultMaxDepth, maxStates = Number.POSITIVE_INFINITY } = this.#settings;
     const run = new Run(checked);
@@ -168,19 +178,19 @@ export class RandomRuns implements Search {
       const failure = run.examine();
       if (failure) return { failure, run };
       counts.addProgress(checked);
-      if (checked.system.enabled.hasOmitted) this.#metChoices.add(2);
+      if (checked.system.enabled.hasOmitted) this.#metChoices.add("complete");
       const move = scheduler.choose(run);
       if (!move) return undefined;
       if (idle.skipsBefore(move)) continue;
       if (run.steps.length - idle.uncountedSteps >= maxDepth) return depthLimit(this.#settings, maxDepth);
       run.take(move, (branches) => {
-        const count = branches - (runNumber < 2 ? checked.system.lastSlowCount : 0);
+        const count = branches - (round !== "complete" ? checked.system.lastSlowCount : 0);
         return count > 1 ? scheduler.below(count) : 0;
       });
-      if (checked.system.lastSlowCount > 0) this.#metChoices.add(2);
-      if (run.steps.at(-1)!.storeStep?.isPaused) this.#metChoices.add(1);
-      for (const one of run.moves) this.#metChoices.add(firstRunWith(one));
-      if (runNumber === 0) run.skipPauses(move);
+      if (checked.system.lastSlowCount > 0) this.#metChoices.add("complete");
+      if (run.steps.at(-1)!.storeStep?.isPaused || run.moves.some(({ kind }) => kind === "expire"))
+        this.#metChoices.add("servers");
+      if (round === "basic") run.skipPauses(move);
       counts.transitions++;
       yield;
     }

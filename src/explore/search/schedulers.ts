@@ -8,14 +8,6 @@ import { cached } from "../../base/support/index.ts";
 import type { NodeMove } from "../system/node-column.ts";
 import type { Run } from "../trace/run.ts";
 
-/**
- * A seed selects up to three runs, so that it keeps its earlier ones when the search gains a choice. Run 0 has none of the
- * faults below, and nothing happens while a request pauses. Only run 2 has slow waits. Returns the first run of a seed
- * that may choose a fault.
- */
-export const firstRunWith = ({ kind }: NodeMove): number =>
-  kind === "outlast" || kind === "defer" ? 2 : Number(kind === "expire");
-
 export abstract class Scheduler {
   readonly #next: () => number;
 
@@ -44,17 +36,17 @@ export class WeightedScheduler extends Scheduler {
   /** Each speed is 1, this factor or its square. So all parties are equally fast, or differ by up to 16 or 256 times. */
   readonly #skew = [1, 4, 16][this.below(3)]!;
   readonly #speeds = new Map<string, number>();
-  readonly #runNumber: number;
+  readonly #reachesExpiries: boolean;
   #isHolding = false;
 
-  /** It chooses as if the faults of later runs did not exist (see `firstRunWith`). */
-  constructor(seed: number, runNumber: number) {
+  /** Unless `reachesExpiries`, it chooses as if `late` could not move the clock to the expiry of a key. */
+  constructor(seed: number, reachesExpiries: boolean) {
     super(seed);
-    this.#runNumber = runNumber;
+    this.#reachesExpiries = reachesExpiries;
   }
 
   choose({ moves, regularCount, checked }: Run): NodeMove | undefined {
-    const faults = moves.slice(regularCount).filter((move) => firstRunWith(move) <= this.#runNumber);
+    const faults = moves.slice(regularCount).filter(({ kind }) => this.#reachesExpiries || kind !== "expire");
     const extension = faults.find((move) => checked.system.clock.extendsDelay(move));
     // A delayed call may stay slow for many timers, which independent choices would hardly ever produce.
     // So half of the chances to extend a delay begin a hold, which lasts four times the mean distance between faults.

@@ -166,7 +166,7 @@ export class EnabledMoves {
 
   #enable(moves: readonly NodeMove[]): void {
     for (let at = 0; at < moves.length; at++)
-      if (moves[at]!.ending?.isAdded && this.#system.omitsAdded) this.hasOmitted = true;
+      if (moves[at]!.isAdded && this.#system.omitsAdded) this.hasOmitted = true;
       else this.moves[this.moveCount++] = moves[at]!;
   }
 

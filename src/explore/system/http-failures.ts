@@ -47,7 +47,7 @@ export class HttpFailures {
   /** The ways in which the fault `fail` ends a request. */
   injected(call: PendingCall): readonly Ending[] {
     const reset = { suffix: "", answer: this.#reset };
-    const endings = [reset, { suffix: " closed", answer: this.closed, isClose: true, isAdded: true }];
+    const endings = [reset, { suffix: " closed", answer: this.closed, isClose: true }];
     if (this.#bodySize(call) <= segmentSize) return endings;
     const truncated = call.answer!.value;
     return [...endings, ...endings.map((one) => ({ ...one, suffix: `${one.suffix} within the body`, truncated }))];

@@ -59,8 +59,6 @@ export interface Ending {
   readonly handshake?: HandshakeFailure;
   /** If set, the server must be down, and must have turned away fewer than this many new requests of the caller. */
   readonly refusalLimit?: number;
-  /** Whether it belongs to format 4, and is therefore missing from the runs that released seeds select. */
-  readonly isAdded?: boolean;
 }
 
 /** A choice of the search. */
@@ -76,6 +74,8 @@ export class Move<Owner> {
   readonly argument: number;
   /** How a move of the kind `answer`, `fail` or `refuse` ends its call. */
   readonly ending: Ending | undefined;
+  /** Whether its label needs format 4 of saved failures. Older failures, and the first runs of a seed, lack such moves. */
+  readonly isAdded: boolean;
   /** The timers that a move of the kind `skip` postpones. */
   shifts: readonly TimerShift[] | undefined = undefined;
   /** The owner's value after a move in which the owner does not run, by the id of the answer or else under -1. */
@@ -92,6 +92,7 @@ export class Move<Owner> {
     this.call = call;
     this.argument = argument;
     this.ending = ending;
+    this.isAdded = kind === "outlast" || kind === "defer" || Boolean(ending?.isClose || ending?.handshake);
   }
 }
 

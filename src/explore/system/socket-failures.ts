@@ -49,7 +49,7 @@ export class SocketFailures {
 
   #closed(suffix: string, fields = {}): Ending {
     const value = encode(Object.assign(connectionClosed(), fields));
-    return { suffix, answer: this.#answerOf({ ok: false, value }), isClose: true, isAdded: true };
+    return { suffix, answer: this.#answerOf({ ok: false, value }), isClose: true };
   }
 
   #handshake(handshake: HandshakeFailure): Ending {
@@ -59,7 +59,6 @@ export class SocketFailures {
       answer,
       handshake,
       isClose: handshake !== "reset",
-      isAdded: true,
     };
   }
 }

@@ -57,7 +57,7 @@ export interface SystemOptions {
   readonly isTested: boolean;
   /** Whether to find the user's line for each statement, for a trace. */
   readonly findsLines: boolean;
-  /** Whether it lacks the endings with `isAdded`, as released seeds and the saved failures before format 4 expect. */
+  /** Whether it lacks the moves with `isAdded`. */
   readonly omitsAdded: boolean;
   /** Selects the random values of the nodes. */
   readonly seed: number;
