@@ -89,7 +89,7 @@ export function Summary({ reader, result, levels }: Props) {
         </Section>
       )}
       <div>
-        <Section title={result.tone === "good" ? "Holds within these bounds" : "Checked within these bounds"}>
+        <Section title="Checked within these bounds">
           {reader.results.value.map(({ tone, verdict, figures, notes }) => (
             <div class="entry">
               <div>
