@@ -8,6 +8,7 @@ import type { UserCode } from "../scenario/user-code.ts";
 import type { CheckedSystem } from "../system/checked-system.ts";
 import { maxSpins } from "../system/event-loop.ts";
 import { idleRounds } from "../system/idle-timers.ts";
+import { maxHeldTimers } from "../system/pauses.ts";
 import { type Counts, formatCount, type Inconclusive } from "./findings.ts";
 import { type OmissionSite, omissionsOf } from "./omissions.ts";
 import { uncomparedEffects } from "./uncompared-effects.ts";
@@ -52,6 +53,7 @@ export class ActivitySummary {
   #hasFailedRequest = false;
   #hasSeenResult = false;
   #hasReadClock = false;
+  #hasLimitedStarts = false;
   #hasFoldedPolls = false;
   #hasSkippedPolls = false;
   #leaseStore: string | undefined;
@@ -69,6 +71,8 @@ export class ActivitySummary {
     this.#hasSkippedPolls ||= polling.hasSkipped;
     this.#unfinished ??= unfinished;
     this.#leaseStore ??= system.deadlines.limitedStore;
+    this.#hasLimitedStarts ||= system.pauses.hasLimitedStarts;
+    this.#hasReadClock ||= system.hasStoreReadClock;
     for (const [kind, isMade] of Object.entries(system.made)) if (isMade) this.#made.add(kind);
     for (const [method, error] of system.suspectErrors) this.#suspectErrors.set(method, error);
     for (const [owner, error] of system.caughtAssertions) this.#caughtAssertions.set(owner, error);
@@ -270,6 +274,8 @@ export class ActivitySummary {
       assumptions.push(
         `a slow call ends within ${formatCount(this.#cutDelay)} ms while timers keep firing; with \`until\`, it may last until then`,
       );
+    if (this.#hasLimitedStarts)
+      assumptions.push(`before a pause, the start of a node waits for at most ${maxHeldTimers} timers`);
     if (this.#spinning.size > 0)
       assumptions.push(
         `when ${[...this.#spinning].join(", ")} has yielded ${maxSpins} times in a row, only a late call is still pending`,

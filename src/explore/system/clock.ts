@@ -58,7 +58,7 @@ export class Clock {
   /** Like the last two, but they move past a time in a store's data (see `stored-deadlines.ts`). */
   readonly lateLeaseEnd: NodeMove = new Move("outlast");
   readonly furtherLeaseEnd: NodeMove = new Move("outlast");
-  /** Like `advance`, in a pause, while starts and requests wait (see `pauses.ts`). */
+  /** Like `advance`, in or before a pause, while starts and requests wait (see `pauses.ts`). */
   readonly defer: NodeMove = new Move("defer");
   /** Lets 1 ms pass after a request that takes time (see `ServerSearch.takesTime`). It is no fault, and delays no work. */
   readonly elapse: NodeMove = new Move<NodeColumn>("elapse", undefined, undefined, 1);

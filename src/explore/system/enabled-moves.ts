@@ -8,7 +8,7 @@ import type { HttpFailures } from "./http-failures.ts";
 import { Move } from "./moves.ts";
 import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
 import type { Outages } from "./outages.ts";
-import type { Pauses } from "./pauses.ts";
+import type { Deferral, Pauses } from "./pauses.ts";
 import { columns, type Row } from "./rows.ts";
 import type { ServerScheduling } from "./server-scheduling.ts";
 import { endsWaitEarly } from "./slow-waits.ts";
@@ -75,6 +75,8 @@ export class EnabledMoves {
       this.#removeHeld(row, 0);
       due = this.dueInPause(row);
     }
+    const holdsStarts = row[columns.heldStarts] !== 0;
+    if (holdsStarts) this.#keep(0, ({ kind }) => kind !== "start");
     if (this.#system.scheduling && this.#keepOnlyInvisibleClose(row)) return "running";
     if (this.#system.connectsForFail && this.#keepOnlyHandshake(row, now)) return "running";
     if (this.#system.scheduling?.isTakingTime(row, now) && this.#system.clock.mayElapse(row)) {
@@ -84,12 +86,14 @@ export class EnabledMoves {
     const isBusy = this.moveCount > 0;
     const hasWork = this.moveCount > promptCount;
     const mayAdvance = due > now && due < Number.POSITIVE_INFINITY && due <= promptDue && due <= this.#settings.until;
-    const progress = isBusy || hasPause ? "running" : this.#wait(row, due);
-    if (progress === "running" && mayAdvance && !hasWork) this.moves[this.moveCount++] = this.#system.clock.advance;
-    const mayDefer = hasPause && hasWork && mayAdvance && this.#mayDeferAll(row);
+    const progress = isBusy || hasPause || holdsStarts ? "running" : this.#wait(row, due);
+    const { advance, defer } = this.#system.clock;
+    if (progress === "running" && mayAdvance && !hasWork && (!holdsStarts || pauses.mayHoldStarts(row)))
+      this.moves[this.moveCount++] = holdsStarts ? defer : advance;
+    const mayDefer = hasWork && mayAdvance && Boolean(faults.pause) && this.#mayDeferAll(row, due);
     if (hasPause) this.#enable(pauses.resumesIn(row, now));
     this.regularCount = this.moveCount;
-    if (mayDefer) this.#enable([this.#system.clock.defer]);
+    if (mayDefer) this.#enable([defer]);
     if (now > this.#settings.faultsUntil) return progress;
     const mayFail = row[columns.fail]! < faults.fail;
     const mayCrash = row[columns.crash]! < faults.crash;
@@ -105,7 +109,7 @@ export class EnabledMoves {
     for (let at = 0; mayCrash && at < nodes.length; at++)
       this.#enable(this.#system.valueOf(row, nodes[at]!).moves!.crash);
     if (row[columns.outage]! < (faults.outage ?? 0)) this.#enable(this.#system.outages.movesIn(row));
-    if (row[columns.pause]! < (faults.pause ?? 0))
+    if (row[columns.pause]! < (faults.pause ?? 0) && (!holdsStarts || Number.isFinite(this.#shownLeaseEnd(row))))
       this.#enable(pauses.freezesIn(row, this.moves.slice(0, this.regularCount), now));
     if (hasPause) this.#removeHeld(row, this.regularCount);
     return progress;
@@ -133,24 +137,30 @@ export class EnabledMoves {
     return this.#system.deadlines.stopAfter(row, this.#system.clock.timeOf(row), Math.min(until, faultsUntil));
   }
 
-  /**
-   * The time until which `defer` holds starts and requests: the next end of a lease, or else that of the pause. For a lease
-   * of unknown length, it also stops halfway, so that a rival with a timer of its own can finish within the pause.
-   */
-  deferralEndIn(row: Row): number {
-    const { clock, deadlines, pauses } = this.#system;
-    const now = clock.timeOf(row);
-    const half = pauses.middleIn(row);
-    const end = Math.min(half > now ? half : pauses.endIn(row), this.#expiryIn(row));
-    return Math.min(end, deadlines.stopAfter(row, now, end));
+  /** What `defer` does in a pause: it holds starts and requests until the next time at which a lease may have run out. */
+  deferralIn(row: Row): Deferral {
+    const { clock, pauses } = this.#system;
+    const shown = this.#shownLeaseEnd(row);
+    return { until: Math.min(shown, pauses.leaseEndIn(row, clock.timeOf(row))), hasLease: Number.isFinite(shown) };
   }
 
-  #mayDeferAll(row: Row): boolean {
+  /** The next expiry or stored time at which a lease may have run out, or infinity. */
+  #shownLeaseEnd(row: Row): number {
+    const { clock, deadlines } = this.#system;
+    return Math.min(this.#expiryIn(row), deadlines.stopAfter(row, clock.timeOf(row), this.#settings.until));
+  }
+
+  /** Whether all work of a row can wait while the clock moves to `due`. */
+  #mayDeferAll(row: Row, due: number): boolean {
     const { pauses } = this.#system;
     const moves = this.moves.slice(0, this.moveCount);
-    const mayDeferUntil = (time: number) => moves.every((move) => pauses.mayDefer(row, move, time));
+    if (row[columns.paused] === 0)
+      return (
+        due <= this.#settings.faultsUntil && moves.every(({ kind }) => kind === "start") && pauses.mayHoldStarts(row)
+      );
+    const mayDeferAll = (deferral: Deferral) => moves.every((move) => pauses.mayDefer(row, move, deferral));
     // The first test spares most rows the search for stored times.
-    return mayDeferUntil(0) && mayDeferUntil(this.deferralEndIn(row));
+    return mayDeferAll({ until: 0, hasLease: true }) && mayDeferAll(this.deferralIn(row));
   }
 
   #expiryIn(row: Row): number {
@@ -159,9 +169,13 @@ export class EnabledMoves {
 
   /** Removes the moves from this index on that wait for a paused node. */
   #removeHeld(row: Row, start: number): void {
-    const free = this.moves.slice(start, this.moveCount).filter((move) => !this.#system.pauses.isHeld(row, move));
+    this.#keep(start, (move) => !this.#system.pauses.isHeld(row, move));
+  }
+
+  #keep(start: number, isKept: (move: NodeMove) => boolean): void {
+    const kept = this.moves.slice(start, this.moveCount).filter(isKept);
     this.moveCount = start;
-    this.#enable(free);
+    this.#enable(kept);
   }
 
   #enable(moves: readonly NodeMove[]): void {

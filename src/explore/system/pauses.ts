@@ -4,7 +4,8 @@
  * it guards. A request that a server has already begun goes on.
  *
  * A rival can arrive at any time. So during a pause, the starts and requests that are pending may be *deferred* until a
- * lease has run out. The pause lasts at least that long.
+ * lease has run out. The pause lasts at least that long. The holder may need some timers to get to the step at which it
+ * pauses, so starts may also be held before a pause. That pause then needs a lease in a store, or the run just stops.
  */
 import { Interner } from "../../base/row-search/index.ts";
 import { abandoned } from "../runtime/index.ts";
@@ -14,16 +15,29 @@ import { Move } from "./moves.ts";
 import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
 import { isServed } from "./pending-calls.ts";
 import { columns, type Row } from "./rows.ts";
+import { shortlyBefore } from "./stored-deadlines.ts";
+import { isPackageTimer } from "./timer-keys.ts";
 
 interface Pause {
   /** The index of the node among the stores and nodes. */
   readonly node: number;
   readonly start: number;
-  /** The time until which starts and requests are deferred. It is the same for all pauses of a row, except later ones. */
-  readonly defersUntil?: number | undefined;
+  /** It is the same for all pauses of a row, except those that have begun after it. */
+  readonly deferral?: Deferral | undefined;
 }
 
+export interface Deferral {
+  readonly until: number;
+  /** Whether a store shows a lease. Otherwise a node may have one in its memory. */
+  readonly hasLease: boolean;
+}
+
+/** The number of timers for which starts wait before a pause. */
+export const maxHeldTimers = 5;
+
 export class Pauses {
+  /** Whether starts have waited for `maxHeldTimers`, and could have waited for more. */
+  hasLimitedStarts = false;
   readonly #servers: readonly (ServerTable | undefined)[];
   readonly #nodes: readonly NodeColumn[];
   readonly #settings: Settings;
@@ -50,29 +64,40 @@ export class Pauses {
   /** Whether a move waits for a paused node, or is deferred. */
   isHeld(row: Row, move: NodeMove): boolean {
     return this.#pausesIn(row).some(
-      ({ node, defersUntil }) =>
-        this.wouldHold(row, node, move) || (defersUntil !== undefined && this.mayDefer(row, move, defersUntil)),
+      ({ node, deferral }) => this.wouldHold(row, node, move) || (deferral && this.mayDefer(row, move, deferral)),
     );
   }
 
   /**
-   * Whether a move is a start, or a client's request to a node, that can wait until this time. A request cannot wait if its
-   * sender has a timer before then, or is serving another node. A timeout there would be a second fault.
+   * Whether a move is a start, or a client's request to a node, that can wait. A node that is serving another one is no
+   * client. Unless there is a lease, a request cannot wait beyond its sender's timer, whose timeout would be a second fault.
    */
-  mayDefer(row: Row, { kind, owner, call }: NodeMove, time: number): boolean {
-    if (kind !== "arrive") return kind === "start";
-    if (call!.target < this.#servers.length || call!.call === abandoned) return false;
+  mayDefer(row: Row, { kind, owner, call }: NodeMove, { until, hasLease }: Deferral): boolean {
+    if (kind !== "arrive" && kind !== "lose") return kind === "start";
+    if (call!.target < this.#servers.length || call!.phase !== "sent") return false;
+    const { timers } = this.#valueIn(row, owner!).loop;
     return (
-      this.#valueIn(row, owner!).loop.timers.every(({ due }) => due > time) &&
+      (hasLease || (call!.call !== abandoned && timers.every(({ due }) => due > until))) &&
       this.#nodes.every((node) =>
         this.#valueIn(row, node).calls.every((one) => one.target !== owner!.index || !isServed(one)),
       )
     );
   }
 
-  /** Defers starts and requests until this time, which must not be after `endIn`. */
-  defer(row: Row, defersUntil: number): void {
-    row[columns.paused] = this.#idOf(this.#pausesIn(row).map((pause) => ({ ...pause, defersUntil })));
+  /** Whether the starts of a row without a pause may wait for one more timer. Those of packages are not worth it. */
+  mayHoldStarts(row: Row): boolean {
+    const hasOwnTimer = this.#nodes.some((node) => {
+      const value = this.#valueIn(row, node);
+      return value.loop.timers.some(({ timer }) => !isPackageTimer(value, timer));
+    });
+    if (!hasOwnTimer || row[columns.pause]! >= (this.#settings.faults.pause ?? 0)) return false;
+    this.hasLimitedStarts ||= row[columns.heldStarts] === maxHeldTimers;
+    return row[columns.heldStarts]! < maxHeldTimers;
+  }
+
+  /** Applies a `defer` move to a row in a pause. The deferral must not end after `endIn`. */
+  defer(row: Row, deferral: Deferral): void {
+    row[columns.paused] = this.#idOf(this.#pausesIn(row).map((pause) => ({ ...pause, deferral })));
   }
 
   /** Call it after the clock has moved. */
@@ -114,9 +139,9 @@ export class Pauses {
     return Math.min(this.#deferralEndIn(row), ...ends);
   }
 
-  /** The time halfway between the start of the first pause and `endIn`. */
-  middleIn(row: Row): number {
-    return Math.floor((Math.min(...this.#pausesIn(row).map(({ start }) => start)) + this.endIn(row)) / 2);
+  /** The next time at which a lease of unknown length may have run out within the first pause. */
+  leaseEndIn(row: Row, now: number): number {
+    return shortlyBefore(this.endIn(row), Math.min(...this.#pausesIn(row).map(({ start }) => start)), now);
   }
 
   /** The next time at which a timer is due or a pause must end. The clock passes the timers of a paused node. */
@@ -134,13 +159,14 @@ export class Pauses {
     const pauses = this.#pausesIn(row).filter((pause) => pause.node !== node);
     if (kind === "freeze") {
       row[columns.pause]!++;
+      row[columns.heldStarts] = 0;
       pauses.push({ node, start: now });
     }
     row[columns.paused] = this.#idOf(pauses.sort((one, other) => one.node - other.node));
   }
 
   #deferralEndIn(row: Row): number {
-    return this.#pausesIn(row).find(({ defersUntil }) => defersUntil)?.defersUntil ?? Number.POSITIVE_INFINITY;
+    return this.#pausesIn(row).find(({ deferral }) => deferral)?.deferral?.until ?? Number.POSITIVE_INFINITY;
   }
 
   #valueIn(row: Row, node: NodeColumn): ColumnValue {
@@ -152,7 +178,9 @@ export class Pauses {
   }
 
   #idOf(pauses: readonly Pause[]): number {
-    const key = pauses.map(({ node, start, defersUntil }) => `${node} ${start} ${defersUntil}`).join();
+    const key = pauses
+      .map(({ node, start, deferral }) => `${node} ${start} ${deferral?.until} ${deferral?.hasLease}`)
+      .join();
     return this.#lists.idOf(key, () => pauses);
   }
 }

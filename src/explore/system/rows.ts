@@ -1,8 +1,8 @@
 /**
  * A state of the search is a row of integers:
  *
- *     [ time, crashes, failures, late steps, outages, pauses, paused nodes, violation, model, effects |
- *       one column per store | one column per node ]
+ *     [ time, crashes, failures, late steps, outages, pauses, paused nodes, timers that starts have waited for,
+ *       violation, model, effects | one column per store | one column per node ]
  */
 import { faultNames } from "../scenario/options.ts";
 
@@ -16,10 +16,11 @@ export const columns = {
   outage: 4,
   pause: 5,
   paused: 6,
-  violation: 7,
-  model: 8,
-  effects: 9,
-  actors: 10,
+  heldStarts: 7,
+  violation: 8,
+  model: 9,
+  effects: 10,
+  actors: 11,
 } as const;
 
 export const faultsIn = (row: Row): number => faultNames.reduce((sum, fault) => sum + row[columns[fault]]!, 0);

@@ -17,6 +17,15 @@ const hour = 3_600_000;
  */
 const maxLease = { written: 24 * hour, initial: hour };
 
+/**
+ * A stop after nine tenths of the time from `start` to `end`, or `end` itself once `now` has got there. A lease of unknown
+ * length has probably run out by then, and a rival still has time for its own timers.
+ */
+export function shortlyBefore(end: number, start: number, now: number): number {
+  const stop = Math.floor(start + 0.9 * (end - start));
+  return stop > now ? stop : end;
+}
+
 interface TimedStore {
   readonly name: string;
   /** In milliseconds since 1970. */
@@ -69,7 +78,8 @@ export class StoredDeadlines {
     }
     if (last === Number.NEGATIVE_INFINITY) return Number.POSITIVE_INFINITY;
     // A lease that is tested with `<` still holds at its last millisecond.
-    const stop = Math.min(Math.floor(Math.min(next, last + maxPause)) + 1, limit);
+    const final = last + maxPause < until ? Math.floor(last + maxPause) + 1 : shortlyBefore(until, last, now);
+    const stop = Math.min(Math.floor(next) + 1, final, limit);
     return stop > now ? stop : Number.POSITIVE_INFINITY;
   }
 

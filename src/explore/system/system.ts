@@ -100,6 +100,7 @@ export class System {
   lastStoreStep: StoreStep | undefined;
   /** The kinds of moves that were made, and the errors of stores that look like bugs. */
   readonly made = { arrive: false, timer: false, crash: false, fail: false, late: false, outage: false, pause: false };
+  hasStoreReadClock = false;
   readonly suspectErrors = new Map<string, unknown>();
   /** For each store and service, an error of a method that only resembles a failed assertion. */
   readonly caughtAssertions = new Map<string, unknown>();
@@ -396,7 +397,8 @@ export class System {
         break;
       default:
         this.made.late ||= this.clock.isLate(move);
-        if (move.kind === "defer") this.pauses.defer(row, this.enabled.deferralEndIn(row));
+        if (move.kind === "defer" && row[columns.paused] === 0) row[columns.heldStarts]!++;
+        else if (move.kind === "defer") this.pauses.defer(row, this.enabled.deferralIn(row));
         this.clock.pass(row, move);
         this.pauses.endDeferral(row, this.timeOf(row));
     }
@@ -450,6 +452,7 @@ export class System {
     const violation = assertion ? this.violations.idOf(assertion) : 0;
     const entry = { ...step, answer: this.#answerOf(step.answer), violation };
     this.#storeEntries.set(step, entry);
+    this.hasStoreReadClock ||= step.readsClock && store instanceof StoreTable;
     if (resemblesAssertion(step.error)) this.caughtAssertions.set(store.name, step.error);
     if (/^(?:Type|Reference)Error$/.test(Object(step.error).name))
       this.suspectErrors.set(`${store.name}.${method}`, step.error);

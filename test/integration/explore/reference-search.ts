@@ -51,6 +51,8 @@ class Execution {
   paused: { node: string; start: number } | undefined;
   /** Before this time, the pause goes on, and starts and the requests of clients wait. */
   deferredUntil = 0;
+  /** The number of timers for which starts have waited before a pause. None follows, since the programs have no lease. */
+  heldStarts = 0;
   calls: Call[] = [];
   timers: { node: string; due: number; resume: () => void }[] = [];
   now = 0;
@@ -73,19 +75,19 @@ class Execution {
     let delayedOptions = 0;
     const isDeferring = this.now < this.deferredUntil;
     const pauseEnd = this.paused ? Math.min(this.paused.start + maxPause, until) : Infinity;
-    const half = Math.floor((this.paused?.start + pauseEnd) / 2);
-    const deferralEnd = isDeferring ? this.deferredUntil : half > this.now ? half : pauseEnd;
+    const early = Math.floor(this.paused?.start + 0.9 * (pauseEnd - this.paused?.start));
+    const deferralEnd = isDeferring ? this.deferredUntil : early > this.now ? early : pauseEnd;
     const mayDefer = ({ from, to, abandonedAt }: Call) =>
       to in services &&
       abandonedAt === undefined &&
       this.timers.every(({ node, due }) => node !== from || due > deferralEnd) &&
       !this.calls.some((call) => call.to === from && call.hasArrived && call.answeredAt === undefined);
-    let deferrableOptions = 0;
+    let [startOptions, deferrableCalls] = [0, 0];
     for (const node of nodes.filter((one) => one !== frozen)) {
       if (this.delayedStarts.has(node)) delayedOptions++;
-      if (!this.started.has(node) && !isDeferring) {
+      if (!this.started.has(node) && !isDeferring && this.heldStarts === 0) {
         regular.push(() => this.start(node));
-        deferrableOptions++;
+        startOptions++;
       }
       const [timer] = this.timers.filter((one) => one.node === node).sort((one, other) => one.due - other.due);
       if (timer && timer.due <= this.now && active.add(node))
@@ -108,7 +110,7 @@ class Execution {
         const isHeld = parties.includes(frozen!) || (isDeferring && mayDefer(call));
         if ((call.to in this.stores || this.services[call.to]) && !isHeld) {
           regular.push(() => this.arrive(call));
-          if (mayDefer(call)) deferrableOptions++;
+          if (mayDefer(call)) deferrableCalls++;
           for (const party of parties) active.add(party);
         }
         if (call.abandonedAt !== undefined) regular.push(() => this.remove(call));
@@ -135,7 +137,13 @@ class Execution {
     // Work that the clock has passed once can be passed again for free.
     const isFree = delayedOptions === regular.length;
     const paid = isBusy && this.left.late > 0 ? [...(isFree ? [] : next), ...stalls.map((ms) => this.now + ms)] : [];
-    if (isFree && next[0] <= until)
+    const mayHold = !this.paused && this.left.pause > 0 && this.heldStarts < 5 && startOptions === regular.length;
+    if (mayHold && (isBusy || this.heldStarts > 0) && next[0] <= until)
+      faults.push(() => {
+        this.heldStarts++;
+        this.now = due;
+      });
+    if (isFree && next[0] <= until && this.heldStarts === 0)
       (isBusy ? faults : regular).push(() => {
         this.now = due;
       });
@@ -146,7 +154,7 @@ class Execution {
         for (const node of nodes) if (!this.started.has(node)) this.delayedStarts.add(node);
         for (const call of this.calls) call.isDelayed ||= !call.hasArrived || call.answeredAt !== undefined;
       });
-    if (this.paused && isBusy && deferrableOptions === regular.length && next.length > 0)
+    if (this.paused && isBusy && startOptions + deferrableCalls === regular.length && next.length > 0)
       faults.push(() => {
         this.deferredUntil = deferralEnd;
         this.now = Math.min(due, deferralEnd);
@@ -156,7 +164,13 @@ class Execution {
         this.paused = undefined;
       });
     for (const node of nodes)
-      if (this.left.pause > 0 && this.now < until && this.started.has(node) && active.has(node))
+      if (
+        this.left.pause > 0 &&
+        this.heldStarts === 0 &&
+        this.now < until &&
+        this.started.has(node) &&
+        active.has(node)
+      )
         faults.push(() => {
           this.left.pause--;
           this.paused = { node, start: this.now };
@@ -235,8 +249,9 @@ export function referenceSearch(program: Program, observe: (world: object) => st
     const { regular, faults } = execution.options();
     const seen = observe({ ...execution.stores, ...execution.results });
     if (!all.has(seen)) all.set(seen, prefix.length);
-    if (regular.length === 0 && execution.timers.length === 0 && !ends.has(seen)) ends.set(seen, prefix.length);
-    if (regular.length === 0 && !lasts.has(seen)) lasts.set(seen, prefix.length);
+    const isOver = regular.length === 0 && execution.heldStarts === 0;
+    if (isOver && execution.timers.length === 0 && !ends.has(seen)) ends.set(seen, prefix.length);
+    if (isOver && !lasts.has(seen)) lasts.set(seen, prefix.length);
     for (let choice = 0; choice < regular.length + faults.length; choice++) prefixes.push([...prefix, choice]);
   }
   return { all, ends, lasts };

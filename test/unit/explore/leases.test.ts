@@ -57,8 +57,10 @@ const mailer = {
 
 const workOf =
   (isFenced) =>
-  async ({ lease, mailer }) => {
-    if (!(await lease.claim()) || (await mailer.wasSent())) return;
+  async ({ lease, mailer }, wait = undefined) => {
+    if (!(await lease.claim())) return;
+    if (typeof wait === "number") await sleep(wait);
+    if (await mailer.wasSent()) return;
     await mailer.send(isFenced);
     await mailer.finish();
   };
@@ -66,6 +68,19 @@ const workOf =
 const rivals = {
   "a start": (work) => ({ a: work, b: work }),
   "a start with a wait": (work) => ({ a: work, b: (handles) => sleep(100).then(() => work(handles)) }),
+  "a start, if the holder waits": (work) => ({
+    a: (handles) => work(handles, 100),
+    b: (handles) => work(handles, 100),
+  }),
+  "a timer": (work) => {
+    const job = (handles) => void setTimeout(() => work(handles), 1000);
+    return { a: job, b: job };
+  },
+  "a request with a timeout": (work) => {
+    const service = (handles) => ({ work: () => work(handles) });
+    const client = ({ a, b }) => Promise.race([Promise.all([a.work(), b.work()]), sleep(5000)]);
+    return { a: service, b: service, client };
+  },
   "a later request of a client": (work) => ({
     a: work,
     b: (handles) => ({ ping() {}, work: () => work(handles) }),
@@ -103,7 +118,7 @@ describe.each(["pause", "late"])("with %s", (fault) => {
   });
 
   it.each([{ delays: 1 }, { seeds: 200 }, { until: 40_000 }])("is found with %o", async (search) => {
-    await counterexampleOf({ ...systemOf("its beginning", "a start", fault), ...search });
+    await counterexampleOf({ ...systemOf("its beginning", "a start, if the holder waits", fault), ...search });
   });
 
   it("is a race between operations", async () => {
@@ -134,6 +149,20 @@ it("does not let a request to a running node time out in another node's pause", 
   const system = { stores: { log: new Set() }, nodes, faults: { pause: 1 } };
   const { steps } = await counterexampleOf({ ...system, atEnd: ({ client }) => client === "pong" });
   expect(steps.find(({ event }) => event.kind === "pause").actor).not.toBe("other");
+});
+
+it("names the limit of a start that waits for a pause", async () => {
+  const ticks =
+    (count) =>
+    async ({ log }) => {
+      for (let tick = 0; tick < count; tick++) await sleep(10).then(() => log.add(tick));
+    };
+  const assumptionsOf = async (count) => {
+    const nodes = { a: ticks(count), b: ({ log }) => log.has(0) };
+    return (await outcomeOf({ stores: { log: new Set() }, nodes, faults: { pause: 1 }, delays: 0 })).assumptions;
+  };
+  expect(await assumptionsOf(5)).toEqual([]);
+  expect(await assumptionsOf(6)).toEqual(["before a pause, the start of a node waits for at most 5 timers"]);
 });
 
 describe("a slow call", () => {
