@@ -33,14 +33,15 @@ interface Stored {
   readonly text: string;
 }
 
-/** A field whose values give the order of the events, so that a consumer need not rely on their positions. */
-const versionField = /version|revision|seq/i;
+/** A word in the name of a field whose values give the order of the events, so that a consumer need not rely on their positions. */
+const versionWord = /\b(?:(?:row)?version|revision|seq(?:uence|no|num)?)\b/;
 const logName = /outbox|event|histor|audit|log/i;
 
-/** Writes `OrderPaid` and `order.paid` in the same way, with a `*` for each generated part. */
+/** Writes `OrderPaid` and `order.paid` in the same way, and also `50.00` and `50`, with a `*` for each generated part. */
 const wordsOf = (leaf: Leaf): string =>
   String(leaf)
     .replace(markers, "*")
+    .replace(/\d\.\d+/g, (digits) => digits.replace(/\.?0+$/, ""))
     .replace(/([a-z])([A-Z])/g, "$1 $2")
     .replace(/(?<!\d)\.|\.(?!\d)|[^\p{L}\d*.-]|(?<=\p{L})-/gu, " ")
     .trim()
@@ -95,20 +96,33 @@ class History {
     }
   }
 
-  /** An item is known by its id or its first field, unless it is the only one. */
+  /** Unless an item is the only one, it is known by as many of its `keyPartsOf` as tell it from the others. */
   #addList(items: readonly Pair[], path: string, place: string, ordered: readonly Pair[]): void {
     const textsOf = (masked: Tree) => new Map(leavesIn(masked, "").map(([field, leaf]) => [field, wordsOf(leaf)]));
     this.logs.set(
       place,
       ordered.map(([value, masked]) => ({ value, texts: textsOf(masked) })),
     );
-    for (const [, masked] of items) {
-      const [name, id] = isFields(masked) ? ([...masked].find(([key]) => key === "id") ?? [...masked][0] ?? []) : [];
-      if (items.length === 1) this.#addValue(masked, path, place, place);
-      else if (id !== undefined && textOf(id).search(markers) < 0)
-        this.#addValue(masked, `${path}[${name} ${textOf(id)}]`, place, place);
-    }
+    const add = (all: readonly { masked: Tree; parts: readonly string[] }[], key: readonly string[]): void => {
+      if (all.length === 1)
+        this.#addValue(all[0]!.masked, key.length > 0 ? `${path}[${key.join(", ")}]` : path, place, place);
+      else
+        for (const [part, alike] of groupBy(all, ({ parts }) => parts[key.length]))
+          if (part !== undefined) add(alike, [...key, part]);
+    };
+    add(
+      items.map(([, masked]) => ({ masked, parts: keyPartsOf(masked) })),
+      [],
+    );
   }
+}
+
+/** The fields of an item that are not generated, as texts, with its id first. */
+function keyPartsOf(masked: Tree): readonly string[] {
+  const fields = isFields(masked) ? [...masked] : [];
+  return [...fields.filter(([name]) => name === "id"), ...fields.filter(([name]) => name !== "id")]
+    .map(([name, value]) => `${name} ${textOf(value)}`)
+    .filter((part) => part.search(markers) < 0);
 }
 
 /** The new rows, sorted by the first column with a different generated id in each. Without one, they have no order. */
@@ -143,7 +157,9 @@ function isNumbered(log: string, events: readonly Event[], field: string, path: 
   const areDistinct = (values: readonly number[]) =>
     !values.some(Number.isNaN) && new Set(values).size === values.length;
   const fields = [...new Set(events.flatMap(({ texts }) => [...texts.keys()]))];
-  if (fields.some((name) => versionField.test(name) && valuesOf(name).length > 1 && areDistinct(valuesOf(name))))
+  if (
+    fields.some((name) => versionWord.test(wordsOf(name)) && valuesOf(name).length > 1 && areDistinct(valuesOf(name)))
+  )
     return true;
   const [values, last] = [valuesOf(field), Number(stored.text)];
   const areConsecutive = areDistinct(values) && values.every((value) => value <= last && value > last - values.length);
