@@ -12,6 +12,13 @@ export const listText = (items: readonly string[]): string =>
 export const orderText = (order: readonly string[]): string =>
   order.length > 1 ? order.join(", then ") : order.length === 1 ? `${order[0]} alone` : "no operation";
 
+/** The statuses of results that have no HTTP status. */
+const endings: Readonly<Record<string, string>> = {
+  returns: "a normal result",
+  throws: "an exception",
+  unfinished: "a pending result",
+};
+
 function differenceText({ path, actual, serial, isItem, effect, contradicts, ignore }: OutcomeDifference): string {
   if (effect !== undefined) {
     const content = actual ?? serial!;
@@ -24,7 +31,8 @@ function differenceText({ path, actual, serial, isItem, effect, contradicts, ign
   if (actual === undefined || serial === undefined)
     return `${path} is ${shown(actual ?? "absent")}, not ${shown(serial ?? "absent")}`;
   if (actual === serial) return `${path} is ${shown(actual)} in both, but is linked to other data`;
-  return `${path} ${ignore === undefined ? "ends with" : "is"} ${shown(actual)}, not ${shown(serial)}`;
+  if (ignore !== undefined) return `${path} is ${shown(actual)}, not ${shown(serial)}`;
+  return `${path} ends with ${endings[actual] ?? shown(actual)}, not ${endings[serial] ?? shown(serial)}`;
 }
 
 const summaryOf = (differences: readonly OutcomeDifference[]): string =>

@@ -43,12 +43,13 @@ function copyOf(value: unknown): unknown {
   return data === undefined ? JSON.parse(JSON.stringify(value) ?? "null") : decode(data);
 }
 
-/** If the operation has read the body itself, or returns only the status, `last` has the errors. */
+/** If the operation has read the body itself, or has only the status or the `error` of a client, `last` has the errors. */
 function bodyErrorOf(value: unknown, body: unknown, last: LastResponse | undefined): { readonly bodyError?: string } {
   const { status } = statusOf(value);
   if (status !== undefined && status >= 400) return {};
   const own = [body, value].map(bodyErrorsOf).find(({ length }) => length > 0);
-  const errors = own ?? (status !== undefined && status === last?.status ? last.errors! : []);
+  const isOfLast = status === undefined ? Object(value).error && Number(last?.status) < 400 : status === last?.status;
+  const errors = own ?? (isOfLast ? last!.errors! : []);
   const texts = errors.map(({ protocol, code }) => `${protocol} error ${code}`.trim());
   return texts.length > 0 ? { bodyError: texts.sort().join(" and ") } : {};
 }
@@ -83,7 +84,9 @@ export async function settle(run: () => unknown, comparesBody: boolean): Promise
     if (isResponse(value)) return await resultOf(value, comparesBody, last);
   } catch (error) {
     if (assertionIn("", error)) throw error;
-    return { ...statusOf(error), error: messageOf(error) };
+    // A client attaches a successful response to the error that it has found in the body.
+    const { status = 200 } = statusOf(error);
+    return { ...(status >= 300 ? { status } : bodyErrorOf({ error }, error, last)), error: messageOf(error) };
   }
   return resultOf(value, comparesBody, last);
 }

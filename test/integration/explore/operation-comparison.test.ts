@@ -1,4 +1,5 @@
 /** The comparison of `operations` finds what matters in statuses, the order of events, counters and times, and only that. */
+import { randomUUID } from "node:crypto";
 import { createServer } from "node:http";
 import { describe, expect, it } from "vitest";
 import { outcomeOf } from "../../unit/explore/outcomes.ts";
@@ -46,6 +47,20 @@ describe("an error in the body of a response", () => {
   ])("counts if the operation returns %s", async (_, send) => {
     const { differences } = await raceOf(system(send, { app: serving(answering(rpc)) }));
     expect(differences[0].actual).toBe("a JSON-RPC error -32603");
+  });
+
+  const raise = (error) => Promise.reject(error);
+  it.each([
+    ["throws it with the response", (error) => raise(Object.assign(error, { response: { status: 200 } }))],
+    ["throws only its message", raise],
+    ["returns it as `error`", (error) => ({ data: undefined, error })],
+  ])("counts if a client %s", async (_, report) => {
+    const send = async () => {
+      const { data, errors } = await (await post()).json();
+      return errors ? report(new Error(errors[0].message)) : data;
+    };
+    const { counterexample } = await outcomeOf(system(send, { app: serving(answering(graphql("TAKEN"))) }));
+    expect(counterexample.violation.message).toContain("ends with a GraphQL error TAKEN, not a normal result");
   });
 
   it("in every response leaves the verdict undecided", async () => {
@@ -150,10 +165,43 @@ describe("the order of events", () => {
     ["a nested list", system([1, 999], (cents) => ({ cents }), { method: "nested" })],
     ["the name of an event", system(["paid", "cancelled"], (status) => ({ type: `order.${status}` }))],
     ["a text", system([1.5, 2.5], (price) => `the price is ${price}.`)],
+    ["a decimal as text", system([50, 70], (price) => ({ price: price.toFixed(2) }))],
+    ["a field that only contains `version`", system([1, 999], (cents) => ({ cents, conversion: cents * 2 }))],
     ["a stock", system([-1, -1], (left) => ({ left }), { isSum: true })],
     ["a count", system([1, 1], (value) => ({ value }), { isSum: true })],
   ])("is a race if the last one contradicts the data: %s", async (_, options) => {
     expect((await raceOf(options)).differences).toMatchObject([{ contradicts: "db.row.value" }]);
+  });
+
+  it.each([
+    [
+      "a key of two fields",
+      [
+        { shop: 1, sku: "a", cents: 10 },
+        { shop: 1, sku: "b", cents: 20 },
+      ],
+      '[shop 1, sku "a"]',
+    ],
+    ["a new row with a generated id", [{ id: "first", sku: "b", cents: 20 }], '[sku "a"]'],
+  ])("is a race if the last one contradicts a row with %s", async (_, rows, key) => {
+    const prices = {
+      rows,
+      upsert(cents) {
+        if (!this.rows.some(({ sku }) => sku === "a")) this.rows.push({ id: randomUUID(), sku: "a" });
+        this.rows.find(({ sku }) => sku === "a").cents = cents;
+      },
+    };
+    const change =
+      (cents) =>
+      ({ db, prices }) =>
+        prices.upsert(cents).then(() => db.add("push", { cents, at: Date.now() }));
+    const options = {
+      stores: { db, prices },
+      operations: { a: change(50), b: change(70) },
+      case: ["a", "b"],
+      delays: 2,
+    };
+    expect((await raceOf(options)).differences).toMatchObject([{ contradicts: `prices.rows${key}.cents` }]);
   });
 
   it.each([
