@@ -209,10 +209,11 @@ export class CaseSearch {
       this.#ignored.push(...refused.map((node): IgnoredData => ({ path: reader.nameOf(node), reason: "conflict" })));
       return undefined;
     }
+    const resultDifferences = without(this.#resultRace?.differences ?? [], found, ({ path, actual }) => path + actual);
     const race = {
       nearest: serial.order,
       differences: found.map((one) => (one.ignore === undefined ? one : { ...one, ignore: named(one.ignore) })),
-      ...(this.#resultRace && { resultDifferences: this.#resultRace.differences }),
+      ...(resultDifferences.length > 0 && { resultDifferences }),
     };
     if (!isExplained && sameData.length > 0) this.#resultRaces.add(race);
     const violation = violationOf(subject, race);

@@ -142,8 +142,8 @@ export function compare(
   const [own, other] = [sideOf(actual), sideOf(serial)];
   nameLabels([own, other], actual, serial);
   const items = own.entries.filter(({ entry }) => entry.kind === "item");
-  for (const [path, { length }] of groupBy(items, ({ place }) => place))
-    if (length > 1) ignored.push({ path, reason: "order" });
+  for (const [path, all] of groupBy(items, ({ place }) => place))
+    if (all.some(({ entry }) => entry.key !== all[0]!.entry.key)) ignored.push({ path, reason: "order" });
 
   const absent = absentCacheEntries(own, other, actual, serial).filter(
     ({ entry }) => entry.cacheHint === "declared" || !counters.has(entryPathOf(entry)),

@@ -3,6 +3,7 @@ import { cached } from "../../base/support/index.ts";
 import { type ServerKind, serverOf } from "../databases/index.ts";
 import type { Effect, RunEnd } from "../scenario/staging.ts";
 import { type CacheHint, cacheHintOf } from "./cache-entries.ts";
+import { distinct } from "./lists.ts";
 import { finalReadNode, type GivenOperations } from "./options.ts";
 import type { OperationResult } from "./outcome.ts";
 import { isFields, keyOf, List, type Tree, treeOfJson, treeOfValue } from "./trees.ts";
@@ -70,6 +71,12 @@ function statusOf(result: OperationResult | undefined): Tree {
   return bodyError === undefined ? (status ?? (error === undefined ? "returns" : "throws")) : `a ${bodyError}`;
 }
 
+/** HTTP defines PUT and DELETE as idempotent, so a retry may repeat them. */
+function withoutRepeats(effects: readonly Entry[]): readonly Entry[] {
+  const firsts = distinct(effects, ({ key }) => key);
+  return effects.filter((entry) => firsts.includes(entry) || !/^(?:PUT|DELETE) /.test(entry.effect!.name));
+}
+
 /** Leaves out the effects of these kinds, to which a later run may add. */
 function withoutRecorded(outcome: RunOutcome, kinds: ReadonlySet<string>): RunOutcome {
   if (!outcome.entries.some(({ effect }) => effect)) return outcome;
@@ -119,17 +126,18 @@ export class OutcomeReader {
     return [...this.#twins].find(([, twin]) => twin === owner)?.[0] ?? owner;
   }
 
-  /** `order` are the nodes of the operations. Unless `hasResults`, only the stores and effects are compared. */
+  /** `order` are the nodes of the operations. Unless `hasResults`, it is for a retry, which compares only data and effects. */
   read(end: RunEnd, order: readonly string[], hasResults: boolean): RunOutcome {
     const stores = [...this.#kinds.keys()];
     this.#initial ??= stores.flatMap((name) => this.#entriesOf(name, end.initialValueOf(name), end));
     for (const store of stores) for (const key of end.countersOf(store)) this.counters.add(`${store}.${key}`);
     const nodes = [...order, ...(hasResults && this.#given.finalRead ? [finalReadNode] : [])];
     const results = new Map(nodes.map((name) => [name, end.valueOf(name) as OperationResult | undefined]));
+    const effects = end.effects.flatMap((effect) => this.#effectEntryOf(effect) ?? []);
     const entries = [
       ...stores.flatMap((name) => this.#entriesOf(name, end.valueOf(name), end)),
       ...stores.flatMap((name) => this.#expiriesOf(name, end)),
-      ...end.effects.flatMap((effect) => this.#effectEntryOf(effect) ?? []),
+      ...(hasResults ? effects : withoutRepeats(effects)),
       ...(hasResults ? [...results].flatMap(([name, result]) => this.#resultEntriesOf(name, result, end)) : []),
     ];
     for (const kind of end.recordedKinds) this.#recordedKinds.add(kind);

@@ -6,7 +6,7 @@ export { callerSite, errorSite, isOwn } from "./errors/source-lines.ts";
 export { noteFileRead, numberedFilesOf } from "./files/file-call.ts";
 export { hookedAddon } from "./globals/native-addons.ts";
 export { type AnyFunction, hookOf, isHook } from "./globals/patches.ts";
-export { epoch, setStartTime } from "./globals/readings.ts";
+export { dateAt, epoch, setStartTime } from "./globals/readings.ts";
 export { shortWait } from "./globals/short-wait.ts";
 export { refusingUnknownNames } from "./handles.ts";
 export { type EntryOrder, heapReader } from "./heap-contents.ts";

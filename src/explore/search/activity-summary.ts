@@ -42,6 +42,7 @@ export class ActivitySummary {
   readonly #outlasted = new Map<string, string>();
   readonly #awaitedHosts = new Set<string>();
   readonly #uncounted: OmissionSite[] = [];
+  readonly #silentReceivers = new Set<string>();
   #overtakenNode: string | undefined;
   readonly #shortBodies = new Map<string, CallSite | undefined>();
   readonly #statuses = new Set<number>();
@@ -91,6 +92,7 @@ export class ActivitySummary {
     for (const index of system.http.limited) this.#awaitedHosts.add(system.names[index]!);
     for (const [kind, { owner, name }] of system.effects?.uncounted ?? [])
       this.#uncounted.push({ kind, owner, subject: name });
+    for (const name of system.effects?.silentReceivers ?? []) this.#silentReceivers.add(name);
     for (const [url, site] of system.http.shortBodies) this.#shortBodies.set(url, site);
     for (const status of system.traffic.statuses) this.#statuses.add(status);
     for (const name of system.traffic.storeUsers.keys()) this.#usedStores.add(name);
@@ -196,7 +198,10 @@ export class ActivitySummary {
 
   omissions(code: UserCode): Omission[] {
     const { runtime, servers, doubts } = code;
-    const sites = [...this.#uncounted, ...uncomparedEffects(code, this.#settings, this.#usedStores)];
+    const sites = [
+      ...this.#uncounted,
+      ...uncomparedEffects(code, this.#settings, this.#usedStores, this.#silentReceivers),
+    ];
     for (const [kind, subject] of doubts) sites.push({ kind, owner: "the nodes", subject });
     for (const [owner, error] of this.#caughtAssertions)
       sites.push({ kind: "caughtAssertion", owner, subject: messageOf(error), ...sourceOf(errorSite(error)) });

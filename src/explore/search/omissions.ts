@@ -12,7 +12,13 @@ import { maxRepeats } from "../system/effects.ts";
 import { delaysOption, formatCount } from "./findings.ts";
 
 /** The kinds that only `operations` has. */
-type UncomparedEffect = "fileWrite" | "standInCall" | "storeWithoutData" | "harmlessEffect" | "repeatedEffect";
+type UncomparedEffect =
+  | "fileWrite"
+  | "standInCall"
+  | "storeWithoutData"
+  | "harmlessEffect"
+  | "repeatedEffect"
+  | "timeInKey";
 
 /** A place at which the code touches something that the search leaves out. */
 export interface OmissionSite {
@@ -46,11 +52,13 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
   standInCall: (_, subject) =>
     `calls of the stand-in for ${subject} are not compared; if one must not be repeated, let the stand-in record it in a store`,
   storeWithoutData: (_, subject) =>
-    `calls of ${subject} are not compared, because that store has no data; if one must not be repeated, record it in a field`,
+    `calls of ${subject} are not compared, because they change no data in a store; if one must not be repeated, record it in a field of a store`,
   harmlessEffect: (_, subject) =>
     `${subject} is not compared, because requests for tokens, telemetry and the signals of job queues are assumed to be harmless`,
   repeatedEffect: (_, subject) =>
     `${subject} is sent more than ${maxRepeats} times in a run, and further ones are not compared; if they matter, record them in a store`,
+  timeInKey: (_, subject) =>
+    `a repeated ${subject} counts once, but its idempotency key contains the current time, and may differ in production; build the key only from stored data`,
   signal: (owner, subject) =>
     `no signal is sent, although ${owner} listens for ${subject}; to test the listener, return it as a method and call that from another node`,
   clockInStep: (_, subject) =>

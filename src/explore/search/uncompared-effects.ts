@@ -11,8 +11,13 @@ const hasOnlyMethods = (store: object): boolean =>
   Object.getPrototypeOf(store)?.constructor?.name === "Object" &&
   Object.values(Object.getOwnPropertyDescriptors(store)).every(({ value }) => typeof value === "function");
 
-/** `usedStores` are those that a node has called. */
-export function uncomparedEffects(code: UserCode, settings: Settings, usedStores: ReadonlySet<string>): OmissionSite[] {
+/** `usedStores` are those that a node has called. See `Effects` for `silentReceivers`. */
+export function uncomparedEffects(
+  code: UserCode,
+  settings: Settings,
+  usedStores: ReadonlySet<string>,
+  silentReceivers: ReadonlySet<string>,
+): OmissionSite[] {
   if (!settings.staging) return [];
   const sites: OmissionSite[] = [];
   for (const [file, { who, site }] of code.runtime.disk.outputs)
@@ -22,6 +27,7 @@ export function uncomparedEffects(code: UserCode, settings: Settings, usedStores
   );
   const stores = [...usedStores].filter((name) => name !== defaultTarget && hasOnlyMethods(settings.stores.get(name)!));
   if (standIns.length > 0) sites.push({ kind: "standInCall", owner: "", subject: standIns.join(", ") });
-  if (stores.length > 0) sites.push({ kind: "storeWithoutData", owner: "", subject: stores.join(", ") });
+  const silent = [...new Set([...stores, ...silentReceivers])];
+  if (silent.length > 0) sites.push({ kind: "storeWithoutData", owner: "", subject: silent.join(", ") });
   return sites;
 }

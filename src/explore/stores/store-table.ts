@@ -140,6 +140,11 @@ export class StoreTable {
     );
   }
 
+  /** Whether all states so far are known to have the same data. */
+  get isConstant(): boolean {
+    return this.#states.every(({ contents }) => contents !== undefined && contents === this.#states[0]!.contents);
+  }
+
   /** Whether two states are known to have different data. */
   differs(one: number, other: number): boolean {
     const [first, second] = [one, other].map((id) => this.#states[id]!.contents);

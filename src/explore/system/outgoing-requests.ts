@@ -4,6 +4,7 @@ import { attempt, bytesOf, isBytes } from "../runtime/index.ts";
 import type { Effect } from "../scenario/staging.ts";
 
 export interface OutgoingRequest extends Omit<Effect, "owner"> {
+  readonly host: string;
   /** Requests with the same name and key count once. */
   readonly key: string | undefined;
   /** Whether it only asks for an access token, which a service caches, or exports telemetry, which it batches. */
@@ -12,8 +13,11 @@ export interface OutgoingRequest extends Omit<Effect, "owner"> {
 
 /** The methods that HTTP defines as safe. */
 const safeMethod = /^(?:GET|HEAD|OPTIONS|TRACE|QUERY|SEARCH|PROPFIND|REPORT)$/;
-const keyHeader = /idempoten(?:cy|ce|t)[-_]?(?:key|token|id)$|^(?:paypal|repeatability)-request-id$/i;
-const keyField = /^idempotency[-_]?(?:key|token)$/i;
+const keyHeader =
+  /idempoten(?:cy|ce|t)[-_]?(?:key|token|id)$|^(?:paypal|repeatability)-request-id$|deduplication-id$|^x-line-retry-key$/i;
+const keyField = /^(?:idempotency[-_]?(?:key|token)|MessageDeduplicationId)$/i;
+/** Outside AWS, a client token is usually a credential. */
+const awsKeyField = /^client(?:Request)?Token$/i;
 /** The grants of OAuth that can be repeated. A refresh token or an authorization code may be valid only once. */
 const repeatableGrant = /^(?:client_credentials|password|urn:ietf:params:oauth:grant-type:jwt-bearer)$/;
 /** The endpoints of OpenTelemetry, Zipkin and Sentry. */
@@ -63,6 +67,12 @@ function procedureOf(data: unknown, headers: Readonly<Record<string, unknown>>):
   return mutation.exec(documentIn(data) ?? "")?.[1] ?? (jsonrpc ? method : (headers["x-amz-target"] ?? Action));
 }
 
+/** Whether a key contains about this time: in seconds or milliseconds, also in base 36, or in ISO format. */
+export const containsTime = (key: string, date: number): boolean =>
+  [String(date).slice(0, 8), date.toString(36).slice(0, 5), new Date(date).toISOString().slice(0, 16)].some((start) =>
+    key.includes(start),
+  );
+
 /** Takes the arguments of `http.fetch`. Undefined if the request only reads. */
 export function outgoingRequestOf([address, request]: readonly unknown[]): OutgoingRequest | undefined {
   const { method: given = "GET", headers, body } = Object(request);
@@ -77,11 +87,15 @@ export function outgoingRequestOf([address, request]: readonly unknown[]): Outgo
   const nameWith = (path: string) => `${method} ${url.host}${path}${procedure ? ` ${procedure}` : ""}`;
   const fields = { ...query, ...(typeof data === "object" && data) };
   const find = (all: object, name: RegExp) => Object.entries(all).find(([one, value]) => name.test(one) && value)?.[1];
+  const isForAws = find(Object(headers), /^x-amz-/i) ?? find(fields, /^Action$/);
+  const key = find(Object(headers), keyHeader) ?? find(fields, keyField) ?? (isForAws && find(fields, awsKeyField));
   return {
+    host: url.hostname,
     name: nameWith(url.pathname),
     kind: nameWith(url.pathname.replace(/\/(?!v\d+\b)[^/]*\d[^/]*/g, "/*")),
     content: url.search ? JSON.stringify({ query, ...(data !== "" && { body: data }) }) : textOf(data),
-    key: find(Object(headers), keyHeader) ?? find(fields, keyField),
+    // Each queue and topic has its own keys.
+    key: key && JSON.stringify([key, find(fields, /^(?:QueueUrl|TopicArn)$/)]),
     isHarmless: telemetryPath.test(url.pathname) || repeatableGrant.test(String(find(fields, /^grant_?type$/i))),
   };
 }

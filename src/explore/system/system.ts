@@ -214,7 +214,7 @@ export class System {
       deadlineIn: (row, now) => this.deadlines.horizonIn(row, now),
       nextLeaseEnd: (row) => this.enabled.leaseEndIn(row),
     });
-    this.effects = settings.staging && new Effects(this, settings.staging, this.#hosts);
+    this.effects = settings.staging && new Effects(this, settings.staging);
     this.stages = settings.staging && new Stages(this, settings, settings.staging, code.runtime);
     this.enabled = this.stages ?? new EnabledMoves(this, settings);
   }
@@ -310,6 +310,7 @@ export class System {
         target[column] = owner.after(value, move);
         return 1;
       case "answer": {
+        this.effects?.addAnswer(move);
         const server = move.ending?.refusalLimit !== undefined && this.nodeAt(move.call!.target);
         if (server) target[columns.actors + server.index] = server.refusing(this.valueOf(row, server), owner);
         break;

@@ -39,7 +39,8 @@ const differencesOf = async (system) => {
   const { verdict, operations } = await outcomeOf(system);
   return operations.cases[0].race?.differences ?? verdict;
 };
-const omissionsOf = async (system) => (await outcomeOf(system)).omissions.map(({ kind, subject }) => [kind, subject]);
+const omissionsOf = async (system) =>
+  ((await outcomeOf(system)).omissions ?? []).map(({ kind, subject }) => [kind, subject]);
 
 const refunds = "POST bank.example/refunds";
 const pathOf = (name: string) => `http.${name.replaceAll(" ", ":")}`;
@@ -70,6 +71,7 @@ describe("a request that can change something", () => {
     ["a mutation in a batch", () => post([{ query: "{ id }" }, { query: "mutation { refund }" }]), refunds],
     ["SQL in `query`", () => post({ query: "insert into refunds values (1)" }), refunds],
     ["JSON-RPC", () => post({ jsonrpc: "2.0", id: 1, method: "refund" }), `${refunds} refund`],
+    ["a credential named `clientToken`", () => post({ clientToken: "secret" }), refunds],
     ["a refresh token", () => post("grant_type=refresh_token&refresh_token=a"), refunds],
   ] as [string, () => unknown, string][])("counts each time, with %s", async (_, send, name) => {
     const ignore = pathOf(name);
@@ -83,11 +85,19 @@ describe("a request that can change something", () => {
 
   it.each([
     ...["GET", "HEAD", "OPTIONS"].map((method) => [method, () => fetch(url, { method })]),
-    ...["Idempotency-Key", "X-IDEMPOTENCY-KEY", "Idempotence-Key", "PayPal-Request-Id"].map((header) => [
-      header,
-      () => post({ nonce: token() }, { [header]: "order-1" }),
-    ]),
+    ...[
+      "Idempotency-Key",
+      "X-IDEMPOTENCY-KEY",
+      "Idempotence-Key",
+      "PayPal-Request-Id",
+      "Upstash-Deduplication-Id",
+      "X-Line-Retry-Key",
+    ].map((header) => [header, () => post({ nonce: token() }, { [header]: "order-1" })]),
     ["a key in the body", () => post({ idempotency_key: "order-1" })],
+    ...["MessageDeduplicationId", "ClientToken", "clientRequestToken"].map((field) => [
+      field,
+      () => post({ [field]: "order-1" }, { "X-Amz-Target": "Send" }),
+    ]),
     ["a GraphQL query", () => post({ query: 'query Q { orders(text: "} mutation {") { id } }' })],
     ["telemetry", () => post({ resourceSpans: [] }, {}, "http://collector:4318/v1/traces")],
     ["a request for a token", () => post(new URLSearchParams({ grant_type: "client_credentials" }))],
@@ -133,6 +143,40 @@ describe("a request that can change something", () => {
     );
     expect(counterexample.violation.message).toContain(`one ${refunds} is missing`);
   });
+
+  it.each(["PUT", "DELETE"])("may be repeated by a retry if it is the same %s", async (method) => {
+    const retried = (send) => differencesOf(systemOf(racing(send), { idempotent: ["close"], case: ["close"] }));
+    expect(await retried(() => fetch(url, { method }))).toBe("holds");
+    expect(await retried(() => fetch(url, { method, body: randomUUID() }))).toHaveLength(1);
+  });
+
+  it("is in one `ignore` line with the others that differ", async () => {
+    const close = racing(() => post().then(() => post("", {}, `${url}/mails`)));
+    const ignore = [pathOf(refunds), pathOf(`${refunds}/mails`)];
+    const { counterexample } = await outcomeOf(systemOf(close));
+    expect(counterexample.violation.message).toContain(`add ignore: ["${ignore.join('", "')}"]`);
+  });
+
+  it("has an order to ignore only if the requests differ", async () => {
+    const ignoredOf = async (bodies) =>
+      (await outcomeOf(systemOf(always(() => post(bodies[0]).then(() => post(bodies[1])))))).operations.ignored;
+    expect(await ignoredOf(["a", "a"])).toEqual([]);
+    expect(await ignoredOf(["a", "b"])).toEqual([{ path: pathOf(refunds), reason: "order" }]);
+  });
+
+  it("does not make the report repeat a difference in status", async () => {
+    const pay = async ({ db }) => {
+      if (await db.get("paid")) return 400;
+      await db.set("paid", true);
+      const isSecond = await db.get("seen");
+      await db.set("seen", true);
+      if (isSecond) await post();
+      return 200;
+    };
+    const { message } = (await outcomeOf(systemOf(pay))).counterexample.violation;
+    expect(message).toContain("an extra POST");
+    expect(message.match(/ends with 200, not 400/g)).toHaveLength(1);
+  });
 });
 
 describe("the receiver's data decides", () => {
@@ -176,6 +220,18 @@ describe("the receiver's data decides", () => {
     const retry = { nodes: { shop: serve(() => {}) }, idempotent: ["close"], case: ["close"] };
     expect(await differencesOf(services(() => {}, retry))).toBe("holds");
   });
+
+  it.each([
+    ["http", url],
+    ["bank", "http://bank/refunds"],
+  ])("but not for the node %s, which an operation calls as a third party", async (name, address) => {
+    const options = { stores: { db: new Map() }, nodes: { [name]: serve(() => {}) } };
+    const send = () => post("", {}, address);
+    expect(await differencesOf(systemOf(racing(send), options))).toMatchObject([
+      { effect: expect.stringMatching(/refunds$/) },
+    ]);
+    expect(await differencesOf(systemOf(always(send), options))).toBe("holds");
+  });
 });
 
 describe("the verdict names", () => {
@@ -190,10 +246,53 @@ describe("the verdict names", () => {
     expect(await omissionsOf(system)).toEqual([["repeatedEffect", refunds]]);
   });
 
-  it("a store without data", async () => {
-    const stores = { db: new Map(), mailer: { send() {} } };
-    const close = racing(({ mailer }) => mailer.send());
-    expect(await omissionsOf(systemOf(close, { stores }))).toEqual([["storeWithoutData", "mailer"]]);
+  it.each([
+    ["milliseconds", () => Date.now(), true],
+    ["seconds", () => Math.floor(Date.now() / 1000), true],
+    ["a date", () => new Date().toISOString(), true],
+    ["base 36", () => Date.now().toString(36), true],
+    ["no other number", () => 1700000000, false],
+  ])("a key with the current time: %s", async (_, timeOf, isNamed) => {
+    const close = racing(() => post("", { "Idempotency-Key": `refund_1_${timeOf()}` }));
+    expect(await omissionsOf(systemOf(close))).toEqual(isNamed ? [["timeInKey", refunds]] : []);
+  });
+
+  class Mailer {
+    welcome() {}
+  }
+  it.each([
+    ["only methods", { send() {} }, "send", true],
+    ["an instance", new Mailer(), "welcome", true],
+    ["constant fields", { from: "shop", sendMail: () => ({ id: randomUUID() }) }, "sendMail", true],
+    ["a node", () => ({ welcome() {} }), "welcome", true],
+    [
+      "no store that records",
+      {
+        isSent: false,
+        send() {
+          this.isSent = true;
+        },
+      },
+      "send",
+      false,
+    ],
+    [
+      "no store that is read",
+      {
+        from: "shop",
+        sender() {
+          return this.from;
+        },
+      },
+      "sender",
+      false,
+    ],
+    ["no empty map", new Map(), "get", false],
+    ["no node that is read", () => ({ sender: () => "shop" }), "sender", false],
+  ])("a mock without data: %s", async (_, mailer, method, isNamed) => {
+    const options = typeof mailer === "function" ? { nodes: { mailer } } : { stores: { db: new Map(), mailer } };
+    const close = racing(({ mailer }) => mailer[method]());
+    expect(await omissionsOf(systemOf(close, options))).toEqual(isNamed ? [["storeWithoutData", "mailer"]] : []);
   });
 
   it("a stand-in", async () => {

@@ -16,7 +16,10 @@ export function setStartTime(time: number): void {
   startTime = time;
 }
 
-const dateNow = (activity: Activity): number => startTime + Math.floor(activity.clock());
+/** What `Date.now()` returns at a virtual time. */
+export const dateAt = (time: number): number => startTime + Math.floor(time);
+
+const dateNow = (activity: Activity): number => dateAt(activity.clock());
 const nanoseconds = (activity: Activity): bigint => BigInt(Math.round(activity.clock() * 1e6));
 const seconds: Substitute = ({ activity }) => activity.clock() / 1000;
 
