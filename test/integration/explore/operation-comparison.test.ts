@@ -186,15 +186,15 @@ describe("the order of events", () => {
   ])("is a race if the last one contradicts a row with %s", async (_, rows, key) => {
     const prices = {
       rows,
-      upsert(cents) {
-        if (!this.rows.some(({ sku }) => sku === "a")) this.rows.push({ id: randomUUID(), sku: "a" });
+      upsert(id, cents) {
+        if (!this.rows.some(({ sku }) => sku === "a")) this.rows.push({ id, sku: "a" });
         this.rows.find(({ sku }) => sku === "a").cents = cents;
       },
     };
     const change =
       (cents) =>
       ({ db, prices }) =>
-        prices.upsert(cents).then(() => db.add("push", { cents, at: Date.now() }));
+        prices.upsert(randomUUID(), cents).then(() => db.add("push", { cents, at: Date.now() }));
     const options = {
       stores: { db, prices },
       operations: { a: change(50), b: change(70) },
