@@ -82,6 +82,7 @@ export class DerivedSystems {
       operations: nodes,
       isRetry: kind === "retry",
       isSerial: kind === "serial",
+      functions: [...Object.values(this.#given.operations), this.#given.prepare, this.#given.finalRead],
       seed: variant?.seed ?? 0,
       judge,
     };

@@ -26,6 +26,7 @@ import { hookErrorStacks } from "./http/error-stacks.ts";
 import { hookFetch, virtualFetch } from "./http/fetch.ts";
 import { HttpHosts } from "./http/hosts.ts";
 import { hookHttpServers } from "./http/server-hooks.ts";
+import { ownLeftClosures } from "./left-closures.ts";
 import { OuterScope, type ScopeOptions } from "./outer-scope.ts";
 import { hookTlsClients } from "./sockets/tls-clients.ts";
 import { hookSockets } from "./sockets/virtual-socket.ts";
@@ -165,6 +166,7 @@ export class Runtime {
     setActivity(undefined);
     endOwners();
     this.#uninstall();
+    if (this.inspector) ownLeftClosures(this.#scopes, this.#shared, this.inspector);
     this.#crypto.close();
     this.addons.close();
     this.inspector?.close();
@@ -178,9 +180,9 @@ export class Runtime {
     hookHttpServers(patches);
     hookHttpClients(patches);
     hookFiles(patches, this.disk);
-    hookRealIo(patches);
     const shared = this.#scopes.flatMap(({ reachable }) => [...reachable.references.keys()]);
     this.#shared = new SharedObjects(shared);
+    hookRealIo(patches, this.#shared);
     hookListeners(patches, this.#shared);
     hookPlatformListeners(patches, this.assumptions, this.#shared);
     hookThreadPool(patches, this.#crypto);

@@ -3,7 +3,7 @@ import path from "node:path";
 import { isModule, PropertyPatches } from "../../instrumentation/interception/index.ts";
 import { serverOf } from "../databases/index.ts";
 import type { ModuleSystem, ModuleTools, ScenarioCopies, ScenarioSource } from "../modules/index.ts";
-import { type NodeOptions, Restart, type Runtime, restart } from "../runtime/index.ts";
+import { type NodeOptions, noteNodeSource, Restart, type Runtime, restart } from "../runtime/index.ts";
 import { ServerSearch } from "../servers/index.ts";
 import {
   hookCompiledImports,
@@ -179,7 +179,8 @@ export class UserCode {
 
   /** `outer` is prepared in the same traversal, which is faster. */
   #useGivenNodes(outer: object): void {
-    const { nodes, shows } = this.#settings;
+    const { nodes, shows, staging } = this.#settings;
+    for (const main of [...nodes.values(), ...(staging?.functions ?? [])]) noteNodeSource(main, this.runtime.inspector);
     const shown = Array.from(shows, ([name, show]) => [`shows.${name}`, show] as const);
     this.#share(Object.fromEntries([...nodes, ...shown]), outer);
     hookRequire(this.#patches, this.#onImport);

@@ -116,10 +116,17 @@ export class Inspector {
   /** The text of the script that defines a function, after any compilation. */
   scriptOf(fn: AnyFunction): string | undefined {
     const scriptId = this.locationOf(fn)?.scriptId;
-    if (scriptId === undefined) return undefined;
+    return scriptId && this.script(scriptId)?.text;
+  }
+
+  /** Undefined if the script has been garbage collected. */
+  script(scriptId: string): { readonly url: string; readonly text: string } | undefined {
     if (!this.#isDebugging) this.#post("Debugger.enable", {});
     try {
-      return this.#post<Debugger.GetScriptSourceReturnType>("Debugger.getScriptSource", { scriptId }).scriptSource;
+      const { scriptSource } = this.#post<Debugger.GetScriptSourceReturnType>("Debugger.getScriptSource", { scriptId });
+      return { url: scriptUrls.get(scriptId) ?? "", text: scriptSource };
+    } catch {
+      return undefined;
     } finally {
       if (!this.#isDebugging) this.#post("Debugger.disable", {});
     }
@@ -253,7 +260,9 @@ export class Inspector {
   }
 
   #propertiesOf(object: object): Properties {
-    return this.#post("Runtime.getProperties", { objectId: this.#idOf(object), ownProperties: true });
+    // Describing each element of a large buffer would take gigabytes.
+    const request = { objectId: this.#idOf(object), ownProperties: true, nonIndexedPropertiesOnly: true };
+    return this.#post("Runtime.getProperties", request);
   }
 
   #idOf(value: object, boxId = this.#boxId): string {

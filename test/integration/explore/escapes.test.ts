@@ -18,8 +18,8 @@ it("stops every source at every exit, and lets the test's own code through", () 
   const { exits, tried, arrived, outcomes, warnings } = JSON.parse(readFileSync(join(folder, "result.json"), "utf8"));
   const tagsOf = (prefix: string) => exits.map((exit) => `tag-${prefix}-${exit}-end`);
 
-  // A known limit: only the stack shows the owner of a copy's function, and a kept `send` takes effect in a later tick.
-  const escaped = arrived.filter((tag) => !/^tag-copy-\w+-keptSend/.test(tag));
+  // A known limit: only the stack shows the owner of these functions, and a kept `send` takes effect in a later tick.
+  const escaped = arrived.filter((tag) => !/^tag-(?:copy|variable|operation)-\w+-keptSend/.test(tag));
   expect(escaped.sort()).toEqual(tagsOf("test-after").sort());
   for (const [prefix, outcome] of Object.entries(outcomes)) {
     const neverRuns = /^(?:exit|collector)-/.test(prefix);
@@ -50,6 +50,64 @@ it("leaves a node's listeners removable, and a test runner's console working", a
   emitter.emit("go");
   expect((await warned)[0].message).toContain("node app writes to the disk");
   expect(existsSync(file)).toBe(false);
+});
+
+/** Runs a program that has `explore`, `fs` and `search`, which explores one node and prints the verdict. */
+function run(body: string) {
+  const main = project({
+    "main.mjs": `import fs from "node:fs";
+      import { explore } from ${JSON.stringify(join(process.cwd(), "dist/index.js"))};
+      const search = (app) => explore({ nodes: { app } }).catch((error) => console.log(error.message));
+      ${body}`,
+  });
+  return spawnSync(process.execPath, [main], { cwd: dirname(main), encoding: "utf8", timeout: 60_000 });
+}
+
+it("lets the test run a node's function and its helpers, and throws if the test calls what a node has left", () => {
+  const { status, stdout, stderr } = run(`
+    const saver = (path) => () => fs.writeFileSync(path, "");
+    const left = [];
+    async function app({ path }) {
+      left.push({ save: saver("left") });
+      if (path) setImmediate(() => saver(path)());
+    }
+    await search(app);
+    await app({ path: "own" });
+    await new Promise(setImmediate);
+    saver("helper")();
+    console.log(["own", "helper"].map(fs.existsSync).join());
+    left[0].save();`);
+  expect(stdout).toContain("true,true");
+  expect(stderr).toMatch(/NodeError: a node writes to the disk/);
+  expect(status).toBe(1);
+});
+
+it("cuts off a connection whose client expects the reply to a dropped request", () => {
+  const { stdout } = run(`
+    import { once } from "node:events";
+    import net from "node:net";
+    let peer;
+    const server = net.createServer((socket) => (peer = socket.on("data", () => console.log("ARRIVED"))));
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    const client = net.connect(server.address().port, "127.0.0.1");
+    await once(server, "connection");
+    client.on("data", () => console.log("ARRIVED")).on("close", () => console.log("closed"));
+    await search(() => void client.write("request"));
+    peer.end("reply");
+    await new Promise((resume) => setTimeout(resume, 50));
+    try { client.write("next"); } catch (error) { console.log(error.message); }
+    client.end();
+    server.close();`);
+  expect(stdout).toMatch(/This connection is unusable.*\nclosed\n$/);
+  expect(stdout).not.toContain("ARRIVED");
+});
+
+it("refuses the memory of a thread, and does not list the elements of a large buffer", () => {
+  const { stdout } = run(`
+    const bytes = Buffer.from(new SharedArrayBuffer(8e6));
+    await search(() => void Atomics.store(bytes, 0, 1));
+    console.log("byte", bytes[0]);`);
+  expect(stdout.replace(/\s+/g, " ")).toMatch(/uses memory that is shared between threads.*byte 0/);
 });
 
 it("refuses a pool that was connected outside the search, whose server keeps its data", () => {

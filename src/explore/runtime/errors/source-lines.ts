@@ -26,6 +26,8 @@ export function isOwn(file: string): boolean {
   return cached(ownFiles, file, () => path.resolve(shortPath(file)).startsWith(ownFolder!));
 }
 
+export const isUserFile = (file: string): boolean => !/^(?:node:|$)/.test(file) && !packageOf(file) && !isOwn(file);
+
 /** The stack of the caller. It is empty while another stack is being formatted. */
 export const currentFrames = (): readonly NodeJS.CallSite[] => framesAbove(currentFrames);
 

@@ -17,7 +17,7 @@ import {
 } from "../../../instrumentation/interception/index.ts";
 import { callingPackages, currentFrames } from "../errors/source-lines.ts";
 import { currentActivity, isInActivity } from "../step/activity.ts";
-import { absorbStrayError, contextOwner, isStop, stopStray, strayOwner } from "../step/owners.ts";
+import { absorbStrayError, contextOwner, isStop, stopError, stopStray, strayOwner } from "../step/owners.ts";
 import type { AnyFunction } from "./patches.ts";
 import { realNextTick } from "./real-functions.ts";
 import { isNativeImport, refuseIo } from "./real-io.ts";
@@ -27,6 +27,8 @@ interface Exit extends IoFunction {
   isHarmless?(self: never, given: readonly unknown[]): boolean;
   /** Stands in for a call that is prevented. Without it, the call throws. */
   drop?(self: never, given: readonly unknown[]): unknown;
+  /** Precedes a call that is allowed. */
+  before?(self: never): void;
 }
 
 const guards = new WeakSet<object>();
@@ -60,6 +62,7 @@ function guardExit(exit: Exit): void {
   guard(exit.owner, exit.key, {
     apply(target, self, given) {
       const error = objection(exit, self, given);
+      if (!error) exit.before?.(self as never);
       if (!error) return Reflect.apply(target, self, given);
       if (!exit.drop) throw error;
       return exit.drop(self as never, given);
@@ -85,6 +88,20 @@ function fileExits({ owner, key }: IoFunction): Exit[] {
 
 type RealSocket = Socket & { readonly fd?: number; readonly _handle?: { readonly writeBuffer?: unknown } };
 
+const cutSockets = new WeakSet<Socket>();
+const cutMessage =
+  "This connection is unusable, because Lockstep has prevented a node's write to it, and the client still expects the reply. Create a new client.";
+
+/**
+ * Cuts off a socket whose client would take the next reply for that of a dropped request. It must not see the connection
+ * close either: ioredis would reconnect and send the request again.
+ */
+function cutOff(socket: RealSocket): void {
+  if (!socket._handle || socket.listenerCount("data") + socket.listenerCount("readable") === 0) return;
+  cutSockets.add(socket);
+  Reflect.set(socket._handle, "onread", () => {});
+}
+
 /**
  * A write is dropped. The socket belongs to a client of the test, which an exception would leave in a state that it does
  * not expect. That client may wait for an answer forever, which must not keep the process alive.
@@ -97,7 +114,13 @@ function socketExit(key: string): Exit {
     what: writesToSocket,
     // A virtual socket has no native handle, and its own `_write`.
     isHarmless: ({ fd, _handle }: RealSocket) => isStandardOutput(fd) || (!isInternal && !_handle?.writeBuffer),
+    before(socket: Socket) {
+      if (!cutSockets.has(socket)) return;
+      if (key === "write") throw stopError(cutMessage, {}, true);
+      if (key === "end") socket.destroy();
+    },
     drop(socket: Socket, given) {
+      cutOff(socket);
       const done = given.findLast((one) => typeof one === "function");
       // While a `_write` is pending, the test's writes are buffered, and would be sent in the owner's context.
       if (isInternal) done?.();
@@ -140,11 +163,12 @@ const realProcess = process.getBuiltinModule("node:process");
 /** Keeps the exceptions of stray code from ending the process, and from the test runner's listeners. */
 const emitHandler: ProxyHandler<AnyFunction> = {
   apply(target, self, given) {
-    const [event, error] = given;
+    const [event, error, origin] = given;
     if (!/^(?:uncaughtException|unhandledRejection)/.test(String(event))) return Reflect.apply(target, self, given);
     const owner = contextOwner();
     if (owner) absorbStrayError(owner, error);
-    return owner || isStop(error) ? true : Reflect.apply(target, self, given);
+    // With this origin, the exception has ended the top level of the main module, which must not exit with 0.
+    return owner || (isStop(error) && origin !== "unhandledRejection") ? true : Reflect.apply(target, self, given);
   },
 };
 

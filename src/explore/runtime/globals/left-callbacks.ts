@@ -5,6 +5,7 @@
 import { EventEmitter } from "node:events";
 import { types } from "node:util";
 import { NodeError } from "../errors/node-error.ts";
+import { callerFile, isUserFile } from "../errors/source-lines.ts";
 import { attempt, isInActivity } from "../step/activity.ts";
 import { absorbStrayError, enterOwner, type Owner, ownerNamed } from "../step/owners.ts";
 import type { AnyFunction, Patches, Substitute } from "./patches.ts";
@@ -12,7 +13,10 @@ import type { AnyFunction, Patches, Substitute } from "./patches.ts";
 /** The original of each function that has an owner. */
 const originals = new WeakMap<object, AnyFunction>();
 
-function owned<Value>(callback: Value, owner: Owner): Value {
+/** A direct call must not seem to succeed. An emitter or a package must go on, since it also serves the test. */
+const isCalledByUser = (): boolean => isUserFile(callerFile());
+
+export function owned<Value>(callback: Value, owner: Owner): Value {
   if (typeof callback !== "function" || originals.has(callback)) return callback;
   const wrapper = new Proxy(callback, {
     // An emitter finds the listener to remove by this property.
@@ -23,7 +27,7 @@ function owned<Value>(callback: Value, owner: Owner): Value {
       const result = attempt(() => Reflect.apply(target, self, given));
       enterOwner(previous);
       if (result.ok) return result.value;
-      if (!(result.error instanceof NodeError)) throw result.error;
+      if (!(result.error instanceof NodeError) || isCalledByUser()) throw result.error;
       return absorbStrayError(owner, result.error);
     },
   });

@@ -1,8 +1,10 @@
 /** Refuses real I/O before it happens, and says what to do instead. Files are handled in the folder `files`. */
+import { types } from "node:util";
 import {
   bindingOf,
   hasFrame,
   ioFunctions,
+  methodsOf,
   usesFiles,
   writesToSocket,
 } from "../../../instrumentation/interception/index.ts";
@@ -10,6 +12,7 @@ import type { NodeError } from "../errors/node-error.ts";
 import { callerSite, callingPackages, currentFrames } from "../errors/source-lines.ts";
 import { type Activity, outsideActivity } from "../step/activity.ts";
 import { standInAdvice } from "../step/stand-in-advice.ts";
+import type { SharedObjects } from "./left-callbacks.ts";
 import type { Patches, Substitute } from "./patches.ts";
 
 /** The native part of `fs`. Undefined under Node's permission model. */
@@ -134,7 +137,13 @@ const dlopen: Substitute = ({ activity, original }, _module, file: unknown) => {
   throw activity.refuse("io", "loads the native engine of the package @prisma/client", prismaAdvice);
 };
 
-export function hookRealIo(patches: Patches): void {
+export function hookRealIo(patches: Patches, shared: SharedObjects): void {
+  // A transport of pino talks to its thread in this way.
+  const useMemory: Substitute = ({ activity, original }, view: Int32Array) => {
+    if (!activity.node || !shared.has(view) || !types.isSharedArrayBuffer(view.buffer)) return original();
+    throw refuseIo(activity, "uses memory that is shared between threads");
+  };
+  for (const key of methodsOf(Atomics, /^(?!waitAsync)/)) patches.hook(Atomics, key, useMemory);
   patches.hookAll(process, { dlopen });
   patches.hookAll(process.getBuiltinModule("node:child_process"), { execFile });
   patches.hookAll(process.getBuiltinModule("node:module"), { register });

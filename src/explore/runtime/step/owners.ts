@@ -4,9 +4,10 @@
  */
 import { AsyncLocalStorage, createHook } from "node:async_hooks";
 import { cached } from "../../../base/support/index.ts";
-import { fileOf, framesAbove } from "../../../instrumentation/interception/index.ts";
+import { type CallSite, fileOf, framesAbove } from "../../../instrumentation/interception/index.ts";
 import { atSite, NodeError } from "../errors/node-error.ts";
 import { callerSite } from "../errors/source-lines.ts";
+import { hasNodeSources, isInNodeSource } from "./node-sources.ts";
 
 export interface Owner {
   /** The subject of error messages, such as `node shop`. */
@@ -70,13 +71,16 @@ export function urlOfCopy(url: string): string {
   return url + copyQuery;
 }
 
-/** The owner of a function of a module's copy, which any code may call. */
+/** The owner of a function in a module's copy or in a node's source, which any code may call. */
 const someNode: Owner = { who: "a node" };
 
 /** The owner of the running code. Only the stack shows it if the test has called a node's function directly. */
 export function strayOwner(): Owner | undefined {
+  const owner = context.getStore();
+  if (owner || !(hasCopies || hasNodeSources())) return owner;
+  const frames = framesAbove(strayOwner, maxFrames);
   const isInCopy = (frame: NodeJS.CallSite) => fileOf(frame).endsWith(copyQuery) && !frame.isAsync();
-  return context.getStore() ?? (hasCopies && framesAbove(strayOwner, maxFrames).some(isInCopy) ? someNode : undefined);
+  return frames.some(isInCopy) || isInNodeSource(frames) ? someNode : undefined;
 }
 
 const strayAdvice =
@@ -86,11 +90,19 @@ const strayAdvice =
 const stops = new WeakSet<object>();
 const warnings = new Set<string>();
 
-/** Whether an error comes from `stopStray`, perhaps through a wrapper such as that of `fetch`. */
+/** Whether an error comes from `stopError`, perhaps through a wrapper such as that of `fetch`. */
 export const isStop = (error: unknown): boolean => stops.has(error as object) || stops.has(Object(error).cause);
 
 const isSearching = (owner: Owner): boolean =>
   search !== undefined && (owner === someNode || search.owners.get(owner.who) === owner);
+
+/** Returns an error that does not end the process if nothing catches it. `warns` makes it visible in that case too. */
+export function stopError(message: string, site: CallSite, warns: boolean): NodeError {
+  const error = new NodeError("io", message, site);
+  stops.add(error);
+  if (warns && warnings.size < warnings.add(message).size) process.emitWarning(message, "LockstepWarning");
+  return error;
+}
 
 /** Refuses the owner's search, or warns if that has ended. Returns the error for the stray code. */
 export function stopStray(owner: Owner, what: string): NodeError {
@@ -98,13 +110,8 @@ export function stopStray(owner: Owner, what: string): NodeError {
   const site = callerSite();
   const when = isSearching(owner) ? "outside its steps" : "after its search has ended";
   const message = `${owner.who} ${what}${atSite(site)} ${when}, which Lockstep has prevented. ${strayAdvice}`;
-  const error = new NodeError("io", message, site);
-  stops.add(error);
+  const error = stopError(message, site, !isSearching(owner));
   if (isSearching(owner)) search!.refusal ??= error;
-  else if (!warnings.has(message)) {
-    warnings.add(message);
-    process.emitWarning(message, "LockstepWarning");
-  }
   enterOwner(previous);
   return error;
 }
