@@ -1,4 +1,5 @@
 /** The calls with which clients connect and close. A probe gets the function that watches one call, and the server's URL. */
+import dns from "node:dns/promises";
 import { once } from "node:events";
 
 /** For each client: its kind of server, how to create and to connect it, and its ways to close. */
@@ -43,7 +44,7 @@ const clients = {
 };
 
 /** By name, which begins with the kind of server. */
-export const probes = {};
+export const probes = { 'redis: a lookup of "localhost"': (watch) => watch(() => dns.lookup("localhost")) };
 
 for (const [name, { kind, create, connect, closers }] of Object.entries(clients)) {
   probes[`${kind}: ${name} connect`] = async (watch, url) => {

@@ -1,5 +1,5 @@
 /** The first `import()` of a module reads its file asynchronously, so other requests can run meanwhile. */
-import { currentActivity, shortWait } from "../runtime/index.ts";
+import { currentActivity, waitIfSlow } from "../runtime/index.ts";
 import type { ModuleCopy } from "./module-copy.ts";
 import type { ModuleRecord } from "./module-record.ts";
 
@@ -29,7 +29,7 @@ export class ImportReads {
       };
       this.state.set(key, []);
       if (isTask) node.timers.create({ callback, delay: 0, repeats: false, task: "import" });
-      else shortWait("import", callback, (run) => run());
+      else waitIfSlow("import", callback);
     }
     const waiting = this.state.get(key);
     return waiting && new Promise((resume) => waiting.push(resume));

@@ -193,7 +193,7 @@ export class NodeInstance {
     return {
       hasWork: this.#calls.size > 0 || timers.hasPromptWork || this.#effects.some(({ kind }) => kind === "reply"),
       takesCalls: network.hasListened || this.#hasServed || hasMethods(this.#result) || hasNestedMethods(this.#result),
-      hasOwnTimer: timers.describe().some(({ site }) => !site.isInPackage),
+      hasTimer: timers.describe().some(({ site }) => !site.isInPackage),
     };
   }
 
@@ -245,7 +245,7 @@ export class NodeInstance {
     if (!recorded) this.#code.afterStep?.();
     const { readsClock, draws } = activity;
     const usesRandom = draws > 0 || this.#stream.position > position;
-    return { effects, readsClock: readsClock || showReadsClock, draws, usesRandom, openings: waits.openings };
+    return { effects, readsClock: readsClock || showReadsClock, draws, usesRandom, openings: waits.openings() };
   }
 
   #validate(input: NodeInput): void {

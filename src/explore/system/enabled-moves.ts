@@ -109,7 +109,7 @@ export class EnabledMoves {
     for (let at = 0; mayCrash && at < nodes.length; at++)
       this.#enable(this.#system.valueOf(row, nodes[at]!).moves!.crash);
     if (row[columns.outage]! < (faults.outage ?? 0)) this.#enable(this.#system.outages.movesIn(row));
-    if (row[columns.pause]! < (faults.pause ?? 0) && (!holdsStarts || Number.isFinite(this.#shownLeaseEnd(row))))
+    if (pauses.hasBudget(row) && (!holdsStarts || Number.isFinite(this.#shownLeaseEnd(row))))
       this.#enable(pauses.freezesIn(row, this.moves.slice(0, this.regularCount), now));
     if (hasPause) this.#removeHeld(row, this.regularCount);
     return progress;

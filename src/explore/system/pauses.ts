@@ -56,6 +56,10 @@ export class Pauses {
     this.#resumes = nodes.map(({ index }) => new Move<NodeColumn>("resume", undefined, undefined, index));
   }
 
+  hasBudget(row: Row): boolean {
+    return row[columns.pause]! < (this.#settings.faults.pause ?? 0);
+  }
+
   /** The time at which a node's pause began. Undefined if it is not paused. */
   startOf(row: Row, node: number): number | undefined {
     return this.#pausesIn(row).find((pause) => pause.node === node)?.start;
@@ -90,7 +94,7 @@ export class Pauses {
       const value = this.#valueIn(row, node);
       return value.loop.timers.some(({ timer }) => !isPackageTimer(value, timer));
     });
-    if (!hasOwnTimer || row[columns.pause]! >= (this.#settings.faults.pause ?? 0)) return false;
+    if (!hasOwnTimer || !this.hasBudget(row)) return false;
     this.hasLimitedStarts ||= row[columns.heldStarts] === maxHeldTimers;
     return row[columns.heldStarts]! < maxHeldTimers;
   }

@@ -11,7 +11,7 @@ export interface WaitSetting {
   /** The nodes that may move. */
   readonly nodes: readonly NodeColumn[];
   readonly now: number;
-  /** Whether the clock can still pass pending work. */
+  /** Whether `late` or `pause` can still let the clock pass pending work. */
   readonly mayBeLate: boolean;
 }
 
@@ -33,9 +33,12 @@ export function slowOutcomes(
   const { loop, ended } = valueIn(row, node);
   const dueTimers = loop.timers.filter(({ due }) => due <= now).length;
   const hasInput = dueTimers > Number(move.kind === "timer") || ended.length > Number(move.kind === "disconnect");
-  const mayBeCalled = nodes.some((other) => other !== node && hasWork(other, valueIn(row, other), now));
+  const mayBeCalled = nodes.some((other) => {
+    const value = valueIn(row, other);
+    return other !== node && (hasWork(other, value, now) || (mayBeLate && Number.isFinite(value.due)));
+  });
   const isOpen = (openings: Openings): boolean =>
-    hasInput || openings.hasWork || (openings.takesCalls && mayBeCalled) || (openings.hasOwnTimer && mayBeLate);
+    hasInput || openings.hasWork || (openings.takesCalls && mayBeCalled) || (openings.hasTimer && mayBeLate);
   return steps.flatMap((step) =>
     step.openings.flatMap((openings, at) => (openings && isOpen(openings) ? { step, wait: at + 1 } : [])),
   );

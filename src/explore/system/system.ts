@@ -469,7 +469,7 @@ export class System {
         ? slowOutcomes(target, node, move, steps, {
             nodes: this.stages?.startedIn(target) ?? this.nodes,
             now,
-            mayBeLate: target[columns.late]! < this.#maxLate,
+            mayBeLate: target[columns.late]! < this.#maxLate || this.pauses.hasBudget(target),
           })
         : undefined;
     this.#takeStep(node, steps[branch] ?? node.slowStepOf(value, move, now, slow![branch - steps.length]!), target);

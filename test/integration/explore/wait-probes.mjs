@@ -227,6 +227,7 @@ probes["import() of a file"] = (watch, folder) => watch(() => import(`${folder}/
 probes["import() of a package"] = async (watch, folder) => watch((await import(`${folder}/module.mjs`)).importPackage);
 probes["import() within a package"] = async (watch, folder) =>
   watch((await import(`${folder}/node_modules/lazy/index.mjs`)).importPart);
+probes["writing to the standard output"] = (watch) => watch(() => withCallback(fs, "write", [1, ""]));
 probes["import() of a loaded file"] = (watch) => watch(() => import("./wait-probes.mjs"));
 probes["import() of a built-in module"] = (watch) => watch(() => import("node:os"));
 
@@ -243,6 +244,7 @@ const large = "x".repeat(200_000);
 for (const [suffix, given] of [
   ["", [0]],
   [" with a host", [0, "127.0.0.1"]],
+  [" with a host name", [0, "localhost"]],
 ])
   probes[`Server.listen${suffix}`] = async (watch) => {
     const server = http.createServer();

@@ -86,6 +86,28 @@ it("lets an immediate overtake a wait, and a timer only with `late`", async () =
   expect(await winners({ ...timer, faults: { late: 1 } })).toEqual(both);
 });
 
+it.each([
+  [{}, ["false"]],
+  [{ late: 1 }, ["false", "true"]],
+  [{ pause: 1 }, ["false", "true"]],
+])("lets a node that sleeps overtake a wait with %j", async (faults, ends) => {
+  const app = () => {
+    let isBusy = false;
+    setTimeout(async () => {
+      isBusy = true;
+      await waits.randomBytes();
+      isBusy = false;
+    }, 5);
+    return { isBusy: () => isBusy };
+  };
+  const rival = async ({ app }) => {
+    await app.isBusy();
+    await sleep(10);
+    return app.isBusy();
+  };
+  expect(await endsOf({ nodes: { app, rival }, faults }, ({ rival }) => rival)).toEqual(ends);
+});
+
 it("lets two waits of one step end in either order", async () => {
   const app = () => Promise.race(["first", "second"].map((name) => waits.randomBytes().then(() => name)));
   expect(await endsOf({ nodes: { app } }, ({ app }) => app)).toEqual(['"first"', '"second"']);

@@ -1,10 +1,12 @@
 /** Keeps `console.log` working in user code. Printing is real I/O, so it waits until the step ends; a replay prints nothing. */
 import { format, inspect } from "node:util";
 import { isStandardOutput } from "../../../instrumentation/interception/index.ts";
+import { timerSite } from "../errors/source-lines.ts";
 import { type Activity, outsideActivity } from "../step/activity.ts";
 import type { Realm } from "../values/realm.ts";
 import type { Patches, Substitute } from "./patches.ts";
 import { realNextTick } from "./real-functions.ts";
+import { shortWait } from "./short-wait.ts";
 
 function printLater(activity: Activity, print: () => void): void {
   // Code may catch the exception that restarts the search, and report it: Knex takes it for a missing driver.
@@ -38,10 +40,14 @@ export function printBytes(activity: Activity, descriptor: 1 | 2, ...[data, offs
 
 /** Loggers write to the descriptor of the standard output directly. */
 const fileOutput: Readonly<Record<string, Substitute>> = {
-  write: ({ activity, original }, descriptor, ...given) =>
-    isStandardOutput(descriptor)
-      ? realNextTick(given.at(-1)!, null, printBytes(activity, descriptor, ...given), given[0])
-      : original(),
+  write: ({ activity, original }, descriptor, ...given) => {
+    if (!isStandardOutput(descriptor)) return original();
+    const length = printBytes(activity, descriptor, ...given);
+    const done = () => Reflect.apply(given.at(-1)!, undefined, [null, length, given[0]]);
+    // A wait for each line of a logger would multiply the states.
+    if (outsideActivity(timerSite).isInPackage) realNextTick(done);
+    else shortWait("fs.write", done, realNextTick);
+  },
   fsync: ({ original }, descriptor, callback) =>
     isStandardOutput(descriptor) ? realNextTick(callback, null) : original(),
   fsyncSync: ({ original }, descriptor) => (isStandardOutput(descriptor) ? undefined : original()),

@@ -13,3 +13,6 @@ export function shortWait(task: string, callback: () => void, schedule: Schedule
   schedule(callback);
   return false;
 }
+
+/** Like `shortWait`, but calls `callback` at once unless the wait is slow. */
+export const waitIfSlow = (task: string, callback: () => void): boolean => shortWait(task, callback, (run) => run());

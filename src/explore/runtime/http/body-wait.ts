@@ -1,13 +1,13 @@
 /** Makes the first read of an HTTP message's body a short wait, since a body can arrive later than its headers. */
 import type { IncomingMessage } from "node:http";
-import { shortWait } from "../globals/short-wait.ts";
+import { waitIfSlow } from "../globals/short-wait.ts";
 
 interface Parser {
   onIncoming(message: IncomingMessage, ...rest: unknown[]): unknown;
 }
 
 /** Starts the wait. Unless it is slow, `onArrival` is called at once. */
-export const isBodySlow = (onArrival: () => void): boolean => shortWait("reading a body", onArrival, (run) => run());
+export const isBodySlow = (onArrival: () => void): boolean => waitIfSlow("reading a body", onArrival);
 
 /** Applies to the next message that the parser of `socket` reads. `onSlow` is told when a slow wait starts and ends. */
 export function waitForBody(socket: object, onSlow?: (isWaiting: boolean) => void): void {

@@ -1,8 +1,11 @@
 /** Lets a node's HTTP servers listen without a socket, a name lookup or one of Node's own timers. */
+
 import type { ListenOptions, Server } from "node:net";
 import type { Patches, Substitute } from "../globals/patches.ts";
 import { realNextTick } from "../globals/real-functions.ts";
 import { refuseIo } from "../globals/real-io.ts";
+import { waitIfSlow } from "../globals/short-wait.ts";
+import type { Network } from "../step/network.ts";
 import { heldValues } from "../values/held-values.ts";
 import { firstDynamicPort, loopback } from "./memory-socket.ts";
 import { networkError } from "./messages.ts";
@@ -42,16 +45,23 @@ const listen: Substitute = ({ activity, self }, ...given: unknown[]) => {
     );
   if (server.listening)
     throw networkError("Listen method has been called more than once without closing.", "ERR_SERVER_ALREADY_LISTEN");
-  let port = Number(options.port ?? 0);
+  const port = Number(options.port ?? 0);
   if (port !== (port & 0xffff))
     throw networkError(`options.port should be >= 0 and < 65536. Received ${options.port}.`, "ERR_SOCKET_BAD_PORT");
-  if (port === 0) for (port = firstDynamicPort; network.servers.has(port); ) port++;
-  const address = options.host === "localhost" ? loopback : options.host || "::";
   if (typeof given.at(-1) === "function") server.once("listening", given.at(-1) as () => void);
+  const bindTo = (address: string) => bind(server, network, address, port, options.signal);
+  if (options.host === "localhost") waitIfSlow("dns.lookup", () => bindTo(loopback));
+  else bindTo(options.host || "::");
+  return server;
+};
+
+function bind(server: Server, network: Network, address: string, wanted: number, signal?: AbortSignal): void {
+  let port = wanted;
+  if (port === 0) for (port = firstDynamicPort; network.servers.has(port); ) port++;
   if (network.servers.has(port)) {
     const error = networkError(`listen EADDRINUSE: address already in use ${address}:${port}`, "EADDRINUSE");
     realNextTick(() => server.emit("error", error));
-    return server;
+    return;
   }
   network.add(port, server);
   // Node's own `address`, `close` and `listening` work with this handle.
@@ -67,11 +77,10 @@ const listen: Substitute = ({ activity, self }, ...given: unknown[]) => {
   // This listener starts an interval that looks for incomplete requests, and there are none.
   const tracking = server.listeners("listening").find(({ name }) => name === "setupConnectionsTracking");
   if (tracking) server.off("listening", tracking as () => void);
-  if (options.signal?.aborted) realNextTick(() => server.close());
-  else options.signal?.addEventListener("abort", () => server.close(), { once: true });
+  if (signal?.aborted) realNextTick(() => server.close());
+  else signal?.addEventListener("abort", () => server.close(), { once: true });
   realNextTick(() => server.listening && server.emit("listening"));
-  return server;
-};
+}
 
 /** Fastify looks for further addresses of `localhost` once it listens. */
 const lookup: Substitute = ({ activity, original }, host: string, options: { all?: boolean }, done: () => void) =>

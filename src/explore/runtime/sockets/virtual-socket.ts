@@ -6,7 +6,7 @@ import type { Framer } from "../../databases/index.ts";
 import type { Patches } from "../globals/patches.ts";
 import { realNextTick, soon } from "../globals/real-functions.ts";
 import { refuseIo } from "../globals/real-io.ts";
-import { shortWait } from "../globals/short-wait.ts";
+import { shortWait, waitIfSlow } from "../globals/short-wait.ts";
 import { connectionReset, isConnectionClosed } from "../http/connection-errors.ts";
 import { currentActivity, type NodeServices } from "../step/activity.ts";
 import type {
@@ -142,8 +142,17 @@ class VirtualSocket {
 
   #onShutdown(isAbrupt: boolean): void {
     const failure = this.#handshakeFailure;
-    if (failure === "reset") this.#onReset(connectionReset());
-    else this.#onEnd(isAbrupt || failure === "closed" ? "" : this.#framer.lastMessages[failure ?? "open"]);
+    const end = () => {
+      if (this.#state === "closed") return;
+      if (failure === "reset") this.#onReset(connectionReset());
+      else this.#onEnd(isAbrupt || failure === "closed" ? "" : this.#framer.lastMessages[failure ?? "open"]);
+    };
+    if (this.#connection.isConnectingSlow) end();
+    else {
+      // Without outages, this step follows connecting at once, so other inputs overtake it only as a short wait.
+      this.#connection.end("reset");
+      waitIfSlow("a failing handshake", end);
+    }
   }
 
   /** As on a real socket, the promise callbacks that the server's last bytes cause run before the stream ends. */
@@ -271,7 +280,7 @@ export function hookSockets(patches: Patches): void {
   // node-redis resolves its host name itself.
   patches.hook(process.getBuiltinModule("node:dns/promises"), "lookup", ({ activity, original }, host, options) =>
     host === "localhost" && activity.node?.connections && !Object(options).all
-      ? Promise.resolve({ address: "127.0.0.1", family: 4 })
+      ? new Promise((resolve) => waitIfSlow("dns.lookup", () => resolve({ address: "127.0.0.1", family: 4 })))
       : original(),
   );
   patches.hook(Socket.prototype, "connect", ({ activity, self }, ...given: unknown[]) => {

@@ -4,14 +4,23 @@
  * with that wait as the `slowWait` of its input, which makes the wait a task.
  */
 import type { Openings } from "./steps.ts";
-import type { VirtualTimers } from "./virtual-timers.ts";
+import { VirtualTimer, type VirtualTimers } from "./virtual-timers.ts";
 
 export type Schedule = (run: () => void) => void;
 
+interface WaitEnd extends Openings {
+  /** The timers that were running. */
+  readonly timers: readonly VirtualTimer[];
+}
+
+const withTimeouts = ({ timers, ...openings }: WaitEnd): Openings => ({
+  ...openings,
+  hasTimer: openings.hasTimer || timers.some((timer) => !VirtualTimer.settingsOf(timer)),
+});
+
 /** The short waits of one step. */
 export class ShortWaits {
-  /** For each wait in the order of their starts, what could reach the node when it ended. */
-  readonly openings: (Openings | undefined)[] = [];
+  readonly #ends: (WaitEnd | undefined)[] = [];
   readonly #timers: VirtualTimers;
   readonly #slow: number | undefined;
   readonly #openingsNow: () => Openings;
@@ -23,8 +32,13 @@ export class ShortWaits {
     this.#openingsNow = openingsNow;
   }
 
+  /** For each wait in the order of their starts, what could reach the node when it ended. Call it after the step. */
+  openings(): readonly (Openings | undefined)[] {
+    return this.#ends.map((end) => end && withTimeouts(end));
+  }
+
   start(task: string, callback: () => void, schedule: Schedule): boolean {
-    const number = this.openings.push(undefined);
+    const number = this.#ends.push(undefined);
     if (number === this.#slow) {
       this.#timers.create({ callback, delay: 0, repeats: false, task, isShort: true });
       return true;
@@ -32,8 +46,9 @@ export class ShortWaits {
     this.#running++;
     schedule(() => {
       const openings = this.#openingsNow();
-      const overtakes = this.#slow !== undefined && this.#slow <= this.openings.length;
-      this.openings[number - 1] = { ...openings, hasWork: --this.#running > 0 || openings.hasWork, overtakes };
+      const overtakes = this.#slow !== undefined && this.#slow <= this.#ends.length;
+      const hasWork = --this.#running > 0 || openings.hasWork;
+      this.#ends[number - 1] = { ...openings, hasWork, overtakes, timers: this.#timers.running };
       callback();
     });
     return false;

@@ -101,8 +101,8 @@ export interface Openings {
   /** Whether it has a call, a task, an immediate, a timeout of 0 or another wait pending, or has just answered a request. */
   readonly hasWork: boolean;
   readonly takesCalls: boolean;
-  /** Whether a timer of the user's own code is running. */
-  readonly hasOwnTimer: boolean;
+  /** Whether a timer of the user's own code is running, or a package's timeout, which the rest of the step clears. */
+  readonly hasTimer: boolean;
   /** Set if this wait has ended while the slow wait of its step was running. */
   readonly overtakes?: boolean;
 }

@@ -186,6 +186,26 @@ describe("a broken connection", () => {
     expect(await outcomeOf(systemWith(/^$/, { faults: { [fault]: 1 } }))).toMatchObject({ verdict: "holds" }),
   );
 
+  it.each([false, true])("is seen by a caller that joins the attempt to connect; it retries: %s", async (retries) => {
+    const app = ({ withClient }) => {
+      let shared: Promise<boolean> | undefined;
+      const attempt = () => withClient(() => true).catch(() => false);
+      return {
+        async open() {
+          if (shared) return (await shared) || retries;
+          shared = attempt();
+          if (!(await shared)) shared = attempt();
+          return shared;
+        },
+      };
+    };
+    const open = ({ a }) => a.open().catch(() => true);
+    const { nodes, ...system } = systemOf(db, [app], { faults: { fail: 1 }, atEnd: ({ b, c }) => b && c });
+    const outcome = await outcomeOf({ ...system, nodes: { ...nodes, b: open, c: open } });
+    expect(outcome.verdict).toBe(retries ? "holds" : "violated");
+    if (!retries) expect(outcome.counterexample.replay.steps.join()).toMatch(/in the handshake.*slow wait/);
+  });
+
   it("takes no step to connect without these faults", async () => {
     const { replay } = await counterexampleOf(systemWith(/^$/, { atEnd: ({ a }) => !a }));
     expect(replay.steps.join()).not.toContain("connect");
@@ -203,6 +223,20 @@ describe("a broken connection", () => {
 });
 
 describe("late", () => {
+  it.each([
+    [{ connectionTimeoutMillis: 1000 }, ["false", "true"]],
+    [{}, ["true"]],
+  ])("fires the timeout of a driver that connects with %j", async (options, ends) => {
+    const a = async ({ createPool }) => {
+      const client = await createPool(options)
+        .connect()
+        .catch(() => undefined);
+      client?.release();
+      return client !== undefined;
+    };
+    expect(await endsOf(systemOf(db, [a], { faults: { late: 1 }, delays: 2 }), ({ a }) => a)).toEqual(ends);
+  });
+
   const lock = ["SET lock 1 NX PX 5000"];
   const locks = redisSystemOf(cache, [lock, lock], { faults: { late: 1 }, atEnd: ({ a, b }) => a[0] !== b[0] });
 
