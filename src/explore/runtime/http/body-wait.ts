@@ -9,7 +9,7 @@ interface Parser {
 /** Starts the wait. Unless it is slow, `onArrival` is called at once. */
 export const isBodySlow = (onArrival: () => void): boolean => waitIfSlow("reading a body", onArrival);
 
-/** Applies to the next message that the parser of `socket` reads. `onSlow` is told when a slow wait starts and ends. */
+/** Applies to the next message that the parser of `socket` reads. `onSlow` is called when a slow wait starts and ends. */
 export function waitForBody(socket: object, onSlow?: (isWaiting: boolean) => void): void {
   const parser: Parser = Reflect.get(socket, "parser");
   const { onIncoming } = parser;
