@@ -1,4 +1,5 @@
 /** A rival arrives after a lease has run out, however the lease is stored and however the rival gets there. */
+import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { describe, expect, it } from "vitest";
 import { counterexampleOf, endsOf, outcomeOf, sleep } from "./outcomes.ts";
@@ -119,6 +120,12 @@ describe.each(["pause", "late"])("with %s", (fault) => {
 
   it.each([{ delays: 1 }, { seeds: 200 }, { until: 40_000 }])("is found with %o", async (search) => {
     await counterexampleOf({ ...systemOf("its beginning", "a start, if the holder waits", fault), ...search });
+  });
+
+  it("replays a saved failure", async () => {
+    const replay = JSON.parse(readFileSync(`test/compat/explore-4/lease-${fault}.json`, "utf8"));
+    expect(replay.steps.join()).toContain(fault === "pause" ? "defer " : "outlast ");
+    expect((await counterexampleOf({ ...systemOf("its end", "a timer", fault), replay })).replay).toEqual(replay);
   });
 
   it("is a race between operations", async () => {
