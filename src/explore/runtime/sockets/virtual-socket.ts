@@ -123,6 +123,8 @@ class VirtualSocket {
       soon(() => this.#sendRequests());
     }
     Object.assign(this.#socket, { connecting: false });
+    // Node restarts the idle timer here. Replacing it shows a short wait that it was the timeout for connecting.
+    if (this.#socket.timeout) this.#setTimeout(this.#socket.timeout);
     for (const event of ["connect", "ready"]) if (this.#state !== "closed") this.#socket.emit(event);
   }
 

@@ -237,6 +237,16 @@ describe("late", () => {
     expect(await endsOf(systemOf(db, [a], { faults: { late: 1 }, delays: 2 }), ({ a }) => a)).toEqual(ends);
   });
 
+  it("fires a socket's timeout while it connects, although the client never clears it", async () => {
+    const { port } = cache;
+    const a = () =>
+      new Promise((resolve) =>
+        connect(port, "127.0.0.1", () => resolve("connect")).setTimeout(5000, () => resolve("timeout")),
+      );
+    const ends = await endsOf({ stores: { cache }, nodes: { a }, faults: { late: 1 } }, ({ a }) => a);
+    expect(ends).toEqual(['"connect"', '"timeout"']);
+  });
+
   const lock = ["SET lock 1 NX PX 5000"];
   const locks = redisSystemOf(cache, [lock, lock], { faults: { late: 1 }, atEnd: ({ a, b }) => a[0] !== b[0] });
 
