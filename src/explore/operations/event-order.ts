@@ -92,7 +92,7 @@ class History {
     };
     for (const [inner, value] of leavesIn(tree, path, onList)) {
       const text = wordsOf(value);
-      if (value !== null && text !== "" && !text.includes("*")) this.stored.set(inner, { log, value, text });
+      if (text !== "" && !text.includes("*")) this.stored.set(inner, { log, value, text });
     }
   }
 

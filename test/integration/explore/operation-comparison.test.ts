@@ -167,6 +167,7 @@ describe("the order of events", () => {
     ["a text", system([1.5, 2.5], (price) => `the price is ${price}.`)],
     ["a decimal as text", system([50, 70], (price) => ({ price: price.toFixed(2) }))],
     ["a field that only contains `version`", system([1, 999], (cents) => ({ cents, conversion: cents * 2 }))],
+    ["null", system(["bob", null], (assignee) => ({ assignee }))],
     ["a stock", system([-1, -1], (left) => ({ left }), { isSum: true })],
     ["a count", system([1, 1], (value) => ({ value }), { isSum: true })],
   ])("is a race if the last one contradicts the data: %s", async (_, options) => {
