@@ -30,6 +30,7 @@ describe("an error in the body of a response", () => {
   it.each([
     [graphql("INTERNAL_SERVER_ERROR"), "a GraphQL error INTERNAL_SERVER_ERROR"],
     [[{ data: {} }, graphql()], "a GraphQL error"],
+    [{ data: null, errors: [{ message: "no", path: ["pay"] }], hasNext: false }, "a GraphQL error"],
     [rpc, "a JSON-RPC error -32603"],
     [[{ jsonrpc: "2.0", id: 2, result: 1 }, rpc], "a JSON-RPC error -32603"],
     [graphql("CONFLICT"), undefined],

@@ -37,7 +37,7 @@ function errorOf(value: unknown): readonly BodyError[] {
     return [];
   const isGraphql =
     hasOnly(fields, "data", "errors", "extensions") ||
-    ("data" in fields && errors.some((one) => one.locations || one.extensions));
+    ("data" in fields && errors.some((one) => one.locations || one.extensions || Array.isArray(one.path)));
   return isGraphql
     ? [{ protocol: "GraphQL", code: codeOf(errors.map((one) => one.extensions?.code ?? one.code)) }]
     : [];
