@@ -18,6 +18,7 @@ type UncomparedEffect =
   | "storeWithoutData"
   | "harmlessEffect"
   | "repeatedEffect"
+  | "requestOrder"
   | "timeInKey";
 
 /** A place at which the code touches something that the search leaves out. */
@@ -57,6 +58,8 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
     `${subject} is not compared, because requests for tokens, telemetry and the signals of job queues are assumed to be harmless`,
   repeatedEffect: (_, subject) =>
     `${subject} is sent more than ${maxRepeats} times in a run, and further ones are not compared; if they matter, record them in a store`,
+  requestOrder: (owner, subject) =>
+    `the order and the headers of requests such as ${subject} are not compared; if they matter, let the store \`${owner}\` record them`,
   timeInKey: (_, subject) =>
     `a repeated ${subject} counts once, but its idempotency key contains the current time, and may differ in production; build the key only from stored data`,
   signal: (owner, subject) =>

@@ -40,8 +40,8 @@ const dataMethod =
 export class Effects {
   /** The kinds of request whose receiver has data that shows them. */
   readonly recordedKinds = new Set<string>();
-  /** For each reason for which effects were not counted, the first one. */
-  readonly uncounted = new Map<"harmlessEffect" | "repeatedEffect" | "timeInKey", Effect>();
+  /** For each reason for which effects, or parts of them, were not compared, the first one. */
+  readonly uncounted = new Map<"harmlessEffect" | "repeatedEffect" | "timeInKey" | "requestOrder", Effect>();
   readonly #parts: Parts;
   readonly #staging: Staging;
   /** The stores and nodes with a method that seems to be called for its effect. */
@@ -94,8 +94,9 @@ export class Effects {
     if (store instanceof StoreTable && store.differs(before[column]!, after[column]!))
       this.recordedKinds.add(effect.kind);
     if (this.recordedKinds.has(effect.kind)) return;
-    if (sent.isHarmless) cached(this.uncounted, "harmlessEffect", () => effect);
-    else this.#add(effect, sent.key, after);
+    if (store || sent.isHarmless)
+      cached(this.uncounted, sent.isHarmless ? "harmlessEffect" : "requestOrder", () => effect);
+    if (!sent.isHarmless) this.#add(effect, sent.key, after);
   }
 
   addAnswer({ call }: NodeMove): void {

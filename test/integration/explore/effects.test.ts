@@ -40,7 +40,9 @@ const differencesOf = async (system) => {
   return operations.cases[0].race?.differences ?? verdict;
 };
 const omissionsOf = async (system) =>
-  ((await outcomeOf(system)).omissions ?? []).map(({ kind, subject }) => [kind, subject]);
+  ((await outcomeOf(system)).omissions ?? []).flatMap(({ kind, subject }) =>
+    kind === "requestOrder" ? [] : [[kind, subject]],
+  );
 
 const refunds = "POST bank.example/refunds";
 const pathOf = (name: string) => `http.${name.replaceAll(" ", ":")}`;
@@ -238,6 +240,11 @@ describe("the verdict names", () => {
   it("a request for a token", async () => {
     const send = () => post("grant_type=client_credentials");
     expect(await omissionsOf(systemOf(racing(send)))).toEqual([["harmlessEffect", refunds]]);
+  });
+
+  it("the order and the headers of requests", async () => {
+    const { omissions } = await outcomeOf(systemOf(always(() => post("order=1"))));
+    expect(omissions).toMatchObject([{ kind: "requestOrder", subject: refunds }]);
   });
 
   it("a heartbeat", async () => {
