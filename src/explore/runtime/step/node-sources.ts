@@ -31,10 +31,15 @@ function readScript(id: string): ReturnType<Inspector["script"]> {
   return script;
 }
 
-/** Whether a script exports a function or calls it by name. The test may then run it for real. */
+/** Whether a script exports a function, calls it or passes it to a call. The test may then run it for real. */
 function isUsedByName({ name, text }: NodeSource, script: string): boolean {
   const word = `(?<![\\w$])${name.replace(/\W/g, "\\$&")}(?![\\w$])`;
-  return name !== "" && new RegExp(`export[^;()]*${word}|${word}\\(`).test(script.replace(text, () => ` ${name} `));
+  return (
+    name !== "" &&
+    new RegExp(`export[^;()]*${word}|${word}\\(|\\(\\s*${word}\\s*[,)]|,\\s*${word}\\s*\\)`).test(
+      script.replace(text, () => ` ${name} `),
+    )
+  );
 }
 
 function contains(source: NodeSource, frame: NodeJS.CallSite): boolean {
