@@ -217,7 +217,8 @@ export class NodeInstance {
     activity.shortWaits = waits;
     activity.isReplay = recorded !== undefined;
     activity.tracksImports = !recorded && this.#runtime.outerScopes.some(({ importers }) => importers.length > 0);
-    if (!recorded) activity.onClockRead = this.#runtime.clockTests.watch(this.#options.name);
+    // A method of a store, which has its own `who`, is one atomic step by definition.
+    if (!recorded && !this.#options.who) activity.onClockRead = this.#runtime.clockTests.watch(this.#options.name);
     activity.cause = () => inputText(input, answered);
     const { position } = this.#stream;
     const effects: NodeEffect[] = [];
