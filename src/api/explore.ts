@@ -146,7 +146,10 @@ export interface ExploreOptions<
     readonly crash?: number;
     /** A call's connection is reset or closed, before or after the call takes effect. It may still arrive later. */
     readonly fail?: number;
-    /** Time moves to the next timer or expiry of a Redis key, or by one of `stalls`, although calls or answers are pending. Those may then outlast further timers. */
+    /**
+     * Time moves to the next timer, past the end of a lease, or by one of `stalls`, although calls or answers are pending.
+     * Those may then outlast further timers.
+     */
     readonly late?: number;
     /** A `postgres` or `redis` store ends all connections, idle ones too, and refuses new ones for a while. Committed data stays. */
     readonly outage?: number;
