@@ -5,14 +5,14 @@ import type { Settings } from "../scenario/options.ts";
 import type { Clock } from "./clock.ts";
 import { emptyLoop } from "./event-loop.ts";
 import type { HttpFailures } from "./http-failures.ts";
+import type { Leases } from "./leases.ts";
 import { Move } from "./moves.ts";
 import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
 import type { Outages } from "./outages.ts";
-import type { Deferral, Pauses } from "./pauses.ts";
+import type { Pauses } from "./pauses.ts";
 import { columns, type Row } from "./rows.ts";
 import type { ServerScheduling } from "./server-scheduling.ts";
 import { endsWaitEarly } from "./slow-waits.ts";
-import type { StoredDeadlines } from "./stored-deadlines.ts";
 
 /** `end`: nothing is left to do. `cut`: nothing is, except for timers after `until`. Faults may happen in either. */
 export type Progress = "running" | "end" | "cut";
@@ -21,7 +21,7 @@ export type Progress = "running" | "end" | "cut";
 export interface SystemParts {
   readonly nodes: readonly NodeColumn[];
   readonly clock: Clock;
-  readonly deadlines: StoredDeadlines;
+  readonly leases: Leases;
   readonly outages: Outages;
   readonly pauses: Pauses;
   readonly http: HttpFailures;
@@ -51,7 +51,7 @@ export class EnabledMoves {
 
   /** Fills `moves`. Only `nodes` may move. */
   list(row: Row, nodes = this.#system.nodes): Progress {
-    const { pauses } = this.#system;
+    const { leases, pauses } = this.#system;
     const hasPause = row[columns.paused] !== 0;
     const { faults } = this.#settings;
     const now = this.#system.clock.timeOf(row);
@@ -90,7 +90,11 @@ export class EnabledMoves {
     const { advance, defer } = this.#system.clock;
     if (progress === "running" && mayAdvance && !hasWork && (!holdsStarts || pauses.mayHoldStarts(row)))
       this.moves[this.moveCount++] = holdsStarts ? defer : advance;
-    const mayDefer = hasWork && mayAdvance && Boolean(faults.pause) && this.#mayDeferAll(row, due);
+    const mayDefer =
+      hasWork &&
+      mayAdvance &&
+      Boolean(faults.pause) &&
+      leases.mayDeferAll(row, this.moves.slice(0, this.moveCount), due);
     if (hasPause) this.#enable(pauses.resumesIn(row, now));
     this.regularCount = this.moveCount;
     if (mayDefer) this.#enable([defer]);
@@ -100,16 +104,16 @@ export class EnabledMoves {
     for (let at = 0; mayFail && at < nodes.length; at++)
       this.#enable(this.#system.valueOf(row, nodes[at]!).moves!.failures);
     if (isBusy && faults.late > 0) {
-      const expiry = this.#expiryIn(row);
+      const expiry = leases.expiryIn(row);
       const latest = Math.min(this.#settings.until, this.#settings.faultsUntil);
       const mayReach = (time: number) => hasWork && time < due && time <= promptDue && time <= latest;
-      const mayOutlast = () => mayReach(this.leaseEndIn(row)) && this.leaseEndIn(row) < expiry;
+      const mayOutlast = () => mayReach(leases.storedEndIn(row)) && leases.storedEndIn(row) < expiry;
       this.#enableLateness(row, mayAdvance && hasWork && due <= latest, mayReach(expiry), mayOutlast);
     }
     for (let at = 0; mayCrash && at < nodes.length; at++)
       this.#enable(this.#system.valueOf(row, nodes[at]!).moves!.crash);
     if (row[columns.outage]! < (faults.outage ?? 0)) this.#enable(this.#system.outages.movesIn(row));
-    if (pauses.hasBudget(row) && (!holdsStarts || Number.isFinite(this.#shownLeaseEnd(row))))
+    if (pauses.hasBudget(row) && (!holdsStarts || leases.isShownIn(row)))
       this.#enable(pauses.freezesIn(row, this.moves.slice(0, this.regularCount), now));
     if (hasPause) this.#removeHeld(row, this.regularCount);
     return progress;
@@ -127,44 +131,8 @@ export class EnabledMoves {
 
   /** The next time at which something happens while a node is paused. The pause may end at each such time. */
   dueInPause(row: Row): number {
-    const { clock, pauses } = this.#system;
-    return Math.min(pauses.dueAfter(row, clock.timeOf(row)), this.#serverDue(row), this.#expiryIn(row));
-  }
-
-  /** The time to which `outlast` moves, or infinity. */
-  leaseEndIn(row: Row): number {
-    const { until, faultsUntil } = this.#settings;
-    return this.#system.deadlines.stopAfter(row, this.#system.clock.timeOf(row), Math.min(until, faultsUntil));
-  }
-
-  /** What `defer` does in a pause: it holds starts and requests until the next time at which a lease may have run out. */
-  deferralIn(row: Row): Deferral {
-    const { clock, pauses } = this.#system;
-    const shown = this.#shownLeaseEnd(row);
-    return { until: Math.min(shown, pauses.leaseEndIn(row, clock.timeOf(row))), hasLease: Number.isFinite(shown) };
-  }
-
-  /** The next expiry or stored time at which a lease may have run out, or infinity. */
-  #shownLeaseEnd(row: Row): number {
-    const { clock, deadlines } = this.#system;
-    return Math.min(this.#expiryIn(row), deadlines.stopAfter(row, clock.timeOf(row), this.#settings.until));
-  }
-
-  /** Whether all work of a row can wait while the clock moves to `due`. */
-  #mayDeferAll(row: Row, due: number): boolean {
-    const { pauses } = this.#system;
-    const moves = this.moves.slice(0, this.moveCount);
-    if (row[columns.paused] === 0)
-      return (
-        due <= this.#settings.faultsUntil && moves.every(({ kind }) => kind === "start") && pauses.mayHoldStarts(row)
-      );
-    const mayDeferAll = (deferral: Deferral) => moves.every((move) => pauses.mayDefer(row, move, deferral));
-    // The first test spares most rows the search for stored times.
-    return mayDeferAll({ until: 0, hasLease: true }) && mayDeferAll(this.deferralIn(row));
-  }
-
-  #expiryIn(row: Row): number {
-    return this.#system.scheduling?.expiryAfter(row, this.#system.clock.timeOf(row)) ?? Number.POSITIVE_INFINITY;
+    const { clock, leases, pauses } = this.#system;
+    return Math.min(pauses.dueAfter(row, clock.timeOf(row)), this.#serverDue(row), leases.expiryIn(row));
   }
 
   /** Removes the moves from this index on that wait for a paused node. */

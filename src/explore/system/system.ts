@@ -16,6 +16,7 @@ import { MemberDirectory } from "./directory.ts";
 import { Effects } from "./effects.ts";
 import { EnabledMoves } from "./enabled-moves.ts";
 import { HttpFailures } from "./http-failures.ts";
+import { Leases } from "./leases.ts";
 import type { CallerEdit, NodeStep } from "./moves.ts";
 import { type ColumnSetting, type ColumnValue, NodeColumn, type NodeMove } from "./node-column.ts";
 import { Outages } from "./outages.ts";
@@ -75,6 +76,7 @@ export class System {
   readonly nodes: readonly NodeColumn[];
   readonly clock: Clock;
   readonly deadlines: StoredDeadlines;
+  readonly leases: Leases;
   readonly outages: Outages;
   readonly pauses: Pauses;
   readonly enabled: EnabledMoves;
@@ -203,16 +205,17 @@ export class System {
     this.pauses = new Pauses(this.servers, this.nodes, settings);
     const initialRow = this.newRow();
     this.deadlines = new StoredDeadlines(this.stores, settings, plan, () => this.stages?.prepared ?? initialRow);
+    this.leases = new Leases(this, settings);
     this.clock = new Clock(this.nodes, {
       until: settings.until,
       limitsDelays: options.isReduced && !Number.isFinite(settings.until),
       isRead: plan.isClockRead,
       shiftsTime: () => reductions.shiftsTime(),
       serverDue: (row) => this.scheduling?.dueAfter(row, this.timeOf(row)) ?? Number.POSITIVE_INFINITY,
-      nextExpiry: (row) => this.scheduling!.expiryAfter(row, this.timeOf(row)),
+      nextExpiry: (row) => this.leases.expiryIn(row),
       dueInPause: (row) => this.enabled.dueInPause(row),
       deadlineIn: (row, now) => this.deadlines.horizonIn(row, now),
-      nextLeaseEnd: (row) => this.enabled.leaseEndIn(row),
+      nextLeaseEnd: (row) => this.leases.storedEndIn(row),
     });
     this.effects = settings.staging && new Effects(this, settings.staging);
     this.stages = settings.staging && new Stages(this, settings, settings.staging, code.runtime);
@@ -399,7 +402,7 @@ export class System {
       default:
         this.made.late ||= this.clock.isLate(move);
         if (move.kind === "defer" && row[columns.paused] === 0) row[columns.heldStarts]!++;
-        else if (move.kind === "defer") this.pauses.defer(row, this.enabled.deferralIn(row));
+        else if (move.kind === "defer") this.pauses.defer(row, this.leases.deferralIn(row));
         this.clock.pass(row, move);
         this.pauses.endDeferral(row, this.timeOf(row));
     }
