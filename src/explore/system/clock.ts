@@ -173,7 +173,7 @@ export class Clock {
   }
 
   #valuesIn(row: Row): readonly ColumnValue[] {
-    return this.#nodes.map((node) => node.values[row[columns.actors + node.index]!]!);
+    return this.#nodes.map((node) => node.valueIn(row));
   }
 
   /** Without a limit, all delays are alike. */

@@ -43,6 +43,7 @@ import {
   type PendingCall,
   type PendingCalls,
 } from "./pending-calls.ts";
+import { columns, type Row } from "./rows.ts";
 import type { SocketFailures } from "./socket-failures.ts";
 import type { Traffic } from "./traffic.ts";
 
@@ -145,6 +146,10 @@ export class NodeColumn {
     this.values = this.#values.values;
     this.#setting = setting;
     this.#idOf({ local: table.initial(0), incarnation: 0, calls: [], ended: [], loop: emptyLoop, delay: 0 });
+  }
+
+  valueIn(row: Row): ColumnValue {
+    return this.values[row[columns.actors + this.index]!]!;
   }
 
   movesOf(value: ColumnValue): Moves {

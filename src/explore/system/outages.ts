@@ -15,8 +15,6 @@ import { columns, type Row } from "./rows.ts";
 /** The number of attempts of one node that are refused at one instant. It ends a loop that retries without waiting. */
 const maxRefusalsAtOnce = 10;
 
-const valueIn = (row: Row, node: NodeColumn): ColumnValue => node.values[row[columns.actors + node.index]!]!;
-
 export class Outages {
   /** By store, a node whose attempt to connect was accepted only because the outage had reached its limit. */
   readonly outlasted = new Map<string, string>();
@@ -41,7 +39,7 @@ export class Outages {
       const { name } = this.#servers[store]!;
       const isClient = ({ state, calls }: ColumnValue): boolean =>
         calls.some(({ target }) => target === store) || state.resets.some(({ target }) => target === name);
-      return !this.#isDown(row, store) && this.#nodes.some((node) => isClient(valueIn(row, node)));
+      return !this.#isDown(row, store) && this.#nodes.some((node) => isClient(node.valueIn(row)));
     });
   }
 
@@ -66,7 +64,7 @@ export class Outages {
 
   /** Describes a `connect`, `refuse` or `disconnect` move that leaves this row. */
   eventOf(row: Row, move: NodeMove): Extract<TraceEvent, { kind: "connection" }> {
-    const { state, calls } = valueIn(row, move.owner!);
+    const { state, calls } = move.owner!.valueIn(row);
     const connection = move.owner!.connectionOf(move);
     const store = [...state.calls, ...state.resets].find((call) => call.connection === connection)!.target;
     const event = { kind: "connection", store, number: partsOfConnection(connection, store)[2] } as const;
@@ -81,8 +79,7 @@ export class Outages {
     const server = this.#servers[store]!;
     row[columns.outage]!++;
     row[columns.actors + store] = server.afterOutage(row[columns.actors + store]!, now);
-    for (const node of this.#nodes)
-      row[columns.actors + node.index] = node.afterOutage(valueIn(row, node), server.name);
+    for (const node of this.#nodes) row[columns.actors + node.index] = node.afterOutage(node.valueIn(row), server.name);
   }
 
   /** Applies the server's part of a `connect` or `refuse` move to a row. */

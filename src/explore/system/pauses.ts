@@ -12,7 +12,7 @@ import { abandoned } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { ServerTable } from "../servers/index.ts";
 import { Move } from "./moves.ts";
-import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
+import type { NodeColumn, NodeMove } from "./node-column.ts";
 import { isServed } from "./pending-calls.ts";
 import { columns, type Row } from "./rows.ts";
 import { shortlyBefore } from "./stored-deadlines.ts";
@@ -79,19 +79,17 @@ export class Pauses {
   mayDefer(row: Row, { kind, owner, call }: NodeMove, { until, hasLease }: Deferral): boolean {
     if (kind !== "arrive" && kind !== "lose") return kind === "start";
     if (call!.target < this.#servers.length || call!.phase !== "sent") return false;
-    const { timers } = this.#valueIn(row, owner!).loop;
+    const { timers } = owner!.valueIn(row).loop;
     return (
       (hasLease || (call!.call !== abandoned && timers.every(({ due }) => due > until))) &&
-      this.#nodes.every((node) =>
-        this.#valueIn(row, node).calls.every((one) => one.target !== owner!.index || !isServed(one)),
-      )
+      this.#nodes.every((node) => node.valueIn(row).calls.every((one) => one.target !== owner!.index || !isServed(one)))
     );
   }
 
   /** Whether the starts of a row without a pause may wait for one more timer. Those of packages are not worth it. */
   mayHoldStarts(row: Row): boolean {
     const hasOwnTimer = this.#nodes.some((node) => {
-      const value = this.#valueIn(row, node);
+      const value = node.valueIn(row);
       return value.loop.timers.some(({ timer }) => !isPackageTimer(value, timer));
     });
     if (!hasOwnTimer || !this.hasBudget(row)) return false;
@@ -125,7 +123,7 @@ export class Pauses {
   freezesIn(row: Row, enabled: readonly NodeMove[], now: number): readonly NodeMove[] {
     if (now >= this.#settings.until) return [];
     return this.#freezes.filter(({ argument: node }, at) => {
-      const hasStarted = this.#valueIn(row, this.#nodes[at]!).state.status !== "new";
+      const hasStarted = this.#nodes[at]!.valueIn(row).state.status !== "new";
       return hasStarted && enabled.some((move) => this.wouldHold(row, node, move));
     });
   }
@@ -151,7 +149,7 @@ export class Pauses {
   /** The next time at which a timer is due or a pause must end. The clock passes the timers of a paused node. */
   dueAfter(row: Row, now: number): number {
     const dues = this.#nodes.map((node) => {
-      const { due, loop } = this.#valueIn(row, node);
+      const { due, loop } = node.valueIn(row);
       if (this.startOf(row, node.index) === undefined) return due;
       return loop.timers.find((timer) => !timer.isPrompt && timer.due > now)?.due ?? Number.POSITIVE_INFINITY;
     });
@@ -171,10 +169,6 @@ export class Pauses {
 
   #deferralEndIn(row: Row): number {
     return this.#pausesIn(row).find(({ deferral }) => deferral)?.deferral?.until ?? Number.POSITIVE_INFINITY;
-  }
-
-  #valueIn(row: Row, node: NodeColumn): ColumnValue {
-    return node.values[row[columns.actors + node.index]!]!;
   }
 
   #pausesIn(row: Row): readonly Pause[] {

@@ -3,11 +3,9 @@
 import { abandoned } from "../runtime/index.ts";
 import { isClose, type ServerTable } from "../servers/index.ts";
 import { IdleTimers } from "./idle-timers.ts";
-import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
+import type { NodeColumn, NodeMove } from "./node-column.ts";
 import { followsRequest } from "./pending-calls.ts";
 import { columns, type Row } from "./rows.ts";
-
-const valueIn = (row: Row, node: NodeColumn): ColumnValue => node.values[row[columns.actors + node.index]!]!;
 
 export class ServerScheduling {
   readonly idleTimers: IdleTimers;
@@ -24,7 +22,7 @@ export class ServerScheduling {
   /** The move must be the arrival of a call at a server. */
   accepts(row: Row, { call, owner }: NodeMove, now: number): boolean {
     const { target, request } = call!;
-    const isBehind = followsRequest(valueIn(row, owner!).calls, call!);
+    const isBehind = followsRequest(owner!.valueIn(row).calls, call!);
     return this.#servers[target]!.accepts(row[columns.actors + target]!, request, isBehind, now);
   }
 
@@ -32,7 +30,7 @@ export class ServerScheduling {
   isInvisibleClose(row: Row, { call, owner }: NodeMove): boolean {
     if (call?.call !== abandoned || !call.request.connection || !isClose(call.request)) return false;
     const session = this.#servers[call.target]!.sessionOf(row[columns.actors + call.target]!, call.request.connection);
-    return session?.closing !== "visible" && !followsRequest(valueIn(row, owner!).calls, call);
+    return session?.closing !== "visible" && !followsRequest(owner!.valueIn(row).calls, call);
   }
 
   /** Whether a request that takes time has ended in this millisecond. */
@@ -58,12 +56,12 @@ export class ServerScheduling {
 
   /** Whether time would only let pools close connections for which no request waits. */
   hasOnlyIdleTimers(row: Row): boolean {
-    if (this.#nodes.some((node) => this.idleTimers.isKnownToPoll(node, valueIn(row, node)))) return false;
+    if (this.#nodes.some((node) => this.idleTimers.isKnownToPoll(node, node.valueIn(row)))) return false;
     const isBlocked = this.#servers.some((server, at) =>
       server?.stateOf(row[columns.actors + at]!).sessions.some(({ waitsFor }) => waitsFor.length > 0),
     );
     return this.#nodes.every((node) => {
-      const outlook = this.idleTimers.outlookOf(node, valueIn(row, node));
+      const outlook = this.idleTimers.outlookOf(node, node.valueIn(row));
       return outlook === "nothing" || (outlook === "closes" && !isBlocked);
     });
   }

@@ -5,7 +5,7 @@
 import type { Openings } from "../runtime/index.ts";
 import type { NodeStep, SlowOutcome } from "./moves.ts";
 import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
-import { columns, type Row } from "./rows.ts";
+import type { Row } from "./rows.ts";
 
 export interface WaitSetting {
   /** The nodes that may move. */
@@ -14,8 +14,6 @@ export interface WaitSetting {
   /** Whether `late` or `pause` can still let the clock pass pending work. */
   readonly mayBeLate: boolean;
 }
-
-const valueIn = (row: Row, node: NodeColumn): ColumnValue => node.values[row[columns.actors + node.index]!]!;
 
 function hasWork(node: NodeColumn, value: ColumnValue, now: number): boolean {
   const { regular, immediate } = node.movesOf(value);
@@ -30,11 +28,11 @@ export function slowOutcomes(
   steps: readonly NodeStep[],
   { nodes, now, mayBeLate }: WaitSetting,
 ): readonly SlowOutcome[] {
-  const { loop, ended } = valueIn(row, node);
+  const { loop, ended } = node.valueIn(row);
   const dueTimers = loop.timers.filter(({ due }) => due <= now).length;
   const hasInput = dueTimers > Number(move.kind === "timer") || ended.length > Number(move.kind === "disconnect");
   const mayBeCalled = nodes.some((other) => {
-    const value = valueIn(row, other);
+    const value = other.valueIn(row);
     return other !== node && (hasWork(other, value, now) || (mayBeLate && Number.isFinite(value.due)));
   });
   const isOpen = (openings: Openings): boolean =>
@@ -50,6 +48,6 @@ export function slowOutcomes(
  */
 export function endsWaitEarly(row: Row, { kind, owner, argument }: NodeMove, isLast: boolean): boolean {
   if (kind !== "task") return false;
-  const { newWait, isWaitOvertaken } = valueIn(row, owner!).loop;
+  const { newWait, isWaitOvertaken } = owner!.valueIn(row).loop;
   return newWait === argument && !(isWaitOvertaken && isLast);
 }

@@ -250,7 +250,7 @@ export class System {
   }
 
   valueOf(row: Row, node: NodeColumn): ColumnValue {
-    return node.values[row[columns.actors + node.index]!]!;
+    return node.valueIn(row);
   }
 
   /** Undefined for a store. */
