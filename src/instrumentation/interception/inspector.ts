@@ -116,20 +116,24 @@ export class Inspector {
   /** The text of the script that defines a function, after any compilation. */
   scriptOf(fn: AnyFunction): string | undefined {
     const scriptId = this.locationOf(fn)?.scriptId;
-    return scriptId && this.script(scriptId)?.text;
+    return scriptId && this.scripts([scriptId])[0]?.text;
   }
 
-  /** Undefined if the script has been garbage collected. */
-  script(scriptId: string): { readonly url: string; readonly text: string } | undefined {
+  /** An item is undefined if its script has been garbage collected. Each call is slow, since it lists all scripts. */
+  scripts(ids: readonly string[]): readonly ({ readonly url: string; readonly text: string } | undefined)[] {
     if (!this.#isDebugging) this.#post("Debugger.enable", {});
-    try {
-      const { scriptSource } = this.#post<Debugger.GetScriptSourceReturnType>("Debugger.getScriptSource", { scriptId });
-      return { url: scriptUrls.get(scriptId) ?? "", text: scriptSource };
-    } catch {
-      return undefined;
-    } finally {
-      if (!this.#isDebugging) this.#post("Debugger.disable", {});
-    }
+    const scripts = ids.map((scriptId) => {
+      try {
+        const { scriptSource } = this.#post<Debugger.GetScriptSourceReturnType>("Debugger.getScriptSource", {
+          scriptId,
+        });
+        return { url: scriptUrls.get(scriptId) ?? "", text: scriptSource };
+      } catch {
+        return undefined;
+      }
+    });
+    if (!this.#isDebugging) this.#post("Debugger.disable", {});
+    return scripts;
   }
 
   privateFieldsOf(instance: object): readonly (readonly [name: string, value: unknown])[] {

@@ -82,6 +82,22 @@ it("lets the test run a node's function and its helpers, and throws if the test 
   expect(status).toBe(1);
 });
 
+it("starts the debugger once for the test's own writes, however many files have had nodes", () => {
+  const { stdout } = run(`
+    import { Session } from "node:inspector";
+    import vm from "node:vm";
+    for (const at of [1, 2, 3]) await search(vm.runInThisContext("() => {" + "\\n".repeat(50) + at + "}"));
+    const { post } = Session.prototype;
+    let starts = 0;
+    Session.prototype.post = function (method, ...rest) {
+      if (method === "Debugger.enable") starts++;
+      return post.call(this, method, ...rest);
+    };
+    for (const name of ["first", "second"]) fs.writeFileSync(name, "");
+    console.log("starts:", starts);`);
+  expect(stdout).toContain("starts: 1\n");
+});
+
 it("cuts off a connection whose client expects the reply to a dropped request", () => {
   const { stdout } = run(`
     import { once } from "node:events";

@@ -1,6 +1,5 @@
 /** Recognizes, by its place in the source, a function that is written inside the function of a node or an operation. */
 import type { Debugger } from "node:inspector";
-import { cached } from "../../../base/support/index.ts";
 import { fileOf, Inspector, shortPath } from "../../../instrumentation/interception/index.ts";
 import { sourceOf } from "../../../instrumentation/javascript/index.ts";
 import { isUserFile } from "../errors/source-lines.ts";
@@ -13,7 +12,8 @@ interface NodeSource extends Debugger.Location {
 }
 
 const sources = new Map<string, NodeSource>();
-const scripts = new Map<string, ReturnType<Inspector["script"]>>();
+type Script = ReturnType<Inspector["scripts"]>[number];
+const scripts = new Map<string, Script>();
 
 export const hasNodeSources = (): boolean => sources.size > 0;
 
@@ -24,11 +24,16 @@ export function noteNodeSource(fn: unknown, inspector: Inspector | undefined): v
   sources.set(JSON.stringify(location), { ...location, name: String(fn.name), text, lines: text.split("\n").length });
 }
 
-function readScript(id: string): ReturnType<Inspector["script"]> {
-  const inspector = Inspector.open();
-  const script = inspector?.script(id);
-  inspector?.close();
-  return script;
+/** Reads the scripts of all sources at once, since each request to the debugger is slow. */
+function scriptOf({ scriptId }: NodeSource): Script {
+  if (!scripts.has(scriptId)) {
+    const ids = [...new Set(Array.from(sources.values(), (one) => one.scriptId))].filter((id) => !scripts.has(id));
+    const inspector = Inspector.open();
+    const found = inspector?.scripts(ids) ?? [];
+    inspector?.close();
+    for (const [at, id] of ids.entries()) scripts.set(id, found[at]);
+  }
+  return scripts.get(scriptId);
 }
 
 /** Whether a script exports a function, calls it or passes it to a call. The test may then run it for real. */
@@ -46,7 +51,7 @@ function contains(source: NodeSource, frame: NodeJS.CallSite): boolean {
   const line = frame.getLineNumber()! - 1 - source.lineNumber;
   // Reading a script is slow.
   if (line < 0 || line >= source.lines) return false;
-  const script = cached(scripts, source.scriptId, () => readScript(source.scriptId));
+  const script = scriptOf(source);
   if (!script || shortPath(script.url) !== shortPath(fileOf(frame))) return false;
   const start = script.text.lastIndexOf(source.text, frame.getPosition());
   return start >= 0 && frame.getPosition() < start + source.text.length && !isUsedByName(source, script.text);
