@@ -164,11 +164,12 @@ export class ScopeChanges {
   #findNear(roots: readonly unknown[]): readonly Change[] {
     if (this.#reachable.usesGlobals) this.#trackNewGlobals();
     if (this.#near?.roots !== roots) {
-      const isOfUser = ({ holder, isTopLevel }: Reference) =>
-        !isTopLevel ||
-        typeof holder !== "function" ||
-        packageOf(this.#inspector.fileOf(holder as AnyFunction) ?? "") === undefined;
-      // Finding the files of functions is slow, so the variables of packages are left out only if there is too much.
+      const isOfUser = ({ holder, isTopLevel }: Reference) => {
+        if (typeof holder !== "function") return true;
+        const file = this.#inspector.fileOf(holder as AnyFunction) ?? "";
+        return !file.startsWith("node:") && (!isTopLevel || packageOf(file) === undefined);
+      };
+      // Finding the files of functions is slow, so the variables of Node and packages are left out only if there is too much.
       const all = this.#select(roots, () => true);
       const { omitted, ...selection } = all.omitted.length === 0 ? all : this.#select(roots, isOfUser);
       this.#near = { roots, ...selection };
