@@ -49,8 +49,8 @@ export class EnabledMoves {
     this.#stalls = settings.stalls.map((ms) => new Move<NodeColumn>("stall", undefined, undefined, ms));
   }
 
-  /** Fills `moves`. Only `nodes` may move. */
-  list(row: Row, nodes = this.#system.nodes): Progress {
+  /** Fills `moves`. Only `nodes` may move. `goesOn` skips the test for an end, which can cost a start of a node. */
+  list(row: Row, nodes = this.#system.nodes, goesOn = false): Progress {
     const { leases, pauses } = this.#system;
     const hasPause = row[columns.paused] !== 0;
     const { faults } = this.#settings;
@@ -86,7 +86,7 @@ export class EnabledMoves {
     const isBusy = this.moveCount > 0;
     const hasWork = this.moveCount > promptCount;
     const mayAdvance = due > now && due < Number.POSITIVE_INFINITY && due <= promptDue && due <= this.#settings.until;
-    const progress = isBusy || hasPause || holdsStarts ? "running" : this.#wait(row, due);
+    const progress = isBusy || hasPause || holdsStarts || goesOn ? "running" : this.#wait(row, due);
     const { advance, defer } = this.#system.clock;
     if (progress === "running" && mayAdvance && !hasWork && (!holdsStarts || pauses.mayHoldStarts(row)))
       this.moves[this.moveCount++] = holdsStarts ? defer : advance;

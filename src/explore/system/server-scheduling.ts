@@ -60,7 +60,9 @@ export class ServerScheduling {
     const isBlocked = this.#servers.some((server, at) =>
       server?.stateOf(row[columns.actors + at]!).sessions.some(({ waitsFor }) => waitsFor.length > 0),
     );
-    return this.#nodes.every((node) => {
+    // Firing its timers uses up the instance of a node, so the nodes that are cheap to start again come first.
+    const nodes = this.#nodes.toSorted((one, other) => one.table.evaluatedSource - other.table.evaluatedSource);
+    return nodes.every((node) => {
       const outlook = this.idleTimers.outlookOf(node, node.valueIn(row));
       return outlook === "nothing" || (outlook === "closes" && !isBlocked);
     });

@@ -76,13 +76,14 @@ export class Stages extends EnabledMoves {
       this.#leftExpiries.record(row);
     this.#dataTimeOf(row);
     const started = this.startedIn(row);
-    const progress = super.list(row, started);
-    const regular = this.moves.slice(0, this.regularCount);
     const next = this.#stages.find((stage) => stage.some((node) => !this.#hasReturned(row, node))) ?? [];
+    const isNextWaiting = next.some((node) => !started.includes(node));
+    const progress = super.list(row, started, isNextWaiting && next[0] !== this.#last);
+    const regular = this.moves.slice(0, this.regularCount);
     const isQuiet =
       next[0] === this.#last ? progress !== "running" : regular.every(({ owner, kind }) => !owner && kind !== "elapse");
     const isPreparing = this.isPreparing(row);
-    if (isQuiet && row[columns.paused] === 0 && next.some((node) => !started.includes(node))) {
+    if (isQuiet && row[columns.paused] === 0 && isNextWaiting) {
       if (isPreparing && next.some((node) => this.#operations.includes(node))) this.prepared = row.slice();
       this.#replace(
         next.flatMap((node) => node.movesOf(this.#system.valueOf(row, node)).regular),
