@@ -38,6 +38,9 @@ interface History {
   readonly last?: { readonly before: History; readonly request: ServerRequest; readonly reply: Reply };
 }
 
+/** A reset costs about as much as this many requests. */
+const resetCost = 5;
+
 export class ServerStates {
   readonly views: (readonly Entry[])[] = [];
   readonly #machine: Machine;
@@ -49,6 +52,9 @@ export class ServerStates {
   /** The history that the server has had. Undefined if it must be reset. */
   #current: History | undefined;
   #currentId = -1;
+  /** The steps so far, and those of them for which the server was in another state. */
+  #steps = 0;
+  #jumps = 0;
 
   constructor(machine: Machine, protocol: WireProtocol) {
     this.#machine = machine;
@@ -63,10 +69,7 @@ export class ServerStates {
 
   /** The `session` of `given` is a position, or -1. */
   async step(id: number, given: ServerRequest): Promise<ServerStep> {
-    const known = this.#histories[id]!;
-    // Another history of the same state saves a replay, but would make later replays longer.
-    const isNear = this.#current && this.#currentId === id && this.#current.length <= known.length + 2;
-    const before = isNear ? this.#current! : known;
+    const before = this.#historyForStep(id);
     const request = { ...given, session: before.seen.sessions[given.session]?.session ?? before.length };
     let reply: Reply;
     do {
@@ -87,6 +90,19 @@ export class ServerStates {
   async suspend(): Promise<void> {
     this.#current = undefined;
     await this.#machine.suspend();
+  }
+
+  /**
+   * The server may be in the state by a longer history than the known one, as after idle polls. Going on saves a replay,
+   * but each extra request may be replayed at every later jump. The slack is the length at which both cost the same.
+   */
+  #historyForStep(id: number): History {
+    const known = this.#histories[id]!;
+    const current = this.#currentId === id ? this.#current : undefined;
+    this.#steps++;
+    if (!current) this.#jumps++;
+    const slack = Math.sqrt((2 * (known.length + resetCost) * this.#steps) / (this.#jumps + 1));
+    return current && current.length <= known.length + slack ? current : known;
   }
 
   async #replay(history: History): Promise<void> {

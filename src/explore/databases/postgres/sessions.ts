@@ -44,6 +44,12 @@ const sessionChange =
 /** These change files or statistics, but fire no event trigger. */
 const maintenance = /^(?:VACUUM|ANALYZE|CLUSTER|REINDEX)/;
 
+/**
+ * How long a request runs before the server is asked whether it waits for a lock. Each poll is a query. A request that is
+ * `alone` can only wait for a lock that no code names, such as that of an extension.
+ */
+const lockPollMs = { contended: 1, replay: 20, alone: 250 };
+
 export class Sessions {
   readonly copy: WorkingCopy;
   readonly open = new Map<number, Session>();
@@ -209,7 +215,8 @@ export class Sessions {
     }
     const running = session.running!;
     const isBlocked = async () => (await waitsOf(copy, [session])).get(backend.pid)!.length > 0;
-    const patience = expected ? 20 : 1;
+    const mayWait = [...this.open.values()].some((one) => one !== session && (one.isInTransaction || one.mayHoldLocks));
+    const patience = lockPollMs[mayWait ? (expected ? "replay" : "contended") : "alone"];
     const hasStopped = (input: string): boolean => running.isDone(input) || session.hasReachedPause(input);
     const expectsLock = expected?.isBlocked && !expected.isPaused;
     while (!(expectsLock ? hasStopped(backend.input) : await backend.until(hasStopped, patience)))
