@@ -94,6 +94,7 @@ export class Sessions {
     if (kind === "receive") output = session.outbox.splice(0);
     else if (kind !== "close") {
       const { sql } = session.sqlIn(messagesIn(request.bytes));
+      await this.copy.deadRows.makeWayFor(this.copy.schema.codeReachedBy(sql).named);
       output = await this.#run(session, request, expected);
       missed = this.#missed.after(session, this.open.values(), {
         sql,
@@ -108,6 +109,8 @@ export class Sessions {
     }
     if (kind === "close" || !(this.isExact || session.hasState)) await this.#release(id);
     for (const other of this.open.values()) if (other.listens && !other.isInTransaction) await other.show([]);
+    // This prunes the pages, in a replay too, that `observe` would otherwise prune only in the first run.
+    if (!this.copy.deadRows.areKept) await this.copy.read(undefined);
     const { events, tags, code } = this.effects;
     const pause = kind === "receive" ? undefined : session.running?.pause;
     const unreported = session.running && !pause ? [] : events.slice(reported);
@@ -134,7 +137,8 @@ export class Sessions {
     if ([...this.open.values()].some(({ running }) => running)) await this.#pauses.disable();
     for (const session of this.open.values())
       if (session.running) for (const event of eventsIn(await session.cancel())) this.copy.note(event);
-    await Promise.all(Array.from(this.open.keys(), (id) => this.#release(id)));
+    // A backend remembers the page of its latest insert, so the order of the spares must not depend on timing.
+    for (const id of this.open.keys()) await this.#release(id);
     await this.#pauses.reset();
     this.counters = new Counters(this.copy);
   }

@@ -7,6 +7,7 @@ import { type Entry, ServerError, type ServerOmission } from "../core/server.ts"
 import { Backend, quoted, quotedName, SqlError } from "./backend.ts";
 import type { Reading } from "./clock.ts";
 import type { Cluster } from "./cluster.ts";
+import { DeadRows } from "./dead-rows.ts";
 import { type Inputs, initialTick, inputsSql, type ServerEvent, valueIn } from "./instrumentation.ts";
 import { isUsers, Schema, type Table } from "./schema.ts";
 import { omissionsOfSort, type Sort } from "./sort-order.ts";
@@ -54,6 +55,7 @@ const resetsPerVacuum = 100;
 export class WorkingCopy {
   readonly database: string;
   readonly admin: Backend;
+  readonly deadRows: DeadRows;
   schema: Schema;
   hasDdl = false;
   /** The last reading of the clock in `setup`. Its `now` is NaN if there was none. */
@@ -72,7 +74,8 @@ export class WorkingCopy {
     const database = await cluster.copy(template, `${template}_search`);
     const admin = await Backend.open(cluster.server, database, adminSettings);
     await rewriteFunctions(admin);
-    const copy = new WorkingCopy(database, admin, await Schema.read(admin));
+    const deadRows = new DeadRows(await Backend.open(cluster.server, database, adminSettings));
+    const copy = new WorkingCopy(database, admin, deadRows, await Schema.read(admin));
     await copy.#prepare().catch(async (problem: unknown) => {
       await cluster.drop(database);
       throw problem;
@@ -80,9 +83,10 @@ export class WorkingCopy {
     return copy;
   }
 
-  private constructor(database: string, admin: Backend, schema: Schema) {
+  private constructor(database: string, admin: Backend, deadRows: DeadRows, schema: Schema) {
     this.database = database;
     this.admin = admin;
+    this.deadRows = deadRows;
     this.schema = schema;
   }
 
@@ -131,6 +135,7 @@ export class WorkingCopy {
     await this.admin.query(
       [...setTriggers(false), truncate, ...setTriggers(true), ...refills, this.#resetSequences].join(";"),
     );
+    await this.deadRows.keep();
     if (++this.#resets % resetsPerVacuum === 0) await this.admin.query("vacuum pg_class");
   }
 
@@ -172,8 +177,9 @@ export class WorkingCopy {
 
   async #readTable({ oid, name, sqlName, primaryKey, hasStorage }: Table): Promise<TableData> {
     const order = [...primaryKey.map((column) => `"row$".${quotedName(column)}`), '"row$".tableoid', '"row$".ctid'];
+    // The first key rules out an index scan, which would mark the entries of rolled-back rows as reusable.
     const rows = await this.query(
-      `select ctid, "row$"::text, to_json("row$") from ${sqlName} "row$" order by ${order}`,
+      `select ctid, "row$"::text, to_json("row$") from ${sqlName} "row$" order by "row$".ctid is null, ${order}`,
     );
     const stored = (hasStorage ? rows : []).map(([ctid, text]) => ({ position: positionOf(ctid!), text }));
     stored.sort((one, other) => one.position - other.position);
