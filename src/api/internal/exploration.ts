@@ -3,8 +3,10 @@ import { resolve } from "node:path";
 import type { OptionSyntax } from "../../base/options/index.ts";
 import type { Diagnostic } from "../../base/source/index.ts";
 import { type CheckerEnvironment, memoryFor } from "../../checker/driver/index.ts";
+import { releaseServers } from "../../explore/databases/index.ts";
 import {
   exploreAsyncCode,
+  type ModuleTools,
   readSavedFailure,
   type SavedFailure,
   type ScenarioSource,
@@ -71,15 +73,24 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
     return runner;
   };
   const file = host.file ?? resolve("explore.js");
-  const loadTools = async () => (await import("../../host/module-tools.ts")).moduleTools(file);
+  // They also share the tools, and with those the files that have been found and read.
+  let tools: Promise<ModuleTools> | undefined;
+  const loadTools = () => {
+    tools ??= import("../../host/module-tools.ts").then(({ moduleTools }) => moduleTools(file));
+    return tools;
+  };
+  const end = () => {
+    runner?.end();
+    return releaseServers(settings.stores.values());
+  };
   const source = { file, scenario, loadTools };
   const input = { settings: { ...settings, statedMaxTime }, source, realTime, saved, machine, createRunner };
   if (!settings.operations) {
     if (saved?.case) return { problem: "the saved failure is from a system with `operations`, and this one has none" };
-    return exploreAsyncCode(input).finally(() => runner?.end());
+    return exploreAsyncCode(input).finally(end);
   }
   const suite = (await import("../../explore/operations/index.ts")).operationSuiteOf(input);
-  return "problem" in suite ? suite : exploreCases(suite, createRunner(), host).finally(() => runner!.end());
+  return "problem" in suite ? suite : exploreCases(suite, createRunner(), host).finally(end);
 }
 
 /** Goes on after a failure, up to an interrupt or the time limit. */

@@ -18,6 +18,6 @@ export type { ServerStep, StateFacts } from "./core/server-states.ts";
 export { oneQuerySession } from "./postgres/one-query.ts";
 export { defaultPorts } from "./setup/policy.ts";
 export { openStores, runSetup } from "./setup/run-setup.ts";
-export { createdStores, type Server, serverOf, servers } from "./stores.ts";
+export { createdStores, releaseServers, type Server, serverOf, servers } from "./stores.ts";
 export { DatabaseThread, maxStepSeconds } from "./thread-client.ts";
 export { wireProtocols } from "./wire-protocols.ts";

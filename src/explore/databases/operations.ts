@@ -57,12 +57,13 @@ export const operations = {
   step: async (port: number, state: number, request: ServerRequest) => (await statesAt(port)).step(state, request),
   entries: async (port: number, view: number) => stores.get(port)!.states!.views[view]!,
   verify: async (port: number) => (await statesAt(port)).verify(),
-  async end(port: number) {
+  async end(port: number, isIntact: boolean) {
     const store = await activate(port);
     store.states = undefined;
-    await store.machine.end();
+    await store.machine.end(isIntact);
     store.setupPort.isSearching = false;
   },
+  release: async (port: number) => stores.get(port)?.machine.release?.(),
   async close(port: number) {
     if (!stores.has(port)) return;
     const { machine, setupPort } = await activate(port);

@@ -31,6 +31,15 @@ const compiledFiles = new Map<
   { readonly key: string | undefined; readonly source: string; readonly compiled: CompiledFile }
 >();
 
+class KnownFiles {
+  readonly found = new Map<string, string>();
+  readonly texts = new Map<string, string>();
+  readonly manifests = new Map<string, { readonly type?: unknown; readonly sideEffects?: unknown }>();
+}
+
+/** The searches of one call of `explore` have the same tools, and see the same files. The next call reads them again. */
+const knownFiles = new WeakMap<ModuleTools, KnownFiles>();
+
 /** A step has a time limit, so slow work is done before the search starts again. */
 function betweenAttempts(work: () => void): never {
   throw new Restart(work);
@@ -45,10 +54,8 @@ export class ModuleGraph {
   readonly #external: readonly string[];
   readonly #beforeCompile: () => void;
   readonly #records = new Map<string, ModuleRecord>();
-  readonly #found = new Map<string, string>();
+  readonly #files: KnownFiles;
   readonly #stars = new Map<ModuleRecord, readonly ModuleRecord[]>();
-  readonly #texts = new Map<string, string>();
-  readonly #manifests = new Map<string, { readonly type?: unknown; readonly sideEffects?: unknown }>();
   readonly #stages = new Map<ModuleRecord, Link["stages"]>();
 
   /** `external` names further packages that Node loads. The package that contains `baseFile` counts as the user's. */
@@ -59,6 +66,7 @@ export class ModuleGraph {
     standIns: ReadonlyMap<string, StandIn>,
     beforeCompile: () => void,
   ) {
+    this.#files = cached(knownFiles, tools, () => new KnownFiles());
     this.standIns = new StandIns(standIns, (specifier) =>
       this.#resolveReal(this.recordOf(baseFile), specifier, "import"),
     );
@@ -106,7 +114,7 @@ export class ModuleGraph {
   #resolveReal(from: ModuleRecord, specifier: string, how: "import" | "require"): ModuleRecord {
     if (specifier === "lockstep") return this.recordOf(specifier);
     if (isBuiltin(specifier)) return this.recordOf(specifier.replace(/^(?:node:)?/, "node:"));
-    const found = cached(this.#found, `${how} ${from.folder} ${specifier}`, () =>
+    const found = cached(this.#files.found, `${how} ${from.folder} ${specifier}`, () =>
       this.#find(from.file, specifier, how),
     );
     if (found) return this.recordOf(found);
@@ -126,7 +134,7 @@ export class ModuleGraph {
   }
 
   textOf({ file }: ModuleRecord): string {
-    return cached(this.#texts, file, () => readFileSync(file, "utf8"));
+    return cached(this.#files.texts, file, () => readFileSync(file, "utf8"));
   }
 
   /** The number of modules that have been resolved. */
@@ -266,7 +274,7 @@ export class ModuleGraph {
   /** The nearest `package.json` above a file or folder. */
   #manifestOf(file: string): { readonly type?: unknown; readonly sideEffects?: unknown } {
     const folder = path.dirname(file);
-    return cached(this.#manifests, folder, () => {
+    return cached(this.#files.manifests, folder, () => {
       const read = attempt(() => JSON.parse(readFileSync(path.join(folder, "package.json"), "utf8")));
       if (!read.ok) return folder === file ? {} : this.#manifestOf(folder);
       const { type, sideEffects } = Object(read.value);

@@ -53,6 +53,7 @@ export class ServerSearch {
   /** The steps that have failed. A second try might hide nondeterminism. */
   readonly #problems = new Map<string, unknown>();
   readonly #requestIds = new Map<string, number>();
+  #isIntact = true;
   #lastView: readonly [number, readonly Entry[]] | undefined;
 
   constructor(name: string, store: object, server: Server, isExact: boolean) {
@@ -83,7 +84,7 @@ export class ServerSearch {
 
   /** The verdict already says why a server has failed. */
   async end(): Promise<void> {
-    await this.server.thread.call("end", this.server.port).catch((problem: unknown) => {
+    await this.server.thread.call("end", this.server.port, this.#isIntact).catch((problem: unknown) => {
       if (!(problem instanceof ServerError)) throw problem;
     });
   }
@@ -160,6 +161,7 @@ export class ServerSearch {
   }
 
   readonly #fail = (problem: unknown): never => {
+    this.#isIntact &&= problem instanceof UnmergeableError;
     if (problem instanceof ServerError)
       throw new UnexplorableError(`in the store \`${this.name}\`, ${problem.message}`);
     if (!(problem instanceof UnmergeableError)) throw problem;

@@ -222,8 +222,10 @@ export interface Machine<Seen extends Observation = Observation> {
   observe(step?: { readonly before: Seen; readonly request: ServerRequest; readonly reply: Reply }): Promise<Seen>;
   /** Releases all sessions, because another machine needs the server. `reset` precedes the next request. */
   suspend(): Promise<void>;
-  /** Ends a search, also after an error. A connection from outside then sees the initial state. */
-  end(): Promise<void>;
+  /** Ends a search, which `isIntact` unless the server has failed. A connection from outside then sees the initial state. */
+  end(isIntact: boolean): Promise<void>;
+  /** Deletes what `end` has kept for the next search. */
+  release?(): Promise<void>;
   /** Deletes the store. */
   close(): Promise<void>;
 }

@@ -8,7 +8,7 @@ import { dynamicSqlFunctions } from "./dynamic-sql.ts";
 import { instrumentation } from "./instrumentation.ts";
 import { pauseFunctions } from "./pauses.ts";
 import { timeoutNames } from "./sql-text.ts";
-import { statisticsViews } from "./statistics.ts";
+import { adminName, statisticsViews } from "./statistics.ts";
 
 const product = "PostgreSQL";
 const minVersion = 14;
@@ -56,6 +56,8 @@ const clusters = new Map<string, Cluster>();
 
 export class Cluster {
   readonly server: PrivateServer;
+  /** Counts the requests from outside a search. One to any store can change another, as with ALTER ROLE. */
+  outsideUses = 0;
   readonly #admin: Backend;
   #databases = 0;
 
@@ -120,7 +122,7 @@ export class Cluster {
   /** Copies a database together with its settings, and returns the name of the copy. */
   async copy(template: string, name = `lockstep${++this.#databases}`): Promise<string> {
     const oidOf = (database: string) => `(select oid from pg_database where datname = '${database}')`;
-    await this.#disconnect(template);
+    await this.disconnect(template);
     await this.#admin.query(`create database ${name} template ${template}`);
     await this.#admin.query(
       `insert into pg_db_role_setting select ${oidOf(name)}, setrole, setconfig from pg_db_role_setting where setdatabase = ${oidOf(template)}`,
@@ -129,13 +131,14 @@ export class Cluster {
   }
 
   async drop(database: string): Promise<void> {
-    await this.#disconnect(database);
+    await this.disconnect(database);
     await this.#admin.query(`drop database ${database}`);
   }
 
-  /** The server would itself wait for sessions to end, but in steps of 100 ms. */
-  async #disconnect(database: string): Promise<void> {
-    const terminate = `select pg_terminate_backend(pid), pg_sleep(0.001) from pg_stat_activity where datname = '${database}'`;
+  /** Ends the sessions in a database. CREATE and DROP DATABASE would themselves wait for that, but in steps of 100 ms. */
+  async disconnect(database: string, keepsAdmin = false): Promise<void> {
+    const terminate = `select pg_terminate_backend(pid), pg_sleep(0.001) from pg_stat_activity
+      where datname = '${database}' ${keepsAdmin ? `and application_name <> '${adminName}'` : ""}`;
     while ((await this.#admin.query(terminate)).length > 0);
   }
 

@@ -23,6 +23,8 @@ import { WorkingCopy } from "./working-copy.ts";
 /** A COPY as pg_dump writes it. */
 const copyWithRows = /^(copy .* from stdin\b.*;\r?\n)([\s\S]*?)^\\\.$/gim;
 
+const succeeds = (work: Promise<void>): Promise<boolean> => work.then(() => true).catch(() => false);
+
 export async function createPostgresMachine(options: MachineOptions): Promise<Machine<PostgresObservation>> {
   const cluster = await Cluster.of(options);
   const machine = new PostgresMachine(cluster, await cluster.create(options.collation), options.overlap);
@@ -33,13 +35,14 @@ export async function createPostgresMachine(options: MachineOptions): Promise<Ma
 
 class PostgresMachine implements Machine<PostgresObservation> {
   readonly socketPath: string;
-  readonly createSetupFilter = createSetupFilter;
   readonly #cluster: Cluster;
   readonly #database: string;
   readonly #overlap: Overlap;
   readonly #channels = new Set<string>();
   /** Exists during a search. */
   #sessions: Sessions | undefined;
+  /** The copy of the previous search, if the next one may use it. */
+  #kept: WorkingCopy | undefined;
 
   constructor(cluster: Cluster, database: string, overlap: Overlap) {
     this.#overlap = overlap;
@@ -52,7 +55,16 @@ class PostgresMachine implements Machine<PostgresObservation> {
     return `postgresql://postgres:${this.#cluster.server.password}@127.0.0.1:${port}/${this.#database}`;
   }
 
+  createSetupFilter(): (bytes: string) => string {
+    const filter = createSetupFilter();
+    return (bytes) => {
+      this.#cluster.outsideUses++;
+      return filter(bytes);
+    };
+  }
+
   async runScript(text: string): Promise<void> {
+    this.#cluster.outsideUses++;
     let rows = "";
     const statements = bytesOf(text.replace(/^\uFEFF/, ""))
       .replace(copyWithRows, (_, statement: string, lines: string) => {
@@ -86,7 +98,11 @@ class PostgresMachine implements Machine<PostgresObservation> {
   }
 
   async begin(): Promise<string> {
-    await this.reset(false);
+    if (await this.#kept?.renew()) [this.#sessions, this.#kept] = [this.#sessionsOn(this.#kept!), undefined];
+    else {
+      await this.release();
+      await this.reset(false);
+    }
     const backend = await Backend.open(this.#cluster.server, this.#sessions!.copy.database);
     backend.close();
     return backend.greeting;
@@ -94,22 +110,16 @@ class PostgresMachine implements Machine<PostgresObservation> {
 
   async reset(isExact: boolean): Promise<void> {
     await this.suspend();
-    if (this.#sessions?.copy.hasDdl) await this.end();
+    if (this.#sessions?.copy.hasDdl) await this.end(false);
     await this.#sessions?.copy.reset();
-    this.#sessions ??= new Sessions(
-      this.#cluster.server,
-      await WorkingCopy.of(this.#cluster, this.#database),
-      this.#database,
-      this.#overlap,
-      this.#channels,
-    );
+    this.#sessions ??= this.#sessionsOn(await WorkingCopy.of(this.#cluster, this.#database));
     this.#sessions.isExact = isExact;
   }
 
   apply(request: ServerRequest, expected?: Reply): Promise<Reply> {
     // After an error, the state of the backends is unknown.
     return this.#sessions!.apply(request, expected).catch(async (problem: unknown) => {
-      await this.end();
+      await this.end(false);
       throw problem;
     });
   }
@@ -122,17 +132,34 @@ class PostgresMachine implements Machine<PostgresObservation> {
     await this.#sessions?.releaseAll();
   }
 
-  async end(): Promise<void> {
+  async end(isIntact: boolean): Promise<void> {
     const sessions = this.#sessions;
     this.#sessions = undefined;
     if (!sessions) return;
+    const { copy } = sessions;
+    if (isIntact && !copy.hasDdl && (await succeeds(sessions.releaseAll()))) {
+      this.#kept = copy;
+      // DISCARD ALL does not undo everything: a custom setting that has had a value is empty instead of missing.
+      return this.#cluster.disconnect(copy.database, true);
+    }
     // A paused process would not end.
     for (const { running, backend } of sessions.open.values()) if (running) process.kill(backend.pid, "SIGCONT");
-    await this.#cluster.drop(sessions.copy.database);
+    await this.#cluster.drop(copy.database);
+  }
+
+  async release(): Promise<void> {
+    const kept = this.#kept;
+    this.#kept = undefined;
+    if (kept) await this.#cluster.drop(kept.database);
   }
 
   async close(): Promise<void> {
-    await this.end();
+    await this.end(false);
+    await this.release();
     await this.#cluster.drop(this.#database);
+  }
+
+  #sessionsOn(copy: WorkingCopy): Sessions {
+    return new Sessions(this.#cluster.server, copy, this.#database, this.#overlap, this.#channels);
   }
 }

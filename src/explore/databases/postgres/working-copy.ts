@@ -52,6 +52,17 @@ const backupOf = (oid: string): string => `information_schema.lockstep_t${oid}`;
 /** TRUNCATE leaves dead rows in the catalog. */
 const resetsPerVacuum = 100;
 
+/**
+ * Changes with any row of the database's own catalog. TRUNCATE rewrites rows of `pg_class`, and ANALYZE changes them in
+ * place, so those are compared by content.
+ */
+const catalogVersionSql = `select array(select query_to_xml(
+      format('select count(*), sum(xmin::text::int8) from %s', oid::regclass), true, true, '')::text
+    from pg_class where relnamespace = 'pg_catalog'::regnamespace and relkind = 'r' and not relisshared
+      and relname <> 'pg_class' order by oid),
+  array(select md5((to_jsonb(c) - '{relfilenode, relfrozenxid, relminmxid}'::text[])::text)
+    from pg_class c where relkind in ('r', 'p') and ${isUsers("relnamespace")} order by oid)`;
+
 export class WorkingCopy {
   readonly database: string;
   readonly admin: Backend;
@@ -61,6 +72,9 @@ export class WorkingCopy {
   /** The last reading of the clock in `setup`. Its `now` is NaN if there was none. */
   endOfSetup!: Reading;
   #hasCollation = false;
+  readonly #cluster: Cluster;
+  /** What `#version` returned when the copy was new. */
+  #initialVersion = "";
   readonly #written = new Map<string, Table>();
   readonly #initial = new Map<string, TableData>();
   readonly #prepared = new Map<string, string>();
@@ -75,7 +89,7 @@ export class WorkingCopy {
     const admin = await Backend.open(cluster.server, database, adminSettings);
     await rewriteFunctions(admin);
     const deadRows = new DeadRows(await Backend.open(cluster.server, database, adminSettings));
-    const copy = new WorkingCopy(database, admin, deadRows, await Schema.read(admin));
+    const copy = new WorkingCopy(cluster, database, admin, deadRows, await Schema.read(admin));
     await copy.#prepare().catch(async (problem: unknown) => {
       await cluster.drop(database);
       throw problem;
@@ -83,7 +97,8 @@ export class WorkingCopy {
     return copy;
   }
 
-  private constructor(database: string, admin: Backend, deadRows: DeadRows, schema: Schema) {
+  private constructor(cluster: Cluster, database: string, admin: Backend, deadRows: DeadRows, schema: Schema) {
+    this.#cluster = cluster;
     this.database = database;
     this.admin = admin;
     this.deadRows = deadRows;
@@ -137,6 +152,21 @@ export class WorkingCopy {
     );
     await this.deadRows.keep();
     if (++this.#resets % resetsPerVacuum === 0) await this.admin.query("vacuum pg_class");
+  }
+
+  /**
+   * Resets the copy for another search, and returns whether it is like a new one. Some changes of the catalog are not
+   * reported as DDL, such as REASSIGN OWNED, or ANALYZE in a function.
+   */
+  async renew(): Promise<boolean> {
+    if (this.hasDdl) return false;
+    const version = this.reset().then(() => this.#version());
+    // A failure must not outlast its search. If the server has stopped, the new copy reports that.
+    return (await version.catch(() => undefined)) === this.#initialVersion;
+  }
+
+  async #version(): Promise<string> {
+    return digest(this.#cluster.outsideUses, await this.query(catalogVersionSql));
   }
 
   /** Call it after each request once `hasDdl` is set. */
@@ -238,6 +268,7 @@ export class WorkingCopy {
       where pg_sequence_last_value(oid) is distinct from case when is_called then value end`);
     await this.reset();
     for (const table of schema.tables.values()) this.#initial.set(table.oid, await this.#readTable(table));
+    this.#initialVersion = await this.#version();
   }
 }
 
