@@ -104,7 +104,7 @@ export class NodeInstance {
     this.#stream = new RandomStream(JSON.stringify([name, incarnation, seed]));
     this.#code = { main, show };
     const fileUser = incarnation === 0 ? this.#who : `${this.#who} after crash ${incarnation}`;
-    this.process = new NodeProcess(options, options.directory && fileUser);
+    this.process = new NodeProcess(options, this.#who, options.directory && fileUser);
     this.#lines = options.findsLines?.() ? new StatementLines() : undefined;
     this.#connections =
       options.routes &&

@@ -7,8 +7,9 @@ import { hookFiles } from "./files/file-hooks.ts";
 import { AddonThread } from "./globals/addon-thread.ts";
 import { createResourceHook, hookPlatformListeners } from "./globals/async-resources.ts";
 import { CryptoThread } from "./globals/crypto-thread.ts";
+import { hookEmitters } from "./globals/emitters.ts";
 import { guardExits } from "./globals/exits.ts";
-import { hookListeners, SharedObjects } from "./globals/left-callbacks.ts";
+import { SharedObjects } from "./globals/left-callbacks.ts";
 import { hookAddons } from "./globals/native-addons.ts";
 import { hookOutput } from "./globals/output.ts";
 import { watchOutsidePromises } from "./globals/outside-promises.ts";
@@ -32,6 +33,7 @@ import { hookTlsClients } from "./sockets/tls-clients.ts";
 import { hookSockets } from "./sockets/virtual-socket.ts";
 import { Activity, type Attempt, attempt, currentActivity, outsideActivity, setActivity } from "./step/activity.ts";
 import { DiskSnapshot } from "./step/disk-snapshot.ts";
+import { OuterListeners } from "./step/outer-listeners.ts";
 import { beginOwners, endOwners } from "./step/owners.ts";
 import { RandomStream } from "./step/random-stream.ts";
 import { runTurn, terminatedTurn } from "./turn.ts";
@@ -100,6 +102,7 @@ export class Runtime {
     forgetSites();
     copiedClasses.clear();
     guardExits();
+    OuterListeners.detachAll();
     beginOwners();
     setStartTime(epoch);
     setUserRealm(globalThis);
@@ -111,7 +114,7 @@ export class Runtime {
 
   /** All that is known to be shared between instances: the outer scopes, and the packages that were evaluated once. */
   get sharedScopes(): readonly OuterScope[] {
-    return [...this.#scopes, ...this.#packageScopes];
+    return [...this.#packageScopes, ...this.#scopes];
   }
 
   addSharedScope(scope: OuterScope): void {
@@ -183,8 +186,8 @@ export class Runtime {
     const shared = this.#scopes.flatMap(({ reachable }) => [...reachable.references.keys()]);
     this.#shared = new SharedObjects(shared);
     hookRealIo(patches, this.#shared);
-    hookListeners(patches, this.#shared);
-    hookPlatformListeners(patches, this.assumptions, this.#shared);
+    hookEmitters(patches, this.#shared);
+    hookPlatformListeners(patches, this.assumptions);
     hookThreadPool(patches, this.#crypto);
     hookAddons(patches, this.addons);
     // Jest copies some globals into its context on first use, which must happen before they are hooked here.

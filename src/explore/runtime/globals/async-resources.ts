@@ -9,7 +9,6 @@ import { type Activity, currentActivity, type NodeServices, outsideActivity } fr
 import { ownNativeWork } from "../step/owners.ts";
 import { standInAdvice } from "../step/stand-in-advice.ts";
 import { immediate } from "../step/steps.ts";
-import { ownListener, type SharedObjects } from "./left-callbacks.ts";
 import type { Patches } from "./patches.ts";
 import { fileBinding, noteImport, refuseIo } from "./real-io.ts";
 import { adopted } from "./timers.ts";
@@ -106,23 +105,19 @@ function noteNativeWork(activity: Activity, type: string, id: number): void {
   }
 }
 
+export const platformListenerRefusal = (activity: Activity, what: string): Error =>
+  activity.refuse("io", what, `The search cannot control when Node calls the listener. ${standInAdvice(activity)}`);
+
 /** Handles the listeners that Node itself would call, outside any step. */
-export function hookPlatformListeners(patches: Patches, assumptions: Set<string>, shared: SharedObjects): void {
-  const refusal = (activity: Activity, what: string): Error =>
-    activity.refuse("io", what, `The search cannot control when Node calls the listener. ${standInAdvice(activity)}`);
-  const { MessagePort } = process.getBuiltinModule("node:worker_threads");
-  patches.hook(EventTarget.prototype, "addEventListener", ({ activity, self, original }, event: unknown, listener) => {
-    if (event === "close" && self instanceof MessagePort)
-      throw refusal(activity, "listens for the `close` event of a `MessagePort`");
-    original();
-    if (shared.has(self)) ownListener(self as object, event, listener, activity.owner);
-  });
+export function hookPlatformListeners(patches: Patches, assumptions: Set<string>): void {
+  // The garbage collector has no async context, and never guarantees to call back.
+  patches.hook(FinalizationRegistry.prototype, "register", () => {});
   const { PerformanceObserver } = process.getBuiltinModule("node:perf_hooks");
   patches.hook(PerformanceObserver.prototype, "observe", ({ activity }, options?: Record<string, unknown>) => {
     // Metrics libraries, such as prom-client, start an observer when the application starts.
     const isPackage = outsideActivity(() => callingPackages(currentFrames())).length > 0;
     if (!isPackage && String(options?.type ?? options?.entryTypes) !== "gc")
-      throw refusal(activity, "starts a `PerformanceObserver`");
+      throw platformListenerRefusal(activity, "starts a `PerformanceObserver`");
     assumptions.add("a `PerformanceObserver` gets no entries");
   });
 }

@@ -2,13 +2,12 @@
  * Gives an owner to the functions that a step leaves in an emitter or a queue of the test. Their caller does not pass on
  * the async context in which they were added.
  */
-import { EventEmitter } from "node:events";
 import { types } from "node:util";
 import { NodeError } from "../errors/node-error.ts";
 import { callerFile, isUserFile } from "../errors/source-lines.ts";
 import { attempt, isInActivity } from "../step/activity.ts";
 import { absorbStrayError, enterOwner, type Owner, ownerNamed } from "../step/owners.ts";
-import type { AnyFunction, Patches, Substitute } from "./patches.ts";
+import type { AnyFunction } from "./patches.ts";
 
 /** The original of each function that has an owner. */
 const originals = new WeakMap<object, AnyFunction>();
@@ -16,12 +15,16 @@ const originals = new WeakMap<object, AnyFunction>();
 /** A direct call must not seem to succeed. An emitter or a package must go on, since it also serves the test. */
 const isCalledByUser = (): boolean => isUserFile(callerFile());
 
-export function owned<Value>(callback: Value, owner: Owner): Value {
+export const originalOf = (callback: unknown): AnyFunction | undefined => originals.get(callback as object);
+
+/** `check` precedes each call. */
+export function owned<Value>(callback: Value, owner: Owner, check?: () => void): Value {
   if (typeof callback !== "function" || originals.has(callback)) return callback;
   const wrapper = new Proxy(callback, {
     // An emitter finds the listener to remove by this property.
     get: (target, key) => (key === "listener" ? target : Reflect.get(target, key)),
     apply(target, self, given) {
+      check?.();
       if (isInActivity()) return Reflect.apply(target, self, given);
       const previous = enterOwner(owner);
       const result = attempt(() => Reflect.apply(target, self, given));
@@ -33,38 +36,6 @@ export function owned<Value>(callback: Value, owner: Owner): Value {
   });
   originals.set(wrapper, callback as unknown as AnyFunction);
   return wrapper;
-}
-
-/** An entry in one of the lists of Node's `EventTarget`. It compares `listener`, and calls `callback`. */
-interface TargetListener {
-  readonly next?: TargetListener;
-  readonly listener?: unknown;
-  callback?: unknown;
-}
-
-const eventsKey = Object.getOwnPropertySymbols(new EventTarget()).find(({ description }) => description === "kEvents");
-
-/** Gives an owner to a listener that an `EventTarget` has. */
-export function ownListener(target: object, event: unknown, listener: unknown, owner: Owner): void {
-  const first: TargetListener | undefined = eventsKey && Reflect.get(target, eventsKey)?.get(String(event));
-  for (let entry = first; entry; entry = entry.next)
-    if (entry.listener === listener) entry.callback = owned(entry.callback, owner);
-}
-
-export function hookListeners(patches: Patches, shared: SharedObjects): void {
-  const add: Substitute = ({ activity, self, original }, event: unknown, listener?: { listener?: AnyFunction }) => {
-    if (!shared.has(self)) return original();
-    // `once` passes its own wrapper of a listener that already has an owner.
-    const inner = listener?.listener && originals.get(listener.listener);
-    if (!inner) return original([event, owned(listener, activity.owner)]);
-    listener.listener = inner;
-    originals.set(listener, inner);
-    return original();
-  };
-  for (const key of ["on", "addListener", "prependListener", "once", "prependOnceListener"])
-    patches.hook(EventEmitter.prototype, key, add);
-  // The garbage collector has no async context, and never guarantees to call back.
-  patches.hook(FinalizationRegistry.prototype, "register", () => {});
 }
 
 type Queue = unknown[] | Set<unknown>;

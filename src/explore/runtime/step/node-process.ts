@@ -3,6 +3,7 @@ import type { AsyncLocalStorage } from "node:async_hooks";
 import { EventEmitter } from "node:events";
 import { heldValues } from "../values/held-values.ts";
 import { NodeFiles } from "./node-files.ts";
+import { type OuterListener, OuterListeners } from "./outer-listeners.ts";
 
 /** One instance's copies of the modules that it has loaded. */
 export interface NodeModules {
@@ -54,8 +55,10 @@ export class NodeProcess {
   /** The environment variables that the node has set or deleted. */
   #envChanges: Map<string | symbol, string | undefined> | undefined;
   #storages: Set<Storage> | undefined;
+  readonly #listeners: OuterListeners;
 
-  constructor(options: ProcessOptions, fileUser: string | undefined) {
+  constructor(options: ProcessOptions, who: string, fileUser: string | undefined) {
+    this.#listeners = new OuterListeners(who);
     this.#options = options;
     this.fileUser = fileUser;
   }
@@ -68,6 +71,11 @@ export class NodeProcess {
     this.ownStateUses++;
     this.events ??= new EventEmitter().setMaxListeners(0);
     return this.events;
+  }
+
+  addOuterListener(listener: OuterListener): void {
+    this.ownStateUses++;
+    this.#listeners.add(listener);
   }
 
   requireFiles(): NodeFiles {
@@ -86,7 +94,7 @@ export class NodeProcess {
 
   /** The state that the node can reach other than through its variables. */
   roots(): readonly unknown[] {
-    return [this.#envChanges, this.events, ...(this.#files?.state ?? []), ...(this.modules?.globals ?? [])];
+    return [this.#envChanges, this.events, ...this.#listeners.state, ...(this.#files?.state ?? []), ...(this.modules?.globals ?? [])];
   }
 
   /** Returns the node's `process.env`. Copying the real one for each instance would be slow. */
@@ -131,11 +139,13 @@ export class NodeProcess {
 
   enter(): void {
     this.modules?.enter();
+    this.#listeners.enter();
     if (this.#storages) for (const storage of this.#storages) storage._enable?.();
   }
 
   leave(): void {
     this.modules?.leave();
+    this.#listeners.leave();
     if (this.#storages) for (const storage of this.#storages) storage.disable();
   }
 }
