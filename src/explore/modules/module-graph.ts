@@ -142,6 +142,11 @@ export class ModuleGraph {
     return this.#records.size;
   }
 
+  /** The modules that are imported statically together with this one. */
+  siblingsOf(record: ModuleRecord): readonly ModuleRecord[] {
+    return [...this.#stages.values()].flatMap((stages) => stages.filter((stage) => stage.includes(record)).flat());
+  }
+
   get compiledRecords(): readonly ModuleRecord[] {
     return [...this.#records.values()].filter(({ compiled }) => compiled);
   }

@@ -13,6 +13,7 @@ import {
   heldValues,
   keyOfClass,
   type NodeModules,
+  type NodeProcess,
   outsideActivity,
   Restart,
   restart,
@@ -55,7 +56,7 @@ export interface RegistryHost {
     noteImport(record: ModuleRecord): void;
     evaluate<Result>(record: ModuleRecord, registry: ModuleRegistry, run: () => Result): Result;
   };
-  externalExportsOf(record: ModuleRecord): unknown;
+  externalExportsOf(record: ModuleRecord, importer: NodeProcess | undefined): unknown;
   /** Throws if the specifier names a JSON file of the user's, present or absent, that a node may have written. */
   noteJsonRead(from: ModuleRecord, specifier: string): void;
 }
@@ -279,11 +280,12 @@ export class ModuleRegistry implements NodeModules {
 
   #loadData(record: ModuleRecord, { module }: ModuleCopy, parent: CommonJsModule | undefined): undefined {
     this.#host.noteJsonRead(record, record.file);
+    const importer = currentActivity()?.node?.process;
     if (record.create) module.exports = record.create((other) => this.exportsOf(other));
     else if (record.kind === "json")
       module.exports = userRealm().JSON.parse(outside(() => this.#graph.textOf(record)).trimStart());
     else if (record.file === "lockstep") module.exports = this.library ?? this.#graph.tools.library;
-    else module.exports = outside(() => this.#host.externalExportsOf(record));
+    else module.exports = outside(() => this.#host.externalExportsOf(record, importer));
     if (record.kind === "json" && !record.suffix)
       this.#cache[record.file] = Object.assign(this.#createModule(record, parent), {
         exports: module.exports,

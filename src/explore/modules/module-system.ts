@@ -1,24 +1,20 @@
 /** Creates the module registries of one search, and provides what they have in common. */
-import { createRequire, isBuiltin } from "node:module";
 import path from "node:path";
-import { pathToFileURL } from "node:url";
 import { cached } from "../../base/support/index.ts";
 import { type GlobalKey, isPlatformGlobal } from "../../instrumentation/interception/index.ts";
-import { attempt, hookedAddon, isOwn, noteFileRead, type Runtime, restart, userRealm } from "../runtime/index.ts";
+import { type NodeProcess, noteFileRead, type Runtime, restart, userRealm } from "../runtime/index.ts";
+import { ExternalModules, type ExternalSettings } from "./external-modules.ts";
 import { ModuleGraph, type ModuleTools } from "./module-graph.ts";
 import type { ModuleRecord } from "./module-record.ts";
 import { ModuleRegistry, type RegistryHost } from "./module-registry.ts";
 import { SharedPackages } from "./shared-packages.ts";
 import type { StandIn } from "./stand-ins.ts";
 
-export interface ModuleSettings extends Pick<RegistryHost, "baseFile" | "hiddenGlobals" | "nodeGlobals"> {
+export interface ModuleSettings extends ExternalSettings, Pick<RegistryHost, "hiddenGlobals" | "nodeGlobals"> {
   readonly tools: ModuleTools;
-  /** The options `standIns`, `share` and `env`. */
+  /** The options `standIns` and `env`. */
   readonly standIns: ReadonlyMap<string, StandIn>;
-  readonly share: readonly string[];
   readonly env: Readonly<Record<string, string | undefined>> | undefined;
-  /** Called between two attempts with the exports of a package that Node has loaded. */
-  onExternal(name: string, exports: unknown): void;
 }
 
 /**
@@ -30,10 +26,10 @@ const compileShare = 0.3;
 export class ModuleSystem implements RegistryHost {
   readonly graph: ModuleGraph;
   readonly packages: SharedPackages;
+  readonly external: ExternalModules;
   readonly baseFile: string;
   readonly #runtime: Runtime;
   readonly #settings: ModuleSettings;
-  readonly #external = new Map<ModuleRecord, unknown>();
   readonly #claims = new Map<ModuleRecord, readonly GlobalKey[]>();
   /** The existing global variables that are named as packages name theirs: by a registered symbol, or with two underscores. */
   readonly #registryKeys = Reflect.ownKeys(userRealm()).filter(
@@ -50,9 +46,9 @@ export class ModuleSystem implements RegistryHost {
     this.packages = new SharedPackages(runtime);
     this.graph = new ModuleGraph(settings.tools, settings.baseFile, settings.share, settings.standIns, () => {
       this.#compileStart ??= runtime.realNow();
-      if (runtime.realNow() - this.#compileStart > compileShare * (runtime.turnTimeout ?? Number.POSITIVE_INFINITY))
-        throw restart();
+      if (this.#isLate(this.#compileStart)) throw restart();
     });
+    this.external = new ExternalModules(settings, this.graph);
   }
 
   get hiddenGlobals(): readonly (string | symbol)[] {
@@ -85,19 +81,13 @@ export class ModuleSystem implements RegistryHost {
     return new ModuleRegistry(this);
   }
 
-  externalExportsOf(record: ModuleRecord): unknown {
-    const { file } = record;
-    if (this.#external.has(record)) return this.#external.get(record);
-    if (file.endsWith(".node"))
-      return cached(this.#external, record, () => hookedAddon(file, createRequire(file)(file)));
-    if (isBuiltin(file)) return cached(this.#external, record, () => createRequire(this.baseFile)(file));
-    throw restart(async () => {
-      const required = attempt(() => createRequire(file)(file));
-      const exports = required.ok ? required.value : await import(pathToFileURL(file).href);
-      this.#external.set(record, exports);
-      if (!isOwn(file) && this.#settings.share.includes(record.package!))
-        this.#settings.onExternal(record.package!, exports);
-    });
+  externalExportsOf(record: ModuleRecord, importer: NodeProcess | undefined): unknown {
+    return this.external.exportsOf(record, this.#isLate(this.#runtime.turnStart) ? undefined : importer);
+  }
+
+  #isLate(start: number): boolean {
+    const runtime = this.#runtime;
+    return runtime.realNow() - start > compileShare * (runtime.turnTimeout ?? Number.POSITIVE_INFINITY);
   }
 
   /** Throws `Restart` if packages should be shared from now on, or if a shared one has changed. */

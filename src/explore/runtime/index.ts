@@ -19,8 +19,8 @@ export { type DataKey, dataKeyOf, heapKeyOf, holdDifferentData } from "./idle-ke
 export { classifyMember, memberAt } from "./members.ts";
 export { NodeInstance } from "./node-instance.ts";
 export { NodeTable, type Transition } from "./node-table.ts";
-export { isCompiledImport, OuterScope } from "./outer-scope.ts";
-export { type Runtime, withRuntime } from "./runtime.ts";
+export { isCompiledImport, OuterScope, type ScopeOptions } from "./outer-scope.ts";
+export { namesOf, type Runtime, withRuntime } from "./runtime.ts";
 export { type Change, sharedPackageGlobals } from "./scope-changes.ts";
 export { testNodeInternals } from "./self-test.ts";
 export { partsOfConnection } from "./sockets/open-connections.ts";

@@ -31,7 +31,15 @@ import { ownLeftClosures } from "./left-closures.ts";
 import { OuterScope, type ScopeOptions } from "./outer-scope.ts";
 import { hookTlsClients } from "./sockets/tls-clients.ts";
 import { hookSockets } from "./sockets/virtual-socket.ts";
-import { Activity, type Attempt, attempt, currentActivity, outsideActivity, setActivity } from "./step/activity.ts";
+import {
+  Activity,
+  type Attempt,
+  attempt,
+  currentActivity,
+  isInActivity,
+  outsideActivity,
+  setActivity,
+} from "./step/activity.ts";
 import { DiskSnapshot } from "./step/disk-snapshot.ts";
 import { OuterListeners } from "./step/outer-listeners.ts";
 import { beginOwners, endOwners } from "./step/owners.ts";
@@ -85,6 +93,8 @@ export class Runtime {
   readonly assumptions = new Set<string>();
   /** In milliseconds. Undefined under a debugger. */
   readonly turnTimeout: number | undefined;
+  /** When the latest turn began, in real time. */
+  turnStart = 0;
   readonly #resources = createResourceHook();
   readonly #crypto = new CryptoThread();
   readonly #realms = new Set<Realm>([globalThis]);
@@ -92,8 +102,8 @@ export class Runtime {
   readonly #scopes: OuterScope[] = [];
   readonly #packageScopes: OuterScope[] = [];
   #patches: Patches | undefined;
-  #shared = new SharedObjects([]);
-  #stopWatchingPromises: (() => void) | undefined;
+  readonly #shared = new SharedObjects();
+  readonly #promiseWatches: ((() => void) | undefined)[] = [];
 
   constructor({ turnTimeout, hasStalls = false }: RuntimeOptions) {
     this.clockTests = new ClockTests(hasStalls);
@@ -131,21 +141,33 @@ export class Runtime {
       .filter((entry): entry is [string, object] => Object(entry[1]) === entry[1])
       .filter(([, root]) => !this.#prepared.has(root));
     if (this.#patches && fresh.length === 0) return;
+    for (const [, root] of fresh) this.#prepared.add(root);
+    const { inspector } = this;
+    const read = () => (inspector && fresh.length > 0 ? [new OuterScope(inspector, namesOf(fresh), options)] : []);
+    // In a step, the hooks must stay the same, because running instances have kept them.
+    if (isInActivity()) {
+      const added = this.#patches!.without(read);
+      this.#scopes.push(...added);
+      this.#hookScopes(added);
+      return;
+    }
     this.#uninstall();
     for (const [, root] of fresh) {
-      this.#prepared.add(root);
       const realm = typeof root === "function" ? realmOf(root) : globalThis;
       if (realm === globalThis) continue;
       this.#realms.add(realm);
       setUserRealm(realm);
     }
-    if (this.inspector && fresh.length > 0) this.#scopes.push(new OuterScope(this.inspector, namesOf(fresh), options));
+    this.#scopes.push(...read());
     this.#install();
   }
 
   /** Runs synchronous work in which nodes can take steps. It must be short: a turn that takes too long is terminated. */
   turn<Result>(work: () => Result): Promise<Result> {
-    return runTurn(() => this.#shared.watching(work), this.turnTimeout);
+    return runTurn(() => {
+      this.turnStart = realNow();
+      return this.#shared.watching(work);
+    }, this.turnTimeout);
   }
 
   /** Calls synchronous user code at a virtual time. Returns what it throws, but throws a `NodeError` for timers and I/O. */
@@ -183,8 +205,6 @@ export class Runtime {
     hookHttpServers(patches);
     hookHttpClients(patches);
     hookFiles(patches, this.disk);
-    const shared = this.#scopes.flatMap(({ reachable }) => [...reachable.references.keys()]);
-    this.#shared = new SharedObjects(shared);
     hookRealIo(patches, this.#shared);
     hookEmitters(patches, this.#shared);
     hookPlatformListeners(patches, this.assumptions);
@@ -199,17 +219,23 @@ export class Runtime {
     }
     patches.replace(process, "emit", interceptingEmit(process.emit as Emit));
     syncBuiltinESMExports();
-    const work = Object.fromEntries(unannouncedWork(userRealm()).map(({ name, substitute }) => [name, substitute]));
-    for (const scope of this.#scopes)
-      scope.hookCaptured(patches, { ...readingSubstitutes, ...work, fetch: virtualFetch });
+    this.#hookScopes(this.#scopes);
     this.#resources.enable();
-    this.#stopWatchingPromises = watchOutsidePromises(shared);
+  }
+
+  #hookScopes(scopes: readonly OuterScope[]): void {
+    const shared = scopes.flatMap(({ reachable }) => [...reachable.references.keys()]);
+    this.#shared.add(shared);
+    const work = Object.fromEntries(unannouncedWork(userRealm()).map(({ name, substitute }) => [name, substitute]));
+    for (const scope of scopes)
+      scope.hookCaptured(this.#patches!, { ...readingSubstitutes, ...work, fetch: virtualFetch });
+    this.#promiseWatches.push(watchOutsidePromises(shared));
   }
 
   #uninstall(): void {
     if (!this.#patches) return;
     this.#resources.disable();
-    this.#stopWatchingPromises?.();
+    for (const stop of this.#promiseWatches.splice(0)) stop?.();
     this.#patches.restore();
     this.#patches = undefined;
     syncImports();
@@ -233,8 +259,8 @@ const isRecord = (value: unknown): value is object =>
   typeof value === "object" && value !== null && value.constructor?.name === "Object";
 
 /** Keeps entries with the same name apart. */
-function namesOf(entries: readonly (readonly [string, object])[]): object {
-  const roots = new Map<string, object>();
+export function namesOf(entries: readonly (readonly [string, unknown])[]): object {
+  const roots = new Map<string, unknown>();
   for (const [name, root] of entries) roots.set(roots.has(name) ? `${name} (${roots.size})` : name, root);
   return Object.fromEntries(roots);
 }

@@ -2,8 +2,18 @@
 import path from "node:path";
 import { isModule, PropertyPatches } from "../../instrumentation/interception/index.ts";
 import { serverOf } from "../databases/index.ts";
-import type { ModuleSystem, ModuleTools, ScenarioCopies, ScenarioSource } from "../modules/index.ts";
-import { type NodeOptions, noteNodeSource, Restart, type Runtime, restart } from "../runtime/index.ts";
+import type { ModuleSettings, ModuleSystem, ModuleTools, ScenarioCopies, ScenarioSource } from "../modules/index.ts";
+import {
+  NodeError,
+  type NodeOptions,
+  namesOf,
+  noteNodeSource,
+  type OuterScope,
+  Restart,
+  type Runtime,
+  restart,
+  type ScopeOptions,
+} from "../runtime/index.ts";
 import { ServerSearch } from "../servers/index.ts";
 import {
   hookCompiledImports,
@@ -28,6 +38,9 @@ export interface CodeSource {
 /** The kinds of omission that concern shared state and classes. */
 export type Doubt = "sampledState" | "sampledCopies" | "builtInState" | "largeGlobal" | "ambiguousClass";
 
+const rootsOf = ([name, exports]: readonly [string, unknown]): (readonly [string, unknown])[] =>
+  isModule(exports) ? Object.entries(exports) : [[name, exports]];
+
 export class UserCode {
   readonly runtime: Runtime;
   readonly atomic: AtomicCalls;
@@ -46,6 +59,8 @@ export class UserCode {
   #tools: Promise<ModuleTools> | undefined;
   readonly #patches = new PropertyPatches();
   #scannedScopes = 0;
+  /** What the packages of the option `share` reach. */
+  #packageScopes: readonly OuterScope[] = [];
 
   constructor(runtime: Runtime, settings: Settings, source: CodeSource) {
     this.runtime = runtime;
@@ -116,6 +131,7 @@ export class UserCode {
   /** Call it before each attempt: an imported module may contain further imports. */
   async prepareAttempt(): Promise<void> {
     if (this.#scenario) this.#scenario.isEvaluating = false;
+    if (this.modules) this.modules.external.hasLoadedInStep = false;
     const { runtime } = this;
     const resolve = async (specifier: string, from: string) =>
       (await this.#loadTools()).resolve(specifier, path.resolve(from));
@@ -147,11 +163,15 @@ export class UserCode {
     };
   }
 
-  /** Throws `Restart` if a refusal comes from the top level of the scenario. The nodes then use its first evaluation. */
-  recoverFrom({ message }: Error): void {
+  /** Throws `Restart` if another attempt can avoid a refusal. */
+  recoverFrom(problem: Error): void {
+    const isNondeterministic = problem instanceof NodeError && problem.reason === "nondeterminism";
+    // A file of a shared package, such as a plug-in, may have changed what the steps before its import do.
+    if (isNondeterministic && this.modules?.external.hasLoadedInStep) throw new Restart();
+    // If the top level of the scenario is refused, the nodes use its first evaluation.
     if (!this.#scenario?.isEvaluating) return;
     throw new Restart(() =>
-      this.useFirstEvaluation(`that file cannot run inside a node (${message.split(/\. |\n/)[0]})`),
+      this.useFirstEvaluation(`that file cannot run inside a node (${problem.message.split(/\. |\n/)[0]})`),
     );
   }
 
@@ -189,11 +209,23 @@ export class UserCode {
   }
 
   readonly #onImport = (specifier: string, exports: unknown): void =>
-    this.#share(isModule(exports) ? { ...exports } : { [specifier]: exports });
+    this.#share(Object.fromEntries(rootsOf([specifier, exports])));
+
+  /** The files of a package reach mostly the same functions, which are inspected only once. */
+  readonly #onShared: ModuleSettings["onShared"] = (modules) => {
+    const { outerScopes } = this.runtime;
+    const [count, earlier] = [outerScopes.length, this.#packageScopes];
+    const isExcluded = (value: object) => earlier.some(({ reachable }) => reachable.variables.has(value as never));
+    this.#share(namesOf(modules.flatMap(rootsOf)), undefined, isExcluded);
+    const added = outerScopes.slice(count);
+    this.#packageScopes = [...earlier, ...added];
+    for (const { reachable } of outerScopes) reachable.ignoreNewGlobals();
+    return added.every(({ importers }) => importers.length === 0);
+  };
 
   /** `outer` is given with the nodes themselves, whose scope also watches the global object. */
-  #share(roots: object, outer?: object): void {
-    this.runtime.prepare({ ...outer, ...roots }, { hasAllGlobals: outer !== undefined });
+  #share(roots: object, outer?: object, isExcluded?: ScopeOptions["isExcluded"]): void {
+    this.runtime.prepare({ ...outer, ...roots }, { hasAllGlobals: outer !== undefined, isExcluded });
     const scope = this.runtime.outerScopes.at(-1);
     if (scope) this.sharedState.watch(scope, Object.values(roots));
   }
@@ -212,11 +244,12 @@ export class UserCode {
       ...settings,
       standIns,
       nodeGlobals: this.sharedState.nodeGlobals,
-      onExternal: this.#onImport,
+      onShared: this.#onShared,
     });
     const inline = [...standIns].filter(([, standIn]) => typeof standIn !== "string");
     if (inline.length > 0) this.#share(Object.fromEntries(inline));
     this.classes = new OuterClasses(this.runtime.outerScopes);
+    await this.modules.external.preload();
     this.#scenario = scenario && new ScenarioCopies(this.runtime, this.modules, scenario, this.#settings);
   }
 }

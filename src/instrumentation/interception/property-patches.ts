@@ -1,20 +1,20 @@
 /** Replaces properties with hooks, and puts the originals back. `compare` and `explore` install all hooks through it. */
 
 export class PropertyPatches {
-  readonly #undo: (() => void)[] = [];
+  readonly #patches: { readonly owner: object; readonly key: string | symbol; undo(): void }[] = [];
 
   /** Does nothing if the property cannot be redefined. */
   replace(owner: object, key: string | symbol, value: object): void {
     if (key === "__proto__") {
       const parent = Object.getPrototypeOf(owner);
-      if (Reflect.setPrototypeOf(owner, value)) this.#undo.push(() => Reflect.setPrototypeOf(owner, parent));
+      if (Reflect.setPrototypeOf(owner, value)) this.#note(owner, key, () => Reflect.setPrototypeOf(owner, parent));
       return;
     }
     const before = Reflect.getOwnPropertyDescriptor(owner, key);
     // The global object of a `vm` context takes an omitted attribute for false.
     const { enumerable = false, configurable = true, writable = true } = before ?? {};
     if (!Reflect.defineProperty(owner, key, { value, enumerable, configurable, writable })) return;
-    this.#undo.push(() => {
+    this.#note(owner, key, () => {
       // What a test has installed in the meantime stays.
       if (Reflect.get(owner, key) === value) putBack(owner, key, before);
     });
@@ -35,11 +35,29 @@ export class PropertyPatches {
       enumerable: before?.enumerable ?? false,
       configurable: true,
     });
-    if (isDefined) this.#undo.push(() => putBack(owner, key, Reflect.getOwnPropertyDescriptor(real, key)));
+    if (isDefined) this.#note(owner, key, () => putBack(owner, key, Reflect.getOwnPropertyDescriptor(real, key)));
   }
 
   restore(): void {
-    for (const undo of this.#undo.splice(0).reverse()) undo();
+    for (const { undo } of this.#patches.splice(0).reverse()) undo();
+  }
+
+  /** Runs `work` with the originals in place, and then installs the same hooks again. */
+  without<Result>(work: () => Result): Result {
+    const redo = this.#patches.map(({ owner, key }) => {
+      const [parent, current] = [Object.getPrototypeOf(owner), Reflect.getOwnPropertyDescriptor(owner, key)];
+      return () => (key === "__proto__" ? Reflect.setPrototypeOf(owner, parent) : putBack(owner, key, current));
+    });
+    for (const { undo } of this.#patches.toReversed()) undo();
+    try {
+      return work();
+    } finally {
+      for (const one of redo) one();
+    }
+  }
+
+  #note(owner: object, key: string | symbol, undo: () => void): void {
+    this.#patches.push({ owner, key, undo });
   }
 }
 

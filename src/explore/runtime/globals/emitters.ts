@@ -114,7 +114,10 @@ function hookEventTargets(patches: Patches, isOuter: Filter, isProcessEmitter: F
     if (!isOuter(self)) return original();
     const target = self as EventTarget;
     // The first call has subscribed to the option `signal`.
-    const options = { ...(Object(given) === given ? (given as object) : { capture: Boolean(given) }), signal: undefined };
+    const options = {
+      ...(Object(given) === given ? (given as object) : { capture: Boolean(given) }),
+      signal: undefined,
+    };
     const find = () => entryOf(target, event, listener, Reflect.get(options, "capture"));
     if (find()) return original();
     const guard = (entry = find()) => entry && Object.assign(entry, { callback: guarded(entry.callback, activity) });

@@ -47,12 +47,12 @@ const sizeOf = (queue: Queue): number => (Array.isArray(queue) ? queue.length : 
 
 /** The objects that nodes can reach outside themselves. */
 export class SharedObjects {
-  readonly #all: ReadonlySet<unknown>;
-  readonly #queues: readonly Queue[];
+  readonly #all = new Set<unknown>();
+  readonly #queues: Queue[] = [];
 
-  constructor(all: readonly unknown[]) {
-    this.#all = new Set(all);
-    this.#queues = all.filter(isQueue);
+  add(values: readonly unknown[]): void {
+    for (const value of values)
+      if (this.#all.size < this.#all.add(value).size && isQueue(value)) this.#queues.push(value);
   }
 
   has(value: unknown): boolean {

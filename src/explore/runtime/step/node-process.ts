@@ -94,7 +94,13 @@ export class NodeProcess {
 
   /** The state that the node can reach other than through its variables. */
   roots(): readonly unknown[] {
-    return [this.#envChanges, this.events, ...this.#listeners.state, ...(this.#files?.state ?? []), ...(this.modules?.globals ?? [])];
+    return [
+      this.#envChanges,
+      this.events,
+      ...this.#listeners.state,
+      ...(this.#files?.state ?? []),
+      ...(this.modules?.globals ?? []),
+    ];
   }
 
   /** Returns the node's `process.env`. Copying the real one for each instance would be slow. */
