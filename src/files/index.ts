@@ -1,5 +1,6 @@
-/** Durable writes, folder locks and operating system errors, for the checker's `--disk` and for the nodes of a cluster. */
+/** Durable writes, folder locks, the cache folder and operating system errors. */
 
+export { CodeCache, cacheFolders } from "./code-cache.ts";
 export { replaceFile, syncFolder, syncFolderAndParents, withFile, writeNewFile, writeWhole } from "./durable-files.ts";
 export { holderText, type LockHolder, lockSearchFolder, tryLock } from "./folder-lock.ts";
 export { makeFolder } from "./make-folder.ts";

@@ -128,7 +128,14 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "conformance/compare",
     "node:",
   ],
-  "explore/databases": ["base/source", "instrumentation/interception", "lossless-json", "pg-protocol", "node:"],
+  "explore/databases": [
+    "base/source",
+    "files",
+    "instrumentation/interception",
+    "lossless-json",
+    "pg-protocol",
+    "node:",
+  ],
   "explore/runtime": [
     "base",
     "instrumentation/javascript",
@@ -179,9 +186,9 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   ],
   queue: ["base/source", "bullmq", "ioredis", "node:"],
   host: [...layersBefore("host"), "host/startup", "host/typescript", "jiti", "node:"],
-  "host/startup": ["node:"],
+  "host/startup": ["files", "node:"],
   "host/code-inputs": ["instrumentation", "conformance", "queue", "host", "zod", "node:"],
-  "host/typescript": ["base/source", "instrumentation/javascript", "host/startup", "@babel", "jiti", "node:"],
+  "host/typescript": ["base/source", "files", "instrumentation/javascript", "@babel", "jiti", "node:"],
   api: [...layersBefore("api"), "node:"],
   "apps/lsp/language": ["base/source", "language", "checker/driver"],
   "apps/lsp": [

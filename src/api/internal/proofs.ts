@@ -1,9 +1,9 @@
 /** What the command and the function `prove` share: opening the solver, the search for lemmas, and saving the queries. */
 import { join } from "node:path";
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
+import { cacheFolders } from "../../files/code-cache.ts";
 import { openSolver, type Solver } from "../../host/solver/solver.ts";
 import { MissingSolverError } from "../../host/solver/solver-process.ts";
-import { cacheFolders } from "../../host/startup/code-cache.ts";
 import type { LemmaSearch, ProofJob, ProverEnvironment } from "../../prover/index.ts";
 
 /** Loads the search only if an induction fails. */

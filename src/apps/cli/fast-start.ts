@@ -2,8 +2,9 @@
  * Starts a plain check of models from `dist/plain-check.js`, a single script that has only the code for that and whose bytecode is
  * cached. This module must import nothing of the checker.
  */
+
+import { cacheFolders } from "../../files/code-cache.ts";
 import { type CachedScript, loadCachedScript } from "../../host/startup/cached-script.ts";
-import { cacheFolders } from "../../host/startup/code-cache.ts";
 import { tuneForShortRun, withShortRunFlags } from "../../host/startup/v8-flags.ts";
 import type * as PlainCheck from "./plain-check.ts";
 

@@ -3,7 +3,7 @@
  * a `CodeCache`, which is used only if it is intact and no other user can have written it.
  */
 import { createHash } from "node:crypto";
-import { CodeCache } from "../startup/code-cache.ts";
+import { CodeCache } from "../../files/code-cache.ts";
 
 const name = "solver answers 1";
 /** The entries that were used longest ago are dropped beyond this many characters. */

@@ -1,5 +1,5 @@
 /** Loads a bundle as a script with a code cache, which Node 20 does not offer for modules. */
-import { CodeCache } from "./code-cache.ts";
+import { CodeCache } from "../../files/code-cache.ts";
 
 export interface CachedScript<Exports> {
   readonly exports: Exports;

@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync, realpathSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { CodeCache, cacheFolders } from "../startup/code-cache.ts";
+import { CodeCache, cacheFolders } from "../../files/code-cache.ts";
 
 interface Entry<Result> {
   readonly key: string;

@@ -3,8 +3,8 @@ import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { CodeCache, cacheFolders } from "../../../../src/files/code-cache.ts";
 import { loadCachedScript } from "../../../../src/host/startup/cached-script.ts";
-import { CodeCache, cacheFolders } from "../../../../src/host/startup/code-cache.ts";
 
 let root: string;
 let folder: string;
