@@ -6,6 +6,8 @@ import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { existsSync, statfsSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import type { Readable, Writable } from "node:stream";
+import { buffer } from "node:stream/consumers";
 import { type MachineOptions, ServerError } from "./server.ts";
 
 export interface ServerCommand {
@@ -24,6 +26,7 @@ const supervisor = ({ prepare, run, stopSignal }: ServerCommand): string => `
   umask 077
   mkdir "$FOLDER" && cd "$FOLDER" || exit
   if { ${prepare}; } </dev/null >prepare.log 2>&1; then
+    exec 3<&- 4>&-
     PASSWORD= ${run} </dev/null >&2 &
     server=$!
     exec 2>/dev/null
@@ -48,6 +51,13 @@ function parentFolder({ TMPDIR }: MachineOptions["env"], isForOtherUser: boolean
   return isUsable && (!isForOtherUser || isPublic(folder, 0o003)) ? folder : "/tmp";
 }
 
+/** The variables that a server's programs get. */
+export const environmentOf = ({ PATH, LD_LIBRARY_PATH }: MachineOptions["env"]): NodeJS.ProcessEnv => ({
+  PATH: `${PATH}:/usr/bin:/bin`,
+  LD_LIBRARY_PATH,
+  LC_ALL: "C",
+});
+
 const running = new Set<PrivateServer>();
 
 export const stopServers = (): Promise<unknown> => Promise.all(Array.from(running, (server) => server.stop()));
@@ -62,8 +72,7 @@ export class PrivateServer {
   readonly #paused = new Set<number>();
 
   constructor(command: ServerCommand, { env }: MachineOptions) {
-    const PATH = `${env.PATH}:/usr/bin:/bin`;
-    const idOf = (flag: string) => Number(execFileSync("id", [flag, "nobody"], { env: { PATH } })) | 0;
+    const idOf = (flag: string) => Number(execFileSync("id", [flag, "nobody"], { env: environmentOf(env) })) | 0;
     const user = command.refusesRoot && process.getuid?.() === 0 ? { uid: idOf("-u"), gid: idOf("-g") } : undefined;
     if (user && !isPublic(command.program, 0o001))
       throw new ServerError(
@@ -74,26 +83,33 @@ export class PrivateServer {
     const shell = spawn("/bin/sh", ["-c", supervisor(command)], {
       ...user,
       cwd: "/",
-      env: { PATH, LD_LIBRARY_PATH: env.LD_LIBRARY_PATH, LC_ALL: "C", ...variables },
-      stdio: ["pipe", "ignore", "pipe"],
+      env: { ...environmentOf(env), ...variables },
+      stdio: ["pipe", "ignore", "pipe", "pipe", "pipe"],
       detached: true,
     });
     this.#shell = shell;
     this.#ended = new Promise((ended) => shell.on("exit", ended).on("error", ended));
     // If the shell has ended, its output says why.
-    shell.stdin.on("error", () => {});
+    shell.stdin!.on("error", () => {});
     running.add(this);
     this.ready = new Promise((ready, reject) => {
       let log = "";
       const fail = (reason: string) =>
         this.stop().then(() => reject(new ServerError(`${command.product} does not start: ${reason}`)));
       shell.on("error", ({ message }) => fail(message));
-      shell.stderr.on("end", () => fail(log.trim().split("\n").slice(-3).join(" ") || "it has exited"));
-      shell.stderr.on("data", (text) => {
+      shell.stderr!.on("end", () => fail(log.trim().split("\n").slice(-3).join(" ") || "it has exited"));
+      shell.stderr!.on("data", (text) => {
         log = log.slice(-2000) + text;
         if (/ready to accept/i.test(log)) ready();
       });
     });
+  }
+
+  /** Gives `prepare` its input on descriptor 3, and returns what it writes to descriptor 4. */
+  exchange(input: Buffer | undefined): Promise<Buffer> {
+    const [, , , source, sink] = this.#shell.stdio;
+    (source as Writable).on("error", () => {}).end(input);
+    return buffer(sink as Readable).catch(() => Buffer.alloc(0));
   }
 
   get isRunning(): boolean {

@@ -1,9 +1,10 @@
 /** A private PostgreSQL server. Each store has its own databases on it. */
 import { realpathSync } from "node:fs";
-import { PrivateServer } from "../core/private-server.ts";
+import type { PrivateServer } from "../core/private-server.ts";
 import { findProgram } from "../core/programs.ts";
 import { type MachineOptions, ServerError } from "../core/server.ts";
 import { Backend, quoted } from "./backend.ts";
+import { startOnNewFolder } from "./data-folder.ts";
 import { dynamicSqlFunctions } from "./dynamic-sql.ts";
 import { instrumentation } from "./instrumentation.ts";
 import { pauseFunctions } from "./pauses.ts";
@@ -44,8 +45,6 @@ const settings = {
   ...Object.fromEntries(timeoutNames.map((name) => [`lockstep.${name}`, 0])),
 };
 
-const prepare = `echo "$PASSWORD" >password && "$(dirname "$PROGRAM")/initdb" -D data -U postgres -A password \
-  --pwfile=password -E UTF8 --no-locale --no-sync --wal-segsize=2 >/dev/null`;
 const run = `"$PROGRAM" -D data ${Object.entries(settings)
   .map(([name, value]) => `-c ${name}=${value}`)
   .join(" ")}`;
@@ -68,11 +67,7 @@ export class Cluster {
     const known = clusters.get(program);
     // The query fails if that server has been stopped.
     if (known && (await known.#isUnchanged().catch(() => false))) return known;
-    const server = new PrivateServer(
-      { product, program, prepare, run, stopSignal: "QUIT", refusesRoot: true },
-      options,
-    );
-    await server.ready;
+    const server = await startOnNewFolder({ product, program, run, stopSignal: "QUIT", refusesRoot: true }, options);
     const template = await Backend.open(server, "template1");
     const version = Number.parseInt(String(await template.query("show server_version")), 10);
     if (version < minVersion) {
