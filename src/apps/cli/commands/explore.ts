@@ -165,6 +165,7 @@ class ExploreRun {
       this.#again(system, outcome.verdict === "violated" ? outcome.counterexample : {}, undefined, operations);
     const subject = { name, file: this.#path, showPath, againOf };
     const overrides = this.#overrides(system.options);
+    host.tuneForConformance?.();
     const run = (runCase: CaseRunner) =>
       runExploration(withOverrides(system.options, overrides), {
         runCase: this.#printing(subject, runCase),

@@ -24,6 +24,7 @@ export async function openCases(shared: unknown, file: string, host: Host): Prom
   const loaded = await loadSystems(file, exportName, host, async () => undefined);
   if ("diagnostic" in loaded) throw new Error(loaded.diagnostic.message);
   const [{ options, scenario, realTime }] = loaded.systems as [AsyncSystem];
+  host.tuneForConformance?.();
   return async (job, environment) => {
     const { operations, maxTime } = jobSchema.parse(job);
     if (!operations) return { graph: encodeGraph({}) };
