@@ -1,7 +1,7 @@
 // `npm run bench`: measures the tables of docs/reference/performance.md, one process at a time, and prints them.
 //
 // A table has `columns` and `rows`. A row is a function of the build to measure and of a temporary folder. It returns
-// its `cells`, and the `cpu` seconds by which two builds are compared.
+// its `cells`, and the `cpu` seconds by which two builds are compared. A table with `names` lets `--rows` select rows.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir, totalmem, type } from "node:os";
@@ -17,11 +17,12 @@ import * as models from "./tables/models.js";
 
 const tables = { ...models, ...checkers, ...code, ...logs };
 const page = join(root, "docs/reference/performance.md");
-const usage = `usage: npm run bench -- [--write] [--against FOLDER] [TABLE …]
+const usage = `usage: npm run bench -- [--write] [--against FOLDER] [--rows PATTERN] [TABLE …]
 
   TABLE             one of ${Object.keys(tables).join(", ")}; the default is all
   --write           replace the tables in docs/reference/performance.md; needs an idle machine
-  --against FOLDER  measure each row also with the built checkout in FOLDER, and print the ratio`;
+  --against FOLDER  measure each row also with the built checkout in FOLDER, and print the ratio
+  --rows PATTERN    measure only the rows of the table explore whose names match this regular expression`;
 
 function stop(message) {
   console.error(message);
@@ -63,6 +64,14 @@ function measureTable({ columns, rows }, folder, other) {
   return lines;
 }
 
+function withRows(name, pattern) {
+  const { columns, rows, names = [] } = tables[name];
+  if (pattern === undefined) return { columns, rows };
+  const matching = rows.filter((_, at) => names[at]?.match(pattern));
+  if (matching.length === 0) stop(`--rows matches no row of the table ${name}.\n${names.join("\n")}`.trim());
+  return { columns, rows: matching };
+}
+
 const machine = {
   columns: ["processor", "cores", "memory", "system", "Node"],
   rows: [
@@ -74,7 +83,12 @@ const machine = {
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { write: { type: "boolean" }, against: { type: "string" }, help: { type: "boolean" } },
+  options: {
+    write: { type: "boolean" },
+    against: { type: "string" },
+    rows: { type: "string" },
+    help: { type: "boolean" },
+  },
 });
 const names = positionals.length > 0 ? positionals : Object.keys(tables);
 if (values.help) {
@@ -82,6 +96,8 @@ if (values.help) {
   process.exit();
 }
 if (names.some((name) => !(name in tables))) stop(usage);
+if (values.write && values.rows !== undefined) stop("--write replaces whole tables, so omit --rows.");
+const selected = names.map((name) => [name, withRows(name, values.rows)]);
 if (values.write && names.some((name) => name in checkers) && missingCheckers().length > 0)
   stop(missingCheckers().join("\n"));
 if (values.write && (await busyCores()) > 0.2) stop("The machine is not idle. Stop other programs, or omit --write.");
@@ -93,9 +109,9 @@ const folder = mkdtempSync(join(tmpdir(), "lockstep-bench-"));
 try {
   const hardware = measureTable(machine, folder);
   if (values.write) write("machine", hardware);
-  for (const name of names) {
+  for (const [name, table] of selected) {
     console.log(`\n${name}`);
-    const lines = measureTable(tables[name], folder, values.against);
+    const lines = measureTable(table, folder, values.against);
     if (values.write) write(name, lines);
   }
 } finally {

@@ -5,6 +5,7 @@ import { count, lockstep, measure, rounded, settings } from "../measure.js";
 
 export const explore = {
   columns: ["system", "result", "searched", "CPU seconds", "peak MiB"],
+  names: Object.keys(cases),
   rows: Object.keys(cases).map((name) => (build) => {
     const { stdout, stderr, status } = measure(process.execPath, ["bench/explore-case.js", build, name]);
     if (status !== 0) throw new Error(`${name}:\n${stdout}${stderr}`);
