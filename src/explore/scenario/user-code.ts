@@ -144,7 +144,9 @@ export class UserCode {
     for (const { reachable } of runtime.outerScopes) reachable.ignoreNewGlobals();
   }
 
-  optionsOf(name: string): Pick<NodeOptions, "main" | "show" | "env" | "createModules" | "loadCode" | "routes"> {
+  optionsOf(
+    name: string,
+  ): Pick<NodeOptions, "main" | "show" | "env" | "createModules" | "baseFile" | "loadCode" | "routes"> {
     const { nodes, shows, env } = this.#settings;
     const scenario = this.#scenario;
     const createModules = () => {
@@ -158,6 +160,7 @@ export class UserCode {
       show: shows.get(name),
       env,
       createModules,
+      baseFile: this.#source.file,
       loadCode,
       routes: routes.size > 0 ? routes : undefined,
     };

@@ -31,6 +31,8 @@ export interface ProcessOptions {
   readonly env?: Readonly<Record<string, string | undefined>> | undefined;
   /** Without it, the node has no `load`. */
   readonly createModules?: (() => NodeModules) | undefined;
+  /** The file that gives the options, to which the paths in `standIns` are relative. */
+  readonly baseFile?: string | undefined;
 }
 
 /** Before version 24, Node visits every enabled storage for each new promise. */
@@ -65,6 +67,10 @@ export class NodeProcess {
 
   get canLoad(): boolean {
     return this.#options.createModules !== undefined;
+  }
+
+  get baseFile(): string {
+    return this.#options.baseFile ?? "explore.js";
   }
 
   requireEvents(): EventEmitter {

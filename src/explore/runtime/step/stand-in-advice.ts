@@ -1,11 +1,21 @@
 /** The end of a refusal: which package is responsible, and the line that replaces it. */
 
-import { callingPackages, currentFrames } from "../errors/source-lines.ts";
+import path from "node:path";
+import { callerSite, callingPackages, currentFrames } from "../errors/source-lines.ts";
 import { type Activity, outsideActivity } from "./activity.ts";
+
+/** The user's file that makes the call, as a key of `standIns`. Undefined if it is the one that gives the options. */
+function callingModuleOf(frames: readonly NodeJS.CallSite[], baseFile: string): string | undefined {
+  const { file = baseFile } = callerSite(frames);
+  if (path.resolve(file) === path.resolve(baseFile)) return undefined;
+  const relative = path.relative(path.dirname(baseFile), file).replaceAll("\\", "/");
+  return relative.startsWith("../") ? relative : `./${relative}`;
+}
 
 /**
  * Of the calling packages, the line names the innermost one that the user's own code imports, since the user knows its
- * interface. If the caller is the user's own code, it names `builtin`, such as `node:child_process`.
+ * interface. If the caller is the user's own code, it names `builtin`, such as `node:child_process`, or else
+ * the calling file.
  */
 export function standInAdvice(
   { node }: Activity,
@@ -20,10 +30,13 @@ export function standInAdvice(
   if (!node || node.targets.length === 0)
     return `${origin}Stores and conditions must keep their state in memory: write an object with the methods that the code calls.`;
   if (!node.process.canLoad) return `${origin}Put it behind a store, and pass the store's handle to the code.`;
-  const name = imported ?? builtin;
-  const entry = name === undefined ? '"./module.js": "./its-stand-in.js"' : `${JSON.stringify(name)}: "noop"`;
+  const named = imported ?? builtin;
+  const name = named ?? outsideActivity(() => callingModuleOf(frames, node.process.baseFile));
+  if (name === undefined)
+    return "Put it behind a store, or move it to a module, which the option `standIns` can replace (docs/code/applications.md).";
+  const entry = `${JSON.stringify(name)}: ${named ? '"noop"' : '"./its-stand-in.js"'}`;
   return (
-    `${origin}To replace ${name ?? "the module that does this"}, ` +
+    `${origin}To replace ${name}, ` +
     `${modules ? "" : "get the code with the node's `load`, and "}add to the options:\n\n  standIns: { ${entry} },\n\n` +
     "If the code needs its results, give a function that returns its exports (docs/code/applications.md)."
   );
