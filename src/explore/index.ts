@@ -4,6 +4,7 @@ export type { ExploredModel } from "./model/results.ts";
 export { sequencesProblem } from "./model/rules.ts";
 export type { ModuleTools, ScenarioSource } from "./modules/index.ts";
 export type * from "./outcome/outcome.ts";
+export { headlineOf } from "./outcome/violations.ts";
 export { type Settings, settingsOf } from "./scenario/options.ts";
 export { exploreAsyncCode } from "./search/exploration.ts";
 export { isMoreThanTime, withoutTimes } from "./stores/index.ts";

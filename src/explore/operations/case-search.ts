@@ -4,6 +4,7 @@
  */
 
 import type { ExploreOutcome, SavedFailure, Violation } from "../outcome/outcome.ts";
+import { headlineOf } from "../outcome/violations.ts";
 import type { RunEnd } from "../scenario/staging.ts";
 import type { Explored } from "../search/exploration.ts";
 import { compare } from "./comparison.ts";
@@ -126,7 +127,7 @@ export class CaseSearch {
         : outcome.verdict === "error"
           ? outcome.message
           : outcome.reason;
-    const warning = `in ${subject.name}, the search for a difference in data has ended early: ${reason.split("\n")[0]}`;
+    const warning = `in ${subject.name}, the search for a difference in data has ended early: ${headlineOf(reason)}`;
     return { ...first, outcome: { ...first.outcome, warnings: [...first.outcome.warnings, warning] } };
   }
 

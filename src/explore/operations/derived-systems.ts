@@ -50,6 +50,10 @@ export class DerivedSystems {
     return this.#operationNodes.twins;
   }
 
+  get isPrepareUnfinished(): boolean {
+    return this.#operationNodes.preparation === "begun";
+  }
+
   /** An operation that is turned away only tries again, so in a retry, refusals matter only between several services. */
   get hasOneService(): boolean {
     return this.#input.settings.nodes.size < 2;

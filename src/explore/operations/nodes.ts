@@ -1,5 +1,6 @@
 /** The nodes that run the operations, the preparation and the final read. Every derived system has all of them. */
 import { heldValues } from "../runtime/index.ts";
+import { FailedResponse } from "./failed-prepare.ts";
 import { finalReadNode, type GivenOperations, type NodeFunction, prepareNode } from "./options.ts";
 import type { OperationResult } from "./outcome.ts";
 import { failureOf, impliedStatusOf, isResponse, resultOf, settle } from "./results.ts";
@@ -35,6 +36,8 @@ const nodeOf =
 
 export class OperationNodes {
   roles: Roles = { followers: [], attempts: 1, shifted: [] };
+  /** How far `prepare` has got in any run. */
+  preparation: "begun" | "returned" | undefined;
   /** For each operation, the name of the node that runs it beside itself. */
   readonly twins = new Map<string, string>();
   readonly #given: GivenOperations;
@@ -65,12 +68,14 @@ export class OperationNodes {
   }
 
   readonly #prepare: Performer = opaque(async (run, world, name) => {
-    let value = await run(world as never, name);
-    if (isResponse(value)) {
-      const result = await resultOf(value, true);
-      if (failureOf(result)) throw new Error(`\`prepare\` ${failureOf(result)}`);
-      value = result.body;
-    }
+    this.preparation ??= "begun";
+    const returned = await run(world as never, name);
+    const result = await resultOf(returned, isResponse(returned));
+    // Unlike the response of a client, an id or a row may have a number that only looks like a status.
+    const failure = failureOf("headers" in Object(returned) ? result : { ...result, status: undefined });
+    if (failure) throw new FailedResponse(failure);
+    this.preparation = "returned";
+    const value = isResponse(returned) ? result.body : returned;
     return { result: () => value };
   });
 

@@ -5,12 +5,13 @@ import { withRuntime } from "../runtime/index.ts";
 import type { ExplorationInput } from "../search/exploration.ts";
 import { CaseSearch } from "./case-search.ts";
 import { DerivedSystems } from "./derived-systems.ts";
+import { failedPrepare } from "./failed-prepare.ts";
 import type { Schemas } from "./generated-values.ts";
-import { caseFor, casesOf, type GivenOperations, isSameOperations, operationsProblem } from "./options.ts";
+import { caseFor, casesOf, type GivenOperations, isSameOperations, operationsProblem, prepareNode } from "./options.ts";
 import type { CaseSubject, OperationCase, SystemOutcome } from "./outcome.ts";
 import { OutcomeReader } from "./run-outcome.ts";
 import { readSavedCase } from "./saved-case.ts";
-import { withoutPreparation } from "./shown-steps.ts";
+import { shownSteps } from "./shown-steps.ts";
 import { summaryOf } from "./summary.ts";
 
 export interface FinishedCase {
@@ -73,7 +74,9 @@ export class OperationSuite {
       saved: saved && { ...saved, serialOrder: this.#saved?.serialOrder },
     }).run();
     const seconds = (performance.now() - began) / 1000;
-    return { found: { ...found, outcome: this.#reported(found), seconds }, thrown };
+    const run = { isUnfinished: systems.isPrepareUnfinished, hasDepthLimit: settings.maxDepth !== undefined };
+    const outcome = (this.#given.prepare && failedPrepare(found.outcome, thrown, run)) ?? this.#reported(found);
+    return { found: { ...found, outcome, seconds }, thrown };
   }
 
   /** `cases` are the results for the first of `subjects`. */
@@ -81,8 +84,10 @@ export class OperationSuite {
     return summaryOf(this.#given, this.subjects, cases, seconds);
   }
 
-  /** Shortens the trace of a failure, and adds its case to the saved form. */
+  /** Marks the start-up in the trace of a failure, and adds its case to the saved form. */
   #reported({ outcome, operations, serialOrder }: Omit<OperationCase, "seconds">): ExploreOutcome {
+    const nodes = operations.flatMap((name) => [name, this.#systems.twins.get(name)!]);
+    if (outcome.verdict === "error") return { ...outcome, steps: shownSteps(outcome.steps, nodes) };
     if (outcome.verdict !== "violated") return outcome;
     const { delays = "all", seeds } = this.#input.settings;
     const where: SavedCase = {
@@ -90,11 +95,15 @@ export class OperationSuite {
       ...(serialOrder && { serialOrder }),
       delays: seeds === undefined ? delays : 1,
     };
-    const nodes = operations.flatMap((name) => [name, this.#systems.twins.get(name)!]);
-    const counterexample = this.#given.prepare
-      ? withoutPreparation(outcome.counterexample, nodes)
-      : outcome.counterexample;
-    return { ...outcome, counterexample: { ...counterexample, replay: { ...counterexample.replay, case: where } } };
+    const { steps, finalState, replay } = outcome.counterexample;
+    const { [prepareNode]: _prepared, ...others } = finalState;
+    const counterexample = {
+      ...outcome.counterexample,
+      steps: shownSteps(steps, nodes),
+      finalState: this.#given.prepare ? others : finalState,
+      replay: { ...replay, case: where },
+    };
+    return { ...outcome, counterexample };
   }
 
   async #readSchemas(): Promise<Schemas> {

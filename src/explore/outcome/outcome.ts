@@ -138,6 +138,8 @@ export interface TraceStep {
   readonly event: TraceEvent;
   readonly effects: readonly TraceEffect[];
   readonly changes: readonly TraceChange[];
+  /** With `operations`: set if the services are starting or `prepare` is running, and an operation follows. */
+  readonly isStartUp?: boolean;
 }
 
 export type ViolationKind =
@@ -329,7 +331,7 @@ export type ExploreOutcome = OutcomeBase &
         /** One round of the steps that the longest run keeps repeating. `first` is the number of its first step, from 1. */
         readonly repeating?: { readonly first: number; readonly steps: readonly TraceStep[] };
       }
-    /** The code cannot be explored: it does real I/O, is not deterministic, or has a store that cannot be copied. */
+    /** The code cannot be explored, as when it does real I/O or is not deterministic, or when `prepare` fails. */
     | {
         readonly verdict: "error";
         readonly message: string;

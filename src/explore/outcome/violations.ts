@@ -17,6 +17,12 @@ export function messageOf(error: unknown): string {
   return name === undefined || name === "Error" || isAssertion(error) ? message : `${name}: ${message}`;
 }
 
+/** The first line of a message. If that ends with a colon, it includes the line that it announces. */
+export function headlineOf(message: string): string {
+  const [first = "", next] = message.split(/\n\s*/);
+  return first.endsWith(":") && next ? `${first} ${next.replace(/,$/, "")}` : first;
+}
+
 /** Recognizes the errors of `node:assert`, Chai, vitest and Jest. */
 function isAssertion(error: unknown): boolean {
   const { name, matcherResult } = Object(error);

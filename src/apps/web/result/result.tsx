@@ -41,7 +41,7 @@ function Body({ reader, states, levels, onTakeOver }: Props) {
   return (
     <>
       <Steps reader={reader} run={run} />
-      <div class={run.layout === "statements" ? "dock low" : "dock"}>
+      <div class={run.layout === "statements" ? "dock fitted low" : run.layout === "calls" ? "dock fitted" : "dock"}>
         <StatePanel run={run} step={reader.step} onTakeOver={onTakeOver} />
         <Why reader={reader} run={run} />
       </div>

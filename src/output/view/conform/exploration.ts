@@ -75,6 +75,10 @@ function runOf(trace: ExploredTrace, exploration: Exploration): RunData {
     };
   });
   const place = trace.source && rangeOf(trace.source);
+  const { startUp } = trace;
+  const first = startUp ? { ...startStep, action: startUp.what, changes: startUp.changes } : startStep;
+  // The reason comes first, because the panel has room for only a few lines.
+  const { end, ...remarks } = traceRemarks(trace, exploration);
   const run: RunData = {
     ...emptyRun,
     layout: "calls",
@@ -86,9 +90,9 @@ function runOf(trace: ExploredTrace, exploration: Exploration): RunData {
       { kind: "nodes", members: outcome.nodes },
       { kind: "stores", members: outcome.stores },
     ].filter(({ members }) => members.length > 0),
-    steps: [{ ...startStep, state: states[0]! }, ...steps],
+    steps: [{ ...first, state: states[0]! }, ...steps],
     messages,
-    remarks: labelledLines(traceRemarks(trace, exploration)).map((remark) =>
+    remarks: labelledLines({ ...remarks, end }).map((remark) =>
       remark.label === "at" ? { ...remark, place } : remark,
     ),
   };

@@ -19,6 +19,8 @@ interface DivergenceOptions {
   readonly again?: string | undefined;
   /** Where the trace came from, such as `seed 7`. Defaults to `shortest`. */
   readonly origin?: string;
+  /** A row above the steps, which does not count as one. */
+  readonly firstRow?: Row | undefined;
   /** The trace is a run that was abandoned at a limit, not a violation. */
   readonly isUndecided?: boolean;
   /** The heading of the column that shows the rows' `actions`. Defaults to `model`. */
@@ -38,7 +40,7 @@ export const repairSuggestions = ({ repairs }: PrintedTrace): Readonly<Record<st
 
 export function formatDivergence(
   explanation: PrintedTrace,
-  { again, origin, isUndecided, actionsHeading = "model", eventWidth, avoidsBreaks }: DivergenceOptions,
+  { again, origin, firstRow, isUndecided, actionsHeading = "model", eventWidth, avoidsBreaks }: DivergenceOptions,
   paint: Paint,
   width: number,
 ): readonly string[] {
@@ -50,7 +52,12 @@ export function formatDivergence(
     ),
     ...(rows.length === 0
       ? [`  ${paint.faint("in the initial state")}`]
-      : stepTable(rows, { actionsHeading, eventWidth, avoidsBreaks, isLastBad: !calm }, paint, width)),
+      : stepTable(
+          firstRow ? [firstRow, ...rows] : rows,
+          { actionsHeading, eventWidth, avoidsBreaks, isLastBad: !calm },
+          paint,
+          width,
+        )),
     ...(calm
       ? [
           ...note("then", calm.start),

@@ -1,5 +1,11 @@
 /** The list of checks for an exploration of async code, from which its verdict and exit code are derived. */
-import type { CoveredBound, ExploreOutcome, SourceLine, ViolationKind } from "../../../../explore/index.ts";
+import {
+  type CoveredBound,
+  type ExploreOutcome,
+  headlineOf,
+  type SourceLine,
+  type ViolationKind,
+} from "../../../../explore/index.ts";
 import {
   type OperationCase,
   type OperationsOutcome,
@@ -83,7 +89,11 @@ function caseCheck(
       reason: raceSummary(race),
     };
   if (check.verdict === "holds") return isAccepted ? { ...check, name: `${name} (accepted, so not compared)` } : check;
-  return serialOrder ? { ...check, reason: `in the serial run of ${orderText(serialOrder)}: ${check.reason}` } : check;
+  // The order of the operations does not matter if none of them has run.
+  const isInStartUp = outcome.verdict === "error" && outcome.message.startsWith("`prepare` ");
+  return serialOrder && !isInStartUp
+    ? { ...check, reason: `in the serial run of ${orderText(serialOrder)}: ${check.reason}` }
+    : check;
 }
 
 function operationChecks(
@@ -105,7 +115,7 @@ function operationChecks(
 function searchChecks({ name: suite, file, outcome, showPath }: ExploredSystem): readonly Checked[] {
   const placeOf = (source?: SourceLine) => source && { place: { ...source, file: showPath(source.file) } };
   if (outcome.verdict === "error") {
-    const [reason = ""] = messageLines(outcome.message);
+    const reason = headlineOf(messageLines(outcome.message).join("\n"));
     const rule = "unexplorable-code";
     return [
       {

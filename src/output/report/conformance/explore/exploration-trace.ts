@@ -7,18 +7,22 @@ import type {
   TraceCall,
   TraceChange,
   TraceEffect,
+  TraceStep,
   Violation,
 } from "../../../../explore/index.ts";
 import { count, plural } from "../../text/numbers.ts";
-import { crop } from "../../text/width.ts";
 import type { PrintedTrace } from "../code/divergence.ts";
 import { requestParts, responseParts } from "./http-text.ts";
-import { type ShownEvent, type ShownStep, withIdleStretches } from "./idle-stretches.ts";
+import { type ShownEvent, type ShownStep, withIdleStretches, writtenBy } from "./idle-stretches.ts";
+import { splitStartUp } from "./start-up.ts";
 import { connectionText, statementRow } from "./statement-text.ts";
+import { finalText, storeLines, valueText } from "./value-text.ts";
 
 export interface ExploredTrace extends PrintedTrace {
   /** The data behind `rows`. */
   readonly steps: readonly ShownStep[];
+  /** The row that stands for the steps before the first operation. It precedes `rows`, and has the number 0. */
+  readonly startUp?: PrintedTrace["rows"][number] | undefined;
   /** How the trace was found, such as `shortest` or `seed 7`. */
   readonly origin: string;
   /** The line that threw, or that could not be run. */
@@ -34,12 +38,9 @@ export interface ExploredTrace extends PrintedTrace {
 /** Converts an absolute path to the form that reports show. */
 export type ShowPath = (file: string) => string;
 
-const maxValueWidth = 72;
-const maxFinalValueWidth = 400;
 /** A node's value is often a service, whose fields are the internals of libraries. */
 const maxFinalResultWidth = 120;
 const maxResultWidth = 40;
-const maxNesting = 4;
 const maxReasonLines = 24;
 
 /** Returns the trace of a violation or an error, or the steps that an endless run repeats. */
@@ -49,7 +50,7 @@ export function exploredTrace(outcome: ExploreOutcome, showPath: ShowPath): Expl
     const { steps, message, source } = outcome;
     const title = "the code cannot be explored";
     return {
-      ...traceOf(withIdleStretches(steps), message, source, style),
+      ...foldedTraceOf(steps, message, source, style),
       title,
       origin: "up to the problem",
       end: [],
@@ -64,12 +65,11 @@ export function exploredTrace(outcome: ExploreOutcome, showPath: ShowPath): Expl
   if (outcome.verdict !== "violated") return undefined;
   const { violation, steps, finalState } = outcome.counterexample;
   return {
-    ...traceOf(withIdleStretches(steps), violation.message, violation.source, style),
+    ...foldedTraceOf(steps, violation.message, violation.source, style),
     title: violation.title ?? violationTitle(violation),
     origin: originOf(outcome),
-    end: Object.entries(finalState).map(
-      ([name, value]) =>
-        `${name} = ${valueText(value, outcome.nodes.includes(name) ? maxFinalResultWidth : maxFinalValueWidth)}`,
+    end: Object.entries(finalState).flatMap(([name, value]) =>
+      outcome.nodes.includes(name) ? `${name} = ${finalText(value, maxFinalResultWidth)}` : storeLines(name, value),
     ),
   };
 }
@@ -90,13 +90,21 @@ export function briefTrace(outcome: ExploreOutcome, showPath: ShowPath): Explore
   const trace = exploredTrace(outcome, showPath);
   if (!trace || outcome.verdict !== "error" || trace.rows.length <= 2 * stepsBeforeProblem) return trace;
   const [steps, rows] = [trace.steps.slice(-stepsBeforeProblem), trace.rows.slice(-stepsBeforeProblem)];
-  return { ...trace, steps, rows, origin: "the last before the problem" };
+  return { ...trace, steps, rows, startUp: undefined, origin: "the last before the problem" };
 }
 
 interface Style {
   readonly showPath: ShowPath;
   /** False if there is only one node, which makes every call. */
   readonly namesCallers: boolean;
+}
+
+function foldedTraceOf(all: readonly TraceStep[], message: string, source: SourceLine | undefined, style: Style) {
+  const { folded, steps } = splitStartUp(all);
+  const what = `start-up, ${plural(folded.length, "step")}`;
+  const row = { number: 0, who: "…", what, actions: [], changes: writesText(writtenBy(folded)), sent: [] };
+  const trace = traceOf(withIdleStretches(steps, folded.at(-1)?.time), message, source, style);
+  return { ...trace, startUp: folded.length > 0 ? row : undefined };
 }
 
 function traceOf(steps: readonly ShownStep[], message: string, source: SourceLine | undefined, style: Style) {
@@ -115,7 +123,11 @@ function traceOf(steps: readonly ShownStep[], message: string, source: SourceLin
       who: statement?.who ?? actor,
       what: statement?.what ?? eventText(event, step.time, namesCallers),
       actions: [...new Set(lines.map(({ file, line }) => `${nameOf(file)}:${line}`))],
-      changes: [...(statement?.results ?? []), ...changes.map(changeText), ...hiddenChanges(event)],
+      changes: [
+        ...(statement?.results ?? []),
+        ...changes.map(changeText),
+        ...(event.kind === "idle" ? writesText(event.changed) : []),
+      ],
       sent: effects.flatMap((effect) => effectText(effect, event) ?? []),
     };
   });
@@ -132,10 +144,10 @@ function traceOf(steps: readonly ShownStep[], message: string, source: SourceLin
 
 const maxHiddenChanges = 3;
 
-function hiddenChanges(event: ShownEvent): readonly string[] {
-  if (event.kind !== "idle" || event.changed.length === 0) return [];
-  const more = event.changed.length > maxHiddenChanges ? ", …" : "";
-  return [`writes to ${event.changed.slice(0, maxHiddenChanges).join(", ")}${more}`];
+function writesText(changed: readonly string[]): readonly string[] {
+  if (changed.length === 0) return [];
+  const more = changed.length > maxHiddenChanges ? ", …" : "";
+  return [`writes to ${changed.slice(0, maxHiddenChanges).join(", ")}${more}`];
 }
 
 /** Leaves out the timers that one step both sets and clears, as HTTP clients and frameworks often do. */
@@ -208,23 +220,6 @@ function shortNames(sources: readonly SourceLine[], showPath: ShowPath): ShowPat
   const files = [...new Set(sources.map(({ file }) => file))];
   return (file) =>
     files.some((other) => other !== file && short(other) === short(file)) ? showPath(file) : short(file);
-}
-
-/** Shortens random tokens such as UUIDs, and omits the deepest parts of a long value. `--json` has the full values. */
-function valueText(value: string, width = maxValueWidth): string {
-  let text = value.replace(/\b(?=[\da-f-]*[a-f])([\da-f]{6})[\da-f-]{18,}\b/g, "$1…");
-  for (let depth = maxNesting; depth >= 1 && text.length > width; depth--) text = withoutPartsBelow(depth, text);
-  return crop(text, width);
-}
-
-/** Replaces the contents of the objects and arrays that are nested more than `maxDepth` deep with an ellipsis. */
-function withoutPartsBelow(maxDepth: number, text: string): string {
-  let depth = 0;
-  return text.replace(/"(?:[^"\\]|\\.)*"|\{\}|\[\]|[{}[\]]|[^"{}[\]]+/g, (token) => {
-    if (token === "{" || token === "[") return ++depth <= maxDepth ? token : depth === maxDepth + 1 ? `${token}…` : "";
-    if (token === "}" || token === "]") return depth-- <= maxDepth + 1 ? token : "";
-    return depth <= maxDepth ? token : "";
-  });
 }
 
 const httpText = (parts: readonly string[] | undefined): string | undefined =>

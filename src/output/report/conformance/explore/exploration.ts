@@ -212,6 +212,7 @@ export function verdictText(exploration: Exploration, paint: Paint, width: numbe
 function traceLines(trace: ExploredTrace, exploration: Exploration, paint: Paint, width: number): readonly string[] {
   const options = {
     origin: trace.origin,
+    firstRow: trace.startUp,
     isUndecided: exploration.outcome.verdict !== "violated",
     actionsHeading: "source",
     eventWidth: trace.servers.size > 0 ? Math.floor(width / 2.2) : undefined,

@@ -35,7 +35,8 @@ const minStretch = 2;
 /** How many steps before the user's code the write may be that has handed it its work. */
 const maxHandOver = 4;
 
-export function withIdleStretches(steps: readonly TraceStep[]): readonly ShownStep[] {
+/** `began` is the time before the first step. */
+export function withIdleStretches(steps: readonly TraceStep[], began = 0): readonly ShownStep[] {
   const advances = steps.filter(({ event }) => event.kind === "time").length;
   if (steps.length < minTrace.steps || advances < minTrace.advances) return steps;
   const isShown = withWholeCalls(steps, landmarksOf(steps));
@@ -44,7 +45,7 @@ export function withIdleStretches(steps: readonly TraceStep[]): readonly ShownSt
     const end = isShown.indexOf(true, start);
     const stretch = steps.slice(start, end);
     shown.push(
-      ...(stretch.length < minStretch ? stretch : [idleStep(stretch, steps[start - 1]?.time ?? 0)]),
+      ...(stretch.length < minStretch ? stretch : [idleStep(stretch, steps[start - 1]?.time ?? began)]),
       steps[end]!,
     );
     start = end + 1;
@@ -54,19 +55,24 @@ export function withIdleStretches(steps: readonly TraceStep[]): readonly ShownSt
 
 function idleStep(stretch: readonly TraceStep[], start: number): ShownStep {
   const { time } = stretch.at(-1)!;
-  const paths = stretch.flatMap((step) => changesOf(step).map(({ path }) => path.replace(/\[(?!").*|(?<=\]).+/, "")));
-  const event = { kind: "idle", ms: time - start, steps: stretch.length, changed: [...new Set(paths)] } as const;
+  const event = { kind: "idle", ms: time - start, steps: stretch.length, changed: writtenBy(stretch) } as const;
   return { time, event, effects: [], changes: [], folded: stretch };
 }
+
+/** The tables and keys that some steps write. */
+export const writtenBy = (steps: readonly TraceStep[]): readonly string[] => [
+  ...new Set(steps.flatMap((step) => changesOf(step).map(({ path }) => path.replace(/\[(?!").*|(?<=\]).+/, "")))),
+];
 
 const changesOf = ({ changes }: TraceStep): readonly TraceChange[] => changes.filter(isMoreThanTime);
 
 /** The rows and keys that a step changes, such as `jobs[id 7]`. */
 const entriesOf = (step: TraceStep): readonly string[] => changesOf(step).map(({ path }) => path.replace(/\].*/, "]"));
 
+export const timerKey = ({ ms, source }: { ms: number; source?: SourceLine }): string => JSON.stringify([ms, source]);
+
 /** For each step, whether only a package or the clock takes it. A trace shows where a timer is set only if it is the user's. */
 function packageStepsOf(steps: readonly TraceStep[]): readonly boolean[] {
-  const timerKey = ({ ms, source }: { ms: number; source?: SourceLine }) => JSON.stringify([ms, source]);
   const userTimers = new Set(
     steps.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === "setTimer" ? timerKey(effect) : []))),
   );
