@@ -24,6 +24,7 @@ export { namesOf, type Runtime, withRuntime } from "./runtime.ts";
 export { type Change, sharedPackageGlobals } from "./scope-changes.ts";
 export { testNodeInternals } from "./self-test.ts";
 export { partsOfConnection } from "./sockets/open-connections.ts";
+export type { StackLine } from "./sockets/stack-lines.ts";
 export type { StatementSite } from "./sockets/statement-lines.ts";
 export { type Attempt, attempt, clockReadCount, currentActivity, outsideActivity, restart } from "./step/activity.ts";
 export type { ConnectionAnswer, HandshakeFailure, Route } from "./step/connections.ts";

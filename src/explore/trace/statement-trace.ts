@@ -3,15 +3,16 @@
 import type { Pausable } from "../../base/row-search/index.ts";
 import { cached } from "../../base/support/index.ts";
 import type { StatementText } from "../databases/index.ts";
-import type { TraceCall, TraceStatement, TraceStep } from "../outcome/outcome.ts";
+import type { SourceLine, TraceCall, TraceStatement, TraceStep } from "../outcome/outcome.ts";
 import { type PendingCall, partsOfConnection, type StatementSite } from "../runtime/index.ts";
-import { bytesOf, isClose, type ServerTableStep, statementOf } from "../servers/index.ts";
+import { bytesOf, isClose, type ServerTable, type ServerTableStep, statementOf } from "../servers/index.ts";
 import { isUnexplorable } from "../stores/index.ts";
 import { columns } from "../system/rows.ts";
 import type { System } from "../system/system.ts";
 import { changesCatalogue, isCatalogueQuery, isConnectionSetup } from "./routine-statements.ts";
 import type { Run, RunStep } from "./run.ts";
 import { userStatementsAmong } from "./statement-owners.ts";
+import { statementSources } from "./statement-sources.ts";
 
 const maxChanges = 20;
 /** The start of PostgreSQL's `ReadyForQuery`. The next byte is `I` unless a transaction is open. */
@@ -43,8 +44,8 @@ export class StatementTrace {
   readonly steps: TraceStep[] = [];
   readonly #system: System;
   readonly #usersOwn: ReadonlySet<StatementSite>;
-  readonly #texts = new Map<number, StatementText>();
-  readonly #sent = new Map<string, string[]>();
+  readonly #texts = new Map<PendingCall, StatementText>();
+  readonly #sources: ReadonlyMap<StatementSite, SourceLine>;
   /** The stores and nodes between which there are several connections. */
   readonly #numbered = new Set<string>();
   /** The connections that have run a statement of the application. What follows on them is no set-up. */
@@ -61,6 +62,15 @@ export class StatementTrace {
     this.#system = system;
     this.#usersOwn = userStatementsAmong(
       run.flatMap(({ call }) => (call?.connection && call.method === "send" ? call.site : [])),
+    );
+    this.#readTexts(run);
+    this.#sources = statementSources(
+      [...this.#texts].flatMap(([call, { text, isPreparation }]) => {
+        const isSql = this.#serverOf(call).search.server.kind === "postgres";
+        const isRoutine = isPreparation || (isSql && (isConnectionSetup(text) || isCatalogueQuery(text)));
+        const [node] = partsOfConnection(call.connection!, call.target);
+        return call.method !== "send" || isRoutine ? [] : { node, isSql, text, site: call.site };
+      }),
     );
     this.#showsCatalogue = run.some(({ actor, call }) => {
       const server = system.servers[actor];
@@ -121,7 +131,7 @@ export class StatementTrace {
     if (server.search.server.kind === "postgres") this.#noteTransaction(call!, reply.bytes);
     const session = server.sessionOf(before[columns.actors + actor]!, connection);
     const isResumed = call!.method === "send" && session?.resumesAt !== undefined;
-    const { text, isPreparation } = this.#texts.get(event.call.id)!;
+    const { text, isPreparation } = this.#texts.get(call!)!;
     const isRoutine = isPreparation || (server.search.server.kind === "postgres" && this.#isRoutine(text, connection));
     if ((isRoutine && !isError && !isBlocked && !isResumed) || (isClose(call!) && session?.closing !== "visible"))
       return;
@@ -165,12 +175,24 @@ export class StatementTrace {
     return (!this.#inUse.has(connection) && isConnectionSetup(sql)) || (!this.#showsCatalogue && isCatalogueQuery(sql));
   }
 
+  #serverOf({ target }: PendingCall): ServerTable {
+    return this.#system.servers[this.#system.names.indexOf(target)]!;
+  }
+
+  /** The text of a statement can depend on the earlier requests of its connection. */
+  #readTexts(run: readonly RunStep[]): void {
+    const sent = new Map<string, string[]>();
+    for (const { call } of run) {
+      if (call?.connection === undefined || this.#texts.has(call)) continue;
+      const earlier = cached(sent, call.connection, () => []);
+      this.#texts.set(call, statementOf(this.#serverOf(call), call, earlier));
+      earlier.push(bytesOf(call));
+    }
+  }
+
   #callOf(general: TraceCall, call: PendingCall): TraceCall {
-    const { text, parameters } = cached(this.#texts, general.id, () => {
-      const sent = cached(this.#sent, call.connection!, () => []);
-      sent.push(bytesOf(call));
-      return statementOf(this.#system.servers[this.#system.names.indexOf(call.target)]!, call, sent.slice(0, -1));
-    });
+    const { text, parameters } = this.#texts.get(call)!;
+    const source = this.#sources.get(call.site);
     const [node, incarnation] = partsOfConnection(call.connection!, call.target);
     const request = this.#requests.get(`${node} ${incarnation}`)?.[((call.site as StatementSite).request ?? 0) - 1];
     const statement: TraceStatement = {
@@ -181,7 +203,7 @@ export class StatementTrace {
       ...(request !== undefined && { request }),
       ...(!this.#usersOwn.has(call.site) && { isInPackage: true }),
     };
-    return { ...general, args: [JSON.stringify(text), ...parameters], statement };
+    return { ...general, ...(source && { source }), args: [JSON.stringify(text), ...parameters], statement };
   }
 
   #sessionName(connection: string, target: string): string {

@@ -4,23 +4,25 @@
  * settles it. This captures stacks for every promise, so it is used only for the run that a trace shows.
  */
 import { createHook, executionAsyncResource } from "node:async_hooks";
+import { types } from "node:util";
 import { promiseHooks } from "node:v8";
-import { type CallSite, fileOf, packageOf } from "../../../instrumentation/interception/index.ts";
+import { type CallSite, fileOf } from "../../../instrumentation/interception/index.ts";
 import { callerSite, currentFrames, isOwn } from "../errors/source-lines.ts";
-import { currentActivity, outsideActivity } from "../step/activity.ts";
+import { currentActivity, type NodeServices, outsideActivity } from "../step/activity.ts";
+import { runningLines, type StackLine, withCallers } from "./stack-lines.ts";
 
 export interface StatementSite extends CallSite {
   /** Counts the requests that this incarnation of the node has received, from 1. Undefined if none has caused the statement. */
   readonly request?: number | undefined;
   /** Counts the steps of this incarnation up to the one in which the line ran. */
-  readonly step?: number;
+  readonly step?: number | undefined;
+  /** The line and its callers in the user's files. */
+  readonly stack?: readonly StackLine[] | undefined;
+  /** The same in the package of an application, which that line has called or started. */
+  readonly packaged?: readonly StackLine[] | undefined;
 }
 
-/** Leaves out the functions that only await: one that has returned the ORM's promise is missing among them. */
-function runningLine(frames: readonly NodeJS.CallSite[]): CallSite | undefined {
-  const site = callerSite(frames.filter((frame) => !frame.isAsync()));
-  return site.file !== undefined && packageOf(site.file) === undefined ? site : undefined;
-}
+const hasLine = (site: StatementSite | undefined): boolean => (site?.stack ?? site?.packaged) !== undefined;
 
 /** Whether Lockstep's own code has triggered the hook that is running. */
 function isOwnWork(frames: readonly NodeJS.CallSite[]): boolean {
@@ -33,7 +35,7 @@ function isOwnWork(frames: readonly NodeJS.CallSite[]): boolean {
 export class StatementLines {
   /** The line and the request that have caused each promise, tick and timer. */
   readonly #origins = new WeakMap<object, StatementSite>();
-  /** The pending promises that a line of the user's has caused, oldest first. */
+  /** The pending promises that a line of the application has caused, oldest first. */
   readonly #pending = new Map<object, StatementSite>();
   #requests = 0;
   #steps = 0;
@@ -42,10 +44,12 @@ export class StatementLines {
 
   /** The best guess for a statement that is being written. */
   current(): StatementSite {
+    const node = currentActivity()?.node;
     return outsideActivity(() => {
-      const origin = this.#originOf(currentFrames());
+      const origin = this.#originOf(currentFrames(), node);
       if (origin.file !== undefined) return { ...origin };
-      return { ...([...this.#pending.values()].at(-1) ?? callerSite()), request: origin.request };
+      const latest = [...this.#pending.values()].findLast(({ file }) => file !== undefined) ?? callerSite();
+      return { ...latest, request: origin.request, packaged: origin.packaged };
     });
   }
 
@@ -79,33 +83,48 @@ export class StatementLines {
       const rank = ranks.get(promise);
       if (rank === undefined) return;
       const callback = executionAsyncResource();
-      if (best && (rank > best.rank || callback !== best.callback || this.#origins.get(callback)?.file)) return;
+      if (best && (rank > best.rank || callback !== best.callback || hasLine(this.#origins.get(callback)))) return;
       best = { rank, callback };
-      Object.assign(site, this.#pending.get(promise));
+      Object.assign(site, { stack: undefined }, this.#pending.get(promise));
     };
   }
 
-  #originOf(frames: readonly NodeJS.CallSite[]): StatementSite {
-    const inherited = this.#origins.get(executionAsyncResource()) ?? this.#stepOrigin;
-    const line = runningLine(frames);
-    return line ? { ...line, request: inherited.request, step: this.#steps } : inherited;
+  get #inherited(): StatementSite {
+    return this.#origins.get(executionAsyncResource()) ?? this.#stepOrigin;
+  }
+
+  /** Returns the inherited origin itself if none of the application's lines is running. */
+  #originOf(frames: readonly NodeJS.CallSite[], node: NodeServices | undefined): StatementSite {
+    const inherited = this.#inherited;
+    const { own, packaged } = runningLines(frames, node);
+    if (own.length + packaged.length === 0) return inherited;
+    // Any other callback may run on behalf of another caller, as that of a pool does.
+    const earlier = types.isPromise(executionAsyncResource()) ? inherited : {};
+    const inPackage = { packaged: packaged.length > 0 ? withCallers(packaged, earlier.packaged) : undefined };
+    if (own.length === 0) return { ...inherited, ...inPackage };
+    const { file, line } = own[0]!;
+    const stack = withCallers(own, earlier.stack);
+    return { file, line, stack, ...inPackage, request: inherited.request, step: this.#steps };
   }
 
   #noteCreation(resource: object, isPromise: boolean): void {
-    if (!currentActivity()) return;
+    const activity = currentActivity();
+    if (!activity) return;
     outsideActivity(() => {
       const frames = currentFrames();
       // The promises of a socket belong to no request, since requests share the socket.
       if (isPromise && isOwnWork(frames)) return;
-      const origin = this.#originOf(frames);
+      const origin = this.#originOf(frames, activity.node);
       this.#origins.set(resource, origin);
-      if (isPromise && origin.file !== undefined) this.#pending.set(resource, origin);
+      if (isPromise && hasLine(origin)) this.#pending.set(resource, origin);
     });
   }
 
   /** If an async function returns a query builder, the query runs on behalf of the function's promise. */
   #noteResolution(promise: object): void {
-    const line = currentActivity() && outsideActivity(() => runningLine(currentFrames()));
-    if (line) this.#origins.set(promise, { ...line, request: this.#origins.get(promise)?.request, step: this.#steps });
+    const activity = currentActivity();
+    const origin = activity && outsideActivity(() => this.#originOf(currentFrames(), activity.node));
+    if (origin && origin !== this.#inherited)
+      this.#origins.set(promise, { ...origin, request: this.#origins.get(promise)?.request });
   }
 }
