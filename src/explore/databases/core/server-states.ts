@@ -3,6 +3,7 @@
  * server is not in, the server is reset and given that history again, and every reply is compared.
  */
 import { cached } from "../../../base/support/index.ts";
+import { nondeterminismText } from "./reply-difference.ts";
 import {
   type Entry,
   type Machine,
@@ -123,13 +124,7 @@ export class ServerStates {
     for (let one: History["last"] = step; one; one = one.before.last)
       if (one.request.session === step.request.session && one.request.kind === "send") sent.unshift(one.request.bytes);
     const { text } = this.#protocol.describe(sent.pop() ?? "", sent);
-    const textOf = ({ isBlocked, summary, changes = [] }: Reply) =>
-      isBlocked ? "waits" : `gives ${[summary, ...changes.map(({ path, after }) => `${path} = ${after}`)].join(", ")}`;
-    return new ServerError(
-      `\`${cropped(text)}\` is not deterministic: after the same requests, it has another result.\n` +
-        `  the first time, it ${cropped(textOf(step.reply))}\n  the next time, it ${cropped(textOf(again))}\n` +
-        "It probably reads something of the real server, such as `xmin` or the id of a process",
-    );
+    return new ServerError(nondeterminismText(this.#protocol, text, step.reply, again));
   }
 
   #enter(history: History): StateFacts {
@@ -151,8 +146,6 @@ export class ServerStates {
     };
   }
 }
-
-const cropped = (text: string): string => (text.length > 300 ? `${text.slice(0, 300)}…` : text);
 
 const positionOf = (session: number, { sessions }: Observation): number =>
   sessions.findIndex((one) => one.session === session);

@@ -48,10 +48,21 @@ export interface WireProtocol {
   describe(bytes: string, earlier: readonly string[]): StatementText;
   /** The beginning of an answer that a client hands over in several parts. Undefined for any other answer. */
   firstPartOf(answer: string): string | undefined;
+  /** Splits an answer for the message that shows how two answers differ. */
+  partsOf(answer: string): readonly ReplyPart[];
+  /** The cause and the remedy, if the text of a statement explains why its results differ, or only their order. */
+  adviceOnDifference?(text: string, isReordered: boolean): string | undefined;
   /** Whether a session's first request neither sees nor affects anything else, so that it can run with the next one. */
   isDeferrable?(bytes: string): boolean;
   /** The names of the entries that a request increments or decrements. */
   counterKeysIn?(bytes: string, settings: string): readonly string[];
+}
+
+export interface ReplyPart {
+  /** A noun, such as `row`. */
+  readonly kind: string;
+  /** The name is empty if the part is a single value. */
+  readonly fields: readonly (readonly [name: string, value: string])[];
 }
 
 export interface StatementText {

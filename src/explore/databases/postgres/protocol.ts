@@ -1,7 +1,7 @@
 /** Splits what a PostgreSQL client writes into requests, and describes requests and answers for traces. */
 import { isUtf8 } from "node:buffer";
 import { textOf } from "../core/bytes.ts";
-import type { Frame, Framer, StatementText, WireProtocol } from "../core/server.ts";
+import type { Frame, Framer, ReplyPart, StatementText, WireProtocol } from "../core/server.ts";
 import {
   decodeAll,
   type Message,
@@ -12,6 +12,7 @@ import {
   sqlOf,
   statementNameOf,
 } from "./messages.ts";
+import { codeOf } from "./sql-text.ts";
 
 const fatal = (code: string, text: string, file: string, routine: string): string =>
   message("E", `SFATAL\0VFATAL\0C${code}\0M${text}\0F${file}\0R${routine}\0\0`);
@@ -100,9 +101,53 @@ function firstPartOf(answer: string): string | undefined {
   return second && answer.slice(0, first!.end);
 }
 
+const noticeFields: Readonly<Record<string, string>> = {
+  C: "code",
+  M: "message",
+  D: "detail",
+  H: "hint",
+  W: "context",
+};
+
+function partsOf(answer: string): ReplyPart[] {
+  let columns: readonly { readonly name: string }[] = [];
+  return messagesIn(answer).flatMap((one): ReplyPart | [] => {
+    const single = (kind: string, value: string): ReplyPart => ({ kind, fields: [["", value]] });
+    if (one.type === "T") columns = decodeAll("T", [one])[0]!.fields;
+    if (one.type === "C") return single("status", decodeAll("C", [one])[0]!.text);
+    if (one.type === "A") return single("notification", summaryOf([one]).replace("notification ", ""));
+    if (one.type === "E" || one.type === "N") {
+      const fields = textOf(one.body).split("\0");
+      return {
+        kind: one.type === "E" ? "error" : "notice",
+        fields: fields.flatMap((field) =>
+          noticeFields[field[0]!] ? [[noticeFields[field[0]!]!, field.slice(1)]] : [],
+        ),
+      };
+    }
+    if (one.type !== "D") return [];
+    const { fields } = decodeAll("D", [one])[0]!;
+    return {
+      kind: "row",
+      fields: fields.map((field, at) => [columns[at]?.name ?? `column ${at + 1}`, literal(field)]),
+    };
+  });
+}
+
+function adviceOnDifference(text: string, isReordered: boolean): string | undefined {
+  const code = codeOf(text);
+  const catalog = /\b(?:information_schema\b|pg_(?!catalog\b)\w+\b(?!\())/.exec(code)?.[0];
+  if (isReordered)
+    return `${catalog ? `The rows of \`${catalog}\` move between runs. ` : ""}Add an ORDER BY that leaves no ties`;
+  const name = /\b(?:xmin|xmax|pid|relfilenode|pg_relation_file\w+)\b/.exec(code)?.[0];
+  return name && `It reads \`${name}\`, whose values on the real server differ between runs. Leave that out`;
+}
+
 export const postgresProtocol: WireProtocol = {
   rejectsInRestart: true,
   firstPartOf,
+  partsOf,
+  adviceOnDifference,
   createFramer: (greeting) => new PostgresFramer(greeting),
   describe,
   isDeferrable: isBegin,

@@ -2,7 +2,7 @@
 import type { Frame, Framer, WireProtocol } from "../core/server.ts";
 import { databaseCount, nameOf, subscribing } from "./commands.ts";
 import { bulk, commandsIn, ok, type Words } from "./resp.ts";
-import { describe, readable } from "./trace-text.ts";
+import { describe, partsOf, readable } from "./trace-text.ts";
 
 export interface Greeting {
   /** The replies to HELLO, by protocol version. */
@@ -110,5 +110,6 @@ export const redisProtocol: WireProtocol = {
   firstPartOf: (answer) => /^\+OK\r\n(?:\+QUEUED\r\n)+/.exec(answer)?.[0],
   createFramer: (greeting, note) => new RedisFramer(greeting, (bytes) => note("loading", bytes)),
   describe,
+  partsOf,
   counterKeysIn,
 };

@@ -1,6 +1,6 @@
 /** The wording of commands and replies in traces. */
 import { isUtf8 } from "node:buffer";
-import type { Reply, StatementText } from "../core/server.ts";
+import type { Reply, ReplyPart, StatementText } from "../core/server.ts";
 import { nameOf } from "./commands.ts";
 import { commandsIn, errorsIn, pairsOf, textsOf, type Value, valuesIn, type Words } from "./resp.ts";
 
@@ -42,6 +42,17 @@ function valueText({ type, text, items }: Value): string {
   const texts = items.map(valueText);
   const pairs = pairsOf(texts).map((pair) => pair.join(": "));
   return type === "%" ? `{${pairs.join(", ")}}` : `[${texts.join(", ")}]`;
+}
+
+/** The replies in an answer. A list or map is replaced by its elements, at any depth. */
+export function partsOf(answer: string): ReplyPart[] {
+  const partsIn = (value: Value, kind: string): ReplyPart[] => {
+    const { type, items = [] } = value;
+    if (items.length === 0) return [{ kind, fields: [["", valueText(value)]] }];
+    if (type !== "%") return items.flatMap((item) => partsIn(item, "element"));
+    return pairsOf(items).map(([key, item]) => ({ kind: "element", fields: [[valueText(key), valueText(item)]] }));
+  };
+  return valuesIn(answer).flatMap((value) => partsIn(value, "reply"));
 }
 
 const isRoutine = ({ type, text, items = [] }: Value): boolean =>
