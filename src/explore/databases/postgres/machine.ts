@@ -10,6 +10,7 @@ import {
   type ServerRequest,
 } from "../core/server.ts";
 import { Backend, rowsOf, SqlError, socketPathOf } from "./backend.ts";
+import { CatalogOrder } from "./catalog-order.ts";
 import { Cluster } from "./cluster.ts";
 import { generatedColumnsIn } from "./generated-columns.ts";
 import { initialTick, inputsSql } from "./instrumentation.ts";
@@ -39,6 +40,7 @@ class PostgresMachine implements Machine<PostgresObservation> {
   readonly #database: string;
   readonly #overlap: Overlap;
   readonly #channels = new Set<string>();
+  readonly #catalogOrder = new CatalogOrder();
   /** Exists during a search. */
   #sessions: Sessions | undefined;
   /** The copy of the previous search, if the next one may use it. */
@@ -114,14 +116,16 @@ class PostgresMachine implements Machine<PostgresObservation> {
     await this.#sessions?.copy.reset();
     this.#sessions ??= this.#sessionsOn(await WorkingCopy.of(this.#cluster, this.#database));
     this.#sessions.isExact = isExact;
+    await this.#catalogOrder.restore(this.#sessions.copy);
   }
 
-  apply(request: ServerRequest, expected?: Reply): Promise<Reply> {
+  async apply(request: ServerRequest, expected?: Reply): Promise<Reply> {
     // After an error, the state of the backends is unknown.
-    return this.#sessions!.apply(request, expected).catch(async (problem: unknown) => {
+    const reply = await this.#sessions!.apply(request, expected).catch(async (problem: unknown) => {
       await this.end(false);
       throw problem;
     });
+    return this.#catalogOrder.check(reply, this.#sessions!.effects.code);
   }
 
   observe(step?: ObservedStep): Promise<PostgresObservation> {

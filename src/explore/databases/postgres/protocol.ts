@@ -135,11 +135,8 @@ function partsOf(answer: string): ReplyPart[] {
 }
 
 function adviceOnDifference(text: string, isReordered: boolean): string | undefined {
-  const code = codeOf(text);
-  const catalog = /\b(?:information_schema\b|pg_(?!catalog\b)\w+\b(?!\())/.exec(code)?.[0];
-  if (isReordered)
-    return `${catalog ? `The rows of \`${catalog}\` move between runs. ` : ""}Add an ORDER BY that leaves no ties`;
-  const name = /\b(?:xmin|xmax|pid|relfilenode|pg_relation_file\w+)\b/.exec(code)?.[0];
+  if (isReordered) return "Add an ORDER BY that leaves no ties";
+  const name = /\b(?:xmin|xmax|pid|relfilenode|pg_relation_file\w+)\b/.exec(codeOf(text))?.[0];
   return name && `It reads \`${name}\`, whose values on the real server differ between runs. Leave that out`;
 }
 

@@ -183,7 +183,9 @@ export class Sessions {
     if (replication) throw new ServerError(refusalText("replication", "poll a table, or use LISTEN"));
     if (database !== this.#database)
       throw new ServerError(`a client asks for the database \`${database}\`; use the store's \`url\` or \`database\``);
-    const all = { ...others, ...(user !== "postgres" && { role: user }), "lockstep.searching": "on" };
+    // A backend serves many runs, and would give a function another plan, and its rows another order, after five calls.
+    const plans = { plan_cache_mode: "force_custom_plan" };
+    const all = { ...plans, ...others, ...(user !== "postgres" && { role: user }), "lockstep.searching": "on" };
     return Backend.open(
       this.#server,
       this.copy.database,
