@@ -22,7 +22,7 @@ export type PauseEvent = readonly [
 export type ServerEvent =
   | PauseEvent
   /** A statement is about to write to a table. */
-  | readonly [kind: "table", oid: string]
+  | readonly [kind: "table", oid: string, isTruncate: boolean]
   /** A row has changed. Its versions are JSON, and `position` is the new one's `ctid`. */
   | readonly [
       kind: "row",
@@ -235,7 +235,7 @@ ${Object.entries(clockKeywords)
 
 create function lockstep.report_write() returns trigger language plpgsql as $$
 begin
-  if tg_level = 'STATEMENT' then ${report("'table', tg_relid")};
+  if tg_level = 'STATEMENT' then ${report("'table', tg_relid, tg_op = 'TRUNCATE'")};
   else ${report("'row', tg_relid, tg_table_name, to_json(old)::text, to_json(new)::text, case when tg_op <> 'DELETE' then new.ctid end, md5(concat(old, new))")};
   end if;
   if tg_level = 'STATEMENT' then perform lockstep.pause_at_next_ddl(); end if;

@@ -109,6 +109,7 @@ export class Sessions {
     }
     if (kind === "close" || !(this.isExact || session.hasState)) await this.#release(id);
     for (const other of this.open.values()) if (other.listens && !other.isInTransaction) await other.show([]);
+    if (![...this.open.values()].some(({ isInTransaction }) => isInTransaction)) this.copy.reads.settle();
     // This prunes the pages, in a replay too, that `observe` would otherwise prune only in the first run.
     if (!this.copy.deadRows.areKept) await this.copy.read(undefined);
     const { events, tags, code } = this.effects;

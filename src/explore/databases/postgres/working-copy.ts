@@ -13,6 +13,7 @@ import { isUsers, Schema, type Table } from "./schema.ts";
 import { omissionsOfSort, type Sort } from "./sort-order.ts";
 import { clockKeywordIn, computesSql, refusalText, withVirtualClock } from "./sql-text.ts";
 import { adminName } from "./statistics.ts";
+import { TableReads } from "./table-reads.ts";
 
 export interface TableData extends Entry {
   readonly oid: string;
@@ -67,6 +68,7 @@ export class WorkingCopy {
   readonly database: string;
   readonly admin: Backend;
   readonly deadRows: DeadRows;
+  readonly reads = new TableReads();
   schema: Schema;
   hasDdl = false;
   /** The last reading of the clock in `setup`. Its `now` is NaN if there was none. */
@@ -109,6 +111,8 @@ export class WorkingCopy {
     this.hasDdl ||= event[0] === "ddl";
     if (event[0] === "table" && !this.#written.has(event[1]))
       for (const table of this.schema.familyOf(event[1])) this.#written.set(table.oid, table);
+    if (event[0] === "row" || (event[0] === "table" && event[2]))
+      for (const { oid } of this.schema.familyOf(event[1])) this.reads.noteChange(oid);
   }
 
   async setInputs(inputs: Inputs): Promise<void> {
@@ -126,10 +130,11 @@ export class WorkingCopy {
     const omissions: ServerOmission[] = [];
     for (const sort of sorts) {
       const { oid, sqlName } = sort.table;
-      const read = async (columns: readonly string[]) =>
-        this.schema.familyOf(oid).some((table) => written.includes(table.oid))
-          ? undefined
-          : unlessLocked(this.admin.query(`select ${columns.map(quotedName)} from ${sqlName}`));
+      const read = async (columns: readonly string[]) => {
+        if (this.schema.familyOf(oid).some((table) => written.includes(table.oid))) return undefined;
+        const sql = `select ${columns.map(quotedName)} from ${sqlName}`;
+        return unlessLocked(this.#readOnce(oid, sql, () => this.admin.query(sql)));
+      };
       omissions.push(...(await omissionsOfSort(sort, this.#hasCollation, parameters, read)));
     }
     return omissions;
@@ -138,6 +143,8 @@ export class WorkingCopy {
   /** Restores the initial rows. No transaction may be open. DELETE would be faster, but makes the order of later rows vary. */
   async reset(): Promise<void> {
     const tables = [...this.#written.values()].filter(({ hasStorage }) => hasStorage);
+    for (const oid of this.#written.keys()) this.reads.forget(oid);
+    this.reads.settle();
     this.#written.clear();
     // A CHECK constraint that reads the clock advances it.
     this.#inputs = { ...this.#inputs, tick: -1 };
@@ -181,7 +188,9 @@ export class WorkingCopy {
       const tables = [...(known ?? [])];
       for (const table of known ? [] : this.schema.tables.values())
         tables.push(
-          this.hasDdl || this.#written.has(table.oid) ? await this.#readTable(table) : this.#initial.get(table.oid)!,
+          this.hasDdl || this.#written.has(table.oid)
+            ? await this.#readOnce(table.oid, "rows", () => this.#readTable(table))
+            : this.#initial.get(table.oid)!,
         );
       const values = this.schema.sequences.map((name) => `pg_sequence_last_value(${quoted(name)})`);
       return { tables, sequences: String(await this.query(`select array[${values}]`)) };
@@ -203,6 +212,11 @@ export class WorkingCopy {
       this.#prepared.set(sql, `execute ${name}`);
     }
     return this.#prepared.get(sql)!;
+  }
+
+  /** DDL changes rows without reporting them. While a read can prune pages, a replay must make the same reads. */
+  #readOnce<Result>(oid: string, query: string, read: () => Promise<Result>): Promise<Result> {
+    return this.hasDdl || !this.deadRows.areKept ? read() : this.reads.resultOf(oid, query, read);
   }
 
   async #readTable({ oid, name, sqlName, primaryKey, hasStorage }: Table): Promise<TableData> {

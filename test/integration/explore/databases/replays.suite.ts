@@ -70,21 +70,21 @@ export function replayTests(sample: Sample): void {
   });
   afterAll(stopServers);
 
-  /** Takes the steps of a history, and returns the replies. A number in place of a statement closes that session. */
+  /** Takes the steps of a history, and returns the replies. Each step is a session's number and a statement. */
   async function run(history, isExact = true) {
     const states = new ServerStates(machine, postgresProtocol);
     const settings = `user\0postgres\0database\0${machine.urlAt(1).split("/").at(-1)}\0`;
-    let { id } = await states.initial(isExact);
+    let { id, view } = await states.initial(isExact);
     let owners = [];
     const replies = [];
     for (const [owner, sql] of history) {
       const request = { kind: "send", settings, bytes: message("Q", `${sql}\0`), now, seed: 1 };
       const { state, reply, origins } = await states.step(id, { ...request, session: owners.indexOf(owner) });
       owners = origins.map((at) => owners[at] ?? owner);
-      id = state.id;
+      ({ id, view } = state);
       replies.push(reply);
     }
-    return { replies, verify: () => states.verify() };
+    return { replies, entries: states.views[view], verify: () => states.verify() };
   }
   const inOneSession = (statements: string[]) => statements.map((sql) => [0, sql]);
 
@@ -147,6 +147,25 @@ export function replayTests(sample: Sample): void {
   ])("shows the difference of `%s`", async (sql, expected) => {
     const { verify } = await run(inOneSession([edit(1), sql]));
     await expect(verify()).rejects.toThrow(expected);
+  });
+
+  it("reads a table again only if its rows may have changed", async () => {
+    const query = vi.spyOn(WorkingCopy.prototype, "query");
+    await run(inOneSession([edit(1), ...Array(10).fill(edit(0))]), false);
+    expect(query.mock.calls.filter(([sql]) => sql.includes("from public.keyed"))).toHaveLength(1);
+    query.mockRestore();
+  });
+
+  it.each([
+    [["delete from keyed"]],
+    [["begin", "delete from keyed", "select", "commit"]],
+    [["truncate keyed"]],
+    [["do $$ begin execute 'trun' || 'cate keyed'; end $$"]],
+    [["begin; delete from keyed; commit; select 1 / 0"]],
+    [["alter table keyed disable trigger all", "delete from keyed"]],
+  ])("sees the rows that are left after %j", async (statements) => {
+    const { entries } = await run(inOneSession([edit(1), ...statements]));
+    expect(entries.find(({ name }) => name === "keyed").json).toBe("[]");
   });
 
   it("asks for locks only while another session may hold one", async () => {
