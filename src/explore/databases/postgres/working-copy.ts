@@ -272,6 +272,8 @@ export class WorkingCopy {
     await admin.query("update pg_trigger set tgisinternal = true where tgname ~ '^lockstep_'");
     // Drivers list all array types when they connect, and those of the new tables have other ids in each copy.
     await admin.query("delete from pg_type where typname ~ '^_lockstep_t[0-9]+$' and typcategory = 'A'");
+    // The first CLUSTER in `catalog-order.ts` would set this, which would count as a change of the catalog.
+    await admin.query("update pg_index set indisclustered = true where indexrelid = 'pg_class_oid_index'::regclass");
     const sequences = await admin.query(
       schema.sequences
         .map((name) => `select ${quoted(name)}::regclass::oid, last_value, is_called from ${name};`)

@@ -118,6 +118,18 @@ export function replayTests(sample: Sample): void {
     await verify();
   });
 
+  it("gives the next search, in the same working copy, the same order", async () => {
+    const history = inOneSession([...fillsPage, "select tablename from pg_tables where schemaname = 'public'"]);
+    const copies = vi.spyOn(WorkingCopy, "of");
+    const { replies } = await run(history);
+    copies.mockClear();
+    await machine.end(true);
+    await machine.begin(now);
+    expect((await run(history)).replies).toEqual(replies);
+    expect(copies).not.toHaveBeenCalled();
+    copies.mockRestore();
+  });
+
   it("keeps the order of a function's rows, however often its backend has called it", async () => {
     const { replies, verify } = await run(inOneSession(Array(7).fill("select above(0)")));
     expect(new Set(replies.map(({ bytes }) => bytes)).size).toBe(1);
