@@ -11,7 +11,7 @@ import { readSource, saveText } from "../../../host/files.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
-import { serviceStarter } from "./service-starter.ts";
+import { serviceStarter } from "./service-starter/index.ts";
 
 export const newModel: Subcommand = {
   declare(command, call) {
@@ -90,12 +90,12 @@ function createService(context: CommandContext): ExitCode {
     return failWith(context, { rule: "usage", message, hint: "correct it, and run the command again" });
   }
   const command = `${host.command} explore ${serviceFile}`;
-  const { text, findings } = serviceStarter(manifest, (path) => host.kind(path) === "file", command);
+  const { text, findings, hasQuestions } = serviceStarter(manifest, host, command);
   const failure = saveText(text, serviceFile, host);
   if (failure) return failWith(context, failure);
   printLine(`Created ${serviceFile} from package.json:`);
   for (const finding of findings) printLine(`  ${finding}`);
-  printLine(`Fill in its two operations. Next: ${command}`);
+  printLine(`Fill in its two operations${hasQuestions ? ", and replace each call of `todo`" : ""}. Next: ${command}`);
   return exitCodes.holds;
 }
 

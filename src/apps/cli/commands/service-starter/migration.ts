@@ -1,0 +1,109 @@
+/** Finds the command that creates a server's tables. */
+
+import { posix } from "node:path";
+import { shellQuote } from "../../../../base/options/index.ts";
+import { namesIn } from "./dependencies.ts";
+import { nodeCommandOf } from "./node-command.ts";
+import { makeTargets, type Program, placeOf, procfileCommand, programsOf } from "./programs.ts";
+import { type Package, type Project, type Question, textsOf } from "./project.ts";
+
+interface Command {
+  readonly command: string;
+  readonly folder: string;
+}
+
+/** `atStart` is the file in which the server migrates by itself. */
+export type Migration = Command | { readonly atStart: string } | Question;
+
+/** For each package: its program, the arguments that apply all migrations, and the settings that it finds by itself. */
+const tools: readonly (readonly [name: string, program: string, apply: string, settings?: RegExp])[] = [
+  ["prisma", "prisma", "migrate deploy", /^prisma\/migrations$/],
+  ["drizzle-kit", "drizzle-kit", "migrate", /^drizzle\.config\./],
+  ["sequelize-cli", "sequelize", "db:migrate", /^(?:\.sequelizerc|migrations)$/],
+  ["node-pg-migrate", "node-pg-migrate", "up", /^migrations$/],
+  ["db-migrate", "db-migrate", "up", /^migrations$/],
+  ["@mikro-orm/cli", "mikro-orm", "migration:up", /^(?:src\/)?mikro-orm\.config\./],
+  ["kysely-ctl", "kysely", "migrate:latest", /^kysely\.config\./],
+  ["knex", "knex", "migrate:latest", /^knexfile\./],
+  ["typeorm", "typeorm", "migration:run"],
+];
+
+/** By preference: `up` applies a single migration in some projects. */
+const applyingNames = ["[:_-](?:latest|deploy|run|apply|prod)", "(?:[:_-]db)?", "[:_-]up"].map(
+  (end) => new RegExp(`^(?:(?:db|database|prisma|knex|typeorm|drizzle|run)[:_-])?migrat(?:e|ions?)${end}$`),
+);
+const otherPurpose = /\b(?:test|e2e|create|make|generate|revert|rollback|undo|down|drop|reset|status|docker|ssh)\b/;
+const migrates =
+  /\.migrate\.latest\(|\b(?:migrateToLatest|runMigrations|migrateDb|(?:umzug|migrator|dbm)\.up|sequelize\.sync)\(|\bawait migrate\(|\b(?:migrationsRun|synchronize): true/;
+
+function toolOf({ words }: Program): (typeof tools)[number] | undefined {
+  const path = words.find((word) => word.includes("node_modules/")) ?? words[0]!;
+  return tools.find(([, program]) => new RegExp(`(?:^|/)${program}(?:$|[/-])`).test(path));
+}
+
+/** Whether a program is a known tool that applies all migrations. */
+const applies = (program: Program): boolean =>
+  ` ${program.words.join(" ")} `.replace(" migrate latest ", " migrate:latest ").includes(` ${toolOf(program)?.[2]} `);
+
+/** `before` are the programs that the start script runs before the server, and `running` the server's files. */
+export function migrationOf(
+  project: Project,
+  owner: Package,
+  before: readonly Program[],
+  running: readonly string[],
+): Migration {
+  const isOwn = (program: Program): boolean =>
+    !toolOf(program) && !otherPurpose.test(program.words.join(" ")) && nodeCommandOf(project, program) !== undefined;
+  const isPreparation = ({ words }: Program): boolean => /\b(?:build|generate)$/.test(words.join(" "));
+  const scripts = [...new Set([owner.folder, "."])].flatMap((folder) =>
+    [
+      ...[...textsOf(project.packageAt(folder)?.manifest.scripts).keys()].map(
+        (name) => [name, `npm run ${shellQuote(name)}`] as const,
+      ),
+      // The recipe alone, since a target's prerequisites often install packages.
+      ...[...makeTargets(project, folder)].map(
+        ([name, recipe]) => [name, /[$\n]/.test(recipe) ? `make ${name}` : recipe] as const,
+      ),
+    ].map(([name, command]) => {
+      const programs = programsOf(project, command, placeOf(folder)).filter((one) => !isPreparation(one));
+      return { name, command, folder, programs };
+    }),
+  );
+  for (const pattern of applyingNames)
+    for (const { name, command, folder, programs } of scripts) {
+      if (!pattern.test(name) || programs.length === 0) continue;
+      if (programs.every((one) => applies(one) || isOwn(one))) return { command, folder };
+      // Such a script only passes options, and expects the direction as an argument.
+      const isBare = programs.length === 1 && toolOf(programs[0]!)?.[2] === "up" && command.startsWith("npm run");
+      if (isBare && !otherPurpose.test(programs[0]!.words.join(" "))) return { command: `${command} -- up`, folder };
+    }
+  const release = programsOf(project, procfileCommand(project, owner.folder, "release") ?? "", placeOf(owner.folder));
+  const step = [...before, ...release].find((one) => applies(one) || (isOwn(one) && /migrat/i.test(one.words.join())));
+  if (step) {
+    const command = step.words.map(shellQuote).join(" ");
+    return { command: step.words[0] === "node" ? command : `npx ${command}`, folder: step.folder };
+  }
+  const unnamed = scripts.filter(
+    ({ name, programs }) => !otherPurpose.test(name) && programs.length === 1 && applies(programs[0]!),
+  );
+  if (new Set(unnamed.map(({ programs }) => programs[0]!.words.join())).size === 1) return unnamed[0]!;
+  const atStart = running.find((file) => migrates.test(project.code(file).replace(/function \w+/g, "")));
+  if (atStart) return { atStart };
+  const installed = tools.filter(([name]) => namesIn(owner, "dependencies", "devDependencies").includes(name));
+  const paths = [".", "src", "prisma"].flatMap((folder) => project.list(posix.join(owner.folder, folder), /./));
+  const configured = installed.filter(([, , , settings]) =>
+    paths.some((path) => settings?.test(posix.relative(owner.folder, path))),
+  );
+  const usual = ([, program, apply]: (typeof tools)[number]): string => `npx ${program} ${apply}`;
+  if (configured.length === 1 && unnamed.length === 0) return { command: usual(configured[0]!), folder: owner.folder };
+  const related = scripts.filter(({ name }) => /migrat|\bdb\b|schema|setup/.test(name) && !otherPurpose.test(name));
+  return {
+    question:
+      "what creates the tables? Write SQL, or `() => execSync(COMMAND)`. Write `undefined` if the server creates them when it starts",
+    candidates: [
+      ...new Set([...unnamed, ...related].map(({ command }) => command)),
+      ...installed.map(usual),
+      ...paths.filter((path) => /(?:\.sql|migrations)$/.test(path)),
+    ],
+  };
+}
