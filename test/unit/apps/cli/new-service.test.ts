@@ -99,6 +99,7 @@ describe("the entry point", () => {
     ["a usual name", project({}, { "server.js": server, "index.js": "" }), "./server.js"],
     ["Nest", project({ start: "nest start" }, { "nest-cli.json": { entryFile: "a" }, "src/a.ts": "" }), "./src/a.ts"],
     ["output", project({ start: "node dist/src/a.js" }, { "src/a.ts": "", "dist/src/a.js": "" }), "./src/a.ts"],
+    ["Nx", project({ start: "nx serve" }, { "project.json": { options: { main: "web/run.js" } } }), "./web/run.js"],
     ["lib as source", project({ start: "node lib/a.js" }, { "lib/a.js": "", "a.ts": "" }), "./lib/a.js"],
     [
       "preloads",
@@ -119,6 +120,9 @@ describe("the entry point", () => {
     ["two workspaces", project({}, { ...member("a"), ...member("b") }, monorepo), "?"],
     ["two servers", project({ start: "node a.js & node web/run.js" }, { "a.js": server }), "?"],
     ["a framework's program", project({ start: "node a.js && next start" }, { "a.js": "", "index.js": server }), "?"],
+    ["a subcommand", project({ start: "node web/run.js serve" }), "?"],
+    ["a supervisor", project({ start: "node a.js" }, { "a.js": 'require("child_process").fork("web/run.js")' }), "?"],
+    ["only a worker", project({}, { ...member("worker"), ...member("web", { start: "next start" }) }, monorepo), "?"],
     ["missing output", project({ start: "node dist/bundle.js" }), "?"],
     ["a library", project({}, { "index.js": 'require("./web/run")' }, { main: "index.js" }), "?"],
     ["a cycle of scripts", project({ start: "npm run a", a: "npm start" }), "?"],
@@ -210,6 +214,8 @@ describe("the migration", () => {
     ["a step of the start", { prestart: "node migrate.js" }, { "migrate.js": "" }, "node migrate.js"],
     ["a server that migrates", {}, { "web/run.js": 'import "../up.js"', "up.js": "knex.migrate.latest()" }, "at start"],
     ["a tool with its settings", {}, { "knexfile.js": "" }, "npx knex migrate:latest"],
+    ["an unknown tool", { migrate: "dbmate up" }, {}, "npm run migrate"],
+    ["an unknown wrapper", { migrate: "./db.sh" }, { "db.sh": "exec $COMMAND", "knexfile.js": "" }, "?"],
     ["a tool without settings", {}, {}, "?"],
     ["a migration that the server does not import", {}, { "up.js": "knex.migrate.latest()" }, "?"],
     ["a script that writes migrations", { migrate: "prisma migrate dev" }, {}, "?"],
@@ -230,7 +236,7 @@ describe("the variables", () => {
   it.each<[string, string, object, unknown]>([
     [
       "a URL and its parts",
-      "env.DATABASE_URL ?? env.DB_HOST; env.TEST_DATABASE_URL",
+      "env.DATABASE_URL ?? env.DATABASE_HOST; env.TEST_DATABASE_URL",
       { pg: "8" },
       { DATABASE_URL: url },
     ],
@@ -240,6 +246,7 @@ describe("the variables", () => {
       { pg: "8" },
       { A_DB_HOST: "db", A_DB_PORT: "1", A_DB_NAME: "shop", A_DB_USER: "ann", A_DB_PASS: "secret" },
     ],
+    ["two families", "env.POSTGRES_URL; env.PG_HOST", { pg: "8" }, { POSTGRES_URL: url, PG_HOST: "db" }],
     ["a switch", "env.REDIS_ENABLED && env.REDIS_HOST", { redis: "4" }, { REDIS_ENABLED: "true", REDIS_HOST: "kv" }],
     [
       "a known choice",

@@ -17,7 +17,7 @@ const startNames = ["start:prod", "start:production", "prod", "start", "serve", 
 const developmentNames = ["start:dev", "dev", "dev:server", "develop"];
 const usualFiles = ["src/main", "src/server", "src/index", "server", "index", "src/app", "app"];
 const listens = /\.(?:listen|lift)\(|\bserve\(/;
-const sideJob = /migrat|seed|worker|cron/i;
+export const sideJob = /migrat|seed|worker|cron/i;
 
 /** The commands that may start the server, each with its origin. */
 function startCommands(project: Project, { folder, manifest }: Package): readonly (readonly [string, string])[] {
@@ -48,13 +48,21 @@ function dockerCommand(dockerfile: string): string {
   return last("WORKDIR") ? line.replaceAll(posix.join(last("WORKDIR"), "/"), "./") : line;
 }
 
+/** Whether a file runs the server in child processes, which a node cannot start. */
+function isSupervisor(project: Project, file: string): boolean {
+  const code = project.code(file);
+  return code.includes("child_process") && /\bfork\(/.test(code) && !listens.test(code);
+}
+
 export function entryOf(project: Project, owner: Package): Entry | Question {
   const isServer = ({ file }: NodeCommand): boolean =>
     project.reachedFrom(file).some((one) => listens.test(project.code(one)));
   const candidates: string[] = [];
   for (const [origin, line] of startCommands(project, owner)) {
     const programs = programsOf(project, line, placeOf(owner.folder));
-    const commands = programs.flatMap((program) => nodeCommandOf(project, program) ?? []);
+    const commands = programs
+      .flatMap((program) => nodeCommandOf(project, program) ?? [])
+      .filter(({ file }) => !isSupervisor(project, file));
     // The only program of the preferred command needs no other evidence.
     const isPlain = programs.length === 1 && candidates.length === 0;
     const main = commands.filter(({ file }) => isPlain || !sideJob.test(file));

@@ -1,7 +1,7 @@
 /** `new service`: derives a file for `explore` from a project's files, and runs none of its code. */
 
 import type { Host } from "../../../../host/host.ts";
-import { type Entry, entryOf } from "./entry.ts";
+import { type Entry, entryOf, sideJob } from "./entry.ts";
 import { migrationOf } from "./migration.ts";
 import { type Package, Project, type Question } from "./project.ts";
 import { type ServiceStarter, starterOf } from "./starter-text.ts";
@@ -15,7 +15,9 @@ function serverOf(project: Project): { readonly owner: Package; readonly entry: 
   const entry = entryOf(project, project.root);
   if ("file" in entry) return { owner: project.ownerOf(entry.file), entry };
   if (hasDriver(project.root)) return { owner: project.root, entry };
-  const members = project.members.map((owner) => ({ owner, entry: entryOf(project, owner) }));
+  const members = project.members
+    .filter(({ folder }) => !sideJob.test(folder))
+    .map((owner) => ({ owner, entry: entryOf(project, owner) }));
   const withDriver = members.filter(({ owner }) => hasDriver(owner));
   const servers = members.filter(({ entry }) => "file" in entry);
   const likely = withDriver.filter((one) => servers.includes(one));

@@ -12,12 +12,19 @@ interface Command {
   readonly folder: string;
 }
 
+interface Script extends Command {
+  readonly name: string;
+  readonly text: string;
+  /** Without those that only build. */
+  readonly programs: readonly Program[];
+}
+
 /** `atStart` is the file in which the server migrates by itself. */
 export type Migration = Command | { readonly atStart: string } | Question;
 
 /** For each package: its program, the arguments that apply all migrations, and the settings that it finds by itself. */
 const tools: readonly (readonly [name: string, program: string, apply: string, settings?: RegExp])[] = [
-  ["prisma", "prisma", "migrate deploy", /^prisma\/migrations$/],
+  ["prisma", "prisma", "migrate deploy", /^(?:src\/)?prisma\/migrations$/],
   ["drizzle-kit", "drizzle-kit", "migrate", /^drizzle\.config\./],
   ["sequelize-cli", "sequelize", "db:migrate", /^(?:\.sequelizerc|migrations)$/],
   ["node-pg-migrate", "node-pg-migrate", "up", /^migrations$/],
@@ -33,6 +40,7 @@ const applyingNames = ["[:_-](?:latest|deploy|run|apply|prod)", "(?:[:_-]db)?", 
   (end) => new RegExp(`^(?:(?:db|database|prisma|knex|typeorm|drizzle|run)[:_-])?migrat(?:e|ions?)${end}$`),
 );
 const otherPurpose = /\b(?:test|e2e|create|make|generate|revert|rollback|undo|down|drop|reset|status|docker|ssh)\b/;
+const applyingWord = / (?:\w+:)?(?:up|migrate|latest|deploy|apply|migrations?:run)(?::latest)?(?: |$)/;
 const migrates =
   /\.migrate\.latest\(|\b(?:migrateToLatest|runMigrations|migrateDb|(?:umzug|migrator|dbm)\.up|sequelize\.sync)\(|\bawait migrate\(|\b(?:migrationsRun|synchronize): true/;
 
@@ -45,6 +53,26 @@ function toolOf({ words }: Program): (typeof tools)[number] | undefined {
 const applies = (program: Program): boolean =>
   ` ${program.words.join(" ")} `.replace(" migrate latest ", " migrate:latest ").includes(` ${toolOf(program)?.[2]} `);
 
+/** Whether a program is not a known tool, and has no word that suggests anything but migrating. */
+const isOther = (program: Program): boolean => !toolOf(program) && !otherPurpose.test(program.words.join(" "));
+
+/** The scripts and Makefile targets of a folder. */
+function scriptsIn(project: Project, folder: string): readonly Script[] {
+  const scriptOf = (name: string, text: string, command: string): Script => {
+    const programs = programsOf(project, command, placeOf(folder));
+    const relevant = programs.filter(({ words }) => !/\b(?:build|generate)$/.test(words.join(" ")));
+    return { name, text, command, folder, programs: relevant };
+  };
+  const scripts = textsOf(project.packageAt(folder)?.manifest.scripts);
+  return [
+    ...Array.from(scripts, ([name, text]) => scriptOf(name, text, `npm run ${shellQuote(name)}`)),
+    // The recipe alone, since a target's prerequisites often install packages.
+    ...Array.from(makeTargets(project, folder), ([name, text]) =>
+      scriptOf(name, text, /[$\n]/.test(text) ? `make ${name}` : text),
+    ),
+  ];
+}
+
 /** `before` are the programs that the start script runs before the server, and `running` the server's files. */
 export function migrationOf(
   project: Project,
@@ -52,31 +80,16 @@ export function migrationOf(
   before: readonly Program[],
   running: readonly string[],
 ): Migration {
-  const isOwn = (program: Program): boolean =>
-    !toolOf(program) && !otherPurpose.test(program.words.join(" ")) && nodeCommandOf(project, program) !== undefined;
-  const isPreparation = ({ words }: Program): boolean => /\b(?:build|generate)$/.test(words.join(" "));
-  const scripts = [...new Set([owner.folder, "."])].flatMap((folder) =>
-    [
-      ...[...textsOf(project.packageAt(folder)?.manifest.scripts).keys()].map(
-        (name) => [name, `npm run ${shellQuote(name)}`] as const,
-      ),
-      // The recipe alone, since a target's prerequisites often install packages.
-      ...[...makeTargets(project, folder)].map(
-        ([name, recipe]) => [name, /[$\n]/.test(recipe) ? `make ${name}` : recipe] as const,
-      ),
-    ].map(([name, command]) => {
-      const programs = programsOf(project, command, placeOf(folder)).filter((one) => !isPreparation(one));
-      return { name, command, folder, programs };
-    }),
-  );
-  for (const pattern of applyingNames)
-    for (const { name, command, folder, programs } of scripts) {
-      if (!pattern.test(name) || programs.length === 0) continue;
-      if (programs.every((one) => applies(one) || isOwn(one))) return { command, folder };
-      // Such a script only passes options, and expects the direction as an argument.
-      const isBare = programs.length === 1 && toolOf(programs[0]!)?.[2] === "up" && command.startsWith("npm run");
-      if (isBare && !otherPurpose.test(programs[0]!.words.join(" "))) return { command: `${command} -- up`, folder };
-    }
+  const isOwn = (program: Program): boolean => isOther(program) && nodeCommandOf(project, program) !== undefined;
+  const scripts = [...new Set([owner.folder, "."])].flatMap((folder) => scriptsIn(project, folder));
+  const named = applyingNames.flatMap((pattern) => scripts.filter(({ name }) => pattern.test(name)));
+  for (const { text, command, folder, programs } of named) {
+    const isRight = (one: Program): boolean => applies(one) || isOwn(one) || (isOther(one) && applyingWord.test(text));
+    if (programs.length > 0 && programs.every(isRight)) return { command, folder };
+    // Such a script only passes options, and expects the direction as an argument.
+    const isBare = programs.length === 1 && toolOf(programs[0]!)?.[2] === "up" && command.startsWith("npm run");
+    if (isBare && !otherPurpose.test(text)) return { command: `${command} -- up`, folder };
+  }
   const release = programsOf(project, procfileCommand(project, owner.folder, "release") ?? "", placeOf(owner.folder));
   const step = [...before, ...release].find((one) => applies(one) || (isOwn(one) && /migrat/i.test(one.words.join())));
   if (step) {
@@ -90,12 +103,17 @@ export function migrationOf(
   const atStart = running.find((file) => migrates.test(project.code(file).replace(/function \w+/g, "")));
   if (atStart) return { atStart };
   const installed = tools.filter(([name]) => namesIn(owner, "dependencies", "devDependencies").includes(name));
-  const paths = [".", "src", "prisma"].flatMap((folder) => project.list(posix.join(owner.folder, folder), /./));
+  const paths = [".", "src", "prisma", "src/prisma"].flatMap((folder) =>
+    project.list(posix.join(owner.folder, folder), /./),
+  );
   const configured = installed.filter(([, , , settings]) =>
     paths.some((path) => settings?.test(posix.relative(owner.folder, path))),
   );
   const usual = ([, program, apply]: (typeof tools)[number]): string => `npx ${program} ${apply}`;
-  if (configured.length === 1 && unnamed.length === 0) return { command: usual(configured[0]!), folder: owner.folder };
+  // A script of the project's own may pass options that the tool needs.
+  const isWrapped = named.some(({ programs }) => !programs.every(toolOf));
+  if (configured.length === 1 && unnamed.length === 0 && !isWrapped)
+    return { command: usual(configured[0]!), folder: owner.folder };
   const related = scripts.filter(({ name }) => /migrat|\bdb\b|schema|setup/.test(name) && !otherPurpose.test(name));
   return {
     question:

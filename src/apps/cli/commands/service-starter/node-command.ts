@@ -29,6 +29,8 @@ export function nodeCommandOf(project: Project, program: Program): NodeCommand |
   const preloads: string[] = [];
   let path: string | undefined;
   if (name === "nest" && words[1] === "start") path = nestEntry(project, program);
+  else if (words.join(" ") === "nx serve")
+    path = /"main": *"([^"]+)"/.exec(project.text(posix.join(folder, "project.json")))?.[1];
   else if (!runners.test(name)) path = words[0]!.includes("/") ? words[0] : undefined;
   else {
     while (path === undefined && given.length > 0) {

@@ -48,6 +48,7 @@ const todoLines = [
   "",
 ];
 const quote = JSON.stringify;
+const hasSubcommand = (words: readonly string[]): boolean => /^[a-z]/.test(words[0] ?? "");
 const indented = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
 
 export const starterOf = (service: Service, command: string): ServiceStarter => new Writer(service).write(command);
@@ -113,12 +114,15 @@ class Writer {
     return `// Note: ${text}.`;
   }
 
-  /** An unknown entry point is asked for outside the node, where a throw would count as a failure of the server. */
+  /** It is outside the node, because a `todo` that throws in there would count as a failure of the server. */
   #entry(): readonly string[] {
     const { entry } = this.#service;
     if ("question" in entry) return [...this.#todo("const entry = ", entry, ";"), ""];
     this.#findings.push(`entry point: ${entry.file}, from ${entry.origin}`);
-    return [];
+    const { file, words } = entry;
+    if (!hasSubcommand(words)) return [`const entry = ${quote(`./${file}`)};`, ""];
+    const question = `how does ${file} get its command? Write the path of a new file that adds ${quote(words)} to \`process.argv\`, and then loads it`;
+    return [...this.#todo("const entry = ", { question, candidates: [] }, ";"), ""];
   }
 
   #database(migration: Migration): readonly string[] {
@@ -191,16 +195,18 @@ class Writer {
   #nodes(): readonly string[] {
     const { entry } = this.#service;
     const { file, preloads = [], words = [], program } = "file" in entry ? entry : ({} as Partial<Entry>);
-    const folder = program?.folder ?? ".";
+    const folder = program && file?.startsWith(`${program.folder}/`) ? program.folder : ".";
     return [
       ...(folder === "."
         ? []
         : [this.#note(`the server runs in ${folder}; explore from there if it reads relative paths`)]),
-      ...(words.length > 0 ? [this.#note(`the server does not get its script's arguments: ${words.join(" ")}`)] : []),
+      ...(words.length > 0 && !hasSubcommand(words)
+        ? [this.#note(`the server does not get its script's arguments: ${words.join(" ")}`)]
+        : []),
       "nodes: {",
       "  async app({ load }) {",
       ...preloads.map((one) => `    await load(${quote(one)});`),
-      `    await load(${file === undefined ? "entry" : quote(`./${file}`)}, { main: true });`,
+      "    await load(entry, { main: true });",
       "  },",
       "},",
     ];

@@ -11,6 +11,7 @@ interface Variable {
   readonly name: string;
   /** What precedes the name of the store, as `SHOP_` does in `SHOP_DB_HOST`. */
   readonly prefix: string;
+  readonly stem: string;
   readonly role: Role;
 }
 
@@ -38,7 +39,7 @@ const read = (name: string): RegExp => new RegExp(`[eE]nv\\w*\\.${name}\\b`);
 const unrelated = /(?:^|_)(?:TEST|E2E|CI|DEFAULT|MONGO|MYSQL|SQLITE|SHADOW|REPLICA|REDIS)_/;
 
 export function variablesIn(project: Project, files: readonly string[], kind: StoreKind): readonly Variable[] {
-  const pattern = new RegExp(`^(?<prefix>(?:[A-Z\\d]+_)*?)(?:${stems[kind]})_{0,2}(?:${anyEnding.join("|")})$`);
+  const pattern = new RegExp(`^(?<prefix>(?:[A-Z\\d]+_)*?)(?<stem>${stems[kind]})_{0,2}(?:${anyEnding.join("|")})$`);
   const texts = files.map((file) => project.code(file));
   return [...new Set(texts.flatMap((text) => text.match(used) ?? []))].flatMap((name) => {
     const groups = pattern.exec(name)?.groups;
@@ -46,7 +47,9 @@ export function variablesIn(project: Project, files: readonly string[], kind: St
     const role = (Object.keys(endings) as Role[]).find((one) => groups[one] !== undefined)!;
     // A bare `DB` is more often a type or a constant.
     if (groups[role] === "" && !texts.some((text) => read(name).test(text))) return [];
-    return kind === "redis" && /user|database|driver/.test(role) ? [] : [{ name, prefix: groups.prefix!, role }];
+    return kind === "redis" && /user|database|driver/.test(role)
+      ? []
+      : [{ name, prefix: groups.prefix!, stem: groups.stem!, role }];
   });
 }
 
@@ -69,7 +72,9 @@ export function settingsOf(
     const example = kind === "postgres" ? "DATABASE_URL: url" : "REDIS_URL: kv.url";
     return {
       question: `how does the server get the address of ${kind}? Write its variables, as in \`${example}\`, or replace its file of settings in \`standIns\``,
-      candidates: addresses.map(({ name }) => name),
+      candidates: [...prefixes].map((one) =>
+        all.flatMap(({ name, prefix }) => (prefix === one ? [name] : [])).join(", "),
+      ),
     };
   }
   const group = all.filter((one) => one.prefix === prefix);
@@ -80,16 +85,16 @@ export function settingsOf(
       candidates: group.map(({ name }) => name),
     };
   // Some servers refuse a URL together with its parts.
-  const hasUrl = group.some(({ role }) => role === "url");
+  const withUrl = group.filter(({ role }) => role === "url").map(({ stem }) => stem);
   const settings = new Map<string, { property: Role } | { text: string } | Question>();
-  for (const { name, role } of group) {
+  for (const { name, stem, role } of group) {
     if (role === "enabled") settings.set(name, { text: "true" });
     else if (role === "driver") {
       const value = new RegExp(`\\b${name}\\b[^\\w\\n]{1,9}(pg|postgres|postgresql)\\b(?!:)`);
       const text = [...samples, ...files].map((file) => value.exec(project.text(file))?.[1]).find(Boolean);
       const question = `which value of ${name} selects PostgreSQL? Write it, or \`undefined\` if it is the default`;
       if (text || rivals.length > 0) settings.set(name, text ? { text } : { question, candidates: ["postgres", "pg"] });
-    } else if (!hasUrl || role === "url") settings.set(name, { property: role });
+    } else if (!withUrl.includes(stem) || role === "url") settings.set(name, { property: role });
   }
   return settings;
 }
