@@ -181,6 +181,11 @@ describe("the stores", () => {
     expect((await run(files)).stores).toBe(stores);
   });
 
+  it("come with `until` only if there is a job queue", async () => {
+    expect((await run(using("", {}, { dependencies: { bullmq: "5" } }))).file).toContain("until: 5000");
+    expect((await run(using("", {}, { dependencies: pg }))).file).not.toContain("until:");
+  });
+
   it("take variables and migrations from the dependency that has the driver", async () => {
     const code = "knex.migrate.latest(process.env.KIT_DATABASE_URI)";
     const files = { ...installed({ dependencies: pg, exports: "./a.js" }), "node_modules/kit/a.js": code };

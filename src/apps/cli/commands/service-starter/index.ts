@@ -21,9 +21,14 @@ function serverOf(project: Project): { readonly owner: Package; readonly entry: 
   const withDriver = members.filter(({ owner }) => hasDriver(owner));
   const servers = members.filter(({ entry }) => "file" in entry);
   const likely = withDriver.filter((one) => servers.includes(one));
-  for (const found of [likely, servers, withDriver]) if (found.length === 1) return found[0]!;
-  const files = servers.flatMap(({ entry }) => ("file" in entry ? [entry.file] : []));
-  return { owner: project.root, entry: { ...entry, candidates: [...files, ...entry.candidates] } };
+  for (const found of [likely, servers]) if (found.length === 1) return found[0]!;
+  const ofMembers = [...new Set([...servers, ...members])].flatMap(({ owner, entry }) =>
+    "file" in entry ? [entry.file] : entry.candidates.slice(0, 1).map((one) => `in ${owner.folder}: ${one}`),
+  );
+  return {
+    owner: withDriver.length === 1 ? withDriver[0]!.owner : project.root,
+    entry: { ...entry, candidates: [...ofMembers, ...entry.candidates] },
+  };
 }
 
 /** `command` is the one that explores the file. */

@@ -16,7 +16,7 @@ export interface Program extends Omit<Place, "callers"> {
 }
 
 const maxDepth = 8;
-const token = /&&|\|\||[;|&\n]|#.*|(?:"(?:[^"\\]|\\.)*"|'[^']*'|[<>]&|[^\s;|&"'])+/g;
+const token = /&&|\|\||[;|&\n]|#.*|(?:"(?:[^"\\]|\\.)*"|'[^']*'|[<>](?:&| +)|[^\s;|&"'])+/g;
 const wrappers =
   /^(?:cross-env(?:-shell)?|env|env-cmd|dotenv|dotenvx|npx|pnpx|exec|dumb-init|tini|export|then|else|do)$/;
 const wrapperOptionWithValue = /^(?:-[efcu]|--(?:file|env-file|environments))$/;

@@ -47,6 +47,10 @@ const todoLines = [
   "}",
   "",
 ];
+const untilLines = (queue: string): readonly string[] => [
+  `// A worker of ${queue} polls without end, so the clock stops after this many milliseconds.`,
+  "until: 5000,",
+];
 const quote = JSON.stringify;
 const hasSubcommand = (words: readonly string[]): boolean => /^[a-z]/.test(words[0] ?? "");
 const indented = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
@@ -63,7 +67,7 @@ class Writer {
   }
 
   write(command: string): ServiceStarter {
-    const { stores, question, migration } = this.#service;
+    const { stores, question, migration, queue } = this.#service;
     const kinds = question ? ["postgres", "redis"] : stores.map(({ kind }) => kind);
     for (const { kind, reason } of stores) this.#findings.push(`${titles[kind]}, because of ${reason}`);
     const body = [
@@ -75,7 +79,7 @@ class Writer {
       '  fetch(`http://app${path}`, { method, headers: { "content-type": "application/json" }, body: JSON.stringify(body) });',
       "",
       "export default {",
-      ...indented([...this.#stores(), ...this.#env(), ...this.#nodes()]),
+      ...indented([...this.#stores(), ...this.#env(), ...this.#nodes(), ...(queue ? untilLines(queue) : [])]),
       "  // This would run first. Each operation gets the body of its response, as in `({ prepared }) => …`.",
       '  // prepare: () => send("POST", "/login", { name: "ann", password: "secret" }),',
       "  operations: {",

@@ -17,6 +17,8 @@ export interface Stores {
   readonly doubts: readonly string[];
   /** Drivers of servers for which `explore` has no store. */
   readonly others: readonly string[];
+  /** A job queue, whose worker polls without end. */
+  readonly queue: string | undefined;
   readonly question: Question | undefined;
 }
 
@@ -25,6 +27,7 @@ const drivers: Readonly<Record<StoreKind, RegExp>> = {
     /^(?:pg|pg-promise|postgres|slonik|pg-boss|graphile-worker|sails-postgresql|@prisma\/adapter-pg|@mikro-orm\/postgresql|@databases\/pg|@fastify\/postgres|@sequelize\/postgres)$/,
   redis: /^(?:redis|ioredis|iovalkey|bull|bullmq|@redis\/client|@fastify\/redis)$/,
 };
+const queues = /^(?:bull|bullmq|bee-queue|pg-boss|graphile-worker)$/;
 const otherDrivers = /^(?:mysql2?|mariadb|mongodb|mongoose|mssql|oracledb|(?:better-)?sqlite3|amqplib|kafkajs)$/;
 export const isDatabase = (driver: string): boolean => !/amqp|kafka/.test(driver);
 const mentions: Readonly<Record<StoreKind, RegExp>> = { postgres: /postgres/i, redis: /redis/i };
@@ -84,6 +87,7 @@ export function storesOf(
     stores,
     doubts,
     others,
+    queue: direct.find((name) => queues.test(name)),
     question: stores.length === 0 && (doubts.length > 0 || isUnread) ? question : undefined,
   };
 }
