@@ -8,8 +8,9 @@ import { hasOwnToken } from "./cache-entries.ts";
 import { entryPathOf } from "./counters.ts";
 import { type GeneratedValues, type Label, type MaskedEntry, markers } from "./generated-values.ts";
 import { groupBy, pairsOf, without } from "./lists.ts";
+import { serialGap } from "./nodes.ts";
 import type { IgnoredData, OutcomeDifference } from "./outcome.ts";
-import type { Entry, OutcomeReader, RunOutcome } from "./run-outcome.ts";
+import { dataPathOf, type Entry, type OutcomeReader, type RunOutcome } from "./run-outcome.ts";
 import { isFields, keyOf, type Tree, textOf } from "./trees.ts";
 import { similarityOf } from "./variations.ts";
 
@@ -137,8 +138,12 @@ export function compare(
   const keptBy = (entries: readonly Entry[], outcome: RunOutcome) =>
     without(entries, without(entries, outcome.entries, entryKey), entryKey);
   const unchanged = keptBy(keptBy(initial, actual), serial);
-  const sideOf = ({ entries, results }: RunOutcome) =>
-    new Side({ entries: without(entries, unchanged, entryKey), results }, generated, ignored);
+  // A heartbeat has had more rounds in the longer run.
+  const uneven = Math.abs(actual.time - serial.time) > serialGap ? [...actual.timerPaths, ...serial.timerPaths] : [];
+  const sideOf = ({ entries, results }: RunOutcome) => {
+    const changed = without(entries, unchanged, entryKey).filter((entry) => !uneven.includes(dataPathOf(entry)));
+    return new Side({ entries: changed, results }, generated, ignored);
+  };
   const [own, other] = [sideOf(actual), sideOf(serial)];
   nameLabels([own, other], actual, serial);
   const items = own.entries.filter(({ entry }) => entry.kind === "item");

@@ -6,6 +6,7 @@ import type { Staging } from "../scenario/staging.ts";
 import { type ExplorationInput, type Explored, exploreAsyncCode } from "../search/exploration.ts";
 import { OperationNodes, type Roles, serialGap, shiftNode } from "./nodes.ts";
 import { finalReadNode, type GivenOperations, prepareNode } from "./options.ts";
+import { OutcomeReader } from "./run-outcome.ts";
 import type { Sequence } from "./sequences.ts";
 
 /** A single serial run without faults, such as one that is repeated in order to find generated values. */
@@ -34,12 +35,14 @@ export class DerivedSystems {
   readonly #given: GivenOperations;
   readonly #operationNodes: OperationNodes;
   readonly #nodes: Settings["nodes"];
+  readonly #reader: OutcomeReader;
 
   constructor(input: ExplorationInput, given: GivenOperations) {
     const { stores, nodes } = input.settings;
     this.#given = given;
     this.#operationNodes = new OperationNodes(given, [...stores.keys(), ...nodes.keys()]);
     this.#nodes = new Map([...nodes, ...Object.entries(this.#operationNodes.nodesOf(given))]);
+    this.#reader = new OutcomeReader(stores, given, this.twins);
     const { scenario } = input.source;
     const addedNodes = (copy: object) => this.#operationNodes.nodesOf(copy as GivenOperations);
     this.#input = { ...input, source: { ...input.source, scenario: scenario && { ...scenario, addedNodes } } };
@@ -88,6 +91,8 @@ export class DerivedSystems {
       isSerial: kind === "serial",
       functions: [...Object.values(this.#given.operations), this.#given.prepare, this.#given.finalRead],
       seed: variant?.seed ?? 0,
+      awaitsRemovals: this.#input.settings.atEnd !== undefined,
+      dataIn: (state) => this.#reader.dataIn(state),
       judge,
     };
   }

@@ -1,7 +1,7 @@
 /** Reads the outcome of a run from its last state: the data in all stores, the effects, and each operation's result. */
 import { cached } from "../../base/support/index.ts";
 import { type ServerKind, serverOf } from "../databases/index.ts";
-import type { Effect, RunEnd } from "../scenario/staging.ts";
+import type { DataItem, Effect, RunEnd } from "../scenario/staging.ts";
 import { type CacheHint, cacheHintOf } from "./cache-entries.ts";
 import { distinct } from "./lists.ts";
 import { finalReadNode, type GivenOperations } from "./options.ts";
@@ -35,7 +35,12 @@ export interface RunOutcome {
   /** See `RunEnd`. */
   readonly dataTime: number;
   readonly hasFaults: boolean;
+  readonly timerPaths: readonly string[];
 }
+
+/** The table, key or field of an entry. Keys that differ only in their numbers or random parts have the same one. */
+export const dataPathOf = ({ owner, keys }: Entry): string =>
+  [owner, ...keys.map((key) => key.replace(/[\da-f-]*\d[\da-f-]*/gi, "*"))].join(".");
 
 /** The entry as a part of its owner. */
 export const treeOfEntry = ({ keys, value }: Pick<Entry, "keys" | "value">): Tree =>
@@ -141,8 +146,20 @@ export class OutcomeReader {
       ...(hasResults ? [...results].flatMap(([name, result]) => this.#resultEntriesOf(name, result, end)) : []),
     ];
     for (const kind of end.recordedKinds) this.#recordedKinds.add(kind);
-    const { time, dataTime, hasFaults } = end;
-    return withoutRecorded({ order, entries, results, time, dataTime, hasFaults }, this.#recordedKinds);
+    const { time, dataTime, hasFaults, timerPaths } = end;
+    return withoutRecorded({ order, entries, results, time, dataTime, hasFaults, timerPaths }, this.#recordedKinds);
+  }
+
+  /** The data and the effects of a state in which a run need not have ended. */
+  dataIn(state: RunEnd): readonly DataItem[] {
+    const itemOf = (entry: Entry, expires: boolean) => ({ path: dataPathOf(entry), text: entry.key, expires });
+    const stored = [...this.#kinds.keys()].flatMap((name) => {
+      const expiring = state.expiriesOf(name);
+      const entries = this.#entriesOf(name, state.valueOf(name), state);
+      return entries.map((entry) => itemOf(entry, expiring.has(entry.keys[0]!)));
+    });
+    const effects = state.effects.flatMap((effect) => this.#effectEntryOf(effect) ?? []);
+    return [...stored, ...effects.map((entry) => itemOf(entry, false))];
   }
 
   #effectEntryOf(effect: Effect): Entry | undefined {

@@ -14,6 +14,15 @@ export interface Effect {
   readonly content: string;
 }
 
+/** A row, a key, an item of a list or an effect, as far as outcomes compare it. */
+export interface DataItem {
+  /** Its store and its table or key, such as `db.orders`. */
+  readonly path: string;
+  readonly text: string;
+  /** Whether it has a time to live. */
+  readonly expires: boolean;
+}
+
 /** A state in which nothing is left to do, or nothing before `until`. */
 export interface RunEnd {
   readonly runtime: Runtime;
@@ -22,6 +31,8 @@ export interface RunEnd {
   /** The earliest such time at which a run has had the same data in all stores. They hold no later reading of the clock. */
   readonly dataTime: number;
   readonly hasFaults: boolean;
+  /** The paths of the data that a timer changes without end (see `housekeeping.ts`). */
+  readonly timerPaths: readonly string[];
   /** In no particular order. Those of `recordedKinds` are incomplete. */
   readonly effects: readonly Effect[];
   /** The kinds of effect that the search has so far seen their receiver record, so that its data decides. */
@@ -64,6 +75,9 @@ export interface Staging {
   readonly functions: readonly unknown[];
   /** Selects the random values of a search. */
   readonly seed: number;
+  /** Whether the user's `atEnd` may expect a timer to have removed data. Serial runs lack it, but must end alike. */
+  readonly awaitsRemovals: boolean;
+  dataIn(state: RunEnd): readonly DataItem[];
   /** Called once for each distinct end. What it throws ends the search. */
   judge(end: RunEnd): Violation | undefined;
 }

@@ -11,7 +11,7 @@ import { idleRounds } from "../system/idle-timers.ts";
 import { maxHeldTimers } from "../system/pauses.ts";
 import { type Counts, formatCount, type Inconclusive } from "./findings.ts";
 import { type OmissionSite, omissionsOf } from "./omissions.ts";
-import { uncomparedEffects } from "./uncompared-effects.ts";
+import { timerOmissions, uncomparedEffects } from "./uncompared-effects.ts";
 
 const shortList = (names: readonly string[]): string =>
   names.length > 6 ? `${names.slice(0, 4).join(", ")} and ${names.length - 4} other packages` : names.join(", ");
@@ -87,11 +87,13 @@ export class ActivitySummary {
     }
     for (const server of system.servers) if (server?.isExact === false) this.#mergedServers.add(server.name);
     for (const server of system.servers) if (server?.hasUsedRandom) this.#drawingServers.add(server.name);
-    for (const name of system.scheduling?.idleTimers.assumed ?? []) this.#idle.add(name);
+    const idle = system.scheduling?.idleTimers;
+    if (idle?.hasCheckpoints === false) for (const name of idle.assumed.keys()) this.#idle.add(name);
     for (const [store, node] of system.outages.outlasted) this.#outlasted.set(store, node);
     for (const index of system.http.limited) this.#awaitedHosts.add(system.names[index]!);
     for (const [kind, { owner, name }] of system.effects?.uncounted ?? [])
       this.#uncounted.push({ kind, owner, subject: name });
+    this.#uncounted.push(...timerOmissions(system));
     for (const name of system.effects?.silentReceivers ?? []) this.#silentReceivers.add(name);
     for (const [url, site] of system.http.shortBodies) this.#shortBodies.set(url, site);
     for (const status of system.traffic.statuses) this.#statuses.add(status);

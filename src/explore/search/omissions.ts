@@ -19,7 +19,9 @@ type UncomparedEffect =
   | "harmlessEffect"
   | "repeatedEffect"
   | "requestOrder"
-  | "timeInKey";
+  | "timeInKey"
+  | "endlessTimer"
+  | "timerData";
 
 /** A place at which the code touches something that the search leaves out. */
 export interface OmissionSite {
@@ -62,6 +64,10 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
     `the order and the headers of requests such as ${subject} are not compared; if they matter, let the store \`${owner}\` record them`,
   timeInKey: (_, subject) =>
     `a repeated ${subject} counts once, but its idempotency key contains the current time, and may differ in production; build the key only from stored data`,
+  endlessTimer: (owner, subject) =>
+    `runs end once the ${subject} in ${owner} only repeats itself, which misses its later work and a race that it has cleaned up; set \`until\` to end them at a fixed time`,
+  timerData: (owner, subject) =>
+    `${owner} is not compared between runs of different lengths, because the ${subject} keeps changing it; set \`until\` to give them one length`,
   signal: (owner, subject) =>
     `no signal is sent, although ${owner} listens for ${subject}; to test the listener, return it as a method and call that from another node`,
   clockInStep: (_, subject) =>

@@ -4,6 +4,9 @@ import { sourceOf } from "../outcome/violations.ts";
 import { defaultTarget } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { UserCode } from "../scenario/user-code.ts";
+import type { System } from "../system/system.ts";
+import type { NodeTimer } from "../system/timer-keys.ts";
+import { formatCount } from "./findings.ts";
 import type { OmissionSite } from "./omissions.ts";
 
 /** Whether a store is like `{ send() {} }`. */
@@ -30,4 +33,19 @@ export function uncomparedEffects(
   const silent = [...new Set([...stores, ...silentReceivers])];
   if (silent.length > 0) sites.push({ kind: "storeWithoutData", owner: "", subject: silent.join(", ") });
   return sites;
+}
+
+const siteOfTimer = ({ delay, site }: NodeTimer) => ({ subject: `${formatCount(delay)} ms timer`, ...sourceOf(site) });
+
+/** The timers that were running when a run was ended, and the data that they keep changing. */
+export function timerOmissions({ stages, scheduling }: System): OmissionSite[] {
+  if (!stages) return [];
+  const { leftTimers, timerPaths } = stages.housekeeping;
+  const idle = scheduling?.idleTimers.hasCheckpoints ? scheduling.idleTimers.assumed.values() : [];
+  return [
+    ...[...leftTimers.values(), ...idle].map(
+      (timer): OmissionSite => ({ kind: "endlessTimer", owner: timer.node.name, ...siteOfTimer(timer) }),
+    ),
+    ...Array.from(timerPaths, ([owner, timer]): OmissionSite => ({ kind: "timerData", owner, ...siteOfTimer(timer) })),
+  ];
 }

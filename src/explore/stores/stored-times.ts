@@ -16,16 +16,21 @@ export function isMoreThanTime(change: { readonly before?: string; readonly afte
   return before !== after;
 }
 
+/** Milliseconds since 1970, if a number could be those or seconds. */
+const timeOfNumber = (value: number): number[] =>
+  value >= 1e9 && value < 1e13 ? [value < 1e10 ? value * 1000 : value] : [];
+
+export const timesInText = (text: string): readonly number[] =>
+  (text.match(timeInText) ?? []).flatMap((one) => timeOfNumber(one.includes("-") ? Date.parse(one) : Number(one)));
+
 /** Returns milliseconds since 1970. It follows closures and private fields, but not prototypes. */
 export function timesIn(runtime: Runtime, root: unknown, followsClosures: boolean): readonly number[] {
   const times: number[] = [];
-  const addNumber = (value: number) => value >= 1e9 && value < 1e13 && times.push(value < 1e10 ? value * 1000 : value);
   const contentsOf = heapReader(runtime);
   const values = new Set([root]);
   for (const value of values) {
-    if (typeof value === "number" || typeof value === "bigint") addNumber(Number(value));
-    else if (typeof value === "string")
-      for (const text of value.match(timeInText) ?? []) addNumber(text.includes("-") ? Date.parse(text) : Number(text));
+    if (typeof value === "number" || typeof value === "bigint") times.push(...timeOfNumber(Number(value)));
+    else if (typeof value === "string") for (const time of timesInText(value)) times.push(time);
     else if (Object(value) === value && !types.isProxy(value) && values.size < maxValues) {
       if (
         typeof value === "function" &&

@@ -101,7 +101,8 @@ export class CheckedSystem {
   #deadlockIn(row: Row): Failure | undefined {
     const { system } = this;
     const nodes = system.stages?.startedIn(row) ?? system.nodes;
-    const waiting = nodes.filter((node) => system.valueOf(row, node).state.status !== "returned");
+    const looping = system.stages?.housekeeping.loopingIn(row) ?? [];
+    const waiting = nodes.filter((node) => node.valueIn(row).state.status !== "returned" && !looping.includes(node));
     if (waiting.length === 0) return undefined;
     const lines = waiting.map((node) => {
       const { calls, timers } = system.valueOf(row, node).state;

@@ -4,8 +4,10 @@
  */
 import { cached } from "../../base/support/index.ts";
 import { abandoned } from "../runtime/index.ts";
+import type { Settings } from "../scenario/options.ts";
 import type { ColumnValue, NodeColumn } from "./node-column.ts";
-import { timerKey } from "./timer-keys.ts";
+import { type NodeTimer, timerKey, timersOf } from "./timer-keys.ts";
+import { checkpointsAfter } from "./timer-rounds.ts";
 
 /** What a node's timers will do, if it gets no other input. */
 export type TimerOutlook = "nothing" | "closes" | "work";
@@ -17,8 +19,8 @@ export const idleRounds = 40;
 const maxTimersBeforeUntil = 4000;
 
 export class IdleTimers {
-  /** The nodes whose periodic timers were assumed to stay idle. */
-  readonly assumed = new Set<string>();
+  /** The nodes whose periodic timers were assumed to stay idle, with one of those. */
+  readonly assumed = new Map<string, NodeTimer>();
   /**
    * Set once polls have been skipped. Firing a timer ahead of a skip would cost a replay of its node, so from then on a timer
    * counts as work if its line has caused work before. That can only make a run go on until `until`.
@@ -28,9 +30,12 @@ export class IdleTimers {
   readonly #outlooks = new Map<ColumnValue, TimerOutlook>();
 
   readonly #until: number;
+  /** Whether the timers also fire at the round times of `timer-rounds.ts`, for which a cron job may wait. */
+  readonly hasCheckpoints: boolean;
 
-  constructor(until: number) {
+  constructor({ until, staging }: Settings) {
     this.#until = until;
+    this.hasCheckpoints = staging !== undefined && !Number.isFinite(until);
   }
 
   isKnownToPoll(node: NodeColumn, value: ColumnValue): boolean {
@@ -52,6 +57,7 @@ export class IdleTimers {
   #lookAhead(node: NodeColumn, start: ColumnValue, passed: ColumnValue[]): TimerOutlook {
     let outlook: TimerOutlook = "nothing";
     let now = Number.NEGATIVE_INFINITY;
+    let lateTimes: number[] | undefined;
     for (let [value, fired] = [start, 0]; ; fired++) {
       const { timers, immediates, tasks } = value.loop;
       if (timers.length + immediates.length + tasks.length === 0) return outlook;
@@ -66,13 +72,22 @@ export class IdleTimers {
       const isDue = Number.isFinite(this.#until) && value.due <= this.#until && passed.length < maxTimersBeforeUntil;
       if (isDue) passed.push(value);
       const untested = isDue ? timers[0] : timers.find(({ delay }) => now - start.due < idleRounds * (delay || 1));
-      if (immediates.length === 0 && !untested) {
-        this.assumed.add(node.name);
-        return outlook;
+      if (immediates.length === 0) {
+        if (!untested)
+          lateTimes ??= this.hasCheckpoints ? checkpointsAfter(now).flatMap((at) => timers.map(() => at)) : [];
+        const next = untested?.due ?? lateTimes!.shift();
+        if (next === undefined) {
+          this.assumed.set(
+            node.name,
+            timersOf(node, start).find(({ key }) => timersOf(node, value).some((one) => one.key === key)) ??
+              timersOf(node, value)[0]!,
+          );
+          return outlook;
+        }
+        // A timer that has had its rounds fires late. Otherwise one of a second would fire 36,000 times beside one of 15 minutes.
+        now = Math.max(now, next);
       }
       const { immediate, timer } = node.movesOf(value);
-      // A timer that has had its rounds fires late. Otherwise one of a second would fire 36,000 times beside one of 15 minutes.
-      if (immediates.length === 0) now = Math.max(now, untested!.due);
       const [step, ...others] = node.stepsOf(value, immediate[0] ?? timer[0]!, now);
       const effects = step!.effects.filter(({ kind }) => kind !== "setTimer" && kind !== "clearTimer");
       const isIdle = effects.every((effect) => effect.kind === "call" && effect.call === abandoned);

@@ -1,6 +1,7 @@
 /** How servers affect the moves of a row: which calls can arrive, when a wait times out, and when a run is over. */
 
 import { abandoned } from "../runtime/index.ts";
+import type { Settings } from "../scenario/options.ts";
 import { isClose, type ServerTable } from "../servers/index.ts";
 import { IdleTimers } from "./idle-timers.ts";
 import type { NodeColumn, NodeMove } from "./node-column.ts";
@@ -13,8 +14,8 @@ export class ServerScheduling {
   readonly #nodes: readonly NodeColumn[];
 
   /** `servers` has an item for each store. */
-  constructor(servers: readonly (ServerTable | undefined)[], nodes: readonly NodeColumn[], until: number) {
-    this.idleTimers = new IdleTimers(until);
+  constructor(servers: readonly (ServerTable | undefined)[], nodes: readonly NodeColumn[], settings: Settings) {
+    this.idleTimers = new IdleTimers(settings);
     this.#servers = servers;
     this.#nodes = nodes;
   }

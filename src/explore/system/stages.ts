@@ -3,30 +3,41 @@ import { cached } from "../../base/support/index.ts";
 import type { Violation } from "../outcome/outcome.ts";
 import type { Runtime } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
-import type { Staging } from "../scenario/staging.ts";
+import type { SearchPlan } from "../scenario/search-plan.ts";
+import type { DataItem, RunEnd, Staging } from "../scenario/staging.ts";
 import type { ServerTable } from "../servers/index.ts";
 import type { Effects } from "./effects.ts";
-import { EnabledMoves, type Progress, type SystemParts } from "./enabled-moves.ts";
+import { EnabledMoves, type Progress } from "./enabled-moves.ts";
+import { Housekeeping } from "./housekeeping.ts";
 import { LeftExpiries } from "./left-expiries.ts";
 import type { NodeColumn, NodeMove } from "./node-column.ts";
 import { columns, faultsIn, type Row } from "./rows.ts";
-import { isPackageTimer } from "./timer-keys.ts";
+import { isPackageTimer, runningTimers } from "./timer-keys.ts";
+import type { RunningSystem } from "./timer-rounds.ts";
 
-interface StagedSystem extends SystemParts {
+interface StagedSystem extends RunningSystem {
   readonly names: readonly string[];
   readonly servers: readonly (ServerTable | undefined)[];
   readonly effects: Effects | undefined;
-  newRow(): Row;
   timeOf(row: Row): number;
   viewOf(row: Row, index: number): unknown;
   viewIdOf(row: Row, index: number): number;
 }
+
+interface StagesOptions {
+  readonly code: { readonly runtime: Runtime };
+  readonly plan: SearchPlan;
+}
+
+/** Each list holds all data of the stores. */
+const maxCachedData = 32;
 
 const hasFaults = (row: Row): boolean => faultsIn(row) > 0;
 
 export class Stages extends EnabledMoves {
   /** The last row before the first operation. */
   prepared: Row;
+  readonly housekeeping: Housekeeping;
   readonly #system: StagedSystem;
   readonly #staging: Staging;
   readonly #runtime: Runtime;
@@ -40,14 +51,20 @@ export class Stages extends EnabledMoves {
   readonly #leftExpiries: LeftExpiries;
   /** The earliest time of a row, by the data in its stores. */
   readonly #dataTimes = new Map<string, number>();
+  readonly #data = new Map<string, readonly DataItem[]>();
+  readonly #hasUntil: boolean;
+  readonly #endsBesideTimers: boolean;
 
-  constructor(system: StagedSystem, settings: Settings, staging: Staging, runtime: Runtime) {
+  constructor(system: StagedSystem, settings: Settings, staging: Staging, { code, plan }: StagesOptions) {
     super(system, settings);
     const nodesOf = (names: readonly string[]) => system.nodes.filter(({ name }) => names.includes(name));
     this.#system = system;
     this.#staging = staging;
-    this.#runtime = runtime;
+    this.#runtime = code.runtime;
+    this.#endsBesideTimers = plan.endsBesideTimers;
     this.prepared = system.newRow();
+    this.housekeeping = new Housekeeping(system, settings, this, staging.awaitsRemovals);
+    this.#hasUntil = Number.isFinite(settings.until);
     this.#leftExpiries = new LeftExpiries(system.servers);
     this.#last = system.nodes.find(({ name }) => name === staging.last);
     this.#stages = [...staging.stages.map(nodesOf), ...(this.#last ? [[this.#last]] : [])];
@@ -78,7 +95,8 @@ export class Stages extends EnabledMoves {
     const started = this.startedIn(row);
     const next = this.#stages.find((stage) => stage.some((node) => !this.#hasReturned(row, node))) ?? [];
     const isNextWaiting = next.some((node) => !started.includes(node));
-    const progress = super.list(row, started, isNextWaiting && next[0] !== this.#last);
+    const listed = super.list(row, started, isNextWaiting && next[0] !== this.#last);
+    const progress = this.#withHousekeeping(row, started, listed);
     const regular = this.moves.slice(0, this.regularCount);
     const isQuiet =
       next[0] === this.#last ? progress !== "running" : regular.every(({ owner, kind }) => !owner && kind !== "elapse");
@@ -108,11 +126,23 @@ export class Stages extends EnabledMoves {
   /** The violation of a row in which the run is over. */
   judge(row: Row): Violation | undefined {
     const system = this.#system;
-    const time = system.timeOf(row);
     const views = system.names.flatMap((_, index) => {
       const node = system.nodeAt(index);
       return !node || node === this.#last || this.#operations.includes(node) ? system.viewIdOf(row, index) : [];
     });
+    const key = `${system.timeOf(row)} ${hasFaults(row)} ${row[columns.effects]} ${views}`;
+    return cached(this.#verdicts, key, () => this.#staging.judge(this.#endOf(row, true)) ?? null) ?? undefined;
+  }
+
+  dataIn(row: Row): readonly DataItem[] {
+    const key = `${this.#dataKeyOf(row)}${row[columns.effects]}`;
+    if (this.#data.size > maxCachedData) this.#data.clear();
+    return cached(this.#data, key, () => this.#staging.dataIn(this.#endOf(row, false)));
+  }
+
+  #endOf(row: Row, isReached: boolean): RunEnd {
+    const system = this.#system;
+    const time = system.timeOf(row);
     const indexOf = (name: string) => system.names.indexOf(name);
     const idOf = (store: string) => row[columns.actors + indexOf(store)]!;
     const expiriesOf = (store: string) => {
@@ -120,32 +150,53 @@ export class Stages extends EnabledMoves {
       const entries = server?.search.entries(server.stateOf(idOf(store)), 0) ?? [];
       return new Map(entries.flatMap(({ name, expiresAt }) => (expiresAt === undefined ? [] : [[name, expiresAt]])));
     };
-    const judge = () =>
-      this.#staging.judge({
-        runtime: this.#runtime,
-        time,
-        dataTime: this.#dataTimeOf(row),
-        hasFaults: hasFaults(row),
-        effects: system.effects!.listIn(row),
-        recordedKinds: system.effects!.recordedKinds,
-        serversWithExpiredKeys: hasFaults(row) ? [] : this.#leftExpiries.serversWithExpiredKeys(row, time),
-        valueOf: (name) => system.servers[indexOf(name)]?.view(idOf(name), 0) ?? system.viewOf(row, indexOf(name)),
-        initialValueOf: (store) => system.viewOf(this.prepared, indexOf(store)),
-        expiriesOf,
-        countersOf: (store) => system.servers[indexOf(store)]?.search.counterKeys ?? [],
-      }) ?? null;
-    return cached(this.#verdicts, `${time} ${hasFaults(row)} ${row[columns.effects]} ${views}`, judge) ?? undefined;
+    return {
+      runtime: this.#runtime,
+      time,
+      dataTime: isReached ? this.#dataTimeOf(row) : time,
+      hasFaults: hasFaults(row),
+      timerPaths: [...this.housekeeping.timerPaths.keys()],
+      effects: system.effects!.listIn(row),
+      recordedKinds: system.effects!.recordedKinds,
+      serversWithExpiredKeys: hasFaults(row) ? [] : this.#leftExpiries.serversWithExpiredKeys(row, time),
+      valueOf: (name) => system.servers[indexOf(name)]?.view(idOf(name), 0) ?? system.viewOf(row, indexOf(name)),
+      initialValueOf: (store) => system.viewOf(this.prepared, indexOf(store)),
+      expiriesOf,
+      countersOf: (store) => system.servers[indexOf(store)]?.search.counterKeys ?? [],
+    };
   }
 
-  /** Also records the row. */
-  #dataTimeOf(row: Row): number {
+  /** Call it after listing the moves. Once the operations have returned, `housekeeping` decides whether time passes. */
+  #withHousekeeping(row: Row, started: readonly NodeColumn[], progress: Progress): Progress {
+    const { advance } = this.#system.clock;
+    const regular = this.moves.slice(0, this.regularCount);
+    const staged = this.#stages.flat().filter((node) => node !== this.#last || started.includes(node));
+    if (row[columns.paused] !== 0 || regular.some((move) => move !== advance)) return progress;
+    if (!staged.every((node) => this.#hasReturned(row, node))) return progress;
+    const mayEnd = progress === "end";
+    const isOpen = mayEnd
+      ? runningTimers(started, row).some(({ site }) => !site.isInPackage)
+      : regular.length > 0 && !this.#hasUntil;
+    if (!isOpen || !this.#endsBesideTimers) return progress;
+    const plan = this.housekeeping.planFor(row, started, mayEnd);
+    this.#replace(plan === "end" ? [] : [plan], this.moves.slice(this.regularCount, this.moveCount));
+    return plan === "end" ? "end" : "running";
+  }
+
+  #dataKeyOf(row: Row): string {
     const system = this.#system;
     let key = "";
     for (const index of system.names.keys()) {
       const id = row[columns.actors + index]!;
       if (!system.nodeAt(index)) key += `${system.servers[index]?.stateOf(id).view ?? id} `;
     }
-    const time = Math.min(system.timeOf(row), this.#dataTimes.get(key) ?? Number.POSITIVE_INFINITY);
+    return key;
+  }
+
+  /** Also records the row. */
+  #dataTimeOf(row: Row): number {
+    const key = this.#dataKeyOf(row);
+    const time = Math.min(this.#system.timeOf(row), this.#dataTimes.get(key) ?? Number.POSITIVE_INFINITY);
     this.#dataTimes.set(key, time);
     return time;
   }

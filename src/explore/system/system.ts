@@ -200,7 +200,7 @@ export class System {
       });
       return new NodeColumn(name, table, setting);
     });
-    this.scheduling = this.hasServers ? new ServerScheduling(this.servers, this.nodes, settings.until) : undefined;
+    this.scheduling = this.hasServers ? new ServerScheduling(this.servers, this.nodes, settings) : undefined;
     this.outages = new Outages(this.servers, this.nodes, settings.refusals);
     this.pauses = new Pauses(this.servers, this.nodes, settings);
     const initialRow = this.newRow();
@@ -218,7 +218,7 @@ export class System {
       nextLeaseEnd: (row) => this.leases.storedEndIn(row),
     });
     this.effects = settings.staging && new Effects(this, settings.staging);
-    this.stages = settings.staging && new Stages(this, settings, settings.staging, code.runtime);
+    this.stages = settings.staging && new Stages(this, settings, settings.staging, options);
     this.enabled = this.stages ?? new EnabledMoves(this, settings);
   }
 

@@ -1,5 +1,19 @@
 /** Tells which of a node's running timers belong together across rounds. */
+import type { CallSite } from "../runtime/index.ts";
 import type { ColumnValue, NodeColumn } from "./node-column.ts";
+import type { Row } from "./rows.ts";
+
+export interface NodeTimer {
+  readonly node: NodeColumn;
+  readonly timer: number;
+  /** See `timerKey`. */
+  readonly key: string;
+  readonly delay: number;
+  readonly due: number;
+  readonly hasRef: boolean;
+  readonly repeats: boolean;
+  readonly site: CallSite;
+}
 
 /** Only a search with servers finds out whose a timer is. In any other, all timers count as the user's. */
 export const isPackageTimer = ({ state }: ColumnValue, timer: number): boolean =>
@@ -11,3 +25,15 @@ export function timerKey(node: NodeColumn, { state, loop }: ColumnValue, timer: 
   const delay = loop.timers.find((one) => one.timer === timer)?.delay ?? 0;
   return `${node.index} ${file}:${line} ${Math.round(Math.log2(delay + 1))}`;
 }
+
+export const runningTimers = (nodes: readonly NodeColumn[], row: Row): readonly NodeTimer[] =>
+  nodes.flatMap((node) => timersOf(node, node.valueIn(row)));
+
+export const timersOf = (node: NodeColumn, value: ColumnValue): readonly NodeTimer[] =>
+  value.loop.timers.map(({ timer, delay, due }) => ({
+    ...value.state.timers.find((one) => one.timer === timer)!,
+    node,
+    key: timerKey(node, value, timer),
+    delay,
+    due,
+  }));

@@ -134,7 +134,12 @@ export interface NodeState {
   /** The calls with which a crash would end its connections. */
   readonly resets: readonly PendingCall[];
   /** The running timers. One without `hasRef` would not keep a real process alive. */
-  readonly timers: readonly { readonly timer: number; readonly hasRef: boolean; readonly site: CallSite }[];
+  readonly timers: readonly {
+    readonly timer: number;
+    readonly hasRef: boolean;
+    readonly repeats: boolean;
+    readonly site: CallSite;
+  }[];
   /** The requests that have no reply yet. */
   readonly requests: readonly number[];
   /** Those of them whose body is slow. */

@@ -112,7 +112,12 @@ export class VirtualTimers {
   }
 
   describe(): NodeState["timers"] {
-    return Array.from(this.#running, ([id, { timer, site }]) => ({ timer: id, hasRef: timer.hasRef(), site }));
+    return Array.from(this.#running, ([id, { timer, site }]) => ({
+      timer: id,
+      hasRef: timer.hasRef(),
+      repeats: VirtualTimer.settingsOf(timer)?.repeats === true,
+      site,
+    }));
   }
 
   /** The running timers, by ascending number. */
