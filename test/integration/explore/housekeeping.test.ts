@@ -1,0 +1,207 @@
+/** Timers that never stop neither prevent a verdict of `operations`, nor hide a race, nor invent one. */
+import { describe, expect, it } from "vitest";
+import { outcomeOf } from "../../unit/explore/outcomes.ts";
+
+class Database {
+  data = { count: 0, beats: 0, seen: 0 };
+  sessions: { expires: number }[] = [];
+  jobs: { at: number; value: number }[] = [];
+  get(key) {
+    return this.data[key];
+  }
+  set(key, value) {
+    this.data[key] = value;
+  }
+  add(key) {
+    return ++this.data[key];
+  }
+  insert(table, row) {
+    this[table].push(row);
+  }
+  size(table) {
+    return this[table].length;
+  }
+  insertOnce(table, row) {
+    if (this[table].length === 0) this[table].push(row);
+  }
+  sweep(now) {
+    this.sessions = this.sessions.filter(({ expires }) => expires > now);
+  }
+  work(now) {
+    if (this.jobs[0]?.at <= now) this.data.count = Math.max(this.data.count, this.jobs.shift()!.value);
+  }
+}
+
+const sleep = (ms: number) => new Promise((resume) => setTimeout(resume, ms));
+const loop = (ms: () => number, round: () => unknown) =>
+  void setTimeout(async () => {
+    await round();
+    loop(ms, round);
+  }, ms());
+/** The next number, which two requests can share unless it is fixed. */
+async function draw(db, isFixed: boolean) {
+  if (isFixed) return db.add("seen");
+  const value = (await db.get("seen")) + 1;
+  await db.set("seen", value);
+  return value;
+}
+
+const timers: Record<string, (db) => unknown> = {
+  "counts in memory": (_, ticks = 0) => setInterval(() => ticks++, 60_000),
+  "sets itself again, with jitter": (db) =>
+    loop(
+      () => 500 + Math.random() * 1000,
+      () => db.get("beats"),
+    ),
+  "has several periods": (db) => [100, 7000, 86_400_000].map((ms) => setInterval(() => db.get("beats"), ms)),
+  "leaves timeouts behind": (db) => setInterval(() => Promise.race([db.get("beats"), sleep(5000)]), 1000),
+  "writes the time": (db) => setInterval(() => db.set("beats", Date.now()), 1000),
+  "counts in the store": (db) => setInterval(() => db.add("beats"), 1000),
+  "deletes what has expired": (db) => setInterval(() => db.sweep(Date.now()), 5000),
+};
+
+/** Each returns the handler of a request. Its race shows only after a timer has done the rest of the work. */
+const deferrals: Record<string, (db, next: () => Promise<number>) => () => Promise<unknown>> = {
+  "a flush": (db, next, last = 0) => {
+    setInterval(() => last && db.set("count", last), 5000);
+    return async () => {
+      last = await next();
+    };
+  },
+  "a flush that is unref'ed": (db, next, last = 0) => {
+    setInterval(() => last && db.set("count", last), 5000).unref();
+    return async () => {
+      last = await next();
+    };
+  },
+  "a flush that the first request starts": (db, next, last = 0, timer = undefined) => {
+    return async () => {
+      last = await next();
+      timer ??= setInterval(() => db.set("count", last), 5000);
+    };
+  },
+  "a flush in every round": (db, next, last = 0) => {
+    setInterval(() => db.insert("sessions", { last }), 5000);
+    return async () => {
+      last = await next();
+    };
+  },
+  "a cron job that ticks each second": (db, next, last = 0) => {
+    setInterval(() => Math.floor(Date.now() / 1000) % 300 === 0 && db.set("count", last), 1000);
+    return async () => {
+      last = await next();
+    };
+  },
+  "a debounce beside a heartbeat": (db, next, timer = undefined) => {
+    setInterval(() => db.add("beats"), 1000);
+    return async () => {
+      const value = await next();
+      clearTimeout(timer);
+      timer = setTimeout(() => db.set("count", value), 3000);
+    };
+  },
+  "a counted retry beside a sweep": (db, next) => {
+    setInterval(() => {}, 60_000);
+    const retry = async (value) => {
+      for (let attempt = 0; attempt < 30; attempt++) await sleep(200);
+      await db.insert("sessions", { value });
+    };
+    return async () => void retry(await next());
+  },
+  "a worker with delayed jobs": (db, next) => {
+    setInterval(() => db.work(Date.now()), 100);
+    return async () => db.insert("jobs", { at: Date.now() + 600_000, value: await next() });
+  },
+};
+
+const call = ({ app }) => app.handle();
+const search = (app, options = {}) =>
+  outcomeOf({ stores: { db: () => new Database() }, nodes: { app }, operations: { call }, delays: 0, ...options });
+
+function expectNamedPass({ verdict, omissions, statistics }) {
+  expect(verdict).toBe("holds");
+  expect(omissions.find(({ kind }) => kind === "endlessTimer").message).toMatch(/housekeeping\.test\.ts:\d+.*`until`/);
+  expect(statistics.depth).toBeLessThan(300);
+}
+
+describe.each(Object.entries(timers))("a timer that %s", (_, start) => {
+  const logIn =
+    (isFixed: boolean) =>
+    ({ db }) => {
+      start(db);
+      const session = () => ({ expires: Date.now() + 2000 });
+      return {
+        async handle() {
+          if (isFixed) await db.insertOnce("sessions", session());
+          else if ((await db.size("sessions")) === 0) await db.insert("sessions", session());
+        },
+      };
+    };
+
+  it("leaves a race visible, and lets its fix pass", async () => {
+    const { operations } = await search(logIn(false));
+    expect(operations.cases[0].race.differences[0].path).toBe("db.sessions");
+    expectNamedPass(await search(logIn(true)));
+  });
+
+  it("lets the fix pass with `prepare`, `finalRead` and a retry", async () => {
+    const options = { prepare: () => sleep(1500), finalRead: ({ db }) => db.size("sessions"), idempotent: ["call"] };
+    expectNamedPass(await search(logIn(true), options));
+  });
+});
+
+it.each(Object.entries(deferrals))("a race is found after %s, and replays", async (_, start) => {
+  const app =
+    (isFixed: boolean) =>
+    ({ db }) => ({ handle: start(db, () => draw(db, isFixed)) });
+  const options = { ignore: ["db.data.seen"] };
+  const { counterexample, operations } = await search(app(false), options);
+  expect(operations.cases[0].race.differences[0].path).toMatch(/^db\.(?:data\.count|sessions)/);
+  const replayed = await search(app(false), { ...options, replay: counterexample.replay, delays: undefined });
+  expect(replayed.verdict).toBe("violated");
+  expectNamedPass(await search(app(true), options));
+});
+
+it("a heartbeat is no race if only the concurrent run backs off", async () => {
+  const app = ({ db }, isBusy = false) => {
+    setInterval(() => db.add("beats"), 100);
+    return {
+      async handle() {
+        while (isBusy) await sleep(1000);
+        isBusy = true;
+        await db.add("count");
+        isBusy = false;
+      },
+    };
+  };
+  const outcome = await search((world) => app(world));
+  expectNamedPass(outcome);
+  expect(outcome.assumptions).toContainEqual(expect.stringMatching(/^db\.data\.beats is not compared/));
+});
+
+it("`finalRead` sees a stale cache before its sweep", async () => {
+  const app = ({ db }) => {
+    let cache: number | undefined;
+    setInterval(() => {
+      cache = undefined;
+    }, 1000);
+    return {
+      async handle() {
+        const before = await db.get("count");
+        await db.add("count");
+        cache = before + 1;
+      },
+      read: () => cache ?? db.get("count"),
+    };
+  };
+  const { operations } = await search(app, { finalRead: ({ app }) => app.read() });
+  expect(operations.cases[0].race.differences[0]).toMatchObject({ actual: "1", serial: "2" });
+});
+
+it("a worker that never returns is no deadlock, also with faults", async () => {
+  async function worker({ db }) {
+    for (;;) await sleep(1000).then(() => db.get("beats").catch(() => {}));
+  }
+  const options = { operations: { add: ({ db }) => db.add("count") }, faults: { crash: 1, fail: 1 } };
+  expectNamedPass(await search(worker, options));
+});
