@@ -45,6 +45,9 @@ function surplus(items: readonly DataItem[], others: readonly DataItem[]): reado
   return items.filter(({ text }) => !counts.get(withoutTimes(text))?.pop());
 }
 
+const lastRoundOf = ({ key }: NodeTimer, rounds: readonly SeenRound[]): SeenRound | undefined =>
+  rounds.findLast(({ fired }) => fired.some((one) => one.key === key));
+
 /** Allows for jitter. A cron library waits for a different time in each round. */
 const isSameTimer = (one: NodeTimer, other: NodeTimer): boolean =>
   one.node === other.node &&
@@ -127,7 +130,7 @@ export class Housekeeping {
     const last = String(taken.at(-1)?.after ?? start);
     this.#plans.set(last, ahead.end === "unknown" ? this.#system.clock.advance : "end");
     if (ahead.end === "resting") this.#restingEnds.add(last);
-    for (const timer of left) if (ahead.firingsOf(timer) > 0) this.leftTimers.set(timer.key, timer);
+    for (const timer of left) if (lastRoundOf(timer, rounds)) this.leftTimers.set(timer.key, timer);
     for (const [path, timer] of endless) this.timerPaths.set(path, timer);
   }
 
@@ -159,9 +162,10 @@ export class Housekeeping {
   #endlessPaths(rounds: readonly SeenRound[], left: readonly NodeTimer[]): ReadonlyMap<string, NodeTimer> {
     const isFrequent = (path: string) =>
       rounds.filter(({ written }) => written.includes(path)).length > restsAfter.rounds;
-    const lastOf = ({ key }: NodeTimer) => rounds.findLast(({ fired }) => fired.some((one) => one.key === key));
     return new Map(
-      left.flatMap((timer) => (lastOf(timer)?.written ?? []).filter(isFrequent).map((path) => [path, timer] as const)),
+      left.flatMap((timer) =>
+        (lastRoundOf(timer, rounds)?.written ?? []).filter(isFrequent).map((path) => [path, timer] as const),
+      ),
     );
   }
 

@@ -1,5 +1,5 @@
 /** Tells which of a node's running timers belong together across rounds. */
-import type { CallSite } from "../runtime/index.ts";
+import { abandoned, type CallSite, type NodeEffect } from "../runtime/index.ts";
 import type { ColumnValue, NodeColumn } from "./node-column.ts";
 import type { Row } from "./rows.ts";
 
@@ -37,3 +37,7 @@ export const timersOf = (node: NodeColumn, value: ColumnValue): readonly NodeTim
     delay,
     due,
   }));
+
+/** Whether a pool's timer has closed an idle connection. It repeats only because another timer uses the pool. */
+export const isPoolTimer = ({ site }: NodeTimer, effects: readonly NodeEffect[]): boolean =>
+  site.isInPackage === true && effects.some((effect) => effect.kind === "call" && effect.call === abandoned);

@@ -12,7 +12,7 @@ import { EnabledMoves, type SystemParts } from "./enabled-moves.ts";
 import { type NodeStep, skipMove } from "./moves.ts";
 import type { NodeColumn, NodeMove } from "./node-column.ts";
 import { columns, type Row } from "./rows.ts";
-import { type NodeTimer, runningTimers } from "./timer-keys.ts";
+import { isPoolTimer, type NodeTimer, runningTimers } from "./timer-keys.ts";
 
 export interface RunningSystem extends SystemParts {
   readonly lastStep: NodeStep | undefined;
@@ -25,6 +25,7 @@ export interface Round {
   /** An advance or a skip. */
   readonly move: NodeMove;
   readonly after: Row;
+  /** Without the timers of pools. */
   readonly fired: readonly NodeTimer[];
 }
 
@@ -88,7 +89,10 @@ export class TimerRounds {
   next(): Round | undefined {
     const before = this.row;
     const move = this.#moveOfClock();
-    if (!move) return undefined;
+    if (typeof move === "string") {
+      this.end = move;
+      return undefined;
+    }
     const fired: NodeTimer[] = [];
     try {
       for (let next: NodeMove | undefined = move; next; next = this.#pendingMove()) {
@@ -116,7 +120,7 @@ export class TimerRounds {
       const isReplaced = effects.some((effect) => "timer" in effect && effect.timer === one.timer);
       const counts = isFired ? this.#fired : isReplaced ? this.#cleared : undefined;
       counts?.set(one.key, (counts.get(one.key) ?? 0) + 1);
-      if (isFired) fired.push(one);
+      if (isFired && !isPoolTimer(one, effects)) fired.push(one);
     }
   }
 
@@ -127,18 +131,17 @@ export class TimerRounds {
     return moves.find(({ kind }) => kind !== "timer") ?? moves[0];
   }
 
-  /** Sets `end` if there is none. */
-  #moveOfClock(): NodeMove | undefined {
+  #moveOfClock(): NodeMove | TimerRounds["end"] {
     const { clock, scheduling } = this.#system;
     const now = clock.timeOf(this.row);
     const timers = runningTimers(this.#nodes, this.row);
     const serverDue = scheduling?.dueAfter(this.row, now) ?? Number.POSITIVE_INFINITY;
     const due = Math.min(serverDue, ...timers.map(({ due }) => due));
-    if (!Number.isFinite(due) || due > this.#until) return void (this.end = "finished");
+    if (!Number.isFinite(due) || due > this.#until) return "finished";
     if (Number.isFinite(this.#until)) return clock.advance;
     const isOver = now - this.#since >= horizon || this.#blockedRounds >= maxBlockedRounds;
     const resting = timers.filter((timer) => this.#rests(timer, isOver));
-    if (isOver && resting.length === timers.length) return void (this.end = "resting");
+    if (isOver && resting.length === timers.length) return "resting";
     const unit = checkpoints.find((one) => one > now - this.#since);
     const checkpoint = unit && !isOver ? nextMultiple(now, unit) : undefined;
     const waking = timers.filter((timer) => !resting.includes(timer)).map(({ due }) => due);
