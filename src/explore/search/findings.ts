@@ -58,10 +58,13 @@ export const defaultMaxDepth = 10_000;
 
 export const formatCount = (count: number): string => count.toLocaleString("en");
 
+export const mergeAdvice = ({ mergeIdle, nodes }: Settings): string =>
+  mergeIdle || nodes.size < 2 ? "" : "; if a node serves calls in a loop, set `mergeIdle`";
+
 /** Code that polls or sends heartbeats is the usual reason for a search without an end. */
-const loopAdvice = ({ until, mergeIdle, nodes }: Settings): string =>
-  `if the code polls or retries without end, ${until === Number.POSITIVE_INFINITY ? "stop the clock with" : "lower"} \`until\`` +
-  (mergeIdle || nodes.size < 2 ? "" : "; if a node serves calls in a loop, set `mergeIdle`");
+export const loopAdvice = (settings: Settings): string =>
+  `if the code polls or retries without end, ${settings.until === Number.POSITIVE_INFINITY ? "stop the clock with" : "lower"} \`until\`` +
+  mergeAdvice(settings);
 
 /** The alternatives to a higher limit. It completes "raise the limit, ". */
 export function smallerSearchAdvice(settings: Settings): string {

@@ -24,6 +24,7 @@ import { finalStateOf, traceOf } from "../trace/trace.ts";
 import { ActivitySummary } from "./activity-summary.ts";
 import { BudgetedSearch } from "./budgeted-search.ts";
 import { DelaysFirst } from "./delays-first.ts";
+import { endlessAdvice } from "./endless-runs.ts";
 import { ExhaustiveSearch } from "./exhaustive-search.ts";
 import {
   delaysOption,
@@ -274,12 +275,13 @@ export class SearchAttempt {
   *#inconclusive(limit: Inconclusive): Pausable<Verdict> {
     const costly = this.#input.code.modules?.packages.costly ?? [];
     const sharing = `each run of a node evaluates ${costly.join(", ")} again, which the option \`share\` avoids`;
-    const finding = this.#withCovered(costly.length > 0 ? { ...limit, advice: `${limit.advice}; ${sharing}` } : limit);
-    const run = finding.cause.startsWith("max") && this.search && (yield* this.search.current());
-    const isEndless = run && finding.cause === "maxDepth" && this.#input.settings.maxDepth === undefined;
-    const range =
-      run &&
-      (repetitionIn(run.labels) ?? (isEndless && { start: run.steps.length - lastSteps, end: run.steps.length }));
+    const { settings } = this.#input;
+    const run = limit.cause.startsWith("max") ? this.search && (yield* this.search.current()) : undefined;
+    const repetition = run && repetitionIn(run.steps);
+    const advice = repetition ? endlessAdvice(limit, repetition, run.steps, settings) : limit.advice;
+    const finding = this.#withCovered({ ...limit, advice: costly.length > 0 ? `${advice}; ${sharing}` : advice });
+    const isEndless = finding.cause === "maxDepth" && settings.maxDepth === undefined;
+    const range = run && (repetition ?? (isEndless && { start: run.steps.length - lastSteps, end: run.steps.length }));
     if (!range) return { verdict: "inconclusive", ...finding };
     const steps = yield* traceOf(
       { checked: run.checked, steps: run.steps.slice(range.start, range.end) },

@@ -205,3 +205,23 @@ it("a worker that never returns is no deadlock, also with faults", async () => {
   const options = { operations: { add: ({ db }) => db.add("count") }, faults: { crash: 1, fail: 1 } };
   expectNamedPass(await search(worker, options));
 });
+
+describe.each([{}, { delays: 0 }, { seeds: 1 }])("a run without an end, searched with %j", (mode) => {
+  const endless = (app) => outcomeOf({ stores: { db: new Map() }, nodes: { app }, maxDepth: 600, ...mode });
+
+  it("shows the timer that repeats, and advises only `until`", async () => {
+    const { repeating, advice } = await endless(() => {
+      setTimeout(() => {}, 10);
+      for (const ms of [101, 1009, 7919]) setInterval(() => {}, ms);
+    });
+    expect(repeating.steps[0].event).toMatchObject({ kind: "timer", ms: 101, source: { line: expect.any(Number) } });
+    expect(advice).toMatch(/^stop the clock with `until`, because the 101 ms timer at \S+\.test\.ts:\d+ keeps firing$/);
+  });
+
+  it("does not begin with `until` if no time passes", async () => {
+    const { advice } = await endless(async ({ db }) => {
+      while (!(await db.has("key")));
+    });
+    expect(advice).toMatch(/^limit the loop at \S+\.test\.ts:\d+, .*raise `maxDepth`$/);
+  });
+});
