@@ -1,4 +1,4 @@
-/** Finds what leaves the nodes of a search with `operations` without becoming part of an outcome. */
+/** Finds what leaves the nodes of a search with `operations` without becoming part of an outcome, or comes after it. */
 import { shortPath } from "../../instrumentation/interception/index.ts";
 import { sourceOf } from "../outcome/violations.ts";
 import { defaultTarget } from "../runtime/index.ts";

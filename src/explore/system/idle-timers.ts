@@ -5,9 +5,9 @@
 import { cached } from "../../base/support/index.ts";
 import { abandoned } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
+import { checkpointsAfter } from "./checkpoints.ts";
 import type { ColumnValue, NodeColumn } from "./node-column.ts";
 import { type NodeTimer, timerKey, timersOf } from "./timer-keys.ts";
-import { checkpointsAfter } from "./timer-rounds.ts";
 
 /** What a node's timers will do, if it gets no other input. */
 export type TimerOutlook = "nothing" | "closes" | "work";
@@ -30,7 +30,7 @@ export class IdleTimers {
   readonly #outlooks = new Map<ColumnValue, TimerOutlook>();
 
   readonly #until: number;
-  /** Whether the timers also fire at the round times of `timer-rounds.ts`, for which a cron job may wait. */
+  /** Whether the timers also fire at the times of `checkpoints.ts`. */
   readonly hasCheckpoints: boolean;
 
   constructor({ until, staging }: Settings) {

@@ -1,13 +1,13 @@
 /**
  * Runs ahead from a row in which only time can pass, without faults, to see what its timers will do. A round is one move
  * of the clock, with the steps that follow it. A timer *rests* once it has repeated without changing data. Resting timers
- * are postponed, so that they fire only at a few round times, which a delayed job or a cron schedule may wait for:
+ * are postponed, so that they fire only at the times of `checkpoints.ts`:
  *
  *     work | 12 rounds | 10 s | 1 minute | 5 minutes | 15 minutes | 1 hour
  */
-import { dateAt } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import { isRefusal } from "../stores/index.ts";
+import { horizon, nextCheckpoint } from "./checkpoints.ts";
 import { EnabledMoves, type SystemParts } from "./enabled-moves.ts";
 import { type NodeStep, skipMove } from "./moves.ts";
 import type { NodeColumn, NodeMove } from "./node-column.ts";
@@ -31,16 +31,9 @@ export interface Round {
 
 /** A timer rests after this many rounds. One that an operation has started gets more, since it may count its retries. */
 export const restsAfter = { rounds: 12, roundsOfOperation: 100 };
-const checkpoints = [10_000, 60_000, 300_000, 900_000, 3_600_000];
-const horizon = checkpoints.at(-1)!;
 /** A blocked request cannot be postponed, so beside one the horizon is this many rounds. */
 const maxBlockedRounds = 40;
 const maxSteps = 4000;
-
-const nextMultiple = (now: number, unit: number): number => now + unit - (dateAt(now) % unit);
-
-/** The round times after `now` at which a resting timer fires. */
-export const checkpointsAfter = (now: number): number[] => checkpoints.map((unit) => nextMultiple(now, unit));
 
 export class TimerRounds {
   /** Why `next` has no further round: nothing is left to do, all timers rest, or a step fails or exceeds the limit. */
@@ -142,10 +135,8 @@ export class TimerRounds {
     const isOver = now - this.#since >= horizon || this.#blockedRounds >= maxBlockedRounds;
     const resting = timers.filter((timer) => this.#rests(timer, isOver));
     if (isOver && resting.length === timers.length) return "resting";
-    const unit = checkpoints.find((one) => one > now - this.#since);
-    const checkpoint = unit && !isOver ? nextMultiple(now, unit) : undefined;
     const waking = timers.filter((timer) => !resting.includes(timer)).map(({ due }) => due);
-    const target = Math.min(serverDue, checkpoint ?? Math.min(...waking));
+    const target = Math.min(serverDue, isOver ? Math.min(...waking) : nextCheckpoint(now, now - this.#since));
     const polls = resting
       .filter((timer) => this.firingsOf(timer) > 0 && timer.due < target)
       .map((timer) => ({ ...timer, by: Math.ceil((target - timer.due) / (timer.delay || 1)) * (timer.delay || 1) }));
