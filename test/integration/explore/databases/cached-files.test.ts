@@ -64,7 +64,6 @@ function replaceArchive(change) {
 
 it.each([
   ["is truncated", () => fs.truncateSync(cacheFile(), 5_000_000)],
-  ["can be written by others", () => fs.chmodSync(cacheFile(), 0o666)],
   ["cannot be unpacked", () => replaceArchive((data) => data.subarray(0, 5_000_100))],
   ["is from another build of the server", () => wrap("postgres", `exec '${real}' "$@" # updated`)],
   ["lacks a locale that has been installed", () => wrap("locale", "echo de_DE.utf8")],

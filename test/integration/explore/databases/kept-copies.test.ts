@@ -1,4 +1,5 @@
 /** The searches of one call of `explore` share a working copy and the files that they have read. Nothing else may carry over. */
+import { hash } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,12 +8,12 @@ import { serverOf } from "../../../../src/explore/databases/index.ts";
 import { explore } from "../../../../src/index.ts";
 import { script } from "../../../clients/scripts.js";
 import { endsOf, outcomeOf } from "../../../unit/explore/outcomes.ts";
+import { outcomesOf as redisOutcomesOf } from "./redis-scripts.ts";
 import { outcomesOf, scriptsFile, systemOf } from "./scripts.ts";
-import { startPostgres } from "./servers.ts";
+import { startPostgres, startRedis } from "./servers.ts";
 
 const setup = `create table t (id serial primary key, n int); insert into t (n) values (1), (2);
-  create table empty (n int); create type mood as enum ('ok'); create role app; create role other; alter type mood owner to app;
-  create table lease (ends timestamptz check (ends > now())); insert into lease values (now() + '1 day')`;
+  create table empty (n int); create type mood as enum ('ok'); create role app; create role other; alter type mood owner to app`;
 // The stores share a server, because the roles come later. Without `exact`, `ctid` would restart a search in a new copy.
 const db = await startPostgres(undefined, { exact: true });
 const neighbour = await startPostgres();
@@ -43,13 +44,24 @@ const search =
   (...scripts) =>
   (options = {}) =>
     outcomeOf(systemOf(db, scripts, options));
-const outside = (store, sql) => () => script([sql], { connectionString: store.url });
 const inBlock = (sql) => search([`do $$ begin ${sql}; end $$`]);
 const waiters = search(
   ["begin", "update t set n = 5", 9],
   [1, "update t set n = 6"],
   [2, "insert into empty values (1)"],
 );
+
+/** Probes before and after `act`. Without `release`, several calls of `explore` are like the searches of one. */
+async function around(act) {
+  const call = thread.call.bind(thread);
+  const spy = vi.spyOn(thread, "call").mockImplementation(async (name, ...given) => {
+    if (name !== "release") return call(name, ...given);
+  });
+  const before = await probed();
+  await act();
+  spy.mockRestore();
+  return [before, await probed()];
+}
 
 it.each([
   [
@@ -74,21 +86,19 @@ it.each([
   ["REASSIGN OWNED", false, search(["reassign owned by app to other"])],
   ["a write to the catalog", false, search(["update pg_enum set enumlabel = 'bad'"])],
   ["a refused request", false, search(["insert into empty values (1); commit; select pg_sleep(1)"])],
-  ["outside use", false, outside(db, "insert into t (n) values (7)")],
-  ["another store's ALTER DATABASE", false, outside(neighbour, `alter database ${db.database} set work_mem = '7MB'`)],
-  ["another store's ALTER ROLE", false, outside(neighbour, "alter role postgres set timezone = 'Asia/Tokyo'")],
 ])("after %s, a search sees what it would in a new copy (kept: %s)", async (_, isKept, act) => {
-  // Without `release`, several calls of `explore` are like the searches of one.
-  const call = thread.call.bind(thread);
-  const spy = vi.spyOn(thread, "call").mockImplementation(async (name, ...given) => {
-    if (name !== "release") return call(name, ...given);
-  });
-  const before = await probed();
-  await act();
-  spy.mockRestore();
-  const [after, fresh] = [await probed(), await probed()];
-  expect(after.seen).toEqual(fresh.seen);
-  expect([after.copy === before.copy, fresh.copy === after.copy]).toEqual([isKept, false]);
+  const [fresh, after] = await around(act);
+  expect([after.seen, after.copy === fresh.copy]).toEqual([fresh.seen, isKept]);
+});
+
+it.each([
+  ["insert into t (n) values (7)", db],
+  ["alter role postgres set timezone = 'Asia/Tokyo'", neighbour],
+  [`alter database ${db.database} set work_mem = '7MB'`, neighbour],
+])("sees the change %# from outside, also if it is made through another store", async (sql, store) => {
+  const [before, after] = await around(() => script([sql], { connectionString: store.url }));
+  expect(after.seen).not.toEqual(before.seen);
+  expect(after.seen).toEqual((await probed()).seen);
 });
 
 it("makes one copy for all searches of `operations`, and leaves none", async () => {
@@ -104,6 +114,14 @@ it("makes one copy for all searches of `operations`, and leaves none", async () 
   expect(new Set(JSON.stringify(steps.mock.results).match(/copy \d+/g)).size).toBe(1);
   const copies = "select datname from pg_database where datname ~ '_search$'";
   expect(await script([copies], { connectionString: own.url })).toEqual([]);
+});
+
+it("forgets the scripts and keys of Redis between searches", async () => {
+  const cache = await startRedis();
+  const lines = [`EVALSHA ${hash("sha1", "return(1)")} 0`, "SCRIPT LOAD return(1)", "INCR n"];
+  const first = await redisOutcomesOf(cache, [lines]);
+  expect(JSON.stringify(first)).toContain("NOSCRIPT");
+  expect(await redisOutcomesOf(cache, [lines])).toEqual(first);
 });
 
 it("finds and reads files again in the next call", async () => {
