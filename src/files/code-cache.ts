@@ -2,6 +2,7 @@
  * Stores V8's bytecode for a script between runs. V8 executes such data without verifying it, so a cache is used only if no other
  * user can have written it, and if checksums show that it is intact and belongs to the script. V8 itself rejects the data of
  * another version or other flags. The cache is only an optimization: after any failure, the script is compiled from source.
+ * Other results that are slow to compute are stored in the same way.
  */
 import type { Stats } from "node:fs";
 
