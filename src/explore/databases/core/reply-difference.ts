@@ -11,7 +11,7 @@ export function nondeterminismText(protocol: WireProtocol, statement: string, fi
   const { texts, reordered } = differenceOf(protocol, first, next);
   const result = reordered ? `the same ${reordered}s in another order` : "another result";
   const advice =
-    protocol.adviceOnDifference?.(statement, reordered !== undefined) ??
+    protocol.adviceOnDifference?.(statement, reordered) ??
     "Check whether this request or an earlier one reads something of the real server that is not your data";
   return (
     `\`${excerpt(statement, 0, maxStatementLength)}\` is not deterministic: after the same requests, it has ${result}.\n` +

@@ -50,8 +50,8 @@ export interface WireProtocol {
   firstPartOf(answer: string): string | undefined;
   /** Splits an answer for the message that shows how two answers differ. */
   partsOf(answer: string): readonly ReplyPart[];
-  /** The cause and the remedy, if the text of a statement explains why its results differ, or only their order. */
-  adviceOnDifference?(text: string, isReordered: boolean): string | undefined;
+  /** The cause and the remedy, if the text of a statement explains a difference. `reordered` is a kind of part. */
+  adviceOnDifference?(text: string, reordered: string | undefined): string | undefined;
   /** Whether a session's first request neither sees nor affects anything else, so that it can run with the next one. */
   isDeferrable?(bytes: string): boolean;
   /** The names of the entries that a request increments or decrements. */

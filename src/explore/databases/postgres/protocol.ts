@@ -134,9 +134,12 @@ function partsOf(answer: string): ReplyPart[] {
   });
 }
 
-function adviceOnDifference(text: string, isReordered: boolean): string | undefined {
-  if (isReordered) return "Add an ORDER BY that leaves no ties";
-  const name = /\b(?:xmin|xmax|pid|relfilenode|pg_relation_file\w+)\b/.exec(codeOf(text))?.[0];
+/** Matches the values of the real server. `xmax = 0` only tells an insert from an update. */
+const serverValue = /\b(?:xmin|xmax(?![=<>!]+0)|pid(?=.*\bpg_(?:locks|stat_activity)\b)|relfilenode)\b/;
+
+function adviceOnDifference(text: string, reordered: string | undefined): string | undefined {
+  if (reordered) return reordered === "row" ? "Add an ORDER BY that leaves no ties" : undefined;
+  const name = serverValue.exec(codeOf(text))?.[0];
   return name && `It reads \`${name}\`, whose values on the real server differ between runs. Leave that out`;
 }
 

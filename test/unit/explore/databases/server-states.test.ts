@@ -137,3 +137,14 @@ it.each([
     expect.stringContaining(advice),
   ]);
 });
+
+it.each([
+  ["select xmin from t", "xmin"],
+  ["select pid from pg_locks", "pid"],
+  ["select pid from children", undefined],
+  ["select 'xmin'", undefined],
+  ["insert into t values (f()) on conflict (id) do update set n = 1 returning n, xmax = 0", undefined],
+])("blames in `%s` the value %s", (sql, name) => {
+  const [first, next] = ["1", "2"].map((value) => ({ bytes: rows(value), summary: "" }));
+  expect(/It reads `(\w+)`/.exec(nondeterminismText(wireProtocols.postgres, sql, first, next))?.[1]).toBe(name);
+});
