@@ -72,13 +72,14 @@ export class CaseSearch {
   }
 
   async run(): Promise<ExploredCase> {
-    const { subject, isAccepted, reader } = this.#input;
+    const { subject, isAccepted, systems, reader } = this.#input;
+    const starts = systems.beginCase();
     const { outcome, thrown, serialOrder }: Explored & Partial<SerialFailure> = await this.#search();
     const race = this.#raceOf({ outcome });
     const unreadable = Array.from(reader.unreadable, (path): IgnoredData => ({ path, reason: "unreadable" }));
     const found = {
       ...subject,
-      outcome: this.#withSerialNotes(outcome),
+      outcome: this.#withSerialNotes({ ...outcome, statistics: { ...outcome.statistics, ...starts.statistics } }),
       ...(serialOrder && { serialOrder }),
       ...(race && { race }),
       isAccepted,

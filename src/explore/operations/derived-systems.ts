@@ -1,6 +1,7 @@
 /** Derives ordinary systems from `operations`, and explores them: serial runs, pairs and retries. */
 
 import type { SavedFailure } from "../outcome/outcome.ts";
+import { StartCounts } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { Staging } from "../scenario/staging.ts";
 import { type ExplorationInput, type Explored, exploreAsyncCode } from "../search/exploration.ts";
@@ -36,6 +37,7 @@ export class DerivedSystems {
   readonly #operationNodes: OperationNodes;
   readonly #nodes: Settings["nodes"];
   readonly #reader: OutcomeReader;
+  #starts = new StartCounts();
 
   constructor(input: ExplorationInput, given: GivenOperations) {
     const { stores, nodes } = input.settings;
@@ -60,6 +62,12 @@ export class DerivedSystems {
   /** An operation that is turned away only tries again, so in a retry, refusals matter only between several services. */
   get hasOneService(): boolean {
     return this.#input.settings.nodes.size < 2;
+  }
+
+  /** Returns the counts to which the searches of the case add their starts. */
+  beginCase(): StartCounts {
+    this.#starts = new StartCounts(this.#input.settings.nodes.keys());
+    return this.#starts;
   }
 
   /** The outcome names only the nodes that take part. */
@@ -93,6 +101,7 @@ export class DerivedSystems {
       seed: variant?.seed ?? 0,
       awaitsRemovals: this.#input.settings.atEnd !== undefined,
       dataIn: (state) => this.#reader.dataIn(state),
+      starts: this.#starts,
       judge,
     };
   }

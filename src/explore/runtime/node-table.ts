@@ -256,7 +256,8 @@ export class NodeTable {
       order,
       last: { before, input, now, ...result },
     };
-    const { status, hasMethods } = after.facts;
+    const { status, hasMethods, hasListened } = after.facts;
+    if (hasListened) this.#options.starts?.addService(this.#options.name);
     if (status === "returned" && !this.sample?.hasMethods) this.sample = { result: instance.result, hasMethods };
     this.#keep(after, instance);
     return after;
@@ -264,6 +265,7 @@ export class NodeTable {
 
   #run(instance: NodeInstance, input: NodeInput, now: number, recorded?: StepResult["effects"]): StepResult {
     const before = sourceLengthOf(instance);
+    if (input.kind === "start") this.#options.starts?.addStart(this.#options.name);
     const result = instance.runSync(input, now, recorded);
     this.evaluatedSource += sourceLengthOf(instance) - before;
     return result;

@@ -1,6 +1,6 @@
 /** How a system that was derived from `operations` differs from an ordinary one. `stages.ts` applies it to the search. */
 import type { Violation } from "../outcome/outcome.ts";
-import type { Runtime } from "../runtime/index.ts";
+import type { Runtime, StartCounts } from "../runtime/index.ts";
 
 /** A request to another host that can change something, or a message that a server has published. */
 export interface Effect {
@@ -78,6 +78,8 @@ export interface Staging {
   /** Whether the user's `atEnd` may expect a timer to have removed data. Serial runs lack it, but must end alike. */
   readonly awaitsRemovals: boolean;
   dataIn(state: RunEnd): readonly DataItem[];
+  /** Shared by the searches of a case. */
+  readonly starts: StartCounts;
   /** Called once for each distinct end. What it throws ends the search. */
   judge(end: RunEnd): Violation | undefined;
 }

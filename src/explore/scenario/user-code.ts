@@ -13,6 +13,7 @@ import {
   type Runtime,
   restart,
   type ScopeOptions,
+  StartCounts,
 } from "../runtime/index.ts";
 import { ServerSearch } from "../servers/index.ts";
 import {
@@ -50,6 +51,7 @@ export class UserCode {
   readonly servers = new Map<string, ServerSearch>();
   readonly sharedState: SharedState;
   readonly warnings: string[] = [];
+  readonly starts: StartCounts;
   /** Both are undefined until a node needs a module. */
   modules: ModuleSystem | undefined;
   classes: OuterClasses | undefined;
@@ -68,6 +70,7 @@ export class UserCode {
     this.sharedState = new SharedState(runtime);
     this.#settings = settings;
     this.#source = source;
+    this.starts = settings.staging?.starts ?? new StartCounts();
     for (const [name, store] of settings.stores) {
       const server = serverOf(store);
       if (server) this.servers.set(name, new ServerSearch(name, store, server, settings.reduce === false));
@@ -144,9 +147,7 @@ export class UserCode {
     for (const { reachable } of runtime.outerScopes) reachable.ignoreNewGlobals();
   }
 
-  optionsOf(
-    name: string,
-  ): Pick<NodeOptions, "main" | "show" | "env" | "createModules" | "baseFile" | "loadCode" | "routes"> {
+  optionsOf(name: string): Omit<NodeOptions, "name" | "targets"> {
     const { nodes, shows, env } = this.#settings;
     const scenario = this.#scenario;
     const createModules = () => {
@@ -162,6 +163,7 @@ export class UserCode {
       createModules,
       baseFile: this.#source.file,
       loadCode,
+      starts: this.starts,
       routes: routes.size > 0 ? routes : undefined,
     };
   }

@@ -157,6 +157,7 @@ class Exploration {
       statistics: {
         ...counts,
         nodeStates: activity?.nodeStates ?? 0,
+        ...this.#code.starts.statistics,
         ...(this.#code.servers.size > 0 ? { serverRequests: this.#code.serverRequests } : {}),
         ...(this.#mode === "random" ? { runs } : {}),
         ...(this.#mode === "bounded" ? { schedules: runs } : {}),

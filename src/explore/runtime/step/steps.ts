@@ -1,5 +1,7 @@
 /** The inputs that a node takes, the effects that it has, and what is known about it in between. */
+
 import type { CallSite } from "../../../instrumentation/interception/index.ts";
+import type { StartCounts } from "../start-counts.ts";
 import type { Encoded } from "../values/encode.ts";
 import type { Route } from "./connections.ts";
 import type { NodeProcess, ProcessOptions } from "./node-process.ts";
@@ -187,6 +189,8 @@ export interface NodeOptions extends ProcessOptions {
   readonly lanes?: Map<string, number> | undefined;
   /** Called by a table after each step that is not a replay. */
   readonly afterStep?: (() => void) | undefined;
+  /** A table adds each start of an instance to it, replays included. */
+  readonly starts?: StartCounts | undefined;
   readonly name: string;
   /** Names the code in error messages (default: `node NAME`). */
   readonly who?: string;

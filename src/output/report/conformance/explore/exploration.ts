@@ -126,7 +126,7 @@ function boundsOf({ faults, faultsUntil, maxPause, stalls, until, ordered }: Exp
 }
 
 const statisticsOf = ({
-  statistics: { runs, schedules, priorityRuns, serverRequests, states, transitions, depth },
+  statistics: { runs, schedules, priorityRuns, starts, serverRequests, states, transitions, depth },
   mode,
   seconds,
 }: ExploreOutcome): string =>
@@ -137,6 +137,7 @@ const statisticsOf = ({
       ? [plural(states, "state"), plural(transitions, "transition")]
       : [plural(transitions, "step")]),
     `depth ${count(depth)}`,
+    ...(starts === undefined ? [] : [plural(starts, "start")]),
     ...(serverRequests === undefined ? [] : [plural(serverRequests, "server request")]),
     ...(priorityRuns === undefined ? [] : [plural(priorityRuns, "random run")]),
     duration(seconds),
