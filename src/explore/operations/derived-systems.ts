@@ -5,6 +5,7 @@ import { StartCounts } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { Staging } from "../scenario/staging.ts";
 import { type ExplorationInput, type Explored, exploreAsyncCode } from "../search/exploration.ts";
+import type { ServerNeeds } from "../servers/index.ts";
 import { OperationNodes, type Roles, serialGap, shiftNode } from "./nodes.ts";
 import { finalReadNode, type GivenOperations, prepareNode } from "./options.ts";
 import { OutcomeReader } from "./run-outcome.ts";
@@ -24,6 +25,8 @@ export interface Derivation {
   /** Whether the search belongs to a retry, in which the user's faults and the final read have no part. */
   readonly isForRetry: boolean;
   readonly variant?: Variant;
+  /** Set for a search that a case may take from an earlier one instead, and that must not affect its other searches. */
+  readonly isShared?: boolean;
   readonly saved?: SavedFailure | undefined;
   readonly judge: Staging["judge"];
 }
@@ -38,6 +41,9 @@ export class DerivedSystems {
   readonly #nodes: Settings["nodes"];
   readonly #reader: OutcomeReader;
   #starts = new StartCounts();
+  /** What the servers need for the current case, and for the steps before the first operation, which all cases have. */
+  #caseNeeds = new Map<string, ServerNeeds>();
+  #preparationNeeds: Map<string, ServerNeeds> | undefined;
 
   constructor(input: ExplorationInput, given: GivenOperations) {
     const { stores, nodes } = input.settings;
@@ -67,6 +73,7 @@ export class DerivedSystems {
   /** Returns the counts to which the searches of the case add their starts. */
   beginCase(): StartCounts {
     this.#starts = new StartCounts(this.#input.settings.nodes.keys());
+    this.#caseNeeds = structuredClone(this.#preparationNeeds ?? new Map());
     return this.#starts;
   }
 
@@ -81,7 +88,7 @@ export class DerivedSystems {
     return { outcome: { ...outcome, nodes: outcome.nodes.filter((name) => !staging.absent.includes(name)) }, thrown };
   }
 
-  #stagingOf({ kind, nodes, isForRetry, variant, judge }: Derivation): Staging {
+  #stagingOf({ kind, nodes, isForRetry, variant, isShared, judge }: Derivation): Staging {
     const stages = [
       ...(this.#given.prepare ? [[prepareNode]] : []),
       ...(variant?.shifted.length ? [[shiftNode]] : []),
@@ -102,6 +109,10 @@ export class DerivedSystems {
       awaitsRemovals: this.#input.settings.atEnd !== undefined,
       dataIn: (state) => this.#reader.dataIn(state),
       starts: this.#starts,
+      serverNeeds: isShared ? structuredClone(this.#caseNeeds) : this.#caseNeeds,
+      onPrepared: () => {
+        this.#preparationNeeds ??= structuredClone(this.#caseNeeds);
+      },
       judge,
     };
   }

@@ -137,7 +137,14 @@ export class SerialRuns {
       throw new FirstOutcome(this.#reader.read(end, order, !isForRetry));
     };
     try {
-      const { outcome } = await this.#systems.explore({ kind: "serial", nodes: order, isForRetry, variant, judge });
+      const { outcome } = await this.#systems.explore({
+        kind: "serial",
+        nodes: order,
+        isForRetry,
+        variant,
+        isShared: true,
+        judge,
+      });
       return outcome.verdict === "inconclusive" ? { outcome, serialOrder: order } : undefined;
     } catch (thrown) {
       if (thrown instanceof FirstOutcome) return thrown.outcome;

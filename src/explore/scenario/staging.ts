@@ -1,6 +1,7 @@
 /** How a system that was derived from `operations` differs from an ordinary one. `stages.ts` applies it to the search. */
 import type { Violation } from "../outcome/outcome.ts";
 import type { Runtime, StartCounts } from "../runtime/index.ts";
+import type { ServerNeeds } from "../servers/index.ts";
 
 /** A request to another host that can change something, or a message that a server has published. */
 export interface Effect {
@@ -80,6 +81,10 @@ export interface Staging {
   dataIn(state: RunEnd): readonly DataItem[];
   /** Shared by the searches of a case. */
   readonly starts: StartCounts;
+  /** By store. The search adds to it. */
+  readonly serverNeeds: Map<string, ServerNeeds>;
+  /** Called whenever a run is about to start its first operation. */
+  onPrepared(): void;
   /** Called once for each distinct end. What it throws ends the search. */
   judge(end: RunEnd): Violation | undefined;
 }

@@ -73,9 +73,11 @@ export class UserCode {
     this.starts = settings.staging?.starts ?? new StartCounts();
     for (const [name, store] of settings.stores) {
       const server = serverOf(store);
-      if (server) this.servers.set(name, new ServerSearch(name, store, server, settings.reduce === false));
+      if (!server) continue;
+      const search = new ServerSearch(name, store, server, settings.reduce === false, settings.staging?.serverNeeds);
+      search.listsPublished = settings.staging !== undefined;
+      this.servers.set(name, search);
     }
-    for (const server of this.servers.values()) server.listsPublished = settings.staging !== undefined;
   }
 
   get copiesScenario(): boolean {

@@ -143,7 +143,7 @@ class Exploration {
         ...this.#code.warnings,
         ...(verdict.verdict === "holds" ? this.#code.unusedStandIns : []),
         ...(this.#code.modules?.packages.warnings ?? []),
-        ...[...this.#code.servers.values()].flatMap(({ name, unmergeable }) =>
+        ...[...this.#code.servers.values()].flatMap(({ name, needs: { unmergeable } }) =>
           unmergeable ? `the states of ${name} were not merged, which is slow, because of ${unmergeable}` : [],
         ),
         ...(verdict.verdict === "violated" ? [...this.#code.servers.values()].flatMap(clientTimeWarnings) : []),
@@ -272,7 +272,7 @@ class Exploration {
     const [mode, code, plan, follower] = [this.#mode, this.#code, this.#plan, this.#follower];
     return this.#retrying(async () => {
       let start = wanted;
-      while ([...code.servers.values()].some(({ earlyStarts }) => earlyStarts.has(start.now ?? epoch)))
+      while ([...code.servers.values()].some(({ needs }) => needs.earlyStarts.includes(start.now ?? epoch)))
         start = { ...start, now: (start.now ?? epoch) + 1 };
       this.#start = start;
       plan.startTime = start.now ?? epoch;

@@ -23,26 +23,34 @@ function dataOf(json: string): unknown {
   return userRealm().JSON.parse(/\d{16}/.test(json) ? JSON.stringify(parse(json, null, options)) : json);
 }
 
+/**
+ * What requests have shown to be necessary. A search that adds to it starts again, which is a start of the application, so
+ * the searches of a case of `operations` pass it on.
+ */
+export interface ServerNeeds {
+  /** The counters that a request has shown. */
+  tracked: NonNullable<ServerRequest["tracked"]>;
+  /** The start times at which a client's clock would be behind the times that `setup` has stored. */
+  readonly earlyStarts: number[];
+  /** What has made merging unsafe. */
+  unmergeable?: string;
+}
+
 export class ServerSearch {
   readonly name: string;
   readonly server: Server;
   readonly route: Route;
   /** Whether no states are merged. A search that finds merging unsafe sets it, and starts again. */
   isExact: boolean;
-  /** What has made merging unsafe. */
-  unmergeable: string | undefined;
+  readonly needs: ServerNeeds;
   /** The first statement that has touched each kind of omission. */
   readonly omissions = new Map<ServerOmission, string>();
   /** The keys that a request has incremented or decremented. */
   readonly counterKeys = new Set<string>();
-  /** The counters that a request has shown. A search that adds one starts again. */
-  tracked: NonNullable<ServerRequest["tracked"]> = [];
   /** See `ServerRequest`. It may change only together with the start time. */
   hasCoarseClock = false;
   /** Whether 1 ms passes after each request that stores or returns a timestamp. It changes only between attempts. */
   takesTime = false;
-  /** The start times at which a client's clock would be behind the times that `setup` has stored. */
-  readonly earlyStarts = new Set<number>();
   /** What the clock shows at the virtual time 0. */
   startTime = Number.NaN;
   /** See `ServerRequest`. It is set before the first step. */
@@ -56,10 +64,12 @@ export class ServerSearch {
   #isIntact = true;
   #lastView: readonly [number, readonly Entry[]] | undefined;
 
-  constructor(name: string, store: object, server: Server, isExact: boolean) {
+  /** `needs` has an item for each store that an earlier search has used, and gets one for this store. */
+  constructor(name: string, store: object, server: Server, isExact: boolean, needs = new Map<string, ServerNeeds>()) {
     this.name = name;
     this.server = server;
-    this.isExact = isExact || server.isExact;
+    this.needs = cached(needs, name, (): ServerNeeds => ({ tracked: [], earlyStarts: [] }));
+    this.isExact = isExact || server.isExact || this.needs.unmergeable !== undefined;
     this.route = {
       target: name,
       store,
@@ -104,7 +114,7 @@ export class ServerSearch {
       this.#ask(({ thread, port }) =>
         thread.callSync("step", port, state.id, {
           ...request,
-          tracked: this.tracked,
+          tracked: this.needs.tracked,
           hasCoarseClock: this.hasCoarseClock,
           listsPublished: this.listsPublished,
         }),
@@ -144,10 +154,11 @@ export class ServerSearch {
     void cached(this.omissions, omission, () => wireProtocols[this.server.kind].describe(bytes, []).text);
 
   #restartFor({ counters = [], setupTimes }: ServerStep["reply"]): void {
-    const untracked = counters.filter((counter) => !this.tracked.includes(counter));
-    if (setupTimes?.includes(this.startTime)) this.earlyStarts.add(this.startTime);
+    const { needs } = this;
+    const untracked = counters.filter((counter) => !needs.tracked.includes(counter));
+    if (setupTimes?.includes(this.startTime)) needs.earlyStarts.push(this.startTime);
     else if (untracked.length === 0) return;
-    this.tracked = [...this.tracked, ...untracked];
+    needs.tracked = [...needs.tracked, ...untracked];
     this.#steps.clear();
     throw new Restart();
   }
@@ -166,7 +177,7 @@ export class ServerSearch {
       throw new UnexplorableError(`in the store \`${this.name}\`, ${problem.message}`);
     if (!(problem instanceof UnmergeableError)) throw problem;
     this.isExact = true;
-    this.unmergeable = problem.message;
+    this.needs.unmergeable = problem.message;
     throw new Restart();
   };
 }

@@ -183,7 +183,7 @@ export class ServerTable {
     if (isNew && isClose(request)) return [this.#idOf({ ...value, deferred }), noReply];
     const { isDeferrable } = wireProtocols[this.search.server.kind];
     // BEGIN chooses the time of its transaction.
-    const mayDefer = !this.isExact && !this.search.tracked.includes("clock");
+    const mayDefer = !this.isExact && !this.search.needs.tracked.includes("clock");
     if (first) [value] = this.#run(value, first.request, first.now);
     else if (isNew && mayDefer && isDeferrable?.(bytesOf(request))) {
       const [{ state }, reply] = this.#run(this.#values.values[0]!, request, now);

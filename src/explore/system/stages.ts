@@ -102,7 +102,10 @@ export class Stages extends EnabledMoves {
       next[0] === this.#last ? progress !== "running" : regular.every(({ owner, kind }) => !owner && kind !== "elapse");
     const isPreparing = this.isPreparing(row);
     if (isQuiet && row[columns.paused] === 0 && isNextWaiting) {
-      if (isPreparing && next.some((node) => this.#operations.includes(node))) this.prepared = row.slice();
+      if (isPreparing && next.some((node) => this.#operations.includes(node))) {
+        this.prepared = row.slice();
+        this.#staging.onPrepared();
+      }
       this.#replace(
         next.flatMap((node) => node.movesOf(this.#system.valueOf(row, node)).regular),
         [],
