@@ -1,33 +1,26 @@
 /**
- * Explores one pair or one retry, and compares each of its outcomes with the serial ones. Runs that only an unexplained
- * outcome calls for are made when the search meets one, and the search then starts again.
+ * Explores one pair or one retry, and has each of its outcomes compared with the serial ones. Runs that only an
+ * unexplained outcome calls for are made when the search meets one, and the search then starts again.
  */
 
 import type { ExploreOutcome, SavedFailure, Violation } from "../outcome/outcome.ts";
 import { headlineOf } from "../outcome/violations.ts";
 import type { RunEnd } from "../scenario/staging.ts";
 import type { Explored } from "../search/exploration.ts";
-import { compare } from "./comparison.ts";
-import { countersIn, entryPathOf, numbersIn } from "./counters.ts";
-import type { DerivedSystems } from "./derived-systems.ts";
-import { eventOrderOf } from "./event-order.ts";
-import { GeneratedValues, type MaskedEntry, type Schemas } from "./generated-values.ts";
-import { distinct, without } from "./lists.ts";
+import { distinct } from "./lists.ts";
 import type { CaseSubject, IgnoredData, OperationCase, Race, SerialResult } from "./outcome.ts";
+import { MissingRuns, RaceFinder } from "./race-finder.ts";
 import { violationOf } from "./race-text.ts";
-import { failureOf, impliedStatusOf } from "./results.ts";
-import type { Entry, OutcomeReader, RunOutcome } from "./run-outcome.ts";
-import { type Probe, type SerialFailure, SerialRuns } from "./serial-runs.ts";
+import { failureOf } from "./results.ts";
+import type { RunOutcome } from "./run-outcome.ts";
+import { type Order, SerialFailure, type SerialInput, SerialRuns } from "./serial-runs.ts";
 import { ignoredKeyOf } from "./summary.ts";
 
-export interface CaseInput {
+export interface CaseInput extends SerialInput {
   readonly subject: CaseSubject;
   readonly isAccepted: boolean;
-  readonly systems: DerivedSystems;
-  readonly reader: OutcomeReader;
-  readonly schemas: Schemas;
   /** A failure to replay, and the order of its serial run if it happened in one. */
-  readonly saved: (SavedFailure & { readonly serialOrder?: readonly string[] | undefined }) | undefined;
+  readonly saved: (SavedFailure & { readonly serialOrder?: Order | undefined }) | undefined;
 }
 
 export interface ExploredCase {
@@ -36,16 +29,25 @@ export interface ExploredCase {
   readonly thrown?: unknown;
 }
 
-/** Ends a search that needs further serial runs. */
-class MissingRuns {
-  readonly make: () => Promise<SerialFailure | undefined>;
+interface CaseResult extends Explored {
+  /** Set if the outcome is that of a serial run. */
+  readonly serialOrder?: Order;
+  readonly race?: Race;
+}
 
-  constructor(make: MissingRuns["make"]) {
-    this.make = make;
+/** Ends a search at an outcome that cannot be judged yet. */
+class OpenOutcome {
+  readonly actual: RunOutcome;
+
+  constructor(actual: RunOutcome) {
+    this.actual = actual;
   }
 }
 
-const conflictStatus = 409;
+function failedSerialRun(thrown: unknown): CaseResult {
+  if (thrown instanceof SerialFailure) return { ...thrown.explored, serialOrder: thrown.order };
+  throw thrown;
+}
 
 export class CaseSearch {
   readonly #input: CaseInput;
@@ -53,14 +55,7 @@ export class CaseSearch {
   readonly #nodes: readonly string[];
   readonly #isRetry: boolean;
   readonly #serial: SerialRuns;
-  readonly #ignored: IgnoredData[] = [];
-  /** By the message of its violation. */
-  readonly #races = new Map<string, Race>();
-  /** The races in which only the results of the operations differ. */
-  readonly #resultRaces = new Set<Race>();
-  /** Set once the search has found one of those, and looks only for a difference in data. */
-  #resultRace: Race | undefined;
-  #generated: GeneratedValues | undefined;
+  readonly #finder: RaceFinder;
 
   constructor(input: CaseInput) {
     const { subject, systems, reader } = input;
@@ -68,14 +63,14 @@ export class CaseSearch {
     this.#input = input;
     this.#nodes = first === second ? [first, systems.twins.get(first)!] : subject.operations;
     this.#isRetry = subject.kind === "retry";
-    this.#serial = new SerialRuns(systems, reader, this.#isRetry);
+    this.#serial = new SerialRuns(input, this.#nodes, this.#isRetry);
+    this.#finder = new RaceFinder(this.#serial, reader, systems.twins);
   }
 
   async run(): Promise<ExploredCase> {
     const { subject, isAccepted, systems, reader } = this.#input;
     const starts = systems.beginCase();
-    const { outcome, thrown, serialOrder }: Explored & Partial<SerialFailure> = await this.#search();
-    const race = this.#raceOf({ outcome });
+    const { outcome, thrown, serialOrder, race } = await this.#search().catch(failedSerialRun);
     const unreadable = Array.from(reader.unreadable, (path): IgnoredData => ({ path, reason: "unreadable" }));
     const found = {
       ...subject,
@@ -83,16 +78,16 @@ export class CaseSearch {
       ...(serialOrder && { serialOrder }),
       ...(race && { race }),
       isAccepted,
-      ignored: distinct([...this.#ignored, ...unreadable], ignoredKeyOf),
+      ignored: distinct([...this.#finder.ignored, ...unreadable], ignoredKeyOf),
       usedIgnores: [...reader.usedIgnores],
       serialResults: this.#serialResults(),
     };
     return { found, thrown };
   }
 
-  async #search(): Promise<Explored | SerialFailure> {
-    const { subject, systems, reader, schemas, saved } = this.#input;
-    const [nodes, isForRetry] = [this.#nodes, this.#isRetry];
+  async #search(): Promise<CaseResult> {
+    const { subject, systems, saved } = this.#input;
+    const isForRetry = this.#isRetry;
     if (saved?.serialOrder) {
       const { serialOrder } = saved;
       const replayed = await systems.explore({
@@ -104,22 +99,17 @@ export class CaseSearch {
       });
       return { ...replayed, serialOrder };
     }
-    for (const order of isForRetry ? [nodes] : [nodes, nodes.toReversed()]) {
-      const failure = await this.#serial.add(order);
-      if (failure) return failure;
-    }
+    await this.#serial.begin();
     const [{ failure } = {}] = isForRetry ? this.#serialResults() : [];
     if (failure) return this.#unretried(failure);
-    this.#generated = new GeneratedValues(schemas, reader.initial);
     // Times are compared, so a replay starts when the serial runs do.
-    const replay = saved && { ...saved, now: this.#serial.passed[0]!.outcome.bounds.now, dataTime: undefined };
+    const replay = saved && { ...saved, now: this.#serial.first.outcome.bounds.now, dataTime: undefined };
     const first = await this.#searchConcurrent(replay);
-    const race = this.#raceOf(first);
-    if (saved || !race || !this.#resultRaces.has(race)) return first;
+    if (saved || !first.race || !this.#finder.resultRaces.has(first.race)) return first;
     // A harmless difference in a status must not hide a race that damages the data.
-    this.#resultRace = race;
-    const second = await this.#searchConcurrent(undefined);
-    if (this.#raceOf(second)) return second;
+    this.#finder.resultRace = first.race;
+    const second = await this.#searchConcurrent(undefined).catch(failedSerialRun);
+    if (second.race) return second;
     const { outcome } = second;
     if (outcome.verdict === "holds") return first;
     const reason =
@@ -132,147 +122,72 @@ export class CaseSearch {
     return { ...first, outcome: { ...first.outcome, warnings: [...first.outcome.warnings, warning] } };
   }
 
-  async #searchConcurrent(saved: SavedFailure | undefined): Promise<Explored | SerialFailure> {
-    const { subject, systems } = this.#input;
+  /**
+   * A likely race ends the search as a violation, with its trace. If the missing runs then confirm it, the schedules
+   * before it need not be run again.
+   */
+  async #searchConcurrent(saved: SavedFailure | undefined): Promise<CaseResult> {
+    const { subject, systems, reader, isAccepted } = this.#input;
     const [nodes, isForRetry] = [this.#nodes, this.#isRetry];
+    /** By the message of its violation. */
+    const racing = new Map<string, RunOutcome>();
+    const judge = (end: RunEnd): Violation | undefined => {
+      if (isAccepted) return undefined;
+      for (const path of end.serversWithExpiredKeys) this.#finder.ignored.push({ path, reason: "expired" });
+      const actual = reader.read(end, nodes, !isForRetry);
+      const race = this.#likelyRaceOf(actual);
+      const violation = race && violationOf(subject, race);
+      if (violation) racing.set(violation.message, actual);
+      return violation;
+    };
+    for (;;) {
+      const explored = await systems
+        .explore({ kind: subject.kind, nodes, isForRetry, saved, judge })
+        .catch(async (thrown: unknown) => {
+          if (!(thrown instanceof OpenOutcome)) throw thrown;
+          await this.#certainRaceOf(thrown.actual);
+        });
+      if (!explored) continue;
+      const { outcome } = explored;
+      const actual = outcome.verdict === "violated" && racing.get(outcome.counterexample.violation.message);
+      if (!actual) return explored;
+      const race = await this.#certainRaceOf(actual);
+      if (!race) continue;
+      const counterexample = { ...outcome.counterexample, violation: violationOf(subject, race) };
+      return { outcome: { ...outcome, counterexample }, race };
+    }
+  }
+
+  /** Throws `OpenOutcome` if the serial runs so far do not even suggest an answer. */
+  #likelyRaceOf(actual: RunOutcome): Race | undefined {
+    try {
+      return this.#finder.raceOf(actual);
+    } catch (thrown) {
+      if (!(thrown instanceof MissingRuns)) throw thrown;
+      if (!thrown.likelyRace) throw new OpenOutcome(actual);
+      return thrown.likelyRace;
+    }
+  }
+
+  /** Makes serial runs until the outcome can be judged. */
+  async #certainRaceOf(actual: RunOutcome): Promise<Race | undefined> {
     for (;;)
       try {
-        return await systems.explore({ kind: subject.kind, nodes, isForRetry, saved, judge: this.#judge });
+        return this.#finder.raceOf(actual);
       } catch (thrown) {
         if (!(thrown instanceof MissingRuns)) throw thrown;
-        const stopped = await thrown.make();
-        if (stopped) return stopped;
+        await thrown.make();
       }
   }
 
-  #raceOf({ outcome }: Explored): Race | undefined {
-    return outcome.verdict === "violated" ? this.#races.get(outcome.counterexample.violation.message) : undefined;
-  }
-
-  #unretried(failure: string): SerialFailure {
+  #unretried(failure: string): CaseResult {
     const undecided = {
       verdict: "inconclusive",
       cause: "allRejected",
       reason: `without a retry, ${this.#nodes[0]} ${failure}`,
       advice: "create what the operation needs in `prepare`, or in the `setup` of a store",
     } as const;
-    return { outcome: { ...this.#serial.passed[0]!.outcome, ...undecided }, serialOrder: this.#nodes };
-  }
-
-  readonly #judge = (end: RunEnd): Violation | undefined => {
-    const { subject, reader, isAccepted } = this.#input;
-    if (isAccepted) return undefined;
-    this.#ignored.push(...end.serversWithExpiredKeys.map((path): IgnoredData => ({ path, reason: "expired" })));
-    const actual = reader.read(end, this.#nodes, !this.#isRetry);
-    const orders = this.#ordersFor(actual);
-    const comparisons = this.#serial.outcomes
-      .filter(({ order }) => orders.some((one) => String(one) === String(order)))
-      // A serial run with a fault can lose an update too, as when a key expires between the operations.
-      .filter(({ hasFaults }) => actual.hasFaults || !hasFaults)
-      .map((serial) => {
-        const refused = this.#nodes.filter((node) => !serial.order.includes(node));
-        const entries = actual.entries.filter(({ owner }) => !refused.includes(owner));
-        const compared = (keeps: (entry: Entry) => boolean) =>
-          compare(
-            { ...actual, entries: entries.filter(keeps) },
-            { ...serial, entries: serial.entries.filter(keeps) },
-            reader,
-            this.#generated!,
-          );
-        const whole = compared(() => true);
-        const isData = ({ owner }: Entry) => !this.#nodes.includes(owner);
-        const hasSameData = whole.differences.length === 0 || compared(isData).differences.length === 0;
-        return { serial, refused, hasSameData, ...whole };
-      });
-    comparisons.sort(
-      (one, other) => one.differences.length - other.differences.length || one.absent.length - other.absent.length,
-    );
-    const sameData = comparisons.filter(({ hasSameData }) => hasSameData);
-    const { serial, refused, differences, ignored, absent } = (this.#resultRace && sameData[0]) ?? comparisons[0]!;
-    // Only the repeated runs show whether an absent entry holds a random value.
-    if (differences.length > 0 || absent.length > 0) this.#requireRuns(orders);
-    const isExplained = differences.length === 0 || (this.#resultRace !== undefined && sameData.length > 0);
-    if (isExplained && this.#findsCounter(absent)) return this.#judge(end);
-    const named = (path: string) => path.replace(/^[^.]+/, (owner) => reader.nameOf(owner));
-    this.#ignored.push(...ignored.map(({ path, reason }) => ({ path: named(path), reason })));
-    let found = differences;
-    if (isExplained && !this.#isRetry) {
-      const { difference, reordered } = eventOrderOf(
-        actual,
-        comparisons,
-        reader.initial,
-        this.#generated!,
-        this.#probe,
-      );
-      if (!difference) this.#ignored.push(...reordered.map((path): IgnoredData => ({ path, reason: "order" })));
-      found = difference ? [difference] : [];
-    }
-    if (found.length === 0) {
-      this.#ignored.push(...refused.map((node): IgnoredData => ({ path: reader.nameOf(node), reason: "conflict" })));
-      return undefined;
-    }
-    const resultDifferences = without(this.#resultRace?.differences ?? [], found, ({ path, actual }) => path + actual);
-    const race = {
-      nearest: serial.order,
-      differences: found.map((one) => (one.ignore === undefined ? one : { ...one, ignore: named(one.ignore) })),
-      ...(resultDifferences.length > 0 && { resultDifferences }),
-    };
-    if (!isExplained && sameData.length > 0) this.#resultRaces.add(race);
-    const violation = violationOf(subject, race);
-    this.#races.set(violation.message, race);
-    return violation;
-  };
-
-  /** Whether one of the guessed cache entries turns out to be a counter. */
-  #findsCounter(absent: readonly MaskedEntry[]): boolean {
-    const { reader, systems, subject } = this.#input;
-    const paths = absent.flatMap(({ entry, value }) =>
-      entry.cacheHint !== "declared" && numbersIn(value).length > 0 ? entryPathOf(entry) : [],
-    );
-    if (paths.length === 0) return false;
-    const names = [...new Set(subject.operations)];
-    const writers = this.#probe(names.map((name) => [name])).filter(({ entries }) =>
-      without(entries, reader.initial, ({ key }) => key).some((entry) => paths.includes(entryPathOf(entry))),
-    );
-    for (const once of writers) {
-      const [name] = once.order as [string];
-      for (const twice of this.#probe([[name, systems.twins.get(name)!]]))
-        for (const path of countersIn(once, twice, this.#generated!)) reader.counters.add(path);
-    }
-    return paths.some((path) => reader.counters.has(path));
-  }
-
-  /** Throws `MissingRuns` unless the runs have been made. */
-  readonly #probe: Probe = (orders) => {
-    const serial = this.#serial;
-    const missing = orders.filter((order) => !serial.probes.has(String(order)));
-    if (missing.length > 0) throw new MissingRuns(() => serial.probe(missing));
-    return orders.flatMap((order) => serial.probes.get(String(order)) ?? []);
-  };
-
-  /** The serial orders that may explain an outcome. An operation with a conflict may have had no effect. */
-  #ordersFor({ results }: RunOutcome): readonly (readonly string[])[] {
-    const nodes = this.#nodes;
-    if (this.#isRetry) return [nodes];
-    const refused = nodes.filter((node) => impliedStatusOf(results.get(node) ?? {}) === conflictStatus);
-    const alone = refused.map((node) => nodes.filter((other) => other !== node));
-    return [nodes, nodes.toReversed(), ...alone, ...(refused.length > 1 ? [[]] : [])];
-  }
-
-  /** Throws `MissingRuns` unless these orders have been run and repeated. */
-  #requireRuns(orders: readonly (readonly string[])[]): void {
-    const serial = this.#serial;
-    if (orders.some((order) => !serial.has(order)))
-      throw new MissingRuns(async () => {
-        // If one operation can lose a conflict, the other usually can too.
-        const wanted = distinct([...orders, ...this.#nodes.map((node) => [node])], String);
-        for (const order of wanted.filter((one) => !serial.has(one))) {
-          const failure = await serial.add(order);
-          if (failure) return failure;
-        }
-        return undefined;
-      });
-    if (serial.hasUnrepeated) throw new MissingRuns(() => serial.repeat(this.#generated!));
+    return { outcome: { ...this.#serial.first.outcome, ...undecided }, serialOrder: this.#nodes };
   }
 
   #serialResults(): readonly SerialResult[] {

@@ -49,7 +49,7 @@ class Side {
     const { labels } = this;
     this.entries = entries.map((entry) => {
       const first = labels.length;
-      const masked = generated.mask(entry, labels, (one) => ignored.push(one));
+      const masked = generated.mask(entry, labels, { onIgnored: (one) => ignored.push(one) });
       if (entry.kind === "expiry" || entry.effect || results.has(entry.owner))
         for (let at = first; at < labels.length; at++)
           if ("time" in labels[at]!) labels[at] = { ...labels[at]!, isRough: true };

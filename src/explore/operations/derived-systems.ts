@@ -27,6 +27,8 @@ export interface Derivation {
   readonly variant?: Variant;
   /** Set for a search that a case may take from an earlier one instead, and that must not affect its other searches. */
   readonly isShared?: boolean;
+  /** See `Staging`. */
+  readonly skipsElapsedTime?: boolean;
   readonly saved?: SavedFailure | undefined;
   readonly judge: Staging["judge"];
 }
@@ -88,7 +90,7 @@ export class DerivedSystems {
     return { outcome: { ...outcome, nodes: outcome.nodes.filter((name) => !staging.absent.includes(name)) }, thrown };
   }
 
-  #stagingOf({ kind, nodes, isForRetry, variant, isShared, judge }: Derivation): Staging {
+  #stagingOf({ kind, nodes, isForRetry, variant, isShared, skipsElapsedTime = false, judge }: Derivation): Staging {
     const stages = [
       ...(this.#given.prepare ? [[prepareNode]] : []),
       ...(variant?.shifted.length ? [[shiftNode]] : []),
@@ -108,6 +110,7 @@ export class DerivedSystems {
       seed: variant?.seed ?? 0,
       awaitsRemovals: this.#input.settings.atEnd !== undefined,
       dataIn: (state) => this.#reader.dataIn(state),
+      skipsElapsedTime,
       starts: this.#starts,
       serverNeeds: isShared ? structuredClone(this.#caseNeeds) : this.#caseNeeds,
       onPrepared: () => {

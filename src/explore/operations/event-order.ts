@@ -13,8 +13,10 @@ import { groupBy, without } from "./lists.ts";
 import { finalReadNode } from "./options.ts";
 import type { OutcomeDifference } from "./outcome.ts";
 import type { Entry, RunOutcome } from "./run-outcome.ts";
-import type { Probe } from "./serial-runs.ts";
 import { isFields, type Leaf, List, type Tree, textOf } from "./trees.ts";
+
+/** Returns the outcome of one run of each order, unless that run fails. */
+export type Probe = (orders: readonly (readonly string[])[]) => readonly RunOutcome[];
 
 /** A value, and its masked form. */
 type Pair = readonly [Tree, Tree];

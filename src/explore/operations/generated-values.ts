@@ -2,9 +2,10 @@
 import { cached } from "../../base/support/index.ts";
 import type { GeneratedColumn } from "../databases/index.ts";
 import type { IgnoredData } from "./outcome.ts";
+import type { Repetition } from "./repetition.ts";
 import { type Entry, type RunOutcome, treeOfEntry } from "./run-outcome.ts";
 import { type Sequence, shiftAt } from "./sequences.ts";
-import { type Hole, idHoleOf, isoTimeHole, randomHole, Template, timeOf } from "./templates.ts";
+import { type Hole, hasRandomHole, idHoleOf, isoTimeHole, randomHole, Template, timeOf } from "./templates.ts";
 import { isFields, List, leavesOf, type Tree } from "./trees.ts";
 import { keysPlace, type Variation } from "./variations.ts";
 
@@ -26,12 +27,21 @@ export interface MaskedEntry {
 /** The generated columns of the PostgreSQL stores, by store. */
 export type Schemas = ReadonlyMap<string, readonly GeneratedColumn[]>;
 
+interface MaskListeners {
+  onIgnored?(ignored: IgnoredData): void;
+  onTemplate?(place: string, value: string, template: Template): void;
+}
+
 /** Two noncharacters enclose the index of a label. */
 const markerOf = (index: number): string => `\uFDD0${index}\uFDD1`;
 export const markers = /\uFDD0(\d+)\uFDD1/g;
 
 /** Shorter random values can be equal by chance. */
 const minTokenLength = 6;
+/** A shorter constant can be as long as a token by chance. */
+const minShapeLength = 16;
+
+const shapeOf = (place: string, { length }: string): string => `${place} ${length}`;
 
 const hasRoughTime = ({ holes }: Template): boolean => holes.some((hole) => hole.reason === "time" && hole.isRough);
 
@@ -44,9 +54,12 @@ export class GeneratedValues {
   readonly #variations = new Map<string, Template>();
   /** The places of the times that do not move exactly with the clock. */
   readonly #roughPlaces = new Set<string>();
-  readonly #initialIds = new Map<Sequence, Set<string>>();
+  /** The result of `shapeOf` for each variation with a random part. */
+  readonly #shapes = new Set<string>();
+  /** By the shift of their sequence. */
+  readonly #initialIds = new Map<number, Set<string>>();
 
-  constructor(schemas: Schemas, initial: readonly Entry[]) {
+  constructor(schemas: Schemas, initial: readonly Entry[], repetitions: readonly Repetition[]) {
     const sequences = new Map<string, Sequence>();
     const sequenceAt = new Map<string, Sequence>();
     for (const [store, columns] of schemas)
@@ -63,36 +76,44 @@ export class GeneratedValues {
       for (const leaf of leavesOf(treeOfEntry(entry))) if (typeof leaf === "string") this.#constants.add(leaf);
       for (const [column, value] of entry.kind === "row" && isFields(entry.value) ? entry.value : []) {
         const sequence = sequenceAt.get(`${entry.owner}.${entry.keys}.${column}`);
-        if (sequence) cached(this.#initialIds, sequence, () => new Set<string>()).add(String(value));
+        if (sequence) cached(this.#initialIds, sequence.shift, () => new Set<string>()).add(String(value));
       }
     }
-  }
-
-  addVariations(variations: readonly Variation[]): void {
-    for (const { place, value, template } of variations) {
-      this.#add(place, template);
-      if (hasRoughTime(template)) this.#roughPlaces.add(place);
-      this.#variations.set(`${place} ${value}`, template);
+    for (const { variations, constants } of repetitions) {
+      for (const variation of variations) this.#addVariation(variation);
+      for (const text of constants) this.#constants.add(text);
     }
   }
 
-  /** A text that two runs with different random values have in common is not random. */
-  addConstants(one: RunOutcome, other: RunOutcome): void {
-    const textsOf = ({ entries }: RunOutcome) => entries.flatMap((entry) => leavesOf(treeOfEntry(entry)));
-    const others = new Set(textsOf(other));
-    for (const leaf of textsOf(one)) if (typeof leaf === "string" && others.has(leaf)) this.#constants.add(leaf);
+  /**
+   * Whether each value that would be masked as random in the outcome has been seen to vary, or is as long as a token
+   * that has varied in the same place.
+   */
+  hasSeenRandomValuesOf({ entries }: RunOutcome): boolean {
+    let hasSeenAll = true;
+    const onTemplate = (place: string, value: string, template: Template) => {
+      if (!hasRandomHole(template) || this.#variations.has(`${place} ${value}`)) return;
+      hasSeenAll &&= value.length >= minShapeLength && this.#shapes.has(shapeOf(place, value));
+    };
+    for (const entry of entries) this.mask(entry, [], { onTemplate });
+    return hasSeenAll;
   }
 
   /** Appends the labels of the entry to `labels`, and reports what it leaves out. */
-  mask(entry: Entry, labels: Label[], onIgnored: (ignored: IgnoredData) => void = () => {}): MaskedEntry {
+  mask(entry: Entry, labels: Label[], { onIgnored, onTemplate }: MaskListeners = {}): MaskedEntry {
+    const templateFor = (place: string, value: string): Template | undefined => {
+      const template = this.#templateFor(place, value);
+      if (template) onTemplate?.(place, value, template);
+      return template;
+    };
     const maskText = (value: string, template: Template, path: string): string =>
       template.fill(value, (hole, part) => {
         const label = this.#labelOf(hole, part, hasRoughTime(template) || this.#roughPlaces.has(path));
-        if (label) onIgnored({ path, reason: hole.reason });
+        if (label) onIgnored?.({ path, reason: hole.reason });
         return label ? markerOf(labels.push(label) - 1) : part;
       });
     const maskKey = (key: string, parent: string): { readonly key: string; readonly place: string } => {
-      const template = this.#templateFor(keysPlace(parent), key);
+      const template = templateFor(keysPlace(parent), key);
       // A key that `prepare` has generated is compared exactly, but what varies below it is known by the template's place.
       const form = template ?? this.#variations.get(`${keysPlace(parent)} ${key}`);
       const place = `${parent}.${form?.text ?? key}`;
@@ -107,13 +128,13 @@ export class GeneratedValues {
           }),
         );
       if (tree instanceof List) {
-        if (!tree.isOrdered && tree.items.length > 1) onIgnored({ path: place, reason: "order" });
+        if (!tree.isOrdered && tree.items.length > 1) onIgnored?.({ path: place, reason: "order" });
         return new List(
           tree.items.map((item) => maskTree(item, place)),
           tree.isOrdered,
         );
       }
-      const template = tree === null ? undefined : this.#templateFor(place, String(tree));
+      const template = tree === null ? undefined : templateFor(place, String(tree));
       const text = template && maskText(String(tree), template, place);
       return text === undefined || text === String(tree) ? tree : text;
     };
@@ -127,6 +148,13 @@ export class GeneratedValues {
     return { entry, place, value, tree: treeOfEntry({ keys: [entry.owner, ...keys], value }) };
   }
 
+  #addVariation({ place, value, template }: Variation): void {
+    this.#add(place, template);
+    if (hasRoughTime(template)) this.#roughPlaces.add(place);
+    if (hasRandomHole(template)) this.#shapes.add(shapeOf(place, value));
+    this.#variations.set(`${place} ${value}`, template);
+  }
+
   #add(place: string, template: Template): void {
     cached(this.#templates, place, () => new Map<string, Template>()).set(template.key, template);
   }
@@ -135,7 +163,7 @@ export class GeneratedValues {
   #templateFor(place: string, value: string): Template | undefined {
     const isConstant = this.#constants.has(value);
     return [...(this.#templates.get(place)?.values() ?? [])]
-      .filter((one) => !(isConstant && one.holes.some(({ reason }) => reason === "random")) && one.matches(value))
+      .filter((one) => !(isConstant && hasRandomHole(one)) && one.matches(value))
       .sort((one, other) => other.text.length - one.text.length)[0];
   }
 
@@ -143,6 +171,6 @@ export class GeneratedValues {
     if (hole.reason === "time") return { time: timeOf(value, hole.unit), isRough };
     if (hole.reason === "random") return { kind: "random", ...(value.length >= minTokenLength && { identity: value }) };
     const kind = `id ${hole.sequence.shift}`;
-    return this.#initialIds.get(hole.sequence)?.has(value) ? undefined : { kind, identity: `${kind} ${value}` };
+    return this.#initialIds.get(hole.sequence.shift)?.has(value) ? undefined : { kind, identity: `${kind} ${value}` };
   }
 }

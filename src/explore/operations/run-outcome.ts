@@ -99,6 +99,7 @@ export class OutcomeReader {
   readonly unreadable = new Set<string>();
   /** The paths of the entries that are known to be counters. */
   readonly counters = new Set<string>();
+  readonly #stores: ReadonlyMap<string, object>;
   readonly #kinds: ReadonlyMap<string, ServerKind | undefined>;
   readonly #given: GivenOperations;
   readonly #twins: ReadonlyMap<string, string>;
@@ -112,6 +113,7 @@ export class OutcomeReader {
 
   constructor(stores: ReadonlyMap<string, object>, given: GivenOperations, twins: ReadonlyMap<string, string>) {
     this.#kinds = new Map(Array.from(stores, ([name, store]) => [name, serverOf(store)?.kind]));
+    this.#stores = stores;
     this.#given = given;
     this.#twins = twins;
     this.#ignores = (given.ignore ?? []).map((glob) => [glob, patternOf(glob)]);
@@ -124,6 +126,25 @@ export class OutcomeReader {
   /** The data before the first operation. It is known once an outcome has been read. */
   get initial(): readonly Entry[] {
     return this.#initial!;
+  }
+
+  /** A reader that has read nothing yet. */
+  emptyCopy(): OutcomeReader {
+    return new OutcomeReader(this.#stores, this.#given, this.#twins);
+  }
+
+  /** Adds what another reader has found. */
+  adopt(other: OutcomeReader): void {
+    this.#initial ??= other.#initial;
+    for (const glob of other.usedIgnores) this.usedIgnores.add(glob);
+    for (const path of other.unreadable) this.unreadable.add(path);
+    for (const path of other.counters) this.counters.add(path);
+    for (const kind of other.#recordedKinds) this.#recordedKinds.add(kind);
+  }
+
+  /** An outcome of a reader that has been adopted, as this one would have read it. */
+  adopted(outcome: RunOutcome): RunOutcome {
+    return withoutRecorded(outcome, this.#recordedKinds);
   }
 
   /** The name of a store or a node in the option `ignore`. */

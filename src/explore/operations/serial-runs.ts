@@ -1,23 +1,39 @@
-/** The serial runs of one case: their outcomes, and the generated values that repeating them shows. */
+/**
+ * The serial runs of one case: their outcomes, and the generated values that repeating them shows.
+ *
+ * Each run starts the application, so a case makes only those that it needs to explain its outcomes. It begins with
+ * one search of each order. While an outcome differs from theirs, it goes on in this sequence:
+ *
+ *     1. It borrows the repetitions that earlier cases have made of its operations, such as that of `pay + pay`.
+ *     2. It repeats its own orders, one at a time. After the last, it drops the borrowed repetitions.
+ *     3. It searches its orders again with requests that take time, if they compare with the client's time.
+ *
+ * A race needs all of these steps, so it does not depend on the earlier cases.
+ */
 
 import { epoch } from "../runtime/index.ts";
 import type { RunEnd } from "../scenario/staging.ts";
 import type { Explored } from "../search/exploration.ts";
 import type { DerivedSystems, Variant } from "./derived-systems.ts";
-import type { GeneratedValues } from "./generated-values.ts";
+import { GeneratedValues, type Schemas } from "./generated-values.ts";
 import { distinct } from "./lists.ts";
-import { orderText } from "./race-text.ts";
+import { type Repetition, repeat } from "./repetition.ts";
+import { failureOf } from "./results.ts";
 import type { OutcomeReader, RunOutcome } from "./run-outcome.ts";
-import { timeShift } from "./templates.ts";
-import { align, type Variation } from "./variations.ts";
 
-/** A serial run that has not passed, so that its case has nothing to be compared with. */
-export interface SerialFailure extends Explored {
-  readonly serialOrder: readonly string[];
+/** The nodes of some operations, which run one after the other. */
+export type Order = readonly string[];
+
+/** Thrown for a serial run that has not passed, so that its case has nothing to be compared with. */
+export class SerialFailure {
+  readonly explored: Explored;
+  readonly order: Order;
+
+  constructor(explored: Explored, order: Order) {
+    this.explored = explored;
+    this.order = order;
+  }
 }
-
-/** Returns the outcome of one run of each order, unless that run fails. */
-export type Probe = (orders: readonly (readonly string[])[]) => readonly RunOutcome[];
 
 /** Ends a search at its first outcome. */
 class FirstOutcome {
@@ -28,124 +44,232 @@ class FirstOutcome {
   }
 }
 
-const isRandom = ({ template }: Variation): boolean => template.holes.some(({ reason }) => reason === "random");
+/** A search of one order that has passed. It has a reader of its own, since other cases may use it. */
+interface SerialSearch {
+  readonly explored: Explored;
+  readonly reader: OutcomeReader;
+  outcomes: readonly RunOutcome[];
+  /** The first outcome without faults. */
+  readonly plain: RunOutcome;
+  /** Whether requests that take time may lead to further outcomes. */
+  lacksElapsedTime: boolean;
+  repetition?: Repetition;
+}
+
+/** A single run. It has no outcome if it has failed. */
+interface Probed {
+  readonly reader: OutcomeReader;
+  readonly plain: RunOutcome | undefined;
+}
+
+/** The serial runs that involve at most one operation, by their orders. All pairs of that operation can use them. */
+export class SharedRuns {
+  readonly searches = new Map<string, SerialSearch>();
+  readonly probes = new Map<string, Probed>();
+}
+
+export interface SerialInput {
+  readonly systems: DerivedSystems;
+  readonly reader: OutcomeReader;
+  readonly schemas: Schemas;
+  readonly shared: SharedRuns;
+}
 
 const dataKeyOf = ({ entries, hasFaults }: RunOutcome): string =>
   `${hasFaults} ${entries.map(({ key }) => key).sort()}`;
 
-export class SerialRuns {
-  readonly outcomes: RunOutcome[] = [];
-  /** The searches that have passed. */
-  readonly passed: Explored[] = [];
-  readonly warnings: string[] = [];
-  /** The outcomes of `probe`, by their orders. Undefined for a run that has failed. */
-  readonly probes = new Map<string, RunOutcome | undefined>();
-  readonly #systems: DerivedSystems;
-  readonly #reader: OutcomeReader;
-  readonly #isForRetry: boolean;
-  /** For each order that has not been repeated: its first outcome without faults, and its start time. */
-  readonly #unrepeated: (readonly [RunOutcome, number])[] = [];
+const startOf = ({ explored }: SerialSearch): number => explored.outcome.bounds.now ?? epoch;
 
-  constructor(systems: DerivedSystems, reader: OutcomeReader, isForRetry: boolean) {
-    this.#systems = systems;
-    this.#reader = reader;
+export class SerialRuns {
+  readonly #input: SerialInput;
+  readonly #nodes: Order;
+  readonly #isForRetry: boolean;
+  readonly #shared: SharedRuns;
+  /** By order. */
+  readonly #searches = new Map<string, SerialSearch>();
+  /** Those of the searches whose repetitions are in use. */
+  readonly #repeated = new Set<SerialSearch>();
+  /** Undefined until an outcome has differed. */
+  #borrowed: readonly Repetition[] | undefined;
+  #generated: GeneratedValues | undefined;
+
+  /** `nodes` are those of the case's operations. A retry reads its outcomes in another way, and shares nothing. */
+  constructor(input: SerialInput, nodes: Order, isForRetry: boolean) {
+    this.#input = input;
+    this.#nodes = nodes;
     this.#isForRetry = isForRetry;
+    this.#shared = isForRetry ? new SharedRuns() : input.shared;
+  }
+
+  /** The orders of all operations of the case. */
+  get orders(): readonly Order[] {
+    return this.#isForRetry ? [this.#nodes] : [this.#nodes, this.#nodes.toReversed()];
+  }
+
+  get outcomes(): readonly RunOutcome[] {
+    return this.#all.flatMap(({ outcomes }) => outcomes.map((outcome) => this.#input.reader.adopted(outcome)));
+  }
+
+  /** The search of the first order. */
+  get first(): Explored {
+    return this.#all[0]!.explored;
+  }
+
+  get warnings(): readonly string[] {
+    return [...this.#repeated].flatMap(({ repetition }) => repetition!.warning ?? []);
+  }
+
+  /** What the schema and the repetitions so far show. Some repetitions count only if they cover the other orders. */
+  get generated(): GeneratedValues {
+    this.#generated ??= this.#findGenerated();
+    return this.#generated;
   }
 
   get hasUnrepeated(): boolean {
-    return this.#unrepeated.length > 0;
+    return this.#repeated.size < this.#searches.size;
   }
 
-  has(order: readonly string[]): boolean {
-    return this.outcomes.some((outcome) => String(outcome.order) === String(order));
+  /** Whether `generated` may rest on some of the repetitions only. */
+  get isPartlyRepeated(): boolean {
+    return this.hasUnrepeated && this.#repeated.size + (this.#borrowed?.length ?? 0) > 0;
   }
 
-  /** Adds the outcomes of one order. */
-  async add(order: readonly string[]): Promise<SerialFailure | undefined> {
+  get lacksElapsedTime(): boolean {
+    return this.#all.some(({ lacksElapsedTime }) => lacksElapsedTime);
+  }
+
+  get #all(): readonly SerialSearch[] {
+    return [...this.#searches.values()];
+  }
+
+  /** Searches `orders`. Like all methods that make runs, it may throw `SerialFailure`. */
+  async begin(): Promise<void> {
+    for (const order of this.orders) this.#keep(order, await this.#search(order, { skipsElapsedTime: true }));
+    // An operation may succeed only if requests take time.
+    if (this.outcomes.some(({ results }) => [...results.values()].some((result) => result && failureOf(result))))
+      await this.addElapsedTime();
+  }
+
+  /** Whether the order has been searched, by this case or by an earlier one. */
+  has(order: Order): boolean {
+    const search = this.#searches.get(String(order)) ?? this.#shared.searches.get(String(order));
+    if (search) this.#keep(order, search);
+    return search !== undefined;
+  }
+
+  /** Searches an order that lacks some of the operations. */
+  async add(order: Order): Promise<void> {
+    if (!this.has(order)) this.#keep(order, await this.#search(order, { isShared: true }));
+  }
+
+  async addElapsedTime(): Promise<void> {
+    for (const search of this.#all.filter(({ lacksElapsedTime }) => lacksElapsedTime)) {
+      const { outcomes } = await this.#search(search.plain.order, { isShared: true }, search.reader);
+      Object.assign(search, { outcomes, lacksElapsedTime: false });
+      this.#input.reader.adopt(search.reader);
+    }
+  }
+
+  /** Returns whether that has changed `generated`, which it can only once. */
+  borrowRepetitions(): boolean {
+    if (this.#borrowed) return false;
+    const names = this.#nodes.map((node) => this.#input.reader.nameOf(node));
+    this.#borrowed = [...this.#shared.searches.values()].flatMap(({ plain, repetition }) =>
+      repetition && plain.order.every((node) => names.includes(this.#input.reader.nameOf(node))) ? repetition : [],
+    );
+    this.#generated = undefined;
+    return this.#borrowed.length > 0;
+  }
+
+  /** Repeats the first order that has not been repeated. */
+  async repeatNext(): Promise<void> {
+    const search = this.#all.find((one) => !this.#repeated.has(one))!;
+    const { plain, reader } = search;
+    const run = (variant: Variant) => this.#run(plain.order, variant, reader);
+    search.repetition ??= await repeat(plain, startOf(search), this.generated.sequences, run);
+    this.#input.reader.adopt(reader);
+    this.#repeated.add(search);
+    this.#generated = undefined;
+  }
+
+  /** The outcome of one run of each order that does not fail. Undefined if `probe` has yet to make some of them. */
+  probed(orders: readonly Order[]): readonly RunOutcome[] | undefined {
+    const all = orders.map((order) => this.#probedFor(order));
+    if (!all.every((one) => one !== undefined)) return undefined;
+    for (const { reader } of all) this.#input.reader.adopt(reader);
+    return all.flatMap(({ plain }) => (plain ? this.#input.reader.adopted(plain) : []));
+  }
+
+  /** Runs each order of one operation once, to see what it does. These outcomes explain no concurrent one. */
+  async probe(orders: readonly Order[]): Promise<void> {
+    for (const order of orders.filter((one) => !this.#probedFor(one))) {
+      const reader = this.#input.reader.emptyCopy();
+      const plain = await this.#run(order, { seed: 0, now: startOf(this.#all[0]!), shifted: [] }, reader);
+      this.#shared.probes.set(String(order), { reader, plain });
+    }
+  }
+
+  #probedFor(order: Order): Probed | undefined {
+    return this.#shared.probes.get(String(order)) ?? this.#shared.searches.get(String(order));
+  }
+
+  #keep(order: Order, search: SerialSearch): void {
+    if (this.#searches.has(String(order))) return;
+    const { reader } = this.#input;
+    this.#searches.set(String(order), search);
+    if (new Set(order.map((node) => reader.nameOf(node))).size < 2) this.#shared.searches.set(String(order), search);
+    reader.adopt(search.reader);
+  }
+
+  /**
+   * Only its repetition shows which texts of an order are constant. Suppose that `renew` stores a random token, and
+   * `revoke` stores "revoked" in its place: a repetition that ends with `renew` makes that text look random too.
+   */
+  #findGenerated(): GeneratedValues {
+    const { schemas, reader } = this.#input;
+    const own = Array.from(this.#repeated, ({ repetition }) => repetition!);
+    if (!this.isPartlyRepeated) return new GeneratedValues(schemas, reader.initial, own);
+    const partial = new GeneratedValues(schemas, reader.initial, [...own, ...(this.#borrowed ?? [])]);
+    const isCovered = this.#all.every((one) => this.#repeated.has(one) || partial.hasSeenRandomValuesOf(one.plain));
+    return isCovered ? partial : new GeneratedValues(schemas, reader.initial, []);
+  }
+
+  async #search(
+    order: Order,
+    mode: { readonly isShared?: true; readonly skipsElapsedTime?: true },
+    reader = this.#input.reader.emptyCopy(),
+  ): Promise<SerialSearch> {
+    const isForRetry = this.#isForRetry;
     const found: RunOutcome[] = [];
-    const judge = (end: RunEnd) => void found.push(this.#reader.read(end, order, !this.#isForRetry));
-    const explored = await this.#systems.explore({ kind: "serial", nodes: order, isForRetry: this.#isForRetry, judge });
+    const judge = (end: RunEnd) => void found.push(reader.read(end, order, !isForRetry));
+    const explored = await this.#input.systems.explore({ kind: "serial", nodes: order, isForRetry, judge, ...mode });
     const { outcome } = explored;
     // An operation that does nothing by itself still has an outcome.
     if (outcome.verdict !== "holds" && !("cause" in outcome && outcome.cause === "nothingHappened"))
-      return { ...explored, serialOrder: order };
+      throw new SerialFailure(explored, order);
     const plain = found.find(({ hasFaults }) => !hasFaults);
     const [unfinished] = [...(plain?.results ?? [])].find(([, result]) => !result) ?? [];
     if (!plain || unfinished !== undefined) {
       const reason = `${unfinished ?? "the run"} has not ended by the time \`until\``;
       const undecided = { verdict: "inconclusive", cause: "noEnd", reason, advice: "raise `until`" } as const;
-      return { outcome: { ...outcome, ...undecided }, serialOrder: order };
+      throw new SerialFailure({ outcome: { ...outcome, ...undecided } }, order);
     }
-    this.outcomes.push(...distinct(found, dataKeyOf));
-    this.passed.push(explored);
-    this.#unrepeated.push([plain, outcome.bounds.now ?? epoch]);
-    return undefined;
+    const comparesTimes = outcome.omissions?.some(({ kind }) => kind === "clientTime") ?? false;
+    const lacksElapsedTime = mode.skipsElapsedTime === true && comparesTimes;
+    return { explored, reader, outcomes: distinct(found, dataKeyOf), plain, lacksElapsedTime };
   }
 
-  /** Runs each order once, to see what its operations do. Their outcomes explain no concurrent one. */
-  async probe(orders: readonly (readonly string[])[]): Promise<SerialFailure | undefined> {
-    const now = this.passed[0]!.outcome.bounds.now ?? epoch;
-    for (const order of orders) {
-      const found = await this.#run(order, { seed: 0, now, shifted: [] });
-      if (found && "serialOrder" in found) return found;
-      this.probes.set(String(order), found);
-    }
-    return undefined;
-  }
-
-  /** Repeats the orders that have been added, and tells `generated` what varies. */
-  async repeat(generated: GeneratedValues): Promise<SerialFailure | undefined> {
-    for (const [first, start] of this.#unrepeated.splice(0)) {
-      const stopped = await this.#repeat(first, start + timeShift, generated);
-      if (stopped) return stopped;
-    }
-    return undefined;
-  }
-
-  /**
-   * Code that names an id, as in `/orders/1`, behaves differently with shifted sequences. So what looks random in that run
-   * counts only if it also varies without the shift.
-   */
-  async #repeat(first: RunOutcome, now: number, generated: GeneratedValues): Promise<SerialFailure | undefined> {
-    const { sequences } = generated;
-    const shifted =
-      sequences.length > 0 ? await this.#run(first.order, { seed: 1, now, shifted: sequences }) : undefined;
-    if (shifted && "serialOrder" in shifted) return shifted;
-    const withIds = shifted && align(first, shifted, sequences);
-    generated.addVariations(withIds?.variations.filter((one) => !isRandom(one)) ?? []);
-    if (withIds?.isComplete && !withIds.variations.some(isRandom)) return undefined;
-    const second = await this.#run(first.order, { seed: 1, now, shifted: [] });
-    if (second && "serialOrder" in second) return second;
-    const plain = second && align(first, second, []);
-    if (!second || !plain?.isComplete) {
-      this.warnings.push(
-        `the serial run of ${orderText(first.order)} behaves differently with other random values and times, so its generated values are known only from the schema`,
-      );
-      return undefined;
-    }
-    const varying = new Set(plain.variations.map(({ value }) => value));
-    const confirmed = withIds?.isComplete ? withIds.variations.filter(({ value }) => varying.has(value)) : [];
-    generated.addVariations([...confirmed, ...plain.variations]);
-    generated.addConstants(first, second);
-    return undefined;
-  }
-
-  /** Undefined if the run fails. A `SerialFailure` is a limit or an interrupt. */
-  async #run(order: readonly string[], variant: Variant): Promise<RunOutcome | SerialFailure | undefined> {
+  /** Undefined if the run fails. It throws `SerialFailure` only for a limit or an interrupt. */
+  async #run(order: Order, variant: Variant, reader: OutcomeReader): Promise<RunOutcome | undefined> {
     const isForRetry = this.#isForRetry;
     const judge = (end: RunEnd): never => {
-      throw new FirstOutcome(this.#reader.read(end, order, !isForRetry));
+      throw new FirstOutcome(reader.read(end, order, !isForRetry));
     };
+    const derivation = { kind: "serial", nodes: order, isForRetry, variant, isShared: true, judge } as const;
     try {
-      const { outcome } = await this.#systems.explore({
-        kind: "serial",
-        nodes: order,
-        isForRetry,
-        variant,
-        isShared: true,
-        judge,
-      });
-      return outcome.verdict === "inconclusive" ? { outcome, serialOrder: order } : undefined;
+      const { outcome } = await this.#input.systems.explore(derivation);
+      if (outcome.verdict === "inconclusive") throw new SerialFailure({ outcome }, order);
+      return undefined;
     } catch (thrown) {
       if (thrown instanceof FirstOutcome) return thrown.outcome;
       throw thrown;

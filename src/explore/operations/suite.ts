@@ -11,6 +11,7 @@ import { caseFor, casesOf, type GivenOperations, isSameOperations, operationsPro
 import type { CaseSubject, OperationCase, SystemOutcome } from "./outcome.ts";
 import { OutcomeReader } from "./run-outcome.ts";
 import { readSavedCase } from "./saved-case.ts";
+import { SharedRuns } from "./serial-runs.ts";
 import { shownSteps } from "./shown-steps.ts";
 import { summaryOf } from "./summary.ts";
 
@@ -42,6 +43,7 @@ export class OperationSuite {
   readonly #given: GivenOperations;
   readonly #saved: SavedCase | undefined;
   readonly #systems: DerivedSystems;
+  readonly #shared = new SharedRuns();
   #schemas: Schemas | undefined;
 
   constructor(
@@ -57,7 +59,7 @@ export class OperationSuite {
     this.#systems = new DerivedSystems(input, given);
   }
 
-  /** The result does not depend on which cases were explored before. */
+  /** Earlier cases save starts of the application, but do not change the verdict. */
   async explore(subject: CaseSubject): Promise<FinishedCase> {
     const began = performance.now();
     const { settings, saved } = this.#input;
@@ -71,6 +73,7 @@ export class OperationSuite {
       systems,
       reader: new OutcomeReader(settings.stores, this.#given, systems.twins),
       schemas: this.#schemas,
+      shared: this.#shared,
       saved: saved && { ...saved, serialOrder: this.#saved?.serialOrder },
     }).run();
     const seconds = (performance.now() - began) / 1000;

@@ -41,6 +41,8 @@ export class Template {
   }
 }
 
+export const hasRandomHole = ({ holes }: Template): boolean => holes.some(({ reason }) => reason === "random");
+
 /** How much later the clock starts in a run that looks for generated values. Seconds change, and little expires. */
 export const timeShift = 1111;
 

@@ -218,11 +218,14 @@ export class NodeTable {
     this.#live.clear();
   }
 
-  /** Throws a `NodeError` if the node does not behave in the same way when its longest history is run again. */
-  repeatLongestHistory(): void {
-    this.#replay(
-      this.#states.reduce((one, other) => (other.history.length > one.history.length ? other : one)).history,
-    );
+  /**
+   * Runs the longest history again if it has more than `tested` steps, and returns the greater of the two lengths.
+   * Throws a `NodeError` if the node does not behave in the same way.
+   */
+  repeatLongestHistory(tested: number): number {
+    const { history } = this.#states.reduce((one, other) => (other.history.length > one.history.length ? other : one));
+    if (history.length > tested) this.#replay(history);
+    return Math.max(tested, history.length);
   }
 
   /** The sample gets sparser as histories get longer, so that it adds at most two replayed steps for each new one. */

@@ -17,6 +17,8 @@ export class SearchPlan {
   readonly results = { always: new Set<unknown>(), atEnd: new Set<unknown>(), atUntil: new Set<unknown>() };
   /** The conditions that have returned `undefined`, although their text returns a value. */
   readonly predicates = new Set<ConditionName>();
+  /** For each node, the length of the longest history that has been repeated to test for nondeterminism. */
+  readonly repeatedLengths = new Map<string, number>();
   /** What `Date.now()` returns at the start. */
   startTime = 0;
   /**

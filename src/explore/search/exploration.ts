@@ -217,7 +217,8 @@ class Exploration {
     if (saved && verdict.verdict !== "violated") verdict = (await this.#replayWithCoarseClocks(runner)) ?? verdict;
     if (settings.staging && "cause" in verdict && verdict.cause === "staleReplay")
       verdict = (await this.#replayWithAllTimers(runner)) ?? verdict;
-    if (!saved && verdict.verdict === "holds") verdict = (await this.#searchWithElapsedTime(runner)) ?? verdict;
+    if (!saved && !settings.staging?.skipsElapsedTime && verdict.verdict === "holds")
+      verdict = (await this.#searchWithElapsedTime(runner)) ?? verdict;
     return this.#checkSharedState(verdict);
   }
 

@@ -178,14 +178,17 @@ export class SearchAttempt {
     this.#reduced?.system.reductions.verify();
     // The search of the pair tests the same code.
     if (!finding && !settings.staging?.isSerial && (plan.makesWholeRuns || code.servers.size > 0))
-      yield* this.#repeat((this.#reduced ?? this.#exact)!);
+      yield* this.#repeat((this.#reduced ?? this.#exact)!, plan.repeatedLengths);
     return finding;
   }
 
-  /** Tests the nodes for nondeterminism. Whole runs repeat few steps on the way, since each repetition is a start. */
-  *#repeat({ system }: CheckedSystem): Pausable<void> {
-    for (const { table } of system.nodes) {
-      table.repeatLongestHistory();
+  /**
+   * Tests the nodes for nondeterminism. Whole runs repeat few steps on the way, since each repetition is a start.
+   * A node is left out if `lengths` shows that a history of at least the same length has been repeated.
+   */
+  *#repeat({ system }: CheckedSystem, lengths = new Map<string, number>()): Pausable<void> {
+    for (const { name, table } of system.nodes) {
+      lengths.set(name, table.repeatLongestHistory(lengths.get(name) ?? 0));
       yield;
     }
   }
