@@ -17,6 +17,7 @@ import {
 import type { CaseSubject, FinishedCase, OperationSuite, SystemOutcome } from "../../explore/operations/index.ts";
 import { type Files, readSource, withTexts } from "../../host/files.ts";
 import { pathOfModel } from "../../host/model-path.ts";
+import { roughDuration } from "../../output/report/index.ts";
 import type { FittedMachine } from "../../traces/logs/index.ts";
 import { fittedMachineOf, jobsOf } from "./jobs.ts";
 import { LimitedRunner } from "./runner.ts";
@@ -50,6 +51,8 @@ export interface ExplorationHost {
   readonly syntax?: OptionSyntax;
   /** Lets a command report each case, or take its result from a worker. */
   readonly runCase?: (due: DueCase) => Promise<FinishedCase>;
+  /** The number of cases that `runCase` has given to workers. */
+  readonly countTakenCases?: () => number;
   readonly files: Files;
   readonly environment: CheckerEnvironment;
 }
@@ -97,13 +100,16 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
 async function exploreCases(
   suite: OperationSuite,
   runner: LimitedRunner,
-  { environment, runCase = (due) => due.explore() }: ExplorationHost,
+  { environment, runCase = (due) => due.explore(), countTakenCases = () => 0 }: ExplorationHost,
 ): Promise<ExploredSystem> {
   const { subjects } = suite;
   const began = environment.now();
   const finished: FinishedCase[] = [];
   for (const [index, subject] of subjects.entries()) {
-    runner.beginPart(`${subject.name} (${index + 1} of ${subjects.length})`);
+    const seconds = finished.map(({ found }) => found.seconds);
+    const rest =
+      index > 0 ? `, about ${roughDuration(secondsLeft(seconds, subjects.length, countTakenCases()))} left` : "";
+    runner.heading = `${subject.name} (${index + 1} of ${subjects.length}${rest})`;
     finished.push(await runCase({ subjects, index, runner, explore: () => suite.explore(subject) }));
     const { outcome } = finished.at(-1)!.found;
     if ("cause" in outcome && (outcome.cause === "interrupted" || outcome.cause === "maxTime")) break;
@@ -115,6 +121,17 @@ async function exploreCases(
     ),
     thrown: finished.find(({ found }) => found.outcome.verdict === "violated")?.thrown,
   };
+}
+
+/**
+ * Estimates the time for the rest of `total` cases from the `seconds` of the finished ones. The first case also compiles
+ * the code, so it counts only while it is the only one. Workers are expected to go on taking their share.
+ */
+function secondsLeft(seconds: readonly number[], total: number, taken: number): number {
+  const typical = seconds.length > 1 ? seconds.slice(1) : seconds;
+  const mean = typical.reduce((sum, one) => sum + one) / typical.length;
+  const done = seconds.length + taken;
+  return (mean * Math.max(1, total - done) * seconds.length) / done;
 }
 
 function loadSavedFailure(

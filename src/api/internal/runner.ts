@@ -31,6 +31,8 @@ export class LimitedRunner implements Runner {
   readonly #watch: Supervisor;
   readonly #maxTime: number;
   #memory: MemoryGuard | undefined;
+  /** Precedes the progress of the work. */
+  heading: string | undefined;
 
   /** `seconds` is the part of the limit that is already used. The caller must call `end` afterwards. */
   constructor(world: CheckerEnvironment, { maxTime }: TimeLimit, seconds = 0) {
@@ -48,7 +50,7 @@ export class LimitedRunner implements Runner {
     const watch = this.#watch;
     for (;;) {
       const text = progressText(progress?.() ?? "");
-      if (text) watch.show(text);
+      if (text) watch.show(this.heading ? `${this.heading}, ${text}` : text);
       await watch.pause();
       if (watch.limit) return { stop: { limit: watch.limit, isForced: false } };
       const exceeded = this.#memory?.exceeded();

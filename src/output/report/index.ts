@@ -25,7 +25,7 @@ export { sarifText } from "./sarif.ts";
 export { simulationJson } from "./simulation.ts";
 export { diagnosticText, type Severity } from "./text/diagnostics.ts";
 export { jsonText, printable, printableLines } from "./text/escape.ts";
-export { byteSize, count, plural } from "./text/numbers.ts";
+export { byteSize, count, plural, roughDuration } from "./text/numbers.ts";
 export type { Output } from "./text/output.ts";
 export { createPaint, eraseLine, guardedEraseLine, guardOutput, type Paint, wantsColor } from "./text/paint.ts";
 export { displayWidth, pad, wrap } from "./text/width.ts";

@@ -158,17 +158,17 @@ class ExploreRun {
     const { json, quiet } = this.#request;
     const given: unknown = Object(system.options).name;
     const name = typeof given === "string" ? given : system.name;
-    const showProgress = (part: string) =>
-      createProgressLine(host.errors, part ? `${name}, ${part}` : name, () => host.now());
+    const showProgress = () => createProgressLine(host.errors, name, () => host.now());
     const environment = json || quiet ? host : { ...host, showProgress };
     const againOf = ({ outcome, operations }: OperationCase) =>
       this.#again(system, outcome.verdict === "violated" ? outcome.counterexample : {}, undefined, operations);
     const subject = { name, file: this.#path, showPath, againOf };
     const overrides = this.#overrides(system.options);
     host.tuneForConformance?.();
-    const run = (runCase: CaseRunner) =>
+    const run = (runCase: CaseRunner, countTakenCases?: () => number) =>
       runExploration(withOverrides(system.options, overrides), {
         runCase: this.#printing(subject, runCase),
+        countTakenCases,
         file: system.file,
         scenario: system.scenario,
         realTime: system.realTime,

@@ -14,7 +14,7 @@ export function withCaseWorkers<T>(
   overrides: Overrides,
   workers: number | undefined,
   host: Host,
-  command: (runCase: CaseRunner) => Promise<T>,
+  command: (runCase: CaseRunner, countTakenCases?: () => number) => Promise<T>,
 ): Promise<T> {
   // A script that calls `explore` may do anything before the call.
   if (typeof position !== "string" || !Object(options).operations) return command((due) => due.explore());
@@ -45,7 +45,9 @@ export function withCaseWorkers<T>(
     const found = waited && "value" in waited ? waited.value.found : undefined;
     return found ? { found } : due.explore();
   };
-  return withWorkerProcesses({ ...work, file, shared: async () => batch }, workers, host, () => command(runCase));
+  return withWorkerProcesses({ ...work, file, shared: async () => batch }, workers, host, () =>
+    command(runCase, () => started.size),
+  );
 }
 
 /** The command meets the time limit itself, and has more memory. A second `setup` may be the cause of an error. */

@@ -15,6 +15,12 @@ export function duration(seconds: number): string {
   return minutes < 60 ? rest : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
 
+/** Formats an estimate: `40 s`, `12 min`, `3 h`. */
+export function roughDuration(seconds: number): string {
+  if (seconds < 100) return `${Math.ceil(seconds)} s`;
+  return seconds < 6000 ? `${Math.round(seconds / 60)} min` : `${Math.round(seconds / 3600)} h`;
+}
+
 const byteUnits = ["KiB", "MiB", "GiB", "TiB"];
 
 /** Formats a size: `312 bytes`, `1.5 GiB`. */

@@ -301,6 +301,17 @@ it.each([
 });
 
 describe("`operations`", () => {
+  it("estimates the time for the remaining pairs, once one has ended", async () => {
+    const file = write(
+      "progress.mjs",
+      `const read = ({ db }) => db.get("n");
+      export default { stores: { db: new Map() }, operations: { a: read, b: read } };`,
+    );
+    const { text } = await run([file, "--workers", "1"], { isTerminal: true, tick: 400 });
+    expect(text).toContain(": a + a (1 of 3), ");
+    expect(text).toMatch(/: b \+ b \(2 of 3, about \d+ (?:s|min) left\), /);
+  });
+
   const file = write(
     "operations.mjs",
     `const add = async ({ db }) => void (await db.set("n", (await db.get("n")) + 1));
