@@ -34,6 +34,8 @@ export interface CodeSource {
   /** Set if each instance should evaluate that file itself. */
   readonly scenario: ScenarioSource | undefined;
   loadTools(): Promise<ModuleTools>;
+  /** Set once a node has needed a module, so that the next search of these options need not start again for that. */
+  hasModules?: boolean;
 }
 
 /** The kinds of omission that concern shared state and classes. */
@@ -125,10 +127,9 @@ export class UserCode {
       "(as)": as,
       "(call)": this.atomic.main,
     };
-    if (this.#source.scenario) {
-      this.runtime.prepare(outer);
-      await this.#loadModuleSystem();
-    } else this.#useGivenNodes(outer);
+    if (this.#source.scenario) this.runtime.prepare(outer);
+    else this.#useGivenNodes(outer);
+    if (this.#source.scenario || this.#source.hasModules) await this.#loadModuleSystem();
     for (const [name, store] of stores)
       if (!this.servers.has(name)) this.storeScopes.set(name, new StoreScope(this.runtime, name, store));
   }
@@ -245,6 +246,7 @@ export class UserCode {
   async #loadModuleSystem(): Promise<void> {
     const { ModuleSystem, ScenarioCopies } = await import("../modules/index.ts");
     const { file: baseFile, scenario } = this.#source;
+    this.#source.hasModules = true;
     const { share = [], env, standIns } = this.#settings;
     const settings = { tools: await this.#loadTools(), baseFile, hiddenGlobals: scenario?.globals ?? [], share, env };
     this.modules = new ModuleSystem(this.runtime, {
