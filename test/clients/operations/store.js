@@ -131,3 +131,9 @@ export async function tally() {
   await cache.del("votes");
   return 200;
 }
+
+export async function stamp(author) {
+  await query("insert into events values ($1, now())", `${author} ${randomUUID()}`);
+  await query("select from events where at <= $1", new Date());
+  return 201;
+}

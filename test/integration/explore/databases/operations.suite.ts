@@ -75,7 +75,23 @@ export function operationTests(sample: Sample): void {
     expect(ignoredBy(found)).toEqual(expect.arrayContaining(ignored));
   });
 
-  if (!sample.isExtended) return;
+  if (!sample.isExtended) {
+    it("starts a service that stores and compares times only for the runs that a verdict needs", async () => {
+      const db = await startPostgres(setup);
+      const { operations } = await outcomeOf({
+        stores: { db },
+        env: { DATABASE_URL: db.url },
+        nodes: { app: ({ load }) => ({ stamp: load(file).stamp }) },
+        operations: { a: ({ app }) => app.stamp("a"), b: ({ app }) => app.stamp("b") },
+        delays: 0,
+      });
+      const { verdict, statistics } = operations.cases.at(-1).outcome;
+      // Two starts find that the clock is shown and that `setup` has stored it, two are serial runs, and one tests for
+      // nondeterminism. Each schedule runs twice, the second time with requests that take time.
+      expect([verdict, statistics.schedules, statistics.starts]).toEqual(["holds", 3, 2 + 2 + 1 + 2 * 3]);
+    });
+    return;
+  }
 
   it.each([
     ["announce", "db.reviews"],
