@@ -8,7 +8,7 @@ import { type ServiceStarter, starterOf } from "./starter-text.ts";
 import { hasDriver, isDatabase, storesOf } from "./stores.ts";
 import { settingsOf } from "./variables.ts";
 
-const envSample = /^\.?env[.-](?:example|sample|template|dist|defaults)|^\.?(?:example|sample)\.env$/;
+const envSample = /^\.?env[.-](?:example|sample|template|dist|default)|^\.?(?:example|sample)\.env$/;
 
 /** The server is in the root package, or else in the only workspace that has both an entry point and a driver. */
 function serverOf(project: Project): { readonly owner: Package; readonly entry: Entry | Question } {

@@ -49,7 +49,8 @@ export function storesOf(
   const imported = running.flatMap((file) => project.importsOf(file));
   const spare = namesIn(owner, "optionalDependencies", "peerDependencies", "devDependencies");
   const schemas = files.filter((file) => file.endsWith(".prisma")).map((file) => project.code(file));
-  const provider = /datasource[^}]*provider *= *"(\w+)"/.exec(schemas.join("\n"))?.[1];
+  const providers = schemas.flatMap((schema) => /datasource[^}]*provider *= *"(\w+)"/.exec(schema)?.[1] ?? []);
+  const provider = providers.includes("postgresql") ? "postgresql" : providers[0];
   const others = direct.filter((name) => otherDrivers.test(name));
   if (provider && provider !== "postgresql") others.push(`${provider} in the Prisma schema`);
   const stores: Store[] = [];
@@ -75,7 +76,9 @@ export function storesOf(
       if (isOnly || isMentioned()) stores.push({ kind, reason, carried: main ? project.reachedFrom(main) : [] });
       else doubts.push(reason);
     } else if (isConfigured())
-      doubts.push(spare.find(isDriver)?.concat(", which is not a required dependency") ?? `variables for ${kind}`);
+      doubts.push(
+        spare.find(isDriver)?.concat(", which is not a required dependency") ?? `${kind}, which the settings mention`,
+      );
   }
   if (direct.includes("@prisma/client") && !provider) doubts.push("@prisma/client, whose schema was not found");
   const isUnread = unread.length > 0 && others.length === 0;
