@@ -1,13 +1,13 @@
 /**
- * The modules that Node itself loads, once for all nodes: its own, add-ons, and the packages of test runners and of the
- * option `share`.
+ * The modules that Node itself loads, once for all nodes: its own, add-ons, reflect-metadata, and the packages of test
+ * runners and of the option `share`.
  */
 import { createHook, executionAsyncId } from "node:async_hooks";
 import { createRequire, isBuiltin } from "node:module";
 import { pathToFileURL } from "node:url";
 import { cached } from "../../base/support/index.ts";
 import { type Attempt, attempt, hookedAddon, isOwn, type NodeProcess, restart } from "../runtime/index.ts";
-import type { ModuleGraph } from "./module-graph.ts";
+import { isPolyfill, type ModuleGraph } from "./module-graph.ts";
 import type { ModuleRecord } from "./module-record.ts";
 
 export interface ExternalSettings {
@@ -47,7 +47,8 @@ export class ExternalModules {
     const { file } = record;
     if (this.#exports.has(file)) return this.#exports.get(file);
     if (file.endsWith(".node")) return cached(this.#exports, file, () => hookedAddon(file, createRequire(file)(file)));
-    if (isBuiltin(file)) return cached(this.#exports, file, () => createRequire(this.#settings.baseFile)(file));
+    if (isBuiltin(file) || isPolyfill(record.package))
+      return cached(this.#exports, file, () => createRequire(this.#settings.baseFile)(file));
     // The first file usually loads most of its package, which may take longer than a step is allowed to.
     const isKnown = [...this.#used.values()].some((one) => one.package === record.package);
     if (isKnown && importer) {

@@ -5,7 +5,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { cached } from "../../base/support/index.ts";
 import { packageOf, shortPath } from "../../instrumentation/interception/index.ts";
-import { attempt, isOwn, Restart } from "../runtime/index.ts";
+import { attempt, isOwn, Restart, userRealm } from "../runtime/index.ts";
 import { CompiledFile } from "./compiled-file.ts";
 import type { Export, Link, ModuleRecord, TypeScriptSettings } from "./module-record.ts";
 import type { Import } from "./module-syntax.ts";
@@ -24,6 +24,13 @@ export interface ModuleTools {
 
 /** The packages of test runners hold the runner's state, so a copy would not work. */
 const testTools = /^(?:vitest|chai|expect|@(?:vitest|jest)\/.*)$/;
+
+/**
+ * reflect-metadata adds itself to `Reflect`, where each copy would stay and keep its instance in memory. Its data is
+ * attached to the classes of the instances, so one copy serves them all.
+ */
+export const isPolyfill = (name: string | undefined): boolean =>
+  name === "reflect-metadata" && userRealm() === globalThis;
 
 /** Searches in one process compile a file again only if its text or its TypeScript key has changed. */
 const compiledFiles = new Map<
@@ -83,7 +90,7 @@ export class ModuleGraph {
         !path.isAbsolute(file) ||
         file.endsWith(".node") ||
         isOwn(file) ||
-        (name !== undefined && (testTools.test(name) || this.#external.includes(name)));
+        (name !== undefined && (testTools.test(name) || isPolyfill(name) || this.#external.includes(name)));
       return {
         file,
         folder: path.dirname(file),

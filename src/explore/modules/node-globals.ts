@@ -5,6 +5,7 @@
 
 import { type GlobalKey, isPlatformGlobal } from "../../instrumentation/interception/index.ts";
 import { userRealm } from "../runtime/index.ts";
+import { BuiltInWrappers } from "./built-in-wrappers.ts";
 
 function define(key: GlobalKey, descriptor: PropertyDescriptor | undefined): void {
   if (descriptor) Reflect.defineProperty(userRealm(), key, descriptor);
@@ -32,6 +33,7 @@ function currentLayout(): Layout {
 export class NodeGlobals {
   /** Between steps, the instance's values. During a step, those that they hide. */
   readonly #swapped = new Map<GlobalKey, PropertyDescriptor | undefined>();
+  readonly #wrappers = new BuiltInWrappers();
   readonly #written: Set<GlobalKey>;
   /** The global object at the start of the step. */
   #layout = latestLayout;
@@ -64,6 +66,7 @@ export class NodeGlobals {
 
   enter(): void {
     const realm = userRealm();
+    this.#wrappers.enter();
     this.#swap();
     this.#layout = currentLayout();
     this.#values = this.#layout.dataKeys.map((key) => Reflect.get(realm, key));
@@ -79,6 +82,7 @@ export class NodeGlobals {
       this.#own(key, { value, enumerable, configurable, writable: true });
     }
     this.#swap();
+    this.#wrappers.leave();
   }
 
   /** `outside` is what the variable is between the instance's steps. */

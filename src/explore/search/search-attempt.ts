@@ -88,6 +88,9 @@ export class SearchAttempt {
 
   async decide(runner: Runner): Promise<Verdict> {
     const verdict = await this.#search(runner).catch((problem: unknown) => this.#verdictOf(problem, runner));
+    // A package may have left one instance in a global, and that instance reaches its table.
+    for (const checked of [this.#reduced, this.#exact])
+      for (const { table } of checked?.system.nodes ?? []) table.dropInstances();
     // The error may come from state in a shared package.
     if (verdict.verdict === "error") this.#input.code.modules?.packages.stop();
     this.#input.code.modules?.packages.check();

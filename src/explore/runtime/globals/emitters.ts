@@ -1,4 +1,5 @@
 /** Finds the listeners that a step adds to an emitter, an event target or a diagnostics channel that outlives its instance. */
+import type { AsyncHook } from "node:async_hooks";
 import { channel } from "node:diagnostics_channel";
 import { EventEmitter } from "node:events";
 import { Readable } from "node:stream";
@@ -102,6 +103,7 @@ export function hookEmitters(patches: Patches, shared: SharedObjects): void {
     patches.hook(EventEmitter.prototype, key, addListener(key));
   hookEventTargets(patches, isOuter, isProcessEmitter);
   hookChannels(patches);
+  patches.hook(process.getBuiltinModule("node:async_hooks"), "createHook", createAsyncHook);
 }
 
 type Filter = (value: unknown) => boolean;
@@ -159,3 +161,21 @@ function hookChannels(patches: Patches): void {
       });
     });
 }
+
+/** An async hook listens to the whole process. */
+const createAsyncHook: Substitute = ({ activity, original }, callbacks: object) => {
+  const hook = original() as AsyncHook;
+  const [enable, disable] = [hook.enable.bind(hook), hook.disable.bind(hook)];
+  let isEnabled = false;
+  const setting = (value: boolean) => () => {
+    isEnabled = value;
+    return value ? enable() : disable();
+  };
+  activity.node?.process.addOuterListener({
+    isOfProcess: true,
+    state: [callbacks, hook],
+    attach: () => isEnabled && enable(),
+    detach: () => Boolean(disable()),
+  });
+  return Object.assign(hook, { enable: setting(true), disable: setting(false) });
+};
