@@ -26,9 +26,9 @@ function placesIn(realm: typeof globalThis): readonly Place[] {
   const { process, console } = realm;
   const prototypes = [EventEmitter, Module, http.Server, http.ServerResponse].map(({ prototype }) => prototype);
   const functions = [process, console, fs, http, https, Module, ...prototypes].flatMap((owner) =>
-    Object.entries(Object.getOwnPropertyDescriptors(owner)).flatMap(([key, { value, get }]) =>
-      // The stream classes of `fs` are accessors.
-      typeof value === "function" || (get && owner === fs) ? { owner, key } : [],
+    Object.entries(Object.getOwnPropertyDescriptors(owner)).flatMap(([key, { value }]) =>
+      // The stream classes of `fs` are accessors, and the functions that a platform lacks are undefined.
+      typeof value === "function" || owner === fs ? { owner, key } : [],
     ),
   );
   const others = [
