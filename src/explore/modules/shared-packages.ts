@@ -38,8 +38,8 @@ class Package {
   state: PackageState | undefined;
 }
 
-/** Evaluating this much source text takes about a second. */
-const costlyLength = 200_000_000;
+/** Evaluating this much source text takes about ten seconds, twice as long as inspecting a large package for `share`. */
+const costlyLength = 1_000_000_000;
 /** Inspecting this many functions takes about a tenth of a second, for each state that might be merged. */
 const costlyFunctions = 300;
 
@@ -60,19 +60,14 @@ export class SharedPackages {
     return [...this.#shared.keys()].sort();
   }
 
-  /** The packages that are not shared, and whose copies take noticeable time to evaluate or to inspect. */
+  /** The packages whose copies have taken longer to evaluate than the option `share` would cost. */
   get costly(): readonly string[] {
-    return [...this.#packages].flatMap(([name, one]) =>
-      !this.#shared.has(name) &&
-      (one.evaluatedLength > costlyLength || (one.state?.scope.reachable.variables.size ?? 0) > costlyFunctions)
-        ? name
-        : [],
-    );
+    return this.#unshared((one) => one.evaluatedLength > costlyLength);
   }
 
   /** Tells why a search that merges states is slow. */
   get warnings(): readonly string[] {
-    const names = this.costly.filter((name) => this.#packages.get(name)!.state);
+    const names = this.#unshared(({ state }) => (state?.scope.reachable.variables.size ?? 0) > costlyFunctions);
     return names.map(
       (name) =>
         `merging states is slow, because ${name} has state and each node's copy of it is inspected; if that state does not matter, set \`share: ["${name}"]\``,
@@ -187,6 +182,10 @@ export class SharedPackages {
 
   close(): void {
     this.#globals.restore();
+  }
+
+  #unshared(matches: (one: Package) => boolean): readonly string[] {
+    return [...this.#packages].flatMap(([name, one]) => (!this.#shared.has(name) && matches(one) ? name : []));
   }
 
   #abandon(...packages: readonly Package[]): never {

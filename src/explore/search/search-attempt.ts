@@ -279,7 +279,7 @@ export class SearchAttempt {
   }
 
   *#inconclusive(limit: Inconclusive): Pausable<Verdict> {
-    const costly = this.#input.code.modules?.packages.costly ?? [];
+    const costly = (limit.cause === "maxTime" && this.#input.code.modules?.packages.costly) || [];
     const sharing = `each run of a node evaluates ${costly.join(", ")} again, which the option \`share\` avoids`;
     const { settings } = this.#input;
     const run = limit.cause.startsWith("max") ? this.search && (yield* this.search.current()) : undefined;
