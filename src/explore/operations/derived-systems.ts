@@ -37,6 +37,8 @@ const noFaults = { crash: 0, fail: 0, late: 0 };
 const noConditions = ["always", "atEnd", "atUntil", "as"].map((name) => [name, undefined]);
 
 export class DerivedSystems {
+  /** See `Staging`. */
+  endsBesideTimers = true;
   readonly #input: ExplorationInput;
   readonly #given: GivenOperations;
   readonly #operationNodes: OperationNodes;
@@ -108,6 +110,7 @@ export class DerivedSystems {
       isSerial: kind === "serial",
       functions: [...Object.values(this.#given.operations), this.#given.prepare, this.#given.finalRead],
       seed: variant?.seed ?? 0,
+      endsBesideTimers: this.endsBesideTimers,
       awaitsRemovals: this.#input.settings.atEnd !== undefined,
       dataIn: (state) => this.#reader.dataIn(state),
       skipsElapsedTime,

@@ -61,6 +61,17 @@ export class OperationSuite {
 
   /** Earlier cases save starts of the application, but do not change the verdict. */
   async explore(subject: CaseSubject): Promise<FinishedCase> {
+    const first = await this.#explore(subject);
+    const { outcome } = first.found;
+    if (!("cause" in outcome) || outcome.cause !== "staleReplay") return first;
+    // A failure that release 0.3.0 has saved fires exactly the timers that keep its run going.
+    const released = new OperationSuite(this.#input, this.#given, this.subjects, this.#saved);
+    released.#systems.endsBesideTimers = false;
+    const second = await released.#explore(subject);
+    return second.found.outcome.verdict === "violated" ? second : first;
+  }
+
+  async #explore(subject: CaseSubject): Promise<FinishedCase> {
     const began = performance.now();
     const { settings, saved } = this.#input;
     const systems = this.#systems;

@@ -31,8 +31,6 @@ export class SearchPlan {
   foldsPolls = false;
   /** Whether the polls of the user's own timers may be skipped, like those of packages. */
   skipsUserPolls = true;
-  /** Whether `system/housekeeping.ts` ends the runs of `operations`. */
-  endsBesideTimers = true;
 
   /** Servers read the clock, and requests that share a pool are not independent. */
   constructor({ reduce, delays, faults }: Settings, hasServers: boolean) {

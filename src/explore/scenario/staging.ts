@@ -76,6 +76,8 @@ export interface Staging {
   readonly functions: readonly unknown[];
   /** Selects the random values of a search. */
   readonly seed: number;
+  /** Whether `housekeeping.ts` decides when a run ends. Otherwise it lasts while a timer keeps it going. */
+  readonly endsBesideTimers: boolean;
   /** Whether the user's `atEnd` may expect a timer to have removed data. Serial runs lack it, but must end alike. */
   readonly awaitsRemovals: boolean;
   dataIn(state: RunEnd): readonly DataItem[];

@@ -215,8 +215,6 @@ class Exploration {
     let verdict = await this.#searchFrom(first!, runner);
     if (second && !this.#isReproduced(verdict)) verdict = await this.#searchFrom(second, runner);
     if (saved && verdict.verdict !== "violated") verdict = (await this.#replayWithCoarseClocks(runner)) ?? verdict;
-    if (settings.staging && "cause" in verdict && verdict.cause === "staleReplay")
-      verdict = (await this.#replayWithAllTimers(runner)) ?? verdict;
     if (!saved && !settings.staging?.skipsElapsedTime && verdict.verdict === "holds")
       verdict = (await this.#searchWithElapsedTime(runner)) ?? verdict;
     return this.#checkSharedState(verdict);
@@ -256,16 +254,6 @@ class Exploration {
     const verdict = await this.#searchFrom({ ...start, now: this.#plan.startTime + 1 }, runner);
     if (this.#isReproduced(verdict)) return verdict;
     [this.#start, this.#attempt] = [start, attempt];
-    return undefined;
-  }
-
-  /** A failure of `operations` that release 0.3.0 has saved ends only when no timer keeps its run going. */
-  async #replayWithAllTimers(runner: Runner): Promise<Verdict | undefined> {
-    const attempt = this.#attempt;
-    this.#plan.endsBesideTimers = false;
-    const verdict = await this.#searchFrom(this.#start, runner);
-    if (this.#isReproduced(verdict)) return verdict;
-    this.#attempt = attempt;
     return undefined;
   }
 

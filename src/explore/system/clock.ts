@@ -21,9 +21,10 @@ interface Delay {
 
 /**
  * The number of advances that a delay outlasts: in any case; if it is the first, and the code reads the clock, so that it
- * may have a deadline of its own; and while a store's deadline or a long timer is still ahead.
+ * may have a deadline of its own; and while a store's deadline or a long timer is still ahead. With `operations`,
+ * `housekeeping` replaces the first two while the only timers of the user's are those of the start.
  */
-const delayLimits = { always: 50, withClock: 350, most: 1000 };
+const delayLimits = { always: 50, withClock: 350, most: 1000, housekeeping: 3 };
 
 export interface ClockSetting {
   readonly until: number;
@@ -86,12 +87,12 @@ export class Clock {
     return copy;
   }
 
-  /** Whether the delayed work of a row may be passed once more. */
-  mayExtendDelay(row: Row): boolean {
+  /** Whether the delayed work of a row may be passed once more. `besideHousekeeping` selects the lowest limit. */
+  mayExtendDelay(row: Row, besideHousekeeping = false): boolean {
     const { advances, elapsed, horizon } = this.#delayIn(row);
     const { limitsDelays, isRead } = this.#setting;
-    if (!limitsDelays || advances < delayLimits[isRead && row[columns.late] === 1 ? "withClock" : "always"])
-      return true;
+    const usual = isRead && row[columns.late] === 1 ? "withClock" : "always";
+    if (!limitsDelays || advances < delayLimits[besideHousekeeping ? "housekeeping" : usual]) return true;
     const longest = Math.max(...this.#valuesIn(row).flatMap(({ loop }) => loop.timers.map(({ delay }) => delay)));
     if (advances < delayLimits.most && elapsed <= horizon + 2 * longest) return true;
     this.cutDelay = Math.min(this.cutDelay, elapsed);

@@ -101,6 +101,13 @@ export class Housekeeping {
     return this.#plans.get(key) ?? this.#system.clock.advance;
   }
 
+  /** Whether the user's code has timers, and all of them were already running before the first operation. */
+  runsAloneIn(row: Row): boolean {
+    const [startup, running] = [this.#host.prepared, row].map((one) => runningTimers(this.#system.nodes, one));
+    const own = running!.filter(({ site }) => !site.isInPackage);
+    return own.some(({ hasRef }) => hasRef) && own.every((timer) => startup!.some((one) => isSameTimer(one, timer)));
+  }
+
   /** The nodes that still have a timer or a blocked request in a row at which a run has been ended. */
   loopingIn(row: Row): readonly NodeColumn[] {
     if (!this.#restingEnds.has(String(row))) return [];

@@ -3,7 +3,6 @@ import { cached } from "../../base/support/index.ts";
 import type { Violation } from "../outcome/outcome.ts";
 import type { Runtime } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
-import type { SearchPlan } from "../scenario/search-plan.ts";
 import type { DataItem, RunEnd, Staging } from "../scenario/staging.ts";
 import type { ServerTable } from "../servers/index.ts";
 import type { Effects } from "./effects.ts";
@@ -22,11 +21,6 @@ interface StagedSystem extends RunningSystem {
   timeOf(row: Row): number;
   viewOf(row: Row, index: number): unknown;
   viewIdOf(row: Row, index: number): number;
-}
-
-interface StagesOptions {
-  readonly code: { readonly runtime: Runtime };
-  readonly plan: SearchPlan;
 }
 
 /** Each list holds all data of the stores. */
@@ -53,15 +47,13 @@ export class Stages extends EnabledMoves {
   readonly #dataTimes = new Map<string, number>();
   readonly #data = new Map<string, readonly DataItem[]>();
   readonly #hasUntil: boolean;
-  readonly #endsBesideTimers: boolean;
 
-  constructor(system: StagedSystem, settings: Settings, staging: Staging, { code, plan }: StagesOptions) {
+  constructor(system: StagedSystem, settings: Settings, staging: Staging, runtime: Runtime) {
     super(system, settings);
     const nodesOf = (names: readonly string[]) => system.nodes.filter(({ name }) => names.includes(name));
     this.#system = system;
     this.#staging = staging;
-    this.#runtime = code.runtime;
-    this.#endsBesideTimers = plan.endsBesideTimers;
+    this.#runtime = runtime;
     this.prepared = system.newRow();
     this.housekeeping = new Housekeeping(system, settings, this, staging.awaitsRemovals);
     this.#hasUntil = Number.isFinite(settings.until);
@@ -180,7 +172,7 @@ export class Stages extends EnabledMoves {
     const isOpen = mayEnd
       ? runningTimers(started, row).some(({ site }) => !site.isInPackage)
       : regular.length > 0 && !this.#hasUntil;
-    if (!isOpen || !this.#endsBesideTimers) return progress;
+    if (!isOpen || !this.#staging.endsBesideTimers) return progress;
     const plan = this.housekeeping.planFor(row, started, mayEnd);
     this.#replace(plan === "end" ? [] : [plan], this.moves.slice(this.regularCount, this.moveCount));
     return plan === "end" ? "end" : "running";
@@ -219,7 +211,11 @@ export class Stages extends EnabledMoves {
     return this.#system.valueOf(row, node).state.status === "returned";
   }
 
-  #allows(row: Row, { kind, owner, call }: NodeMove): boolean {
+  #allows(row: Row, move: NodeMove): boolean {
+    const { kind, owner, call } = move;
+    const { clock } = this.#system;
+    if (move === clock.furtherAdvance && this.housekeeping.runsAloneIn(row) && !clock.mayExtendDelay(row, true))
+      return false;
     const isOperation = owner !== undefined && this.#operations.includes(owner);
     const isAuxiliary = (node: NodeColumn | undefined) => node && this.#peers.has(node);
     const target = call && this.#system.nodeAt(call.target);

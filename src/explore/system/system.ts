@@ -218,7 +218,7 @@ export class System {
       nextLeaseEnd: (row) => this.leases.storedEndIn(row),
     });
     this.effects = settings.staging && new Effects(this, settings.staging);
-    this.stages = settings.staging && new Stages(this, settings, settings.staging, options);
+    this.stages = settings.staging && new Stages(this, settings, settings.staging, code.runtime);
     this.enabled = this.stages ?? new EnabledMoves(this, settings);
   }
 

@@ -225,3 +225,25 @@ describe.each([{}, { delays: 0 }, { seeds: 1 }])("a run without an end, searched
     expect(advice).toMatch(/^limit the loop at \S+\.test\.ts:\d+, .*raise `maxDepth`$/);
   });
 });
+
+it("a slow call beside a heartbeat has an end", async () => {
+  const app = ({ db }) => void setInterval(() => db.get("beats"), 1000);
+  const outcome = await search(app, { operations: { add: ({ db }) => db.add("count") }, faults: { late: 1 } });
+  expectNamedPass(outcome);
+  expect(outcome.assumptions).toContainEqual(expect.stringContaining("a slow call ends within 3,000 ms"));
+});
+
+it("a failure of release 0.3.0 replays without its unref'ed timer", async () => {
+  const system = (hasTimer: boolean) => ({
+    nodes: {
+      app({ db }) {
+        if (hasTimer) setInterval(() => db.set("beats", 1), 1000).unref();
+        return { handle: () => draw(db, false) };
+      },
+    },
+    finalRead: ({ db }) => db.get("seen"),
+  });
+  const { replay } = (await search(undefined, system(false))).counterexample;
+  const { operations } = await search(undefined, { ...system(true), replay, delays: undefined });
+  expect(operations.cases[0].race.differences.map(({ path }) => path)).toEqual(["db.data.seen", "finalRead.body"]);
+});

@@ -1,4 +1,5 @@
 /** What whole applications do around their database clients. */
+import { createRequire } from "node:module";
 import { describe, expect, it } from "vitest";
 import { endsOf, outcomeOf } from "../../../unit/explore/outcomes.ts";
 import { project } from "../../../unit/explore/project.ts";
@@ -23,6 +24,41 @@ describe("a package's slow timer beside the fast timer of a pool", () => {
 
   it("lets the run end if it does nothing", async () => expect(await balancesOf(systemOf(0))).toEqual(["90"]));
   it("is awaited if it has work", async () => expect(await balancesOf(systemOf(2))).toEqual(["80"]));
+});
+
+describe("an endless timer beside a pool", () => {
+  const cron = `exports.everyHour = (run) => setInterval(() => Date.now() % 3_600_000 < 1000 && run(), 1000)`;
+  const pg = createRequire(clientFile("package.json")).resolve("pg");
+  const poolOf = (load) => new (load(pg).Pool)({ connectionString: db.url });
+
+  it.each(["violated", "holds"])("runs a package's cron job before `operations` compares: %s", async (verdict) => {
+    const file = project({ "node_modules/cron/index.js": cron });
+    function app({ load }) {
+      const pool = poolOf(load);
+      let spent = 0;
+      load(file).everyHour(() => pool.query("update account set balance = $1", [100 - spent]));
+      return {
+        async spend() {
+          const before = spent;
+          await pool.query("select 1");
+          spent = (verdict === "holds" ? spent : before) + 10;
+        },
+      };
+    }
+    const operations = { spend: ({ app }) => app.spend() };
+    const outcome = await outcomeOf({ stores: { db }, nodes: { app }, operations, delays: 0 });
+    expect(outcome.verdict).toBe(verdict);
+    if (verdict === "holds") expect(outcome.assumptions).toContainEqual(expect.stringContaining("`1,000 ms timer` at"));
+  });
+
+  it("is named instead of the pool's timer if a run does not end", async () => {
+    function app({ load }) {
+      const pool = poolOf(load);
+      setInterval(() => pool.query("select 1"), 60_000);
+    }
+    const { advice } = await outcomeOf({ stores: { db }, nodes: { app }, maxDepth: 200, delays: 0 });
+    expect(advice).toMatch(/^stop the clock with `until`, because the 60,000 ms timer at \S+applications\.test\.ts:/);
+  });
 });
 
 describe("the default port", () => {
