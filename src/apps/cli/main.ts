@@ -6,6 +6,7 @@
 import type { CommandListener } from "../../api/internal/listener.ts";
 import { errorMessage, unreachable } from "../../base/support/index.ts";
 import { limitOf, stoppedDiagnostic } from "../../checker/driver/index.ts";
+import { exitAfterVerdict } from "../../host/deadline.ts";
 import { packagePathsNote } from "../../host/display-paths.ts";
 import type { Host } from "../../host/host.ts";
 import { type ExitCode, exitCodeOfLimit, exitCodes } from "../../output/report/index.ts";
@@ -57,6 +58,8 @@ export async function mainOfProcess(args: readonly string[], host: Host): Promis
   process.once("exit", onEarlyExit);
   process.exitCode = await main(args, host);
   process.off("exit", onEarlyExit);
+  // The top level of the file may have connected a client, which nothing closes.
+  if (args[0] === "explore") exitAfterVerdict();
 }
 
 /** Reports a bug in Lockstep itself. */
