@@ -7,6 +7,7 @@ export { noteFileRead, numberedFilesOf } from "./files/file-call.ts";
 export { hookedAddon } from "./globals/native-addons.ts";
 export { type AnyFunction, hookOf, isHook } from "./globals/patches.ts";
 export { dateAt, epoch, setStartTime } from "./globals/readings.ts";
+export { outsideSocketAdvice } from "./globals/real-io.ts";
 export { waitIfSlow } from "./globals/short-wait.ts";
 export { refusingUnknownNames } from "./handles.ts";
 export { type EntryOrder, heapReader } from "./heap-contents.ts";

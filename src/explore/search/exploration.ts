@@ -9,6 +9,7 @@ import { sourceOf } from "../outcome/violations.ts";
 import {
   epoch,
   NodeError,
+  outsideSocketAdvice,
   Restart,
   type Runtime,
   setStartTime,
@@ -21,7 +22,7 @@ import type { Settings } from "../scenario/options.ts";
 import { SearchPlan } from "../scenario/search-plan.ts";
 import { type StartTime, startTimesOf } from "../scenario/start-time.ts";
 import { type CodeSource, UserCode } from "../scenario/user-code.ts";
-import { sharedWithCheck } from "../sharing/shared-state.ts";
+import { sharedConnection, sharedWithCheck } from "../sharing/shared-state.ts";
 import { isUnexplorable, keepsIterationFunction } from "../stores/index.ts";
 import { elapseLabel } from "../trace/saved-failure.ts";
 import { Counts } from "./findings.ts";
@@ -287,13 +288,20 @@ class Exploration {
   /** State that the nodes share can hide a failure, invent one, or make a replay differ. */
   #checkSharedState(verdict: Verdict): Verdict {
     const { problem } = this.#attempt!;
+    // Most drivers write in a later tick, so the refusal has no line of the user's.
+    if (verdict.verdict === "error" && verdict.message.endsWith(outsideSocketAdvice)) {
+      const { connected } = this.#code.sharedState.variables();
+      if (connected.length > 0)
+        return { ...verdict, message: `${verdict.message} The nodes reach a connection through ${quoted(connected)}.` };
+    }
     const isNondeterministic = problem instanceof NodeError && problem.reason === "nondeterminism";
     if ((problem && !isNondeterministic) || ("cause" in verdict && verdict.cause === "interrupted")) return verdict;
     const { sharedState } = this.#code;
     const { stores, always, atEnd, atUntil, as } = this.#input.settings;
     sharedState.look("inherited");
     sharedState.look("find");
-    const { read, written, changed, callbackLists, opaque, packages } = sharedState.variables();
+    const variables = sharedState.variables();
+    const { read, written, changed, callbackLists, opaque, packages } = variables;
     const hidden = [...written, ...Array.from(sharedState.nodeGlobals, String)];
     for (const [name, check] of hidden.length > 0
       ? Object.entries({ ...Object.fromEntries(stores), always, atEnd, atUntil, as })
@@ -326,6 +334,9 @@ class Exploration {
       return verdict;
     }
     sharedState.remember();
+    // A client may change before it writes to its socket, which would be refused.
+    const client = variables.connected.find((name) => names.includes(name));
+    if (client) return { verdict: "error", message: sharedConnection(client), steps: [] };
     return {
       verdict: "inconclusive",
       cause: "sharedState",

@@ -1,4 +1,5 @@
 /** Traces changes outside the nodes back to variables of the user's that some code reads, or else to packages. */
+import { Socket } from "node:net";
 import { types } from "node:util";
 import { cached } from "../../base/support/index.ts";
 import {
@@ -82,16 +83,28 @@ export class ChangedVariables {
   /** The user's variables that lead to state in which no change can be seen, such as a generator or a hidden `this`. */
   get opaque(): readonly string[] {
     const { references } = this.#reachable;
-    const values = new Set<unknown>([
+    return this.#variablesLeadingTo([
       ...[...this.#reached].filter((one) => !isHook(one as AnyFunction) && hidesState(one)),
       ...arrowsWithHiddenThis([...references.keys()], (fn) => this.#reached.has(fn) && this.#isUsers(fn)),
     ]);
+  }
+
+  /** The user's variables that lead to a real connection, such as a pool that has been used before the search. */
+  get connected(): readonly string[] {
+    const isConnected = (one: unknown) => !types.isProxy(one) && one instanceof Socket && one.remotePort !== undefined;
+    return this.#variablesLeadingTo([...this.#reached].filter(isConnected), true);
+  }
+
+  #variablesLeadingTo(targets: readonly unknown[], passesPackages = false): readonly string[] {
+    const { references } = this.#reachable;
+    const values = new Set(targets);
     const names: string[] = [];
     for (const value of values)
       for (const { holder, variable, isUnnamed } of references.get(value) ?? []) {
         if (isUnnamed || !this.#reached.has(holder)) continue;
         if (variable === undefined) values.add(holder);
         else if (this.#isUsers(holder)) names.push(variable);
+        else if (passesPackages) values.add(holder);
       }
     return names;
   }

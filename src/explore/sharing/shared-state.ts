@@ -4,7 +4,7 @@
  */
 
 import type { GlobalKey } from "../../instrumentation/interception/index.ts";
-import type { Change, OuterScope, Runtime } from "../runtime/index.ts";
+import { type Change, type OuterScope, outsideSocketAdvice, type Runtime } from "../runtime/index.ts";
 import { ChangedVariables } from "./changed-variables.ts";
 import { globalsNamedIn } from "./unwatched-state.ts";
 
@@ -18,12 +18,17 @@ export interface SharedVariables {
   readonly callbackLists: readonly string[];
   /** The variables that lead to state in which no change can be seen. */
   readonly opaque: readonly string[];
+  /** The variables that lead to a real connection. */
+  readonly connected: readonly string[];
   /** The packages whose own state has changed. */
   readonly packages: readonly string[];
 }
 
 export const sharedWithCheck = (check: string, variable: string): string =>
   `\`${check}\` and a node share the variable \`${variable}\`, which has changed. The search runs the nodes many times, so it cannot show that variable to \`${check}\`. Keep it in a store, or return it from the node, and read it from the argument of the condition`;
+
+export const sharedConnection = (variable: string): string =>
+  `a node uses \`${variable}\`, which holds a real connection. ${outsideSocketAdvice}`;
 
 interface Watched {
   /** The code whose reads count. */
@@ -95,6 +100,9 @@ export class SharedState {
       changed: union("changed"),
       callbackLists: union("callbackLists"),
       opaque: reader ? [] : union("opaque"),
+      get connected() {
+        return union("connected");
+      },
       packages: union("packages"),
     };
   }

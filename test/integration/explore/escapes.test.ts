@@ -139,5 +139,19 @@ it("refuses a pool that was connected outside the search, whose server keeps its
   });
   const { status, stdout, stderr } = spawnSync(process.execPath, [main], { encoding: "utf8", timeout: 120_000 });
   expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
-  expect(stdout.replace(/\s+/g, " ")).toMatch(/writes to a socket.*opened outside the search.*rows 1/);
+  expect(stdout.replace(/\s+/g, " ")).toMatch(/writes to a socket.*opened outside the search.*through `pool`.*rows 1/);
+});
+
+it("refuses a connected client that changes before it writes", () => {
+  const { stdout } = run(`
+    const { connect, createServer } = await import("node:net");
+    const server = createServer((peer) => peer.unref()).listen(0, "127.0.0.1").unref();
+    await new Promise((done) => server.once("listening", done));
+    const client = { socket: connect(server.address().port, "127.0.0.1"), requests: 0 };
+    await new Promise((done) => client.socket.once("connect", done));
+    client.socket.unref();
+    await search(() => new Promise((done) => setTimeout(done, ++client.requests)));`);
+  expect(stdout.replace(/\s+/g, " ")).toMatch(
+    /uses `client`, which holds a real connection.*opened outside the search/,
+  );
 });

@@ -73,7 +73,7 @@ const ioKinds: Readonly<Record<string, IoKind>> = {
   },
 };
 
-const outsideSocketAdvice =
+export const outsideSocketAdvice =
   "The connection was opened outside the search. Create the client inside the node, or get its module with the node's `load`.";
 
 function adviceFor(activity: Activity, what: string, frames: readonly NodeJS.CallSite[]): string {
