@@ -29,7 +29,7 @@ export const finalText = (value: string, width: number): string =>
 
 /** The final value of a store. A long one gets a line for each of its tables, keys or fields. */
 export function storeLines(name: string, value: string): readonly string[] {
-  const fields = value.length > maxStoreWidth && value.startsWith("{ ") ? fieldsOf(value) : [];
+  const fields = value.length > maxStoreWidth && /^(?:\w+ )?\{ /.test(value) ? fieldsOf(value) : [];
   if (fields.length === 0 || fields.length > maxFields) return [`${name} = ${finalText(value, maxStoreWidth)}`];
   return fields.map(
     ([key, part]) => `${name}${/^"/.test(key) ? `[${key}]` : `.${key}`} = ${finalText(part, maxPartWidth)}`,
@@ -39,7 +39,7 @@ export function storeLines(name: string, value: string): readonly string[] {
 /** The keys and values of an object, whose text may be cut off. */
 function fieldsOf(text: string): readonly (readonly [key: string, value: string])[] {
   let depth = 0;
-  const separated = text.replace(/^\{ | \}$/g, "").replace(tokens, (token) => {
+  const separated = text.replace(/^(?:\w+ )?\{ | \}$/g, "").replace(tokens, (token) => {
     if (token === "{" || token === "[") depth++;
     else if (token === "}" || token === "]") depth--;
     return depth === 0 && !token.startsWith('"') ? token.replaceAll(", ", "\n") : token;
