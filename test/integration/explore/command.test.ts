@@ -1,5 +1,6 @@
 /** What `explore` needs a process of its own for: coverage, Node's own loader, and its flags. */
 import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, it } from "vitest";
@@ -70,4 +71,21 @@ it("the file of `new service` starts the server, and reports that its operations
   const run = (...words: string[]) => spawnSync(process.execPath, [cli, ...words], { cwd, encoding: "utf8", env: {} });
   expect(run("new", "service").status).toBe(0);
   expect(run("explore", "races.mjs")).toMatchObject({ status: 3, stdout: expect.stringContaining("? first succeeds") });
+});
+
+it("reports a failing `prepare` as an input error, and exits although the file has left a handle open", () => {
+  const file = project({
+    "system.mjs": `import { createServer } from "node:http";
+      if (!globalThis.timer) globalThis.timer = setInterval(() => {}, 1000);
+      export default {
+        nodes: { app: () => void createServer((_, response) => response.writeHead(401).end()).listen(80) },
+        prepare: () => fetch("http://app/login"),
+        operations: { a: () => 1, b: () => 2 },
+      };`,
+  });
+  const junit = path.join(path.dirname(file), "junit.xml");
+  const { status, stdout, stderr } = node(cli, "explore", file, "--workers", "2", "--json", "--junit", junit);
+  expect({ status, stderr }).toEqual({ status: 150, stderr: "" });
+  expect(JSON.parse(stdout).explored).toMatchObject([{ verdict: "error", source: { line: 5 } }]);
+  expect(readFileSync(junit, "utf8").match(/<error [^>]*`prepare` returns 401/g)).toHaveLength(3);
 });

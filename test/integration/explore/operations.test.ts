@@ -269,20 +269,81 @@ describe("prepare", () => {
   };
   const add = async ({ db, prepared }) => void (await db.set(prepared.key, (await db.get(prepared.key)) + 1));
 
-  it("passes its result on, and is left out of the trace", async () => {
+  it("passes its result on, and only its own steps are marked as start-up", async () => {
     const { operations, counterexample } = await outcomeOf({ stores: { db: new Map() }, prepare, operations: { add } });
     expect(operations.cases[0].race.differences).toMatchObject([{ path: "db.session", actual: "1", serial: "2" }]);
-    expect(counterexample.steps[0].event.kind).toBe("start");
-    expect(JSON.stringify([counterexample.steps, counterexample.finalState])).not.toContain("prepare");
+    const steps = counterexample.steps.filter(({ isStartUp }) => !isStartUp);
+    expect(counterexample.steps.length - steps.length).toBe(3);
+    expect(steps[0].event.kind).toBe("start");
+    expect(JSON.stringify([steps, counterexample.finalState])).not.toContain("prepare");
   });
 
-  it("has its failure reported once", async () => {
-    const { message, outcome } = await errorOf({
-      ...counter,
-      prepare: () => new Response("no such user", { status: 401 }),
+  const refusal = { errors: [{ message: "no such user" }] };
+  async function poll({ db }) {
+    while (!(await db.has("ready"))) await sleep(10);
+  }
+  it.each([
+    ["throws TypeError", () => JSON.parse("null").id],
+    ["throws Error: no such user", () => Promise.reject(new Error("no such user"))],
+    ["throws AssertionError: expected 401", () => expect(401).toBe(200)],
+    ["returns 401 no such user", () => new Response("no such user", { status: 401 })],
+    ["returns 403", () => ({ status: 403, headers: {}, data: "" })],
+    ["returns a GraphQL error {", () => Response.json(refusal)],
+    ['returns a GraphQL error {"errors"', () => refusal],
+    ["never returns: prepare waits for a promise", () => new Promise(() => {})],
+    ["has not returned by the time `until`", poll, { until: 50 }],
+    ["never returns: a run has more", poll, { case: ["read", "read"] }],
+  ])("is an input error, reported once, if it %s", async (problem, prepare, options = {}) => {
+    const { message, outcome, checks, cause } = await errorOf({ ...counter, prepare, ...options });
+    expect(outcome).toMatchObject({ verdict: "error", message: expect.stringContaining("No operation has run.") });
+    for (const check of checks) expect(check.reason).toContain(`\`prepare\` ${problem}`);
+    expect(message.match(/^ +why /gm), message).toHaveLength(1);
+    expect(cause).toBeUndefined();
+  });
+
+  it.each([404, { status: 404 }, { errors: [] }])("may return the data %j", async (data) => {
+    const options = { ...counter, case: ["read", "read"], prepare: () => data };
+    expect(await outcomeOf(options)).toMatchObject({ verdict: "holds" });
+  });
+
+  it("does not excuse a service that throws", async () => {
+    const nodes = { app: () => Promise.reject(new Error("broken")) };
+    expect(await outcomeOf({ ...counter, nodes, prepare })).toMatchObject({ verdict: "violated" });
+  });
+});
+
+describe("the start-up", () => {
+  async function app({ db }) {
+    for (const key of ["a", "b", "c"]) await db.set(key, 0);
+  }
+  const system = { stores: { db: new Map() }, nodes: { app }, operations: { increment } };
+
+  it.each([
+    [7, {}],
+    [10, { prepare: ({ db }) => db.has("a") }],
+  ])("is one line for its %i steps", async (count, options) => {
+    const { message, outcome } = await errorOf({ ...system, ...options });
+    expect(message).toMatch(
+      new RegExp(`\\n +0 +… +start-up, ${count} steps +– +writes to db.*\\n(?: {9}.*\\n)* +1 +increment +starts`),
+    );
+    expect(outcome.counterexample.steps.filter(({ isStartUp }) => isStartUp)).toHaveLength(count);
+  });
+
+  it("shows the step that leaves work for later", async () => {
+    const nodes = { app: (world) => app(world).then(() => void setTimeout(() => world.db.set("n", 0), 5)) };
+    const { message } = await errorOf({
+      ...system,
+      nodes,
+      atEnd: () => false,
+      operations: { read: counter.operations.read },
     });
-    expect(Object.values(verdictsOf(outcome))).toEqual(["violated", "violated", "violated"]);
-    expect(message.match(/why +.*`prepare` returns 401 no such user/g), message).toHaveLength(1);
+    expect(message).toMatch(/start-up, 6 steps[^#]*\n +1 +app [^#]*sets 5 ms timer[^#]*5 ms timer fires/);
+  });
+
+  it("is shown in full if it fails", async () => {
+    const { message } = await errorOf({ ...system, nodes: { app: (world) => app(world).then(() => expect.fail()) } });
+    expect(message).not.toContain("start-up");
+    expect(message).toContain('set("b", 0)');
   });
 });
 

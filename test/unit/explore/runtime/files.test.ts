@@ -8,6 +8,7 @@ import { text } from "node:stream/consumers";
 import { promisify } from "node:util";
 import { describe, expect, it } from "vitest";
 import { outsideActivity } from "../../../../src/explore/runtime/index.ts";
+import { explore } from "../../../../src/index.ts";
 import { endsOf, Log, outcomeOf } from "../outcomes.ts";
 import { project } from "../project.ts";
 
@@ -200,6 +201,19 @@ it.each([
     ...(verdict === "error" && { message: expect.stringContaining(`${path.dirname(file)}/new`) }),
   });
 });
+
+it.each(["unlinkSync(file)", "promises.unlink(file)", "renameSync(file, file + 1)", "rmSync(file)"])(
+  "names the module that calls `%s`, also in the summary",
+  async (call) => {
+    const main = project({ "storage.cjs": `const file = __filename; exports.remove = () => require("fs").${call};` });
+    const options = { stores: { log: new Log() }, nodes: { app: ({ load, log }) => log.add(load(main).remove()) } };
+    const { checks } = await explore(options).catch((error) => error);
+    const [, key] = /add to the options: standIns: \{ "(.*\/storage\.cjs)": "\.\/its-stand-in\.js" \}$/.exec(
+      checks[0].reason,
+    )!;
+    expect(await explore({ ...options, standIns: { [key]: { remove() {} } } })).toMatchObject({ verdict: "holds" });
+  },
+);
 
 it.each(["unlink", "rmdir"])("gives Node's error for `%s` of an absent path", async (name) => {
   const at = folder();
