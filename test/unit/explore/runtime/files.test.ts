@@ -206,7 +206,10 @@ it.each(["unlinkSync(file)", "promises.unlink(file)", "renameSync(file, file + 1
   "names the module that calls `%s`, also in the summary",
   async (call) => {
     const main = project({ "storage.cjs": `const file = __filename; exports.remove = () => require("fs").${call};` });
-    const options = { stores: { log: new Log() }, nodes: { app: ({ load, log }) => log.add(load(main).remove()) } };
+    const options = {
+      stores: { log: new Log() },
+      nodes: { app: async ({ load, log }) => log.add(await load(main).remove()) },
+    };
     const { checks } = await explore(options).catch((error) => error);
     const [, key] = /add to the options: standIns: \{ "(.*\/storage\.cjs)": "\.\/its-stand-in\.js" \}$/.exec(
       checks[0].reason,
