@@ -1656,7 +1656,7 @@ export type ExploreOutcome = OutcomeBase & ({
     readonly steps: readonly TraceStep[];
   };
 }
-/** The code cannot be explored: it does real I/O, is not deterministic, or has a store that cannot be copied. */
+/** The code cannot be explored, as when it does real I/O or is not deterministic, or when `prepare` fails. */
  | {
   readonly verdict: "error";
   readonly message: string;
@@ -2154,6 +2154,8 @@ interface TraceStep {
   readonly event: TraceEvent;
   readonly effects: readonly TraceEffect[];
   readonly changes: readonly TraceChange[];
+  /** With `operations`: set if the services are starting or `prepare` is running, and an operation follows. */
+  readonly isStartUp?: boolean;
 }
 /** A line of the user's code. `file` is relative to the working directory if it is inside it. */
 interface SourceLine {

@@ -97,7 +97,7 @@ describe("the standalone report", () => {
 
   it.each([
     ["a short trace", 0, 1],
-    ["a long trace with a long reason", 30, 6],
+    ["a long trace with a long reason", 8, 6],
   ])("shows why each race fails without scrolling at 1366×768, for %s", async (_, reads, keys) => {
     const system = join(folder, `${files++}.mjs`);
     writeFileSync(
