@@ -8,10 +8,9 @@ import { headlineOf } from "../outcome/violations.ts";
 import type { RunEnd } from "../scenario/staging.ts";
 import type { Explored } from "../search/exploration.ts";
 import { distinct } from "./lists.ts";
-import type { CaseSubject, IgnoredData, OperationCase, Race, SerialResult } from "./outcome.ts";
+import type { CaseSubject, IgnoredData, OperationCase, Race } from "./outcome.ts";
 import { MissingRuns, RaceFinder } from "./race-finder.ts";
 import { violationOf } from "./race-text.ts";
-import { failureOf } from "./results.ts";
 import type { RunOutcome } from "./run-outcome.ts";
 import { type Order, SerialFailure, type SerialInput, SerialRuns } from "./serial-runs.ts";
 import { ignoredKeyOf } from "./summary.ts";
@@ -80,7 +79,7 @@ export class CaseSearch {
       isAccepted,
       ignored: distinct([...this.#finder.ignored, ...unreadable], ignoredKeyOf),
       usedIgnores: [...reader.usedIgnores],
-      serialResults: this.#serialResults(),
+      serialResults: this.#serial.results,
     };
     return { found, thrown };
   }
@@ -100,7 +99,7 @@ export class CaseSearch {
       return { ...replayed, serialOrder };
     }
     await this.#serial.begin();
-    const [{ failure } = {}] = isForRetry ? this.#serialResults() : [];
+    const [{ failure } = {}] = isForRetry ? this.#serial.results : [];
     if (failure) return this.#unretried(failure);
     // Times are compared, so a replay starts when the serial runs do.
     const replay = saved && { ...saved, now: this.#serial.first.outcome.bounds.now, dataTime: undefined };
@@ -188,19 +187,6 @@ export class CaseSearch {
       advice: "create what the operation needs in `prepare`, or in the `setup` of a store",
     } as const;
     return { outcome: { ...this.#serial.first.outcome, ...undecided }, serialOrder: this.#nodes };
-  }
-
-  #serialResults(): readonly SerialResult[] {
-    const all = this.#serial.outcomes.flatMap(({ results }) =>
-      [...results].flatMap(([node, result]) =>
-        result ? { operation: this.#input.reader.nameOf(node), failure: failureOf(result) } : [],
-      ),
-    );
-    const successesFirst = all.toSorted((one, other) => Number(Boolean(one.failure)) - Number(Boolean(other.failure)));
-    return distinct(successesFirst, ({ operation }) => operation).map(({ operation, failure }) => ({
-      operation,
-      ...(failure && { failure }),
-    }));
   }
 
   #withSerialNotes(outcome: ExploreOutcome): ExploreOutcome {

@@ -28,7 +28,7 @@ export interface Derivation {
   /** Set for a search that a case may take from an earlier one instead, and that must not affect its other searches. */
   readonly isShared?: boolean;
   /** See `Staging`. */
-  readonly skipsElapsedTime?: boolean;
+  readonly onLeftOut?: Staging["onLeftOut"];
   readonly saved?: SavedFailure | undefined;
   readonly judge: Staging["judge"];
 }
@@ -92,7 +92,7 @@ export class DerivedSystems {
     return { outcome: { ...outcome, nodes: outcome.nodes.filter((name) => !staging.absent.includes(name)) }, thrown };
   }
 
-  #stagingOf({ kind, nodes, isForRetry, variant, isShared, skipsElapsedTime = false, judge }: Derivation): Staging {
+  #stagingOf({ kind, nodes, isForRetry, variant, isShared, onLeftOut, judge }: Derivation): Staging {
     const stages = [
       ...(this.#given.prepare ? [[prepareNode]] : []),
       ...(variant?.shifted.length ? [[shiftNode]] : []),
@@ -113,7 +113,7 @@ export class DerivedSystems {
       endsBesideTimers: this.endsBesideTimers,
       awaitsRemovals: this.#input.settings.atEnd !== undefined,
       dataIn: (state) => this.#reader.dataIn(state),
-      skipsElapsedTime,
+      onLeftOut,
       starts: this.#starts,
       serverNeeds: isShared ? structuredClone(this.#caseNeeds) : this.#caseNeeds,
       onPrepared: () => {

@@ -61,7 +61,7 @@ export class RaceFinder {
       // Only the repeated runs show whether an absent entry holds a random value.
       if (runs.hasUnrepeated && (absent.length > 0 || !runs.isPartlyRepeated))
         throw new MissingRuns(() => runs.repeatNext());
-      if (absent.length > 0 && runs.lacksElapsedTime) throw new MissingRuns(() => runs.addElapsedTime());
+      if (absent.length > 0 && runs.hasPartialSearch) throw new MissingRuns(() => runs.complete());
     }
     const isExplained = differences.length === 0 || (this.resultRace !== undefined && sameData.length > 0);
     if (isExplained && this.#findsCounter(actual, absent)) return this.raceOf(actual);
@@ -72,7 +72,7 @@ export class RaceFinder {
     const found = events?.difference ? [events.difference] : isExplained ? [] : differences;
     const race = found.length > 0 ? this.#raceWith(serial, found) : undefined;
     if (race && runs.isPartlyRepeated) throw new MissingRuns(() => runs.repeatNext(), race);
-    if (race && runs.lacksElapsedTime) throw new MissingRuns(() => runs.addElapsedTime(), race);
+    if (race && runs.hasPartialSearch) throw new MissingRuns(() => runs.complete(), race);
     this.ignored.push(...ignored.map(({ path, reason }) => ({ path: this.#named(path), reason })));
     if (race && !isExplained && sameData.length > 0) this.resultRaces.add(race);
     if (race) return race;

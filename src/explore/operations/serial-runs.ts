@@ -1,12 +1,12 @@
 /**
  * The serial runs of one case: their outcomes, and the generated values that repeating them shows.
  *
- * Each run starts the application, so a case makes only those that it needs to explain its outcomes. It begins with
- * one search of each order. While an outcome differs from theirs, it goes on in this sequence:
+ * Each run starts the application, so a case makes only those that it needs to explain its outcomes. It begins with a
+ * partial search of each order, which has one base order and one speed of requests. While an outcome differs from theirs, it goes on in this sequence:
  *
  *     1. It borrows the repetitions that earlier cases have made of its operations, such as that of `pay + pay`.
  *     2. It repeats its own orders, one at a time. After the last, it drops the borrowed repetitions.
- *     3. It searches its orders again with requests that take time, if they compare with the client's time.
+ *     3. It completes the searches that have left out a schedule.
  *
  * A race needs all of these steps, so it does not depend on the earlier cases.
  */
@@ -17,6 +17,7 @@ import type { Explored } from "../search/exploration.ts";
 import type { DerivedSystems, Variant } from "./derived-systems.ts";
 import { GeneratedValues, type Schemas } from "./generated-values.ts";
 import { distinct } from "./lists.ts";
+import type { SerialResult } from "./outcome.ts";
 import { type Repetition, repeat } from "./repetition.ts";
 import { failureOf } from "./results.ts";
 import type { OutcomeReader, RunOutcome } from "./run-outcome.ts";
@@ -51,8 +52,8 @@ interface SerialSearch {
   outcomes: readonly RunOutcome[];
   /** The first outcome without faults. */
   readonly plain: RunOutcome;
-  /** Whether requests that take time may lead to further outcomes. */
-  lacksElapsedTime: boolean;
+  /** Whether it has left out schedules, which may lead to further outcomes. */
+  isPartial: boolean;
   repetition?: Repetition;
 }
 
@@ -110,6 +111,20 @@ export class SerialRuns {
     return this.#all.flatMap(({ outcomes }) => outcomes.map((outcome) => this.#input.reader.adopted(outcome)));
   }
 
+  /** For each operation and the final read, whether it has succeeded in some run. */
+  get results(): readonly SerialResult[] {
+    const all = this.outcomes.flatMap(({ results }) =>
+      [...results].flatMap(([node, result]) =>
+        result ? { operation: this.#input.reader.nameOf(node), failure: failureOf(result) } : [],
+      ),
+    );
+    const successesFirst = all.toSorted((one, other) => Number(Boolean(one.failure)) - Number(Boolean(other.failure)));
+    return distinct(successesFirst, ({ operation }) => operation).map(({ operation, failure }) => ({
+      operation,
+      ...(failure && { failure }),
+    }));
+  }
+
   /** The search of the first order. */
   get first(): Explored {
     return this.#all[0]!.explored;
@@ -134,8 +149,8 @@ export class SerialRuns {
     return this.hasUnrepeated && this.#repeated.size + (this.#borrowed?.length ?? 0) > 0;
   }
 
-  get lacksElapsedTime(): boolean {
-    return this.#all.some(({ lacksElapsedTime }) => lacksElapsedTime);
+  get hasPartialSearch(): boolean {
+    return this.#all.some(({ isPartial }) => isPartial);
   }
 
   get #all(): readonly SerialSearch[] {
@@ -144,10 +159,9 @@ export class SerialRuns {
 
   /** Searches `orders`. Like all methods that make runs, it may throw `SerialFailure`. */
   async begin(): Promise<void> {
-    for (const order of this.orders) this.#keep(order, await this.#search(order, { skipsElapsedTime: true }));
-    // An operation may succeed only if requests take time.
-    if (this.outcomes.some(({ results }) => [...results.values()].some((result) => result && failureOf(result))))
-      await this.addElapsedTime();
+    for (const order of this.orders) this.#keep(order, await this.#search(order, "partial"));
+    // An operation may succeed only in a schedule that was left out.
+    if (this.results.some(({ failure }) => failure)) await this.complete();
   }
 
   /** Whether the order has been searched, by this case or by an earlier one. */
@@ -159,13 +173,14 @@ export class SerialRuns {
 
   /** Searches an order that lacks some of the operations. */
   async add(order: Order): Promise<void> {
-    if (!this.has(order)) this.#keep(order, await this.#search(order, { isShared: true }));
+    if (!this.has(order)) this.#keep(order, await this.#search(order, "complete"));
   }
 
-  async addElapsedTime(): Promise<void> {
-    for (const search of this.#all.filter(({ lacksElapsedTime }) => lacksElapsedTime)) {
-      const { outcomes } = await this.#search(search.plain.order, { isShared: true }, search.reader);
-      Object.assign(search, { outcomes, lacksElapsedTime: false });
+  /** Adds the schedules that the partial searches have left out. */
+  async complete(): Promise<void> {
+    for (const search of this.#all.filter(({ isPartial }) => isPartial)) {
+      const { outcomes } = await this.#search(search.plain.order, "complete", search.reader);
+      Object.assign(search, { outcomes, isPartial: false });
       this.#input.reader.adopt(search.reader);
     }
   }
@@ -236,12 +251,17 @@ export class SerialRuns {
 
   async #search(
     order: Order,
-    mode: { readonly isShared?: true; readonly skipsElapsedTime?: true },
+    extent: "partial" | "complete",
     reader = this.#input.reader.emptyCopy(),
   ): Promise<SerialSearch> {
     const isForRetry = this.#isForRetry;
     const found: RunOutcome[] = [];
     const judge = (end: RunEnd) => void found.push(reader.read(end, order, !isForRetry));
+    let isPartial = false;
+    const onLeftOut = () => {
+      isPartial = true;
+    };
+    const mode = extent === "partial" ? { onLeftOut } : { isShared: true };
     const explored = await this.#input.systems.explore({ kind: "serial", nodes: order, isForRetry, judge, ...mode });
     const { outcome } = explored;
     // An operation that does nothing by itself still has an outcome.
@@ -254,9 +274,7 @@ export class SerialRuns {
       const undecided = { verdict: "inconclusive", cause: "noEnd", reason, advice: "raise `until`" } as const;
       throw new SerialFailure({ outcome: { ...outcome, ...undecided } }, order);
     }
-    const comparesTimes = outcome.omissions?.some(({ kind }) => kind === "clientTime") ?? false;
-    const lacksElapsedTime = mode.skipsElapsedTime === true && comparesTimes;
-    return { explored, reader, outcomes: distinct(found, dataKeyOf), plain, lacksElapsedTime };
+    return { explored, reader, outcomes: distinct(found, dataKeyOf), plain, isPartial };
   }
 
   /** Undefined if the run fails. It throws `SerialFailure` only for a limit or an interrupt. */

@@ -81,8 +81,11 @@ export interface Staging {
   /** Whether the user's `atEnd` may expect a timer to have removed data. Serial runs lack it, but must end alike. */
   readonly awaitsRemovals: boolean;
   dataIn(state: RunEnd): readonly DataItem[];
-  /** Whether the search is not repeated with requests that take time, even if it compares with the client's time. */
-  readonly skipsElapsedTime: boolean;
+  /**
+   * Set if the search has only one base order, and is not repeated with requests that take time. The search calls it if
+   * that may leave out a schedule.
+   */
+  readonly onLeftOut: (() => void) | undefined;
   /** Shared by the searches of a case. */
   readonly starts: StartCounts;
   /** By store. The search adds to it. */

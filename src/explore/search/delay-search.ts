@@ -86,6 +86,8 @@ export class DelaySearch implements Search {
   readonly #bound: number;
   readonly #folds: boolean;
   readonly #sample: number | undefined;
+  /** Set if the search leaves out the other base orders. They differ only where there is a choice of work. */
+  readonly #onLeftOut: (() => void) | undefined;
   readonly #maxDepth: number;
   readonly #limit: StateLimit;
   /** A state is a row, followed by the number of its base order and queue. */
@@ -112,7 +114,9 @@ export class DelaySearch implements Search {
     this.#limit = new StateLimit(checked.system, settings);
     this.#crashes = new CrashPoints(checked.system);
     this.#states = new VisitedRows(checked.system.width + 1);
-    for (const order of sample === undefined && Number.isFinite(bound) ? baseOrders : [baseOrders[0]]) {
+    const needsAllOrders = sample === undefined && Number.isFinite(bound);
+    this.#onLeftOut = needsAllOrders && settings.delays !== undefined ? settings.staging?.onLeftOut : undefined;
+    for (const order of needsAllOrders && !this.#onLeftOut ? baseOrders : [baseOrders[0]]) {
       const branch = { order, parent: -1, move: undefined, outcome: 0, queue: [], delays: 0, faults: 0, depth: 0 };
       this.#postpone({ branch, priority: 0, stretch: firstStretch, round: [], taken: 0 });
     }
@@ -338,6 +342,7 @@ export class DelaySearch implements Search {
     const { system } = this.#checked;
     const { moves, moveCount, regularCount } = system.enabled;
     const enabled = enabledWork(system);
+    if (enabled.size > 1) this.#onLeftOut?.();
     const queue = updatedQueue(before, order, [...enabled.keys()], pendingWork(system, row), [
       ...earlyRequests(system, row),
       ...newWaits(system, row),

@@ -216,8 +216,7 @@ class Exploration {
     let verdict = await this.#searchFrom(first!, runner);
     if (second && !this.#isReproduced(verdict)) verdict = await this.#searchFrom(second, runner);
     if (saved && verdict.verdict !== "violated") verdict = (await this.#replayWithCoarseClocks(runner)) ?? verdict;
-    if (!saved && !settings.staging?.skipsElapsedTime && verdict.verdict === "holds")
-      verdict = (await this.#searchWithElapsedTime(runner)) ?? verdict;
+    if (!saved && verdict.verdict === "holds") verdict = (await this.#searchWithElapsedTime(runner)) ?? verdict;
     return this.#checkSharedState(verdict);
   }
 
@@ -229,6 +228,8 @@ class Exploration {
   async #searchWithElapsedTime(runner: Runner): Promise<Verdict | undefined> {
     const servers = [...this.#code.servers.values()];
     if (!servers.some(({ omissions }) => omissions.has("clientTime"))) return undefined;
+    const { onLeftOut } = this.#input.settings.staging ?? {};
+    if (onLeftOut) return void onLeftOut();
     const attempt = this.#attempt;
     for (const server of servers) server.takesTime = true;
     this.#plan.makesWholeRuns = true;
