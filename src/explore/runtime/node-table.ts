@@ -60,6 +60,8 @@ const maxWitnesses = 2;
 const repeatedSteps = 64;
 /** The number of steps between two samples. Whole runs repeat their common prefixes anyway. */
 const sampleInterval = { usual: 16, wholeRuns: 512 };
+/** Each sample starts the node again. So in whole runs, the interval is at least its source length divided by this. */
+const sourceLengthPerStep = 1000;
 
 export class NodeTable {
   readonly statistics = {
@@ -85,6 +87,8 @@ export class NodeTable {
   readonly #orders: RequestOrders | undefined;
   #viewCount = 0;
   #stepsSinceSample = 0;
+  /** The length of the source text that the latest instance has evaluated. */
+  #sourceLength = 0;
   /** Instances that can take the next step without a replay, oldest first. */
   readonly #live = new Map<History, NodeInstance[]>();
 
@@ -232,8 +236,10 @@ export class NodeTable {
   #isSampled({ length }: History): boolean {
     const isWholeRun = this.#options.makesWholeRuns?.();
     if (!isWholeRun && this.statistics.steps <= (this.#options.repeatedSteps ?? repeatedSteps)) return true;
-    if (++this.#stepsSinceSample < Math.max(sampleInterval[isWholeRun ? "wholeRuns" : "usual"], length / 2))
-      return false;
+    const interval = isWholeRun
+      ? Math.max(sampleInterval.wholeRuns, this.#sourceLength / sourceLengthPerStep)
+      : sampleInterval.usual;
+    if (++this.#stepsSinceSample < Math.max(interval, length / 2)) return false;
     this.#stepsSinceSample = 0;
     return true;
   }
@@ -270,7 +276,8 @@ export class NodeTable {
     const before = sourceLengthOf(instance);
     if (input.kind === "start") this.#options.starts?.addStart(this.#options.name);
     const result = instance.runSync(input, now, recorded);
-    this.evaluatedSource += sourceLengthOf(instance) - before;
+    this.#sourceLength = sourceLengthOf(instance);
+    this.evaluatedSource += this.#sourceLength - before;
     return result;
   }
 
