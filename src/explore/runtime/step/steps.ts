@@ -1,10 +1,10 @@
 /** The inputs that a node takes, the effects that it has, and what is known about it in between. */
 
 import type { CallSite } from "../../../instrumentation/interception/index.ts";
-import type { StartCounts } from "../start-counts.ts";
 import type { Encoded } from "../values/encode.ts";
 import type { Route } from "./connections.ts";
 import type { NodeProcess, ProcessOptions } from "./node-process.ts";
+import type { StartCounts } from "./start-counts.ts";
 
 export type NodeInput = (
   | { readonly kind: "start" }
