@@ -175,11 +175,19 @@ export function pathOf({ owner, keys, kind, value }: Entry, namesRow: boolean): 
   return `${owner}${keys.map(accessorOf).join("")}${id === undefined ? "" : `[id ${textOf(id)}]`}`;
 }
 
+/** Whether two rows have the same id, which is not generated. */
+function hasSameId(one: MaskedEntry, other: MaskedEntry): boolean {
+  const [first, second] = [one, other].map(({ entry, value }) =>
+    entry.kind === "row" && isFields(value) ? value.get("id") : undefined,
+  );
+  return first !== undefined && first === second && String(first).search(markers) < 0;
+}
+
 /** If `areReferences`, the entries agree except in what their generated values refer to, so they are shown whole. */
 function differencesOf(own: Side, other: Side, areReferences: boolean): readonly OutcomeDifference[] {
   const [extra, missing] = [own.surplus(other), other.surplus(own)];
   const pairs = pairsOf(extra, missing, (one, two) =>
-    one.place === two.place ? similarityOf(own.keyOf(one), other.keyOf(two)) : -1,
+    one.place === two.place ? Number(hasSameId(one, two)) + similarityOf(own.keyOf(one), other.keyOf(two)) : -1,
   );
   const paired = new Set(pairs.flat());
 
