@@ -65,6 +65,11 @@ export class DerivedSystems {
     return this.#operationNodes.twins;
   }
 
+  /** Whether some run has reached its first operation. */
+  get hasPrepared(): boolean {
+    return this.#preparationNeeds !== undefined;
+  }
+
   get isPrepareUnfinished(): boolean {
     return this.#operationNodes.preparation === "begun";
   }

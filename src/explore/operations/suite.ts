@@ -37,6 +37,12 @@ export function operationSuiteOf(input: ExplorationInput): OperationSuite | { re
   return new OperationSuite({ ...input, settings }, given, only ? [only] : casesOf(given), saved);
 }
 
+function sameFailureFor(subject: CaseSubject, { found, thrown }: FinishedCase): FinishedCase {
+  const { statistics } = found.outcome;
+  const none = { ...statistics, ...Object.fromEntries(Object.keys(statistics).map((name) => [name, 0])) };
+  return { found: { ...found, ...subject, outcome: { ...found.outcome, statistics: none }, seconds: 0 }, thrown };
+}
+
 export class OperationSuite {
   readonly subjects: readonly CaseSubject[];
   readonly #input: ExplorationInput;
@@ -45,6 +51,8 @@ export class OperationSuite {
   readonly #systems: DerivedSystems;
   readonly #shared = new SharedRuns();
   #schemas: Schemas | undefined;
+  /** A case with an input error before the first operation. Every other case would start in the same way. */
+  #failedStart: FinishedCase | undefined;
 
   constructor(
     input: ExplorationInput,
@@ -61,8 +69,10 @@ export class OperationSuite {
 
   /** Earlier cases save starts of the application, but do not change the verdict. */
   async explore(subject: CaseSubject): Promise<FinishedCase> {
+    if (this.#failedStart) return sameFailureFor(subject, this.#failedStart);
     const first = await this.#explore(subject);
     const { outcome } = first.found;
+    if (outcome.verdict === "error" && !this.#systems.hasPrepared) this.#failedStart = first;
     if (!("cause" in outcome) || outcome.cause !== "staleReplay") return first;
     // A failure that release 0.3.0 has saved fires exactly the timers that keep its run going.
     const released = new OperationSuite(this.#input, this.#given, this.subjects, this.#saved);

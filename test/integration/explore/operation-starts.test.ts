@@ -39,6 +39,12 @@ describe("the statistics", () => {
 });
 
 describe("a pair", () => {
+  it("does not start the service again if `prepare` has failed", async () => {
+    const outcome = await outcomeOf({ ...systemOf(logging), prepare: () => Promise.reject(new Error("no login")) });
+    expect(outcome.operations.cases.map((found) => found.outcome.verdict)).toEqual(["error", "error", "error"]);
+    expect(startsOf(outcome)).toMatchObject({ "b + b": 0, "a + b": 0 });
+  });
+
   it("repeats one serial order if that explains its outcomes, and none if earlier pairs do", async () => {
     // Two serial runs, three schedules, and one replay that tests for nondeterminism.
     const least = 6;
