@@ -12,6 +12,7 @@ import type { UnexplorableError } from "../stores/index.ts";
 import { isUnexplorable } from "../stores/index.ts";
 import { CheckedSystem } from "../system/checked-system.ts";
 import { repetitionIn } from "../trace/repetition.ts";
+import { Run } from "../trace/run.ts";
 import {
   format,
   hasPlainHttpCalls,
@@ -305,7 +306,24 @@ export class SearchAttempt {
 
   *#stepsBeforeError(): Pausable<readonly TraceStep[]> {
     const run = this.search && !this.#hasSearchEnded && (yield* this.search.current());
-    return run ? yield* traceOf(run, this.#runtime.inspector) : [];
+    if (!run) return [];
+    return yield* traceOf(run.checked.system.hasServers ? yield* this.#withLines(run) : run, this.#runtime.inspector);
+  }
+
+  /** The same steps, with the user's line for each statement. The run itself if they cannot be taken again. */
+  *#withLines(run: Run): Pausable<Run> {
+    const again = new Run(this.#newSystem(run.checked.seed, false, run.checked.system.omitsAdded, true));
+    try {
+      for (const label of run.labels) {
+        if (again.examine() || !again.takeLabelled(label)) return run;
+        yield;
+      }
+      yield* settleStatementLines(again);
+      return again;
+    } catch (problem) {
+      if (problem instanceof Restart || isUnexplorable(problem)) return run;
+      throw problem;
+    }
   }
 
   /** Describes a finding. No limit applies, so that one that was found in time is always reported. */

@@ -106,11 +106,16 @@ const applications: Record<string, Record<string, string>> = {
   },
 };
 
-it.each(Object.entries(applications))("names the line of each statement with %s", async (_, files) => {
+function projectWithDrivers(files: Record<string, string>): string {
   const main = project({ "server.mjs": server, ...files });
   const packages = join(dirname(main), "node_modules");
   mkdirSync(packages, { recursive: true });
   for (const name of ["pg", "ioredis"]) symlinkSync(clientFile(`node_modules/${name}`), join(packages, name));
+  return main;
+}
+
+it.each(Object.entries(applications))("names the line of each statement with %s", async (_, files) => {
+  const main = projectWithDrivers(files);
   const outcome = await outcomeOf({
     stores: files["db.mjs"]?.startsWith(redis) ? { kv } : { db },
     env: { DB: db.url, KV: kv.url },
@@ -131,4 +136,17 @@ it.each(Object.entries(applications))("names the line of each statement with %s"
     .join("")
     .match(/\d/g)!;
   expect(lines).toEqual(marks.map((_, at) => expect.stringMatching(`// .*${at + 1}`)));
+});
+
+it("names those lines in the steps before a refusal too", async () => {
+  const refused = app(`await db.run(${read});\nawait db.run(${write});\nspawnSync("true");`);
+  const files = { "db.mjs": run, "app.mjs": `import { spawnSync } from "node:child_process";${refused}` };
+  const main = join(dirname(projectWithDrivers(files)), "app.mjs");
+  const nodes = { shop: ({ load }) => load(main).handle() };
+  const { verdict, steps } = await outcomeOf({ stores: { db }, env: { DB: db.url }, nodes, delays: 0 });
+  expect(verdict).toBe("error");
+  expect(steps.flatMap(({ event }) => (event.call?.statement ? event.call.source : []))).toEqual([
+    { file: main, line: 3 },
+    { file: main, line: 4 },
+  ]);
 });
