@@ -8,6 +8,7 @@ import type { Settings } from "../scenario/options.ts";
 import type { CheckedSystem } from "../system/checked-system.ts";
 import type { NodeMove } from "../system/node-column.ts";
 import type { Row } from "../system/rows.ts";
+import { addShortcut, takeShortcut } from "../system/shortcuts.ts";
 import { Run } from "../trace/run.ts";
 import { Counts, defaultMaxDepth, depthLimit, type Finding, type Inconclusive, type Search } from "./findings.ts";
 import { runAhead } from "./run-ahead.ts";
@@ -67,7 +68,7 @@ export class ExhaustiveSearch implements Search {
     const moves = system.hasServers ? system.enabled.moves.slice(0, moveCount) : system.enabled.moves;
     counts.transitions += moveCount;
     for (let at = 0; at < moveCount; at++)
-      if (system.takeShortcut(row, moves[at]!, target)) rows.add(target, index);
+      if (takeShortcut(row, moves[at]!, target)) rows.add(target, index);
       else this.#apply(moves[at]!, index);
     return undefined;
   }
@@ -78,7 +79,7 @@ export class ExhaustiveSearch implements Search {
     const outcomes = checked.apply(this.#row, move, 0, this.#target);
     const branches = outcomes - (this.#takesSlowWaits ? 0 : checked.system.lastSlowCount);
     // A model follows the whole row, so its steps have no shortcuts.
-    if (branches === 1 && !this.#settings.as) checked.system.addShortcut(this.#row, move, this.#target);
+    if (branches === 1 && !this.#settings.as) addShortcut(checked.system, this.#row, move, this.#target);
     this.#rows.add(this.#target, index);
     for (let branch = 1; branch < branches; branch++) {
       checked.apply(this.#row, move, branch, this.#target);

@@ -29,6 +29,7 @@ import { slowOutcomes } from "./slow-waits.ts";
 import { SocketFailures } from "./socket-failures.ts";
 import { Stages } from "./stages.ts";
 import { StoredDeadlines } from "./stored-deadlines.ts";
+import { isPromptTimer } from "./timer-keys.ts";
 import { Traffic } from "./traffic.ts";
 
 /** A store's step, with what the search derives from it. */
@@ -39,9 +40,6 @@ interface StoreEntry extends StoreStep {
 
 /** The number of a node's steps in which a search with faults finds the lines of statements. */
 const rankedSteps = 300;
-
-const isPromptTimer = ({ kind }: NodeMove, { loop }: ColumnValue): boolean =>
-  kind === "timer" && loop.timers[0]!.isPrompt;
 
 const hasWaits = ({ openings }: NodeStep): boolean => openings.length > 0;
 
@@ -343,42 +341,6 @@ export class System {
         break;
     }
     return this.#run(owner, move, branch, target);
-  }
-
-  /** Makes a move with one look-up, if `addShortcut` has seen it in an equivalent row. Returns whether it has. */
-  takeShortcut(row: Row, move: NodeMove, target: Row): boolean {
-    const shortcut = move.shortcuts?.get(row[move.keyColumn]!);
-    const time = row[columns.time]!;
-    if (shortcut === undefined || (shortcut.time !== time && shortcut.time >= 0)) return false;
-    target.set(row);
-    target[move.keyColumn] = shortcut.keyValue;
-    target[shortcut.ownerColumn] = shortcut.ownerValue;
-    return true;
-  }
-
-  /** Remembers the only outcome of the move that `apply` has just made, unless it involves other nodes. */
-  addShortcut(row: Row, move: NodeMove, target: Row): void {
-    const { owner, kind, call } = move;
-    if (!owner || target[columns.violation] !== 0 || this.lastStep?.edits.length) return;
-    // Whether a wait may be slow depends on the other nodes.
-    if (this.lastStep?.openings.length) return;
-    if (call?.request.hasCallback || isPromptTimer(move, this.valueOf(row, owner))) return;
-    if (move.ending?.refusalLimit || (kind === "crash" && owner.callerEdits.crash(this.valueOf(row, owner).state)))
-      return;
-    if (kind === "connect" || kind === "refuse") return;
-    if (kind === "arrive" && this.effects) return;
-    const dependsOnTime = this.lastStep?.dependsOnTime ?? this.lastStoreStep?.readsClock ?? false;
-    const ownerColumn = columns.actors + owner.index;
-    if (kind === "arrive") move.keyColumn = columns.actors + call!.target;
-    else if (kind === "crash" || kind === "fail") move.keyColumn = columns[kind];
-    else move.keyColumn = dependsOnTime ? columns.time : columns.violation;
-    move.shortcuts ??= new Map();
-    move.shortcuts.set(row[move.keyColumn]!, {
-      ownerColumn,
-      ownerValue: target[ownerColumn]!,
-      keyValue: target[move.keyColumn]!,
-      time: dependsOnTime ? row[columns.time]! : -1,
-    });
   }
 
   #applyOwnerless(row: Row, move: NodeMove): void {

@@ -1,6 +1,6 @@
 /** Tells which of a node's running timers belong together across rounds. */
 import { abandoned, type CallSite, type NodeEffect } from "../runtime/index.ts";
-import type { ColumnValue, NodeColumn } from "./node-column.ts";
+import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
 import type { Row } from "./rows.ts";
 
 export interface NodeTimer {
@@ -41,3 +41,6 @@ export const timersOf = (node: NodeColumn, value: ColumnValue): readonly NodeTim
 /** Whether a pool's timer has closed an idle connection. It repeats only because another timer uses the pool. */
 export const isPoolTimer = ({ site }: NodeTimer, effects: readonly NodeEffect[]): boolean =>
   site.isInPackage === true && effects.some((effect) => effect.kind === "call" && effect.call === abandoned);
+
+export const isPromptTimer = ({ kind }: NodeMove, { loop }: ColumnValue): boolean =>
+  kind === "timer" && loop.timers[0]!.isPrompt;
