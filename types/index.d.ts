@@ -2331,6 +2331,11 @@ interface ExploreStatistics {
   readonly cut: number;
   /** The number of distinct states of single nodes. Each of them ran the code. */
   readonly nodeStates: number;
+  /**
+   * How often a service was started: a node that listens for HTTP requests or, with `operations`, any of `nodes`. For a
+   * case, it includes the serial runs that no earlier case has made. Absent without a service.
+   */
+  readonly starts?: number;
   /** The number of distinct requests that real servers have run. Absent without servers. */
   readonly serverRequests?: number;
   /** The number of random runs. Absent without `seeds`. */
