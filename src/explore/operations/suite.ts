@@ -121,10 +121,12 @@ export class OperationSuite {
     };
     const { steps, finalState, replay } = outcome.counterexample;
     const { [prepareNode]: _prepared, ...others } = finalState;
+    const shown = shownSteps(steps, nodes);
+    const startUp = this.#given.prepare ? shown.filter(({ isStartUp }) => isStartUp) : [];
     const counterexample = {
       ...outcome.counterexample,
-      steps: shownSteps(steps, nodes),
-      finalState: this.#given.prepare ? others : finalState,
+      steps: shown.slice(startUp.length),
+      ...(startUp.length > 0 && { startUp, finalState: others }),
       replay: { ...replay, case: where },
     };
     return { ...outcome, counterexample };

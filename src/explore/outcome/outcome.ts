@@ -194,6 +194,8 @@ export interface SavedCase {
 export interface Counterexample {
   readonly violation: Violation;
   readonly steps: readonly TraceStep[];
+  /** With `prepare`, the steps before the first operation. `steps` follows them. */
+  readonly startUp?: readonly TraceStep[];
   /** Whether no failure has fewer steps. */
   readonly isShortest: boolean;
   /** The seed of the random run that failed. */

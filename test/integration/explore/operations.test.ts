@@ -269,11 +269,11 @@ describe("prepare", () => {
   };
   const add = async ({ db, prepared }) => void (await db.set(prepared.key, (await db.get(prepared.key)) + 1));
 
-  it("passes its result on, and only its own steps are marked as start-up", async () => {
+  it("passes its result on, and its steps are kept apart from the trace", async () => {
     const { operations, counterexample } = await outcomeOf({ stores: { db: new Map() }, prepare, operations: { add } });
     expect(operations.cases[0].race.differences).toMatchObject([{ path: "db.session", actual: "1", serial: "2" }]);
-    const steps = counterexample.steps.filter(({ isStartUp }) => !isStartUp);
-    expect(counterexample.steps.length - steps.length).toBe(3);
+    const { startUp, steps } = counterexample;
+    expect(startUp).toHaveLength(3);
     expect(steps[0].event.kind).toBe("start");
     expect(JSON.stringify([steps, counterexample.finalState])).not.toContain("prepare");
   });
@@ -326,7 +326,8 @@ describe("the start-up", () => {
     expect(message).toMatch(
       new RegExp(`\\n +0 +… +start-up, ${count} steps +– +writes to db.*\\n(?: {9}.*\\n)* +1 +increment +starts`),
     );
-    expect(outcome.counterexample.steps.filter(({ isStartUp }) => isStartUp)).toHaveLength(count);
+    const { startUp = [], steps } = outcome.counterexample;
+    expect([...startUp, ...steps].filter(({ isStartUp }) => isStartUp)).toHaveLength(count);
   });
 
   it("shows the step that leaves work for later", async () => {

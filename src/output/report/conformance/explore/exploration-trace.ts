@@ -63,9 +63,9 @@ export function exploredTrace(outcome: ExploreOutcome, showPath: ShowPath): Expl
     return { ...trace, rows, title: "a run has not ended", origin: "repeating", end: [] };
   }
   if (outcome.verdict !== "violated") return undefined;
-  const { violation, steps, finalState } = outcome.counterexample;
+  const { violation, startUp = [], steps, finalState } = outcome.counterexample;
   return {
-    ...foldedTraceOf(steps, violation.message, violation.source, style),
+    ...foldedTraceOf([...startUp, ...steps], violation.message, violation.source, style),
     title: violation.title ?? violationTitle(violation),
     origin: originOf(outcome),
     end: Object.entries(finalState).flatMap(([name, value]) =>
