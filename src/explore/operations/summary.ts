@@ -1,6 +1,6 @@
 /** Sums up the cases of a system with `operations` as one outcome. */
 import type { ExploreOutcome, ExploreStatistics } from "../outcome/outcome.ts";
-import { distinct, groupBy } from "./lists.ts";
+import { distinct, groupBy, without } from "./lists.ts";
 import { casesOf, type GivenOperations } from "./options.ts";
 import type { CaseSubject, IgnoredData, OperationCase, OperationsOutcome, SystemOutcome } from "./outcome.ts";
 import { listText } from "./race-text.ts";
@@ -44,22 +44,34 @@ function totalOf(all: readonly ExploreStatistics[]): ExploreStatistics {
   return total as object as ExploreStatistics;
 }
 
-/** An operation may need another one before it, so all of its pairs must be known. */
-function neverSucceeding(given: GivenOperations, cases: readonly OperationCase[]): OperationsOutcome["neverSucceed"] {
-  const open = casesOf(given).filter(({ name }) => !cases.some((found) => found.name === name && !found.serialOrder));
-  const isExcused = (operation: string) =>
-    open.some(({ kind, operations }) => kind === "pair" && operations.includes(operation)) ||
-    given.accept?.some((names) => String(names) === operation);
+/** The operations, and the final read, that have failed in every serial run of these cases, and are not meant to. */
+function failingIn(given: GivenOperations, cases: readonly OperationCase[]): OperationsOutcome["neverSucceed"] {
   const results = groupBy(
     cases.flatMap(({ serialResults }) => serialResults),
     ({ operation }) => operation,
   );
   return [...results].flatMap(([operation, all]) =>
-    all.every(({ failure }) => failure) && !isExcused(operation) ? { operation, failure: all[0]!.failure! } : [],
+    all.every(({ failure }) => failure) && !given.accept?.some((names) => String(names) === operation)
+      ? { operation, failure: all[0]!.failure! }
+      : [],
   );
 }
 
-function warningsOf(given: GivenOperations, cases: readonly OperationCase[]): readonly string[] {
+/**
+ * An operation may need another one before it, so all of its pairs must be known. That is no excuse if none of the
+ * explored operations succeeds, since the search has then tested nothing.
+ */
+function neverSucceeding(given: GivenOperations, cases: readonly OperationCase[]): OperationsOutcome["neverSucceed"] {
+  const failing = failingIn(given, cases);
+  const fails = (name: string) => failing.some(({ operation }) => operation === name);
+  if (cases.every(({ operations, serialOrder }) => !serialOrder && operations.every(fails))) return failing;
+  const open = casesOf(given).filter(({ name }) => !cases.some((found) => found.name === name && !found.serialOrder));
+  return failing.filter(
+    ({ operation }) => !open.some(({ kind, operations }) => kind === "pair" && operations.includes(operation)),
+  );
+}
+
+function warningsOf(given: GivenOperations, { cases, neverSucceed }: OperationsOutcome): readonly string[] {
   const isComplete = cases.length === casesOf(given).length && cases.every(({ serialOrder }) => !serialOrder);
   const unused = (given.ignore ?? []).filter((path) => !cases.some(({ usedIgnores }) => usedIgnores.includes(path)));
   const isGeneral = (text: string) =>
@@ -67,6 +79,9 @@ function warningsOf(given: GivenOperations, cases: readonly OperationCase[]): re
   return [
     ...new Set(cases.flatMap(({ outcome }) => outcome.warnings).filter(isGeneral)),
     ...(isComplete ? unused : []).map((path) => `\`${path}\` in \`ignore\` has matched nothing`),
+    ...without(failingIn(given, cases), neverSucceed, ({ operation }) => operation).map(
+      ({ operation, failure }) => `${operation} succeeds in no serial run of the explored cases: it ${failure}`,
+    ),
   ];
 }
 
@@ -139,7 +154,7 @@ export function summaryOf(
       ...(isPrepared ? [preparationAssumption] : []),
     ],
     ...(omissions.length > 0 && { omissions: firstOmissions }),
-    warnings: warningsOf(given, cases),
+    warnings: warningsOf(given, operations),
     statistics: totalOf(outcomes.map(({ statistics }) => statistics)),
     seconds,
     operations,

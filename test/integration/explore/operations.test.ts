@@ -349,6 +349,15 @@ describe("the start-up", () => {
 });
 
 describe("an operation that never succeeds", () => {
+  it("leaves a single case undecided if the other fails too, and is a warning otherwise", async () => {
+    const options = { ...counter, operations: { ...counter.operations, broken: ({ db }) => db.has("n").then(() => 500) } };
+    expect(await outcomeOf({ ...options, case: ["broken", "broken"] })).toMatchObject({ cause: "allRejected" });
+    expect(await outcomeOf({ ...options, case: ["increment", "broken"] })).toMatchObject({
+      verdict: "holds",
+      warnings: ["broken succeeds in no serial run of the explored cases: it returns 500"],
+    });
+  });
+
   const operations = {
     create: ({ db }) => db.add("order"),
     show: async ({ db }) => ((await db.has("order")) ? 200 : 404),
