@@ -61,6 +61,7 @@ function codeOf({ line, firstLine }: StackLine, source: string): string {
 }
 
 class SourceChoice {
+  readonly #statements: readonly Statement[];
   /** For each call, the statements that pass through it, with its position in their stacks. */
   readonly #passing = new Map<string, (readonly [Statement, number])[]>();
   readonly #files = new Map<string, string>();
@@ -69,13 +70,15 @@ class SourceChoice {
   readonly #dispatchers = new Map<string, boolean>();
 
   constructor(statements: readonly Statement[]) {
+    this.#statements = statements;
     for (const statement of statements)
       for (const [at, { call }] of statement.stack.entries())
         cached(this.#passing, call, () => []).push([statement, at]);
   }
 
   /** The innermost line that names what the statement uses, or else the innermost one that is no helper. */
-  lineOf({ stack, subjects }: Statement): StackLine {
+  lineOf(statement: Statement): StackLine {
+    const { stack, subjects } = statement;
     const depthFor = (subject?: string) => {
       const isQuoted = (line: StackLine) => subject && names(String(this.#codeOf(line).match(literals) ?? ""), subject);
       const start = Math.max(
@@ -86,9 +89,23 @@ class SourceChoice {
         (line, at) =>
           at >= start && subject && names(this.#codeOf(line), subject) && (at === start || !this.#isDispatcher(line)),
       );
-      return Math.max(start, named);
+      return Math.max(start, named < 0 && subject ? this.#depthAboveStorage(statement) : named);
     };
     return stack[subjects.length > 0 ? Math.max(...subjects.map(depthFor)) : depthFor()]!;
+  }
+
+  /**
+   * A storage class has a method for each kind of statement, which a short trace calls only once. Returns the position of
+   * the innermost function in another file that uses several of those methods in one request, or -1.
+   */
+  #depthAboveStorage({ site, stack }: Statement): number {
+    const { file, caller } = stack[0]!;
+    const siblings = this.#statements.filter(
+      (one) => one.site.request === site.request && one.stack[0]!.file === file && one.stack[0]!.caller !== caller,
+    );
+    const branchesAt = (line: StackLine) =>
+      siblings.some((one) => one.stack.some((other) => other.caller === line.caller && other.call !== line.call));
+    return stack.findIndex((line) => line.file !== file && branchesAt(line));
   }
 
   #codeOf(line: StackLine): string {

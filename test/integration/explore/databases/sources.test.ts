@@ -71,6 +71,12 @@ const applications: Record<string, Record<string, string>> = {
     "db.mjs": `${run}export const count = () => run(${read}); // 1 3\nexport const reset = () => run(${write}); // 2`,
     "app.mjs": app("await db.count();\nawait db.reset();\nawait db.count();"),
   },
+  "a storage class that names no table": {
+    "db.mjs": `${pool}const table = process.env.TABLE ?? ["count", "ers"].join("");
+      export const select = () => pool.query("select n from " + table);
+      export const update = () => pool.query("update " + table + " set n = 1");`,
+    "app.mjs": app("await db.select(); // 1\nawait db.update(); // 2"),
+  },
   "wrappers of Redis commands": {
     "db.mjs": `${redis}export const get = (key) => client.get(\`shop:\${key}\`);
       export const set = async (key, value) => void (await client.set(\`shop:\${key}\`, value));`,
