@@ -88,6 +88,11 @@ describe("the entry point", () => {
     ["prod, not a bundler", project({ start: "webpack-dev-server", prod: "node web/run.js" }), "./web/run.js"],
     ["a Procfile", project({}, { Procfile: "worker: node a.js\r\nweb: node web/run.js\r\n" }), "./web/run.js"],
     ["a Dockerfile", project({}, { Dockerfile: 'WORKDIR /app\nCMD ["node", "/app/web/run.js"]' }), "./web/run.js"],
+    [
+      "a Dockerfile that installs the package",
+      project({}, { "package.json": '{ "name": "shop" }', Dockerfile: "CMD node node_modules/shop/web/run.js" }),
+      "./web/run.js",
+    ],
     ["a Makefile", project({}, { Makefile: "run: base\n\t@node web/run.js\n" }), "./web/run.js"],
     [
       "pm2's file",

@@ -26,10 +26,15 @@ function startCommands(project: Project, { folder, manifest }: Package): readonl
     ...names.map((name) => [`the script "${name}"`, scripts.get(name) && `npm run ${name}`] as const),
     ...names.map((name) => [`the Makefile's target "${name}"`, targets.get(name)] as const),
   ];
+  // An image may install the published package itself.
+  const ofImage = dockerCommand(project.text(posix.join(folder, "Dockerfile"))).replaceAll(
+    `node_modules/${manifest.name}/`,
+    "",
+  );
   return [
     ...named(startNames),
     ["the Procfile", procfileCommand(project, folder, "web")] as const,
-    ["the Dockerfile", dockerCommand(project.text(posix.join(folder, "Dockerfile")))] as const,
+    ["the Dockerfile", ofImage] as const,
     ...named(developmentNames),
   ].filter((one): one is readonly [string, string] => Boolean(one[1]));
 }

@@ -121,7 +121,7 @@ export function migrationOf(
     candidates: [
       ...new Set([...unnamed, ...related].map(({ command }) => command)),
       ...installed.map(usual),
-      ...paths.filter((path) => /(?:\.sql|migrations)$/.test(path)),
+      ...paths.filter((path) => /(?:\.(?:pg|p)?sql|migrations)$/.test(path)),
     ],
   };
 }
