@@ -41,7 +41,10 @@ const summaryOf = (differences: readonly OutcomeDifference[]): string =>
 /** The options that would let the outcome pass. */
 function remedyOf({ kind, operations }: CaseSubject, { differences }: Race): string {
   const paths = differences.map(({ ignore }) => ignore);
-  const ignore = paths.every((path) => path !== undefined) ? [`add ignore: ${listText([...new Set(paths)])}`] : [];
+  const outermost = (all: readonly string[]) => all.filter((path) => !all.some((other) => path.startsWith(`${other}.`)));
+  const ignore = paths.every((path) => path !== undefined)
+    ? [`add ignore: ${listText(outermost([...new Set(paths)]))}`]
+    : [];
   const other =
     kind === "pair"
       ? `add accept: [${listText(operations)}]`
