@@ -41,7 +41,8 @@ const summaryOf = (differences: readonly OutcomeDifference[]): string =>
 /** The options that would let the outcome pass. */
 function remedyOf({ kind, operations }: CaseSubject, { differences }: Race): string {
   const paths = differences.map(({ ignore }) => ignore);
-  const outermost = (all: readonly string[]) => all.filter((path) => !all.some((other) => path.startsWith(`${other}.`)));
+  const outermost = (all: readonly string[]) =>
+    all.filter((path) => !all.some((other) => path.startsWith(`${other}.`)));
   const ignore = paths.every((path) => path !== undefined)
     ? [`add ignore: ${listText(outermost([...new Set(paths)]))}`]
     : [];

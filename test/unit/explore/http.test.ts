@@ -222,3 +222,9 @@ it("gives the handle `http.fetch` the whole of a streamed response", async () =>
     atEnd: ({ client }) => expect(client).toMatchObject({ status: 200, body: "abcd" }),
   });
 });
+
+it("reads a `data:` URL without a host", async () => {
+  const nodes = { a: async () => (await fetch('data:application/json,{"n":1}')).json() };
+  const outcome = await outcomeOf({ stores: {}, nodes, atEnd: ({ a }) => a.n !== 1 });
+  expect(outcome.counterexample.finalState.a).toBe("{ n: 1 }");
+});

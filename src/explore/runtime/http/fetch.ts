@@ -45,7 +45,7 @@ function redirectedRequest(request: HttpRequest, status: number, isSameOrigin: b
 
 /** `http` gets the URL and the headers as the code wrote them. A node gets them as a real server would. */
 export async function virtualFetch(
-  { activity }: Invocation,
+  { activity, original: fetchForReal }: Invocation,
   resource: Request | URL | string,
   init?: RequestInit | null,
 ): Promise<Response> {
@@ -58,6 +58,8 @@ export async function virtualFetch(
   if (original) signalOwners.set(original.signal, original);
   if (signal?.aborted) throw signal.reason;
   let url = original?.url ?? String(resource);
+  // Such a URL holds its own content.
+  if (/^data:/i.test(url)) return fetchForReal() as Promise<Response>;
   const isForNode = network.targetOf(url, what) !== defaultTarget;
   const head = headOf(given, isForNode ? undefined : new Headers(init?.headers ?? original?.headers));
   const body = bodyOf(given);
