@@ -38,10 +38,6 @@ export const markers = /\uFDD0(\d+)\uFDD1/g;
 
 /** Shorter random values can be equal by chance. */
 const minTokenLength = 6;
-/** A shorter constant can be as long as a token by chance. */
-const minShapeLength = 16;
-
-const shapeOf = (place: string, { length }: string): string => `${place} ${length}`;
 
 const hasRoughTime = ({ holes }: Template): boolean => holes.some((hole) => hole.reason === "time" && hole.isRough);
 
@@ -54,8 +50,8 @@ export class GeneratedValues {
   readonly #variations = new Map<string, Template>();
   /** The places of the times that do not move exactly with the clock. */
   readonly #roughPlaces = new Set<string>();
-  /** The result of `shapeOf` for each variation with a random part. */
-  readonly #shapes = new Set<string>();
+  /** The random parts of the variations. A run with another order draws the same values, and stores them elsewhere. */
+  readonly #tokens = new Set<string>();
   /** By the shift of their sequence. */
   readonly #initialIds = new Map<number, Set<string>>();
 
@@ -85,15 +81,12 @@ export class GeneratedValues {
     }
   }
 
-  /**
-   * Whether each value that would be masked as random in the outcome has been seen to vary, or is as long as a token
-   * that has varied in the same place.
-   */
+  /** Whether each value that would be masked as random in the outcome has been seen to vary. */
   hasSeenRandomValuesOf({ entries }: RunOutcome): boolean {
     let hasSeenAll = true;
     const onTemplate = (place: string, value: string, template: Template) => {
-      if (!hasRandomHole(template) || this.#variations.has(`${place} ${value}`)) return;
-      hasSeenAll &&= value.length >= minShapeLength && this.#shapes.has(shapeOf(place, value));
+      if (this.#variations.has(`${place} ${value}`)) return;
+      hasSeenAll &&= template.randomPartsOf(value).every((part) => this.#tokens.has(part));
     };
     for (const entry of entries) this.mask(entry, [], { onTemplate });
     return hasSeenAll;
@@ -151,7 +144,7 @@ export class GeneratedValues {
   #addVariation({ place, value, template }: Variation): void {
     this.#add(place, template);
     if (hasRoughTime(template)) this.#roughPlaces.add(place);
-    if (hasRandomHole(template)) this.#shapes.add(shapeOf(place, value));
+    for (const part of template.randomPartsOf(value)) if (part.length >= minTokenLength) this.#tokens.add(part);
     this.#variations.set(`${place} ${value}`, template);
   }
 

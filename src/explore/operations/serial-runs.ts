@@ -57,6 +57,12 @@ interface SerialSearch {
   repetition?: Repetition;
 }
 
+interface Knowledge {
+  readonly generated: GeneratedValues;
+  /** Whether it rests on some repetitions, but not on all of the case's own. */
+  readonly isPartial: boolean;
+}
+
 /** A single run. It has no outcome if it has failed. */
 interface Probed {
   readonly reader: OutcomeReader;
@@ -92,7 +98,7 @@ export class SerialRuns {
   readonly #repeated = new Set<SerialSearch>();
   /** Undefined until an outcome has differed. */
   #borrowed: readonly Repetition[] | undefined;
-  #generated: GeneratedValues | undefined;
+  #knowledge: Knowledge | undefined;
 
   /** `nodes` are those of the case's operations. A retry reads its outcomes in another way, and shares nothing. */
   constructor(input: SerialInput, nodes: Order, isForRetry: boolean) {
@@ -134,19 +140,18 @@ export class SerialRuns {
     return [...this.#repeated].flatMap(({ repetition }) => repetition!.warning ?? []);
   }
 
-  /** What the schema and the repetitions so far show. Some repetitions count only if they cover the other orders. */
+  /** What the schema and the repetitions so far show. */
   get generated(): GeneratedValues {
-    this.#generated ??= this.#findGenerated();
-    return this.#generated;
+    return this.#know().generated;
   }
 
   get hasUnrepeated(): boolean {
     return this.#repeated.size < this.#searches.size;
   }
 
-  /** Whether `generated` may rest on some of the repetitions only. */
+  /** Whether `generated` rests on some of the repetitions only. */
   get isPartlyRepeated(): boolean {
-    return this.hasUnrepeated && this.#repeated.size + (this.#borrowed?.length ?? 0) > 0;
+    return this.#know().isPartial;
   }
 
   get hasPartialSearch(): boolean {
@@ -185,14 +190,14 @@ export class SerialRuns {
     }
   }
 
-  /** Returns whether that has changed `generated`, which it can only once. */
+  /** Returns whether there are any. Only the first call looks for them. */
   borrowRepetitions(): boolean {
     if (this.#borrowed) return false;
     const names = this.#nodes.map((node) => this.#input.reader.nameOf(node));
     this.#borrowed = [...this.#shared.searches.values()].flatMap(({ plain, repetition }) =>
       repetition && plain.order.every((node) => names.includes(this.#input.reader.nameOf(node))) ? repetition : [],
     );
-    this.#generated = undefined;
+    this.#knowledge = undefined;
     return this.#borrowed.length > 0;
   }
 
@@ -204,7 +209,7 @@ export class SerialRuns {
     search.repetition ??= await repeat(plain, startOf(search), this.generated.sequences, run);
     this.#input.reader.adopt(reader);
     this.#repeated.add(search);
-    this.#generated = undefined;
+    this.#knowledge = undefined;
   }
 
   /** The outcome of one run of each order that does not fail. Undefined if `probe` has yet to make some of them. */
@@ -234,19 +239,31 @@ export class SerialRuns {
     this.#searches.set(String(order), search);
     if (new Set(order.map((node) => reader.nameOf(node))).size < 2) this.#shared.searches.set(String(order), search);
     reader.adopt(search.reader);
+    this.#knowledge = undefined;
+  }
+
+  #know(): Knowledge {
+    this.#knowledge ??= this.#combineRepetitions();
+    return this.#knowledge;
   }
 
   /**
-   * Only its repetition shows which texts of an order are constant. Suppose that `renew` stores a random token, and
-   * `revoke` stores "revoked" in its place: a repetition that ends with `renew` makes that text look random too.
+   * Some of the repetitions count only if they cover the other orders, because only its own repetition shows which texts
+   * of an order are constant. Suppose that `renew` stores a random token, and `revoke` stores "revoked" in its place: a
+   * repetition that ends with `renew` makes that text look random too.
    */
-  #findGenerated(): GeneratedValues {
+  #combineRepetitions(): Knowledge {
     const { schemas, reader } = this.#input;
+    const from = (repetitions: readonly Repetition[]) => new GeneratedValues(schemas, reader.initial, repetitions);
     const own = Array.from(this.#repeated, ({ repetition }) => repetition!);
-    if (!this.isPartlyRepeated) return new GeneratedValues(schemas, reader.initial, own);
-    const partial = new GeneratedValues(schemas, reader.initial, [...own, ...(this.#borrowed ?? [])]);
-    const isCovered = this.#all.every((one) => this.#repeated.has(one) || partial.hasSeenRandomValuesOf(one.plain));
-    return isCovered ? partial : new GeneratedValues(schemas, reader.initial, []);
+    if (!this.hasUnrepeated) return { generated: from(own), isPartial: false };
+    const some = [...own, ...(this.#borrowed ?? [])];
+    const generated = from(some);
+    const isCovered = (search: SerialSearch) =>
+      this.#repeated.has(search) || generated.hasSeenRandomValuesOf(search.plain);
+    return some.length > 0 && this.#all.every(isCovered)
+      ? { generated, isPartial: true }
+      : { generated: from([]), isPartial: false };
   }
 
   async #search(

@@ -34,6 +34,12 @@ export class Template {
     return this.#pattern.test(value);
   }
 
+  /** Empty if the value does not match. */
+  randomPartsOf(value: string): readonly string[] {
+    const parts = this.#pattern.exec(value)?.slice(1) ?? [];
+    return parts.filter((_, at) => this.holes[at]!.reason === "random");
+  }
+
   /** Replaces the generated parts of a value that matches. */
   fill(value: string, replace: (hole: Hole, part: string) => string): string {
     const found = this.#pattern.exec(value)!.slice(1);

@@ -18,7 +18,8 @@ const service = ({ db }) => ({
   },
 });
 const systemOf = (operations) => ({ stores: { db: new Map() }, nodes: { app: service }, operations, delays: 0 });
-const logging = Object.fromEntries(["a", "b"].map((name) => [name, ({ app }) => app.log(name)]));
+const log = ({ app }, name: string) => app.log(name);
+const logging = { a: log, b: log };
 
 const startsOf = ({ operations }) =>
   Object.fromEntries(operations.cases.map(({ name, outcome }) => [name, outcome.statistics.starts]));
@@ -52,9 +53,8 @@ describe("a pair", () => {
     const repeating = least + 2;
     expect(startsOf(await outcomeOf({ ...systemOf(logging), case: ["a", "b"] }))).toEqual({ "a + b": repeating });
     expect(startsOf(await outcomeOf(systemOf(logging)))).toEqual({
-      // The service gets the same inputs in two schedules.
-      "a + a": repeating - 1,
-      "b + b": repeating - 1,
+      "a + a": repeating,
+      "b + b": repeating,
       "a + b": least,
     });
   });
@@ -66,6 +66,14 @@ describe("a pair", () => {
       {
         revoke: ({ app }) => app.setToken("revoke", "revoked"),
         renew: ({ app }) => app.setToken("renew"),
+      },
+      "violated",
+    ],
+    [
+      "a constant in the form of a random value",
+      {
+        renew: ({ app }) => app.setToken("renew"),
+        pin: ({ app }) => app.setToken("pin", "a-fixed-token-16"),
       },
       "violated",
     ],
