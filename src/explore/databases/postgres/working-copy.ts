@@ -113,6 +113,8 @@ export class WorkingCopy {
       for (const table of this.schema.familyOf(event[1])) this.#written.set(table.oid, table);
     if (event[0] === "row" || (event[0] === "table" && event[2]))
       for (const { oid } of this.schema.familyOf(event[1])) this.reads.noteChange(oid);
+    if (event[0] === "row" && event[3] !== null)
+      for (const { name } of this.schema.familyOf(event[1])) this.deadRows.noteDeadRowIn(name);
   }
 
   async setInputs(inputs: Inputs): Promise<void> {

@@ -118,6 +118,15 @@ export function replayTests(sample: Sample): void {
     await verify();
   });
 
+  it.each(["create index on plain ((1 / (id - 1)))", 'alter table "plain" add exclude ((1 / (id - 1)) with =)'])(
+    "does not show a deleted row to `%s`",
+    async (sql) => {
+      const { replies, verify } = await run(inOneSession(["delete from plain where id = 1 or id > 2", sql]));
+      expect(replies.filter(({ isError }) => isError)).toEqual([]);
+      await verify();
+    },
+  );
+
   it("gives the next search, in the same working copy, the same order", async () => {
     const history = inOneSession([...fillsPage, "select tablename from pg_tables where schemaname = 'public'"]);
     const copies = vi.spyOn(WorkingCopy, "of");
