@@ -64,6 +64,8 @@ const watchBudget = { initial: 1000, perCopy: 0.1 };
 export class ScenarioCopies {
   /** Whether the latest copy is still being evaluated. A refusal then means that the file cannot run in a node. */
   isEvaluating = false;
+  /** The stores for which the top level has waited in the node of an operation, which therefore repeats its requests. */
+  readonly repeatedStores = new Set<string>();
   readonly #runtime: Runtime;
   readonly #system: ModuleSystem;
   readonly #source: ScenarioSource;
@@ -121,7 +123,8 @@ export class ScenarioCopies {
 
   codeOf(name: string, process: NodeProcess): NodeCode | Promise<NodeCode> {
     const registry = process.requireModules() as ModuleRegistry;
-    const { stream } = currentActivity()!;
+    const start = currentActivity()!;
+    const { stream } = start;
     // The first evaluation has already printed the file's output.
     process.isSilent = true;
     this.isEvaluating = true;
@@ -137,6 +140,8 @@ export class ScenarioCopies {
       if (!this.#hasComparedCopies && (stream.position > 0 || currentActivity()!.draws > 0))
         return this.#compareWithAnother(options, process).catch(fail);
       if (!this.#checkedNodes.has(name)) outsideActivity(() => this.#compareTimes(name, main));
+      if (currentActivity() !== start && !options.nodes?.[name])
+        for (const store of start.node!.connections?.usedStores ?? []) this.repeatedStores.add(store);
       process.isSilent = false;
       this.isEvaluating = false;
       return { main, show: options.shows?.[name], afterStep: outsideActivity(() => this.#watch(options, registry)) };

@@ -110,6 +110,15 @@ export class UserCode {
     return Object.entries(all).flatMap(([kind, names]) => names.map((name) => [kind as Doubt, name] as const));
   }
 
+  get topLevelWarnings(): readonly string[] {
+    const file = path.basename(this.#source.file);
+    return Array.from(
+      this.#scenario?.repeatedStores ?? [],
+      (store) =>
+        `each operation evaluates ${file} again, and so repeats the requests that its top level sends to ${store}; insert data in \`setup\`, and get the application with \`load\``,
+    );
+  }
+
   /** A warning for each key of `standIns` that no import has matched. */
   get unusedStandIns(): readonly string[] {
     return [...this.#settings.standIns.keys()]

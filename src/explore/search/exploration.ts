@@ -142,6 +142,7 @@ class Exploration {
         ...(activity?.warnings({ verdict: verdict.verdict, mode: this.#mode }) ?? []),
         ...(strict ? [] : conditionWarnings(this.#plan)),
         ...this.#code.warnings,
+        ...this.#code.topLevelWarnings,
         ...(verdict.verdict === "holds" ? this.#code.unusedStandIns : []),
         ...(this.#code.modules?.packages.warnings ?? []),
         ...[...this.#code.servers.values()].flatMap(({ name, needs: { unmergeable } }) =>

@@ -89,3 +89,16 @@ it("reports a failing `prepare` as an input error, and exits although the file h
   expect(JSON.parse(stdout).explored).toMatchObject([{ verdict: "error", source: { line: 5 } }]);
   expect(readFileSync(junit, "utf8").match(/<error [^>]*`prepare` returns 401/g)).toHaveLength(3);
 });
+
+it("warns if each operation repeats the requests of the file's top level", () => {
+  const file = project({
+    "system.mjs": `import { postgres } from "lockstep";
+      import pg from "${pathToFileURL("test/clients/node_modules/pg/lib/index.js")}";
+      const db = await postgres({ setup: "create table seats (n int)" });
+      const pool = new pg.Pool({ connectionString: db.url });
+      await pool.query("delete from seats");
+      export default { stores: { db }, operations: { count: () => pool.query("select from seats") }, delays: 0 };`,
+  });
+  const { stdout } = spawnSync(process.execPath, [cli, "explore", file, "--json"], { encoding: "utf8" });
+  expect(stdout).toContain("repeats the requests that its top level sends to db");
+});

@@ -82,6 +82,10 @@ export class OpenConnections implements NodeConnections {
     };
   }
 
+  get usedStores(): readonly string[] {
+    return [...this.#counts.keys()];
+  }
+
   /** Whether an outage could still give the node an input. */
   get mayBeEnded(): boolean {
     return this.#endListeners.size > 0;

@@ -46,6 +46,8 @@ export interface NodeConnection {
 }
 
 export interface NodeConnections {
+  /** The stores to which the node has opened a connection. */
+  readonly usedStores: readonly string[];
   /** By port. */
   readonly routes: ReadonlyMap<number, Route>;
   open(target: string): NodeConnection;
