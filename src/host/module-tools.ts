@@ -31,7 +31,7 @@ export async function moduleTools(baseFile: string): Promise<ModuleTools> {
         key: compiler.keyOf(config),
         isCommonJs: file.endsWith(".cts") || (Boolean(config?.isCommonJs) && !file.endsWith(".mts")),
         requiresImports: Boolean(config?.isCommonJs && (config.options.emitDecoratorMetadata || config.lacksInterop)),
-        lacksInterop: config?.lacksInterop ?? false,
+        lacksInterop: Boolean(config?.lacksInterop) && !file.endsWith(".mts"),
       };
     },
     compile(source, filename, runSlowly) {

@@ -238,7 +238,7 @@ export class ModuleGraph {
   #import(record: ModuleRecord, { specifier, name }: Import): Export {
     const owner = this.resolve(record, specifier);
     if (name === "*" && record.typeScript?.lacksInterop && !this.compile(owner)?.syntax)
-      return { owner, name, isCallable: true };
+      return { owner, name, isRequired: true };
     const found = this.#export(owner, name);
     if (found) return found;
     if (!record.compiled!.isNativeModule || this.starsOf(owner).some(({ compiled }) => !compiled?.syntax))

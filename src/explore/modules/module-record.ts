@@ -9,7 +9,7 @@ export interface TypeScriptSettings {
   readonly isCommonJs: boolean;
   /** Whether its imports behave like `require`, on which decorator metadata and `lacksInterop` depend: they get CommonJS builds, and may be circular. */
   readonly requiresImports: boolean;
-  /** Whether `import * as f` gives a function that CommonJS exports, as it does without `esModuleInterop`. */
+  /** Whether `import * as f` gives the exports of CommonJS themselves, as it does without `esModuleInterop`. */
   readonly lacksInterop: boolean;
 }
 
@@ -42,8 +42,8 @@ export interface Export {
   /** The name `*` stands for the namespace itself. */
   readonly name: string;
   readonly variable?: number;
-  /** For `*`: whether an exported function stands for the namespace. */
-  readonly isCallable?: boolean;
+  /** For `*`: whether `module.exports` stands for the namespace. */
+  readonly isRequired?: boolean;
 }
 
 export interface Link {

@@ -442,10 +442,10 @@ export class ModuleRegistry implements NodeModules {
     this.#copies.set(record, Object.assign(new ModuleCopy(), { imported: old.imported }));
   }
 
-  #read({ owner, name, variable, isCallable }: Export, honoursMarker: boolean): unknown {
+  #read({ owner, name, variable, isRequired }: Export, honoursMarker: boolean): unknown {
     const copy = this.#copyOf(owner);
     if (variable !== undefined) return copy.getVariable?.(variable);
-    if (isCallable && typeof copy.module.exports === "function") return copy.module.exports;
+    if (isRequired) return copy.module.exports;
     if (name === "*") return this.#namespaceOf(owner, honoursMarker);
     if (owner.compiled?.syntax) return Reflect.get(this.#namespaceOf(owner, false), name);
     if (copy.status === "evaluated") copy.imported ??= copy.module;

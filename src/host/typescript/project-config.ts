@@ -30,7 +30,7 @@ export interface ProjectConfig {
   readonly definesFields: boolean;
   /** Whether the project is compiled to CommonJS. */
   readonly isCommonJs: boolean;
-  /** Whether it is compiled to CommonJS without `esModuleInterop`, which TypeScript 6 turns on by default. */
+  /** Whether it is compiled to CommonJS without `esModuleInterop`, which is the default in TypeScript 6 and fixed in 7. */
   readonly lacksInterop: boolean;
 }
 
@@ -97,14 +97,19 @@ function projectOf(file: string): ProjectConfig {
   const compiler = compilerOf(file);
   const followsNode = /^node/i.test(options.module ?? "");
   const target = options.target ?? (compiler && compiler.version < 600 && !followsNode ? "es5" : "esnext");
+  const version = compiler?.version ?? 0;
+  const defaultsToCommonJs = options.module === undefined && version < 600 && /^es[35]$/i.test(target);
+  const isCommonJs =
+    followsNode || defaultsToCommonJs
+      ? packageTypeOf(path.dirname(file)) !== "module"
+      : /^commonjs$/i.test(options.module ?? "");
   return {
     file,
     options,
     compiler,
-    lacksInterop:
-      /^commonjs$/i.test(options.module ?? "") && !(options.esModuleInterop ?? (compiler?.version ?? 0) >= 600),
+    lacksInterop: isCommonJs && version < 700 && !(options.esModuleInterop ?? (followsNode || version >= 600)),
     definesFields: options.useDefineForClassFields ?? !/^es(?:\d|201\d|202[01])$/i.test(target),
-    isCommonJs: followsNode ? packageTypeOf(path.dirname(file)) !== "module" : /^commonjs$/i.test(options.module ?? ""),
+    isCommonJs,
   };
 }
 

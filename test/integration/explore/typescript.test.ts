@@ -32,11 +32,11 @@ const scenario = (file: string) => ({
 
 const references = new Map<string, string>();
 
-/** What `main.ts` logs when it is built with TypeScript 7 and run by Node. */
-const referenceOf = (files: object, options: object): string =>
-  cached(references, JSON.stringify([files, options]), () => {
-    const cwd = path.dirname(install(files, options, "7"));
-    spawnSync(process.execPath, [`${compilers[7]}/bin/tsc`, "--noCheck"], { cwd });
+/** What `main.ts` logs when it is built with `tsc` and run by Node. */
+const referenceOf = (files: object, options: object, version = "7"): string =>
+  cached(references, JSON.stringify([files, options, version]), () => {
+    const cwd = path.dirname(install(files, options, version));
+    spawnSync(process.execPath, [`${compilers[version]}/bin/tsc`, "--noCheck"], { cwd });
     const script = 'require("./main.js").run({ add: (value) => console.log(JSON.stringify(value)) })';
     return execFileSync(process.execPath, ["-e", script], { cwd, encoding: "utf8" }).trim();
   });
@@ -142,6 +142,34 @@ it("follows `esModuleInterop` and `verbatimModuleSyntax`", async () => {
   const resultWith = (options) => endsOf(scenario(install(files, options, "none")), ({ log }) => log.entries[0]);
   expect([await resultWith({}), await resultWith({ verbatimModuleSyntax: true })]).toEqual([["1"], ["2"]]);
   await expect(resultWith({ esModuleInterop: true })).rejects.toThrow("is not a function");
+});
+
+it.each([
+  ["5", {}],
+  ["5", { esModuleInterop: true }],
+  ["5", { module: undefined }],
+  ["5", { module: "node16" }],
+  ["5", { module: "node16", esModuleInterop: false }],
+  ["6", {}],
+  ["6", { esModuleInterop: false, ignoreDeprecations: "6.0" }],
+  ["7", { esModuleInterop: false }],
+])("gives `import * as` the value that it has after TypeScript %s with %j", async (version, options) => {
+  const files = {
+    "main.ts": `import * as process from "process"; import * as events from "node:events"; import * as path from "path";
+      import * as instance from "instance"; import * as f from "f"; import * as list from "list";
+      import * as assigned from "./assigned"; import * as own from "./own";
+      export const run = (log) => log.add([typeof process.on, typeof events, path.sep, typeof instance.get, typeof f,
+        typeof f.default, f.part, Array.isArray(list), typeof assigned.get, own.one])`,
+    "assigned.ts": 'import { one } from "./own"; export = new Map([[one, one]])',
+    "own.ts": "export const one = 1",
+    "node_modules/instance/index.js": "module.exports = new (class { get() {} })()",
+    "node_modules/f/index.js": "module.exports = Object.assign(() => {}, { part: 1 })",
+    "node_modules/list/index.js": "module.exports = [1]",
+  };
+  const all = { ...options, lib: ["es5"], types: [] };
+  expect(await endsOf(scenario(install(files, all, version)), ({ log }) => log.entries[0])).toEqual([
+    referenceOf(files, all, version),
+  ]);
 });
 
 it("imports the CommonJS build of a package without `esModuleInterop`", async () => {
