@@ -227,20 +227,25 @@ export class ActivitySummary {
     return omissionsOf(sites, this.#settings);
   }
 
-  assumptions({ runtime, modules, servers }: UserCode): string[] {
+  assumptions(code: UserCode): string[] {
+    const { runtime, modules } = code;
+    const { unusedServers = [] } = this.traffic(code);
+    const isUsed = (name: string) => !unusedServers.includes(name);
+    const servers = [...code.servers].filter(([name]) => isUsed(name));
     const { random, seeds, replay } = this.#settings;
     const assumptions: string[] = [];
     for (const [overlap, text] of Object.entries(overlapAssumptions)) {
-      const names = [...servers].flatMap(([name, { server }]) =>
+      const names = servers.flatMap(([name, { server }]) =>
         server.kind === "postgres" && server.overlap === overlap ? name : [],
       );
       if (names.length > 0) assumptions.push(`in ${names.join(", ")}, ${text}`);
     }
-    if (this.#mergedServers.size > 0)
+    const merged = [...this.#mergedServers].filter(isUsed);
+    if (merged.length > 0)
       assumptions.push(
-        `states of ${[...this.#mergedServers].join(", ")} were merged: a server's behaviour depends only on its data and on what its open sessions have done and seen; \`reduce: false\`, or \`exact: true\` for one store, runs every order`,
+        `states of ${merged.join(", ")} were merged: a server's behaviour depends only on its data and on what its open sessions have done and seen; \`reduce: false\`, or \`exact: true\` for one store, runs every order`,
       );
-    const redis = [...servers].flatMap(([name, { server }]) => (server.kind === "redis" ? name : []));
+    const redis = servers.flatMap(([name, { server }]) => (server.kind === "redis" ? name : []));
     if (redis.length > 0)
       assumptions.push(`in ${redis.join(", ")}, unordered replies are sorted, and a scan has one page`);
     if (this.#drawingServers.size > 0 && seeds === undefined && replay === undefined)

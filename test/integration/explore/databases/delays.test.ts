@@ -83,9 +83,11 @@ it("reports a failure that takes fewer steps than a refusal in the first schedul
     expect((await outcomeOf({ ...system, always, ...limit })).verdict).toBe("error");
 });
 
-it("lists a server that was never used", async () => {
-  expect((await outcomeOf(systemOf(db, [[10]]))).unusedServers).toEqual(["db"]);
-  expect((await outcomeOf(systemOf(db, [sale]))).unusedServers).toBeUndefined();
+it("lists a server that was never used, and assumes nothing about it", async () => {
+  const [unused, used] = [await outcomeOf(systemOf(db, [[10]])), await outcomeOf(systemOf(db, [sale]))];
+  expect([unused.unusedServers, used.unusedServers]).toEqual([["db"], undefined]);
+  expect(String(unused.assumptions)).not.toMatch(/\bdb\b/);
+  expect(String(used.assumptions)).toMatch(/in db, .*states of db/);
 });
 
 it("is inconclusive if the only user of a database never listens, and `http` answers for it", async () => {
