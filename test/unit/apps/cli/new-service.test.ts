@@ -294,6 +294,26 @@ it.each(['a");b', "a\nthrow 1", "a\u2028throw 1", "*/`$&"])("keeps %j as text", 
   expect((await run(project({}, files, { main: `${text}.js` }))).loads).toEqual([`./${text}.js`]);
 });
 
+it.each([
+  [{ start: "cross-env MAIL=1 node web/run.js" }, "1"],
+  [{ start: "cross-env MAIL=1 nodemon web/run.js" }, undefined],
+  [{ start: "MAIL=1 node --watch web/run.js" }, undefined],
+  [{ dev: "MAIL=1 node web/run.js" }, undefined],
+])("sets the variables of %j unless it is for development", async (scripts, value) => {
+  const { env, file } = await run(project(scripts));
+  expect(env.MAIL).toBe(value);
+  expect(file).toContain('MAIL: "1"');
+});
+
+it.each([
+  [{ pg: "8", mongodb: "6", redis: "4" }, true],
+  [{ pg: "8", mysql2: "3" }, true],
+  [{ pg: "8", redis: "4", amqplib: "1" }, false],
+])("says that it assumes PostgreSQL if %j has other databases", async (dependencies, isChoice) => {
+  const { file, text } = await create(project(start, {}, { dependencies }));
+  for (const one of [file!, text]) expect(/several\s+databases/.test(one)).toBe(isChoice);
+});
+
 it("says what it has not found, or cannot explore", async () => {
   const manifest = { scripts: null, main: 7, bin: 7, workspaces: 7, dependencies: { mongoose: "8" } };
   const { exit, text } = await create({ "package.json": manifest, "package-lock.json": "{" });

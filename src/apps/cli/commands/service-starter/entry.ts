@@ -10,12 +10,15 @@ export interface Entry extends NodeCommand {
   readonly origin: string;
   /** The programs that run before it. */
   readonly before: readonly Program[];
+  /** Whether its command is for development, whose variables may turn on mocks or debugging. */
+  readonly isDevelopment: boolean;
 }
 
 /** By preference: a development script often has mocks, or a bundler in front. */
 const startNames = ["start:prod", "start:production", "prod", "start", "serve", "server", "start:server", "run"];
 const developmentNames = ["start:dev", "dev", "dev:server", "develop"];
 const usualFiles = ["src/main", "src/server", "src/index", "server", "index", "src/app", "app"];
+const watcher = /^(?:\S*\/)?(?:nodemon|node-dev|ts-node-dev|tsnd|pm2-dev|tsx watch)\b| --watch(?: |$)/;
 const listens = /\.(?:listen|lift)\(|\bserve\(/;
 export const sideJob = /migrat|seed|worker|cron/i;
 
@@ -75,7 +78,14 @@ export function entryOf(project: Project, owner: Package): Entry | Question {
       isPlain || (main.length === 1 && followsPreparations(main[0]!, programs)) ? main : main.filter(isServer);
     const [server] = servers;
     if (server && servers.every(({ file }) => file === server.file))
-      return { ...server, origin, before: programs.slice(0, programs.indexOf(server.program)) };
+      return {
+        ...server,
+        origin,
+        before: programs.slice(0, programs.indexOf(server.program)),
+        isDevelopment:
+          developmentNames.some((name) => origin.endsWith(`"${name}"`)) ||
+          programs.some(({ words }) => watcher.test(words.join(" "))),
+      };
     const shown = programs.slice(-3).map(({ words }) => `\`${words.join(" ")}\``);
     candidates.push(`${origin} runs ${shown.join(", ") || "no program"}`);
     if (server) break;
@@ -94,6 +104,7 @@ export function entryOf(project: Project, owner: Package): Entry | Question {
       preloads: [],
       words: [],
       before: [],
+      isDevelopment: false,
       origin: "its name and its call of `listen`",
     }),
   );

@@ -4,7 +4,7 @@ import { printable } from "../../../../output/report/index.ts";
 import type { Entry } from "./entry.ts";
 import type { Migration } from "./migration.ts";
 import type { Question } from "./project.ts";
-import type { Store, Stores } from "./stores.ts";
+import { isDatabase, type Store, type Stores } from "./stores.ts";
 import type { Settings, StoreKind } from "./variables.ts";
 
 export interface ServiceStarter {
@@ -160,6 +160,15 @@ class Writer {
     const { stores, doubts, others, question } = this.#service;
     const advice = "turn that off in `env`, or replace the client in `standIns`";
     const notes = others.length > 0 ? [this.#note(`\`explore\` has no store for ${others.join(", ")}; ${advice}`)] : [];
+    if (others.some(isDatabase) && stores.some(({ kind }) => kind === "postgres")) {
+      const hasRedis = stores.some(({ kind }) => kind === "redis");
+      const remedy = hasRedis ? "if it selects Redis, remove `db` and `dbVariables`" : "it must select PostgreSQL";
+      notes.unshift(
+        this.#note(
+          `the project has drivers for several databases, and this file assumes PostgreSQL. Check the server's configuration: ${remedy}`,
+        ),
+      );
+    }
     if (question) return [...notes, ...this.#todo("stores: ", question, ",")];
     notes.push(...doubts.map((doubt) => this.#note(`there is no store for ${doubt}; add one if the server uses it`)));
     if (stores.length > 0) return [...notes, `stores: { ${stores.map(({ kind }) => handles[kind]).join(", ")} },`];
@@ -186,8 +195,14 @@ class Writer {
       .filter(([name, value]) => name !== "NODE_OPTIONS" && !/[$`]|^(?:postgres|redis)\w*:/.test(value))
       .filter(([name]) => stores.every(({ settings }) => "question" in settings || !settings.has(name)))
       .map(([name, value]) => `${name}: ${quote(value)},`);
+    const isDevelopment = "file" in entry && entry.isDevelopment && ofScript.length > 0;
     const lines = [
-      ...ofScript,
+      ...(isDevelopment
+        ? [
+            this.#note(`${entry.origin} is for development, so its variables are left out; add those that you need`),
+            ...ofScript.map((line) => `// ${line}`),
+          ]
+        : ofScript),
       ...stores.flatMap(({ kind, settings }) =>
         kind === "postgres" ? ["...dbVariables(db.url),"] : this.#variables(kind, settings),
       ),
