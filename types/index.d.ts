@@ -2108,6 +2108,8 @@ interface OutcomeBase {
 interface Counterexample {
   readonly violation: Violation;
   readonly steps: readonly TraceStep[];
+  /** With `prepare`, the steps before the first operation. `steps` follows them. */
+  readonly startUp?: readonly TraceStep[];
   /** Whether no failure has fewer steps. */
   readonly isShortest: boolean;
   /** The seed of the random run that failed. */
@@ -2490,6 +2492,11 @@ interface OutcomeDifference {
   readonly path: string;
   readonly actual?: string;
   readonly serial?: string;
+  /** Set for long values: the parts that a report shows. A side is absent if the other has all of its parts. */
+  readonly excerpt?: {
+    readonly actual?: string;
+    readonly serial?: string;
+  };
   /** Set for a row of a table or an item of a list that only one outcome has. `path` is then the table or the list. */
   readonly isItem?: true;
   /** Set if that item is a request or a message, such as `POST bank.example/refunds`. The value is its content. */

@@ -1,5 +1,6 @@
 /** Real, private PostgreSQL and Redis servers, as deterministic machines for `explore`. */
 
+export { excerpts } from "./core/reply-difference.ts";
 export {
   type Entry,
   type Framer,

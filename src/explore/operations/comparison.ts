@@ -6,6 +6,7 @@ import { cached } from "../../base/support/index.ts";
 import { accessorOf } from "../outcome/value-changes.ts";
 import { hasOwnToken } from "./cache-entries.ts";
 import { entryPathOf } from "./counters.ts";
+import { excerptOfPair, excerptOfRow } from "./differing-parts.ts";
 import { type GeneratedValues, type Label, type MaskedEntry, markers } from "./generated-values.ts";
 import { groupBy, pairsOf, without } from "./lists.ts";
 import { serialGap } from "./nodes.ts";
@@ -190,15 +191,23 @@ function differencesOf(own: Side, other: Side, areReferences: boolean): readonly
     one.place === two.place ? Number(hasSameId(one, two)) + similarityOf(own.keyOf(one), other.keyOf(two)) : -1,
   );
   const paired = new Set(pairs.flat());
+  const compared = ({ names }: Side, value: Tree, masked: Tree) => ({
+    value,
+    masked,
+    keyOf: (tree: Tree) => namedKey(tree, names),
+  });
 
   /** Each side is a value and its masked form, whose fields are in the same order. */
   function between(path: string, ignore: string, one: readonly Tree[], two: readonly Tree[]): OutcomeDifference[] {
     const [actual, maskedActual, serial, maskedSerial] = [...one, ...two] as [Tree, Tree, Tree, Tree];
     if (namedKey(maskedActual, own.names) === namedKey(maskedSerial, other.names)) return [];
-    const whole = [{ path, actual: textOf(actual), serial: textOf(serial), ignore }];
+    const whole = () => {
+      const excerpt = excerptOfPair(compared(own, actual, maskedActual), compared(other, serial, maskedSerial));
+      return [{ path, actual: textOf(actual), serial: textOf(serial), ...excerpt, ignore }];
+    };
     if (areReferences || !isFields(actual) || !isFields(serial) || !isFields(maskedActual) || !isFields(maskedSerial))
-      return whole;
-    if (actual.size !== serial.size || [...actual.keys()].some((key) => !serial.has(key))) return whole;
+      return whole();
+    if (actual.size !== serial.size || [...actual.keys()].some((key) => !serial.has(key))) return whole();
     const partsOf = (value: typeof actual, masked: typeof actual, key: string) =>
       [value.get(key), [...masked.values()][[...value.keys()].indexOf(key)]] as Tree[];
     const parts = [...actual.keys()].flatMap((key) =>
@@ -209,7 +218,7 @@ function differencesOf(own: Side, other: Side, areReferences: boolean): readonly
         partsOf(serial, maskedSerial, key),
       ),
     );
-    return parts.length > 0 ? parts : whole;
+    return parts.length > 0 ? parts : whole();
   }
 
   const changed = pairs.flatMap(([one, two]): readonly OutcomeDifference[] => {
@@ -219,15 +228,22 @@ function differencesOf(own: Side, other: Side, areReferences: boolean): readonly
     const parts = between(path, one.place, [one.entry.value, one.value], [two.entry.value, two.value]);
     return parts.length > 0 ? parts : [{ path, actual, serial, ignore: one.place }];
   });
-  const unpaired = (entries: readonly MaskedEntry[], side: "actual" | "serial") =>
+  const isTimeIn =
+    ({ labels }: Side) =>
+    (masked: Tree) =>
+      typeof masked === "string" &&
+      masked.replace(markers, (marker, index) => ("time" in labels[Number(index)]! ? "" : marker)) === "" &&
+      masked !== "";
+  const unpaired = (entries: readonly MaskedEntry[], side: "actual" | "serial", holder: Side) =>
     entries
       .filter((one) => !paired.has(one))
-      .map(({ entry, place }) => ({
+      .map(({ entry, place, value }) => ({
         path: pathOf(entry, false),
         [side]: textOf(entry.value),
+        ...excerptOfRow(side, compared(holder, entry.value, value), isTimeIn(holder)),
         ...((entry.kind === "row" || entry.kind === "item") && { isItem: true as const }),
         ...(entry.effect && { effect: entry.effect.name }),
         ignore: place,
       }));
-  return [...changed, ...unpaired(extra, "actual"), ...unpaired(missing, "serial")];
+  return [...changed, ...unpaired(extra, "actual", own), ...unpaired(missing, "serial", other)];
 }

@@ -30,6 +30,8 @@ export interface OutcomeDifference {
   readonly path: string;
   readonly actual?: string;
   readonly serial?: string;
+  /** Set for long values: the parts that a report shows. A side is absent if the other has all of its parts. */
+  readonly excerpt?: { readonly actual?: string; readonly serial?: string };
   /** Set for a row of a table or an item of a list that only one outcome has. `path` is then the table or the list. */
   readonly isItem?: true;
   /** Set if that item is a request or a message, such as `POST bank.example/refunds`. The value is its content. */

@@ -1,9 +1,10 @@
 /** Words the violation of an outcome that no serial run has. */
+import { excerpts } from "../databases/index.ts";
 import type { Violation } from "../outcome/outcome.ts";
+import { maxValueLength } from "./differing-parts.ts";
 import type { CaseSubject, OutcomeDifference, Race } from "./outcome.ts";
 
 const maxDifferences = 8;
-const maxValueLength = 160;
 
 const shown = (value: string): string => (value.length > maxValueLength ? `${value.slice(0, maxValueLength)}…` : value);
 export const listText = (items: readonly string[]): string =>
@@ -19,7 +20,21 @@ const endings: Readonly<Record<string, string>> = {
   unfinished: "a pending result",
 };
 
-function differenceText({ path, actual, serial, isItem, effect, contradicts, ignore }: OutcomeDifference): string {
+/** Long values that begin alike are shown from their first difference. */
+function contrastText(actual: string, serial: string): string {
+  const isHidden = actual.startsWith(serial.slice(0, maxValueLength / 2));
+  const isCropped = Math.max(actual.length, serial.length) > maxValueLength;
+  return (isCropped && isHidden ? excerpts([actual, serial]) : [actual, serial].map(shown)).join(", not ");
+}
+
+const isStatus = ({ ignore, contradicts }: OutcomeDifference): boolean =>
+  ignore === undefined && contradicts === undefined;
+
+function differenceText(difference: OutcomeDifference): string {
+  const { path, effect, contradicts, excerpt } = difference;
+  const { actual, serial } = excerpt ?? difference;
+  const isInBoth = difference.actual !== undefined && difference.serial !== undefined;
+  const isItem = difference.isItem || (isInBoth && (actual === undefined || serial === undefined));
   if (effect !== undefined) {
     const content = actual ?? serial!;
     const text = content === '""' ? effect : `${effect} with ${shown(content)}`;
@@ -31,12 +46,16 @@ function differenceText({ path, actual, serial, isItem, effect, contradicts, ign
   if (actual === undefined || serial === undefined)
     return `${path} is ${shown(actual ?? "absent")}, not ${shown(serial ?? "absent")}`;
   if (actual === serial) return `${path} is ${shown(actual)} in both, but is linked to other data`;
-  if (ignore !== undefined) return `${path} is ${shown(actual)}, not ${shown(serial)}`;
+  if (!isStatus(difference)) return `${path} is ${contrastText(actual, serial)}`;
   return `${path} ends with ${endings[actual] ?? shown(actual)}, not ${endings[serial] ?? shown(serial)}`;
 }
 
 const summaryOf = (differences: readonly OutcomeDifference[]): string =>
-  differences.slice(0, 3).map(differenceText).join("; ");
+  differences
+    .toSorted((one, other) => Number(isStatus(other)) - Number(isStatus(one)))
+    .slice(0, 3)
+    .map(differenceText)
+    .join("; ");
 
 /** The options that would let the outcome pass. */
 function remedyOf({ kind, operations }: CaseSubject, { differences }: Race): string {

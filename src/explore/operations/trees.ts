@@ -29,11 +29,13 @@ export function keyOf(tree: Tree, rewrite: (text: string) => string = (text) => 
   return `[${tree.isOrdered ? items : items.sort()}]`;
 }
 
+export const fieldText = (key: string, text: string): string => `${/^[\w$]+$/.test(key) ? key : textOf(key)}: ${text}`;
+
 /** As JavaScript writes it. */
 export function textOf(tree: Tree): string {
   if (tree instanceof List) return `[${tree.items.map(textOf).join(", ")}]`;
   if (!isFields(tree)) return JSON.stringify(tree);
-  const fields = Array.from(tree, ([key, part]) => `${/^[\w$]+$/.test(key) ? key : textOf(key)}: ${textOf(part)}`);
+  const fields = Array.from(tree, ([key, part]) => fieldText(key, textOf(part)));
   return fields.length === 0 ? "{}" : `{ ${fields.join(", ")} }`;
 }
 

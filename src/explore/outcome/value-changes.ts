@@ -8,16 +8,16 @@ const maxValueLength = 2000;
 const maxChangeDepth = 6;
 export const maxChanges = 20;
 
-export function textOf(value: unknown): string {
+export function textOf(value: unknown, maxLength = maxValueLength): string {
   if (isHttpApplication(value)) return "[HTTP server]";
   try {
-    return describeValue(encode(value), maxValueLength);
+    return describeValue(encode(value), maxLength);
   } catch (problem) {
     if (!(problem instanceof NodeError)) throw problem;
     const options = { depth: 1, breakLength: Number.POSITIVE_INFINITY, showProxy: true, customInspect: false };
     return inspect(value, options)
       .replace(/\s*\n\s*/g, " ")
-      .slice(0, maxValueLength);
+      .slice(0, maxLength);
   }
 }
 

@@ -63,6 +63,9 @@ export function* traceOf(
   return statements?.steps ?? trace;
 }
 
+/** A report selects among the keys and tables of a server, so their text must be complete. */
+const maxServerLength = 100_000;
+
 export const finalStateOf = (
   { row, checked: { system } }: Run,
   inspector: Inspector | undefined,
@@ -70,10 +73,8 @@ export const finalStateOf = (
   Object.fromEntries(
     system.names.flatMap((name, index) => {
       const server = system.servers[index];
-      if (server)
-        return [
-          [name, textOf(Object.fromEntries(changedEntries(server, row[columns.actors + index]!, system.timeOf(row))))],
-        ];
+      const entries = server && changedEntries(server, row[columns.actors + index]!, system.timeOf(row));
+      if (entries) return [[name, textOf(Object.fromEntries(entries), maxServerLength)]];
       const view = hasView(system, row, index) ? system.viewOf(row, index) : undefined;
       return view === undefined ? [] : [[name, summaryOf(view, inspector)]];
     }),

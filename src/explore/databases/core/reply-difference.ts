@@ -73,7 +73,7 @@ function mismatchOf(one: ArrayLike<string>, other: ArrayLike<string>): number | 
 }
 
 /** Crops two texts to the place where they begin to differ. */
-function excerpts(texts: readonly string[]): string[] {
+export function excerpts(texts: readonly string[]): string[] {
   const at = mismatchOf(texts[0]!, texts[1]!) ?? 0;
   const start = at + contextLength < maxValueLength ? 0 : at - contextLength;
   return texts.map((text) => excerpt(text, start, maxValueLength));

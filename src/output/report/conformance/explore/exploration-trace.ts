@@ -64,12 +64,15 @@ export function exploredTrace(outcome: ExploreOutcome, showPath: ShowPath): Expl
   }
   if (outcome.verdict !== "violated") return undefined;
   const { violation, startUp = [], steps, finalState } = outcome.counterexample;
+  const mentions = [violation.message, ...steps.flatMap(({ changes }) => changes.map(({ path }) => path)).reverse()];
   return {
     ...foldedTraceOf([...startUp, ...steps], violation.message, violation.source, style),
     title: violation.title ?? violationTitle(violation),
     origin: originOf(outcome),
     end: Object.entries(finalState).flatMap(([name, value]) =>
-      outcome.nodes.includes(name) ? `${name} = ${finalText(value, maxFinalResultWidth)}` : storeLines(name, value),
+      outcome.nodes.includes(name)
+        ? `${name} = ${finalText(value, maxFinalResultWidth)}`
+        : storeLines(name, value, mentions),
     ),
   };
 }
@@ -210,12 +213,20 @@ function sourceOfEffect(effect: TraceEffect): readonly SourceLine[] {
   return source ? [source] : [];
 }
 
-/** Names each file by its base name, after the name of its package if it has one. Ambiguous names are given in full. */
+/** The end of a path whose base name is one that projects repeat in many folders. */
+const genericFile =
+  /(?:^|\/)(?!(?:src|lib|dist|build|\.\.)\/)([^/]+\/)(?:index|create|read|update|edit|delete|remove|get|list|data|utils?|helpers?|service|controller|handlers?|routes?|router|model|repository|queries|actions)\.\w+$/;
+
+/**
+ * Names each file by its base name, after the name of its package if it has one, or else after its folder if the name is
+ * generic. Names that are ambiguous in the trace are given in full.
+ */
 function shortNames(sources: readonly SourceLine[], showPath: ShowPath): ShowPath {
   const short = (file: string) => {
     const path = file.replaceAll("\\", "/");
-    const owner = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+\/)/.exec(`/${path}`)?.[1] ?? "";
-    return owner + path.slice(path.lastIndexOf("/") + 1);
+    const owner = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+\/)/.exec(`/${path}`)?.[1];
+    const folder = genericFile.exec(showPath(file).replaceAll("\\", "/"))?.[1];
+    return (owner ?? folder ?? "") + path.slice(path.lastIndexOf("/") + 1);
   };
   const files = [...new Set(sources.map(({ file }) => file))];
   return (file) =>

@@ -1,10 +1,12 @@
 /** Shortens the values of a trace, which are text in JavaScript notation. `--json` has the full values. */
+import { count } from "../../text/numbers.ts";
 import { crop } from "../../text/width.ts";
 
 const maxValueWidth = 72;
 const maxStoreWidth = 400;
 const maxPartWidth = 240;
 const maxFields = 12;
+const maxSelectedFields = 6;
 const maxNesting = 4;
 
 /** A string, an empty object or array, a bracket, or the text between those. */
@@ -27,13 +29,30 @@ export const valueText = (value: string, width = maxValueWidth): string => short
 export const finalText = (value: string, width: number): string =>
   shortened(value, width, (text) => !/\[\{…\}|\{…\}, \{…\}/.test(text));
 
-/** The final value of a store. A long one gets a line for each of its tables, keys or fields. */
-export function storeLines(name: string, value: string): readonly string[] {
+/**
+ * The final value of a store. A long one gets a line for each of its tables, keys or fields. If those are many, it shows
+ * the ones whose paths occur in the earliest of the texts in `mentions`.
+ */
+export function storeLines(name: string, value: string, mentions: readonly string[]): readonly string[] {
   const fields = value.length > maxStoreWidth && /^(?:\w+ )?\{ /.test(value) ? fieldsOf(value) : [];
-  if (fields.length === 0 || fields.length > maxFields) return [`${name} = ${finalText(value, maxStoreWidth)}`];
-  return fields.map(
-    ([key, part]) => `${name}${/^"/.test(key) ? `[${key}]` : `.${key}`} = ${finalText(part, maxPartWidth)}`,
-  );
+  const whole = finalText(value, maxStoreWidth);
+  const hasMany = fields.length > maxFields;
+  if (fields.length === 0 || (hasMany && !/[{[]…[}\]]/.test(whole))) return [`${name} = ${whole}`];
+  const parts = fields.map(([key, text]) => {
+    const path = `${name}${/^"/.test(key) ? `[${key}]` : `.${key}`}`;
+    const isIn = (mention: string) =>
+      mention
+        .split(path)
+        .slice(1)
+        .some((rest) => !/^[\w$]/.test(rest));
+    const at = hasMany ? mentions.findIndex(isIn) : -1;
+    return { path, text, rank: at < 0 ? mentions.length : at };
+  });
+  const shown = hasMany ? parts.sort((one, other) => one.rank - other.rank).slice(0, maxSelectedFields) : parts;
+  return [
+    ...shown.map(({ path, text }) => `${path} = ${finalText(text, maxPartWidth)}`),
+    ...(hasMany ? [`… and ${count(parts.length - shown.length)} more in ${name}`] : []),
+  ];
 }
 
 /** The keys and values of an object, whose text may be cut off. */
