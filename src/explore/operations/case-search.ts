@@ -12,7 +12,7 @@ import type { CaseSubject, IgnoredData, OperationCase, Race } from "./outcome.ts
 import { MissingRuns, RaceFinder } from "./race-finder.ts";
 import { violationOf } from "./race-text.ts";
 import type { RunOutcome } from "./run-outcome.ts";
-import { type Order, SerialFailure, type SerialInput, SerialRuns } from "./serial-runs.ts";
+import { type Order, SerialFailure, type SerialInput, SerialRuns, SharedRuns } from "./serial-runs.ts";
 import { ignoredKeyOf } from "./summary.ts";
 
 export interface CaseInput extends SerialInput {
@@ -69,7 +69,8 @@ export class CaseSearch {
   async run(): Promise<ExploredCase> {
     const { subject, isAccepted, systems, reader } = this.#input;
     const starts = systems.beginCase();
-    const { outcome, thrown, serialOrder, race } = await this.#search().catch(failedSerialRun);
+    const late = await this.#search().catch(failedSerialRun);
+    const { outcome, thrown, serialOrder, race } = (await this.#earlyResult(late)) ?? late;
     const unreadable = Array.from(reader.unreadable, (path): IgnoredData => ({ path, reason: "unreadable" }));
     const found = {
       ...subject,
@@ -82,6 +83,31 @@ export class CaseSearch {
       serialResults: this.#serial.results,
     };
     return { found, thrown };
+  }
+
+  /** The work of an endless timer can erase a race, so a pair that has passed is searched again with runs that end before it. */
+  async #earlyResult({ outcome }: CaseResult): Promise<CaseResult | undefined> {
+    const { systems, saved, isAccepted } = this.#input;
+    const hasPassed = outcome.verdict === "holds" || ("cause" in outcome && outcome.cause === "staleReplay");
+    if (!hasPassed || this.#isRetry || isAccepted || saved?.serialOrder || !Number.isFinite(systems.lateWorkTime))
+      return undefined;
+    systems.ending = "early";
+    try {
+      const early = await new CaseSearch({ ...this.#input, shared: new SharedRuns() }).#search().catch(failedSerialRun);
+      return early.race || (early.outcome.verdict === "inconclusive" && !saved) ? early : undefined;
+    } finally {
+      systems.ending = "late";
+    }
+  }
+
+  /** Whether a run that was to end early has lasted so long that an endless timer may have done work in it. */
+  #isTooLong({ time }: Pick<RunOutcome, "time">): boolean {
+    const { ending, lateWorkTime } = this.#input.systems;
+    return ending === "early" && time >= lateWorkTime;
+  }
+
+  #violationOf(race: Race): Violation {
+    return violationOf(this.#input.subject, race, this.#input.systems.ending === "early");
   }
 
   async #search(): Promise<CaseResult> {
@@ -99,6 +125,7 @@ export class CaseSearch {
       return { ...replayed, serialOrder };
     }
     await this.#serial.begin();
+    if (this.#serial.outcomes.some((one) => this.#isTooLong(one))) return this.#serial.first;
     const [{ failure } = {}] = isForRetry ? this.#serial.results : [];
     if (failure) return this.#unretried(failure);
     // Times are compared, so a replay starts when the serial runs do.
@@ -131,11 +158,11 @@ export class CaseSearch {
     /** By the message of its violation. */
     const racing = new Map<string, RunOutcome>();
     const judge = (end: RunEnd): Violation | undefined => {
-      if (isAccepted) return undefined;
+      if (isAccepted || this.#isTooLong(end)) return undefined;
       for (const path of end.serversWithExpiredKeys) this.#finder.ignored.push({ path, reason: "expired" });
       const actual = reader.read(end, nodes, !isForRetry);
       const race = this.#likelyRaceOf(actual);
-      const violation = race && violationOf(subject, race);
+      const violation = race && this.#violationOf(race);
       if (violation) racing.set(violation.message, actual);
       return violation;
     };
@@ -152,7 +179,7 @@ export class CaseSearch {
       if (!actual) return explored;
       const race = await this.#certainRaceOf(actual);
       if (!race) continue;
-      const counterexample = { ...outcome.counterexample, violation: violationOf(subject, race) };
+      const counterexample = { ...outcome.counterexample, violation: this.#violationOf(race) };
       return { outcome: { ...outcome, counterexample }, race };
     }
   }

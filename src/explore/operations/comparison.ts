@@ -11,7 +11,7 @@ import { type GeneratedValues, type Label, type MaskedEntry, markers } from "./g
 import { groupBy, pairsOf, without } from "./lists.ts";
 import { serialGap } from "./nodes.ts";
 import type { IgnoredData, OutcomeDifference } from "./outcome.ts";
-import { dataPathOf, type Entry, type OutcomeReader, type RunOutcome } from "./run-outcome.ts";
+import { type Entry, type OutcomeReader, type RunOutcome, withoutTimerData } from "./run-outcome.ts";
 import { isFields, keyOf, type Tree, textOf } from "./trees.ts";
 import { similarityOf } from "./variations.ts";
 
@@ -142,7 +142,7 @@ export function compare(
   // A heartbeat has had more rounds in the longer run.
   const uneven = Math.abs(actual.time - serial.time) > serialGap ? [...actual.timerPaths, ...serial.timerPaths] : [];
   const sideOf = ({ entries, results }: RunOutcome) => {
-    const changed = without(entries, unchanged, entryKey).filter((entry) => !uneven.includes(dataPathOf(entry)));
+    const changed = withoutTimerData(without(entries, unchanged, entryKey), new Set(uneven));
     return new Side({ entries: changed, results }, generated, ignored);
   };
   const [own, other] = [sideOf(actual), sideOf(serial)];

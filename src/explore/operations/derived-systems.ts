@@ -38,7 +38,9 @@ const noConditions = ["always", "atEnd", "atUntil", "as"].map((name) => [name, u
 
 export class DerivedSystems {
   /** See `Staging`. */
-  endsBesideTimers = true;
+  ending: Staging["ending"] = "late";
+  /** The earliest time that `onLateWork` has got in the current case. */
+  lateWorkTime = Number.POSITIVE_INFINITY;
   readonly #input: ExplorationInput;
   readonly #given: GivenOperations;
   readonly #operationNodes: OperationNodes;
@@ -81,6 +83,7 @@ export class DerivedSystems {
 
   /** Returns the counts to which the searches of the case add their starts. */
   beginCase(): StartCounts {
+    this.lateWorkTime = Number.POSITIVE_INFINITY;
     this.#starts = new StartCounts(this.#input.settings.nodes.keys());
     this.#caseNeeds = structuredClone(this.#preparationNeeds ?? new Map());
     return this.#starts;
@@ -92,7 +95,7 @@ export class DerivedSystems {
     const staging = this.#stagingOf(derivation);
     const settings = { ...this.#input.settings, nodes: this.#nodes, staging, ...this.#overridesOf(derivation) };
     this.#operationNodes.roles = this.#rolesOf(derivation, settings);
-    const machine = kind === "serial" ? undefined : this.#input.machine;
+    const machine = kind === "serial" || this.ending === "early" ? undefined : this.#input.machine;
     const { outcome, thrown } = await exploreAsyncCode({ ...this.#input, settings, saved, machine });
     return { outcome: { ...outcome, nodes: outcome.nodes.filter((name) => !staging.absent.includes(name)) }, thrown };
   }
@@ -115,7 +118,10 @@ export class DerivedSystems {
       isSerial: kind === "serial",
       functions: [...Object.values(this.#given.operations), this.#given.prepare, this.#given.finalRead],
       seed: variant?.seed ?? 0,
-      endsBesideTimers: this.endsBesideTimers,
+      ending: this.ending,
+      onLateWork: (time) => {
+        this.lateWorkTime = Math.min(this.lateWorkTime, time);
+      },
       awaitsRemovals: this.#input.settings.atEnd !== undefined,
       dataIn: (state) => this.#reader.dataIn(state),
       onLeftOut,
@@ -140,7 +146,10 @@ export class DerivedSystems {
   #overridesOf({ kind, isForRetry, variant, saved }: Derivation): Partial<Settings> {
     const { seeds, delays, faults, nodes, refusals } = this.#input.settings;
     const mode = saved ? { delays: undefined, seeds: undefined } : { replay: undefined };
-    if (kind === "pair") return mode;
+    // A timer may be meant to repair what a fault has left, and `atEnd` may expect its work.
+    const isEarly = this.ending === "early";
+    if (kind === "pair")
+      return isEarly ? { ...Object.fromEntries(noConditions), faults: noFaults, stalls: [], ...mode } : mode;
     if (kind === "retry")
       return {
         ...mode,
@@ -153,7 +162,7 @@ export class DerivedSystems {
       strict: false,
       seeds: undefined,
       delays: seeds === undefined ? delays : 1,
-      faults: isForRetry || variant ? noFaults : faults,
+      faults: isForRetry || variant || isEarly ? noFaults : faults,
       ...(variant && { now: variant.now, delays: 0 }),
       ...mode,
     };

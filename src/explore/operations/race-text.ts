@@ -81,7 +81,8 @@ function cacheRemedyOf({ differences }: Race): readonly string[] {
   return hasValue ? [`if that is only a copy in a cache, add caches: ${listText([...paths])}`] : [];
 }
 
-export function violationOf(subject: CaseSubject, race: Race): Violation {
+/** `isEarly` says that the runs have ended before the work of an endless timer. */
+export function violationOf(subject: CaseSubject, race: Race, isEarly: boolean): Violation {
   const lines = race.differences.map(differenceText);
   const isPair = subject.kind === "pair";
   const message = [
@@ -89,6 +90,7 @@ export function violationOf(subject: CaseSubject, race: Race): Violation {
     ...lines.slice(0, maxDifferences),
     ...(lines.length > maxDifferences ? [`and ${lines.length - maxDifferences} more`] : []),
     ...(race.resultDifferences ? [`in another schedule, ${summaryOf(race.resultDifferences)}`] : []),
+    ...(isEarly ? ["a timer later removes this difference; set `until` to compare at a later time"] : []),
     ...cacheRemedyOf(race),
     remedyOf(subject, race),
   ].join("\n");

@@ -39,8 +39,20 @@ export interface RunOutcome {
 }
 
 /** The table, key or field of an entry. Keys that differ only in their numbers or random parts have the same one. */
-export const dataPathOf = ({ owner, keys }: Entry): string =>
+const dataPathOf = ({ owner, keys }: Entry): string =>
   [owner, ...keys.map((key) => key.replace(/[\da-f-]*\d[\da-f-]*/gi, "*"))].join(".");
+
+const dataPlaceOf = ({ owner, keys }: Entry): string => [owner, ...keys].join(".");
+
+/** Leaves out the entries and the fields that `timerPaths` names. */
+export const withoutTimerData = (entries: readonly Entry[], paths: ReadonlySet<string>): readonly Entry[] =>
+  entries.flatMap((entry) => {
+    const [place, { owner, keys, value, kind }] = [dataPlaceOf(entry), entry];
+    if (paths.has(place) || paths.has(dataPathOf(entry))) return [];
+    if (!isFields(value)) return entry;
+    const kept = new Map([...value].filter(([field]) => !paths.has(`${place}.${field}`)));
+    return kept.size === value.size ? entry : { ...entry, ...entryOf(owner, keys, kept, kind) };
+  });
 
 /** The entry as a part of its owner. */
 export const treeOfEntry = ({ keys, value }: Pick<Entry, "keys" | "value">): Tree =>
@@ -173,7 +185,14 @@ export class OutcomeReader {
 
   /** The data and the effects of a state in which a run need not have ended. */
   dataIn(state: RunEnd): readonly DataItem[] {
-    const itemOf = (entry: Entry, expires: boolean) => ({ path: dataPathOf(entry), text: entry.key, expires });
+    const itemOf = (entry: Entry, expires: boolean) => ({
+      path: dataPathOf(entry),
+      place: dataPlaceOf(entry),
+      text: entry.key,
+      expires,
+      fields: () =>
+        new Map(isFields(entry.value) ? Array.from(entry.value, ([name, part]) => [name, keyOf(part)]) : []),
+    });
     const stored = [...this.#kinds.keys()].flatMap((name) => {
       const expiring = state.expiriesOf(name);
       const entries = this.#entriesOf(name, state.valueOf(name), state);

@@ -288,7 +288,8 @@ export class SerialRuns {
     const [unfinished] = [...(plain?.results ?? [])].find(([, result]) => !result) ?? [];
     if (!plain || unfinished !== undefined) {
       const reason = `${unfinished ?? "the run"} has not ended by the time \`until\``;
-      const undecided = { verdict: "inconclusive", cause: "noEnd", reason, advice: "raise `until`" } as const;
+      const advice = "check that what it waits for can happen; if it only needs more time, raise `until`";
+      const undecided = { verdict: "inconclusive", cause: "noEnd", reason, advice } as const;
       throw new SerialFailure({ outcome: { ...outcome, ...undecided } }, order);
     }
     return { explored, reader, outcomes: distinct(found, dataKeyOf), plain, isPartial };

@@ -76,7 +76,7 @@ export class OperationSuite {
     if (!("cause" in outcome) || outcome.cause !== "staleReplay") return first;
     // A failure that release 0.3.0 has saved fires exactly the timers that keep its run going.
     const released = new OperationSuite(this.#input, this.#given, this.subjects, this.#saved);
-    released.#systems.endsBesideTimers = false;
+    released.#systems.ending = "never";
     const second = await released.#explore(subject);
     return second.found.outcome.verdict === "violated" ? second : first;
   }

@@ -19,7 +19,11 @@ export interface Effect {
 export interface DataItem {
   /** Its store and its table or key, such as `db.orders`. */
   readonly path: string;
+  /** Like `path`, which has a `*` for each number or random part of a key, but with the exact key. */
+  readonly place: string;
   readonly text: string;
+  /** The text of each column or field, if it has any. */
+  fields(): ReadonlyMap<string, string>;
   /** Whether it has a time to live. */
   readonly expires: boolean;
 }
@@ -32,7 +36,7 @@ export interface RunEnd {
   /** The earliest such time at which a run has had the same data in all stores. They hold no later reading of the clock. */
   readonly dataTime: number;
   readonly hasFaults: boolean;
-  /** The paths of the data that a timer changes without end (see `housekeeping.ts`). */
+  /** The paths, places and fields of places that a timer changes without end (see `housekeeping.ts`). */
   readonly timerPaths: readonly string[];
   /** In no particular order. Those of `recordedKinds` are incomplete. */
   readonly effects: readonly Effect[];
@@ -76,8 +80,13 @@ export interface Staging {
   readonly functions: readonly unknown[];
   /** Selects the random values of a search. */
   readonly seed: number;
-  /** Whether `housekeeping.ts` decides when a run ends. Otherwise it lasts while a timer keeps it going. */
-  readonly endsBesideTimers: boolean;
+  /**
+   * Where a run ends beside endless timers: after their last work, or before their first (see `housekeeping.ts`). With
+   * `never`, it lasts while a timer keeps it going.
+   */
+  readonly ending: "late" | "early" | "never";
+  /** Called if an endless timer does work after the operations. No run has fired that timer since `prepare` before `time`. */
+  onLateWork(time: number): void;
   /** Whether the user's `atEnd` may expect a timer to have removed data. Serial runs lack it, but must end alike. */
   readonly awaitsRemovals: boolean;
   dataIn(state: RunEnd): readonly DataItem[];

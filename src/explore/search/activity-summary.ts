@@ -88,7 +88,7 @@ export class ActivitySummary {
     for (const server of system.servers) if (server?.isExact === false) this.#mergedServers.add(server.name);
     for (const server of system.servers) if (server?.hasUsedRandom) this.#drawingServers.add(server.name);
     const idle = system.scheduling?.idleTimers;
-    if (idle?.hasCheckpoints === false) for (const name of idle.assumed.keys()) this.#idle.add(name);
+    for (const name of idle?.assumed ?? []) this.#idle.add(name);
     for (const [store, node] of system.outages.outlasted) this.#outlasted.set(store, node);
     for (const index of system.http.limited) this.#awaitedHosts.add(system.names[index]!);
     for (const [kind, { owner, name }] of system.effects?.uncounted ?? [])

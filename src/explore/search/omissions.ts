@@ -21,6 +21,8 @@ type UncomparedEffect =
   | "requestOrder"
   | "timeInKey"
   | "endlessTimer"
+  | "unrefTimer"
+  | "refusedTimer"
   | "timerData";
 
 /** A place at which the code touches something that the search leaves out. */
@@ -65,7 +67,11 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
   timeInKey: (_, subject) =>
     `a repeated ${subject} counts once, but its idempotency key contains the current time, and may differ in production; build the key only from stored data`,
   endlessTimer: (owner, subject) =>
-    `runs end once the ${subject} in ${owner} only repeats itself, which misses its later work and a race that it has cleaned up; set \`until\` to end them at a fixed time`,
+    `runs end once the ${subject} in ${owner} only repeats itself; its later rounds are only sampled, which can miss its work, and it may have cleaned up a race; set \`until\` to fire all rounds up to a fixed time`,
+  unrefTimer: (owner, subject) =>
+    `runs end without waiting for the unref'ed ${subject} in ${owner}; to compare its work, let \`finalRead\` wait for it`,
+  refusedTimer: (owner, subject) =>
+    `runs end before the ${subject} in ${owner} does something that the search refuses, such as real I/O; to see what, set \`until\` beyond that round`,
   timerData: (owner, subject) =>
     `${owner} is not compared between runs of different lengths, because the ${subject} keeps changing it; set \`until\` to give them one length`,
   signal: (owner, subject) =>

@@ -25,7 +25,7 @@ import { finalStateOf, traceOf } from "../trace/trace.ts";
 import { ActivitySummary } from "./activity-summary.ts";
 import { BudgetedSearch } from "./budgeted-search.ts";
 import { DelaysFirst } from "./delays-first.ts";
-import { endlessAdvice } from "./endless-runs.ts";
+import { endlessAdvice, unreturnedAdvice } from "./endless-runs.ts";
 import { ExhaustiveSearch } from "./exhaustive-search.ts";
 import {
   delaysOption,
@@ -285,7 +285,9 @@ export class SearchAttempt {
     const { settings } = this.#input;
     const run = limit.cause.startsWith("max") ? this.search && (yield* this.search.current()) : undefined;
     const repetition = run && repetitionIn(run.steps);
-    const advice = repetition ? endlessAdvice(limit, repetition, run.steps, settings) : limit.advice;
+    const unreturned =
+      run && limit.cause === "maxDepth" ? unreturnedAdvice(run.checked.system, run.steps, settings) : undefined;
+    const advice = unreturned ?? (repetition ? endlessAdvice(limit, repetition, run.steps, settings) : limit.advice);
     const finding = this.#withCovered({ ...limit, advice: costly.length > 0 ? `${advice}; ${sharing}` : advice });
     const isEndless = finding.cause === "maxDepth" && settings.maxDepth === undefined;
     const range = run && (repetition ?? (isEndless && { start: run.steps.length - lastSteps, end: run.steps.length }));

@@ -38,14 +38,11 @@ export function uncomparedEffects(
 const siteOfTimer = ({ delay, site }: NodeTimer) => ({ subject: `${formatCount(delay)} ms timer`, ...sourceOf(site) });
 
 /** The timers that were running when a run was ended, and the data that they keep changing. */
-export function timerOmissions({ stages, scheduling }: System): OmissionSite[] {
+export function timerOmissions({ stages }: System): OmissionSite[] {
   if (!stages) return [];
   const { leftTimers, timerPaths } = stages.housekeeping;
-  const idle = scheduling?.idleTimers.hasCheckpoints ? scheduling.idleTimers.assumed.values() : [];
   return [
-    ...[...leftTimers.values(), ...idle].map(
-      (timer): OmissionSite => ({ kind: "endlessTimer", owner: timer.node.name, ...siteOfTimer(timer) }),
-    ),
+    ...Array.from(leftTimers.values(), ({ kind, timer }) => ({ kind, owner: timer.node.name, ...siteOfTimer(timer) })),
     ...Array.from(timerPaths, ([owner, timer]): OmissionSite => ({ kind: "timerData", owner, ...siteOfTimer(timer) })),
   ];
 }

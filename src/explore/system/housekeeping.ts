@@ -1,7 +1,8 @@
 /**
  * Ends the runs of `operations` beside timers that never stop. Once the operations have returned, the timers are run ahead
  * (see `timer-rounds.ts`). The run follows them up to the last round that does work, and ends there. So a buffer is
- * flushed before the outcomes are compared, but no sweep removes what a race has left.
+ * flushed before the outcomes are compared, but no sweep removes what a race has left. Work can remove that too, so a
+ * second search may end its runs early, as soon as the timeouts of the operations have fired.
  *
  *     a round is work if it                      but not if it
  *     adds or changes data, or has an effect     changes only timestamps, or changes that data in every round
@@ -11,14 +12,15 @@
 import { cached } from "../../base/support/index.ts";
 import { dateAt } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
-import type { DataItem } from "../scenario/staging.ts";
+import type { DataItem, Staging } from "../scenario/staging.ts";
 import { timesInText, withoutTimes } from "../stores/index.ts";
+import { horizon } from "./checkpoints.ts";
 import type { NodeColumn, NodeMove } from "./node-column.ts";
 import type { Row } from "./rows.ts";
 import { type NodeTimer, runningTimers } from "./timer-keys.ts";
-import { type Round, type RunningSystem, restsAfter, TimerRounds } from "./timer-rounds.ts";
+import { maxSteps, type Round, type RunningSystem, restsAfter, TimerRounds } from "./timer-rounds.ts";
 
-/** A timer with at least this period is taken for a sweep if it only removes data. */
+/** A timer with at least this period is taken for a sweep if it only removes data, as is a refused round this late. */
 const minSweepMs = 60_000;
 /** A timeout of an operation is not suspected of repeating before its node has fired this many timers. */
 const minFiredTimers = 4;
@@ -31,10 +33,27 @@ interface Host {
 }
 
 interface SeenRound extends Round {
-  /** The paths in which it has added or changed data. */
+  /** See `writtenBy`. */
   readonly written: readonly string[];
   /** Whether it has removed data that has not expired. */
   readonly hasConsumed: boolean;
+}
+
+/** What running ahead has shown. */
+interface Forecast {
+  readonly ahead: TimerRounds;
+  readonly rounds: readonly SeenRound[];
+  /** The rounds that do work. */
+  readonly work: readonly SeenRound[];
+  /** The timers that never stop. */
+  readonly left: readonly NodeTimer[];
+  /** What they write in every round. */
+  readonly endless: ReadonlyMap<string, NodeTimer>;
+}
+
+interface LeftTimer {
+  readonly kind: "endlessTimer" | "unrefTimer" | "refusedTimer";
+  readonly timer: NodeTimer;
 }
 
 /** The items that `others` lacks, apart from their times. */
@@ -43,6 +62,22 @@ function surplus(items: readonly DataItem[], others: readonly DataItem[]): reado
   const counts = new Map<string, DataItem[]>();
   for (const item of others) cached(counts, withoutTimes(item.text), () => []).push(item);
   return items.filter(({ text }) => !counts.get(withoutTimes(text))?.pop());
+}
+
+/** The paths that have got new items, and the fields or else the places whose items have changed. */
+function writtenBy(added: readonly DataItem[], removed: readonly DataItem[]): readonly string[] {
+  const written = [...new Set(added.map(({ place }) => place))].flatMap((place) => {
+    const [after, before] = [added, removed].map((items) => items.filter((item) => item.place === place));
+    if (after!.length > before!.length) return after![0]!.path;
+    const [news, olds] = [after!, before!].map((items) => items.map((item) => item.fields()));
+    const textOf = (all: typeof news, name: string) =>
+      String(all!.map((one) => withoutTimes(one.get(name) ?? "")).sort());
+    const names = [...new Set(news!.flatMap((fields) => [...fields.keys()]))];
+    const changed = names.filter((name) => textOf(news, name) !== textOf(olds, name));
+    const areKnown = changed.length > 0 && changed.every((name) => olds!.some((fields) => fields.has(name)));
+    return areKnown ? changed.map((name) => `${place}.${name}`) : place;
+  });
+  return [...new Set(written)];
 }
 
 const lastRoundOf = ({ key }: NodeTimer, rounds: readonly SeenRound[]): SeenRound | undefined =>
@@ -59,7 +94,8 @@ const isSameTimer = (one: NodeTimer, other: NodeTimer): boolean =>
 
 /** Such a timer has to fire anyway, unless it sets itself again. Running ahead of it could cost a start of its node. */
 function isNewTimeout(timer: NodeTimer, startup: readonly NodeTimer[], row: Row): boolean {
-  const { node, hasRef, repeats, site } = timer;
+  const { node, hasRef, repeats, site, delay } = timer;
+  if (delay >= horizon) return false;
   if (!hasRef || repeats || site.isInPackage || startup.some((one) => isSameTimer(one, timer))) return false;
   const { steps } = node.table.history(node.valueIn(row).local);
   return steps.filter(({ input }) => input.kind === "timer").length < minFiredTimers;
@@ -67,38 +103,39 @@ function isNewTimeout(timer: NodeTimer, startup: readonly NodeTimer[], row: Row)
 
 export class Housekeeping {
   /** The timers that were left running at the end of some run, by their keys. */
-  readonly leftTimers = new Map<string, NodeTimer>();
+  readonly leftTimers = new Map<string, LeftTimer>();
   /** The data that a timer changes without end, so that it depends on the length of a run. */
   readonly timerPaths = new Map<string, NodeTimer>();
   readonly #system: RunningSystem;
   readonly #settings: Settings;
   readonly #host: Host;
-  readonly #keepsRemovals: boolean;
+  readonly #staging: Staging;
   readonly #plans = new Map<string, NodeMove | "end">();
   /** The rows from which a run ends by itself. */
   readonly #finiteRows = new Set<string>();
   readonly #restingEnds = new Set<string>();
 
-  /** With `keepsRemovals`, every removal is work. */
-  constructor(system: RunningSystem, settings: Settings, host: Host, keepsRemovals: boolean) {
+  constructor(system: RunningSystem, settings: Settings, host: Host, staging: Staging) {
     this.#system = system;
     this.#settings = settings;
     this.#host = host;
-    this.#keepsRemovals = keepsRemovals;
+    this.#staging = staging;
   }
 
-  /**
-   * The move of the clock with which a run goes on from a row in which only time can pass. If `mayEnd`, no timer keeps the
-   * run going, but a service would still fire those that are `unref`ed.
-   */
-  planFor(row: Row, nodes: readonly NodeColumn[], mayEnd: boolean): NodeMove | "end" {
+  /** The move of the clock with which a run goes on from a row in which only time can pass. */
+  planFor(row: Row, nodes: readonly NodeColumn[]): NodeMove | "end" {
     const key = String(row);
     const startup = runningTimers(nodes, this.#host.prepared);
     const goesOn = () =>
-      !mayEnd &&
-      (this.#finiteRows.has(key) || runningTimers(nodes, row).some((one) => isNewTimeout(one, startup, row)));
-    if (!this.#plans.has(key) && !goesOn()) this.#plan(row.slice(), nodes, startup, mayEnd);
+      this.#finiteRows.has(key) || runningTimers(nodes, row).some((one) => isNewTimeout(one, startup, row));
+    if (!this.#plans.has(key) && !goesOn()) this.#plan(row.slice(), nodes, startup);
     return this.#plans.get(key) ?? this.#system.clock.advance;
+  }
+
+  /** Call it for a row in which a run ends by itself. */
+  noteEnd(row: Row, nodes: readonly NodeColumn[]): void {
+    for (const timer of runningTimers(nodes, row))
+      if (!timer.hasRef && !timer.site.isInPackage) this.leftTimers.set(timer.key, { kind: "unrefTimer", timer });
   }
 
   /** Whether the user's code has timers, and all of them were already running before the first operation. */
@@ -118,27 +155,85 @@ export class Housekeeping {
     });
   }
 
-  #plan(start: Row, nodes: readonly NodeColumn[], startup: readonly NodeTimer[], mayEnd: boolean): void {
-    const isStartup = (timer: NodeTimer) => startup.some((one) => isSameTimer(one, timer));
-    const ahead = new TimerRounds(this.#system, this.#settings, nodes, start, isStartup);
-    const rounds = this.#roundsOf(ahead);
-    if (ahead.end === "finished" && !mayEnd) {
+  #plan(start: Row, nodes: readonly NodeColumn[], startup: readonly NodeTimer[]): void {
+    const { clock } = this.#system;
+    const { ahead, rounds, work, left, endless } = this.#checkedForecast(start, nodes, startup);
+    const endsAlone = ahead.end === "finished";
+    const isOwn = (timer: NodeTimer) =>
+      timer.hasRef &&
+      timer.delay < horizon &&
+      (endsAlone || (!isEndless(timer, rounds, left) && !startup.some((one) => isSameTimer(one, timer))));
+    const lastOwn = work.findLastIndex(({ fired }) => (fired.length === 0 ? endsAlone : fired.some(isOwn)));
+    const late = work.slice(lastOwn + 1).filter(({ written, hasConsumed }) => written.length > 0 || hasConsumed);
+    for (const { fired, after } of late)
+      this.#staging.onLateWork(Math.min(clock.timeOf(after), ...fired.map((one) => this.#firstDue(one, startup))));
+    const isEarly = this.#staging.ending === "early";
+    if (endsAlone && !(isEarly && late.length > 0)) {
       for (const { before } of rounds) this.#finiteRows.add(String(before));
       return;
     }
-    const left = ahead.end === "resting" ? runningTimers(nodes, ahead.row) : [];
+    const lastWork = isEarly ? work[lastOwn] : work.at(-1);
+    // Otherwise the search meets the same problem in its own run.
+    const ends = endsAlone || ahead.end === "resting" || left.length > 0;
+    const taken = ends ? rounds.slice(0, rounds.indexOf(lastWork!) + 1) : rounds;
+    for (const { before, move } of taken) this.#plans.set(String(before), move);
+    const last = String(taken.at(-1)?.after ?? start);
+    this.#plans.set(last, ends ? "end" : clock.advance);
+    if (!ends) return;
+    this.#restingEnds.add(last);
+    for (const timer of left)
+      if (!timer.site.isInPackage || lastRoundOf(timer, rounds))
+        this.leftTimers.set(timer.key, { kind: "endlessTimer", timer });
+    const timer = ahead.lastTimer ?? left[0]!;
+    if (ahead.end === "refused") this.leftTimers.set(timer.key, { kind: "refusedTimer", timer });
+    for (const [path, one] of endless) this.timerPaths.set(path, one);
+  }
+
+  /** The earliest time at which a run can fire a timer after its first operation has started. */
+  #firstDue(timer: NodeTimer, startup: readonly NodeTimer[]): number {
+    const same = startup.filter(({ key }) => key === timer.key);
+    const dues = (same.length > 0 ? same : startup.filter((one) => isSameTimer(one, timer))).map(({ due }) => due);
+    return Math.min(this.#system.clock.timeOf(this.#host.prepared) + timer.delay, ...dues);
+  }
+
+  /** A failure after a postponement must also happen without one. Work must too, as far as the limit of steps shows. */
+  #checkedForecast(start: Row, nodes: readonly NodeColumn[], startup: readonly NodeTimer[]): Forecast {
+    const timeOf = (row: Row) => this.#system.clock.timeOf(row);
+    const first = this.#forecast(start, nodes, startup);
+    const skip = first.rounds.find(({ move }) => move.kind === "skip");
+    if (!skip || first.ahead.end === "unknown") return first;
+    const hasFailed = first.left.length === 0 && (first.ahead.end === "failed" || first.ahead.end === "refused");
+    if (hasFailed) return this.#forecast(start, nodes, startup, timeOf(first.ahead.row) + horizon);
+    const doubtful = first.work.filter(({ after }) => timeOf(after) > timeOf(skip.before));
+    if (doubtful.length === 0) return first;
+    const periods = first.left.filter((timer) => lastRoundOf(timer, first.rounds)).map(({ delay }) => delay);
+    // A round has at least two steps.
+    if ((2 * (timeOf(doubtful[0]!.after) - timeOf(start))) / Math.min(...periods) > maxSteps.exact) return first;
+    const exact = this.#forecast(start, nodes, startup, timeOf(doubtful.at(-1)!.after));
+    const isConfirmed = ({ after, written, hasConsumed }: SeenRound) =>
+      timeOf(after) > timeOf(exact.ahead.row) ||
+      ((!hasConsumed || exact.work.some((one) => one.hasConsumed)) &&
+        written.every((path) => exact.rounds.some((one) => one.written.includes(path))));
+    if (exact.ahead.end !== "resting") return exact;
+    return doubtful.every(isConfirmed) ? first : exact;
+  }
+
+  #forecast(start: Row, nodes: readonly NodeColumn[], startup: readonly NodeTimer[], exactUntil?: number): Forecast {
+    const isStartup = (timer: NodeTimer) => startup.some((one) => isSameTimer(one, timer));
+    const ahead = new TimerRounds(this.#system, this.#settings, nodes, start, isStartup, exactUntil);
+    const rounds = this.#roundsOf(ahead);
+    const isSweepRefused =
+      ahead.end === "refused" &&
+      ahead.lastTimer !== undefined &&
+      isStartup(ahead.lastTimer) &&
+      ahead.lastTimer.due - this.#system.clock.timeOf(start) >= minSweepMs;
+    const left = ahead.end === "resting" || isSweepRefused ? runningTimers(nodes, ahead.row) : [];
     const endless = this.#endlessPaths(rounds, left);
     const isWork = (round: SeenRound) =>
       round.hasConsumed ||
       round.written.some((path) => !endless.has(path) || this.#isFirstWrite(round, path, startup)) ||
       round.fired.some((one) => one.hasRef && !one.site.isInPackage && !isEndless(one, rounds, left));
-    const taken = ahead.end === "unknown" ? rounds : rounds.slice(0, rounds.findLastIndex(isWork) + 1);
-    for (const { before, move } of taken) this.#plans.set(String(before), move);
-    const last = String(taken.at(-1)?.after ?? start);
-    this.#plans.set(last, ahead.end === "unknown" ? this.#system.clock.advance : "end");
-    if (ahead.end === "resting") this.#restingEnds.add(last);
-    for (const timer of left) if (lastRoundOf(timer, rounds)) this.leftTimers.set(timer.key, timer);
-    for (const [path, timer] of endless) this.timerPaths.set(path, timer);
+    return { ahead, rounds, work: rounds.filter(isWork), left, endless };
   }
 
   #roundsOf(ahead: TimerRounds): readonly SeenRound[] {
@@ -147,13 +242,15 @@ export class Housekeeping {
     let lastWork = ahead.row;
     for (let round = ahead.next(); round; round = ahead.next()) {
       const [before, after] = [this.#host.dataIn(round.before), this.#host.dataIn(round.after)];
-      const written = [...new Set(surplus(after, before).map(({ path }) => path))];
+      const [added, removed] = [surplus(after, before), surplus(before, after)];
+      const written = writtenBy(added, removed);
       const date = dateAt(this.#system.clock.timeOf(lastWork));
       const isPrompt = round.fired.every((timer) => ahead.firingsOf(timer) === 1 && timer.delay < minSweepMs);
-      const consumed = surplus(before, after).filter(
+      const consumed = removed.filter(
         ({ path, text, expires }) =>
-          !written.includes(path) &&
-          (this.#keepsRemovals || (isPrompt && !expires && timesInText(text).every((time) => time <= date + 1))),
+          !added.some((item) => item.path === path) &&
+          (this.#staging.awaitsRemovals ||
+            (isPrompt && !expires && timesInText(text).every((time) => time <= date + 1))),
       );
       rounds.push({ ...round, written, hasConsumed: consumed.length > 0 });
       const paths = new Set([...written, ...consumed.map(({ path }) => path)]);
@@ -179,7 +276,7 @@ export class Housekeeping {
   /** A timer that writes in every round may flush the work of the operations in its first. */
   #isFirstWrite({ before, fired }: Round, path: string, startup: readonly NodeTimer[]): boolean {
     const [initial, current] = [this.#host.prepared, before].map((row) =>
-      this.#host.dataIn(row).filter((item) => item.path === path),
+      this.#host.dataIn(row).filter((item) => item.path === path || `${path}.`.startsWith(`${item.place}.`)),
     );
     return (
       surplus(current!, initial!).length === 0 ||

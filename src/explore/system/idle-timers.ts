@@ -5,9 +5,8 @@
 import { cached } from "../../base/support/index.ts";
 import { abandoned } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
-import { checkpointsAfter } from "./checkpoints.ts";
 import type { ColumnValue, NodeColumn } from "./node-column.ts";
-import { type NodeTimer, timerKey, timersOf } from "./timer-keys.ts";
+import { timerKey } from "./timer-keys.ts";
 
 /** What a node's timers will do, if it gets no other input. */
 export type TimerOutlook = "nothing" | "closes" | "work";
@@ -19,8 +18,8 @@ export const idleRounds = 40;
 const maxTimersBeforeUntil = 4000;
 
 export class IdleTimers {
-  /** The nodes whose periodic timers were assumed to stay idle, with one of those. */
-  readonly assumed = new Map<string, NodeTimer>();
+  /** The nodes whose periodic timers were assumed to stay idle. */
+  readonly assumed = new Set<string>();
   /**
    * Set once polls have been skipped. Firing a timer ahead of a skip would cost a replay of its node, so from then on a timer
    * counts as work if its line has caused work before. That can only make a run go on until `until`.
@@ -30,12 +29,9 @@ export class IdleTimers {
   readonly #outlooks = new Map<ColumnValue, TimerOutlook>();
 
   readonly #until: number;
-  /** Whether the timers also fire at the times of `checkpoints.ts`. */
-  readonly hasCheckpoints: boolean;
 
-  constructor({ until, staging }: Settings) {
+  constructor({ until }: Settings) {
     this.#until = until;
-    this.hasCheckpoints = staging !== undefined && !Number.isFinite(until);
   }
 
   isKnownToPoll(node: NodeColumn, value: ColumnValue): boolean {
@@ -57,7 +53,6 @@ export class IdleTimers {
   #lookAhead(node: NodeColumn, start: ColumnValue, passed: ColumnValue[]): TimerOutlook {
     let outlook: TimerOutlook = "nothing";
     let now = Number.NEGATIVE_INFINITY;
-    let lateTimes: number[] | undefined;
     for (let [value, fired] = [start, 0]; ; fired++) {
       const { timers, immediates, tasks } = value.loop;
       if (timers.length + immediates.length + tasks.length === 0) return outlook;
@@ -73,19 +68,12 @@ export class IdleTimers {
       if (isDue) passed.push(value);
       const untested = isDue ? timers[0] : timers.find(({ delay }) => now - start.due < idleRounds * (delay || 1));
       if (immediates.length === 0) {
-        if (!untested)
-          lateTimes ??= this.hasCheckpoints ? checkpointsAfter(now).flatMap((at) => timers.map(() => at)) : [];
-        const next = untested?.due ?? lateTimes!.shift();
-        if (next === undefined) {
-          this.assumed.set(
-            node.name,
-            timersOf(node, start).find(({ key }) => timersOf(node, value).some((one) => one.key === key)) ??
-              timersOf(node, value)[0]!,
-          );
+        if (!untested) {
+          this.assumed.add(node.name);
           return outlook;
         }
         // A timer that has had its rounds fires late. Otherwise one of a second would fire 36,000 times beside one of 15 minutes.
-        now = Math.max(now, next);
+        now = Math.max(now, untested.due);
       }
       const { immediate, timer } = node.movesOf(value);
       const [step, ...others] = node.stepsOf(value, immediate[0] ?? timer[0]!, now);

@@ -11,7 +11,7 @@ import { Housekeeping } from "./housekeeping.ts";
 import { LeftExpiries } from "./left-expiries.ts";
 import type { NodeColumn, NodeMove } from "./node-column.ts";
 import { columns, faultsIn, type Row } from "./rows.ts";
-import { isPackageTimer, runningTimers } from "./timer-keys.ts";
+import { isPackageTimer } from "./timer-keys.ts";
 import type { RunningSystem } from "./timer-rounds.ts";
 
 interface StagedSystem extends RunningSystem {
@@ -55,7 +55,7 @@ export class Stages extends EnabledMoves {
     this.#staging = staging;
     this.#runtime = runtime;
     this.prepared = system.newRow();
-    this.housekeeping = new Housekeeping(system, settings, this, staging.awaitsRemovals);
+    this.housekeeping = new Housekeeping(system, settings, this, staging);
     this.#hasUntil = Number.isFinite(settings.until);
     this.#leftExpiries = new LeftExpiries(system.servers);
     this.#last = system.nodes.find(({ name }) => name === staging.last);
@@ -168,12 +168,9 @@ export class Stages extends EnabledMoves {
     const staged = this.#stages.flat().filter((node) => node !== this.#last || started.includes(node));
     if (row[columns.paused] !== 0 || regular.some((move) => move !== advance)) return progress;
     if (!staged.every((node) => this.#hasReturned(row, node))) return progress;
-    const mayEnd = progress === "end";
-    const isOpen = mayEnd
-      ? runningTimers(started, row).some(({ site }) => !site.isInPackage)
-      : regular.length > 0 && !this.#hasUntil;
-    if (!isOpen || !this.#staging.endsBesideTimers) return progress;
-    const plan = this.housekeeping.planFor(row, started, mayEnd);
+    if (progress === "end") this.housekeeping.noteEnd(row, started);
+    if (regular.length === 0 || this.#hasUntil || this.#staging.ending === "never") return progress;
+    const plan = this.housekeeping.planFor(row, started);
     this.#replace(plan === "end" ? [] : [plan], this.moves.slice(this.regularCount, this.moveCount));
     return plan === "end" ? "end" : "running";
   }

@@ -4,6 +4,8 @@
  * are postponed, so that they fire only at the times of `checkpoints.ts`:
  *
  *     work | 12 rounds | 10 s | 1 minute | 5 minutes | 15 minutes | 1 hour
+ *
+ * A postponed heartbeat lets its lock expire, so a second pass without postponing checks what the first one has seen.
  */
 import type { Settings } from "../scenario/options.ts";
 import { isRefusal } from "../stores/index.ts";
@@ -33,37 +35,47 @@ export interface Round {
 export const restsAfter = { rounds: 12, roundsOfOperation: 100 };
 /** A blocked request cannot be postponed, so beside one the horizon is this many rounds. */
 const maxBlockedRounds = 40;
-const maxSteps = 4000;
+/** Without and with `exactUntil`. */
+export const maxSteps = { postponing: 4000, exact: 1000 };
 
 export class TimerRounds {
-  /** Why `next` has no further round: nothing is left to do, all timers rest, or a step fails or exceeds the limit. */
-  end: "finished" | "resting" | "unknown" = "unknown";
+  /** Why `next` has no further round. At `finished` the run ends by itself, and at `unknown` it has too many steps. */
+  end: "finished" | "resting" | "failed" | "refused" | "unknown" = "unknown";
+  /** The timer whose round has failed or was refused. */
+  lastTimer: NodeTimer | undefined;
+  /** The row after the last complete round. */
   row: Row;
   readonly #system: RunningSystem;
   readonly #nodes: readonly NodeColumn[];
   readonly #enabled: EnabledMoves;
-  readonly #until: number;
   readonly #isStartup: (timer: NodeTimer) => boolean;
   /** By `timerKey`, how often a timer has fired or was cleared since the last work. */
   readonly #fired = new Map<string, number>();
   readonly #cleared = new Map<string, number>();
+  readonly #exactUntil: number | undefined;
+  /** Whether a round has called a store or a node since the last work. */
+  #hasCalled = false;
   #since: number;
   #blockedRounds = 0;
   #steps = 0;
 
-  /** `isStartup` tells whether a timer was already running before the first operation. */
+  /**
+   * `isStartup` tells whether a timer was already running before the first operation. With `exactUntil`, no timer is
+   * postponed, and all count as resting at that time or at the limit of steps.
+   */
   constructor(
     system: RunningSystem,
     settings: Settings,
     nodes: readonly NodeColumn[],
     row: Row,
     isStartup: (timer: NodeTimer) => boolean,
+    exactUntil?: number,
   ) {
+    this.#exactUntil = exactUntil;
     this.row = row;
     this.#system = system;
     this.#nodes = nodes;
     this.#enabled = new EnabledMoves(system, settings);
-    this.#until = settings.until;
     this.#isStartup = isStartup;
     this.#since = system.clock.timeOf(row);
   }
@@ -76,6 +88,7 @@ export class TimerRounds {
   /** The caller has seen work in the last round, which any timer may continue. */
   wake(): void {
     for (const counts of [this.#fired, this.#cleared]) counts.clear();
+    this.#hasCalled = false;
     [this.#since, this.#blockedRounds] = [this.#system.clock.timeOf(this.row), 0];
   }
 
@@ -87,14 +100,17 @@ export class TimerRounds {
       return undefined;
     }
     const fired: NodeTimer[] = [];
+    const stop = (end: TimerRounds["end"]): undefined => {
+      [this.end, this.row] = [end, before];
+    };
     try {
       for (let next: NodeMove | undefined = move; next; next = this.#pendingMove()) {
         this.#take(next, fired);
-        if (this.row[columns.violation] !== 0 || ++this.#steps > maxSteps) return undefined;
+        if (this.row[columns.violation] !== 0) return stop("failed");
+        if (++this.#steps > maxSteps.postponing) return stop("unknown");
       }
     } catch (problem) {
-      // The search meets the same problem in its own run.
-      if (isRefusal(problem)) return undefined;
+      if (isRefusal(problem)) return stop("refused");
       throw problem;
     }
     return { before, move, after: this.row, fired };
@@ -105,6 +121,8 @@ export class TimerRounds {
     const node = (move.kind === "arrive" && system.nodeAt(move.call!.target)) || move.owner;
     const timers = node ? runningTimers([node], this.row) : [];
     const after = system.newRow();
+    if (move.kind === "timer") this.lastTimer = timers.find(({ timer }) => timer === move.argument);
+    this.#hasCalled ||= move.kind === "arrive";
     system.apply(this.row, move, 0, after);
     this.row = after;
     const effects = system.lastStep?.effects ?? [];
@@ -130,13 +148,15 @@ export class TimerRounds {
     const timers = runningTimers(this.#nodes, this.row);
     const serverDue = scheduling?.dueAfter(this.row, now) ?? Number.POSITIVE_INFINITY;
     const due = Math.min(serverDue, ...timers.map(({ due }) => due));
-    if (!Number.isFinite(due) || due > this.#until) return "finished";
-    if (Number.isFinite(this.#until)) return clock.advance;
+    if (!Number.isFinite(serverDue) && !timers.some(({ hasRef }) => hasRef)) return "finished";
+    if (this.#exactUntil !== undefined)
+      return due > this.#exactUntil || this.#steps > maxSteps.exact ? "resting" : clock.advance;
     const isOver = now - this.#since >= horizon || this.#blockedRounds >= maxBlockedRounds;
     const resting = timers.filter((timer) => this.#rests(timer, isOver));
     if (isOver && resting.length === timers.length) return "resting";
     const waking = timers.filter((timer) => !resting.includes(timer)).map(({ due }) => due);
-    const target = Math.min(serverDue, isOver ? Math.min(...waking) : nextCheckpoint(now, now - this.#since));
+    const next = isOver ? Math.min(...waking) : nextCheckpoint(now, now - this.#since, !this.#hasCalled);
+    const target = Math.min(serverDue, next);
     const polls = resting
       .filter((timer) => this.firingsOf(timer) > 0 && timer.due < target)
       .map((timer) => ({ ...timer, by: Math.ceil((target - timer.due) / (timer.delay || 1)) * (timer.delay || 1) }));

@@ -1,4 +1,5 @@
 /** Timers that never stop neither prevent a verdict of `operations`, nor hide a race, nor invent one. */
+import { lookup } from "node:dns";
 import { describe, expect, it } from "vitest";
 import { outcomeOf } from "../../unit/explore/outcomes.ts";
 
@@ -68,12 +69,6 @@ const deferrals: Record<string, (db, next: () => Promise<number>) => () => Promi
       last = await next();
     };
   },
-  "a flush that is unref'ed": (db, next, last = 0) => {
-    setInterval(() => last && db.set("count", last), 5000).unref();
-    return async () => {
-      last = await next();
-    };
-  },
   "a flush that the first request starts": (db, next, last = 0, timer = undefined) => {
     return async () => {
       last = await next();
@@ -88,6 +83,12 @@ const deferrals: Record<string, (db, next: () => Promise<number>) => () => Promi
   },
   "a cron job that ticks each second": (db, next, last = 0) => {
     setInterval(() => Math.floor(Date.now() / 1000) % 300 === 0 && db.set("count", last), 1000);
+    return async () => {
+      last = await next();
+    };
+  },
+  "a cron job at minute 7": (db, next, last = 0) => {
+    setInterval(() => Math.floor(Date.now() / 1000) % 3600 === 420 && db.set("count", last), 1000);
     return async () => {
       last = await next();
     };
@@ -162,6 +163,137 @@ it.each(Object.entries(deferrals))("a race is found after %s, and replays", asyn
   expectNamedPass(await search(app(true), options));
 });
 
+/** Each starts timers, and may return what a request does after its update. */
+type Timers = Record<string, (db, every: (ms: number, round: () => unknown) => void, after) => unknown>;
+
+const erasers: Timers = {
+  "an hourly reset": (db, every) => every(3_600_000, () => db.set("seen", 0)),
+  "a refill": (db, every) => every(1000, async () => db.set("seen", Math.max(0, (await db.get("seen")) - 1))),
+  "a sweep that logs": (db, every) =>
+    every(300_000, async () => (await db.get("seen")) && Promise.all([db.set("seen", 0), db.set("count", 1)])),
+  "a request's timeout of a day": (db, _, after) => () => after(86_400_000, () => db.set("seen", 0)),
+};
+
+/** These fail, or record that they have, only if a timer is late. */
+const watchers: Timers = {
+  "a reaper": (db, every) => {
+    db.set("beats", Date.now());
+    every(7000, () => db.set("beats", Date.now()));
+    every(45_000, async () => expect(Date.now() - (await db.get("beats"))).toBeLessThan(30_000));
+  },
+  "a watchdog": (_, every) => {
+    let last = Date.now();
+    every(1000, () => {
+      if (Date.now() - last > 5000) throw new Error("blocked");
+      last = Date.now();
+    });
+  },
+  "a lease": (db, every) => {
+    let end = Date.now() + 30_000;
+    every(10_000, () => {
+      if (Date.now() > end) db.add("count");
+      end = Date.now() + 30_000;
+    });
+  },
+};
+
+describe.each(["ref", "unref"] as const)("with %sed timers", (mode) => {
+  const appOf =
+    (start: Timers[string], isFixed: boolean) =>
+    ({ db }) => {
+      const finish = start(
+        db,
+        (ms, round) => void setInterval(round, ms)[mode](),
+        (ms, round) => void setTimeout(round, ms)[mode](),
+      );
+      return { handle: () => draw(db, isFixed).then(finish as () => void) };
+    };
+
+  it.each(Object.entries(erasers))("%s does not erase a race", async (_, start) => {
+    const options = { finalRead: ({ db }) => db.get("seen") };
+    const { counterexample, operations } = await search(appOf(start, false), options);
+    expect(operations.cases[0].race.differences.map(({ path }) => path)).toEqual(["db.data.seen", "finalRead.body"]);
+    expect(counterexample.violation.message.includes("a timer later removes")).toBe(mode === "ref");
+    const replayed = await search(appOf(start, false), {
+      ...options,
+      replay: counterexample.replay,
+      delays: undefined,
+    });
+    expect(replayed.verdict).toBe("violated");
+    const { verdict, omissions = [] } = await search(appOf(start, true), options);
+    expect([verdict, omissions.some(({ kind }) => kind === "unrefTimer")]).toEqual(["holds", mode === "unref"]);
+  });
+
+  it.each(Object.entries(watchers))("%s sees no late timer", async (_, start) => {
+    const { verdict } = await search(appOf(start, true), { atEnd: ({ db }) => db.data.count === 0 });
+    expect(verdict).toBe("holds");
+  });
+});
+
+it("an error that needs no postponement is found after one", async () => {
+  const app = (_, end = Date.now() + 50_000) => {
+    setInterval(() => expect(Date.now()).toBeLessThan(end), 1000);
+    return { handle() {} };
+  };
+  expect((await search((world) => app(world))).verdict).toBe("violated");
+});
+
+it.each([
+  [86_400_000, "holds"],
+  [1000, "error"],
+])("real I/O after %i ms: %s", async (ms, expected) => {
+  const app = () => {
+    setInterval(() => lookup("localhost", () => {}), ms);
+    return { handle() {} };
+  };
+  const { verdict, omissions = [] } = await search(app);
+  expect([verdict, omissions.some(({ kind }) => kind === "refusedTimer")]).toEqual([expected, expected === "holds"]);
+});
+
+it.each([
+  ["key", "account:2", "gold"],
+  ["field", "account:1", "energy"],
+])("a %s that keeps changing hides no other", async (_, key, field) => {
+  class Accounts {
+    rows = { "account:1": { gold: 0, energy: 0 }, "account:2": { gold: 0 } };
+    add(key, field, amount = 1) {
+      this.rows[key][field] += amount;
+      return this.rows[key][field];
+    }
+    setGold(gold) {
+      this.rows["account:1"].gold = gold;
+    }
+  }
+  const run = (isFixed: boolean) => {
+    const app = ({ db }) => {
+      setInterval(() => db.add(key, field), 1000);
+      return {
+        async handle() {
+          const gold = await db.add("account:1", "gold", 0);
+          await sleep(1500);
+          await (isFixed ? db.add("account:1", "gold") : db.setGold(gold + 1));
+        },
+      };
+    };
+    return search(app, { stores: { db: () => new Accounts() } });
+  };
+  expect((await run(false)).operations.cases[0].race.differences).toMatchObject([{ actual: "1", serial: "2" }]);
+  expectNamedPass(await run(true));
+});
+
+it.each([
+  [/the 250 ms timer at \S+ keeps firing/, () => new Promise(() => setInterval(() => {}, 250))],
+  [/it waits for the answer of app/, () => new Promise(() => {})],
+])("an operation that never returns is named: %s", async (wait, handle) => {
+  const app = ({ db }) => {
+    setInterval(() => db.get("beats"), 100);
+    return { handle };
+  };
+  const { advice } = await search(app, { maxDepth: 300 });
+  expect(advice).toMatch(/^the operation call has not returned/);
+  expect(advice).toMatch(wait);
+});
+
 it("a heartbeat is no race if only the concurrent run backs off", async () => {
   const app = ({ db }, isBusy = false) => {
     setInterval(() => db.add("beats"), 100);
@@ -233,7 +365,7 @@ it("a slow call beside a heartbeat has an end", async () => {
   expect(outcome.assumptions).toContainEqual(expect.stringContaining("a slow call ends within 3,000 ms"));
 });
 
-it("a failure of release 0.3.0 replays without its unref'ed timer", async () => {
+it("a saved failure replays without its unref'ed timer", async () => {
   const system = (hasTimer: boolean) => ({
     nodes: {
       app({ db }) {
