@@ -31,24 +31,29 @@ describe("an endless timer beside a pool", () => {
   const pg = createRequire(clientFile("package.json")).resolve("pg");
   const poolOf = (load) => new (load(pg).Pool)({ connectionString: db.url });
 
-  it.each(["violated", "holds"])("runs a package's cron job before `operations` compares: %s", async (verdict) => {
+  it.each([
+    ["runs beside a heartbeat, and shows a race", true, false, undefined],
+    ["runs beside a heartbeat, and is named", true, true, /^runs end once the `[\d,]+ ms timer` at/],
+    ["does not keep a run going while it is idle", false, false, /^the timers of packages in app stay idle/],
+  ])("a package's cron job %s", async (_, hasHeartbeat, isFixed, assumption) => {
     const file = project({ "node_modules/cron/index.js": cron });
     function app({ load }) {
       const pool = poolOf(load);
       let spent = 0;
+      if (hasHeartbeat) setInterval(() => {}, 600_000);
       load(file).everyHour(() => pool.query("update account set balance = $1", [100 - spent]));
       return {
         async spend() {
           const before = spent;
           await pool.query("select 1");
-          spent = (verdict === "holds" ? spent : before) + 10;
+          spent = (isFixed ? spent : before) + 10;
         },
       };
     }
     const operations = { spend: ({ app }) => app.spend() };
     const outcome = await outcomeOf({ stores: { db }, nodes: { app }, operations, delays: 0 });
-    expect(outcome.verdict).toBe(verdict);
-    if (verdict === "holds") expect(outcome.assumptions).toContainEqual(expect.stringContaining("`1,000 ms timer` at"));
+    expect(outcome.verdict).toBe(assumption ? "holds" : "violated");
+    if (assumption) expect(outcome.assumptions).toContainEqual(expect.stringMatching(assumption));
   });
 
   it("is named instead of the pool's timer if a run does not end", async () => {
