@@ -240,8 +240,9 @@ export class ActivitySummary {
       );
       if (names.length > 0) assumptions.push(`in ${names.join(", ")}, ${text}`);
     }
-    const merged = [...this.#mergedServers].filter(isUsed);
-    if (merged.length > 0)
+    // The line names the unused servers too, so that all cases of `operations` have the same one.
+    const merged = [...this.#mergedServers];
+    if (merged.some(isUsed))
       assumptions.push(
         `states of ${merged.join(", ")} were merged: a server's behaviour depends only on its data and on what its open sessions have done and seen; \`reduce: false\`, or \`exact: true\` for one store, runs every order`,
       );
