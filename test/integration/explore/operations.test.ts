@@ -350,7 +350,10 @@ describe("the start-up", () => {
 
 describe("an operation that never succeeds", () => {
   it("leaves a single case undecided if the other fails too, and is a warning otherwise", async () => {
-    const options = { ...counter, operations: { ...counter.operations, broken: ({ db }) => db.has("n").then(() => 500) } };
+    const options = {
+      ...counter,
+      operations: { ...counter.operations, broken: ({ db }) => db.has("n").then(() => 500) },
+    };
     expect(await outcomeOf({ ...options, case: ["broken", "broken"] })).toMatchObject({ cause: "allRejected" });
     expect(await outcomeOf({ ...options, case: ["increment", "broken"] })).toMatchObject({
       verdict: "holds",
