@@ -46,6 +46,7 @@ export class DerivedSystems {
   readonly #operationNodes: OperationNodes;
   readonly #nodes: Settings["nodes"];
   readonly #reader: OutcomeReader;
+  readonly #endlessTimers = new Set<string>();
   #starts = new StartCounts();
   /** What the servers need for the current case, and for the steps before the first operation, which all cases have. */
   #caseNeeds = new Map<string, ServerNeeds>();
@@ -119,6 +120,7 @@ export class DerivedSystems {
       functions: [...Object.values(this.#given.operations), this.#given.prepare, this.#given.finalRead],
       seed: variant?.seed ?? 0,
       ending: this.ending,
+      endlessTimers: this.#endlessTimers,
       onLateWork: (time) => {
         this.lateWorkTime = Math.min(this.lateWorkTime, time);
       },

@@ -85,6 +85,8 @@ export interface Staging {
    * `never`, it lasts while a timer keeps it going.
    */
   readonly ending: "late" | "early" | "never";
+  /** The sets of timers that have not ended by themselves in an exact pass. All cases share them, to save that pass. */
+  readonly endlessTimers: Set<string>;
   /** Called if an endless timer does work after the operations. No run has fired that timer since `prepare` before `time`. */
   onLateWork(time: number): void;
   /** Whether the user's `atEnd` may expect a timer to have removed data. Serial runs lack it, but must end alike. */

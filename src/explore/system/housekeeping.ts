@@ -18,7 +18,7 @@ import { horizon } from "./checkpoints.ts";
 import type { NodeColumn, NodeMove } from "./node-column.ts";
 import type { Row } from "./rows.ts";
 import { type NodeTimer, runningTimers } from "./timer-keys.ts";
-import { maxSteps, type Round, type RunningSystem, restsAfter, TimerRounds } from "./timer-rounds.ts";
+import { type ExactPass, maxSteps, type Round, type RunningSystem, restsAfter, TimerRounds } from "./timer-rounds.ts";
 
 /** A timer with at least this period is taken for a sweep if it only removes data, as is a refused round this late. */
 const minSweepMs = 60_000;
@@ -199,17 +199,20 @@ export class Housekeeping {
   /** A failure after a postponement must also happen without one. Work must too, as far as the limit of steps shows. */
   #checkedForecast(start: Row, nodes: readonly NodeColumn[], startup: readonly NodeTimer[]): Forecast {
     const timeOf = (row: Row) => this.#system.clock.timeOf(row);
+    const exactlyUntil = (until: number) => this.#forecast(start, nodes, startup, { until, steps: maxSteps.exact });
     const first = this.#forecast(start, nodes, startup);
+    const finite = first.ahead.end === "resting" && this.#finiteLoopIn(first, start, nodes, startup);
+    if (finite) return finite;
     const skip = first.rounds.find(({ move }) => move.kind === "skip");
     if (!skip || first.ahead.end === "unknown") return first;
     const hasFailed = first.left.length === 0 && (first.ahead.end === "failed" || first.ahead.end === "refused");
-    if (hasFailed) return this.#forecast(start, nodes, startup, timeOf(first.ahead.row) + horizon);
+    if (hasFailed) return exactlyUntil(timeOf(first.ahead.row) + horizon);
     const doubtful = first.work.filter(({ after }) => timeOf(after) > timeOf(skip.before));
     if (doubtful.length === 0) return first;
     const periods = first.left.filter((timer) => lastRoundOf(timer, first.rounds)).map(({ delay }) => delay);
     // A round has at least two steps.
     if ((2 * (timeOf(doubtful[0]!.after) - timeOf(start))) / Math.min(...periods) > maxSteps.exact) return first;
-    const exact = this.#forecast(start, nodes, startup, timeOf(doubtful.at(-1)!.after));
+    const exact = exactlyUntil(timeOf(doubtful.at(-1)!.after));
     const isConfirmed = ({ after, written, hasConsumed }: SeenRound) =>
       timeOf(after) > timeOf(exact.ahead.row) ||
       ((!hasConsumed || exact.work.some((one) => one.hasConsumed)) &&
@@ -218,9 +221,32 @@ export class Housekeeping {
     return doubtful.every(isConfirmed) ? first : exact;
   }
 
-  #forecast(start: Row, nodes: readonly NodeColumn[], startup: readonly NodeTimer[], exactUntil?: number): Forecast {
+  /**
+   * A loop that gives up after 300 polls looks endless while its rounds are sampled. Returns an exact forecast if that
+   * ends by itself, or changes data that `sampled` does not. Otherwise the same timers are not tested again.
+   */
+  #finiteLoopIn(
+    sampled: Forecast,
+    start: Row,
+    nodes: readonly NodeColumn[],
+    startup: readonly NodeTimer[],
+  ): Forecast | undefined {
+    const kept = sampled.left.filter(({ hasRef }) => hasRef);
+    const key = String([...new Set(kept.map(({ key }) => key))].sort());
+    if (kept.length === 0 || this.#staging.endlessTimers.has(key)) return undefined;
+    const hasStartup = kept.some((timer) => startup.some((one) => isSameTimer(one, timer)));
+    const steps = hasStartup ? maxSteps.exact : maxSteps.ofOperations;
+    const exact = this.#forecast(start, nodes, startup, { until: Number.POSITIVE_INFINITY, steps });
+    const known = new Set(sampled.rounds.flatMap(({ written }) => written));
+    const hasNewWork = exact.work.some(({ written }) => written.some((path) => !known.has(path)));
+    if (exact.ahead.end === "finished" || (exact.ahead.end === "resting" && hasNewWork)) return exact;
+    this.#staging.endlessTimers.add(key);
+    return undefined;
+  }
+
+  #forecast(start: Row, nodes: readonly NodeColumn[], startup: readonly NodeTimer[], exact?: ExactPass): Forecast {
     const isStartup = (timer: NodeTimer) => startup.some((one) => isSameTimer(one, timer));
-    const ahead = new TimerRounds(this.#system, this.#settings, nodes, start, isStartup, exactUntil);
+    const ahead = new TimerRounds(this.#system, this.#settings, nodes, start, isStartup, exact);
     const rounds = this.#roundsOf(ahead);
     const isSweepRefused =
       ahead.end === "refused" &&

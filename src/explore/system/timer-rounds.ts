@@ -35,8 +35,14 @@ export interface Round {
 export const restsAfter = { rounds: 12, roundsOfOperation: 100 };
 /** A blocked request cannot be postponed, so beside one the horizon is this many rounds. */
 const maxBlockedRounds = 40;
-/** Without and with `exactUntil`. */
-export const maxSteps = { postponing: 4000, exact: 1000 };
+/** The last is for an exact pass in which only the timers of operations run, which usually end by themselves. */
+export const maxSteps = { postponing: 4000, exact: 1000, ofOperations: 10_000 };
+
+/** A pass that postpones no timer. All count as resting at the time `until`, or after that many steps. */
+export interface ExactPass {
+  readonly until: number;
+  readonly steps: number;
+}
 
 export class TimerRounds {
   /** Why `next` has no further round. At `finished` the run ends by itself, and at `unknown` it has too many steps. */
@@ -52,26 +58,23 @@ export class TimerRounds {
   /** By `timerKey`, how often a timer has fired or was cleared since the last work. */
   readonly #fired = new Map<string, number>();
   readonly #cleared = new Map<string, number>();
-  readonly #exactUntil: number | undefined;
+  readonly #exact: ExactPass | undefined;
   /** Whether a round has called a store or a node since the last work. */
   #hasCalled = false;
   #since: number;
   #blockedRounds = 0;
   #steps = 0;
 
-  /**
-   * `isStartup` tells whether a timer was already running before the first operation. With `exactUntil`, no timer is
-   * postponed, and all count as resting at that time or at the limit of steps.
-   */
+  /** `isStartup` tells whether a timer was already running before the first operation. */
   constructor(
     system: RunningSystem,
     settings: Settings,
     nodes: readonly NodeColumn[],
     row: Row,
     isStartup: (timer: NodeTimer) => boolean,
-    exactUntil?: number,
+    exact?: ExactPass,
   ) {
-    this.#exactUntil = exactUntil;
+    this.#exact = exact;
     this.row = row;
     this.#system = system;
     this.#nodes = nodes;
@@ -107,7 +110,7 @@ export class TimerRounds {
       for (let next: NodeMove | undefined = move; next; next = this.#pendingMove()) {
         this.#take(next, fired);
         if (this.row[columns.violation] !== 0) return stop("failed");
-        if (++this.#steps > maxSteps.postponing) return stop("unknown");
+        if (++this.#steps > maxSteps.postponing + (this.#exact?.steps ?? 0)) return stop("unknown");
       }
     } catch (problem) {
       if (isRefusal(problem)) return stop("refused");
@@ -149,8 +152,7 @@ export class TimerRounds {
     const serverDue = scheduling?.dueAfter(this.row, now) ?? Number.POSITIVE_INFINITY;
     const due = Math.min(serverDue, ...timers.map(({ due }) => due));
     if (!Number.isFinite(serverDue) && !timers.some(({ hasRef }) => hasRef)) return "finished";
-    if (this.#exactUntil !== undefined)
-      return due > this.#exactUntil || this.#steps > maxSteps.exact ? "resting" : clock.advance;
+    if (this.#exact) return due > this.#exact.until || this.#steps > this.#exact.steps ? "resting" : clock.advance;
     const isOver = now - this.#since >= horizon || this.#blockedRounds >= maxBlockedRounds;
     const resting = timers.filter((timer) => this.#rests(timer, isOver));
     if (isOver && resting.length === timers.length) return "resting";

@@ -109,6 +109,17 @@ const deferrals: Record<string, (db, next: () => Promise<number>) => () => Promi
     };
     return async () => void retry(await next());
   },
+  "a long counted retry beside a heartbeat": (db, next) => {
+    loop(
+      () => 2000,
+      () => {},
+    );
+    const retry = async (value) => {
+      for (let attempt = 0; attempt < 120; attempt++) await sleep(1000);
+      await db.insert("sessions", { value });
+    };
+    return async () => void retry(await next());
+  },
   "a worker with delayed jobs": (db, next) => {
     setInterval(() => db.work(Date.now()), 100);
     return async () => db.insert("jobs", { at: Date.now() + 600_000, value: await next() });
@@ -378,4 +389,20 @@ it("a saved failure replays without its unref'ed timer", async () => {
   const { replay } = (await search(undefined, system(false))).counterexample;
   const { operations } = await search(undefined, { ...system(true), replay, delays: undefined });
   expect(operations.cases[0].race.differences.map(({ path }) => path)).toEqual(["db.data.seen", "finalRead.body"]);
+});
+
+it.each([
+  ["alone", 600, () => {}],
+  ["on the line of a timer of the start", 30, () => void sleep(2000)],
+])("follows a countdown to its end: %s", async (_, ticks, start) => {
+  const app = ({ db }) => {
+    start();
+    const countDown = async (value) => {
+      for (let left = ticks; left > 0; left--) await sleep(1000);
+      await db.insert("sessions", { value });
+    };
+    return { handle: async () => void countDown(await db.get("count")) };
+  };
+  const { counterexample } = await search(app, { atEnd: ({ db }) => db.sessions.length === 0 });
+  expect(counterexample.violation.message).toContain("atEnd returned false");
 });
