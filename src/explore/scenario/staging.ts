@@ -87,7 +87,7 @@ export interface Staging {
   readonly ending: "late" | "early" | "never";
   /** The sets of timers that have not ended by themselves in an exact pass. All cases share them, to save that pass. */
   readonly endlessTimers: Set<string>;
-  /** Called if an endless timer does work after the operations. No run has fired that timer since `prepare` before `time`. */
+  /** Called if an endless timer does work after the operations. It cannot erase anything before `time`. */
   onLateWork(time: number): void;
   /** Whether the user's `atEnd` may expect a timer to have removed data. Serial runs lack it, but must end alike. */
   readonly awaitsRemovals: boolean;

@@ -37,6 +37,8 @@ interface SeenRound extends Round {
   readonly written: readonly string[];
   /** Whether it has removed data that has not expired. */
   readonly hasConsumed: boolean;
+  /** Whether it has removed or replaced any data. */
+  readonly hasRemoved: boolean;
 }
 
 /** What running ahead has shown. */
@@ -165,9 +167,14 @@ export class Housekeeping {
       (endsAlone || (!isEndless(timer, rounds, left) && !startup.some((one) => isSameTimer(one, timer))));
     const lastOwn = work.findLastIndex(({ fired }) => (fired.length === 0 ? endsAlone : fired.some(isOwn)));
     const late = work.slice(lastOwn + 1).filter(({ written, hasConsumed }) => written.length > 0 || hasConsumed);
-    for (const { fired, after } of late)
-      this.#staging.onLateWork(Math.min(clock.timeOf(after), ...fired.map((one) => this.#firstDue(one, startup))));
     const isEarly = this.#staging.ending === "early";
+    for (const round of late) {
+      const { written, hasConsumed, hasRemoved, fired } = round;
+      const erases = hasConsumed || (hasRemoved && written.some((path) => !endless.has(path)));
+      this.#staging.onLateWork(erases ? this.#earliestTimeOf(round, rounds, startup) : Number.MAX_VALUE);
+      // Only a longer run may have had that round already.
+      if (isEarly && !erases && fired[0]) for (const path of written) this.timerPaths.set(path, fired[0]);
+    }
     if (endsAlone && !(isEarly && late.length > 0)) {
       for (const { before } of rounds) this.#finiteRows.add(String(before));
       return;
@@ -187,6 +194,13 @@ export class Housekeeping {
     const timer = ahead.lastTimer ?? left[0]!;
     if (ahead.end === "refused") this.leftTimers.set(timer.key, { kind: "refusedTimer", timer });
     for (const [path, one] of endless) this.timerPaths.set(path, one);
+  }
+
+  /** The earliest time at which a run can do the work of a round. A timer that has fired before waits for the clock. */
+  #earliestTimeOf(round: SeenRound, rounds: readonly SeenRound[], startup: readonly NodeTimer[]): number {
+    const earlier = rounds.slice(0, rounds.indexOf(round));
+    const firsts = round.fired.filter((timer) => !lastRoundOf(timer, earlier));
+    return Math.min(this.#system.clock.timeOf(round.after), ...firsts.map((one) => this.#firstDue(one, startup)));
   }
 
   /** The earliest time at which a run can fire a timer after its first operation has started. */
@@ -278,7 +292,7 @@ export class Housekeeping {
           (this.#staging.awaitsRemovals ||
             (isPrompt && !expires && timesInText(text).every((time) => time <= date + 1))),
       );
-      rounds.push({ ...round, written, hasConsumed: consumed.length > 0 });
+      rounds.push({ ...round, written, hasConsumed: consumed.length > 0, hasRemoved: removed.length > 0 });
       const paths = new Set([...written, ...consumed.map(({ path }) => path)]);
       for (const path of paths) writes.set(path, (writes.get(path) ?? 0) + 1);
       if ([...paths].every((path) => writes.get(path)! > restsAfter.rounds)) continue;
