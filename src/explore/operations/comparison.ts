@@ -140,7 +140,8 @@ export function compare(
     without(entries, without(entries, outcome.entries, entryKey), entryKey);
   const unchanged = keptBy(keptBy(initial, actual), serial);
   // A heartbeat has had more rounds in the longer run.
-  const uneven = Math.abs(actual.time - serial.time) > serialGap ? [...actual.timerPaths, ...serial.timerPaths] : [];
+  const areUneven = Math.abs(actual.time - serial.time) > serialGap || actual.skipsRounds || serial.skipsRounds;
+  const uneven = areUneven ? [...actual.timerPaths, ...serial.timerPaths] : [];
   const sideOf = ({ entries, results }: RunOutcome) => {
     const changed = withoutTimerData(without(entries, unchanged, entryKey), new Set(uneven));
     return new Side({ entries: changed, results }, generated, ignored);

@@ -36,6 +36,7 @@ export interface RunOutcome {
   readonly dataTime: number;
   readonly hasFaults: boolean;
   readonly timerPaths: readonly string[];
+  readonly skipsRounds: boolean;
 }
 
 /** The table, key or field of an entry. Keys that differ only in their numbers or random parts have the same one. */
@@ -179,8 +180,11 @@ export class OutcomeReader {
       ...(hasResults ? [...results].flatMap(([name, result]) => this.#resultEntriesOf(name, result, end)) : []),
     ];
     for (const kind of end.recordedKinds) this.#recordedKinds.add(kind);
-    const { time, dataTime, hasFaults, timerPaths } = end;
-    return withoutRecorded({ order, entries, results, time, dataTime, hasFaults, timerPaths }, this.#recordedKinds);
+    const { time, dataTime, hasFaults, timerPaths, skipsRounds } = end;
+    return withoutRecorded(
+      { order, entries, results, time, dataTime, hasFaults, timerPaths, skipsRounds },
+      this.#recordedKinds,
+    );
   }
 
   /** The data and the effects of a state in which a run need not have ended. */

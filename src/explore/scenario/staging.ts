@@ -38,6 +38,8 @@ export interface RunEnd {
   readonly hasFaults: boolean;
   /** The paths, places and fields of places that a timer changes without end (see `housekeeping.ts`). */
   readonly timerPaths: readonly string[];
+  /** Whether the search leaves out rounds of such timers. */
+  readonly skipsRounds: boolean;
   /** In no particular order. Those of `recordedKinds` are incomplete. */
   readonly effects: readonly Effect[];
   /** The kinds of effect that the search has so far seen their receiver record, so that its data decides. */

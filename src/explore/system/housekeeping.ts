@@ -108,6 +108,8 @@ export class Housekeeping {
   readonly leftTimers = new Map<string, LeftTimer>();
   /** The data that a timer changes without end, so that it depends on the length of a run. */
   readonly timerPaths = new Map<string, NodeTimer>();
+  /** Whether a run leaves out rounds, so that runs of one length may have had different numbers of them. */
+  skipsRounds = false;
   readonly #system: RunningSystem;
   readonly #settings: Settings;
   readonly #host: Host;
@@ -184,6 +186,7 @@ export class Housekeeping {
     const ends = endsAlone || ahead.end === "resting" || left.length > 0;
     const taken = ends ? rounds.slice(0, rounds.indexOf(lastWork!) + 1) : rounds;
     for (const { before, move } of taken) this.#plans.set(String(before), move);
+    this.skipsRounds ||= taken.some(({ move }) => move.kind === "skip");
     const last = String(taken.at(-1)?.after ?? start);
     this.#plans.set(last, ends ? "end" : clock.advance);
     if (!ends) return;

@@ -151,6 +151,7 @@ export class Stages extends EnabledMoves {
       dataTime: isReached ? this.#dataTimeOf(row) : time,
       hasFaults: hasFaults(row),
       timerPaths: [...this.housekeeping.timerPaths.keys()],
+      skipsRounds: this.housekeeping.skipsRounds,
       effects: system.effects!.listIn(row),
       recordedKinds: system.effects!.recordedKinds,
       serversWithExpiredKeys: hasFaults(row) ? [] : this.#leftExpiries.serversWithExpiredKeys(row, time),

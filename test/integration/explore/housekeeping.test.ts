@@ -406,3 +406,21 @@ it.each([
   const { counterexample } = await search(app, { atEnd: ({ db }) => db.sessions.length === 0 });
   expect(counterexample.violation.message).toContain("atEnd returned false");
 });
+
+describe.each([
+  ["writes the time", (db) => db.set("beats", Date.now())],
+  ["counts", (db) => db.add("beats")],
+])("a slow operation beside a reset and a heartbeat that %s", (_, beat) => {
+  const app =
+    (isFixed: boolean) =>
+    ({ db }) => {
+      setInterval(() => beat(db), 1000);
+      setInterval(() => db.set("seen", 0), 60_000);
+      return { handle: () => sleep(600).then(() => void draw(db, isFixed)) };
+    };
+
+  it("has its race found, and its fix passes", async () => {
+    expect((await search(app(false))).operations.cases[0].race?.differences[0].path).toBe("db.seen");
+    expect((await search(app(true))).verdict).toBe("holds");
+  });
+});
