@@ -115,8 +115,11 @@ export class Housekeeping {
   readonly #host: Host;
   readonly #staging: Staging;
   readonly #plans = new Map<string, NodeMove | "end">();
-  /** The rows from which a run ends by itself. */
-  readonly #finiteRows = new Set<string>();
+  /**
+   * The later rounds of the latest plan that begin with an advance, by `#timingOf`. A run that fires two timers in another
+   * order than the plan has other rows, and a new plan in each of its rounds would start its nodes again.
+   */
+  #plannedAdvances = new Set<string>();
   readonly #restingEnds = new Set<string>();
 
   constructor(system: RunningSystem, settings: Settings, host: Host, staging: Staging) {
@@ -131,9 +134,10 @@ export class Housekeeping {
     const key = String(row);
     const startup = runningTimers(nodes, this.#host.prepared);
     const goesOn = () =>
-      this.#finiteRows.has(key) || runningTimers(nodes, row).some((one) => isNewTimeout(one, startup, row));
+      this.#plannedAdvances.has(this.#timingOf(row, nodes)) ||
+      runningTimers(nodes, row).some((one) => isNewTimeout(one, startup, row));
     if (!this.#plans.has(key) && !goesOn()) this.#plan(row.slice(), nodes, startup);
-    return this.#plans.get(key) ?? this.#system.clock.advance;
+    return cached(this.#plans, key, () => this.#system.clock.advance);
   }
 
   /** Call it for a row in which a run ends by itself. */
@@ -178,15 +182,15 @@ export class Housekeeping {
       if (isEarly && !erases && fired[0]) for (const path of written) this.timerPaths.set(path, fired[0]);
     }
     if (endsAlone && !(isEarly && late.length > 0)) {
-      for (const { before } of rounds) this.#finiteRows.add(String(before));
+      const unskipped = rounds.map((round) => ({ ...round, move: clock.advance }));
+      this.#follow(unskipped, nodes);
       return;
     }
     const lastWork = isEarly ? work[lastOwn] : work.at(-1);
     // Otherwise the search meets the same problem in its own run.
     const ends = endsAlone || ahead.end === "resting" || left.length > 0;
     const taken = ends ? rounds.slice(0, rounds.indexOf(lastWork!) + 1) : rounds;
-    for (const { before, move } of taken) this.#plans.set(String(before), move);
-    this.skipsRounds ||= taken.some(({ move }) => move.kind === "skip");
+    this.#follow(taken, nodes);
     const last = String(taken.at(-1)?.after ?? start);
     this.#plans.set(last, ends ? "end" : clock.advance);
     if (!ends) return;
@@ -197,6 +201,19 @@ export class Housekeeping {
     const timer = ahead.lastTimer ?? left[0]!;
     if (ahead.end === "refused") this.leftTimers.set(timer.key, { kind: "refusedTimer", timer });
     for (const [path, one] of endless) this.timerPaths.set(path, one);
+  }
+
+  #follow(rounds: readonly Round[], nodes: readonly NodeColumn[]): void {
+    for (const { before, move } of rounds) this.#plans.set(String(before), move);
+    this.skipsRounds ||= rounds.some(({ move }) => move.kind === "skip");
+    const advances = rounds.slice(1).filter(({ move }) => move.kind !== "skip");
+    this.#plannedAdvances = new Set(advances.map(({ before }) => this.#timingOf(before, nodes)));
+  }
+
+  /** The time and the running timers. */
+  #timingOf(row: Row, nodes: readonly NodeColumn[]): string {
+    const timers = runningTimers(nodes, row).map(({ key, due }) => `${key} ${due}`);
+    return `${this.#system.clock.timeOf(row)} ${timers.sort()}`;
   }
 
   /** The earliest time at which a run can do the work of a round. A timer that has fired before waits for the clock. */
