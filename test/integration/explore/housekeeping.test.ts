@@ -109,17 +109,6 @@ const deferrals: Record<string, (db, next: () => Promise<number>) => () => Promi
     };
     return async () => void retry(await next());
   },
-  "a long counted retry beside a heartbeat": (db, next) => {
-    loop(
-      () => 2000,
-      () => {},
-    );
-    const retry = async (value) => {
-      for (let attempt = 0; attempt < 120; attempt++) await sleep(1000);
-      await db.insert("sessions", { value });
-    };
-    return async () => void retry(await next());
-  },
   "a worker with delayed jobs": (db, next) => {
     setInterval(() => db.work(Date.now()), 100);
     return async () => db.insert("jobs", { at: Date.now() + 600_000, value: await next() });
@@ -393,6 +382,7 @@ it("a saved failure replays without its unref'ed timer", async () => {
 
 it.each([
   ["alone", 600, () => {}],
+  ["beside a heartbeat", 120, () => void setInterval(() => {}, 2000)],
   ["on the line of a timer of the start", 30, () => void sleep(2000)],
 ])("follows a countdown to its end: %s", async (_, ticks, start) => {
   const app = ({ db }) => {
@@ -414,13 +404,14 @@ describe.each([
   const app =
     (isFixed: boolean) =>
     ({ db }) => {
+      beat(db);
       setInterval(() => beat(db), 1000);
       setInterval(() => db.set("seen", 0), 60_000);
       return { handle: () => sleep(600).then(() => void draw(db, isFixed)) };
     };
 
   it("has its race found, and its fix passes", async () => {
-    expect((await search(app(false))).operations.cases[0].race?.differences[0].path).toBe("db.seen");
+    expect((await search(app(false))).operations.cases[0].race?.differences[0].path).toBe("db.data.seen");
     expect((await search(app(true))).verdict).toBe("holds");
   });
 });
