@@ -96,12 +96,14 @@ class SourceChoice {
 
   /**
    * A storage class has a method for each kind of statement, which a short trace calls only once. Returns the position of
-   * the innermost function in another file that uses several of those methods in one request, or -1.
+   * the innermost function in another file that uses several of those methods in some request, or -1.
    */
-  #depthAboveStorage({ site, stack }: Statement): number {
+  #depthAboveStorage({ stack }: Statement): number {
     const { file, caller } = stack[0]!;
+    const pathOf = (lines: readonly StackLine[]) => String(lines.map(({ call }) => call));
+    const requests = this.#statements.flatMap((one) => (pathOf(one.stack) === pathOf(stack) ? [one.site.request] : []));
     const siblings = this.#statements.filter(
-      (one) => one.site.request === site.request && one.stack[0]!.file === file && one.stack[0]!.caller !== caller,
+      (one) => requests.includes(one.site.request) && one.stack[0]!.file === file && one.stack[0]!.caller !== caller,
     );
     const branchesAt = (line: StackLine) =>
       siblings.some((one) => one.stack.some((other) => other.caller === line.caller && other.call !== line.call));
