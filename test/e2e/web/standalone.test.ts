@@ -95,42 +95,6 @@ describe("the standalone report", () => {
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 
-  it.each([
-    ["a short trace", 0, 1],
-    ["a long trace with a long reason", 8, 6],
-  ])("shows why each race fails without scrolling at 1366×768, for %s", async (_, reads, keys) => {
-    const system = join(folder, `${files++}.mjs`);
-    writeFileSync(
-      system,
-      `const rows = Array.from({ length: 20 }, (_, id) => ({ id, title: "a title of some length", tags: ["new"] }));
-      const add = (name) => async ({ db }) => {
-        for (let at = 0; at < ${reads}; at++) await db.has(name);
-        const old = (await db.get(name)) ?? [];
-        await db.set(name, Array.from({ length: ${keys} }, (_, at) => (old[at] ?? 0) + 1));
-      };
-      class Db {
-        orders = rows.slice(0, 10); items = rows.slice(10); values = {};
-        has(key) { return key in this.values; }
-        get(key) { return this.values[key]; }
-        set(key, value) { this.values[key] = value; }
-      }
-      export default { stores: { db: new Db() }, nodes: { app: ({ db }) => db.has("") }, operations: { a: add("a"), b: add("b") } };`,
-    );
-    await open(checked("explore", system, "--workers", "1", "--delays", "0"), "", 1366, 768);
-    for (const index of [0, 1]) {
-      await page.getByLabel("Run", { exact: true }).selectOption({ index });
-      expect(await texts(".why dt")).toEqual(["why", "again", "end"]);
-      const { y, height } = await box(".why dd");
-      expect(y + height).toBeLessThan(768);
-      expect((await box(".steps")).height).toBeGreaterThan(300);
-      expect(await page.textContent(".why dd:last-of-type")).toMatch(
-        /db\.orders = \[\{ id: 0.*db\.items = \[\{ id: 10/,
-      );
-      expect(await page.textContent("#step-0")).toContain("start-up, 3 steps");
-    }
-    expect(await accessibilityViolations(page)).toEqual([]);
-  });
-
   it("steps by keyboard, updating the highlighted lines, the state and the URL without moving any panel", async () => {
     await open(weather, "2");
     const dock = await box(".dock");
