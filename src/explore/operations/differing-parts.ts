@@ -27,6 +27,9 @@ export const maxValueLength = 160;
 const maxWholeLength = 80;
 const maxColumnLength = 40;
 
+export const cropped = (text: string, length = maxValueLength): string =>
+  text.length > length ? `${text.slice(0, length)}…` : text;
+
 function partsOf({ value, masked, keyOf }: ComparedValue): readonly Part[] {
   const part = (name: string | undefined, place: string, value: Tree, masked: Tree): Part => ({
     name,
@@ -99,8 +102,7 @@ export function excerptOfRow(
   const all = partsOf(row);
   const kept = all.filter(({ value, masked }) => value !== null && !isTime(masked));
   const textWith = (length: number) => {
-    const cropped = (text: string) => (text.length > length ? `${text.slice(0, length)}…` : text);
-    const texts = kept.map((part) => partText(part, cropped(textOf(part.value))));
+    const texts = kept.map((part) => partText(part, cropped(textOf(part.value), length)));
     return enclosed(row.value, kept.length < all.length ? [...texts, "…"] : texts);
   };
   if (kept.length === 0) return {};

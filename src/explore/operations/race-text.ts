@@ -1,12 +1,11 @@
 /** Words the violation of an outcome that no serial run has. */
 import { excerpts } from "../databases/index.ts";
 import type { Violation } from "../outcome/outcome.ts";
-import { maxValueLength } from "./differing-parts.ts";
+import { cropped, maxValueLength } from "./differing-parts.ts";
 import type { CaseSubject, OutcomeDifference, Race } from "./outcome.ts";
 
 const maxDifferences = 8;
 
-const shown = (value: string): string => (value.length > maxValueLength ? `${value.slice(0, maxValueLength)}…` : value);
 export const listText = (items: readonly string[]): string =>
   `[${items.map((item) => JSON.stringify(item)).join(", ")}]`;
 
@@ -24,7 +23,9 @@ const endings: Readonly<Record<string, string>> = {
 function contrastText(actual: string, serial: string): string {
   const isHidden = actual.startsWith(serial.slice(0, maxValueLength / 2));
   const isCropped = Math.max(actual.length, serial.length) > maxValueLength;
-  return (isCropped && isHidden ? excerpts([actual, serial]) : [actual, serial].map(shown)).join(", not ");
+  return (isCropped && isHidden ? excerpts([actual, serial]) : [actual, serial].map((text) => cropped(text))).join(
+    ", not ",
+  );
 }
 
 const isStatus = ({ ignore, contradicts }: OutcomeDifference): boolean =>
@@ -37,17 +38,18 @@ function differenceText(difference: OutcomeDifference): string {
   const isItem = difference.isItem || (isInBoth && (actual === undefined || serial === undefined));
   if (effect !== undefined) {
     const content = actual ?? serial!;
-    const text = content === '""' ? effect : `${effect} with ${shown(content)}`;
+    const text = content === '""' ? effect : `${effect} with ${cropped(content)}`;
     return actual === undefined ? `one ${text} is missing` : `an extra ${text} is sent`;
   }
   if (contradicts !== undefined)
-    return `the latest in ${path} is ${shown(actual!)}, but ${contradicts} is ${shown(serial!)}`;
-  if (isItem) return actual === undefined ? `${path} lacks ${shown(serial!)}` : `${path} has an extra ${shown(actual)}`;
+    return `the latest in ${path} is ${cropped(actual!)}, but ${contradicts} is ${cropped(serial!)}`;
+  if (isItem)
+    return actual === undefined ? `${path} lacks ${cropped(serial!)}` : `${path} has an extra ${cropped(actual)}`;
   if (actual === undefined || serial === undefined)
-    return `${path} is ${shown(actual ?? "absent")}, not ${shown(serial ?? "absent")}`;
-  if (actual === serial) return `${path} is ${shown(actual)} in both, but is linked to other data`;
+    return `${path} is ${cropped(actual ?? "absent")}, not ${cropped(serial ?? "absent")}`;
+  if (actual === serial) return `${path} is ${cropped(actual)} in both, but is linked to other data`;
   if (!isStatus(difference)) return `${path} is ${contrastText(actual, serial)}`;
-  return `${path} ends with ${endings[actual] ?? shown(actual)}, not ${endings[serial] ?? shown(serial)}`;
+  return `${path} ends with ${endings[actual] ?? cropped(actual)}, not ${endings[serial] ?? cropped(serial)}`;
 }
 
 const summaryOf = (differences: readonly OutcomeDifference[]): string =>
