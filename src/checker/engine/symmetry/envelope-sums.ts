@@ -9,14 +9,20 @@ import type { SlotsPlan } from "../layout/plan.ts";
 import { encode } from "../network/envelopes.ts";
 import { type Code, call, i32, i64, local, select, v128 } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
-import { type ImageSums, keysOfCodes } from "./image-sums.ts";
+import type { EnvelopeKeys, ImageSums } from "./image-sums.ts";
 import { envelopeImage, inSlot } from "./images.ts";
 import type { Comparison } from "./network-sums.ts";
 
-/** Merges the two sorted slot arrays. `mix` is the index of the mixing function, (i64, i64) → i64. */
-export function compareSlots(comparison: Comparison, sums: ImageSums, plan: SlotsPlan, mix: number): Code {
+export interface EnvelopeHash {
+  /** The index of the mixing function, (i64, i64) → i64. */
+  readonly mix: number;
+  readonly keys: EnvelopeKeys;
+}
+
+/** Merges the two sorted slot arrays. */
+export function compareSlots(comparison: Comparison, sums: ImageSums, plan: SlotsPlan, hash: EnvelopeHash): Code {
   const { routine, keys, first, second, change } = comparison;
-  const recordOf = defineRecordOfCode(routine.unit, sums, plan, mix);
+  const recordOf = defineRecordOfCode(routine.unit, sums, plan, hash);
   const [old, fresh] = [routine.local(), routine.local()];
   const [ahead, behind] = [routine.local(), routine.local()];
   const [merge, done] = [new Label("merge"), new Label("merged")];
@@ -109,7 +115,7 @@ function limitToCommonSlots(routine: Routine, plan: SlotsPlan, old: number, fres
 }
 
 /** Generates (slot: i32, keys: i32) → i32, which returns the address of an envelope's record. */
-function defineRecordOfCode(unit: Compilation, sums: ImageSums, plan: SlotsPlan, mix: number): number {
+function defineRecordOfCode(unit: Compilation, sums: ImageSums, plan: SlotsPlan, { mix, keys }: EnvelopeHash): number {
   const { module } = unit;
   const name = `an envelope of network ${plan.network.id}`;
   const images = new Routine(unit, module.function(`images of ${name}`, ["i32", "i32", "i32"]));
@@ -120,7 +126,6 @@ function defineRecordOfCode(unit: Compilation, sums: ImageSums, plan: SlotsPlan,
       inSlot(images, plan, at, (envelope) => {
         const image = envelopeImage(images, sums.renaming, envelope);
         const code = encode(images, plan, image.envelope);
-        const keys = keysOfCodes(plan, unit.plan.wordCount);
         const [selection, ...pair] = keys.streams.map((key) =>
           call(mix, i64.load(local.get(1), key), local.get(number)),
         );

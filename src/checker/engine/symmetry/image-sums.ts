@@ -9,7 +9,7 @@
  * The selection sums choose one permutation, and that permutation's fingerprint pair gives the fingerprint. The two
  * use independent keys:
  *
- *     | fingerprint keys: 2 per word, + 2 | selection keys: an i32 per byte | envelope keys: 3, + 2 per code cell |
+ *     | fingerprint keys: 2 per word, + 2 | selection keys: an i32 per byte | for each network: 3, + 2 per code cell |
  */
 import { assert } from "../../../base/support/index.ts";
 import type { CompiledModel } from "../code/compiled-model.ts";
@@ -198,16 +198,25 @@ export class ImageSums {
 /** The byte offset of the selection keys, which take as much space per word as the fingerprint keys. */
 const selectionKeysOffset = (wordCount: number): number => 8 * keyCount(wordCount);
 
-/** The byte offsets of the keys that hash an envelope's code: one for each of the three sums, and two per cell. */
-export function keysOfCodes({ width }: SlotsPlan, wordCount: number) {
-  const start = selectionKeysOffset(wordCount) + keyOffset(wordCount, 0);
-  const cells = start + 3 * 8;
-  return { streams: [0, 1, 2].map((at) => start + 8 * at), cells, end: cells + keyOffset(width, 0) };
+/** The byte offsets of the keys that hash the envelopes of one network. */
+export interface EnvelopeKeys {
+  /** One key for each of the three sums. */
+  readonly streams: readonly number[];
+  /** The first of two keys for each cell of a code. */
+  readonly cells: number;
 }
 
-/** The total number of keys, given the networks with sorted slots. */
-export const orbitKeyCount = (wordCount: number, sorted: readonly SlotsPlan[]): number =>
-  Math.max(
-    selectionKeysOffset(wordCount) + keyOffset(wordCount, 0),
-    ...sorted.map((plan) => keysOfCodes(plan, wordCount).end),
-  ) / 8;
+/**
+ * Lays out the keys of the networks with sorted slots, and counts all keys. Each network needs its own, because an
+ * envelope of one network can have the same code as an envelope of another.
+ */
+export function orbitKeys(wordCount: number, sorted: readonly SlotsPlan[]) {
+  let end = selectionKeysOffset(wordCount) + keyOffset(wordCount, 0);
+  const ofNetworks = sorted.map(({ width }): EnvelopeKeys => {
+    const streams = [0, 1, 2].map((at) => end + 8 * at);
+    const cells = end + 8 * streams.length;
+    end = cells + keyOffset(width, 0);
+    return { streams, cells };
+  });
+  return { ofNetworks, count: end / 8 };
+}

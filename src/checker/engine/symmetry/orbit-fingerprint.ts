@@ -14,7 +14,7 @@ import { cellsOfNetwork } from "../layout/plan.ts";
 import { type Code, call, global, i32, i64, local, select, v128 } from "../wasm/instructions.ts";
 import { compareBitsets } from "./bitset-sums.ts";
 import { compareSlots } from "./envelope-sums.ts";
-import { ImageSums, orbitKeyCount, vectorBytes } from "./image-sums.ts";
+import { ImageSums, orbitKeys, vectorBytes } from "./image-sums.ts";
 import type { Members } from "./members.ts";
 import { defineMix } from "./mix.ts";
 import { defineNetworkSums, type StateAddresses } from "./network-sums.ts";
@@ -27,8 +27,13 @@ export function defineOrbitFingerprint(unit: Compilation, members: Members, stat
   const keys = local.get(0);
   const { parts, sorted, bitsets } = renamedParts(routine, members);
   const mix = sorted.length > 0 ? defineMix(module) : -1;
+  const { ofNetworks, count: keyCount } = orbitKeys(plan.wordCount, sorted);
   const networks = [
-    ...sorted.map((one) => defineNetworkSums(unit, sums, one, states, (both) => compareSlots(both, sums, one, mix))),
+    ...sorted.map((one, at) =>
+      defineNetworkSums(unit, sums, one, states, (both) =>
+        compareSlots(both, sums, one, { mix, keys: ofNetworks[at]! }),
+      ),
+    ),
     ...bitsets.map((one) => defineNetworkSums(unit, sums, one, states, (both) => compareBitsets(both, sums, one))),
   ];
   const tail = routine.local();
@@ -77,7 +82,7 @@ export function defineOrbitFingerprint(unit: Compilation, members: Members, stat
     local.get(best),
   ]);
   return {
-    orbits: { index: routine.builder.index, keyCount: orbitKeyCount(plan.wordCount, sorted) },
+    orbits: { index: routine.builder.index, keyCount },
     known: networks.map(({ known }) => known),
     tables: sums.prepared,
   };

@@ -108,6 +108,10 @@ const shapes: Readonly<Record<string, string>> = {
       "durable last: 0..1 = 0 action say(q in Node, i in 0..1) when q != self { send Number { value: i } to q } on Number { last := msg.value }",
     ),
   ),
+  "equal codes in two networks": kinds(
+    "message Ask message Tell network unordered capacity 2 overflow block carries Ask network unordered capacity 2 overflow block carries Tell",
+    nodes("action ask(q in Node) { send Ask to q } action tell(q in Node) { send Tell to q } on Ask { } on Tell { }"),
+  ),
   "messages in a set": kinds(
     "message Vote { candidate: Node } network set",
     nodes(
