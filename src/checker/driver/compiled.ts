@@ -129,11 +129,15 @@ async function attempt(
   const properties = [...model.properties.keys()].filter(
     (at) => request.only?.includes(model.properties[at]!.name) ?? true,
   );
-  // A checkpoint is valid only for the code that wrote it, and the code of earlier releases has no counters.
-  const resumed = disk && savedAttempt(disk.storage);
-  const countsCuts = resumed && resumed.stage === disk.stage ? resumed.countsCuts : needsCutCounters(model);
+  // A checkpoint is valid only for the code that wrote it. The code of earlier releases has no counters, and hashes a
+  // FIFO network as a whole.
+  const last = disk && savedAttempt(disk.storage);
+  const resumed = last?.stage === disk?.stage ? last : undefined;
+  const countsCuts = resumed ? resumed.countsCuts : needsCutCounters(model);
+  const sumsFifo = resumed ? resumed.sumsFifo : request.sorts !== undefined;
   const options = {
     countsCuts,
+    wholeFifo: !sumsFifo,
     tables: Math.min(maxTables, Math.ceil(request.memoryBytes / maxTableBytes)),
     exact: request.exact,
     wide: request.disk !== undefined,
@@ -157,6 +161,7 @@ async function attempt(
     slots,
     ...(sample && { isSampled: true }),
     ...(countsCuts && { countsCuts }),
+    ...(sumsFifo && { sumsFifo }),
   };
   const counting = withCutCounters(searchable, machine);
   const found = await (disk && saved

@@ -120,6 +120,7 @@ export function assemble(model: Model, layout: Layout, options: AssemblyOptions 
     wide,
     marks: true,
     countsCuts: options.countsCuts,
+    wholeFifo: options.wholeFifo,
     ...(recording ? { atoms: recording.atoms, refinements: recording.refinements } : {}),
   });
   const addresses = defineRuntime(runtime, compiled, runtimeOptions);

@@ -32,13 +32,7 @@ export const plantedLast = [
   },
   {
     name: "symmetry: the orbit fingerprint ignores the order of FIFO messages",
-    edits: [
-      [
-        "src/checker/engine/symmetry/parts.ts",
-        'network.kind === "slots" && network.network.discipline !== "fifo"',
-        'network.kind === "slots"',
-      ],
-    ],
+    edits: [["src/checker/engine/symmetry/envelope-sums.ts", "keys, local.get(position))", "keys, i32.const(0))"]],
   },
   {
     name: "a fair abstract action counts as disabled where its bound cuts it",

@@ -1,82 +1,124 @@
-/**
- * Finds the envelopes in which two states of a network with sorted slots differ, for `network-sums.ts`. An envelope's
- * slot in an image depends on all the other envelopes, so each envelope is hashed independently of its slot.
- */
-import { halvesOf, keyOffset } from "../code/keys.ts";
-import type { Address } from "../code/representation.ts";
-import { type Compilation, Routine } from "../code/routine.ts";
+/** Finds the envelopes in which two states of a network with sorted slots differ, for `network-sums.ts`. */
+import type { Routine } from "../code/routine.ts";
 import type { SlotsPlan } from "../layout/plan.ts";
-import { encode } from "../network/envelopes.ts";
-import { type Code, call, i32, i64, local, select, v128 } from "../wasm/instructions.ts";
+import { maskOfFields } from "../network/envelopes.ts";
+import { type Code, call, i32, local, select, v128 } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
-import type { EnvelopeKeys, ImageSums } from "./image-sums.ts";
-import { envelopeImage, inSlot } from "./images.ts";
 import type { Comparison } from "./network-sums.ts";
 
-export interface EnvelopeHash {
-  /** The index of the mixing function, (i64, i64) → i64. */
-  readonly mix: number;
-  readonly keys: EnvelopeKeys;
+/** One of the two slot arrays of a merge. */
+interface Side {
+  /** The address of the state. */
+  readonly state: Code;
+  /** A local with that address plus the bytes of the slots that have been passed. */
+  readonly index: number;
+  /** A local with the first cell of the next code. */
+  readonly code: number;
 }
 
-/** Merges the two sorted slot arrays. */
-export function compareSlots(comparison: Comparison, sums: ImageSums, plan: SlotsPlan, hash: EnvelopeHash): Code {
-  const { routine, keys, first, second, change } = comparison;
-  const recordOf = defineRecordOfCode(routine.unit, sums, plan, hash);
-  const [old, fresh] = [routine.local(), routine.local()];
-  const [ahead, behind] = [routine.local(), routine.local()];
+/** Merges the two sorted slot arrays. `recordOf` is the index of the function of `envelope-records.ts`. */
+export function compareSlots(comparison: Comparison, plan: SlotsPlan, recordOf: number): Code {
+  const { routine, first, second } = comparison;
+  const indices = [routine.local(), routine.local()] as const;
+  const old: Side = { state: first, index: indices[0], code: routine.local() };
+  const fresh: Side = { state: second, index: indices[1], code: routine.local() };
   const [merge, done] = [new Label("merge"), new Label("merged")];
-  const slotBytes = 4 * plan.width;
-  const bytesLeft = (index: number, state: Code): Code =>
-    i32.sub(i32.add(state, i32.const(slotBytes * plan.slots)), local.get(index));
-  /** Loads the first cell of a code, or the empty code past the last slot. */
-  const codeAt = (index: number, state: Code): Code =>
-    select(i32.load(local.get(index), 4 * plan.cell), i32.const(plan.empty), bytesLeft(index, state));
-  let isSame = i32.eq(local.get(ahead), local.get(behind));
-  let isLess = i32.const(0);
-  for (let cell = plan.width - 1; cell > 0; cell--) {
-    const [left, right] = [old, fresh].map((index) => i32.load(local.get(index), 4 * (plan.cell + cell))) as [
-      Code,
-      Code,
-    ];
-    isSame = i32.and(isSame, i32.eq(left, right));
-    isLess = when(i32.eq(left, right), isLess, i32.ltU(left, right), "i32");
-  }
-  isLess = when(
-    i32.eq(local.get(ahead), local.get(behind)),
-    isLess,
-    i32.ltU(local.get(ahead), local.get(behind)),
-    "i32",
-  );
-  const pass = (index: number, bytes = i32.const(slotBytes)): Code =>
-    local.set(index, i32.add(local.get(index), bytes));
   const common = routine.local();
+  const passDifference = plan.network.discipline === "fifo" ? passChannel : passEnvelope;
   return [
-    local.set(old, first),
-    local.set(fresh, second),
+    [old, fresh].map(({ index, state }) => local.set(index, state)),
     block(
       done,
       loop(merge, [
-        local.set(common, minimum(routine, bytesLeft(old, first), bytesLeft(fresh, second))),
-        limitToCommonSlots(routine, plan, old, fresh, common),
-        [old, fresh].map((index) => pass(index, local.get(common))),
-        local.set(ahead, codeAt(old, first)),
-        local.set(behind, codeAt(fresh, second)),
+        local.set(common, minimum(routine, bytesLeft(plan, old), bytesLeft(plan, fresh))),
+        limitToCommonSlots(routine, plan, old.index, fresh.index, common),
+        [old, fresh].map((side) => pass(plan, side, local.get(common))),
+        [old, fresh].map((side) => loadCode(plan, side)),
         // Empty slots sort after all codes.
-        jumpIf(i32.eq(i32.and(local.get(ahead), local.get(behind)), i32.const(plan.empty)), done),
-        when(
-          isSame,
-          [pass(old), pass(fresh)],
-          when(
-            isLess,
-            [change("-", call(recordOf, local.get(old), keys)), pass(old)],
-            [change("+", call(recordOf, local.get(fresh), keys)), pass(fresh)],
-          ),
-        ),
+        jumpIf(i32.eq(i32.and(local.get(old.code), local.get(fresh.code)), i32.const(plan.empty)), done),
+        passDifference(comparison, plan, recordOf, old, fresh),
         jump(merge),
       ]),
     ),
   ];
+}
+
+const bytesLeft = ({ width, slots }: SlotsPlan, { state, index }: Side): Code =>
+  i32.sub(i32.add(state, i32.const(4 * width * slots)), local.get(index));
+
+/** Loads the first cell of the next code, or the empty code past the last slot. */
+const loadCode = (plan: SlotsPlan, side: Side): Code =>
+  local.set(
+    side.code,
+    select(i32.load(local.get(side.index), 4 * plan.cell), i32.const(plan.empty), bytesLeft(plan, side)),
+  );
+
+const pass = ({ width }: SlotsPlan, { index }: Side, bytes = i32.const(4 * width)): Code =>
+  local.set(index, i32.add(local.get(index), bytes));
+
+/** Passes the smaller of the two next envelopes, or both if they are equal. */
+function passEnvelope({ keys, change }: Comparison, plan: SlotsPlan, recordOf: number, old: Side, fresh: Side): Code {
+  const [ahead, behind] = [local.get(old.code), local.get(fresh.code)];
+  let isSame = i32.eq(ahead, behind);
+  let isLess = i32.const(0);
+  for (let cell = plan.width - 1; cell > 0; cell--) {
+    const cellOf = ({ index }: Side): Code => i32.load(local.get(index), 4 * (plan.cell + cell));
+    const [left, right] = [cellOf(old), cellOf(fresh)];
+    isSame = i32.and(isSame, i32.eq(left, right));
+    isLess = when(i32.eq(left, right), isLess, i32.ltU(left, right), "i32");
+  }
+  isLess = when(i32.eq(ahead, behind), isLess, i32.ltU(ahead, behind), "i32");
+  const take = (sign: "+" | "-", side: Side): Code => [
+    change(sign, call(recordOf, local.get(side.index), keys)),
+    pass(plan, side),
+  ];
+  return when(isSame, [pass(plan, old), pass(plan, fresh)], when(isLess, take("-", old), take("+", fresh)));
+}
+
+/**
+ * Passes the rest of the first channel that differs, in both states. Equal envelopes after a difference may have moved:
+ * from [a, b, c] to [a, c], it subtracts b at position 1 and c at position 2, and adds c at position 1.
+ */
+function passChannel(comparison: Comparison, plan: SlotsPlan, recordOf: number, old: Side, fresh: Side): Code {
+  const { routine, keys, change } = comparison;
+  const [channel, start, position, before] = [routine.local(), routine.local(), routine.local(), routine.local()];
+  const channelOf = (code: Code): Code => i32.and(code, i32.const(maskOfFields([plan.from, plan.to])));
+  const isInChannel = (code: Code): Code => i32.eq(channelOf(code), local.get(channel));
+  const increment = (index: number): Code => local.set(index, i32.add(local.get(index), i32.const(1)));
+  const countPassed = repeat((done) => [
+    jumpIf(i32.eq(local.get(before), old.state), done),
+    local.set(before, i32.sub(local.get(before), i32.const(4 * plan.width))),
+    jumpIf(i32.eqz(isInChannel(i32.load(local.get(before), 4 * plan.cell))), done),
+    increment(start),
+  ]);
+  const takeRest = (sign: "+" | "-", side: Side): Code => [
+    local.set(position, local.get(start)),
+    repeat((done) => [
+      // The ends of the empty code can be those of the last channel.
+      jumpIf(
+        i32.or(i32.eqz(isInChannel(local.get(side.code))), i32.eq(local.get(side.code), i32.const(plan.empty))),
+        done,
+      ),
+      change(sign, call(recordOf, local.get(side.index), keys, local.get(position))),
+      increment(position),
+      pass(plan, side),
+      loadCode(plan, side),
+    ]),
+  ];
+  return [
+    local.set(channel, channelOf(minimum(routine, local.get(old.code), local.get(fresh.code)))),
+    local.set(start, i32.const(0)),
+    local.set(before, local.get(old.index)),
+    countPassed,
+    takeRest("-", old),
+    takeRest("+", fresh),
+  ];
+}
+
+/** Repeats `body` until it jumps to the label that it receives. */
+function repeat(body: (done: Label) => Code): Code {
+  const [again, done] = [new Label("slots"), new Label("end of the channel")];
+  return block(done, loop(again, [body(done), jump(again)]));
 }
 
 function minimum(routine: Routine, left: Code, right: Code): Code {
@@ -112,46 +154,4 @@ function limitToCommonSlots(routine: Routine, plan: SlotsPlan, old: number, fres
     local.set(at, i32.add(i32.sub(local.get(at), i32.const(32)), i32.shl(local.get(passed), i32.const(2)))),
     local.set(bytes, minimum(routine, i32.mul(i32.divU(local.get(at), slotBytes), slotBytes), local.get(bytes))),
   ];
-}
-
-/** Generates (slot: i32, keys: i32) → i32, which returns the address of an envelope's record. */
-function defineRecordOfCode(unit: Compilation, sums: ImageSums, plan: SlotsPlan, { mix, keys }: EnvelopeHash): number {
-  const { module } = unit;
-  const name = `an envelope of network ${plan.network.id}`;
-  const images = new Routine(unit, module.function(`images of ${name}`, ["i32", "i32", "i32"]));
-  const at: Address = { base: local.get(2), offset: 4 * plan.cell };
-  const number = images.local("i64");
-  images.finish(
-    sums.each(images, (index) =>
-      inSlot(images, plan, at, (envelope) => {
-        const image = envelopeImage(images, sums.renaming, envelope);
-        const code = encode(images, plan, image.envelope);
-        const [selection, ...pair] = keys.streams.map((key) =>
-          call(mix, i64.load(local.get(1), key), local.get(number)),
-        );
-        return [
-          image.before,
-          code.before,
-          local.set(number, numberOf(code.cells, keys.cells)),
-          sums.store(local.get(0), index, i32.wrap(selection!), pair),
-        ];
-      }),
-    ),
-    [0x00],
-  );
-  const find = new Routine(unit, module.function(name, ["i32", "i32"], ["i32"]));
-  const cells = Array.from({ length: plan.width }, (_none, index) => i32.load(local.get(0), 4 * (plan.cell + index)));
-  find.finish(sums.memoized(find, cells, (record) => call(images.builder.index, record, local.get(1), local.get(0))));
-  return find.builder.index;
-}
-
-/** Reduces a code to one i64: by concatenation for up to two cells, otherwise by hashing. */
-function numberOf(cells: readonly number[], keys: number): Code {
-  const [first, second] = cells.map((cell) => i64.extendU(local.get(cell)));
-  if (cells.length <= 2) return second ? i64.or(first!, i64.shl(second, i64.const(32))) : first!;
-  const sum = (half: number): Code =>
-    cells
-      .map((cell, at) => i64.mul(i64.extendU(local.get(cell)), i64.load(local.get(1), keys + keyOffset(at, half))))
-      .reduce((all, one) => i64.add(all, one));
-  return halvesOf(sum(0), sum(1));
 }

@@ -202,7 +202,7 @@ const selectionKeysOffset = (wordCount: number): number => 8 * keyCount(wordCoun
 export interface EnvelopeKeys {
   /** One key for each of the three sums. */
   readonly streams: readonly number[];
-  /** The first of two keys for each cell of a code. */
+  /** The first of two keys for each cell of a code and, in a FIFO network, for the position in the channel. */
   readonly cells: number;
 }
 
@@ -212,10 +212,10 @@ export interface EnvelopeKeys {
  */
 export function orbitKeys(wordCount: number, sorted: readonly SlotsPlan[]) {
   let end = selectionKeysOffset(wordCount) + keyOffset(wordCount, 0);
-  const ofNetworks = sorted.map(({ width }): EnvelopeKeys => {
+  const ofNetworks = sorted.map(({ width, network }): EnvelopeKeys => {
     const streams = [0, 1, 2].map((at) => end + 8 * at);
     const cells = end + 8 * streams.length;
-    end = cells + keyOffset(width, 0);
+    end = cells + keyOffset(network.discipline === "fifo" ? width + 1 : width, 0);
     return { streams, cells };
   });
   return { ofNetworks, count: end / 8 };

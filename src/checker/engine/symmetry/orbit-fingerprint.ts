@@ -13,6 +13,7 @@ import { eachBit } from "../code/values.ts";
 import { cellsOfNetwork } from "../layout/plan.ts";
 import { type Code, call, global, i32, i64, local, select, v128 } from "../wasm/instructions.ts";
 import { compareBitsets } from "./bitset-sums.ts";
+import { defineRecordOfCode } from "./envelope-records.ts";
 import { compareSlots } from "./envelope-sums.ts";
 import { ImageSums, orbitKeys, vectorBytes } from "./image-sums.ts";
 import type { Members } from "./members.ts";
@@ -20,18 +21,23 @@ import { defineMix } from "./mix.ts";
 import { defineNetworkSums, type StateAddresses } from "./network-sums.ts";
 import { type Part, renamedParts } from "./parts.ts";
 
-export function defineOrbitFingerprint(unit: Compilation, members: Members, states: StateAddresses) {
+export function defineOrbitFingerprint(
+  unit: Compilation,
+  members: Members,
+  states: StateAddresses,
+  wholeFifo: boolean,
+) {
   const { module, plan, runtime } = unit;
   const sums = new ImageSums(unit, members);
   const routine = new Routine(unit, module.function("orbit", ["i32"], ["i64"]));
   const keys = local.get(0);
-  const { parts, sorted, bitsets } = renamedParts(routine, members);
+  const { parts, sorted, bitsets } = renamedParts(routine, members, wholeFifo);
   const mix = sorted.length > 0 ? defineMix(module) : -1;
   const { ofNetworks, count: keyCount } = orbitKeys(plan.wordCount, sorted);
   const networks = [
     ...sorted.map((one, at) =>
       defineNetworkSums(unit, sums, one, states, (both) =>
-        compareSlots(both, sums, one, { mix, keys: ofNetworks[at]! }),
+        compareSlots(both, one, defineRecordOfCode(unit, sums, one, { mix, keys: ofNetworks[at]! })),
       ),
     ),
     ...bitsets.map((one) => defineNetworkSums(unit, sums, one, states, (both) => compareBitsets(both, sums, one))),

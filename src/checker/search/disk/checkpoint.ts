@@ -18,6 +18,8 @@ export interface Attempt {
   readonly isSampled?: boolean;
   /** Whether its code counts cut steps by bound. */
   readonly countsCuts?: boolean;
+  /** Whether its orbit fingerprints hash a FIFO network envelope by envelope, rather than as a whole. */
+  readonly sumsFifo?: boolean;
 }
 
 /** The level that is being expanded. */

@@ -9,6 +9,7 @@ import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { modelOf } from "../../../../fuzz/soundness/whole-model.ts";
 import type { Sample } from "../../../../sample.ts";
 import { compareReduced } from "../../../../unit/checker/engine/symmetry/comparison.ts";
+import { queueModel } from "../../../../unit/checker/engine/symmetry/random-queues.ts";
 
 export function symmetryTests(sample: Sample): void {
   const [runs, seed] = [sample.isExtended ? 40 : 16, sample.seed(31)];
@@ -22,5 +23,14 @@ export function symmetryTests(sample: Sample): void {
     });
     expect(results.filter(({ orbits }) => orbits !== undefined).length).toBeGreaterThanOrEqual(runs / 24);
     expect(results.filter(({ verdict }) => verdict !== "holds").length).toBeGreaterThanOrEqual(runs / 24);
+  });
+
+  it("random models with FIFO networks have as many fingerprints as orbits", async () => {
+    await compareGenerated(sample.isExtended ? 100 : 12, async (run) => {
+      const text = queueModel(seed, run);
+      const { differences, orbits } = await compareReduced(modelIn(text), sample.isExtended ? 4_000 : 1_500);
+      expect(differences, text).toEqual([]);
+      expect(orbits, text).toBeDefined();
+    });
   });
 }

@@ -52,6 +52,17 @@ describe("relations between members", () => {
   });
 });
 
+describe("long FIFO channels", () => {
+  it.each([
+    ["a shared capacity", "capacity 13"],
+    ["a capacity for each channel, whose slots grow", "capacity 13 each"],
+  ])("every order of two messages is a state of its own, with %s", async (_name, capacity) => {
+    const text = `model Words message Letter { value: 0..1 } network fifo ${capacity} overflow block state writer: Node in Node
+      process Node as n[1..2] { action say(i in 0..1) when writer = self { send Letter { value: i } to self } on Letter { } }`;
+    expect(await orbitsOf(text)).toBe(2 ** 14 - 1);
+  });
+});
+
 const kinds = (members: string, body: string): string => `model Shapes ${members} ${body} terminal when True`;
 const three = "type V = symmetric v[1..3]";
 const nodes = (code: string): string => `process Node as n[1..3] { ${code} }`;
