@@ -64,6 +64,15 @@ export const reductions = {
   ),
 };
 
+export const channels = {
+  columns: ["settings", "orbits", "transitions", "CPU seconds"],
+  rows: ["Entries=2 InFlight=24", "Bookies=4"].map((bounds) => (build) => {
+    const model = ["bench/models/ledger.spec", "--config", "default", ...settings(bounds), "--max-states", "1000000"];
+    const { states, transitions, cpu } = check(build, [...model, ...oneWorker], { exits: [3] });
+    return { cpu, cells: [`\`${bounds}\``, count(states), count(transitions), rounded(cpu)] };
+  }),
+};
+
 export const walks = {
   columns: ["model", "bounds", "CPU seconds for seeds 1 and 2"],
   rows: [
