@@ -319,7 +319,7 @@ const leafValue = (leaf: Leaf, cell: number): number =>
  */
 function compareCodes(plan: SlotsPlan, left: readonly number[], right: readonly number[]): number {
   if (plan.network.discipline === "fifo") {
-    const channel = (code: readonly number[]): number => (code[0] ?? 0) >>> Math.min(plan.from.shift, plan.to.shift);
+    const channel = (code: readonly number[]): number => (plan.to.bits === 0 ? 0 : code[0]! >>> plan.to.shift);
     return channel(left) - channel(right);
   }
   for (const [at, value] of left.entries()) if (value !== right[at]) return value - (right[at] ?? 0);

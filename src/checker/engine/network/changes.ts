@@ -14,6 +14,7 @@ import {
   bitAt,
   bitOf,
   channelAt,
+  channelOfCode,
   contentOrdinal,
   type Envelope,
   eachSlot,
@@ -244,10 +245,8 @@ function insertByShifting({ routine, state }: Scope, plan: SlotsPlan, cells: rea
 function comesAfter(plan: SlotsPlan, at: Address, cells: readonly number[]): Code {
   const first = i32.load(at.base, at.offset);
   const isEmpty = i32.eq(first, i32.const(plan.empty));
-  if (plan.network.discipline === "fifo") {
-    const shift = i32.const(Math.min(plan.from.shift, plan.to.shift));
-    return i32.or(isEmpty, i32.gtU(i32.shrU(first, shift), i32.shrU(local.get(cells[0] ?? 0), shift)));
-  }
+  if (plan.network.discipline === "fifo")
+    return i32.or(isEmpty, i32.gtU(channelOfCode(plan, first), channelOfCode(plan, local.get(cells[0] ?? 0))));
   let code: Code = i32.const(0);
   for (let index = plan.width - 1; index >= 0; index--) {
     const own = local.get(cells[index] ?? 0);

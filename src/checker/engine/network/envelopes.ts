@@ -39,6 +39,13 @@ export const fieldOfCode = (code: Code, field: CodeField): Code => {
   return i32.and(moved, i32.const(maskOf(field)));
 };
 
+/**
+ * Returns the sender and receiver of a code in a FIFO network, as one number. With a single process they have no bits,
+ * and may lie at bit 32, which a shift would take for bit 0.
+ */
+export const channelOfCode = ({ to }: SlotsPlan, code: Code): Code =>
+  to.shift === 32 ? i32.const(0) : i32.shrU(code, i32.const(to.shift));
+
 export const placed = (code: Code, { shift }: CodeField): Code =>
   shift === 0 ? code : i32.shl(code, i32.const(shift));
 
@@ -310,8 +317,7 @@ export function isDeliverable(plan: SlotsPlan, at: Address, position: Code): Cod
   if (discipline === "set") return i32.const(1);
   const before = i32.load(i32.sub(at.base, i32.const(4 * plan.width)), at.offset);
   if (discipline === "fifo") {
-    const shift = i32.const(Math.min(plan.from.shift, plan.to.shift));
-    const other = i32.shrU(i32.xor(i32.load(at.base, at.offset), before), shift);
+    const other = channelOfCode(plan, i32.xor(i32.load(at.base, at.offset), before));
     return i32.or(i32.eqz(position), i32.ne(other, i32.const(0)));
   }
   return i32.or(i32.eqz(position), differsFromPrevious(plan, at));

@@ -1,7 +1,7 @@
 /** Finds the envelopes in which two states of a network with sorted slots differ, for `network-sums.ts`. */
 import type { Routine } from "../code/routine.ts";
 import type { SlotsPlan } from "../layout/plan.ts";
-import { maskOfFields } from "../network/envelopes.ts";
+import { channelOfCode } from "../network/envelopes.ts";
 import { type Code, call, i32, local, select, v128 } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
 import type { Comparison } from "./network-sums.ts";
@@ -82,8 +82,7 @@ function passEnvelope({ keys, change }: Comparison, plan: SlotsPlan, recordOf: n
 function passChannel(comparison: Comparison, plan: SlotsPlan, recordOf: number, old: Side, fresh: Side): Code {
   const { routine, keys, change } = comparison;
   const [channel, start, position, before] = [routine.local(), routine.local(), routine.local(), routine.local()];
-  const channelOf = (code: Code): Code => i32.and(code, i32.const(maskOfFields([plan.from, plan.to])));
-  const isInChannel = (code: Code): Code => i32.eq(channelOf(code), local.get(channel));
+  const isInChannel = (code: Code): Code => i32.eq(channelOfCode(plan, code), local.get(channel));
   const increment = (index: number): Code => local.set(index, i32.add(local.get(index), i32.const(1)));
   const countPassed = repeat((done) => [
     jumpIf(i32.eq(local.get(before), old.state), done),
@@ -106,7 +105,7 @@ function passChannel(comparison: Comparison, plan: SlotsPlan, recordOf: number, 
     ]),
   ];
   return [
-    local.set(channel, channelOf(minimum(routine, local.get(old.code), local.get(fresh.code)))),
+    local.set(channel, channelOfCode(plan, minimum(routine, local.get(old.code), local.get(fresh.code)))),
     local.set(start, i32.const(0)),
     local.set(before, local.get(old.index)),
     countPassed,

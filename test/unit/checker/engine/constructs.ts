@@ -401,6 +401,9 @@ const others: readonly string[] = [
       procedure set(c: O) { match c { Some(x) { k := x.a } None { k := 2 } } }
       action go when n < 2 { n += 1 set(None) } }
     invariant All: d(None) and e({None}) and e({}) and f([]) and g({ o: None }) and p.k != 1 terminal when n = 2`,
+  // A single process needs no bits for the ends of a channel, and the content fills the code's first cell.
+  `model M message A { x: 0..99999, y: 0..99999 } network fifo capacity 3 overflow block
+    process P as p { durable last: 0..99999 = 0 action go(x in {1, 90000}) { send A { x, y: 0 } to self } on A { last := msg.x } }`,
   // Ghost updates and loop invariants, which read the network and saved values in the middle of a step.
   `model M message A { n: 1..2 } network fifo capacity 2 overflow block ghost sum: 0..9 = 0
     process P as p[1..2] { durable q: Seq<1..2, 2> = []
