@@ -2,7 +2,15 @@
 
 import { type Span, spanText } from "../../base/source/index.ts";
 import { assert } from "../../base/support/index.ts";
-import { allCodeIn, conjunctsOf, type Expr, type Model, type Variable } from "../../language/ir/index.ts";
+import {
+  allCodeIn,
+  type Binder,
+  canFail,
+  conjunctsOf,
+  type Expr,
+  type Model,
+  type Variable,
+} from "../../language/ir/index.ts";
 import { itemsOf } from "./expressions/bind.ts";
 import { requireFit, store } from "./expressions/checked.ts";
 import { type Evaluator, evaluate, holds, Scope } from "./expressions/scope.ts";
@@ -43,6 +51,8 @@ interface Filter {
   /** The index of the condition in `model.initially`. */
   readonly index: number;
   readonly conjunct: Expr;
+  /** Present if its last variable is a field, and it can be tested after each member has a value. */
+  readonly byMember: { readonly members: readonly string[]; readonly binders: ReadonlySet<Binder> } | undefined;
 }
 
 /** For each position in the initialization order, the filters that read only the variables before it. */
@@ -55,9 +65,52 @@ function earlyFilters({ initially, initializationOrder }: Model): ReadonlyMap<nu
       if (parts.some(({ kind }) => ["enabled", "urgent", "sent"].includes(kind))) continue;
       const read = new Set(parts.flatMap((part) => (part.kind === "read" ? part.variable : [])));
       const position = initializationOrder.findLastIndex((variable) => read.has(variable)) + 1;
-      filters.set(position, [...(filters.get(position) ?? []), { index, conjunct }]);
+      const last = initializationOrder[position - 1];
+      const byMember = last && memberBindersOf(conjunct, last);
+      filters.set(position, [...(filters.get(position) ?? []), { index, conjunct, byMember }]);
     }
   return filters;
+}
+
+/**
+ * Returns the universal binders through which a conjunct reads a field, if it reads the field in no other way. The
+ * conjunct is then false as soon as it is false with those binders restricted to the members that have a value. For
+ * `forall a, b in Server: a.x = b.x`, the values of n servers take about n·k² candidates instead of kⁿ.
+ *
+ * Rejecting early must hide no error. So the conjunct cannot fail, and all members have the same initializer.
+ */
+function memberBindersOf(conjunct: Expr, field: Variable): Filter["byMember"] {
+  const { process, initial } = field;
+  if (!process || initial.mode === "value" || canFail(conjunct)) return undefined;
+  if (allCodeIn(initial.value).some(({ kind }) => kind === "self")) return undefined;
+  const universal = universalBindersOf(conjunct).filter(({ domain }) => domain.kind === "domain");
+  const binders = new Set<Binder>();
+  for (const part of allCodeIn(conjunct)) {
+    if (part.kind !== "read" || part.variable !== field) continue;
+    const { owner } = part;
+    const binder = universal.find(({ local }) => owner?.kind === "local" && owner.local.id === local.id);
+    if (!binder) return undefined;
+    binders.add(binder);
+  }
+  return { members: process.members, binders };
+}
+
+/** Returns the binders of the `forall`s that are nested in a formula only within other `forall`s and conjunctions. */
+const universalBindersOf = (formula: Expr): readonly Binder[] =>
+  conjunctsOf(formula).flatMap((part) =>
+    part.kind === "quantifier" && part.quantifier === "forall"
+      ? [...part.binders, ...universalBindersOf(part.body)]
+      : [],
+  );
+
+/** Whether a filter is false already when only the members up to `self` have a value of its last variable. */
+function rejectsUpTo(self: string, filter: Filter, evaluator: Evaluator, branch: Branch): boolean {
+  if (!filter.byMember) return false;
+  const { members, binders } = filter.byMember;
+  if (self === members.at(-1)) return false;
+  const done = members.slice(0, members.indexOf(self) + 1);
+  const candidates = (binder: Binder) => (binders.has(binder) ? done : undefined);
+  return rejects(filter, new Scope({ ...evaluator, candidates }, branch, {}));
 }
 
 /** Whether a filter is false. An error in it counts only in the complete state, where earlier conjuncts may guard it. */
@@ -142,6 +195,13 @@ function buildInitialState(
         return undefined;
       }
       branch.slots[universe.slot(variable, self)] = value;
+      // Choices that repeat those of the previous run have passed this test.
+      if (!self || !choices.fresh) continue;
+      const early = filters.get(position + 1)?.find((filter) => rejectsUpTo(self, filter, evaluator, branch));
+      if (early) {
+        rejections.recordCondition(position + 1, model, early.index);
+        return undefined;
+      }
     }
   }
   const state = new StoredState(universe, branch.slots, branch.networks);

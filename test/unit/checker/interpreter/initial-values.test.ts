@@ -43,3 +43,47 @@ test("a record field may be written as a shorthand", () => {
   expect(countOf(`${fields} = { a: 1, b } initially r = { a, b: True }`)).toBe(1);
   expect(countOf(`${fields} = { b, a } initially r.a = a and r.b`)).toBe(2);
 });
+
+test("a universal condition rejects a candidate before all members have a value", () => {
+  const text = "process P as p[1..8] { durable x: 0..15 in 0..15 }";
+  expect(countOf(`${text} initially forall a, b in P: a.x = b.x`)).toBe(16);
+  expect(countOf(`${text} initially forall a in P: a.x < 2 and forall b in P: a.x = b.x`)).toBe(2);
+});
+
+test.each([
+  "forall a, b in P: a.x = b.x",
+  "forall a, b in P: a != b => a.x != b.x",
+  "forall a in P: a.x > 0 and forall b in P: b = a or a.x + b.x != 3",
+  "forall a in P: exists b in P: a.x < b.x or a.x = 2",
+  "forall a in P: not forall b in P: a.x = b.x",
+  "forall a in P: a.x < count(b in P where b.on)",
+  "forall a, b in P: b.on => a.x > 0",
+  "forall a in { b for b in P where b.on }: a.x = 1",
+  "forall a in P: a.x = first.x",
+  "forall a in P: isLow(a)",
+  "forall a in P: 2 div a.x = 1",
+  "forall a in P: a.x = 3",
+])("testing `%s` member by member keeps the initial states, their order and the errors", (condition) => {
+  const outcomeOf = (formula: string) => {
+    const machine = machineOf(`model M
+      state first: P in P
+      process P as p[1..3] { durable on: Bool in Bool durable x: 0..2 in 0..2 }
+      define isLow(one: P) = one.x < 2
+      initially ${formula}`);
+    const { states, failures } = machine.initialStates();
+    return { states: states.map(machine.key), failures: failures.length };
+  };
+  // A disjunction is tested only when all members have a value.
+  expect(outcomeOf(condition)).toEqual(outcomeOf(`False or (${condition})`));
+});
+
+test("an error in the initial value of a later member is reported, although an earlier member is rejected", async () => {
+  const field = "durable x: 0..2 in { 2 div (2 - index(self)) }";
+  const text = `model M process P as p[1..2] ordered { ${field} } initially forall a in P: a.x = 0`;
+  expect(await verdict(text)).toContain("zero");
+});
+
+test("a machine computes its initial states once", () => {
+  const machine = machineOf("model M state x: 0..2 in 0..2");
+  expect(machine.initialStates().states).toBe(machine.initialStates().states);
+});
