@@ -71,9 +71,15 @@ export function createMachine(model: Model, observer?: Observer): Machine {
     return keyOf(universe, stored(state)) === keyOf(universe, stored(old)) ? { value: true } : result;
   };
 
+  // A check starts several searches, and each needs the initial states. An observer must see them computed.
+  let initial: ReturnType<typeof initialStates> | undefined;
+
   return {
     model,
-    initialStates: (onProgress) => initialStates(evaluator, onProgress),
+    initialStates(onProgress) {
+      if (!initial || evaluator.observer) initial = initialStates(evaluator, onProgress);
+      return initial;
+    },
     expand: (state, actions, options) =>
       expand(evaluator, stored(state), locals, memoOf(stored(state)), actions, options),
     take: (state, wanted) => take(evaluator, stored(state), wanted, locals, memoOf(stored(state))),
