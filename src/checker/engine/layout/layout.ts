@@ -308,7 +308,7 @@ class Codec {
   }
 }
 
-const mask = (bits: number): number => (bits >= 32 ? -1 : 2 ** bits - 1);
+const mask = (bits: number): number => (bits >= 32 ? -1 : ~(-1 << bits));
 
 const leafValue = (leaf: Leaf, cell: number): number =>
   leaf.present !== undefined ? Number(cell > leaf.present) : (cell - leaf.low) & mask(leaf.bits);
