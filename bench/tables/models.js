@@ -73,6 +73,15 @@ export const channels = {
   }),
 };
 
+export const networks = {
+  columns: ["network", "orbits", "transitions", "CPU seconds"],
+  rows: Object.entries({ Unordered: "unordered", Fifo: "fifo", Monotonic: "set" }).map(([name, network]) => (build) => {
+    const model = ["bench/models/viewstamped-replication.spec", "--model", name, "--max-states", "1000000"];
+    const { states, transitions, cpu } = check(build, [...model, ...oneWorker], { exits: [0, 3] });
+    return { cpu, cells: [`\`${network}\``, count(states), count(transitions), rounded(cpu)] };
+  }),
+};
+
 export const walks = {
   columns: ["model", "bounds", "CPU seconds for seeds 1 and 2"],
   rows: [
