@@ -152,6 +152,16 @@ export interface CheckResult {
   readonly trace?: ModelTrace;
   /** False if a shorter trace may exist, as after walks. Otherwise absent. */
   readonly shortest?: boolean;
+  /**
+   * A violation that guided walks found only in a smaller configuration. It does not affect the verdict. To get its
+   * trace, call `check` without `simulate`, with these values added to `set`, and with this `only`.
+   */
+  readonly smaller?: {
+    /** Absent for a failed assertion. */
+    readonly property?: string;
+    readonly set: Readonly<Record<string, number>>;
+    readonly only: readonly string[];
+  };
   /** Every requested check, with its verdict. */
   readonly checks: readonly CheckItem[];
   /**

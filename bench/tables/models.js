@@ -89,8 +89,9 @@ export const walks = {
     ["zab-acknowledged-before-synced", "Servers=5 InFlight=4 MaxElections=3 MaxGivingUp=3"],
     ["kafka-fast-failover", "MaxEpoch=6 MaxLog=4"],
     ["paxos-forgotten-proposal", "Acceptors=5 Proposers=3 Rounds=2"],
+    ["ledger", "Bookies=4 Entries=2 InFlight=24 ReadsFence=False"],
   ].map(([name, bounds, faults]) => (build) => {
-    const model = [`models/known-bugs/${name}.spec`, ...settings(bounds)];
+    const model = [`${name === "ledger" ? "bench/models" : "models/known-bugs"}/${name}.spec`, ...settings(bounds)];
     for (const fault of faults?.split(" ") ?? []) model.push("--fault", fault);
     const runs = ["1", "2"].map((seed) =>
       lockstep(build, [...model, "--simulate", "--guided", ...oneWorker, "--seed", seed], { exits: [0, 3, 12] }),

@@ -1,5 +1,6 @@
 /** The `check` function: model checking from programs and tests. */
 
+import { valueText } from "../base/options/index.ts";
 import { positionAt, type Diagnostic as SourceDiagnostic } from "../base/source/index.ts";
 import { explainFinding, fullNetworkHint, fullNetworkOf, verdictKind } from "../checker/counterexample/index.ts";
 import {
@@ -26,6 +27,8 @@ import {
   jsonDiagnostic,
   memoryAdvice,
   printableLines,
+  smallerViolationOf,
+  smallerViolationText,
   verdictLine,
 } from "../output/report/index.ts";
 import { callerOf } from "./caller.ts";
@@ -150,6 +153,16 @@ export interface CheckResult {
   readonly trace?: ModelTrace;
   /** False if a shorter trace may exist, as after walks. Otherwise absent. */
   readonly shortest?: boolean;
+  /**
+   * A violation that guided walks found only in a smaller configuration. It does not affect the verdict. To get its
+   * trace, call `check` without `simulate`, with these values added to `set`, and with this `only`.
+   */
+  readonly smaller?: {
+    /** Absent for a failed assertion. */
+    readonly property?: string;
+    readonly set: Readonly<Record<string, number>>;
+    readonly only: readonly string[];
+  };
   /** Every requested check, with its verdict. */
   readonly checks: readonly CheckItem[];
   /**
@@ -189,7 +202,7 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
         : await checkJobOnDisk(job, { ...request, disk }, environment);
     if (!result) throw diagnosticsError(caller, diagnostics);
     signal?.throwIfAborted();
-    return resultData(result);
+    return resultData(result, requested);
   } catch (error) {
     signal?.throwIfAborted();
     const limit = limitOf(error);
@@ -217,13 +230,14 @@ function walkOptionError(options: CheckOptions): SourceDiagnostic | undefined {
   return name && { rule: "usage", message: `\`${name}\` ${problem} \`simulate: true\`` };
 }
 
-function resultData(result: JobResult): CheckResult {
+function resultData(result: JobResult, options: CheckOptions): CheckResult {
   const { job, verdict, machine, runs, warnings } = result;
   const { model, configuration } = job;
   const { findings, limit, statistics } = verdict;
   const [first] = findings;
   const checks = checksOfResult(result);
-  const report = printableLines(failureReport(result, checks));
+  const report = printableLines(failureReport(result, checks, options));
+  const smaller = smallerViolationOf(result);
   const { states, transitions, depth, seconds } = statistics;
   const found = new Map(verdict.properties.map((one) => [one.name, one.verdict]));
   const failure = first?.kind === "error" ? first.failure : undefined;
@@ -267,6 +281,9 @@ function resultData(result: JobResult): CheckResult {
     warnings: warnings.map((warning) => jsonDiagnostic(warning) as unknown as Diagnostic),
     ...(first && "trace" in first && first.trace ? { trace: traceData(machine, first.trace) } : {}),
     ...(!hasShortestTraces(result) && { shortest: false }),
+    ...(smaller && {
+      smaller: { ...(smaller.property && { property: smaller.property }), set: smaller.set, only: smaller.only },
+    }),
     checks: checkItems(checks),
     report,
     card: report,
@@ -274,11 +291,12 @@ function resultData(result: JobResult): CheckResult {
 }
 
 /** Formats the failure report. It is empty only if every check holds, because tests may assert on nothing else. */
-function failureReport(result: JobResult, checks: readonly Checked[]): string {
+function failureReport(result: JobResult, checks: readonly Checked[], { model, config, set }: CheckOptions): string {
   const { job, machine, verdict, runs, mismatch, disk, guidedWalks: walks } = result;
   const { findings } = verdict;
   const failed = runs.flatMap(({ failure }) => failure ?? []);
   if (allHold(checks)) return "";
+  const smaller = smallerViolationOf(result);
   const missed = mismatch && expectationText(mismatch, verdict);
   return [
     ...findings.map((finding) =>
@@ -295,6 +313,12 @@ function failureReport(result: JobResult, checks: readonly Checked[]): string {
     ...(walks?.found
       ? [
           `  to repeat its walk: { simulate: true, guided: true, seed: ${walks.seed}, depth: ${walks.depth}, walks: ${walks.walks} }`,
+        ]
+      : []),
+    ...(smaller
+      ? [
+          `  ${smallerViolationText(smaller)}`,
+          `  to find it: ${valueText({ ...(model && { model }), ...(config && { config }), set: { ...set, ...smaller.set }, only: smaller.only })}`,
         ]
       : []),
     ...fallbackNotes(result).map((text) => `  ${text}`),

@@ -109,7 +109,7 @@ async function runJob(
   const { sampleAbove = defaultSampleAbove } = request;
   const searched: Pick<JobResult, "guidedWalks" | "verdict" | "simulation" | "disk"> &
     Partial<Pick<JobResult, "machine">> = request.simulate
-    ? await simulateModel(machine, { ...asked, sampleAbove }, environment)
+    ? await simulateModel(machine, { ...asked, sampleAbove, job }, environment)
     : await searchExhaustively(job, machine, asked, environment);
   const { verdict, simulation, disk, guidedWalks } = searched;
   /** The request with its time limit reduced to the time that remains after the search. */
@@ -190,7 +190,7 @@ async function searchExhaustively(
   const storage = request.storageFolder?.open(identityOf(job, request));
   const shown = storage ? withDiskProgress(environment, storage) : environment;
   const search = () =>
-    withWalksAtLimit(machine, request, environment, (asked) => checkModel(machine, { ...asked, storage }, shown));
+    withWalksAtLimit(machine, request, environment, (asked) => checkModel(machine, { ...asked, storage }, shown), job);
   if (!storage) return search();
   let result: SearchWithWalks;
   let disk: DiskUse;

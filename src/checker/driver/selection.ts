@@ -54,6 +54,8 @@ export interface Job {
    * expects.
    */
   readonly withAllProperties?: () => Job | undefined;
+  /** Lowers the model with further settings, and with the same properties. */
+  readonly modelWith?: (settings: readonly Setting[]) => Phase<Model>;
   /** The earlier texts of the bundled models that the job uses. It is a function, so that traversals do not enter them. */
   readonly releasedTexts: () => readonly ReleasedText[];
   /** Returns the same job with one of those texts and a warning that gives `reason`, or undefined if that has errors. */
@@ -331,6 +333,10 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
       wanted && choice.only.length === 0 && !configuration.checks
         ? () => selectJob({ ...context, choice: { ...choice, every: true } }, member).value
         : undefined,
+    modelWith: (more: readonly Setting[]) => {
+      const phase = lowered([...choice.settings, ...more]);
+      return { ...phase, value: phase.value && restrict(phase.value, wanted) };
+    },
     releasedTexts: () => program.releasedTexts ?? [],
     withReleasedText,
     fallback: context.fallback,

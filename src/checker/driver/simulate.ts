@@ -28,6 +28,8 @@ import { findingOf, reordered } from "./findings.ts";
 import { toPlain } from "./plain-states.ts";
 import type { SearchRequest } from "./request.ts";
 import { checkSafety, maxShorteningStates } from "./safety.ts";
+import type { Job } from "./selection.ts";
+import { SmallerConfigurations, type SmallerViolation } from "./smaller-configurations.ts";
 import { Supervisor } from "./supervisor.ts";
 
 interface SimulationRequest extends SearchRequest {
@@ -37,6 +39,8 @@ interface SimulationRequest extends SearchRequest {
   /** If present, integer ranges with more values are sampled. */
   readonly sampleAbove?: number;
   readonly countsStates?: boolean;
+  /** The job of the model. With it, guided walks also learn from its smaller configurations. */
+  readonly job?: Job;
 }
 
 /** The statistics of a simulation, reported along with its verdict. */
@@ -47,10 +51,17 @@ export interface Simulation extends WalkStatistics {
   readonly depth: number;
   /** The names of the parameters and picks whose ranges are sampled when they are large. */
   readonly sampled?: readonly string[];
+  /** The latest violation that guided walks found in a smaller configuration. */
+  readonly smaller?: SmallerViolation & {
+    /** The number of walks along the traces of smaller configurations, in addition to `walks`. */
+    readonly walks: number;
+  };
   /** How the violation was found, if there is one. */
   readonly found?: {
     /** The 1-based number of the walk. */
     readonly walk: number;
+    /** Set if the walk is one of `smaller.walks`. */
+    readonly followsSmaller?: true;
     /** The number of steps in that walk. */
     readonly steps: number;
     /** Whether the search confirmed that no shorter trace has this violation. */
@@ -108,7 +119,7 @@ async function simulate(
   const model = request.sampleAbove === undefined ? whole.model : withSampling(whole.model, request.sampleAbove);
   const walked = model.sampling ? createMachine(model) : whole;
   const result = await takeWalks(walked, { ...request, walks, depth, seed }, environment, watch);
-  const { outcome, statistics } = result;
+  const { outcome, statistics, routed, smaller } = result;
   const first = outcome.kind === "violated" ? findingOf(outcome.violations[0], whole) : undefined;
   const machine = first && isTraced(first) && isSampled(first, walked) ? walked : whole;
   const shorter = first && isTraced(first) ? await shorten(first, machine, request, environment, watch) : undefined;
@@ -138,9 +149,15 @@ async function simulate(
       ...(request.guided && { guided: true }),
       depth,
       ...(sampling && { sampled: [...new Set([...sampling.samplers.values()].map(({ local }) => local.name))] }),
+      ...(smaller && { smaller: { ...smaller, walks: routed.walks } }),
       found:
         first && isTraced(first) && shorter
-          ? { walk: (result.walk ?? 0) + 1, steps: first.trace.steps.length, shortest: shorter.shortest }
+          ? {
+              walk: (result.walk ?? 0) + 1,
+              steps: first.trace.steps.length,
+              shortest: shorter.shortest,
+              ...(routed.hasFailed && { followsSmaller: true as const }),
+            }
           : undefined,
     },
   };
@@ -177,15 +194,18 @@ async function takeWalks(
   request: SimulationRequest & typeof defaults,
   environment: WalkEnvironment,
   watch: Supervisor,
-): Promise<Done> {
+): Promise<Done & { readonly smaller?: SmallerViolation }> {
   const { model } = machine;
+  const { job, walks, depth } = request;
+  let smaller: SmallerConfigurations | undefined;
   watch.enter(request.guided ? "guided walks" : "random walks");
-  return withSufficientCapacity(model, (layout) => {
-    const { walks, depth } = request;
+  const result = await withSufficientCapacity(model, (layout) => {
+    smaller = request.guided && job?.modelWith ? new SmallerConfigurations(job, depth, watch) : undefined;
     const options = {
       ...walkOptions(request, environment),
       cancellable: watch.cancellable,
       source: environment.remoteWalks?.({ model, slots: layout.slots, walks, depth, watch }),
+      smaller,
     };
     return randomWalks<State, Step, Label, Failure>(
       asSearchable(machine),
@@ -198,6 +218,7 @@ async function takeWalks(
       },
     );
   });
+  return { ...result, smaller: smaller?.violation };
 }
 
 /** With `everyImage`, a walk fails whether or not its worker has met the same violation before. */
@@ -259,7 +280,7 @@ async function shorten(
   watch.clear();
   const search = {
     ...request,
-    maxTime: request.maxTime && Math.max(0, request.maxTime - watch.seconds),
+    maxTime: watch.secondsLeft,
     continue: false,
     // A failing step has no target state, so a trace to an error has one more step than its states account for.
     maxDepth: finding.kind === "error" ? states : states - 1,

@@ -36,6 +36,11 @@ export class Supervisor {
     return (this.#environment.now() - this.#started) / 1000;
   }
 
+  /** The time until the limit, if there is one. */
+  get secondsLeft(): number | undefined {
+    return this.#maxTime && Math.max(0, this.#maxTime - this.seconds);
+  }
+
   /** Starts a new phase in the progress display, such as `behaviours`. */
   enter(phase: string): void {
     this.#display?.clear();

@@ -7,6 +7,7 @@ import type { Machine } from "../interpreter/index.ts";
 import type { SearchStatistics } from "../search/index.ts";
 import type { CheckerEnvironment } from "./environment.ts";
 import type { SearchRequest } from "./request.ts";
+import type { Job } from "./selection.ts";
 import { guidedDefaults, type SimulatedModel, type Simulation, simulateModel } from "./simulate.ts";
 import { limitOf } from "./stopped.ts";
 
@@ -31,6 +32,7 @@ export async function withWalksAtLimit(
   request: SearchRequest,
   environment: CheckerEnvironment,
   search: (request: SearchRequest) => Promise<Verdict>,
+  job?: Job,
 ): Promise<SearchWithWalks> {
   if (request.engine === "interpreter") return { verdict: await search(request) };
   const { maxTime, maxDepth = guidedDefaults.depth } = request;
@@ -46,7 +48,7 @@ export async function withWalksAtLimit(
       // The search still has its threads and its memory.
       walked = await simulateModel(
         machine,
-        { ...request, ...limits, guided: true, workers: 1, countsStates: false },
+        { ...request, ...limits, guided: true, workers: 1, countsStates: false, job },
         environment,
       );
       isInterrupted = walked.verdict?.limit === "interrupted";

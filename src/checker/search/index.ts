@@ -48,6 +48,7 @@ export {
 } from "./liveness/index.ts";
 export { type PartProfile, type Profile, profileStates } from "./profile/profile.ts";
 export { createTaskHandler, type StartWorker, type Task } from "./task.ts";
+export type { SmallerSearch } from "./walks/routed-walks.ts";
 export {
   randomWalks,
   type SimulationOptions,

@@ -22,12 +22,13 @@ export { type Footnote, footnoteLines, footnotesOf, type NoteOptions } from "./n
 export { profileJson, profileText, qualifiedName } from "./profile.ts";
 export { createProgressLine } from "./progress.ts";
 export { sarifText } from "./sarif.ts";
-export { simulationJson } from "./simulation.ts";
+export { simulationJson, smallerViolationOf, smallerViolationText } from "./simulation.ts";
 export { diagnosticText, type Severity } from "./text/diagnostics.ts";
 export { jsonText, printable, printableLines } from "./text/escape.ts";
 export { byteSize, count, plural, roughDuration } from "./text/numbers.ts";
 export type { Output } from "./text/output.ts";
 export { createPaint, eraseLine, guardedEraseLine, guardOutput, type Paint, wantsColor } from "./text/paint.ts";
+export { againLines } from "./text/table.ts";
 export { displayWidth, pad, wrap } from "./text/width.ts";
 export { type Claim, type Example, type TracedTheory, traceabilityText } from "./traceability.ts";
 export { traceabilityHtml, traceabilityJson, traceabilityMarkdown } from "./traceability-formats.ts";

@@ -7,7 +7,13 @@ import { type Verdict, verdictKind } from "../../checker/counterexample/index.ts
 import { isResumable, type Job, type JobResult } from "../../checker/driver/index.ts";
 import { type Model, namedOrders } from "../../language/ir/index.ts";
 import { diskText, diskWarnings, type EngineOptions, fallbackNotes, memoryAdvice } from "./disk.ts";
-import { guidedWalksText, simulationTexts, undecidedByWalks } from "./simulation.ts";
+import {
+  guidedWalksText,
+  simulationTexts,
+  smallerViolationOf,
+  smallerViolationText,
+  undecidedByWalks,
+} from "./simulation.ts";
 import { firstItems } from "./text/lists.ts";
 import { plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
@@ -35,6 +41,7 @@ export const footnoteLines = (notes: readonly Footnote[], paint: Paint, width: n
 export function footnotesOf(result: JobResult, options: NoteOptions, isUnderPass = false): readonly Footnote[] {
   const { only = [], symmetry } = options;
   const { job, verdict, simulation, expectation } = result;
+  const smaller = smallerViolationOf(result);
   // If the expected violation was found, there is no need to mention that the other properties were skipped.
   const isAskedFor = verdict.findings.length > 0 && only.length === 0 && !job.configuration.checks;
   // Explain why symmetry was not used only if the user asked for it. The JSON output always has the reasons.
@@ -60,6 +67,8 @@ export function footnotesOf(result: JobResult, options: NoteOptions, isUnderPass
     ...(isUnderPass ? orderNotes(job.model) : modelNotes(job.model)),
     ...(expectation || job.wanted ? [] : noPropertiesNotes(job.model, verdict)),
     ...scenarioNotes(result, isUnderPass),
+    // Last, because its command follows.
+    ...(smaller ? [warning(smallerViolationText(smaller))] : []),
   ];
 }
 

@@ -4,20 +4,24 @@
  */
 
 import type { Verdict } from "../../checker/counterexample/index.ts";
-import type { Simulation } from "../../checker/driver/index.ts";
+import type { JobResult, Simulation } from "../../checker/driver/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { count, plural } from "./text/numbers.ts";
 
 const untaken = (model: Model, { taken }: Simulation): readonly string[] =>
   model.actions.filter((_action, at) => taken[at] === 0).map(({ name }) => name);
 
+const walkName = ({ walk, followsSmaller }: NonNullable<Simulation["found"]>): string =>
+  `walk ${count(walk)}${followsSmaller ? " along that trace" : ""}`;
+
 export function simulationTexts(model: Model, simulation: Simulation): readonly string[] {
-  const { walks, depth, seed, found, taken } = simulation;
+  const { walks, depth, seed, found, taken, smaller } = simulation;
   const never = untaken(model, simulation);
   return [
     `${plural(walks, simulation.guided ? "guided walk" : "random walk")} of at most ${plural(depth, "state")}, seed ${seed}`,
     ...(simulation.sampled ? [`sampled where the range is large: ${simulation.sampled.join(", ")}`] : []),
-    ...(found ? [`violation found in walk ${count(found.walk)}, after ${plural(found.steps, "step")}`] : []),
+    ...(smaller?.walks ? [`${plural(smaller.walks, "more walk")} along the trace of a smaller configuration`] : []),
+    ...(found ? [`violation found in ${walkName(found)}, after ${plural(found.steps, "step")}`] : []),
     `actions taken: ${taken.length - never.length} of ${taken.length}${never.length === 0 ? "" : `; never taken: ${never.join(", ")}`}`,
   ];
 }
@@ -25,8 +29,17 @@ export function simulationTexts(model: Model, simulation: Simulation): readonly 
 /** Describes the guided walks of an exhaustive check that could not finish. */
 export const guidedWalksText = ({ walks, seed, found }: Simulation): string =>
   found
-    ? `the search could not finish; guided walk ${count(found.walk)} of seed ${seed} found the violation`
+    ? `the search could not finish; ${found.followsSmaller ? "guided walks" : `guided walk ${count(found.walk)}`} of seed ${seed} found the violation`
     : `also took ${plural(walks, "guided walk")}; \`--simulate --guided\` takes only those`;
+
+/** Returns the violation that guided walks found in a smaller configuration, if the job itself has no finding. */
+export const smallerViolationOf = ({ verdict, simulation, guidedWalks }: JobResult): Simulation["smaller"] =>
+  verdict.findings.length > 0 ? undefined : (simulation ?? guidedWalks)?.smaller;
+
+export function smallerViolationText({ property, set }: NonNullable<Simulation["smaller"]>): string {
+  const values = Object.entries(set).map(([name, value]) => `${name}=${value}`);
+  return `${property ? `${property} is violated` : "an assertion fails"} in a smaller configuration (${values.join(", ")}), which may be too small for the model to be correct`;
+}
 
 /** Names the properties about which walks without a violation say nothing. */
 export function undecidedByWalks(model: Model, { properties, findings }: Verdict): readonly string[] {
@@ -45,8 +58,13 @@ export function undecidedByWalks(model: Model, { properties, findings }: Verdict
   ];
 }
 
-export function simulationJson(model: Model, simulation: Simulation): Readonly<Record<string, unknown>> {
-  const { walks, steps, depth, seed, found, taken } = simulation;
+/** `again` is the command that finds the violation of `simulation.smaller`. */
+export function simulationJson(
+  model: Model,
+  simulation: Simulation,
+  again?: string,
+): Readonly<Record<string, unknown>> {
+  const { walks, steps, depth, seed, found, taken, smaller } = simulation;
   return {
     walks,
     steps,
@@ -55,6 +73,7 @@ export function simulationJson(model: Model, simulation: Simulation): Readonly<R
     ...(simulation.guided && { guided: true }),
     ...(simulation.sampled && { sampled: simulation.sampled }),
     actions: Object.fromEntries(model.actions.map(({ name }, at) => [name, taken[at] ?? 0])),
+    ...(smaller && { smaller: { ...smaller, again } }),
     ...(found ? { found } : {}),
   };
 }

@@ -7,9 +7,11 @@ import {
   type Job,
   type JobResult,
   type Simulation,
+  settingTexts,
   witnessesOf,
 } from "../../../checker/driver/index.ts";
 import {
+  againLines,
   allHold,
   type Checked,
   checksAfterSearch,
@@ -32,6 +34,7 @@ import {
   profileJson,
   profileText,
   simulationJson,
+  smallerViolationOf,
   statisticsText,
   undecidedCheckLines,
   verdictLine,
@@ -41,7 +44,7 @@ import type { CommandContext } from "../invocation/context.ts";
 import type { CheckRequest } from "./requests.ts";
 import { traceDocument } from "./trace-document.ts";
 
-export function jsonOfResult(result: JobResult, request: CheckRequest): JsonResult {
+export function jsonOfResult(result: JobResult, request: CheckRequest, command: string): JsonResult {
   const { job, machine, verdict, runs } = result;
   const [first] = verdict.findings;
   const isRefinement = first !== undefined && "property" in first && first.property?.kind === "refinement";
@@ -50,6 +53,7 @@ export function jsonOfResult(result: JobResult, request: CheckRequest): JsonResu
   const documents = (findings: readonly Finding[]) =>
     isBrief ? [] : findings.flatMap((finding) => traceDocument(finding, job, request));
   const traces = documents(verdict.findings);
+  const smaller = smallerCommand(result, request, command);
   return jsonResult(job.model, verdict, {
     file: job.path,
     config: job.configuration.name,
@@ -62,8 +66,8 @@ export function jsonOfResult(result: JobResult, request: CheckRequest): JsonResu
     expected: expectationOf(result),
     profile: result.profile && profileJson(job.model, result.profile),
     coverage: result.coverage && coverageJson(result.coverage),
-    simulation: result.simulation && simulationJson(job.model, result.simulation),
-    guidedWalks: result.guidedWalks && simulationJson(job.model, result.guidedWalks),
+    simulation: result.simulation && simulationJson(job.model, result.simulation, smaller),
+    guidedWalks: result.guidedWalks && simulationJson(job.model, result.guidedWalks, smaller),
     disk: result.disk && diskJson(result.disk),
     hint: verdict.limit === "memory" ? memoryAdvice(result, request) : undefined,
     image: isRefinement ? imageJson(explainFinding(first, machine)) : undefined,
@@ -111,6 +115,8 @@ export function printResult(
     else if (isPass) for (const line of passLines(result, checks, passOptions(request, context))) print(line);
     else print(verdictLine(job.name, job.model, verdict, checks, paint, width));
     for (const line of footnoteLines(footnotesOf(result, request, isPass), paint, width)) print(line);
+    if (smallerViolationOf(result))
+      for (const line of againLines(smallerCommand(result, request, context.host.command), paint)) print(line);
     for (const line of undecidedCheckLines(checksAfterSearch(result, request), paint, width)) print(line);
     if (isPass && job.member.length === 0) printOtherConfigurations(job, request, context);
   }
@@ -181,11 +187,30 @@ export function reproduceCommand(
   if (saved && request.traceOut !== undefined) return againLine(command, "check", [], { replay: request.traceOut });
   return againLine(command, "check", [job.path], {
     ...request,
-    config: job.configuration.name === "default" ? undefined : job.configuration.name,
+    config: configOf(job),
     set: [...job.member, ...request.set],
     seed: request.simulate ? request.seed : undefined,
     replay: undefined,
     ...(guidedWalks?.found && optionsOfWalks(job, guidedWalks, request)),
+  });
+}
+
+const configOf = ({ configuration: { name } }: Job) => (name === "default" ? undefined : name);
+
+/** Returns the exhaustive check that finds the violation of a smaller configuration, if the walks met one. */
+function smallerCommand(result: JobResult, request: CheckRequest, command: string): string | undefined {
+  const { job } = result;
+  const smaller = (result.simulation ?? result.guidedWalks)?.smaller;
+  if (!smaller) return undefined;
+  const { set, fault } = settingTexts(smaller.set);
+  // A later setting takes precedence, so leaving out a replaced one only shortens the command.
+  const isKept = (text: string) => !Object.hasOwn(smaller.set, text.replace(/=\d+$/, ""));
+  return againLine(command, "check", [job.path], {
+    model: request.model,
+    config: configOf(job),
+    set: [...[...job.member, ...request.set].filter(isKept), ...set],
+    fault: [...request.fault.filter(isKept), ...fault],
+    only: smaller.only,
   });
 }
 

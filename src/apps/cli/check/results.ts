@@ -57,7 +57,7 @@ export class Results {
     const request = this.#request;
     const warnings = this.unreported(result.warnings);
     for (const warning of warnings) if (isShown && isAboutFile(warning)) this.#deprecated.add(diagnosticKey(warning));
-    if (request.json) this.json.push(jsonOfResult(result, request));
+    if (request.json) this.json.push(jsonOfResult(result, request, this.#context.host.command));
     else if (isShown)
       printResult({ ...result, warnings }, checks, request, this.#context, this.#traceOut !== undefined);
     this.checks.push(...checks);

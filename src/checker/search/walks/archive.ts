@@ -14,7 +14,7 @@ interface Entry {
   weights: WalkGuide["weights"];
 }
 
-const walksPerRound = 128;
+export const walksPerRound = 128;
 const actionWeights = [1, 6, 36];
 /** A walk inherits from the least visited of this many random entries. */
 const tournamentSize = 32;

@@ -16,6 +16,7 @@ import { type Cancellable, Cancelled, runToCompletion } from "../generic/time-sl
 import type { StartWorkerFor } from "../generic/worker.ts";
 import { GuidedWalks } from "./archive.ts";
 import { randomsOf } from "./randoms.ts";
+import { RoutedWalks, type SmallerSearches } from "./routed-walks.ts";
 import { SeenStates } from "./seen.ts";
 import { WalkRunner, type WalkSource } from "./walk-runner.ts";
 import { originOf, type WalkAssignment, type WalkFailure, type WalkReport, type WalkTask } from "./walker.ts";
@@ -37,6 +38,8 @@ export interface SimulationOptions {
   readonly cancellable?: Cancellable;
   /** Supplies the reports of the walks, if they are taken elsewhere. */
   readonly source?: WalkSource;
+  /** Supplies routes for further guided walks. */
+  readonly smaller?: SmallerSearches;
 }
 
 /** Running totals over all walks so far. */
@@ -63,6 +66,8 @@ export type SimulationResult<State, Step, Label, Failure> =
       readonly statistics: WalkStatistics;
       /** The number of the walk that found the violation. */
       readonly walk?: number;
+      /** The number of walks along routes, which `statistics.walks` leaves out, and whether `walk` is one of them. */
+      readonly routed: { readonly walks: number; readonly hasFailed: boolean };
     }
   | CapacityOverflow;
 
@@ -155,6 +160,8 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
   const local = () => new WalkRunner(assignment, options);
   const runner = views ? new GuidedWalks(local(), assignment) : (options.source ?? local());
   const total = new Totals(probe.actionCount, () => (options.now() - started) / 1000);
+  const routed = options.smaller && new RoutedWalks(options.smaller, assignment, cancellable);
+  let hasFailed = false;
   let limit: Limit | undefined = "walks";
   let walkFailure: WalkFailure | undefined;
   try {
@@ -170,6 +177,11 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
       const crowded = reports.find((report) => report.crowded !== undefined)?.crowded;
       if (crowded !== undefined) return { kind: "crowded", crowded };
       walkFailure = total.add(reports);
+      if (routed && !walkFailure && !stopped) {
+        const more = await routed.runAfter(reports, shouldStop);
+        walkFailure = total.add(more.map((report) => ({ ...report, walks: 0 })));
+        hasFailed = walkFailure !== undefined;
+      }
       if (stopped) {
         limit = stopped;
         break;
@@ -215,6 +227,7 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
     outcome,
     statistics: { ...statistics, walks },
     walk: walkFailure?.walk,
+    routed: { walks: routed?.walks ?? 0, hasFailed },
   };
 }
 

@@ -10,6 +10,7 @@ import { type Notice, openProbe, type Probe, type ProbeAssembly, type ViewLayout
 import { AbstractSteps } from "../compiled/abstract-steps.ts";
 import { createGenerator, type Generator } from "./generator.ts";
 import { randomsOf } from "./randoms.ts";
+import { type Route, routeFollower } from "./route.ts";
 import { hashes, SeenStates } from "./seen.ts";
 import { type Sighting, ViewTracker } from "./view-tracker.ts";
 
@@ -24,6 +25,8 @@ export interface WalkAssignment {
   readonly deadlock: boolean;
   /** Present for guided walks. */
   readonly views?: ViewLayout;
+  /** Present for guided walks that follow a route. */
+  readonly route?: Route;
   readonly countsStates?: boolean;
   /** One int32, which is set to 1 to stop all walkers. */
   readonly stop: SharedArrayBuffer;
@@ -96,6 +99,8 @@ export interface WalkReport {
   readonly failures: readonly WalkFailure[];
   readonly crowded?: number;
   readonly sightings?: readonly Sighting[];
+  /** For guided walks: the number of successors from which the steps were drawn. */
+  readonly successors?: number;
 }
 
 export class Walker {
@@ -121,6 +126,7 @@ export class Walker {
   #reached = new Set<number>();
   #fresh: number[] = [];
   #ordinals: number[] = [];
+  #successorCount = 0;
   #salt = 0;
   #expanding = false;
   #failure: WalkEvent | undefined;
@@ -163,6 +169,7 @@ export class Walker {
     this.#taken = new Array<number>(this.#assignment.assembly.actionCount).fill(0);
     this.#reached = new Set();
     this.#fresh = [];
+    this.#successorCount = 0;
     const failures: WalkFailure[] = [];
     const cutBefore = this.#probe.cut();
     let [walks, steps, longest] = [0, 0, 0];
@@ -188,7 +195,7 @@ export class Walker {
       failures: guides
         ? failures.slice(0, 1).map((one) => ({ ...one, ordinals: this.#ordinalsOf(one.ordinals) }))
         : failures,
-      ...(this.#views && { sightings: this.#views.take() }),
+      ...(this.#views && { sightings: this.#views.take(), successors: this.#successorCount }),
       crowded: this.#crowded,
     };
   }
@@ -244,17 +251,21 @@ export class Walker {
 
   /** Like `#walk`, but leaves choices instead of ordinals (see `WalkGuide`). */
   #guidedWalk(number: number, { weights, start }: WalkGuide): Uint32Array {
-    const { seed, depth, views } = this.#assignment;
+    const { seed, depth, views, route } = this.#assignment;
     const draw = createGenerator(seed, number);
     const speeds = Array.from({ length: views!.ownerCount }, () => processWeights[draw(processWeights.length)]!);
     const choices = start ? start.choices.slice() : [this.#drawOrigin(number, draw)];
     this.#ordinals = choices;
     const words = this.#start(choices[0]!, start?.words);
     const end = start ? Math.min(depth, choices.length + continuedSteps) : depth;
+    const drawStep = (allowed = weights) =>
+      this.#failure || this.#crowded !== undefined ? undefined : this.#drawStep(words, allowed, speeds, draw);
+    const taken = () => choices.slice(1).map((choice) => choice % weights.length);
+    const nextStep = route ? routeFollower(route, weights, taken(), draw, drawStep) : drawStep;
     this.#checkState(words);
     this.#views!.start();
     while (!this.#failure && choices.length < end && !this.#isStopped) {
-      const at = this.#drawStep(words, weights, speeds, draw);
+      const at = nextStep();
       if (at === undefined) break;
       const action = this.#actions[at]!;
       this.#taken[action]! += 1;
@@ -315,6 +326,7 @@ export class Walker {
     this.#expanding = true;
     run();
     this.#expanding = false;
+    this.#successorCount += this.#actions.length;
   }
 
   #copySuccessor(step: number, words: Uint32Array): void {
