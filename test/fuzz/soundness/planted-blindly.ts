@@ -26,8 +26,8 @@ export const plantedBlindly = [
     edits: [
       [
         "src/checker/engine/network/envelopes.ts",
-        "    const shift = i32.const(Math.min(plan.from.shift, plan.to.shift));\n    const other =",
-        "    const shift = i32.const(Math.max(plan.from.shift, plan.to.shift));\n    const other =",
+        "const other = channelOfCode(plan,",
+        "const other = channelOfCode({ ...plan, to: plan.from },",
       ],
     ],
   },
