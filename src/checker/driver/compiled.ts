@@ -129,15 +129,15 @@ async function attempt(
   const properties = [...model.properties.keys()].filter(
     (at) => request.only?.includes(model.properties[at]!.name) ?? true,
   );
-  // A checkpoint is valid only for the code that wrote it. The code of earlier releases has no counters, and hashes a
-  // FIFO network as a whole.
+  // A checkpoint is valid only for the code that wrote it. The code of earlier releases has no counters, and other
+  // orbit fingerprints.
   const last = disk && savedAttempt(disk.storage);
   const resumed = last?.stage === disk?.stage ? last : undefined;
   const countsCuts = resumed ? resumed.countsCuts : needsCutCounters(model);
-  const sumsFifo = resumed ? resumed.sumsFifo : request.sorts !== undefined;
+  const listsEnvelopes = resumed ? resumed.listsEnvelopes : request.sorts !== undefined;
   const options = {
     countsCuts,
-    wholeFifo: !sumsFifo,
+    legacyOrbits: !listsEnvelopes,
     tables: Math.min(maxTables, Math.ceil(request.memoryBytes / maxTableBytes)),
     exact: request.exact,
     wide: request.disk !== undefined,
@@ -161,7 +161,7 @@ async function attempt(
     slots,
     ...(sample && { isSampled: true }),
     ...(countsCuts && { countsCuts }),
-    ...(sumsFifo && { sumsFifo }),
+    ...(listsEnvelopes && { listsEnvelopes }),
   };
   const counting = withCutCounters(searchable, machine);
   const found = await (disk && saved

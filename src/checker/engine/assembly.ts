@@ -120,7 +120,7 @@ export function assemble(model: Model, layout: Layout, options: AssemblyOptions 
     wide,
     marks: true,
     countsCuts: options.countsCuts,
-    wholeFifo: options.wholeFifo,
+    legacyOrbits: options.legacyOrbits,
     ...(recording ? { atoms: recording.atoms, refinements: recording.refinements } : {}),
   });
   const addresses = defineRuntime(runtime, compiled, runtimeOptions);

@@ -32,7 +32,13 @@ export const plantedLast = [
   },
   {
     name: "symmetry: the orbit fingerprint ignores the order of FIFO messages",
-    edits: [["src/checker/engine/symmetry/envelope-sums.ts", "keys, local.get(position))", "keys, i32.const(0))"]],
+    edits: [
+      [
+        "src/checker/engine/symmetry/envelope-sums.ts",
+        "local.get(side.index), keys, local.get(position))",
+        "local.get(side.index), keys, i32.const(0))",
+      ],
+    ],
   },
   {
     name: "a fair abstract action counts as disabled where its bound cuts it",

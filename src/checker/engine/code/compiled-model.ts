@@ -103,8 +103,8 @@ export interface CompileOptions {
   readonly exact?: boolean;
   /** Whether each state needs two independent fingerprints. */
   readonly wide?: boolean;
-  /** Whether orbit fingerprints hash a FIFO network as a whole. That is slower, but some checkpoints require it. */
-  readonly wholeFifo?: boolean;
+  /** Whether to generate the slower orbit fingerprints that the checkpoints of earlier releases require. */
+  readonly legacyOrbits?: boolean;
   /** Whether to record coverage marks. */
   readonly marks?: boolean;
   /** Whether to count cut steps by bound. `inside` then counts the states that it rejects. */

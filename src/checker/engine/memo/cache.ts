@@ -101,7 +101,8 @@ export function createCache(
 }
 
 /** A pseudorandom odd multiplier for each word of a key. */
-const factorOf = (index: number): number => (Math.imul(index + 1, 0x9e3779b1) ^ Math.imul(index + 7, 0x85ebca6a)) | 1;
+export const factorOf = (index: number): number =>
+  (Math.imul(index + 1, 0x9e3779b1) ^ Math.imul(index + 7, 0x85ebca6a)) | 1;
 
 interface EnvelopeBuffer {
   /** Fills the buffer and mixes its contents into the hash. */

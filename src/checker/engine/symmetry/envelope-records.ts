@@ -28,6 +28,7 @@ export function defineRecordOfCode(
   sums: ImageSums,
   plan: SlotsPlan,
   { mix, keys }: EnvelopeHash,
+  cache: Pick<ImageSums, "memoized">,
 ): number {
   const { module } = unit;
   const name = `an envelope of network ${plan.network.id}`;
@@ -57,7 +58,7 @@ export function defineRecordOfCode(
   const cells = Array.from({ length: plan.width }, (_none, index) => i32.load(local.get(0), 4 * (plan.cell + index)));
   const given = position.map(() => local.get(2));
   find.finish(
-    sums.memoized(find, [...cells, ...given], (record) =>
+    cache.memoized(find, [...cells, ...given], (record) =>
       call(images.builder.index, record, local.get(1), local.get(0), ...given),
     ),
   );

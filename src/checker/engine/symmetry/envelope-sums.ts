@@ -1,7 +1,7 @@
 /** Finds the envelopes in which two states of a network with sorted slots differ, for `network-sums.ts`. */
 import type { Routine } from "../code/routine.ts";
 import type { SlotsPlan } from "../layout/plan.ts";
-import { channelOfCode } from "../network/envelopes.ts";
+import { channelOfCode, eachSlot } from "../network/envelopes.ts";
 import { type Code, call, i32, local, select, v128 } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
 import type { Comparison } from "./network-sums.ts";
@@ -40,6 +40,23 @@ export function compareSlots(comparison: Comparison, plan: SlotsPlan, recordOf: 
         jump(merge),
       ]),
     ),
+  ];
+}
+
+/** Adds every envelope of the second state, like `compareSlots` with an empty first state, but with fewer branches. */
+export function addSlots({ routine, keys, second, change }: Comparison, plan: SlotsPlan, recordOf: number): Code {
+  if (plan.network.discipline !== "fifo")
+    return eachSlot(routine, second, plan, ({ base }) => change("+", call(recordOf, base, keys)));
+  const [channel, position] = [routine.local(), routine.local()];
+  return [
+    local.set(channel, i32.const(-1)),
+    eachSlot(routine, second, plan, ({ base, offset }) => {
+      const isSame = i32.eq(local.get(channel), local.tee(channel, channelOfCode(plan, i32.load(base, offset))));
+      return [
+        local.set(position, i32.mul(i32.add(local.get(position), i32.const(1)), isSame)),
+        change("+", call(recordOf, base, keys, local.get(position))),
+      ];
+    }),
   ];
 }
 

@@ -9,7 +9,7 @@
  * The selection sums choose one permutation, and that permutation's fingerprint pair gives the fingerprint. The two
  * use independent keys:
  *
- *     | fingerprint keys: 2 per word, + 2 | selection keys: an i32 per byte | for each network: 3, + 2 per code cell |
+ *     | fingerprint keys: 2 per word, + 2 | selection keys: an i32 per byte | for each network: 3, + 2 per key word |
  */
 import { assert } from "../../../base/support/index.ts";
 import type { CompiledModel } from "../code/compiled-model.ts";
@@ -26,7 +26,7 @@ import type { Members } from "./members.ts";
 import { renamingsOf } from "./renamings.ts";
 
 /** The size of the record cache for one part. */
-const maxBytes = 2 ** 22;
+export const maxRecordCacheBytes = 2 ** 22;
 
 /** The size of a SIMD vector, which holds four selection sums or one fingerprint pair. */
 export const vectorBytes = 16;
@@ -79,14 +79,19 @@ export class ImageSums {
     return Math.ceil(address / vectorBytes) * vectorBytes;
   }
 
-  /** Generates `to = from ± changed`, elementwise. The arguments are locals with the addresses of records. */
-  combine(to: number, from: number, sign: "+" | "-", changed: number): Code {
+  /** Generates `to = from ± changed` for the first `vectors` of three records, whose addresses are in locals. */
+  combine(to: number, from: number, sign: "+" | "-", changed: number, vectors = this.recordBytes / vectorBytes): Code {
     const [selection, pair] = sign === "+" ? [v128.add32, v128.add64] : [v128.sub32, v128.sub64];
-    return Array.from({ length: this.recordBytes / vectorBytes }, (_none, at) => {
+    return Array.from({ length: vectors }, (_none, at) => {
       const vectorOf = (record: number): Code => v128.load(local.get(record), at * vectorBytes);
       const step = at < this.selectionVectors ? selection : pair;
       return v128.store(local.get(to), step(vectorOf(from), vectorOf(changed)), at * vectorBytes);
     });
+  }
+
+  /** Loads the fingerprint pair of a record that is `offset` bytes after its first pair. */
+  pair(record: Code, offset: Code): Code {
+    return v128.load(i32.add(record, offset), vectorBytes * this.selectionVectors);
   }
 
   /** Runs `body` once per permutation, with its index, and with that permutation loaded into the renaming list. */
@@ -160,8 +165,13 @@ export class ImageSums {
    */
   memoized(routine: Routine, words: readonly Code[], compute: (record: Code) => Code): Code {
     const { module, maxMemoEntries = maxCacheEntries } = this.#unit;
-    const entries = Math.min(maxMemoEntries, Math.floor(maxBytes / this.recordBytes));
-    const cache = createCache(routine, { words, envelopes: [] }, { bytes: maxBytes, maxEntries: entries }, 4);
+    const entries = Math.min(maxMemoEntries, Math.floor(maxRecordCacheBytes / this.recordBytes));
+    const cache = createCache(
+      routine,
+      { words, envelopes: [] },
+      { bytes: maxRecordCacheBytes, maxEntries: entries },
+      4,
+    );
     assert(cache, "the cache can hold a minimum number of records");
     const unused = module.global("i32", this.allocate(entries));
     const record = load(cache.value);
@@ -198,11 +208,14 @@ export class ImageSums {
 /** The byte offset of the selection keys, which take as much space per word as the fingerprint keys. */
 const selectionKeysOffset = (wordCount: number): number => 8 * keyCount(wordCount);
 
+/** The number of words that identify an envelope: the cells of its code and, in a FIFO network, its position. */
+export const keyWordsOf = ({ width, network }: SlotsPlan): number => width + Number(network.discipline === "fifo");
+
 /** The byte offsets of the keys that hash the envelopes of one network. */
 export interface EnvelopeKeys {
   /** One key for each of the three sums. */
   readonly streams: readonly number[];
-  /** The first of two keys for each cell of a code and, in a FIFO network, for the position in the channel. */
+  /** The first of two keys for each word that identifies an envelope. */
   readonly cells: number;
 }
 
@@ -212,10 +225,10 @@ export interface EnvelopeKeys {
  */
 export function orbitKeys(wordCount: number, sorted: readonly SlotsPlan[]) {
   let end = selectionKeysOffset(wordCount) + keyOffset(wordCount, 0);
-  const ofNetworks = sorted.map(({ width, network }): EnvelopeKeys => {
+  const ofNetworks = sorted.map((plan): EnvelopeKeys => {
     const streams = [0, 1, 2].map((at) => end + 8 * at);
     const cells = end + 8 * streams.length;
-    end = cells + keyOffset(network.discipline === "fifo" ? width + 1 : width, 0);
+    end = cells + keyOffset(keyWordsOf(plan), 0);
     return { streams, cells };
   });
   return { ofNetworks, count: end / 8 };

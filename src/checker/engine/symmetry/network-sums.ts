@@ -22,6 +22,8 @@ export interface NetworkSums {
   readonly record: (keys: Code) => Code;
   /** An i32 global that must be reset to 0 whenever a new state is expanded. */
   readonly known: number;
+  /** Present if the record has only selection sums. Leaves the successor's fingerprint pair at this offset. */
+  readonly pair?: (routine: Routine, offset: Code) => Code;
 }
 
 /** The context of the code that finds the envelopes in which two states differ. */
@@ -43,7 +45,7 @@ export function defineNetworkSums(
   compare: (comparison: Comparison) => Code,
 ): NetworkSums {
   const { module, area, runtime } = unit;
-  const adjust = defineAdjust(unit, sums, `changes of network ${plan.network.id}`, compare);
+  const adjust = defineAdjust(unit, plan, compare, (...operands) => sums.combine(...operands));
   const [known, hasEarlier] = [module.global("i32"), module.global("i32")];
   const [before, after] = [i32.const(sums.allocate(1)), i32.const(sums.allocate(1))];
   /** A copy of this network's cells in the state that the record `before` belongs to. At first it is empty. */
@@ -65,18 +67,19 @@ export function defineNetworkSums(
  * Generates (keys, first state, second state, record of the first, buffer) → record of the second. The result is the
  * first record if the envelopes are equal, otherwise `buffer`.
  */
-function defineAdjust(
+export function defineAdjust(
   unit: Compilation,
-  sums: ImageSums,
-  name: string,
+  { network }: SlotsPlan | BitsPlan,
   compare: (comparison: Comparison) => Code,
+  combine: ImageSums["combine"],
 ): number {
+  const name = `changes of network ${network.id}`;
   const routine = new Routine(unit, unit.module.function(name, new Array(5).fill("i32"), ["i32"]));
   const [keys, first, second, found, buffer] = [local.get(0), local.get(1), local.get(2), 3, 4];
   const changed = routine.local();
   const change: Comparison["change"] = (sign, record) => [
     local.set(changed, record),
-    sums.combine(buffer, found, sign, changed),
+    combine(buffer, found, sign, changed),
     local.set(found, local.get(buffer)),
   ];
   routine.finish([compare({ routine, keys, first, second, change }), local.get(found)]);

@@ -10,36 +10,48 @@ import { halvesOf, keyOffset } from "../code/keys.ts";
 import { masksOf } from "../code/packing.ts";
 import { type Compilation, Routine } from "../code/routine.ts";
 import { eachBit } from "../code/values.ts";
-import { cellsOfNetwork } from "../layout/plan.ts";
+import { cellsOfNetwork, type SlotsPlan } from "../layout/plan.ts";
 import { type Code, call, global, i32, i64, local, select, v128 } from "../wasm/instructions.ts";
 import { compareBitsets } from "./bitset-sums.ts";
 import { defineRecordOfCode } from "./envelope-records.ts";
 import { compareSlots } from "./envelope-sums.ts";
 import { ImageSums, orbitKeys, vectorBytes } from "./image-sums.ts";
+import { defineListedSums } from "./listed-sums.ts";
 import type { Members } from "./members.ts";
 import { defineMix } from "./mix.ts";
 import { defineNetworkSums, type StateAddresses } from "./network-sums.ts";
 import { type Part, renamedParts } from "./parts.ts";
 
-export function defineOrbitFingerprint(
-  unit: Compilation,
-  members: Members,
-  states: StateAddresses,
-  wholeFifo: boolean,
-) {
+/** From this many permutations on, the work for each permutation outweighs the work for each envelope. */
+const manyRenamings = 24;
+
+/** Chooses how to sum a network with sorted slots: as one part, with `network-sums.ts`, or with `listed-sums.ts`. */
+function methodOf({ network: { discipline }, slots }: SlotsPlan, renamings: number, isLegacy: boolean) {
+  if (slots <= 1) return "whole";
+  if (isLegacy) return discipline === "fifo" ? "whole" : "updated";
+  // Listing visits every envelope, and a `set` network only grows.
+  if (renamings >= manyRenamings && discipline !== "set") return "listed";
+  // Two slots usually have few enough contents to cache them all.
+  return discipline === "fifo" && slots === 2 ? "whole" : "updated";
+}
+
+export function defineOrbitFingerprint(unit: Compilation, members: Members, states: StateAddresses, isLegacy: boolean) {
   const { module, plan, runtime } = unit;
   const sums = new ImageSums(unit, members);
   const routine = new Routine(unit, module.function("orbit", ["i32"], ["i64"]));
   const keys = local.get(0);
-  const { parts, sorted, bitsets } = renamedParts(routine, members, wholeFifo);
+  const method = (network: SlotsPlan) => methodOf(network, sums.count, isLegacy);
+  const { parts, sorted, bitsets } = renamedParts(routine, members, (network) => method(network) === "whole");
   const mix = sorted.length > 0 ? defineMix(module) : -1;
   const { ofNetworks, count: keyCount } = orbitKeys(plan.wordCount, sorted);
   const networks = [
-    ...sorted.map((one, at) =>
-      defineNetworkSums(unit, sums, one, states, (both) =>
-        compareSlots(both, one, defineRecordOfCode(unit, sums, one, { mix, keys: ofNetworks[at]! })),
-      ),
-    ),
+    ...sorted.map((one, at) => {
+      const hash = { mix, keys: ofNetworks[at]! };
+      if (method(one) === "listed") return defineListedSums(unit, sums, one, states, hash);
+      return defineNetworkSums(unit, sums, one, states, (both) =>
+        compareSlots(both, one, defineRecordOfCode(unit, sums, one, hash, sums)),
+      );
+    }),
     ...bitsets.map((one) => defineNetworkSums(unit, sums, one, states, (both) => compareBitsets(both, sums, one))),
   ];
   const tail = routine.local();
@@ -79,7 +91,7 @@ export function defineOrbitFingerprint(
       local.set(
         pair,
         records
-          .map((record) => v128.load(i32.add(local.get(record), offset), vectorBytes * sums.selectionVectors))
+          .map((record, at) => networks[at]?.pair?.(routine, offset) ?? sums.pair(local.get(record), offset))
           .reduce((sum, one) => v128.add64(sum, one)),
       ),
       local.set(value, halvesOf(total(0), total(1))),

@@ -32,8 +32,8 @@ export interface Parts {
   readonly bitsets: readonly BitsPlan[];
 }
 
-/** Returns the parts of a state that a renaming can change. With `wholeFifo`, a FIFO network is one part. */
-export function renamedParts(routine: Routine, members: Members, wholeFifo: boolean): Parts {
+/** Returns the parts of a state that a renaming can change. A network for which `isWhole` holds is one part. */
+export function renamedParts(routine: Routine, members: Members, isWhole: (network: SlotsPlan) => boolean): Parts {
   const { plan, model } = routine.unit;
   const parts: Part[] = [];
   const globals = new Set(globalsOf(routine, members).flatMap((variable) => cellsOfVariable(plan, variable, 0)));
@@ -54,9 +54,7 @@ export function renamedParts(routine: Routine, members: Members, wholeFifo: bool
       });
   }
   const networks = plan.networks.filter((network) => isRenamed(members, network));
-  const sorted = networks
-    .filter((network): network is SlotsPlan => network.kind === "slots" && network.slots > 1)
-    .filter(({ network }) => !wholeFifo || network.discipline !== "fifo");
+  const sorted = networks.filter((network): network is SlotsPlan => network.kind === "slots" && !isWhole(network));
   const bitsets = networks.filter((network) => network.kind === "bits");
   const byEnvelope = new Set<NetworkPlan>([...sorted, ...bitsets]);
   for (const network of networks) if (!byEnvelope.has(network)) parts.push(networkPart(plan, network));

@@ -37,11 +37,11 @@ export interface Orbits extends Pick<CompiledModel, "representatives" | "orbits"
 
 export function defineOrbits(unit: Compilation, options: CompileOptions, states: StateAddresses): Orbits {
   const { model, plan, shapes } = unit;
-  const { sorts = [], exact, reportsRenaming, wholeFifo = false } = options;
+  const { sorts = [], exact, reportsRenaming, legacyOrbits = false } = options;
   const members = new Members(shapes, sorts);
   const found = tablesOf(model, plan, members);
   if (!exact && !reportsRenaming && isSummingFaster(found, renamingCount(members)))
-    return defineOrbitFingerprint(unit, members, states, wholeFifo);
+    return defineOrbitFingerprint(unit, members, states, legacyOrbits);
   const renamingList = reportsRenaming ? new RenamingList(unit, members) : undefined;
   const representatives = {
     ...defineRepresentatives(unit, found, states.next, renamingList),

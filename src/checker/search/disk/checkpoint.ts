@@ -18,8 +18,8 @@ export interface Attempt {
   readonly isSampled?: boolean;
   /** Whether its code counts cut steps by bound. */
   readonly countsCuts?: boolean;
-  /** Whether its orbit fingerprints hash a FIFO network envelope by envelope, rather than as a whole. */
-  readonly sumsFifo?: boolean;
+  /** Whether its orbit fingerprints use `engine/symmetry/listed-sums.ts` where that is faster. */
+  readonly listsEnvelopes?: boolean;
 }
 
 /** The level that is being expanded. */

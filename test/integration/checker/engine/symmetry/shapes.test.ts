@@ -54,14 +54,31 @@ describe("relations between members", () => {
 
 describe("long FIFO channels", () => {
   it.each([
-    ["a shared capacity", "capacity 13"],
-    ["a capacity for each channel, whose slots grow", "capacity 13 each"],
-  ])("every order of two messages is a state of its own, with %s", async (_name, capacity) => {
+    [2, "capacity 13"],
+    [2, "capacity 13 each"],
+    [4, "capacity 13"],
+    [4, "capacity 13 each"],
+  ])("every order of two messages is a state of its own, with %i members and %s", async (size, capacity) => {
     const text = `model Words message Letter { value: 0..1 } network fifo ${capacity} overflow block state writer: Node in Node
-      process Node as n[1..2] { action say(i in 0..1) when writer = self { send Letter { value: i } to self } on Letter { } }`;
+      process Node as n[1..${size}] { action say(i in 0..1) when writer = self { send Letter { value: i } to self } on Letter { } }`;
     expect(await orbitsOf(text)).toBe(2 ** 14 - 1);
   });
 });
+
+// 120 permutations leave room for fewer than 2,000 records of envelopes. Each state is reached in two ways,
+// so a stale record, such as that of the message that stays in flight, would count it twice.
+it.each(["fifo capacity 3", "fifo capacity 5", "unordered capacity 5"])(
+  "more different envelopes than there is room for, with `network %s`",
+  async (network) => {
+    const text = `model Count message Number { value: 0..2999 } network ${network} state count: 0..2999 = 0 state begun: Bool = False
+      state flag: Bool = False
+      process Node as n[1..5] {
+        action start(q in Node) when not begun and q != self { begun := True; send Number { value: 0 } to {self, q} }
+        on Number from p when p = self { pick b in Bool; flag := b; count := (count + 1) mod 3000; reply Number { value: count } }
+      } terminal when True`;
+    expect(await orbitsOf(text)).toBe(1 + 2 * 3000);
+  },
+);
 
 const kinds = (members: string, body: string): string => `model Shapes ${members} ${body} terminal when True`;
 const three = "type V = symmetric v[1..3]";

@@ -37,7 +37,7 @@ function writeModel(dice: Dice): string {
     ...networks,
     `param Most = ${dice.one([2, 3, 3])}`,
     "state asked: 0..Most = 0",
-    `process Node as n[1..${dice.one([2, 2, 3, 4])}] {`,
+    `process Node as n[1..${dice.one([2, 2, 3, 4, 4, 5])}] {`,
     "  volatile heard: Bool = False",
     `  action ask(i in 0..1${isBroadcast ? "" : `, q in ${receiver}`}) when asked < Most {`,
     `    asked += 1; send Ask { ${values} } to ${isBroadcast ? receiver : "q"}`,
