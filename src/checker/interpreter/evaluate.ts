@@ -34,7 +34,8 @@ export const evaluatorOf = (universe: Universe, observer?: Observer): Evaluator 
   observer,
   isTrial: false,
   isExplaining: false,
-  ...(universe.model.sampling && { candidates: sampleOf }),
+  // Always present: a copy that replaces a property is much faster than one that adds it, and keeps its shape.
+  candidates: universe.model.sampling ? sampleOf : undefined,
 });
 
 function compute(expr: Expr, scope: Scope): Value {

@@ -8,6 +8,7 @@ import {
   type MessageView,
   type Variables,
 } from "../../base/log/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { Envelope } from "../../checker/interpreter/index.ts";
 import type { Action, Model, ProcessKind, Variable } from "../../language/ir/index.ts";
 import type { HeldEnvelopes } from "./held-events.ts";
@@ -55,6 +56,7 @@ export class EventParser {
   readonly #values: ValueReader;
   readonly #parsed = new WeakMap<Item, ParsedEvent | { readonly problem: string }>();
   readonly #views: MessageViews;
+  readonly #variablesByKind = new Map<ProcessKind | undefined, ReadonlyMap<string, Variable>>();
   /** For each node, the model variables that it logs whenever they change. */
   readonly #logged: ReadonlyMap<string, ReadonlySet<string>>;
 
@@ -223,14 +225,9 @@ export class EventParser {
    */
   #variables(kind: ProcessKind | undefined, set: Variables, pre: Variables, loggingNode?: string) {
     const find = (values: Variables) =>
-      Object.entries(values).flatMap(([logged, json]): readonly (readonly [Variable, Json])[] => {
-        const name = this.#variableName(logged);
-        if (name === undefined) return [];
-        const named = this.#model.variables.filter((one) => one.name === name);
-        const variable = named.find(({ process }) => process === kind) ?? named.find(({ process }) => !process);
-        if (!variable) throw new ConversionError(`\`${logged}\` is not a variable of ${scopeName(kind)}`);
-        return [[variable, json]];
-      });
+      Object.keys(values)
+        .filter((logged) => this.#variableName(logged) !== undefined)
+        .map((logged) => [this.#variableOf(kind, logged), values[logged]!] as const);
     const parsed = find(set);
     const mentioned = new Set(parsed.map(([variable]) => variable));
     const logged = loggingNode === undefined ? undefined : this.#logged.get(loggingNode);
@@ -238,6 +235,17 @@ export class EventParser {
       (one) => one.process === kind && logged?.has(one.name) && !mentioned.has(one),
     );
     return { set: parsed, pre: find(pre), unchanged };
+  }
+
+  /** A variable of the process hides a top-level one with the same name. */
+  #variableOf(kind: ProcessKind | undefined, logged: string): Variable {
+    const known = cached(this.#variablesByKind, kind, () => {
+      const of = (owner: ProcessKind | undefined) => this.#model.variables.filter(({ process }) => process === owner);
+      return new Map([...of(kind), ...of(undefined)].reverse().map((one) => [one.name, one]));
+    });
+    const variable = known.get(this.#variableName(logged)!);
+    if (!variable) throw new ConversionError(`\`${logged}\` is not a variable of ${scopeName(kind)}`);
+    return variable;
   }
 
   #variableName(logged: string): string | undefined {

@@ -187,15 +187,14 @@ function problemOf(machine: Machine, event: StepEvent): MatchProblem<Path> | und
     starts.map(({ steps, target }) => ({ steps, state: target })),
   );
   const isExhaustive = hasUnloggedVariables || isInterrupted;
-  return {
-    ...problem,
+  return Object.assign(problem, {
     actions,
     allowsOthers: problem.allowsOthers || isInterrupted,
     watched: isExhaustive ? unloggedVariablesOf(machine.model, actions, problem.targets) : unwatched,
     isExhaustive,
     maxUnobserved,
-    rowsOf: ({ name }) => (name === asked?.name ? [asked.parameters] : undefined),
-  };
+    rowsOf: ({ name }: Action) => (name === asked?.name ? [asked.parameters] : undefined),
+  });
 }
 
 const localModels = new WeakMap<Model, boolean>();

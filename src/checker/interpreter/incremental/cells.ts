@@ -33,8 +33,12 @@ function changedArguments(
   after: Value,
   maxCount: number,
 ): readonly Value[] | undefined {
-  const range = (low: number, high: number) =>
-    high - low < maxCount ? Array.from({ length: high - low + 1 }, (_, at) => low + at) : undefined;
+  const range = (low: number, high: number) => {
+    if (high - low >= maxCount) return undefined;
+    const integers: number[] = [];
+    for (let at = low; at <= high; at++) integers.push(at);
+    return integers;
+  };
   if (project === isBelow || project === isAbove)
     return range(Math.min(before as number, after as number), Math.max(before as number, after as number));
   if (project === has) return unsharedKeys(before as ImmutableSet<Value>, after as ImmutableSet<Value>);
@@ -44,10 +48,23 @@ function changedArguments(
   return range(commonPrefix(one, other) + 1, Math.max(one.size, other.size));
 }
 
+/** The cells of one projection. There is often only one, such as the length, so the first needs no table. */
+interface Parts {
+  readonly project: Projection;
+  readonly firstKey: unknown;
+  readonly first: Cell;
+  /** All cells by key, if there are several. */
+  all: Map<unknown, Cell> | undefined;
+  readonly next: Parts | undefined;
+}
+
+const cellIn = ({ firstKey, first, all }: Parts, key: unknown): Cell | undefined =>
+  key === firstKey ? first : all?.get(key);
+
 export class Cell extends Source {
   value: Value | undefined;
   readonly #argument: Value;
-  #parts: Map<Projection, Map<unknown, Cell>> | undefined;
+  #parts: Parts | undefined;
 
   constructor(value: Value | undefined, argument: Value = 0) {
     super();
@@ -57,11 +74,13 @@ export class Cell extends Source {
 
   /** Returns the cell for a part, creating it if needed. `key` must be equal only for equal arguments. */
   part(graph: Graph, project: Projection, argument: Value, key: unknown = argument): Cell {
-    const known = this.#parts?.get(project)?.get(key);
+    let parts = this.#parts;
+    while (parts && parts.project !== project) parts = parts.next;
+    const known = parts && cellIn(parts, key);
     if (known) return known;
     const cell = new Cell(this.value === undefined ? undefined : project(this.value, argument), argument);
-    this.#parts ??= new Map();
-    this.#parts.set(project, (this.#parts.get(project) ?? new Map()).set(key, cell));
+    if (parts) parts.all = (parts.all ?? new Map().set(parts.firstKey, parts.first)).set(key, cell);
+    else this.#parts = { project, firstKey: key, first: cell, all: undefined, next: this.#parts };
     graph.grow();
     return cell;
   }
@@ -74,10 +93,12 @@ export class Cell extends Source {
     if (value !== undefined && before !== undefined && equal(value, before)) return 1;
     graph.change(this);
     let visited = 1;
-    for (const [project, cells] of this.#parts ?? []) {
-      const isNarrowed = cells.size >= graph.settings.blockSize && before !== undefined && value !== undefined;
-      const changed = isNarrowed ? changedArguments(project, before, value, cells.size) : undefined;
-      for (const cell of changed?.map((argument) => cells.get(keyOf(argument))) ?? cells.values())
+    for (let parts = this.#parts; parts; parts = parts.next) {
+      const { project, first, all } = parts;
+      const count = all?.size ?? 1;
+      const isNarrowed = count >= graph.settings.blockSize && before !== undefined && value !== undefined;
+      const changed = isNarrowed ? changedArguments(project, before, value, count) : undefined;
+      for (const cell of changed?.map((argument) => cellIn(parts, keyOf(argument))) ?? all?.values() ?? [first])
         if (cell)
           visited += cell.assign(graph, value === undefined ? undefined : project(value, cell.#argument), keyOf);
     }

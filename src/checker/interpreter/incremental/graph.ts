@@ -12,7 +12,7 @@ export class Source {
    * The computations that read this source. Duplicates and stale entries cost a verification, but never give a wrong
    * result.
    */
-  readonly dependents: Computation[] = [];
+  dependents: Computation[] = [];
   /** Scratch space for removing duplicates from a list. */
   mark = 0;
 }
@@ -106,7 +106,9 @@ export class Graph {
     for (const source of computation.sources) source.mark = registered;
     for (const source of sources) {
       if (source.mark === registered) continue;
-      source.dependents.push(computation);
+      // Most sources have one dependent, and a first `push` would reserve room for many.
+      if (source.dependents.length === 0) source.dependents = [computation];
+      else source.dependents.push(computation);
       this.size += 1;
     }
     computation.sources = sources;

@@ -30,7 +30,8 @@ export class Universe {
   readonly order: Order;
   /** The number of values in a state, excluding its networks. */
   readonly slotCount: number;
-  readonly #slots = new Map<number, number | ReadonlyMap<string, number>>();
+  /** Indexed by variable id. */
+  readonly #slots: (number | ReadonlyMap<string, number>)[] = [];
   readonly #numbers = new Map<string, number>();
   readonly #domains = new WeakMap<Type, Domain>();
 
@@ -52,15 +53,15 @@ export class Universe {
 
     let next = 0;
     for (const variable of model.variables) {
-      if (!variable.process) this.#slots.set(variable.id, next++);
-      else this.#slots.set(variable.id, new Map(variable.process.members.map((member) => [member, next++])));
+      if (!variable.process) this.#slots[variable.id] = next++;
+      else this.#slots[variable.id] = new Map(variable.process.members.map((member) => [member, next++]));
     }
     this.slotCount = next;
   }
 
   /** Returns the slot of `variable`. For a process variable, `owner` selects the member. */
   slot(variable: Variable, owner: string | undefined): number {
-    const slots = this.#slots.get(variable.id);
+    const slots = this.#slots[variable.id];
     const slot = typeof slots === "object" && owner !== undefined ? slots.get(owner) : slots;
     if (typeof slot !== "number") throw new InternalError(`no slot for ${variable.name} of ${owner ?? "the model"}`);
     return slot;
