@@ -15,6 +15,7 @@ import { LogTooWide } from "./log/items.ts";
 import { LogErrors } from "./log/log-errors.ts";
 import { isAlwaysLogged } from "./log/logged.ts";
 import { survey as readSurvey, type Survey } from "./log/survey.ts";
+import { countLoggedIds } from "./logged-ids.ts";
 import { fixedLimitText } from "./model/enumerated-limits.ts";
 import { type FittedModel, growthFactor, ModelFitter } from "./model/fitted-model.ts";
 import type { Guessing } from "./model/guesses.ts";
@@ -61,7 +62,9 @@ function check(request: ConformanceRequest, progress: Progress): ConformanceOutc
   progress.phase = "fitting";
   const unexpected = checkModelName(request, survey);
   const fitter = new ModelFitter(request.program, request.unit, request.settings, survey);
-  fitter.anticipate(survey, request.mapping);
+  fitter.anticipate(survey, request.mapping, (model, mayGrow) =>
+    countLoggedIds(request.open, survey, request.mapping, model, mayGrow),
+  );
   fitter.keepLogged(survey, request.mapping);
   fitter.startWith(request.mapping);
   const diagnostics = [...unexpected, ...fitter.diagnostics];
@@ -95,7 +98,7 @@ function check(request: ConformanceRequest, progress: Progress): ConformanceOutc
       if (problem instanceof LogTooWide)
         return { kind: "refused", diagnostics: [{ rule: "trace-order", message: problem.message }] };
       if (!(problem instanceof OutOfBounds || problem instanceof TooFewMembers)) throw problem;
-      refitter.refit(problem, growthFactor(progress.explained, survey.events));
+      fitter.keepPace(survey, () => refitter.refit(problem, growthFactor(progress.explained, survey.events)));
     }
   }
 }

@@ -118,8 +118,14 @@ export class ValueReader {
 export const isChange = (json: Json): boolean =>
   isObject(json) && ["#keep", "#insert", "#remove", "#put"].some((name) => name in json);
 
+/** Returns what a delta adds, in the form of a whole value. Any other value is returned as it is. */
+export function addedBy(json: Json): Json {
+  if (!isObject(json) || !isChange(json)) return json;
+  return json["#put"] === undefined ? (json["#append"] ?? json["#insert"] ?? []) : { "#map": json["#put"] };
+}
+
 /** Serializes JSON with sorted keys, so that field order does not matter. */
-function canonical(json: Json): string {
+export function canonical(json: Json): string {
   if (Array.isArray(json)) return `[${json.map(canonical).join(",")}]`;
   if (!isObject(json)) return JSON.stringify(json);
   const names = Object.keys(json).sort();

@@ -10,15 +10,17 @@ export const isSolvable = (domain: Expr): boolean =>
   domain.kind === "range" || (domain.kind === "domain" && integerTypesIn(domain.of).length > 0);
 
 /** The parameters and picks of an action that range over a type with integers, or over a range. */
-export const choicesOf = (action: Action): readonly Binder[] => cached(knownChoices, action, () => findChoices(action));
+export const choicesOf = (action: Action): readonly Binder[] =>
+  cached(knownChoices, action, () => bindersOf(action).filter(({ domain }) => isSolvable(domain)));
 const knownChoices = new WeakMap<Action, readonly Binder[]>();
 
-function findChoices({ parameters, body, rounds = [] }: Action): readonly Binder[] {
+/** All parameters and picks of an action. */
+export function bindersOf({ parameters, body, rounds = [] }: Action): readonly Binder[] {
   const binders = new Set(parameters);
   eachStatement([body, ...rounds.map((one) => one.body)].flat(), (statement) => {
     for (const binder of statement.kind === "pick" ? statement.binders : []) binders.add(binder);
   });
-  return [...binders].filter(({ domain }) => isSolvable(domain));
+  return [...binders];
 }
 
 /** The integer types in a type, outside collections. */

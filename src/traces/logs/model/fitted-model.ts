@@ -14,6 +14,7 @@ import {
   type Property,
   parameterNamesOf,
   propertyUsesHistory,
+  type SymmetricType,
   settingName,
   type TemporalProperty,
 } from "../../../language/ir/index.ts";
@@ -24,7 +25,7 @@ import { fittedParameters } from "./bounds.ts";
 import { allowOmittingAddedKeys } from "./default-entries.ts";
 import { leanModel } from "./lean-model.ts";
 import type { Mapping } from "./mapping.ts";
-import { largestBound, type RaisedBound, RaisedBounds } from "./raised-bounds.ts";
+import { doubled, largestBound, type RaisedBound, RaisedBounds } from "./raised-bounds.ts";
 
 export interface FittedModel {
   /** The full model. Its properties are the invariants and step invariants that are evaluated along the path. */
@@ -47,6 +48,9 @@ export interface FittedModel {
   readonly widened: readonly string[];
 }
 
+/** Returns the number of distinct logged values of the types that `mayGrow`. It may omit types. */
+type IdCounter = (model: Model, mayGrow: (type: SymmetricType) => boolean) => ReadonlyMap<SymmetricType, number>;
+
 export class ModelFitter {
   readonly #program: Program;
   readonly #unit: Unit;
@@ -59,6 +63,8 @@ export class ModelFitter {
   readonly #observesResets: boolean;
   /** The names of the variables that the log mentions. */
   readonly #logged = new Set<string>();
+  /** For each bound that has been outgrown, how often it may still double along with another. */
+  readonly #sharedRaisesLeft = new Map<string, number>();
   /** Mismatches between the header and the model. */
   readonly diagnostics: readonly Diagnostic[];
 
@@ -81,10 +87,10 @@ export class ModelFitter {
   }
 
   /** Raises the bounds that the logged values of a long log exceed, so that the search need not restart for them. */
-  anticipate({ events, extents }: Survey, { variables = {} }: Mapping): void {
-    if (events < minEventsToAnticipate) return;
+  anticipate({ events, extents }: Survey, { variables = {}, bounds = {} }: Mapping, countIds: IdCounter): void {
+    if (events < minEventsToAnticipate || !this.#original) return;
     for (const [logged, extent] of extents)
-      for (const { name, type } of this.#original?.variables ?? []) {
+      for (const { name, type } of this.#original.variables) {
         // A value above the number of events counts none of them, and may be a mistake.
         if (name !== (variables[logged] ?? logged) || extent > events) continue;
         const limit = type.kind === "int" ? type.high : type.kind === "seq" ? type.max : extent;
@@ -92,6 +98,33 @@ export class ModelFitter {
           if (bound.from === limit)
             this.bounds.set(bound.name, Math.max(bound.to, Math.min(Math.ceil(margin * extent), largestBound)));
       }
+    const sizing = (type: SymmetricType) =>
+      this.bounds.sizing(type).filter(({ name, from }) => from === type.members.length && !(name in bounds));
+    for (const [type, count] of countIds(this.#original, (one) => sizing(one).length > 0))
+      for (let { name, to } of sizing(type)) {
+        while (to < Math.min(count, events, largestBound)) to = doubled(to);
+        this.bounds.set(name, to);
+      }
+  }
+
+  /**
+   * Calls `raise`. In a long log, bounds that have been outgrown and have equal values tend to keep pace, as the length
+   * of a log and the number of its values do. If one of them doubles, so do the others, which saves a restart for each.
+   */
+  keepPace({ events }: Survey, raise: () => void): void {
+    const before = this.bounds.all;
+    raise();
+    if (events < minEventsToAnticipate) return;
+    const after = this.bounds.all;
+    const changes = before.map(({ name, to }, at) => ({ name, old: to, to: after[at]!.to }));
+    for (const { name, old, to } of changes) {
+      const left = this.#sharedRaisesLeft.get(name) ?? 0;
+      if (to !== old) this.#sharedRaisesLeft.set(name, maxSharedRaises);
+      else if (left > 0 && changes.some((other) => other.old === old && other.to === doubled(old))) {
+        this.#sharedRaisesLeft.set(name, left - 1);
+        this.bounds.set(name, doubled(old));
+      }
+    }
   }
 
   /** Keeps the variables that the log mentions in the searched model, even if no step depends on them. */
@@ -165,6 +198,8 @@ const [minEventsToExtrapolate, minExplainedToExtrapolate] = [4096, 512];
 const minEventsToAnticipate = 1000;
 const margin = 1.5;
 const maxGrowthFactor = 32;
+/** A bound whose values have stopped growing follows the others only this often. */
+const maxSharedRaises = 2;
 
 /**
  * Returns the factor by which to raise a bound that lasted for `explained` of the log's `events`. Every raise restarts

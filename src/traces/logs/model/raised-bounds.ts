@@ -17,6 +17,9 @@ export interface RaisedBound {
 /** Bounds stop growing at this value, unless an observed integer needs more. */
 export const largestBound: number = 2 ** 20;
 
+/** Returns the next value of a bound that is too small. */
+export const doubled = (bound: number): number => Math.max(4, 2 * bound);
+
 /** What a run has outgrown. */
 export interface Excess {
   readonly type?: Type | undefined;
@@ -107,7 +110,7 @@ export class RaisedBounds {
       const isExact = isDeclared && needed !== undefined;
       const largest = isExact ? Math.floor(Number.MAX_SAFE_INTEGER / scale) : largestBound;
       if (bound >= largest) continue;
-      let raised = Math.max(4, 2 * bound, Math.min(factor * bound, largestBound));
+      let raised = Math.max(doubled(bound), Math.min(factor * bound, largestBound));
       // Several bounds may be factors of the limit, so each takes only its share of the way.
       while (isExact && Math.max(1, limit) * (raised / Math.max(1, bound)) ** candidates.length < needed) raised *= 2;
       this.set(name, isExact ? Math.min(raised, largest) : raised);

@@ -1,5 +1,5 @@
 /** A long log is searched once, and the work for each event does not grow with the log. */
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { conform } from "../../../../src/traces/logs/index.ts";
 import { modelIn } from "../../../fuzz/soundness/examine.ts";
@@ -39,6 +39,11 @@ function check(length: number, received: readonly number[] = []) {
     ...Array.from({ length }, (_, at) => append(at)),
     ...received.map((slot) => ({ action: "on Note", msg: { received: note(slot) } })),
   ];
+  return checkEvents(model, logged, events);
+}
+
+/** Checks the events of `n1`, and counts how often the log is read. */
+function checkEvents(model: string, logged: object, events: readonly object[]) {
   const lines = [
     { trace: "lockstep/1", model: "Journal", constants: {}, nodes: ["n1"], logged, order: ["lines"] },
     ...events.map((event, at) => ({ node: "n1", i: at + 1, action: null, ...event })),
@@ -52,7 +57,9 @@ function check(length: number, received: readonly number[] = []) {
   };
   const outcome = conform({ ...request, open });
   if (outcome.kind !== "held") throw new Error(verdictOf(outcome));
-  return { readings, verdict: verdictOf(outcome), path: outcome.conformance.path };
+  const { path, fitted } = outcome.conformance;
+  const bounds = Object.fromEntries(fitted.lifted.map(({ name, to }) => [name, to]));
+  return { readings, verdict: verdictOf(outcome), path, bounds };
 }
 
 it("reads a log once for the survey and once for the search, with linear work for each invariant", () => {
@@ -60,6 +67,68 @@ it("reads a log once for the survey and once for the search, with linear work fo
   for (const one of [short, long]) expect(one).toMatchObject({ readings: 2, verdict: "accepted" });
   for (const [at, { work }] of long.path.invariants.entries())
     expect(work / short.path.invariants[at]!.work).toBeLessThan(2.5);
+});
+
+describe("the ids of a long log", () => {
+  const modelWith = (type: string, initial: string, update: string, rest = "") => `model Journal
+param Ids = 1
+param Most = 1
+type Id = symmetric v[1..Ids]
+process Node as n[1..1] {
+  durable ids: ${type} = ${initial}
+  action add(id in Id) { ${update} }
+  ${rest}
+}
+`;
+  const latest = (rest?: string) => modelWith("Option<Id>", "None", "ids := Some(id)", rest);
+  const list = modelWith("Seq<Id, Most>", "[]", "append id to ids");
+
+  /** Checks 1,000 calls of `add`. Without `stateOf`, the state is not logged. */
+  function checkIds(model: string, count: number, stateOf?: (id: string, at: number) => unknown) {
+    const logged = { variables: stateOf ? ["ids"] : [], args: true, msg: true, pre: false, faults: true };
+    const events = Array.from({ length: 1000 }, (_, at) => {
+      const id = `id${at % count}`;
+      return { action: "add", args: { id }, set: stateOf && { ids: stateOf(id, at) } };
+    });
+    return checkEvents(model, logged, events);
+  }
+
+  it.each<[string, string, (id: string, at: number) => unknown]>([
+    ["whole values", latest(), (id) => id],
+    ["appended items", list, (id, at) => ({ "#keep": at, "#append": [id] })],
+    ["inserted items", modelWith("Set<Id>", "{}", "insert id into ids"), (id) => ({ "#insert": [id] })],
+    [
+      "changed entries",
+      modelWith("Map<Id, Bool>", "{ id: False for id in Id }", "ids[id] := True"),
+      (id) => ({ "#put": [[id, true]] }),
+    ],
+  ])("are counted before the only search, in %s", (_, model, stateOf) => {
+    expect(checkIds(model, 100, stateOf)).toMatchObject({ verdict: "accepted", readings: 3, bounds: { Ids: 128 } });
+  });
+
+  it("are counted past a value of the wrong type, which the search rejects", () => {
+    const outcome = checkIds(list, 100, (id, at) => (at === 5 ? true : { "#keep": at, "#append": [id] }));
+    expect(outcome).toMatchObject({ verdict: "rejected", bounds: { Ids: 128 } });
+  });
+
+  it("enlarge their type only as the search advances if an action chooses a set of them", () => {
+    const model = latest("action check(some in Set<Id>) { }");
+    const { verdict, bounds } = checkIds(model, 100, (id, at) => (at === 5 ? "id0" : id));
+    expect({ verdict, bounds }).toEqual({ verdict: "rejected", bounds: { Ids: 8 } });
+  });
+
+  it("share their restarts with a bound that keeps pace", () => {
+    // Each bound is raised 9 times.
+    expect(checkIds(list, 1000)).toMatchObject({
+      verdict: "accepted",
+      readings: 14,
+      bounds: { Ids: 1024, Most: 1024 },
+    });
+  });
+
+  it("follow another bound only twice once they have stopped growing", () => {
+    expect(checkIds(list, 3).bounds).toEqual({ Ids: 16, Most: 1024 });
+  });
 });
 
 it("receives each message of a large network once, and checks its handler's assertion", () => {
