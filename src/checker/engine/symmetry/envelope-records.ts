@@ -20,8 +20,8 @@ export interface EnvelopeHash {
 }
 
 /**
- * Generates (slot: i32, keys: i32) → i32, which returns the address of an envelope's record. For a FIFO network, a third
- * parameter is the envelope's position in its channel.
+ * Generates (slot: i32, keys: i32) → i32, which returns the address of an envelope's record. For a FIFO network, a
+ * third parameter is the envelope's position in its channel.
  */
 export function defineRecordOfCode(
   unit: Compilation,

@@ -1,7 +1,7 @@
 /**
  * A table of records (see `image-sums.ts`) that never evicts one, but is cleared when it is full. So a record's address
- * stays valid until then, and two keys cannot displace each other, which would cost one image per permutation each time.
- * The index uses linear probing, and each of its entries is:
+ * stays valid until then, and two keys cannot displace each other, which would cost one image per permutation each
+ * time. The index uses linear probing, and each of its entries is:
  *
  *     | address of the record, or 0 if the entry is free | key words ... |
  */
