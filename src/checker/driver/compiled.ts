@@ -130,13 +130,15 @@ async function attempt(
     (at) => request.only?.includes(model.properties[at]!.name) ?? true,
   );
   // A checkpoint is valid only for the code that wrote it. The code of earlier releases has no counters, and other
-  // orbit fingerprints.
+  // orbit fingerprints and loops.
   const last = disk && savedAttempt(disk.storage);
   const resumed = last?.stage === disk?.stage ? last : undefined;
   const countsCuts = resumed ? resumed.countsCuts : needsCutCounters(model);
   const listsEnvelopes = resumed ? resumed.listsEnvelopes : request.sorts !== undefined;
+  const skipsItems = resumed ? resumed.skipsItems : true;
   const options = {
     countsCuts,
+    legacyLoops: !skipsItems,
     legacyOrbits: !listsEnvelopes,
     tables: Math.min(maxTables, Math.ceil(request.memoryBytes / maxTableBytes)),
     exact: request.exact,
@@ -162,6 +164,7 @@ async function attempt(
     ...(sample && { isSampled: true }),
     ...(countsCuts && { countsCuts }),
     ...(listsEnvelopes && { listsEnvelopes }),
+    ...(skipsItems && { skipsItems }),
   };
   const counting = withCutCounters(searchable, machine);
   const found = await (disk && saved

@@ -121,6 +121,7 @@ export function assemble(model: Model, layout: Layout, options: AssemblyOptions 
     marks: true,
     countsCuts: options.countsCuts,
     legacyOrbits: options.legacyOrbits,
+    legacyLoops: options.legacyLoops,
     ...(recording ? { atoms: recording.atoms, refinements: recording.refinements } : {}),
   });
   const addresses = defineRuntime(runtime, compiled, runtimeOptions);

@@ -128,6 +128,7 @@ function makeUnit(layout: Layout, module: ModuleBuilder, runtime: Runtime, optio
     area,
     marks: marks && { marks, offset: area.take(marks.count) },
     deadData: options.deadData,
+    legacyLoops: options.legacyLoops,
     sites: new Sites(),
     maxMemoEntries: options.maxMemoEntries,
     evaluate: evaluateForm,

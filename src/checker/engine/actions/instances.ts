@@ -106,11 +106,16 @@ function instancesOf(action: Action, scope: Scope, visitor: Visitor): Code {
     if (action.affectedMessages) return eachFaultTarget(action, late, scope, visitor);
     return checkInstance(action, late, bare, scope, visitor);
   };
+  // A handler enumerates its messages before it tests the guard, and that can fail.
+  const required = action.receives ? [] : late;
   return block(refused, [
     routine.trying(() => early.map((formula) => jumpIf(i32.eqz(holds(formula, scope)), refused)), failed),
     action.parameters.length === 0
       ? each()
-      : routine.trying(() => eachAssignment(action.parameters, undefined, scope, each, true), failed),
+      : routine.trying(
+          () => eachAssignment(action.parameters, undefined, scope, each, { lazy: true, required }),
+          failed,
+        ),
   ]);
 }
 

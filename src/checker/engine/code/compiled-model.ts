@@ -105,6 +105,8 @@ export interface CompileOptions {
   readonly wide?: boolean;
   /** Whether to generate the slower orbit fingerprints that the checkpoints of earlier releases require. */
   readonly legacyOrbits?: boolean;
+  /** Whether a loop scans all of a set, as in the code whose hash the checkpoints of earlier releases hold. */
+  readonly legacyLoops?: boolean;
   /** Whether to record coverage marks. */
   readonly marks?: boolean;
   /** Whether to count cut steps by bound. `inside` then counts the states that it rejects. */

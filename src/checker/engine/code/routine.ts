@@ -78,6 +78,8 @@ export interface Compilation {
   /** The maximum number of cached results per property, or undefined if memoization is off. */
   readonly maxMemoEntries: number | undefined;
   readonly deadData?: DeadData;
+  /** See `CompileOptions`. */
+  readonly legacyLoops?: boolean;
   /** Absent if coverage is not recorded. */
   readonly marks?: MarkBuffer;
   /** An i64 global: the number of branches cut off. */

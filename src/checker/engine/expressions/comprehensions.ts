@@ -4,7 +4,14 @@
  */
 
 import { assert } from "../../../base/support/index.ts";
-import { type Binder, type Expr, hasInterchangeable, type Type } from "../../../language/ir/index.ts";
+import {
+  type Binder,
+  canFail,
+  conjunctsOf,
+  type Expr,
+  hasInterchangeable,
+  type Type,
+} from "../../../language/ir/index.ts";
 import { evaluate, holds } from "../code/evaluate.ts";
 import type { Address, Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
@@ -17,7 +24,7 @@ import { boundsOf, eachInteger, maxCell } from "../values/integers.ts";
 import { eachItem } from "../values/items.ts";
 import { equality } from "../values/lists.ts";
 import { rank } from "../values/ordinals.ts";
-import { addItem } from "../values/set-items.ts";
+import { addItem, type Visiting } from "../values/set-items.ts";
 import { withItem } from "../values/sets.ts";
 import { eachSubset } from "../values/subsets.ts";
 import { type Code, i32, local, select } from "../wasm/instructions.ts";
@@ -29,7 +36,7 @@ import { eachSampled, samplerOf } from "./samples.ts";
  * Generates a loop over a domain's items in order. Types, ranges and subsets are enumerated without building a set.
  * `body` is called once, to generate the loop body.
  */
-export function eachInDomain(domain: Expr, scope: Scope, body: (item: Value) => Code, lazy = false): Code {
+export function eachInDomain(domain: Expr, scope: Scope, body: (item: Value) => Code, visiting: Visiting = {}): Code {
   const { routine } = scope;
   if (domain.kind === "domain") return eachOf(routine, domain.of, body);
   if (domain.kind === "range") {
@@ -45,10 +52,11 @@ export function eachInDomain(domain: Expr, scope: Scope, body: (item: Value) => 
   }
   if (domain.kind === "setOf" && isIdentity(domain)) {
     // For {x for x in S where P}, filter the items of S directly.
-    return eachAssignment(domain.binders, domain.where, scope, () => body(evaluate(domain.value, scope)), lazy);
+    const visit = () => body(evaluate(domain.value, scope));
+    return eachAssignment(domain.binders, domain.where, scope, visit, { lazy: visiting.lazy });
   }
   const value = keep(routine, evaluate(domain, scope));
-  return [value.before, eachItem(routine, value.value, body, lazy)];
+  return [value.before, eachItem(routine, value.value, body, visiting)];
 }
 
 const isIdentity = ({ value, binders }: Extract<Expr, { kind: "setOf" }>): boolean =>
@@ -58,25 +66,50 @@ const isIdentity = ({ value, binders }: Extract<Expr, { kind: "setOf" }>): boole
   binders[0].domain.type.kind === "set";
 
 /**
+ * Returns the case to which the conditions restrict the binder at this position, such as `Vote` for
+ * `m is Vote and m.term = t`. They are tested in order. Skipping the other cases must hide no error, so neither an
+ * earlier condition nor the domain of a later binder may fail.
+ */
+export function requiredCaseOf(
+  binders: readonly Binder[],
+  at: number,
+  conditions: readonly Expr[],
+): number | undefined {
+  const { id, type } = binders[at]!.local;
+  if (type.kind !== "variant" || binders.slice(at + 1).some(({ domain }) => canFail(domain))) return undefined;
+  for (const condition of conditions) {
+    if (condition.kind === "is" && condition.operand.kind === "local" && condition.operand.local.id === id)
+      return condition.caseIndex;
+    if (canFail(condition)) return undefined;
+  }
+  return undefined;
+}
+
+/**
  * Generates loops over all assignments to the binders that satisfy `where`. `body` is called once, to generate the loop
- * body.
+ * body. If it begins with tests of its own, and does nothing unless they pass, they can be given as `required`.
  */
 export function eachAssignment(
   binders: readonly Binder[],
   where: Expr | undefined,
   scope: Scope,
   body: () => Code,
-  lazy = false,
-  from = 0,
+  { lazy, required = conjunctsOf(where) }: { readonly lazy?: boolean; readonly required?: readonly Expr[] } = {},
 ): Code {
-  const binder = binders[from];
-  if (!binder) return where ? when(holds(where, scope), body()) : body();
-  const bind = (item: Value): Code => {
-    scope.names.set(binder.local.id, item);
-    return eachAssignment(binders, where, scope, body, lazy, from + 1);
+  // Taking a sample has an effect, even if the conditions then reject it.
+  const conditions = binders.some((binder) => samplerOf(binder, scope)) ? [] : required;
+  const level = (at: number): Code => {
+    const binder = binders[at];
+    if (!binder) return where ? when(holds(where, scope), body()) : body();
+    const bind = (item: Value): Code => {
+      scope.names.set(binder.local.id, item);
+      return level(at + 1);
+    };
+    const sampler = samplerOf(binder, scope);
+    if (sampler) return eachSampled(sampler, scope, eachAssignment, bind);
+    return eachInDomain(binder.domain, scope, bind, { lazy, onlyCase: requiredCaseOf(binders, at, conditions) });
   };
-  const sampler = samplerOf(binder, scope);
-  return sampler ? eachSampled(sampler, scope, eachAssignment, bind) : eachInDomain(binder.domain, scope, bind, lazy);
+  return level(0);
 }
 
 /** Returns an upper bound on the number of assignments, or Infinity if none is known. */
@@ -111,7 +144,7 @@ export function setOf(expr: Extract<Expr, { kind: "setOf" }>, scope: Scope): Val
   const { routine } = scope;
   const { shapes } = routine.unit;
   let made: { type: Extract<Type, { kind: "set" }>; at?: Address; mask?: number } | undefined;
-  const code = eachAssignment(expr.binders, undefined, scope, () => {
+  const addValue = (): Code => {
     const isWanted = expr.where && holds(expr.where, scope);
     const ifWanted = (add: Code): Code => (isWanted ? when(isWanted, add) : add);
     const value = evaluate(expr.value, scope);
@@ -128,7 +161,8 @@ export function setOf(expr: Extract<Expr, { kind: "setOf" }>, scope: Scope): Val
     const at = routine.temporary(shapes.cells(type));
     made = { type, at };
     return ifWanted(addItem(routine, at, type, value));
-  });
+  };
+  const code = eachAssignment(expr.binders, undefined, scope, addValue, { required: conjunctsOf(expr.where) });
   if (!made) return constant({ kind: "set", item: { kind: "never" } }, 0);
   const { type, at, mask } = made;
   if (mask !== undefined) return scalar(type, [local.set(mask, i32.const(0)), code, local.get(mask)]);

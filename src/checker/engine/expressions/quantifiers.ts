@@ -5,10 +5,11 @@
  */
 import { canFail, type Expr, hasInterchangeable, mentions } from "../../../language/ir/index.ts";
 import { holds } from "../code/evaluate.ts";
+import type { Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
 import { type Code, drop, global, i32, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label } from "../wasm/structure.ts";
-import { eachInDomain } from "./comprehensions.ts";
+import { eachInDomain, requiredCaseOf } from "./comprehensions.ts";
 
 /** A formula, possibly negated. */
 interface Part {
@@ -42,7 +43,8 @@ const mayDependOnOrder = ({ binders, body }: Quantifier): boolean =>
   (canFail(body) || binders.some(({ domain }) => canFail(domain)));
 
 /** Evaluates a quantifier without short-circuiting. */
-function quantifyExhaustively({ binders, body, quantifier }: Quantifier, scope: Scope): Code {
+function quantifyExhaustively(expr: Quantifier, scope: Scope): Code {
+  const { binders, body, quantifier } = expr;
   const { routine } = scope;
   const result = routine.local();
   const combine = quantifier === "exists" ? i32.or : i32.and;
@@ -52,7 +54,7 @@ function quantifyExhaustively({ binders, body, quantifier }: Quantifier, scope: 
       const answer = routine.local();
       return [local.set(answer, holds(body, scope)), local.set(result, combine(local.get(result), local.get(answer)))];
     }
-    return eachInDomain(binder.domain, scope, (item) => {
+    return eachRelevant(expr, at, scope, (item) => {
       scope.names.set(binder.local.id, item);
       return level(at + 1);
     });
@@ -83,7 +85,7 @@ function quantifyShortCircuit(expr: Quantifier, scope: Scope): Code {
       const tests = waiting.map((part) => jumpIf(passes(part), skip));
       return block(skip, [tests, local.set(result, i32.const(exists ? 1 : 0)), jump(done)]);
     }
-    return eachInDomain(binder.domain, scope, (item) => {
+    return eachRelevant(expr, at, scope, (item) => {
       scope.names.set(binder.local.id, item);
       inner.delete(binder.local.id);
       const restFails = binders.slice(at + 1).some(({ domain }) => canFail(domain));
@@ -100,6 +102,22 @@ function quantifyShortCircuit(expr: Quantifier, scope: Scope): Code {
   const left = (): number => movable - moved;
   const search = level(0);
   return [local.set(result, i32.const(exists ? 0 : 1)), block(done, search), local.get(result)];
+}
+
+/** Loops over the values of the binder at this position, except for cases of a variant that cannot affect the result. */
+function eachRelevant(
+  { binders, body, quantifier }: Quantifier,
+  at: number,
+  scope: Scope,
+  visit: (item: Value) => Code,
+): Code {
+  const exists = quantifier === "exists";
+  // A witness, or a counterexample to `forall`, satisfies all of these.
+  const conditions = partsOfBody(body, exists ? "and" : "or", false).map(
+    ({ formula, negated }): Expr =>
+      negated === exists ? { kind: "not", operand: formula, type: formula.type, span: formula.span } : formula,
+  );
+  return eachInDomain(binders[at]!.domain, scope, visit, { onlyCase: requiredCaseOf(binders, at, conditions) });
 }
 
 /** Flattens a body into its conjuncts or disjuncts (according to `joint`), in order. */

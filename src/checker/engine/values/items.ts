@@ -9,7 +9,7 @@ import { type Code, i32, local } from "../wasm/instructions.ts";
 import { eachOf } from "./enumeration.ts";
 import { eachListed } from "./lists.ts";
 import { tagOf } from "./ordinals.ts";
-import { eachInSet } from "./set-items.ts";
+import { eachInSet, type Visiting } from "./set-items.ts";
 
 export function itemTypeOf(type: Type): Type {
   if (type.kind === "set" || type.kind === "seq" || type.kind === "bag") return type.item;
@@ -17,15 +17,12 @@ export function itemTypeOf(type: Type): Type {
   return { kind: "never" };
 }
 
-/**
- * Runs `body` for every item of a held collection. The item is repeatable. With `lazy`, a multi-cell item may not be in
- * memory yet: its `ordinal` is available, and its `before` code materializes it.
- */
-export function eachItem(routine: Routine, collection: Value, body: (item: Value) => Code, lazy = false): Code {
+/** Runs `body` for every item of a held collection. The item is repeatable. */
+export function eachItem(routine: Routine, collection: Value, body: (item: Value) => Code, visiting?: Visiting): Code {
   const { type } = collection;
   switch (type.kind) {
     case "set":
-      return eachInSet(routine, collection, body, lazy);
+      return eachInSet(routine, collection, body, visiting);
     case "seq":
     case "bag":
       return eachListed(routine, collection, type.item, body);

@@ -5,7 +5,7 @@ import type { Type } from "../../../language/ir/index.ts";
 import type { Address, Value } from "../code/representation.ts";
 import type { Routine } from "../code/routine.ts";
 import { cellOf, countedLoop, hold, load, put, scalar } from "../code/values.ts";
-import type { SetType } from "../layout/shapes.ts";
+import type { SetType, Shapes } from "../layout/shapes.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { jumpIf, Label, loop, when } from "../wasm/structure.ts";
 import { eachListed, insertSorted } from "./lists.ts";
@@ -29,18 +29,44 @@ export function addItem(routine: Routine, at: Address, type: SetType, item: Valu
   return [local.set(ordinal, rank(routine, item)), put(address, i32.or(load(address), bit(local.get(ordinal))))];
 }
 
-/** Runs `body` for every item of a held set, in order. See `eachItem` for `lazy`. */
-export function eachInSet(routine: Routine, set: Value, body: (item: Value) => Code, lazy = false): Code {
+/** How a loop visits the items of a collection. */
+export interface Visiting {
+  /** A multi-cell item may not be in memory yet: its `ordinal` is available, and its `before` code materializes it. */
+  readonly lazy?: boolean;
+  /** The body does nothing for variants of any other case, so the loop may skip them. */
+  readonly onlyCase?: number | undefined;
+}
+
+/** The ordinals from `first` up to, but excluding, `end`. */
+interface Ordinals {
+  readonly first: number;
+  readonly end: number;
+}
+
+/** The values of one case of a variant have consecutive ordinals. */
+function ordinalsOf(shapes: Shapes, item: Type, onlyCase: number | undefined): Ordinals | undefined {
+  if (onlyCase === undefined || item.kind !== "variant") return undefined;
+  const sizes = item.cases.map(({ fields }) => shapes.product(fields.map(({ type }) => type)));
+  const first = sizes.slice(0, onlyCase).reduce((sum, size) => sum + size, 0);
+  return { first, end: first + sizes[onlyCase]! };
+}
+
+/** Runs `body` for every item of a held set, in order. */
+export function eachInSet(routine: Routine, set: Value, body: (item: Value) => Code, visiting: Visiting = {}): Code {
+  const { lazy = false, onlyCase } = visiting;
   const { type } = set;
   assert(type.kind === "set", "a set has items");
   const form = routine.unit.shapes.setForm(type);
   if (form.kind === "list") return eachListed(routine, set, type.item, body);
-  if (form.kind === "row") return eachInRow(routine, set, type.item, form.max, body, lazy);
+  const wanted = routine.unit.legacyLoops ? undefined : ordinalsOf(routine.unit.shapes, type.item, onlyCase);
+  if (form.kind === "row") return eachInRow(routine, set, type.item, form.max, body, lazy, wanted);
   if (form.bits === 0) return [];
   if (form.cells === 1) return eachBit(routine, type.item, cellOf(set), 0, body, lazy);
   assert(set.form === "stored", "a multi-cell value is in memory");
   const { at } = set;
-  return countedLoop(routine, i32.const(0), i32.const(form.cells), (word) => {
+  // The first and the last word may also hold items of other cases, which the body ignores.
+  const [first, end] = wanted ? [wanted.first >>> 5, Math.ceil(wanted.end / 32)] : [0, form.cells];
+  return countedLoop(routine, i32.const(first), i32.const(end), (word) => {
     const base = routine.local();
     const mask = i32.load(i32.add(at.base, i32.shl(word, i32.const(2))), at.offset);
     return [
@@ -58,6 +84,7 @@ function eachInRow(
   max: number,
   body: (item: Value) => Code,
   lazy: boolean,
+  wanted: Ordinals | undefined,
 ): Code {
   assert(collection.form === "stored", "a multi-cell value is in memory");
   if (max === 0) return [];
@@ -66,16 +93,39 @@ function eachInRow(
   const again = new Label("row");
   const ordinal = i32.sub(local.get(found), i32.const(1));
   const made = itemOf(routine, unrank(routine, item, ordinal), ordinal, lazy);
+  const cell = local.tee(found, i32.load(local.get(base)));
+  // An empty cell is 0, so it is below every range.
+  const isWanted = wanted
+    ? i32.ltU(i32.sub(cell, i32.const(wanted.first + 1)), i32.const(wanted.end - wanted.first))
+    : cell;
+  const start = i32.add(at.base, i32.const(at.offset));
+  const hasMore = i32.geU(local.tee(base, i32.sub(local.get(base), i32.const(4))), start);
   return [
-    local.set(base, i32.add(at.base, i32.const(at.offset + 4 * (max - 1)))),
+    max < minCellsForBinarySearch || routine.unit.legacyLoops
+      ? local.set(base, i32.add(at.base, i32.const(at.offset + 4 * (max - 1))))
+      : [local.set(base, start), advanceToLastAbove(base, max, wanted?.first ?? 0)],
     loop(again, [
-      when(local.tee(found, i32.load(local.get(base))), [made.before, body(made.value)]),
-      jumpIf(
-        i32.geU(local.tee(base, i32.sub(local.get(base), i32.const(4))), i32.add(at.base, i32.const(at.offset))),
-        again,
-      ),
+      when(isWanted, [made.before, body(made.value)]),
+      jumpIf(wanted ? i32.and(hasMore, i32.leU(local.get(found), i32.const(wanted.end))) : hasMore, again),
     ]),
   ];
+}
+
+/** In a shorter row, the loop visits the empty cells too. */
+const minCellsForBinarySearch = 8;
+
+/**
+ * Advances the local `base` from the first of `cells` descending cells to the last one that exceeds `limit`, if any
+ * does. It is a binary search without branches.
+ */
+function advanceToLastAbove(base: number, cells: number, limit: number): Code {
+  const code: Code[] = [];
+  for (let left = cells; left > 1; left -= left >> 1) {
+    const bytes = 4 * (left >> 1);
+    const isAbove = i32.gtU(i32.load(local.get(base), bytes), i32.const(limit));
+    code.push(local.set(base, i32.add(local.get(base), i32.mul(isAbove, i32.const(bytes)))));
+  }
+  return code;
 }
 
 /** Iterates over the set bits of one cell. `first` is the ordinal of bit 0. */

@@ -20,6 +20,8 @@ export interface Attempt {
   readonly countsCuts?: boolean;
   /** Whether its orbit fingerprints use `engine/symmetry/listed-sums.ts` where that is faster. */
   readonly listsEnvelopes?: boolean;
+  /** Whether its loops over sets skip empty cells and other cases (`engine/values/set-items.ts`). */
+  readonly skipsItems?: boolean;
 }
 
 /** The level that is being expanded. */
