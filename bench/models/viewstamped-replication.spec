@@ -23,6 +23,9 @@ state primaries: Map<View, Replica> in Map<View, Replica>
 initially forall v in 1..MaxView: primaries[v] != primaries[v - 1]
 state requested: Set<Value> = {}
 
+define isNewer(a: Report, b: Report) =
+  a.lastNormal > b.lastNormal or (a.lastNormal = b.lastNormal and len(a.log) > len(b.log))
+
 process Replica as r[1..Replicas] {
   durable status: Normal | Changing = Normal
   durable view: View = 0
@@ -82,10 +85,7 @@ process Replica as r[1..Replicas] {
         and leads
         and isQuorum({ p for p in Replica where reports[p] != None })
         and reports[best] != None
-        and forall p in Replica:
-              reports[p] != None
-                => (reports[p].value.lastNormal, len(reports[p].value.log))
-                     <= (reports[best].value.lastNormal, len(reports[best].value.log)) {
+        and forall p in Replica: reports[p] != None => not isNewer(reports[p].value, reports[best].value) {
     log := reports[best].value.log
     commit := max(reports[p].value.commit for p in Replica where reports[p] != None)
     status := Normal
