@@ -5,7 +5,16 @@
 import { type Action, isHandshake } from "../../../language/ir/index.ts";
 import { type Evaluator, type Memo, Scope } from "../expressions/scope.ts";
 import { type Branch, keyOf, StoredState } from "../states/state.ts";
-import type { Blocked, Expansion, ExpansionOptions, Failure, Label, Obstacle, Step } from "../states/steps.ts";
+import type {
+  Blocked,
+  Expansion,
+  ExpansionOptions,
+  Failure,
+  Label,
+  Obstacle,
+  Step,
+  StoppedBranch,
+} from "../states/steps.ts";
 import type { Universe } from "../states/universe.ts";
 import type { Value } from "../values/values.ts";
 import { actors, eachInstance, falseConjunct, type Instance, type Visit } from "./instances.ts";
@@ -27,6 +36,7 @@ export function expand(
   const failures: { label: Label; failure: Failure }[] = [];
   const cuts: Label[] = [];
   const obstacles: Obstacle[] | undefined = explainsCuts ? [] : undefined;
+  const stopped: StoppedBranch[] | undefined = explainsCuts ? [] : undefined;
   let deadlocked = true;
   for (const action of actions) {
     for (const self of actors(action)) {
@@ -43,6 +53,8 @@ export function expand(
           return;
         }
         endings(instance, scope, (ending) => {
+          if (ending.kind === "blocked" || ending.kind === "cut")
+            stopped?.push({ label: labelOf(instance), isFull: ending.branch.full !== undefined });
           if (ending.kind === "blocked") return;
           if (ending.kind === "cut") {
             cuts.push(labelOf(instance, ending.branch));
@@ -56,7 +68,7 @@ export function expand(
       eachInstance(action, self, scope, visit, parameters && { parameters });
     }
   }
-  const expansion = { steps, failures, cuts, cut: cuts.length, obstacles, deadlocked };
+  const expansion = { steps, failures, cuts, cut: cuts.length, obstacles, stopped, deadlocked };
   const { draw } = evaluator;
   return draw?.isSampled ? { ...expansion, isSampled: true, deadlocked: deadlocked && !draw.mayMissSteps } : expansion;
 }

@@ -198,6 +198,12 @@ function planOf(action: Action): Plan {
   return plan;
 }
 
+/** The conjuncts that an instance must satisfy, in the order of evaluation: before its parameters are bound, and after. */
+export function requirementsOf(action: Action): Readonly<Record<keyof Plan, readonly Expr[]>> {
+  const { early, late } = planOf(action);
+  return { early: early.map(({ formula }) => formula), late: late.map(({ formula }) => formula) };
+}
+
 function makePlan({ parameters, receives, conditions, guard }: Action): Plan {
   const own = new Set(parameters.map(({ local }) => local.id));
   if (receives) own.add(receives.sender.id).add(receives.content.id);

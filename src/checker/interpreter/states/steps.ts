@@ -105,8 +105,14 @@ export interface ExpansionOptions {
   readonly randoms?: readonly number[];
   /** Restricts the parameters with these names to one value. */
   readonly parameters?: ReadonlyMap<string, Value>;
-  /** Whether to return `obstacles`. */
+  /** Whether to return `obstacles` and `stopped`. */
   readonly explainsCuts?: boolean;
+}
+
+export interface StoppedBranch {
+  readonly label: Label;
+  /** Whether a network had no room for one of its messages. */
+  readonly isFull: boolean;
 }
 
 /** All steps, failures and cut steps from one state. */
@@ -120,6 +126,8 @@ export interface Expansion {
   readonly cut: number;
   /** With `explainsCuts`: what cut each of those branches. */
   readonly obstacles?: readonly Obstacle[];
+  /** With `explainsCuts`: the branches that were blocked or cut in the body of their action. */
+  readonly stopped?: readonly StoppedBranch[];
   /** Whether no step that counts as progress is enabled or cut (see docs/reference/semantics.md). */
   readonly deadlocked: boolean;
   /** Set if a range was sampled, so that there may be further steps. */
