@@ -46,6 +46,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   "checker/engine": ["base/source", "language/ir"],
   "checker/search": ["base/source", "base/random", "base/tuples", "checker/engine"],
   "checker/counterexample": ["base", "language/ir", "checker/interpreter", "checker/search"],
+  "checker/partial-order": ["language/ir", "checker/interpreter", "checker/search", "checker/counterexample"],
   "checker/driver": ["base/source", "language", "checker"],
   "prover/logic": [],
   "prover/encoding": ["base/source", "language/ir", "prover/logic"],

@@ -15,12 +15,13 @@ interface MarkRecorder {
   readonly end: () => void;
 }
 
-export function recordMarks(machine: Machine): MarkRecorder {
+/** `evaluated` is called for each expression that the machine evaluates. */
+export function recordMarks(machine: Machine, evaluated: () => void = () => {}): MarkRecorder {
   const { model } = machine;
   const marks = coverageMarksOf(model);
   const seen = new Uint8Array(marks.count);
   const observer: Observer = {
-    evaluated: () => {},
+    evaluated,
     executed: () => {},
     chosen: (statement, choices) => {
       const own = marks.picks.get(statement as PickStmt);

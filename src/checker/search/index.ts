@@ -7,6 +7,7 @@ export { searchCompiled } from "./compiled/search.ts";
 export { type Attempt, savedAttempt } from "./disk/checkpoint.ts";
 export { type DiskSearchOptions, searchOnDisk } from "./disk/search.ts";
 export { type SearchStorage, StorageError } from "./disk/storage.ts";
+export { addCutCounts } from "./generic/cut-counts.ts";
 export { failureAt } from "./generic/orbits.ts";
 export type { Limit, Outcome, Path, SearchStatistics, Violation } from "./generic/outcome.ts";
 export { type Progress, type SearchOptions, search } from "./generic/search.ts";

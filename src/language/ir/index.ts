@@ -58,7 +58,7 @@ export {
   subsetOperands,
   testedTypes,
 } from "./model/membership.ts";
-export { isFixed, isTemporal, mentions } from "./model/mentions.ts";
+export { isFixed, isStateRead, isTemporal, mentions } from "./model/mentions.ts";
 export type * from "./model/model.ts";
 export { symmetricTypesIn } from "./model/nodes.ts";
 export {
@@ -83,6 +83,7 @@ export {
   childrenOf,
   codeOf,
   eachStatement,
+  isExpr,
 } from "./model/traversal.ts";
 export { cardinality, hasInterchangeable, maxTicks } from "./model/type-facts.ts";
 export { valuesOf } from "./model/type-values.ts";

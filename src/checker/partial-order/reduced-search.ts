@@ -1,0 +1,205 @@
+/**
+ * Searches a model with stubborn sets. The first search decides the properties, deadlocks and model errors. An early
+ * delivery can hide an overflow from it, so each capacity at risk gets one more search.
+ */
+import { cached } from "../../base/support/index.ts";
+import { canFail, type Model } from "../../language/ir/index.ts";
+import { recordMarks } from "../counterexample/index.ts";
+import {
+  type asSearchable,
+  createMachine,
+  type Expansion,
+  type Failure,
+  type Label,
+  type Machine,
+  type State,
+  type Step,
+} from "../interpreter/index.ts";
+import {
+  addCutCounts,
+  Cancelled,
+  type Outcome,
+  type Progress,
+  type SearchOptions,
+  type SearchStatistics,
+  search,
+} from "../search/index.ts";
+import { Budget, GaveUp } from "./budget.ts";
+import { Constants } from "./constants.ts";
+import { Dependencies, type Goal } from "./dependencies.ts";
+import { hasFootprints } from "./groups.ts";
+import { OverflowRisks } from "./overflow-risks.ts";
+import { ReadTracker } from "./read-tracker.ts";
+import { type Rules, StubbornSets } from "./stubborn-sets.ts";
+
+type Searchable = ReturnType<typeof asSearchable>;
+
+export interface ReducedOptions extends Pick<SearchOptions, "continueAfterViolation" | "deadlock" | "now"> {
+  readonly cancellable: NonNullable<SearchOptions["cancellable"]>;
+  /** Adds what the caller counts, such as the steps that each bound cuts. */
+  readonly counting?: (searchable: Searchable) => Searchable;
+  /** The most work (see `Budget`): `total` while the search leaves out a good share of the steps, else `trial`. */
+  readonly work: { readonly trial: number; readonly total: number };
+}
+
+export interface ReducedResult {
+  /** Its statistics are the sums over all searches. Its traces need not be shortest ones. */
+  readonly outcome: Outcome<State, Step, Label, Failure>;
+  readonly marks: Uint8Array;
+  readonly searches: number;
+}
+
+/** A search that takes a larger share of the enabled steps gains too little to outrun the compiled engine. */
+const maxShareOfSteps = 0.6;
+
+/** Returns undefined if the reduction does not decide the model within its budget, or if it is stopped. */
+export async function searchReduced(
+  model: Model,
+  options: ReducedOptions,
+  progress?: Progress,
+): Promise<ReducedResult | undefined> {
+  if (!hasFootprints(model)) return undefined;
+  try {
+    return await options.cancellable(() => new ReducedSearch(model, options)).run(progress);
+  } catch (error) {
+    if (error instanceof GaveUp || error instanceof Cancelled) return undefined;
+    throw error;
+  }
+}
+
+class ReducedSearch {
+  readonly #options: ReducedOptions;
+  readonly #machine: Machine;
+  readonly #budget: Budget;
+  readonly #searchable: Searchable;
+  readonly #marks: Uint8Array;
+  readonly #rules: Omit<Rules, "isOpen" | "watched">;
+  readonly #keys = new WeakMap<State, string>();
+  /** The `reachable` claims that are met. */
+  readonly #met = new Set<number>();
+  readonly #risks: OverflowRisks;
+  #enabledSteps = 0;
+  #takenSteps = 0;
+
+  constructor(model: Model, options: ReducedOptions) {
+    const machine = createMachine(model);
+    const budget = new Budget(options.work.trial);
+    const { searchable, seen } = recordMarks(machine, () => (budget.spent += 1));
+    const initial = searchable.initial();
+    const [start, ...others] = initial.states;
+    if (!start) throw new GaveUp("the model has no initial state");
+    const analysis = { machine, budget, constants: new Constants(machine, [start, ...others], budget) };
+    this.#options = options;
+    this.#machine = machine;
+    this.#budget = budget;
+    this.#marks = seen;
+    this.#searchable = {
+      ...(options.counting?.(searchable) ?? searchable),
+      initial: () => initial,
+      key: (state) => cached(this.#keys, state, () => machine.key(state)),
+    };
+    const dependencies = new Dependencies(analysis, start);
+    this.#rules = { ...analysis, dependencies, tracker: new ReadTracker(analysis) };
+    this.#risks = new OverflowRisks(model, dependencies, budget, this.#searchable.key);
+  }
+
+  async run(progress: Progress | undefined): Promise<ReducedResult | undefined> {
+    const options = this.#options;
+    let outcome = await search(this.#reduced(undefined), options, progress);
+    let searches = 1;
+    for (const pool of this.#risks.pools) {
+      if (!this.#isConclusive(outcome)) return undefined;
+      if (outcome.kind === "violated" && outcome.violations[0].kind !== "unreached" && !options.continueAfterViolation)
+        break;
+      const next = await search(this.#reduced(pool), { ...options, only: [], deadlock: false }, progress);
+      const statistics = sumOf(outcome.statistics, next.statistics);
+      const properties = outcome.properties.map((one) => ({ ...one, verdict: "unknown" as const }));
+      outcome = next.kind === "holds" ? { ...outcome, statistics } : { ...next, properties, statistics };
+      searches += 1;
+    }
+    return this.#isConclusive(outcome) ? { outcome, marks: this.#marks, searches } : undefined;
+  }
+
+  /** An error ends a path, and may come earlier in the reduced order. So it can hide violations that are sought too. */
+  #isConclusive(outcome: ReducedResult["outcome"]): boolean {
+    if (outcome.kind !== "violated") return outcome.kind === "holds";
+    const hasError = outcome.violations.some(({ kind }) => kind === "error" || kind === "assertion");
+    return outcome.limit === undefined && !(hasError && this.#options.continueAfterViolation);
+  }
+
+  /** Returns the state machine for one search. The search for an overflow of `watched` ignores the properties. */
+  #reduced(watched: string | undefined): Searchable {
+    const whole = this.#searchable;
+    const isOpen = ({ claim, mark }: Goal) =>
+      watched === undefined &&
+      !(claim !== undefined && this.#met.has(claim)) &&
+      !(mark !== undefined && this.#marks[mark]);
+    const rules = { ...this.#rules, isOpen, watched };
+    /** For each expanded state, the positions of the chosen steps. A trace is rebuilt from the same choices. */
+    const choices = new Map<string, readonly number[]>();
+    const choose = (state: State, expansion: Expansion): readonly number[] => {
+      if (watched === undefined) this.#checkAssumptions(state);
+      // The cycle proviso: a chosen step leads to a state that is expanded later, so no step is put off for ever.
+      const advances = ({ target }: Step) => whole.key(target) !== whole.key(state) && !choices.has(whole.key(target));
+      // A state outside the constraints is not expanded, so the steps that were put off would never be taken there.
+      const isInside = ({ target }: Step) => isTrue(whole.inside(target));
+      const accepts = (steps: readonly Step[]) => steps.some(advances) && steps.every(isInside);
+      const steps = new StubbornSets(rules, state, expansion).smallest(accepts);
+      if (watched === undefined) this.#risks.add(state, expansion, steps, advances);
+      this.#spend(whole.key(state), expansion.steps.length, steps.length);
+      const chosen = new Set(steps);
+      return [...expansion.steps.keys()].filter((at) => chosen.has(expansion.steps[at]!));
+    };
+    return {
+      ...whole,
+      expand: (state) => {
+        const expansion = whole.expand(state);
+        const chosen = cached(choices, whole.key(state), () => choose(state, expansion));
+        return { ...expansion, steps: chosen.map((at) => expansion.steps[at]!) };
+      },
+      property: (position, state, old) => {
+        const result = whole.property(position, state, old);
+        if (whole.properties[position]!.kind === "reachable" && "value" in result && result.value)
+          this.#met.add(position);
+        return result;
+      },
+    };
+  }
+
+  /** Gives up if a property behaves in `state` in a way that makes the order of invisible steps matter. */
+  #checkAssumptions(state: State): void {
+    for (const [position, { kind, formula }] of this.#searchable.properties.entries()) {
+      if (kind === "step invariant") {
+        // This also sets the marks of the antecedents that an invisible step from this state would set.
+        this.#searchable.property(position, state, state);
+        if (!isTrue(this.#machine.evaluate(formula, state, state)))
+          throw new GaveUp("a step invariant rejects a step that changes nothing that it reads");
+      } else if (kind === "reachable" && canFail(formula) && "failure" in this.#machine.evaluate(formula, state))
+        throw new GaveUp("a `reachable` claim has an error");
+    }
+  }
+
+  /** Pays for the expansion of one state. */
+  #spend(key: string, enabled: number, taken: number): void {
+    const budget = this.#budget;
+    this.#enabledSteps += enabled;
+    this.#takenSteps += taken;
+    const { trial, total } = this.#options.work;
+    budget.limit = this.#takenSteps <= maxShareOfSteps * this.#enabledSteps ? total : trial;
+    // Each step copies the state, and each step that is taken also needs its key. The factors are measured.
+    budget.spend(200 + 30 * enabled + (key.length * (enabled + 8 * taken)) / 100);
+  }
+}
+
+const isTrue = (result: ReturnType<Machine["evaluate"]>): boolean => "value" in result && result.value;
+
+const sumOf = (one: SearchStatistics, other: SearchStatistics): SearchStatistics => ({
+  states: one.states + other.states,
+  transitions: one.transitions + other.transitions,
+  depth: Math.max(one.depth, other.depth),
+  cut: one.cut + other.cut,
+  constrained: one.constrained + other.constrained,
+  cutBy: addCutCounts(one.cutBy, other.cutBy),
+  queue: 0,
+  seconds: one.seconds + other.seconds,
+});
