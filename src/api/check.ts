@@ -58,8 +58,8 @@ export interface CheckOptions extends ModelOptions {
    */
   readonly symmetry?: "off" | "auto";
   /**
-   * Whether to remove variables and messages that can never matter again. By default they are removed from large models
-   * if that merges enough states, and the configuration does not expect a state count.
+   * `off` disables the removal of dead data and partial-order reduction. By default, both are used on large models where
+   * they pay, unless the configuration expects a state count. `auto` removes dead data from the start.
    */
   readonly reduce?: "off" | "auto";
   /** Whether to take random walks instead of exploring every state. Without a violation, the result is inconclusive. */
@@ -137,6 +137,8 @@ export interface CheckResult {
   readonly states: number;
   /** Present if the counts are of states without dead data: the variables and messages to which that applies. */
   readonly reduced?: { readonly variables: readonly string[]; readonly messages: readonly string[] };
+  /** Present if partial-order reduction gave the result. The counts are then the sums over its searches. */
+  readonly partialOrder?: { readonly searches: number };
   readonly transitions: number;
   readonly depth: number;
   readonly seconds: number;
@@ -265,6 +267,7 @@ function resultData(result: JobResult, options: CheckOptions): CheckResult {
     ...(job.otherConfigurations.length > 0 && { otherConfigurations: job.otherConfigurations.map(({ name }) => name) }),
     states,
     ...(verdict.reduced && { reduced: verdict.reduced }),
+    ...(verdict.partialOrder && { partialOrder: verdict.partialOrder }),
     transitions,
     depth,
     seconds,

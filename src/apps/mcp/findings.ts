@@ -97,6 +97,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
         otherConfigurations: finding || others.length === 0 ? undefined : others,
         asExpected: expectation?.met,
         states: statistics.states,
+        partialOrder: verdict.partialOrder,
         limit,
       };
       const failureFields = !isFine && {

@@ -79,7 +79,7 @@ export const check = {
       flag: "--reduce <use>",
       type: types.oneOf("off", "auto"),
       library: types.oneOf("off", "auto"),
-      help: "`auto` removes variables and messages that can never matter again, `off` keeps them (default: remove them from large models)",
+      help: "`off` disables dead-data removal and partial-order reduction, which large models get by default; `auto` removes dead data from the start",
       again: true,
     },
   }),

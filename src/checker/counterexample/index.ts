@@ -34,7 +34,7 @@ export { encodeTrace, type ItfDocument, type TraceOrigin } from "./itf/document.
 export { readDocument, storedDocument } from "./itf/file.ts";
 export { decodeValue, encodeValue } from "./itf/values.ts";
 export { sameEnvelope, sameLabel } from "./match.ts";
-export { minimize, minimizeQuickly, type Traced } from "./minimize.ts";
+export { isTraced, minimize, minimizeQuickly, type Traced } from "./minimize.ts";
 export { ModelTraffic, messagesOn } from "./model-traffic.ts";
 export { type Closure, stateReads } from "./reads.ts";
 export { reorder } from "./reorder.ts";

@@ -11,6 +11,8 @@ import type { Finding } from "./verdict.ts";
 
 export type Traced = Finding & { readonly trace: Trace };
 
+export const isTraced = (finding: Finding): finding is Traced => "trace" in finding && finding.trace !== undefined;
+
 /** The maximum number of states to expand for one trace. */
 const defaultBudget = 20_000;
 /** The limits of the search for a shortcut between two states of the trace. */

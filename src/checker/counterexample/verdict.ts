@@ -105,6 +105,8 @@ export interface Verdict {
   readonly symmetry?: SymmetryUse;
   /** Present if the counts are of states without dead data: the variables and messages to which that applies. */
   readonly reduced?: { readonly variables: readonly string[]; readonly messages: readonly string[] };
+  /** Present if partial-order reduction gave the result. The statistics are then the sums over its searches. */
+  readonly partialOrder?: { readonly searches: number };
   /** True if the findings of an exhaustive check may have shorter traces. */
   readonly mayHaveShorterTrace?: boolean;
   /** Empty if no violation was found. The first finding determines the verdict. */

@@ -11,12 +11,12 @@ import { createMachine, type Machine } from "../interpreter/index.ts";
 import { Cancelled } from "../search/index.ts";
 import { checkModel } from "./check-model.ts";
 import { measureCoverage } from "./coverage.ts";
-import { planRemoval } from "./dead-data-plan.ts";
 import type { CheckerEnvironment } from "./environment.ts";
 import { checkExpectation, countMismatch, missingViolation, unsoughtOutcomes, withoutCounts } from "./expectation.ts";
 import type { CounterexampleCache } from "./families/counterexamples.ts";
 import type { JobResult, UnfinishedTask } from "./job-result.ts";
 import { profile } from "./profile.ts";
+import { planPartialOrder, planRemoval } from "./reduction-plan.ts";
 import { withReleasedTexts } from "./released-checks.ts";
 import type { JobRequest, SearchRequest } from "./request.ts";
 import { continuesAfterViolation, identityOf } from "./search-identity.ts";
@@ -105,6 +105,7 @@ async function runJob(
     deadlock: checksProperty("deadlock", job),
     renaming,
     removesDeadData: planRemoval(job, request),
+    partialOrder: planPartialOrder(job, request),
   };
   const { sampleAbove = defaultSampleAbove } = request;
   const searched: Pick<JobResult, "guidedWalks" | "verdict" | "simulation" | "disk"> &

@@ -25,6 +25,7 @@ import {
 import {
   type Attempt,
   type CompiledSearchOptions,
+  type LevelObserver,
   type Outcome,
   type Progress,
   type Resources,
@@ -157,7 +158,10 @@ async function attempt(
     ? withoutDeadData(machine, engine, deadDataRemover(layout, deadData))
     : asSearchable(machine);
   const slots = layout.slots.map((count) => count ?? null);
-  const observed = { ...request, observeLevel: sample?.observer(layout, request.sorts) };
+  const observers = [request.observeLevel, sample?.observer(layout, request.sorts)];
+  const observeLevel: LevelObserver = (level) =>
+    observers.some((observe) => observe?.(level) === "stop") ? "stop" : "continue";
+  const observed = { ...request, observeLevel };
   const saved = disk && {
     stage: disk.stage,
     slots,

@@ -1,6 +1,7 @@
 /** The options of a model check: what to look for, which engine to use, and when to stop. */
 import type { Sort } from "../../language/ir/index.ts";
 import type { SymmetryUse } from "../counterexample/index.ts";
+import type { ReducedOptions } from "../partial-order/index.ts";
 import type { Progress, SearchStorage } from "../search/index.ts";
 import type { CheckerEnvironment } from "./environment.ts";
 import type { StorageFolder } from "./storage-folder.ts";
@@ -30,6 +31,8 @@ export interface SearchRequest {
   readonly renaming?: SymmetryPlan;
   /** When to remove dead data. By default it stays. */
   readonly removesDeadData?: "always" | "if worthwhile";
+  /** When to try partial-order reduction. By default, never. */
+  readonly partialOrder?: PartialOrderPlan;
   /** Other work, for which the compiled safety search pauses regularly. */
   readonly meanwhile?: Progress;
   /** Where the search spills its data and saves checkpoints. Without it, everything stays in memory. */
@@ -43,17 +46,27 @@ export interface SymmetryPlan {
   readonly fewStates: number;
 }
 
+export interface PartialOrderPlan {
+  /** The reduced search is tried when the full search is about to pass this number of states. */
+  readonly startsAt: number;
+  /** If the reduced search finds a trace: the number of states up to which the full search looks for a shorter one. */
+  readonly shortensUntil: number;
+  readonly work: ReducedOptions["work"];
+  /** The kind of violation that the configuration expects. A trace to another kind does not stop the full search. */
+  readonly expects?: "property" | "deadlock";
+}
+
 export const symmetries = ["off", "auto"] as const;
 
 /** Options for a whole configuration. The configuration itself determines which properties are checked. */
 export interface JobRequest
-  extends Omit<SearchRequest, "deadlock" | "renaming" | "meanwhile" | "removesDeadData" | "storage"> {
+  extends Omit<SearchRequest, "deadlock" | "renaming" | "meanwhile" | "removesDeadData" | "partialOrder" | "storage"> {
   /**
    * Whether to use symmetry reduction. By default it is used if it is sound and worthwhile, and the file expects no
    * state or transition counts.
    */
   readonly symmetry?: (typeof symmetries)[number];
-  /** Whether to remove dead data. By default it is removed from large models if that merges enough states. */
+  /** Whether to remove dead data and try partial-order reduction. By default, both are used on large models. */
   readonly reduce?: "off" | "auto";
   /** Take random walks instead of visiting every state. */
   readonly simulate: boolean;

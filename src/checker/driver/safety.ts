@@ -4,7 +4,7 @@
  */
 
 import { type DeadData, deadDataOf, type Sort, type StepClasses } from "../../language/ir/index.ts";
-import { type Finding, recordMarks, type Verdict } from "../counterexample/index.ts";
+import { type Finding, isTraced, minimizeQuickly, recordMarks, type Verdict } from "../counterexample/index.ts";
 import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
 import { type Attempt, type Outcome, type Progress, type Resources, savedAttempt, search } from "../search/index.ts";
 import { compileAndSearch } from "./compiled.ts";
@@ -14,10 +14,11 @@ import { DeadDataSample } from "./dead-data/sample.ts";
 import type { CheckerEnvironment } from "./environment.ts";
 import { findingOf, reordered } from "./findings.ts";
 import type { ImagedGraph } from "./graph.ts";
+import { PartialOrderAttempt } from "./partial-order.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
 import { limitOf } from "./stopped.ts";
 import { Supervisor } from "./supervisor.ts";
-import { fewStates, skippedForOrderDependence, skippedForSmallModel } from "./symmetry.ts";
+import { fewStates, skippedForOrderDependence, skippedForPartialOrder, skippedForSmallModel } from "./symmetry.ts";
 
 interface SafetyResult {
   readonly verdict: Verdict;
@@ -35,12 +36,17 @@ export async function checkSafety(
   const watch = new Supervisor(environment, request);
   try {
     watch.enter("searching");
-    const found = await runReduced(machine, request, environment, watch, classes);
+    const found = await runWithPartialOrder(machine, request, environment, watch, classes);
     const { outcome, resources, marks, symmetry, graph } = found;
     const { statistics } = outcome;
     const findings: Finding[] = [];
-    for (const violation of outcome.kind === "violated" ? outcome.violations : [])
-      findings.push(await reordered(findingOf(violation, machine), machine, watch));
+    for (const violation of outcome.kind === "violated" ? outcome.violations : []) {
+      const finding = findingOf(violation, machine);
+      // A reduced search takes independent steps first, so its trace has many that the violation does not need.
+      const needsShrinking = found.partialOrder && isTraced(finding);
+      const shrunk = needsShrinking ? await watch.bestOf(minimizeQuickly(finding, machine)) : finding;
+      findings.push(await reordered(shrunk, machine, watch));
+    }
     const interrupt = watch.limit === "interrupted" ? watch.limit : undefined;
     const limit = outcome.kind === "holds" ? undefined : (outcome.limit ?? interrupt);
     const verdict: Verdict = {
@@ -51,6 +57,7 @@ export async function checkSafety(
       properties: outcome.properties,
       symmetry,
       ...(found.reduced && { reduced: found.reduced }),
+      ...(found.partialOrder && { partialOrder: found.partialOrder }),
       ...(found.mayHaveShorterTrace && { mayHaveShorterTrace: true }),
       outOfMemoryAt: found.outOfMemoryAt,
       ...(outcome.kind === "holds" ? { marks } : {}),
@@ -88,7 +95,7 @@ function emptyVerdict({ model }: Machine, limit: Verdict["limit"], seconds: numb
   };
 }
 
-interface SearchResult extends Pick<Verdict, "symmetry" | "reduced" | "mayHaveShorterTrace"> {
+interface SearchResult extends Pick<Verdict, "symmetry" | "reduced" | "partialOrder" | "mayHaveShorterTrace"> {
   readonly outcome: Outcome<State, Step, Label, Failure>;
   readonly resources?: Resources;
   readonly marks: Uint8Array;
@@ -103,15 +110,39 @@ export const maxShorteningStates = 2_000_000;
 const statesWorthRestart = 100_000;
 const sampleBytes = 2 ** 26;
 
-const inRemainingTime = (request: SearchRequest, watch: Supervisor): SearchRequest => ({
+/** A request for the full search, during which partial-order reduction may be tried. */
+type FullRequest = SearchRequest & { readonly attempt?: PartialOrderAttempt };
+
+const inRemainingTime = (request: FullRequest, watch: Supervisor): FullRequest => ({
   ...request,
   maxTime: request.maxTime && Math.max(0, request.maxTime - watch.seconds),
 });
 
-/** Runs the search with the planned reductions. A resumed search removes dead data, or samples it, if its checkpoint did. */
-async function runReduced(
+async function runWithPartialOrder(
   machine: Machine,
   request: SearchRequest,
+  environment: CheckerEnvironment,
+  watch: Supervisor,
+  classes: StepClasses | undefined,
+): Promise<SearchResult> {
+  const { partialOrder: plan } = request;
+  const attempt = plan && new PartialOrderAttempt(machine, plan, request, environment, watch);
+  const full = await runFull(machine, { ...request, attempt }, environment, watch, classes);
+  const reduced = await attempt?.resultAfter(full.outcome);
+  if (!reduced) return full;
+  const { outcome, marks, searches } = reduced;
+  const mayHaveShorterTrace = outcome.kind === "violated" && outcome.violations[0].kind !== "unreached";
+  const symmetry = request.renaming && skippedForPartialOrder;
+  return { outcome, marks, symmetry, partialOrder: { searches }, mayHaveShorterTrace, isRestarted: true };
+}
+
+/**
+ * Runs the full search, with symmetry and dead-data removal as planned. A resumed search removes dead data, or samples
+ * it, if its checkpoint did.
+ */
+async function runFull(
+  machine: Machine,
+  request: FullRequest,
   environment: CheckerEnvironment,
   watch: Supervisor,
   classes: StepClasses | undefined,
@@ -119,7 +150,7 @@ async function runReduced(
   const { storage, renaming, deadlock, removesDeadData, maxStates = Number.POSITIVE_INFINITY } = request;
   const resumed = storage && savedAttempt(storage);
   const decidesAt = renaming?.sorts.length && renaming.fewStates > 0 ? fewStates : statesWorthRestart;
-  const runSampled = async (sampled: SearchRequest, firstDecisionAt?: number) => {
+  const runSampled = async (sampled: FullRequest, firstDecisionAt?: number) => {
     const sample = new DeadDataSample(deadlock, firstDecisionAt);
     const result = await runWithSymmetry(machine, sampled, environment, watch, { sample });
     const isStopped = result.outcome.kind !== "holds" && result.outcome.limit === "states";
@@ -154,7 +185,7 @@ async function runReduced(
 /** Returns undefined if only a search with the dead data can give the verdict. */
 async function runWithoutDeadData(
   machine: Machine,
-  request: SearchRequest,
+  request: FullRequest,
   environment: CheckerEnvironment,
   watch: Supervisor,
   deadData: DeadData,
@@ -201,7 +232,7 @@ async function runWithoutDeadData(
  */
 async function runWithSymmetry(
   machine: Machine,
-  request: SearchRequest,
+  request: FullRequest,
   environment: CheckerEnvironment,
   watch: Supervisor,
   { classes, sample }: RunOptions,
@@ -245,7 +276,7 @@ interface RunOptions {
 
 async function run(
   machine: Machine,
-  request: SearchRequest,
+  request: FullRequest,
   environment: CheckerEnvironment,
   watch: Supervisor,
   { stage = "unreduced", ...more }: RunOptions,
@@ -264,6 +295,7 @@ async function run(
   const progress: Progress = async (statistics) => {
     if (request.engine === "compiled" && (await request.meanwhile?.(statistics)) === "stop")
       watch.limit = "interrupted";
+    if (await request.attempt?.pause()) return "stop";
     const shown = { ...statistics, canWalk: true };
     return watch.progress(shown);
   };
@@ -278,6 +310,7 @@ async function run(
   }
   const compiled = {
     ...options,
+    observeLevel: request.attempt?.observeLevel,
     exact: request.exact,
     seed: request.seed ?? 0,
     memoryBytes: memoryFor(request, environment),

@@ -4,7 +4,14 @@
  */
 
 import { defaultSampleAbove, type Model, withSampling } from "../../language/ir/index.ts";
-import { type Finding, minimize, minimizeQuickly, type Traced, type Verdict } from "../counterexample/index.ts";
+import {
+  type Finding,
+  isTraced,
+  minimize,
+  minimizeQuickly,
+  type Traced,
+  type Verdict,
+} from "../counterexample/index.ts";
 import { assembleProbe, type Layout, layOut, viewLayoutOf, withSufficientCapacity } from "../engine/index.ts";
 import {
   asSearchable,
@@ -169,8 +176,6 @@ const defined = (request: SimulationRequest): Partial<typeof defaults> =>
       request[name] === undefined ? [] : [[name, request[name]]],
     ),
   );
-
-const isTraced = (finding: Finding): finding is Traced => "trace" in finding && finding.trace !== undefined;
 
 /** Whether a range is sampled in some state of the trace. Otherwise the trace is treated like that of any other model. */
 const isSampled = ({ trace }: Traced, machine: Machine): boolean =>

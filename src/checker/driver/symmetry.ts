@@ -22,6 +22,12 @@ export const skippedForSmallModel: SymmetryUse = {
   exact: true,
 };
 
+export const skippedForPartialOrder: SymmetryUse = {
+  types: [],
+  refused: [{ reason: "partial-order reduction decided the model" }],
+  exact: true,
+};
+
 export const skippedForOrderDependence: SymmetryUse = {
   types: [],
   refused: [

@@ -43,7 +43,7 @@ export class FamilySummary {
   readonly #cutBy = new Set<string>();
   /** The properties that hold in every member so far. */
   #held: readonly string[] = [];
-  readonly #fallbacks = new Set<string>();
+  readonly #notes = new Set<string>();
   #withoutCheckpoint = 0;
   #first: JobResult | undefined;
   /** The bounds common to all members. */
@@ -70,7 +70,8 @@ export class FamilySummary {
     const held = kind === "holds" ? heldProperties(result).properties : [];
     this.#held = this.#first ? this.#held.filter((name) => held.includes(name)) : held;
     if (verdict.isRetraced) this.#total.retraced += 1;
-    for (const note of fallbackNotes(result)) this.#fallbacks.add(note);
+    for (const note of fallbackNotes(result)) this.#notes.add(note);
+    if (verdict.partialOrder) this.#notes.add("large members were checked with partial-order reduction");
     if (result.disk?.isCheckpointMissing) this.#withoutCheckpoint += 1;
     const bounds = boundTexts(job.model);
     const isShared = (one: Diagnostic) =>
@@ -172,7 +173,7 @@ export class FamilySummary {
 
   get #searchNotes(): readonly Footnote[] {
     const started = `${plural(this.#withoutCheckpoint, "member")} had no checkpoint to resume, and started from the beginning`;
-    return [...this.#fallbacks, ...(this.#withoutCheckpoint > 0 ? [started] : [])].map((text) => ({
+    return [...this.#notes, ...(this.#withoutCheckpoint > 0 ? [started] : [])].map((text) => ({
       text,
       style: "warning",
     }));

@@ -110,7 +110,7 @@ export function printResult(
   if (!request.quiet || !allHold(checks)) {
     if (asExpected && violated)
       print(
-        `${verdictMark(checks, paint)} ${job.name} ${comparison?.found}, as expected  ${paint.faint(statisticsText(verdict.statistics, verdict.symmetry, verdict.reduced))}`,
+        `${verdictMark(checks, paint)} ${job.name} ${comparison?.found}, as expected  ${paint.faint(statisticsText(verdict.statistics, verdict))}`,
       );
     else if (isPass) for (const line of passLines(result, checks, passOptions(request, context))) print(line);
     else print(verdictLine(job.name, job.model, verdict, checks, paint, width));

@@ -119,7 +119,10 @@ async function checkConfiguration(
   }
   const { states } = verdict.statistics;
   const isCountable =
-    states <= counting.afterwards && !verdict.limit && verdict.findings.every(({ kind }) => kind === "unreached");
+    states <= counting.afterwards &&
+    !verdict.limit &&
+    !verdict.partialOrder &&
+    verdict.findings.every(({ kind }) => kind === "unreached");
   const isSmall = states <= counting.atOnce && !verdict.symmetry?.types.length && !verdict.reduced;
   const live = (isCountable && isSmall && (await count())) || liveResult(subject, options);
   return { value: { live, subject, count: isCountable && !isSmall ? count : undefined }, diagnostics };

@@ -11,7 +11,7 @@ import { duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { crop, pad } from "../text/width.ts";
 import { cutBoundTexts, environmentTexts, heldProperties, mainParameters } from "./pass-scope.ts";
-import { collisionText, otherChecksSuffix, statisticsText } from "./verdict-line.ts";
+import { collisionText, otherChecksSuffix, partialOrderNote, statisticsText } from "./verdict-line.ts";
 
 export interface PassOptions {
   readonly paint: Paint;
@@ -125,13 +125,15 @@ function otherResults(result: JobResult): readonly string[] {
   ];
 }
 
-function searchTexts({ verdict: { statistics, symmetry, reduced } }: JobResult, isFull: boolean): readonly string[] {
+function searchTexts({ verdict }: JobResult, isFull: boolean): readonly string[] {
+  const { statistics, symmetry, reduced, partialOrder } = verdict;
   const risk = collisionText(statistics);
   const isMerged = reduced !== undefined || Boolean(symmetry?.types.length);
+  const states = plural(statistics.states, isMerged ? "representative state" : "state");
   return [
     ...(isFull
-      ? statisticsText(statistics, symmetry, reduced).split(" · ")
-      : [plural(statistics.states, isMerged ? "representative state" : "state"), duration(statistics.seconds)]),
+      ? statisticsText(statistics, verdict).split(" · ")
+      : [partialOrder ? `${states} ${partialOrderNote}` : states, duration(statistics.seconds)]),
     ...(risk === undefined ? [] : [`hash collision risk ${risk}`]),
   ];
 }

@@ -3,7 +3,7 @@
  * verdict and are never omitted.
  */
 
-import type { Statistics, SymmetryUse, Verdict } from "../../../checker/counterexample/index.ts";
+import type { Statistics, Verdict } from "../../../checker/counterexample/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { Checked } from "../checks/checked.ts";
 import { conclusionOf, verdictMark } from "../checks/conclusion.ts";
@@ -57,15 +57,22 @@ export function missedText(statistics: Pick<Statistics, "collision">): string {
   return risk === undefined ? "" : ` · P(missed) ${risk}`;
 }
 
+export const partialOrderNote = "(partial-order reduction)";
+
 /**
  * Formats statistics: `288 states · 1,146 transitions · depth 11 · 0.2 s`. With symmetry reduction the count is
- * `80 orbits`, or `≥ 80 states` if the reduction is not exact. `(reduced)` follows if dead data was removed.
+ * `80 orbits`, or `≥ 80 states` if the reduction is not exact. `(reduced)` follows if dead data was removed, and
+ * `(partial-order reduction)` if that was used.
  */
-export function statisticsText(statistics: Statistics, symmetry?: SymmetryUse, reduced?: Verdict["reduced"]): string {
+export function statisticsText(
+  statistics: Statistics,
+  { symmetry, reduced, partialOrder }: Pick<Verdict, "symmetry" | "reduced" | "partialOrder"> = {},
+): string {
   const isReduced = symmetry !== undefined && symmetry.types.length > 0;
   const one = isReduced && symmetry.exact ? "orbit" : "state";
+  const note = partialOrder ? ` ${partialOrderNote}` : reduced ? " (reduced)" : "";
   return [
-    `${isReduced && !symmetry.exact ? "≥ " : ""}${plural(statistics.states, one)}${reduced ? " (reduced)" : ""}`,
+    `${isReduced && !symmetry.exact ? "≥ " : ""}${plural(statistics.states, one)}${note}`,
     plural(statistics.transitions, "transition"),
     `depth ${count(statistics.depth)}`,
     duration(statistics.seconds),
@@ -109,12 +116,11 @@ export function verdictParts(
   verdict: Verdict,
   checks: readonly Checked[],
 ): { text: string; size: string } {
-  const { statistics, symmetry, reduced, findings, limit } = verdict;
+  const { statistics, findings, limit } = verdict;
   const bounds = boundsText(model, statistics);
   const where = bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`;
-  if (findings.length > 0)
-    return { text: `${name} fails${where}`, size: statisticsText(statistics, symmetry, reduced) };
-  const size = statisticsText(statistics, symmetry, reduced) + missedText(statistics);
+  if (findings.length > 0) return { text: `${name} fails${where}`, size: statisticsText(statistics, verdict) };
+  const size = statisticsText(statistics, verdict) + missedText(statistics);
   if (limit === undefined) return { text: `${name} holds${where}${otherChecksSuffix(checks)}`, size };
   if (limit === "walks") return { text: `${name}: no violation found in random walks${where}`, size };
   return { text: `${name} is inconclusive: ${limitTexts[limit]}; ${foundSoFar(verdict)}${where}`, size };

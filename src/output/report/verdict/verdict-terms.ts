@@ -22,6 +22,11 @@ export const verdictTerms: Readonly<Record<string, Rule>> = {
     explanation:
       "A variable that is overwritten before it is read again, or a message that can never have an effect again, cannot change the verdict. States that differ only in such data are explored once. See docs/models/dead-data.md.\n\n    check FILE --reduce off      // keep dead data",
   },
+  "partial-order": {
+    title: "The search left out equivalent orders of independent steps",
+    explanation:
+      "If two steps of different processes cannot affect each other or a property, one of their two orders is enough. The verdict covers all orders, but the counts are of the states that were visited, and a counterexample need not be a shortest one. See docs/models/partial-order-reduction.md.\n\n    check FILE --reduce off      // explore every order",
+  },
   transitions: {
     title: "The number of steps computed, including initial states",
     explanation:

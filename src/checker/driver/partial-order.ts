@@ -1,0 +1,97 @@
+/**
+ * Gives the search with partial-order reduction one attempt, once the full search has grown large:
+ *
+ *     result of the attempt     the full search
+ *     none                      continues
+ *     no trace                  stops: everything holds, or a `reachable` claim is never met
+ *     a trace                   looks for a shortest one, up to a fixed size
+ *
+ * Both sizes are compared at the end of a level, so the result does not depend on the number of workers.
+ */
+import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
+import { type ReducedResult, searchReduced } from "../partial-order/index.ts";
+import type { LevelObserver, Outcome, Violation } from "../search/index.ts";
+import { withCutCounters } from "./cut-bounds.ts";
+import type { CheckerEnvironment } from "./environment.ts";
+import type { PartialOrderPlan, SearchRequest } from "./request.ts";
+import type { Supervisor } from "./supervisor.ts";
+
+type Found = Outcome<State, Step, Label, Failure>;
+type Problem = Violation<State, Step, Label, Failure>;
+
+const tracedIn = (outcome: Found): readonly Problem[] =>
+  outcome.kind === "violated" ? outcome.violations.filter(({ kind }) => kind !== "unreached") : [];
+
+const subjectOf = (problem: Problem): string => ("property" in problem ? `property ${problem.property}` : problem.kind);
+
+/** The largest factor by which one more level is expected to multiply the number of states. */
+const maxGrowth = 10;
+
+export class PartialOrderAttempt {
+  readonly #plan: PartialOrderPlan;
+  readonly #continues: boolean;
+  readonly #search: () => Promise<ReducedResult | undefined>;
+  #stage: "waiting" | "due" | "done" = "waiting";
+  #result: ReducedResult | undefined;
+
+  constructor(
+    machine: Machine,
+    plan: PartialOrderPlan,
+    request: SearchRequest,
+    environment: CheckerEnvironment,
+    watch: Supervisor,
+  ) {
+    this.#plan = plan;
+    this.#continues = request.continue;
+    this.#search = () =>
+      searchReduced(
+        machine.model,
+        {
+          continueAfterViolation: request.continue,
+          deadlock: request.deadlock,
+          now: () => environment.now(),
+          cancellable: watch.cancellable,
+          counting: (searchable) => withCutCounters(searchable, machine),
+          work: plan.work,
+        },
+        async () => {
+          watch.show("trying partial-order reduction");
+          return (await watch.pause()) ? "stop" : "continue";
+        },
+      );
+  }
+
+  /** Observes the levels of the full search. */
+  readonly observeLevel: LevelObserver = ({ size, total }) => {
+    // In a ring of 200 nodes, the level after 1.3 million states has 66 million. So the growth is extrapolated.
+    const growth = Math.min(maxGrowth, total / (total - size));
+    if (this.#stage === "waiting" && total * growth >= this.#plan.startsAt) this.#stage = "due";
+    const [first] = this.#result ? tracedIn(this.#result.outcome) : [];
+    // The violation that a configuration expects is the shallowest one, which the reduced search need not find first.
+    const { expects = first?.kind, shortensUntil } = this.#plan;
+    return first && total >= shortensUntil && (this.#continues || first.kind === expects) ? "stop" : "continue";
+  };
+
+  /** Makes the attempt if it is due. Called in the pauses of the full search, and returns whether that should stop. */
+  async pause(): Promise<boolean> {
+    if (this.#stage === "due") {
+      this.#stage = "done";
+      this.#result = await this.#search();
+    }
+    return this.#result !== undefined && tracedIn(this.#result.outcome).length === 0;
+  }
+
+  /** Returns the result to report instead of the outcome of the full search, if any. */
+  async resultAfter(full: Found): Promise<ReducedResult | undefined> {
+    const shortest = tracedIn(full);
+    const limit = full.kind === "holds" ? undefined : full.limit;
+    if (shortest.length > 0 && (limit === undefined || !this.#continues)) return undefined;
+    // The full search may have ended before its next pause.
+    if (limit !== "time" && limit !== "interrupted") await this.pause();
+    const result = this.#result;
+    if (result?.outcome.kind !== "violated") return shortest.length === 0 ? result : undefined;
+    const others = result.outcome.violations.filter((one) => !shortest.map(subjectOf).includes(subjectOf(one)));
+    const [first, ...rest] = [...shortest, ...others];
+    return { ...result, outcome: { ...result.outcome, violations: [first!, ...rest] } };
+  }
+}
