@@ -2,6 +2,7 @@
 import { describe } from "vitest";
 import { publishedCountTests } from "../../e2e/oracle/counts.suite.ts";
 import { deadDataTests } from "../../fuzz/dead-data/dead-data.suite.ts";
+import { partialOrderTests } from "../../fuzz/partial-order/partial-order.suite.ts";
 import { evaluatorTests } from "../../fuzz/soundness/soundness.suite.ts";
 import { symmetricModelTests } from "../../integration/checker/engine/symmetry/models.suite.ts";
 import { symmetryTests } from "../../integration/checker/engine/symmetry/random.suite.ts";
@@ -16,3 +17,4 @@ describe("soundness/soundness", () => evaluatorTests(extendedSample));
 describe("oracle/counts", () => publishedCountTests(extendedSample));
 describe("symmetry/models", () => symmetricModelTests(extendedSample));
 describe("dead-data/generated", () => deadDataTests(extendedSample));
+describe("partial-order/generated", () => partialOrderTests(extendedSample));

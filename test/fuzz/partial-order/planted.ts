@@ -1,0 +1,21 @@
+/** Bugs in partial-order reduction that the comparison of generated models must catch. */
+import type { PlantedBug } from "../../plant-bug.ts";
+
+const bug = (what: string, file: string, replace: string, by = ""): PlantedBug => ({ what, file, replace, by });
+
+/** The first two are planted in every run, and the others in the extended tier. */
+export const plantedBugs: readonly PlantedBug[] = [
+  bug("there is no cycle proviso", "reduced-search.ts", "steps.some(advances) && "),
+  bug("there is no visibility rule", "stubborn-sets.ts", "if (isOpen(goal))", "if (false)"),
+  bug("no pool is watched", "stubborn-sets.ts", "pool.name === watched", "false"),
+  bug("no path sends too much", "overflow-risks.ts", "counts.get(pool)! >", "0 >"),
+  bug("a set may leave the constraints", "reduced-search.ts", " && steps.every(isInside)"),
+  bug("readers do not conflict", "stubborn-sets.ts", "lists.push(readers);"),
+  bug("writers do not conflict", "stubborn-sets.ts", "[dependencies.rivalsOf(group)]", "[]"),
+  bug("a full network is never emptied", "stubborn-sets.ts", "if (isFull) lists", "if (false) lists"),
+  bug("no further message arrives", "stubborn-sets.ts", "hasHead ? [] : route.senders", "[]"),
+  bug("senders do not compete for room", "stubborn-sets.ts", "lists.push(pool.senders, ", "lists.push("),
+  bug("a drop does not depend on the room", "footprints.ts", '.overflow === "drop"', '.overflow === ""'),
+  bug("step properties read nothing", "dependencies.ts", "of stepTestsOf(analysis)", "of []"),
+  bug("a guard cannot fail", "groups.ts", "inOrder.findIndex(isFallible)", "-1"),
+];
