@@ -1,5 +1,5 @@
 // Runs SPIN and TLC on the benchmark models. Each returns the result of `measure` and the number of distinct states.
-import { execFileSync, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { copyFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { measure } from "./measure.js";
@@ -17,18 +17,24 @@ export const missingCheckers = () => [
 const spinFlags = ["-O3", "-march=native", "-DSAFETY", "-DNOFAIR", "-DNOBOUNDCHECK", "-DNOCOMP"];
 
 /**
- * Compiles the verifier, which is not timed, and returns a function that runs it. `depth` must cover its depth-first
- * search. The default `flags` turn partial-order reduction off, so that it visits the same states as Lockstep.
+ * Compiles the verifier, and returns a function that runs it. Its result has the CPU seconds of the run as `cpu`, and
+ * those of compiling as `compileCpu`. `depth` must cover its depth-first search. The default `flags` turn partial-order
+ * reduction off, so that it visits the same states as Lockstep.
  */
 export function spin({ file, defines, depth = 10_000, hashBits = 24, flags = ["-DNOREDUCE"] }, folder) {
-  const here = { cwd: folder, stdio: "ignore" };
-  execFileSync("spin", ["-a", ...defines, join(import.meta.dirname, "spin", `${file}.pml`)], here);
-  execFileSync("gcc", [...spinFlags, ...flags, "-o", "pan", "pan.c"], here);
+  const cpuOf = (program, args) => {
+    const { status, stdout, stderr, cpu } = measure(program, args, { cwd: folder });
+    if (status !== 0) throw new Error(`${program} failed on ${file}:\n${stdout}${stderr}`);
+    return cpu;
+  };
+  const compileCpu =
+    cpuOf("spin", ["-a", ...defines, join(import.meta.dirname, "spin", `${file}.pml`)]) +
+    cpuOf("gcc", [...spinFlags, ...flags, "-o", "pan", "pan.c"]);
   return () => {
     const result = measure("./pan", [`-m${depth}`, `-w${hashBits}`], { cwd: folder });
     if (!/errors: 0\b/.test(result.stdout) || result.stdout.includes("depth too small"))
       throw new Error(`SPIN did not verify ${file}:\n${result.stdout}`);
-    return { ...result, states: Number(/(\S+) states, stored/.exec(result.stdout)?.[1]) };
+    return { ...result, compileCpu, states: Number(/(\S+) states, stored/.exec(result.stdout)?.[1]) };
   };
 }
 

@@ -44,14 +44,20 @@ export const checkers = {
   }),
 };
 
-/** SPIN's partial-order reduction is at its best here, so the numbers of states differ. */
+const reducible = [
+  { name: "Ring, 20 nodes", file: "ring", parameter: "N", size: 20 },
+  { name: "Ring, 100 nodes", file: "ring", parameter: "N", size: 100 },
+  { name: "Pipeline, 20 stages", file: "pipeline", parameter: "Stages", size: 20 },
+];
+
+/** Both tools use partial-order reduction here, so the numbers of states differ. Lockstep has its default options. */
 export const ring = {
-  columns: ["nodes", "Lockstep: states", "CPU seconds", "SPIN: states", "CPU seconds"],
-  rows: [12, 14].map((size) => (build, folder) => {
-    const own = ours(build, "ring", `N=${size}`);
-    const promela = { file: "ring", defines: [`-DN=${size}`], flags: ["-DVECTORSZ=4096"] };
-    const runs = [own, hasSpin() ? spin(promela, folder)() : undefined];
-    const cells = runs.flatMap((run) => (run ? [count(run.states), rounded(run.cpu)] : ["", ""]));
-    return { cpu: own.cpu, cells: [size, ...cells] };
+  columns: ["model", "Lockstep: states", "CPU seconds", "SPIN: states", "CPU seconds", "to compile"],
+  rows: reducible.map(({ name, file, parameter, size }) => (build, folder) => {
+    const own = check(build, [`bench/models/${file}.spec`, "--set", `${parameter}=${size}`]);
+    const promela = { file, defines: [`-DN=${size}`], flags: ["-DVECTORSZ=65536"] };
+    const other = hasSpin() ? spin(promela, folder)() : undefined;
+    const cells = other ? [count(other.states), rounded(other.cpu), rounded(other.compileCpu)] : ["", "", ""];
+    return { cpu: own.cpu, cells: [name, count(own.states), rounded(own.cpu), ...cells] };
   }),
 };
