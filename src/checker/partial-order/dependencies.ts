@@ -5,15 +5,21 @@ import type { State } from "../interpreter/index.ts";
 import { type Cell, CellIndex, cellOf, channelOf, nameOf, networkOf, poolOf, type Route } from "./cells.ts";
 import { contextOf } from "./constants.ts";
 import type { Analysis, Write } from "./footprints.ts";
-import { partsOfFormula } from "./formula-parts.ts";
+import { type Part, partsOfFormula } from "./formula-parts.ts";
 import { type Group, Groups, type Test, testOf } from "./groups.ts";
+import { TestChanges } from "./test-changes.ts";
 
-/** A part of a formula about single states. The search must not miss any result that it can have. */
-export interface Goal extends Test {
+/** A part of a formula about single states. The search must not miss a state in which it has `sought` or fails. */
+export interface Goal extends Part {
   /** For a `reachable` claim: its index among the properties. The part is irrelevant once the claim is met. */
   readonly claim?: number;
   /** For the antecedent of an implication: its coverage mark. The part is irrelevant once the mark is set. */
   readonly mark?: number;
+}
+
+interface Observers {
+  readonly groups: readonly Group[];
+  readonly goals: readonly Goal[];
 }
 
 /** The groups that may send or remove some messages. */
@@ -34,7 +40,7 @@ export class Dependencies {
   readonly groups: Groups;
   readonly #analysis: Analysis;
   readonly #model: Model;
-  readonly #readers = new CellIndex<Group>();
+  readonly #readers = new CellIndex<{ readonly group: Group; readonly test?: Test }>();
   readonly #writers = new CellIndex<{ readonly group: Group; readonly write: Write }>();
   readonly #senders = new CellIndex<Group>();
   readonly #removers = new CellIndex<Group>();
@@ -44,18 +50,20 @@ export class Dependencies {
   readonly #changers = new Map<Cell, readonly Group[]>();
   readonly #inputs = new Map<Group, readonly Group[]>();
   readonly #rivals = new Map<Group, readonly Group[]>();
-  readonly #observers = new Map<Cell, { readonly readers: readonly Group[]; readonly goals: readonly Goal[] }>();
-  readonly #enablers = new Map<Test, readonly Group[] | false>();
+  readonly #observers = new Map<Cell, Observers>();
+  /** By the value, as a number. */
+  readonly #turners = [new Map<Cell, readonly Group[]>(), new Map<Cell, readonly Group[]>()];
   readonly #traffic = new Map<string, RouteTraffic>();
-  readonly #start: State;
+  readonly #changes: TestChanges;
 
   constructor(analysis: Analysis, start: State) {
     this.#analysis = analysis;
     this.#model = analysis.machine.model;
-    this.#start = start;
+    this.#changes = new TestChanges(analysis, start);
     this.groups = new Groups(analysis);
     for (const group of this.groups.all) {
-      for (const cell of group.reads) this.#readers.add(cell, group);
+      for (const cell of group.reads) this.#readers.add(cell, { group });
+      for (const test of group.tests) for (const cell of test.reads) this.#readers.add(cell, { group, test });
       for (const write of group.writes) this.#writers.add(write, { group, write });
       for (const route of group.sends) this.#senders.add(cellOf(route), group);
       if (this.removes(group)) this.#removers.add(cellOf(group.route!), group);
@@ -72,21 +80,23 @@ export class Dependencies {
 
   /** The groups that may change one of these cells. */
   changersOf(cells: readonly Cell[]): readonly Group[] {
-    const changersOfOne = (cell: Cell) => [
-      ...this.#writers.overlapping([cell]).map(({ group }) => group),
-      ...this.#senders.overlapping([cell]),
-      ...this.#removers.overlapping([cell]),
-    ];
-    const all = cells.flatMap((cell) => cached(this.#changers, cell, () => changersOfOne(cell)));
-    this.#analysis.budget.spend(all.length);
-    return [...new Set(all)];
+    return this.#groupsFor(cells, (cell) => cached(this.#changers, cell, () => this.#changersOf(cell, () => true)));
   }
 
-  /** The groups that may change what `group` reads. */
+  /** The groups that may turn the result of `test` into `value` or an error, by changing one of these cells of it. */
+  turnersOf(test: Test, value: boolean, cells = test.reads): readonly Group[] {
+    const mayTurn = (write: Write) => this.#changes.mayTurn(test, write, value);
+    // No two tests share a cell object.
+    const known = this.#turners[Number(value)]!;
+    return this.#groupsFor(cells, (cell) => cached(known, cell, () => this.#changersOf(cell, mayTurn)));
+  }
+
+  /** The groups that may change what `group` reads, unless they can only keep its tests true. */
   inputsOf(group: Group): readonly Group[] {
-    return cached(this.#inputs, group, () =>
-      this.changersOf([group.reads, ...(this.#checked.get(group) ?? [])].flat()),
-    );
+    return cached(this.#inputs, group, () => [
+      ...this.changersOf([group.reads, ...(this.#checked.get(group) ?? [])].flat()),
+      ...group.tests.flatMap((test) => this.turnersOf(test, false)),
+    ]);
   }
 
   /** The groups with a write that does not commute with one of `group`. */
@@ -96,26 +106,16 @@ export class Dependencies {
     return cached(this.#rivals, group, () => [...new Set(group.writes.flatMap(rivalsOfOne).map((one) => one.group))]);
   }
 
-  /** The groups and goals that may read a cell. */
-  observersOf(cell: Cell) {
+  /** The groups that a change of this cell may affect or disable, and the goals whose sought value it may undo. */
+  observersOf(cell: Cell | Write): Observers {
+    const mayTurn = (test: Test, value: boolean) => !("variable" in cell) || this.#changes.mayTurn(test, cell, value);
     return cached(this.#observers, cell, () => ({
-      readers: this.#readers.overlapping([cell]),
-      goals: this.#goals.overlapping([cell]),
+      groups: this.#readers
+        .overlapping([cell])
+        .filter(({ test }) => !test || mayTurn(test, false))
+        .map(({ group }) => group),
+      goals: this.#goals.overlapping([cell]).filter((goal) => mayTurn(goal, !goal.sought)),
     }));
-  }
-
-  /**
-   * For a test that reads a single variable: the groups that may give it a value for which the test is not false. So
-   * `phase := Done` does not enable `phase = Idle`. False for any other test.
-   */
-  enablersOf(test: Test): readonly Group[] | false {
-    return cached(this.#enablers, test, () => {
-      const writers = this.#writers.overlapping(test.reads);
-      if (test.reads.length !== 1 || writers.length === 0) return false;
-      const mayEnable = ({ write }: { readonly write: Write }) =>
-        write.value === undefined || this.#valueAfter(write, test) !== false;
-      return [...new Set(writers.filter(mayEnable).map(({ group }) => group))];
-    });
   }
 
   trafficOf(route: Route): RouteTraffic {
@@ -134,16 +134,19 @@ export class Dependencies {
     });
   }
 
-  /** Evaluates `test` in the first initial state, as changed by a write of a constant. */
-  #valueAfter(write: Write, { formula, context }: Test) {
-    const { machine, budget } = this.#analysis;
-    const values = this.#model.variables.map((variable) =>
-      (variable.process?.members ?? [undefined]).map((owner) =>
-        variable === write.variable && owner === write.owner ? write.value! : this.#start.get(variable, owner),
-      ),
-    );
-    budget.spend(values.flat().length);
-    return machine.value(formula, machine.stateWith(values, []), undefined, context.locals, context.self);
+  #changersOf(cell: Cell, counts: (write: Write) => boolean): readonly Group[] {
+    const writers = this.#writers.overlapping([cell]).filter(({ write }) => counts(write));
+    return [
+      ...writers.map(({ group }) => group),
+      ...this.#senders.overlapping([cell]),
+      ...this.#removers.overlapping([cell]),
+    ];
+  }
+
+  #groupsFor(cells: readonly Cell[], groupsOf: (cell: Cell) => readonly Group[]): readonly Group[] {
+    const all = cells.flatMap(groupsOf);
+    this.#analysis.budget.spend(all.length);
+    return [...new Set(all)];
   }
 }
 
@@ -166,7 +169,7 @@ function goalsOf(analysis: Analysis): readonly Goal[] {
     if (kind === "invariant") return partsOfFormula(analysis, formula, false);
     if (kind !== "reachable") return [];
     // The full search may find an error in a claim before the state that meets it, so that claim stays relevant.
-    if (canFail(formula)) return [testOf(analysis, formula, contextOf())];
+    if (canFail(formula)) return [{ ...testOf(analysis, formula, contextOf()), sought: true }];
     return partsOfFormula(analysis, formula, true).map((part) => ({ ...part, claim }));
   });
   const ofAntecedents = coverageMarksOf(model)

@@ -7,18 +7,22 @@ import { type Context, contextOf } from "./constants.ts";
 import type { Analysis } from "./footprints.ts";
 import { type Test, testOf } from "./groups.ts";
 
+export interface Part extends Test {
+  readonly sought: boolean;
+}
+
 /**
- * Returns parts such that `formula` has the value `sought` or fails, exactly if some part is decisive or fails. The
+ * Returns parts such that `formula` has the value `sought` or fails only if some part has its own or fails. The
  * caller seeks `false` for an invariant, whose parts are its conjuncts, and `true` for a `reachable` claim.
  */
-export function partsOfFormula(analysis: Analysis, formula: Expr, sought: boolean): readonly Test[] {
+export function partsOfFormula(analysis: Analysis, formula: Expr, sought: boolean): readonly Part[] {
   const { constants } = analysis;
   const splitAll = ([binder, ...rest]: readonly Binder[], context: Context): readonly Context[] | undefined => {
     if (!binder) return [context];
     const lists = constants.split(binder, context)?.map((inner) => splitAll(rest, inner));
     return lists?.every((list) => list !== undefined) ? lists.flat() : undefined;
   };
-  const divide = (expr: Expr, value: boolean, context: Context): readonly Test[] => {
+  const divide = (expr: Expr, value: boolean, context: Context): readonly Part[] => {
     if (expr.kind === "not") return divide(expr.operand, !value, context);
     if (expr.kind === "logic" && expr.operator === (value ? "or" : "and"))
       return expr.operands.flatMap((operand) => divide(operand, value, context));
@@ -33,7 +37,7 @@ export function partsOfFormula(analysis: Analysis, formula: Expr, sought: boolea
       if ((self || !owner) && define.parameters.every(({ id }) => inner.locals.has(id)))
         return divide(define.body, value, { ...inner, self });
     }
-    return [testOf(analysis, expr, context)];
+    return [{ ...testOf(analysis, expr, context), sought: value }];
   };
   return divide(formula, sought, contextOf());
 }

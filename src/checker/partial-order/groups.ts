@@ -21,6 +21,7 @@ export interface Group {
   readonly context: Context;
   /** The route of the message that its steps deliver or lose. */
   readonly route: Route | undefined;
+  /** What it reads outside its tests. */
   readonly reads: readonly Cell[];
   readonly writes: readonly Write[];
   readonly sends: readonly Route[];
@@ -128,7 +129,7 @@ export class Groups {
         .filter((expr) => !domains.includes(expr) && constants.isClosed(expr, context));
       if (conjuncts.some((conjunct) => constants.evaluate(conjunct, context) === false)) continue;
       const { reads, writes, sends } = new Footprint(analysis)
-        .read([...inOrder, action.bound], context)
+        .read([...inOrder.filter((expr) => !conjuncts.includes(expr)), action.bound], context)
         .run(action.body, context);
       const tests = conjuncts.map((formula) => testOf(analysis, formula, context));
       const failsOnlyWithMessage = ![...early, ...domains].some(isFallible);

@@ -7,6 +7,8 @@
  * - `footprints`: what code may read, write and send
  * - `groups`: divides the steps of a model into groups, each with a footprint
  * - `formula-parts`: divides properties and constraints into parts
+ * - `trends`: whether a formula rises or falls with a variable
+ * - `test-changes`: whether a write can make a formula true, or false
  * - `dependencies`: the relations between groups that hold in every state
  * - `read-tracker`: what one evaluation of a formula reads
  * - `stubborn-sets`: chooses the steps to take in one state

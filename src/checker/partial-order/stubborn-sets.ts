@@ -5,7 +5,7 @@
  * A set of groups is stubborn in a state if no sequence of steps outside it can
  * 1. give a member a step, an error or a cut that it does not have in this state,
  * 2. fail to commute with a step of a member, or
- * 3. change the result of a goal that a step of a member is visible to.
+ * 3. give a goal its sought value, if a step of a member is visible to the goal: it may undo that value.
  *
  * A path to a violation then either has a step of the set, which can be moved to its front, or is still possible after
  * any step of the set. So it is enough to take the steps of the set, as long as the caller does not put off the others
@@ -123,7 +123,7 @@ export class StubbornSets {
     const dependencies = this.#dependencies;
     const sets = group.tests.flatMap((test) => {
       const { value, reads } = this.#rules.tracker.evaluate(test, this.#state);
-      return value === false ? [dependencies.enablersOf(test) || dependencies.changersOf(reads)] : [];
+      return value === false ? [dependencies.turnersOf(test, true, reads)] : [];
     });
     const { route } = group;
     if (!route || !group.failsOnlyWithMessage) return sets;
@@ -154,17 +154,17 @@ export class StubbornSets {
       if (pool.name === watched) lists.push(pool.senders);
     }
     for (const cell of changed) {
-      const { readers, goals } = dependencies.observersOf(cell);
-      lists.push(readers);
+      const { groups, goals } = dependencies.observersOf(cell);
+      lists.push(groups);
       for (const goal of goals) if (isOpen(goal)) lists.push(this.#threatsTo(goal));
     }
     return lists;
   }
 
-  /** The groups that can change the result that a goal has in this state. */
+  /** The groups that can give a goal its sought value, or an error, from this state. */
   #threatsTo(goal: Goal): readonly Group[] {
     return cached(this.#threats, goal, () =>
-      this.#dependencies.changersOf(this.#rules.tracker.evaluate(goal, this.#state).reads),
+      this.#dependencies.turnersOf(goal, goal.sought, this.#rules.tracker.evaluate(goal, this.#state).reads),
     );
   }
 

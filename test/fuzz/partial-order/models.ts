@@ -28,6 +28,8 @@ function writeProcess(dice: Dice, header: string, peers: readonly string[], haza
         [6, () => `${dice.one(["v", "w", "pc"])} ${dice.one(["=", "≠", "≤"])} ${small()}`],
         [2, () => dice.one(["g = 0", `m[${small()}]`, "¬m[v]", "total > 0", "total ≠ 1", "len(pool) = 1"])],
         [2, () => dice.one(["a.flag", "¬a.flag", "isSet(1)", "(v = 0 ∨ g = 1)", "(∃ i ∈ 0..1: m[i])"])],
+        [3, () => dice.one(["ticks ≥ 1", "ticks < 2", "v + ticks > 1", "1 - ticks ≥ v", "1 ∈ pool", "0 ∉ pool"])],
+        [1, () => dice.one(["len(pool) < 1 + v", "(a.flag → ticks > 0)", "count(r in B where r.flag) ≤ v"])],
         [network === "set" ? 4 : 0, () => `${dice.one(["", "¬"])}${query()}`],
         [hazard === "guard" ? 6 : 0, () => `${dice.one(["[1, 2][g + v + 1]", "2 div (2 - w)", "2 div (2 - g)"])} > 0`],
       ],
@@ -40,6 +42,7 @@ function writeProcess(dice: Dice, header: string, peers: readonly string[], haza
         [8, () => dice.one([`v := ${value}`, `v := ${small()}`, "v := (v + 1) mod 3", "w := v", `w := ${value}`])],
         [2, () => dice.one([`g := ${small()}`, "v := g", "m[v] := True", `mark(${small()})`, "m[0] := False"])],
         [2, () => dice.one([`insert ${value} into pool`, "a.flag := True", "a.flag := True", "a.flag := False"])],
+        [3, () => dice.one(["ticks += 1", "ticks += 1", "ticks -= 1", "flag := True", "flag := False"])],
         [hazard === "range" ? 8 : 0, () => dice.one(["total += 1", "total += 1", `total += ${value}`, "total -= 1"])],
         [3, () => `if ${condition()} { ${statement(value)} }`],
         [1, () => `require ${condition()}`],
@@ -57,7 +60,7 @@ function writeProcess(dice: Dice, header: string, peers: readonly string[], haza
   const length = dice.between(1, 2);
   const step = (at: number) => {
     const hasParameter = dice.chance(12);
-    const guard = [`pc = ${at}`, ...dice.some([condition()], 25)];
+    const guard = [`pc = ${at}`, ...dice.some([condition()], 35)];
     return [
       `action go${at}${hasParameter ? `(p in ${dice.one(["0..1", "0..v"])})` : ""}`,
       `when ${(dice.chance(25) ? guard.reverse() : guard).join(" ∧ ")}${dice.chance(6) ? ` bound ${condition()}` : ""} {`,
@@ -107,6 +110,7 @@ function writeModel(dice: Dice): string {
     `state g: 0..2 ${dice.chance(10) ? "in 0..1" : "= 0"}`,
     "state m: Map<0..2, Bool> = { i: False for i in 0..2 }",
     "state total: 0..3 = 1",
+    "state ticks: -20..20 = 0",
     "state pool: Set<0..2> = {}",
     "define isSet(i: 0..2) = m[i]",
     ...(others === "single"

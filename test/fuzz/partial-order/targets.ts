@@ -20,21 +20,24 @@ export function targetsOf(model: Model, dice: Dice): readonly string[] {
     if (deadlocked) deadlocks.push(state);
     for (const { target } of steps) states.set(machine.key(target), target);
   }
-  const fields = model.variables.filter(({ name }) => ["pc", "v", "w", "flag", "g", "total"].includes(name));
+  const fields = model.variables.filter(({ name }) => ["pc", "v", "w", "flag", "g", "total", "ticks"].includes(name));
   /** Describes the rarest combination of values of some fields. */
   const rarest = (among: Iterable<State>, count: number) => {
     const chosen = Array.from({ length: count }, () => dice.one(fields)).map((field) => ({
       field,
       owner: field.process && dice.one(field.process.members),
+      operator: dice.one(["=", "=", "≤", "≥"]),
     }));
     const counts = new Map<string, number>();
     for (const state of among) {
-      const tests = chosen.map(({ field, owner }) => {
-        const test = `${field.name} = ${machine.show(state.get(field, owner))}`;
-        if (!field.process) return test;
+      const tests = chosen.map(({ field, owner, operator }) => {
+        const value = state.get(field, owner);
+        const test = (name: string) =>
+          typeof value === "boolean" ? `${value ? "" : "¬"}${name}` : `${name} ${operator} ${value}`;
+        if (!field.process) return test(field.name);
         return field.process.ordered || field.process.members.length === 1
-          ? `${owner}.${test}`
-          : `(∃ p ∈ B: p.${test})`;
+          ? test(`${owner}.${field.name}`)
+          : `(∃ p ∈ B: ${test(`p.${field.name}`)})`;
       });
       const text = `(${tests.join(" ∧ ")})`;
       counts.set(text, (counts.get(text) ?? 0) + 1);
