@@ -120,7 +120,7 @@ export class SmallerConfigurations {
   async #check(whole: Model, parent: Candidate["parent"]): Promise<Verdict> {
     const watch = this.#watch;
     const model = { ...whole, behaviours: { ...whole.behaviours, properties: [] } };
-    const branching = parent ? parent.transitions / (parent.states + 1) : 100;
+    const branching = parent ? parent.transitions / (parent.states + 1) : 20;
     const request = {
       ...defaultRequest,
       symmetry: "auto" as const,
