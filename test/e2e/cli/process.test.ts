@@ -10,8 +10,9 @@ let program: string;
 let folder: string;
 
 const small = "model Small\nstate x: 0..3 = 0\naction up when x < 3 { x += 1 }\nterminal when True\n";
+/** All its steps change `odd`, so partial-order reduction does not shorten its search. */
 const large =
-  "model Large\nparam N = 12\nprocess P as p[1..N] ordered { durable x: 0..9 = 0 action up when x < 9 { x += 1 } }\nterminal when True\n";
+  "model Large\nparam N = 12\nstate odd: Bool = False\nprocess P as p[1..N] ordered { durable x: 0..9 = 0 action up when x < 9 { x += 1; odd := ¬odd } }\nterminal when True\n";
 
 /** Models that never finish in practice: one has a very slow step, the other a huge number of initial states. */
 const endless =

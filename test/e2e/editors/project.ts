@@ -19,9 +19,10 @@ run once { up; expect count = 1 }
 run wrong { up; expect count = 2 }
 `;
 export const variant = 'use "counter.spec"\nmodel Variant from Counter\ninvariant Natural: count ≥ 0\n';
-/** A model with a billion states. */
+/** A model with a billion states. All its steps change `odd`, so partial-order reduction does not apply. */
 export const large = `model Large
-process P as p[1..9] ordered { durable x: 0..9 = 0 action up when x < 9 { x += 1 } }
+state odd: Bool = False
+process P as p[1..9] ordered { durable x: 0..9 = 0 action up when x < 9 { x += 1; odd := ¬odd } }
 terminal when True
 `;
 
