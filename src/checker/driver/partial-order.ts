@@ -6,11 +6,12 @@
  *     no trace                  stops: everything holds, or a `reachable` claim is never met
  *     a trace                   looks for a shortest one, up to a fixed size
  *
- * Both sizes are compared at the end of a level, so the result does not depend on the number of workers.
+ * The attempt is made in a pause of the full search, or else after it. Its result does not depend on that moment, and
+ * the search for a shortest trace ends with a level. So the number of workers does not affect the result.
  */
 import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
 import { type ReducedResult, searchReduced } from "../partial-order/index.ts";
-import type { LevelObserver, Outcome, Violation } from "../search/index.ts";
+import type { LevelObserver, Outcome, SearchStatistics, Violation } from "../search/index.ts";
 import { withCutCounters } from "./cut-bounds.ts";
 import type { CheckerEnvironment } from "./environment.ts";
 import type { PartialOrderPlan, SearchRequest } from "./request.ts";
@@ -24,14 +25,13 @@ const tracedIn = (outcome: Found): readonly Problem[] =>
 
 const subjectOf = (problem: Problem): string => ("property" in problem ? `property ${problem.property}` : problem.kind);
 
-/** The largest factor by which one more level is expected to multiply the number of states. */
-const maxGrowth = 10;
-
 export class PartialOrderAttempt {
   readonly #plan: PartialOrderPlan;
   readonly #continues: boolean;
   readonly #search: () => Promise<ReducedResult | undefined>;
-  #stage: "waiting" | "due" | "done" = "waiting";
+  /** The full search may restart with fewer states before its next pause. */
+  #mostStates = 0;
+  #isMade = false;
   #result: ReducedResult | undefined;
 
   constructor(
@@ -62,10 +62,8 @@ export class PartialOrderAttempt {
   }
 
   /** Observes the levels of the full search. */
-  readonly observeLevel: LevelObserver = ({ size, total }) => {
-    // In a ring of 200 nodes, the level after 1.3 million states has 66 million. So the growth is extrapolated.
-    const growth = Math.min(maxGrowth, total / (total - size));
-    if (this.#stage === "waiting" && total * growth >= this.#plan.startsAt) this.#stage = "due";
+  readonly observeLevel: LevelObserver = ({ total }) => {
+    this.#mostStates = Math.max(this.#mostStates, total);
     const [first] = this.#result ? tracedIn(this.#result.outcome) : [];
     // The violation that a configuration expects is the shallowest one, which the reduced search need not find first.
     const { expects = first?.kind, shortensUntil } = this.#plan;
@@ -73,9 +71,9 @@ export class PartialOrderAttempt {
   };
 
   /** Makes the attempt if it is due. Called in the pauses of the full search, and returns whether that should stop. */
-  async pause(): Promise<boolean> {
-    if (this.#stage === "due") {
-      this.#stage = "done";
+  async pause({ states }: SearchStatistics): Promise<boolean> {
+    if (!this.#isMade && Math.max(this.#mostStates, states) >= this.#plan.startsAt) {
+      this.#isMade = true;
       this.#result = await this.#search();
     }
     return this.#result !== undefined && tracedIn(this.#result.outcome).length === 0;
@@ -87,7 +85,7 @@ export class PartialOrderAttempt {
     const limit = full.kind === "holds" ? undefined : full.limit;
     if (shortest.length > 0 && (limit === undefined || !this.#continues)) return undefined;
     // The full search may have ended before its next pause.
-    if (limit !== "time" && limit !== "interrupted") await this.pause();
+    if (limit !== "time" && limit !== "interrupted") await this.pause(full.statistics);
     const result = this.#result;
     if (result?.outcome.kind !== "violated") return shortest.length === 0 ? result : undefined;
     const others = result.outcome.violations.filter((one) => !shortest.map(subjectOf).includes(subjectOf(one)));

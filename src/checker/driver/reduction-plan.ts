@@ -23,7 +23,7 @@ export function planRemoval(job: Job, request: JobRequest): SearchRequest["remov
  */
 export const partialOrderDefaults: PartialOrderPlan = {
   startsAt: 2_000_000,
-  shortensUntil: 8_000_000,
+  shortensUntil: 4_000_000,
   work: { trial: 400_000, total: 30_000_000 },
 };
 

@@ -47,7 +47,7 @@ export interface SymmetryPlan {
 }
 
 export interface PartialOrderPlan {
-  /** The reduced search is tried when the full search is about to pass this number of states. */
+  /** The number of states of the full search at which the reduced search is tried. */
   readonly startsAt: number;
   /** If the reduced search finds a trace: the number of states up to which the full search looks for a shorter one. */
   readonly shortensUntil: number;

@@ -295,7 +295,7 @@ async function run(
   const progress: Progress = async (statistics) => {
     if (request.engine === "compiled" && (await request.meanwhile?.(statistics)) === "stop")
       watch.limit = "interrupted";
-    if (await request.attempt?.pause()) return "stop";
+    if (await request.attempt?.pause(statistics)) return "stop";
     const shown = { ...statistics, canWalk: true };
     return watch.progress(shown);
   };
