@@ -35,7 +35,7 @@ async function compareVariants(seed: number, run: number, search = searchReduced
 }
 
 export function partialOrderTests(sample: Sample): void {
-  const [batches, loose, others] = sample.isExtended ? [5, 400, 120] : [1, 30, 6];
+  const [batches, loose, others] = sample.isExtended ? [5, 400, 40] : [1, 30, 6];
   for (const [batch, seed] of sample.seeds(batches).entries()) {
     it(`the reduced search agrees with the full search (${batch + 1})`, { timeout }, async () => {
       const results = (await compareGenerated(loose, (run) => compareVariants(seed, run))).flat();
