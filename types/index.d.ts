@@ -51,8 +51,8 @@ export interface CheckOptions extends ModelOptions {
    */
   readonly symmetry?: "off" | "auto";
   /**
-   * Whether to remove variables and messages that can never matter again. By default they are removed from large models
-   * if that merges enough states, and the configuration does not expect a state count.
+   * `off` disables the removal of dead data and partial-order reduction. By default, both are used on large models
+   * where they pay, unless the configuration expects a state count. `auto` removes dead data from the start.
    */
   readonly reduce?: "off" | "auto";
   /** Whether to take random walks instead of exploring every state. Without a violation, the result is inconclusive. */
@@ -131,6 +131,10 @@ export interface CheckResult {
   readonly reduced?: {
     readonly variables: readonly string[];
     readonly messages: readonly string[];
+  };
+  /** Present if partial-order reduction gave the result. The counts are then the sums over its searches. */
+  readonly partialOrder?: {
+    readonly searches: number;
   };
   readonly transitions: number;
   readonly depth: number;

@@ -58,8 +58,8 @@ export interface CheckOptions extends ModelOptions {
    */
   readonly symmetry?: "off" | "auto";
   /**
-   * `off` disables the removal of dead data and partial-order reduction. By default, both are used on large models where
-   * they pay, unless the configuration expects a state count. `auto` removes dead data from the start.
+   * `off` disables the removal of dead data and partial-order reduction. By default, both are used on large models
+   * where they pay, unless the configuration expects a state count. `auto` removes dead data from the start.
    */
   readonly reduce?: "off" | "auto";
   /** Whether to take random walks instead of exploring every state. Without a violation, the result is inconclusive. */

@@ -1,4 +1,4 @@
-/** The relations between the groups of a model that hold in every state. Each list is computed when it is first needed. */
+/** The relations between the groups of a model that hold in every state. Each list is computed on first use. */
 import { cached } from "../../base/support/index.ts";
 import { canFail, coverageMarksOf, type Model } from "../../language/ir/index.ts";
 import type { State } from "../interpreter/index.ts";

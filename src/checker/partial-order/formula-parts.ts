@@ -1,6 +1,6 @@
 /**
- * Divides a formula into parts that read less of the state. `∀ p ∈ Node: p.term ≥ 1` has one part per node, so a step
- * of one node is visible to only one part.
+ * Divides a formula into parts that read less of the state. `∀ p ∈ Node: p.term ≥ 1` has one part per node, so a
+ * step of one node is visible to only one part.
  */
 import type { Binder, Expr } from "../../language/ir/index.ts";
 import { type Context, contextOf } from "./constants.ts";

@@ -22,8 +22,8 @@ export class ReadTracker {
   }
 
   /**
-   * The result stays the same until one of `reads` changes. For example, `closed → busy` reads only `closed` while that
-   * is false. `value` is undefined if the evaluation fails.
+   * The result stays the same until one of `reads` changes. For example, `closed → busy` reads only `closed` while
+   * that is false. `value` is undefined if the evaluation fails.
    */
   evaluate({ formula, context, reads }: Test, state: State): { value: Value | undefined; reads: readonly Cell[] } {
     this.#locations.clear();

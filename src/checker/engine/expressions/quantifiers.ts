@@ -104,7 +104,7 @@ function quantifyShortCircuit(expr: Quantifier, scope: Scope): Code {
   return [local.set(result, i32.const(exists ? 0 : 1)), block(done, search), local.get(result)];
 }
 
-/** Loops over the values of the binder at this position, except for cases of a variant that cannot affect the result. */
+/** Loops over the values of the binder at this position, except for variant cases that cannot affect the result. */
 function eachRelevant(
   { binders, body, quantifier }: Quantifier,
   at: number,

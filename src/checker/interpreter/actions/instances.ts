@@ -198,7 +198,7 @@ function planOf(action: Action): Plan {
   return plan;
 }
 
-/** The conjuncts that an instance must satisfy, in the order of evaluation: before its parameters are bound, and after. */
+/** The conjuncts that an instance must satisfy, in order: those tested before its parameters are bound, and after. */
 export function requirementsOf(action: Action): Readonly<Record<keyof Plan, readonly Expr[]>> {
   const { early, late } = planOf(action);
   return { early: early.map(({ formula }) => formula), late: late.map(({ formula }) => formula) };

@@ -16,7 +16,7 @@ const repetitions: Readonly<Record<number, number>> = { 1: 0, 6: 10, 36: 15 };
 /** While the next action is disabled, a walk takes steps of up to this many earlier ones. */
 const maxLookBack = 3;
 
-/** Returns the function that draws each step of one walk. `taken` has the actions that led to the walk's first state. */
+/** Returns the function that draws each step of one walk. `taken` has the actions that led to its first state. */
 export function routeFollower(
   route: Route,
   weights: readonly number[],
