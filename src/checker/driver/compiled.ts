@@ -131,7 +131,7 @@ async function attempt(
     (at) => request.only?.includes(model.properties[at]!.name) ?? true,
   );
   // A checkpoint is valid only for the code that wrote it. The code of earlier releases has no counters, and other
-  // orbit fingerprints and loops.
+  // orbit fingerprints, colours and loops.
   const last = disk && savedAttempt(disk.storage);
   const resumed = last?.stage === disk?.stage ? last : undefined;
   const countsCuts = resumed ? resumed.countsCuts : needsCutCounters(model);

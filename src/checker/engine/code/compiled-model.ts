@@ -103,7 +103,7 @@ export interface CompileOptions {
   readonly exact?: boolean;
   /** Whether each state needs two independent fingerprints. */
   readonly wide?: boolean;
-  /** Whether to generate the slower orbit fingerprints that the checkpoints of earlier releases require. */
+  /** Whether to generate the slower symmetry reduction that the checkpoints of earlier releases require. */
   readonly legacyOrbits?: boolean;
   /** Whether a loop scans all of a set, as in the code whose hash the checkpoints of earlier releases hold. */
   readonly legacyLoops?: boolean;

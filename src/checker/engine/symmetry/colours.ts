@@ -14,10 +14,11 @@ import type { Envelope } from "../network/envelopes.ts";
 import { isValidOrdinal } from "../values/enumeration.ts";
 import { eachItem } from "../values/items.ts";
 import { caseParts, tagOf, tupleParts, unrank } from "../values/ordinals.ts";
-import { type Code, call, global, i32, i64, local } from "../wasm/instructions.ts";
+import { type Code, global, i32, i64, local } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
 import { eachInBits, eachInChannels, eachInSlots, valueAt } from "./images.ts";
 import type { Members } from "./members.ts";
+import type { Mix } from "./mix.ts";
 
 export interface Colouring {
   readonly members: Members;
@@ -25,8 +26,8 @@ export interface Colouring {
   readonly level: number;
   /** The address of the per-member accumulators of a round, 8 bytes each. */
   readonly sums: number;
-  /** The function (i64, i64) → i64 that mixes its second argument into the first. */
-  readonly mix: number;
+  /** Returns the mixing step for use within a routine. */
+  readonly mixIn: (routine: Routine) => Mix;
 }
 
 /** Generates one refinement round over the state at `state`. It updates the colours in place. */
@@ -87,10 +88,7 @@ export function roundCode(routine: Routine, colouring: Colouring, state: number)
   const update = members.numbered.map(({ first, count: size }) =>
     countedLoop(routine, i32.const(first), i32.const(first + size), (member) => [
       local.set(at, i32.add(global.get(level), i32.shl(member, i32.const(3)))),
-      i64.store(
-        local.get(at),
-        call(colouring.mix, i64.load(local.get(at)), i64.load(i32.shl(member, i32.const(3)), sums)),
-      ),
+      i64.store(local.get(at), hasher.mix(i64.load(local.get(at)), i64.load(i32.shl(member, i32.const(3)), sums))),
     ]),
   );
   return [[...members.numbered].map(({ first, count: size }) => clearSums(routine, sums, first, size)), code, update];
@@ -102,10 +100,12 @@ const clearSums = (routine: Routine, sums: number, first: number, size: number):
   );
 
 class ColourHasher {
+  readonly mix: Mix;
   readonly #routine: Routine;
   readonly #colouring: Colouring;
 
   constructor(routine: Routine, colouring: Colouring) {
+    this.mix = colouring.mixIn(routine);
     this.#routine = routine;
     this.#colouring = colouring;
   }
@@ -148,7 +148,7 @@ class ColourHasher {
   }
 
   #mixInto(hash: number, code: Code): Code {
-    return local.set(hash, call(this.#colouring.mix, local.get(hash), code));
+    return local.set(hash, this.mix(local.get(hash), code));
   }
 
   #mentions(type: Type): boolean {
@@ -236,15 +236,12 @@ class ColourHasher {
     if (!this.#mentions(type)) return [];
     const inner = routine.local("i64");
     const enter = (code: Code): Code =>
-      local.set(
-        inner,
-        call(this.#colouring.mix, call(this.#colouring.mix, local.get(context), i64.const(partIndex)), code),
-      );
+      local.set(inner, this.mix(this.mix(local.get(context), i64.const(partIndex)), code));
     const all = (parts: readonly Value[]): Code => parts.map((item, at) => this.#distribute(item, inner, at + 1));
     switch (type.kind) {
       case "process":
       case "symmetric":
-        return this.#add(value, call(this.#colouring.mix, local.get(context), i64.const(partIndex)));
+        return this.#add(value, this.mix(local.get(context), i64.const(partIndex)));
       case "record":
       case "tuple":
         return [enter(i64.const(0)), all(this.#partsOf(value))];

@@ -44,7 +44,7 @@ export function defineOrbits(unit: Compilation, options: CompileOptions, states:
     return defineOrbitFingerprint(unit, members, states, legacyOrbits);
   const renamingList = reportsRenaming ? new RenamingList(unit, members) : undefined;
   const representatives = {
-    ...defineRepresentatives(unit, found, states.next, renamingList),
+    ...defineRepresentatives(unit, found, states.next, renamingList, legacyOrbits),
     renaming: renamingList?.define(states.next),
   };
   return { representatives, known: [], tables: [] };
@@ -56,10 +56,11 @@ function defineRepresentatives(
   { tables, entangled }: Tables,
   state: number,
   renamingList: RenamingList | undefined,
+  isLegacy: boolean,
 ): Representatives {
   const { module, area, runtime, shapes } = unit;
   const searched = new Members(shapes, entangled);
-  const search = entangled.length > 0 ? defineSearch(unit, searched, state) : undefined;
+  const search = entangled.length > 0 ? defineSearch(unit, searched, state, isLegacy) : undefined;
   const keys = runtime.frame + area.take(bytesOfKeys(tables));
   const sorting = tables.map((table) => {
     const builder = module.function(`sort ${table.sort.name}`, ["i32"]);

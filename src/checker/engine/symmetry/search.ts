@@ -12,7 +12,7 @@ import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
 import { type Colouring, roundCode } from "./colours.ts";
 import { writeStateImage } from "./images.ts";
 import type { Members, NumberedSort } from "./members.ts";
-import { defineMix } from "./mix.ts";
+import { defineMix, fastMix } from "./mix.ts";
 
 /** The maximum number of images to compare. Beyond it, the result is some image, which may not be canonical. */
 const maxImages = 5040;
@@ -27,9 +27,12 @@ interface CompiledSearch {
   readonly list: number;
 }
 
-/** `state` is the address of the successor's cells. */
-export function defineSearch(unit: Compilation, members: Members, state: number): CompiledSearch {
-  return new CanonicalSearch(unit, members, state).define();
+/** `state` is the address of the successor's cells. For `isLegacy`, see `legacyOrbits` in `CompileOptions`. */
+export function defineSearch(unit: Compilation, members: Members, state: number, isLegacy: boolean): CompiledSearch {
+  const legacyMix = isLegacy ? defineMix(unit.module) : undefined;
+  const mixIn: Colouring["mixIn"] =
+    legacyMix === undefined ? fastMix : () => (hash, item) => call(legacyMix, hash, item);
+  return new CanonicalSearch(unit, members, state, mixIn).define();
 }
 
 class CanonicalSearch {
@@ -61,7 +64,7 @@ class CanonicalSearch {
   /** The level to backtrack to, or 0. */
   readonly #backTo: number;
 
-  constructor(unit: Compilation, members: Members, state: number) {
+  constructor(unit: Compilation, members: Members, state: number, mixIn: Colouring["mixIn"]) {
     this.#unit = unit;
     this.#members = members;
     this.#state = state;
@@ -72,7 +75,7 @@ class CanonicalSearch {
       members,
       level: module.global("i32"),
       sums: take(8 * members.count),
-      mix: defineMix(module),
+      mixIn,
     };
     this.#list = take(4 * members.count);
     this.#twins = take(4 * members.count);
@@ -347,7 +350,7 @@ class CanonicalSearch {
             memory.copy(below, local.get(0), i32.const(size)),
             i64.store(
               i32.add(below, i32.shl(member, i32.const(3))),
-              call(this.#colouring.mix, local.get(best), i64.const(marked)),
+              this.#colouring.mixIn(routine)(local.get(best), i64.const(marked)),
             ),
             global.set(this.#colouring.level, below),
             call(refine),

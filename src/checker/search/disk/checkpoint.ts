@@ -18,7 +18,7 @@ export interface Attempt {
   readonly isSampled?: boolean;
   /** Whether its code counts cut steps by bound. */
   readonly countsCuts?: boolean;
-  /** Whether its orbit fingerprints use `engine/symmetry/listed-sums.ts` where that is faster. */
+  /** Whether its symmetry reduction can use `listed-sums.ts` and `fastMix` of `engine/symmetry`. */
   readonly listsEnvelopes?: boolean;
   /** Whether its loops over sets skip empty cells and other cases (`engine/values/set-items.ts`). */
   readonly skipsItems?: boolean;
