@@ -32,9 +32,12 @@ export function defineRecordOfCode(
 ): number {
   const { module } = unit;
   const name = `an envelope of network ${plan.network.id}`;
-  const position = plan.network.discipline === "fifo" ? (["i32"] as const) : [];
+  const isFifo = plan.network.discipline === "fifo";
+  const position = isFifo ? (["i32"] as const) : [];
+  // (record, keys, slot, position) → ()
   const images = new Routine(unit, module.function(`images of ${name}`, ["i32", "i32", "i32", ...position]));
   const at: Address = { base: local.get(2), offset: 4 * plan.cell };
+  const positionParameter = 3;
   const number = images.local("i64");
   images.finish(
     sums.each(images, (index) =>
@@ -47,7 +50,7 @@ export function defineRecordOfCode(
         return [
           image.before,
           code.before,
-          local.set(number, numberOf([...code.cells, ...position.map(() => 3)], keys.cells)),
+          local.set(number, numberOf(isFifo ? [...code.cells, positionParameter] : code.cells, keys.cells)),
           sums.store(local.get(0), index, i32.wrap(selection!), pair),
         ];
       }),
@@ -56,7 +59,7 @@ export function defineRecordOfCode(
   );
   const find = new Routine(unit, module.function(name, ["i32", "i32", ...position], ["i32"]));
   const cells = Array.from({ length: plan.width }, (_none, index) => i32.load(local.get(0), 4 * (plan.cell + index)));
-  const given = position.map(() => local.get(2));
+  const given = isFifo ? [local.get(2)] : [];
   find.finish(
     cache.memoized(find, [...cells, ...given], (record) =>
       call(images.builder.index, record, local.get(1), local.get(0), ...given),
@@ -65,7 +68,7 @@ export function defineRecordOfCode(
   return find.builder.index;
 }
 
-/** Reduces a code to one i64: by concatenation for up to two cells, otherwise by hashing. */
+/** Reduces the i32 locals `cells` to one i64: by concatenation for up to two, otherwise by hashing. */
 function numberOf(cells: readonly number[], keys: number): Code {
   const [first, second] = cells.map((cell) => i64.extendU(local.get(cell)));
   if (cells.length <= 2) return second ? i64.or(first!, i64.shl(second, i64.const(32))) : first!;
