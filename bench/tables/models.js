@@ -66,7 +66,7 @@ export const reductions = {
 
 export const channels = {
   columns: ["settings", "orbits", "transitions", "CPU seconds"],
-  rows: ["Entries=2 InFlight=24", "Bookies=4"].map((bounds) => (build) => {
+  rows: ["Entries=2 InFlight=24", "Bookies=4", "Bookies=5"].map((bounds) => (build) => {
     const model = ["bench/models/ledger.spec", "--config", "default", ...settings(bounds), "--max-states", "1000000"];
     const { states, transitions, cpu } = check(build, [...model, ...oneWorker], { exits: [3] });
     return { cpu, cells: [`\`${bounds}\``, count(states), count(transitions), rounded(cpu)] };
