@@ -1,6 +1,9 @@
 /**
  * Divides the steps of a model into groups. A group is an action with one process, one value for each parameter whose
  * domain is constant, and one route if it delivers or loses a message. In a ring, `on Token` has one group per node.
+ *
+ * The first conjuncts of a handler's guard are evaluated even if it has no message, and may fail. So a handler also has
+ * a group without a route, which has no steps and stands for those errors.
  */
 import { assert, cached } from "../../base/support/index.ts";
 import { type Action, allCodeIn, canFail, type Expr, type Model } from "../../language/ir/index.ts";
@@ -27,8 +30,6 @@ export interface Group {
   readonly sends: readonly Route[];
   /** Conjuncts of the guard and of the implicit conditions. While one is false, the group has no step and no error. */
   readonly tests: readonly Test[];
-  /** Whether it has no error while it has no message either. */
-  readonly failsOnlyWithMessage: boolean;
 }
 
 export const testOf = (analysis: Analysis, formula: Expr, context: Context): Test => ({
@@ -83,8 +84,7 @@ export class Groups {
     this.#analysis = analysis;
     const { model } = analysis.machine;
     for (const action of model.actions)
-      if (!action.receives && !action.affectedMessages)
-        for (const self of action.process?.members ?? [undefined]) this.#add(action, self, undefined);
+      for (const self of action.process?.members ?? [undefined]) this.#add(action, self, undefined);
     const routes = new Set<string>();
     // The loop also visits the groups that it adds.
     for (const { sends } of this.all)
@@ -116,24 +116,29 @@ export class Groups {
     const { constants } = analysis;
     const { early, late } = requirementsOf(action);
     const domains = action.parameters.map(({ domain }) => domain);
-    const start = action.receives ? withLocal(contextOf(self), action.receives.sender, route!.from) : contextOf(self);
+    const { receives, affectedMessages } = action;
+    const start = receives && route ? withLocal(contextOf(self), receives.sender, route.from) : contextOf(self);
+    const hasSteps = route !== undefined || !(receives || affectedMessages);
     const contexts = new Footprint(analysis).bind(action.parameters, undefined, start);
     // Without any values for its parameters, an action can still fail in its first conjuncts.
     for (const context of contexts.length > 0 ? contexts : [start]) {
       const isFallible = (expr: Expr) => canFail(expr) && constants.evaluate(expr, context) === undefined;
       // A false conjunct rules out an error only if nothing that is evaluated before it can fail.
-      const inOrder = [...early, ...domains, ...late];
+      const inOrder = [...early, ...domains, ...(hasSteps ? late : [])];
       const firstFallible = inOrder.findIndex(isFallible);
+      if (!hasSteps && firstFallible < 0) continue;
       const conjuncts = inOrder
         .slice(0, firstFallible < 0 ? undefined : firstFallible + 1)
         .filter((expr) => !domains.includes(expr) && constants.isClosed(expr, context));
       if (conjuncts.some((conjunct) => constants.evaluate(conjunct, context) === false)) continue;
-      const { reads, writes, sends } = new Footprint(analysis)
-        .read([...inOrder.filter((expr) => !conjuncts.includes(expr)), action.bound], context)
-        .run(action.body, context);
+      const footprint = new Footprint(analysis).read(
+        inOrder.filter((expr) => !conjuncts.includes(expr)),
+        context,
+      );
+      if (hasSteps) footprint.read([action.bound], context).run(action.body, context);
+      const { reads, writes, sends } = footprint;
       const tests = conjuncts.map((formula) => testOf(analysis, formula, context));
-      const failsOnlyWithMessage = ![...early, ...domains].some(isFallible);
-      const group = { action, context, route, reads, writes, sends, tests, failsOnlyWithMessage };
+      const group = { action, context, route, reads, writes, sends, tests };
       this.all.push(group);
       cached(this.#byActor, actorOf(action, self, route), () => []).push(group);
     }

@@ -78,7 +78,7 @@ export class StubbornSets {
     const add = (groups: readonly Group[]) => {
       budget.spend(1 + groups.length);
       for (const group of groups) {
-        if (!members.has(group)) steps.push(...(this.#steps.get(group) ?? []));
+        if (!members.has(group)) for (const step of this.#steps.get(group) ?? []) steps.push(step);
         members.add(group);
       }
     };
@@ -112,7 +112,7 @@ export class StubbornSets {
       lists.push(dependencies.changersOf(group.writes), ...pools.map(({ senders }) => senders));
       if (isFull) lists.push(...pools.map(({ removers }) => removers));
     }
-    if (steps) lists.push(...this.#conflictsOf(group, steps));
+    if (steps) lists.push(this.#conflictsOf(group, steps));
     const all = lists.flat();
     this.#rules.budget.spend(all.length);
     return [[...new Set(all)]];
@@ -126,7 +126,7 @@ export class StubbornSets {
       return value === false ? [dependencies.turnersOf(test, true, reads)] : [];
     });
     const { route } = group;
-    if (!route || !group.failsOnlyWithMessage) return sets;
+    if (!route) return sets;
     const waiting = this.#waiting(route);
     const traffic = dependencies.trafficOf(route);
     if (!waiting.some(({ message }) => message === route.message)) sets.push(traffic.route.senders);
@@ -136,7 +136,7 @@ export class StubbornSets {
   }
 
   /** The groups that these steps can affect, or that could change a goal to which the steps are visible. */
-  #conflictsOf(group: Group, steps: readonly Step[]): readonly (readonly Group[])[] {
+  #conflictsOf(group: Group, steps: readonly Step[]): readonly Group[] {
     const dependencies = this.#dependencies;
     const { machine, watched, isOpen } = this.#rules;
     const lists = [dependencies.rivalsOf(group)];
@@ -153,12 +153,12 @@ export class StubbornSets {
       changed.push(cell);
       if (pool.name === watched) lists.push(pool.senders);
     }
-    for (const cell of changed) {
+    for (const cell of new Set(changed)) {
       const { groups, goals } = dependencies.observersOf(cell);
       lists.push(groups);
       for (const goal of goals) if (isOpen(goal)) lists.push(this.#threatsTo(goal));
     }
-    return lists;
+    return [...new Set(lists)].flat();
   }
 
   /** The groups that can give a goal its sought value, or an error, from this state. */
