@@ -50,7 +50,10 @@ export class Footprint {
   readonly #reads = new Map<string, Cell>();
   readonly #writes = new Map<string, Write>();
   readonly #sends = new Map<string, Route>();
-  /** Whether the code is in a loop whose other orders are tried at run time. */
+  /**
+   * Whether the code is in a loop whose orders are compared at run time. Whether they have the same effect depends on
+   * what the loop overwrites: `flag := True` in only some orders is an error, unless `flag` was true before.
+   */
   #isInComparedLoop = false;
 
   constructor(analysis: Analysis) {
@@ -237,8 +240,9 @@ export class Footprint {
     const constant = place.path.length === 0 ? this.#constants.evaluate(value, context) : undefined;
     const kind = constant === undefined ? update?.kind : `= ${this.#analysis.machine.show(constant)}`;
     this.read([place.root.owner, ...indices, update?.operand ?? value], context);
-    for (const cell of this.#cellsAt(place.root, indices[0], context))
-      this.#writes.set(`${nameOf(cell)} ${kind}`, { ...cell, kind, value: constant });
+    const cells = this.#cellsAt(place.root, indices[0], context);
+    if (this.#isInComparedLoop) this.#readCells(cells);
+    for (const cell of cells) this.#writes.set(`${nameOf(cell)} ${kind}`, { ...cell, kind, value: constant });
   }
 
   #send(route: Route): void {
@@ -248,6 +252,7 @@ export class Footprint {
       return;
     }
     this.#sends.set(nameOf(cellOf(route)), route);
+    if (this.#isInComparedLoop) this.#readCells([cellOf(route)]);
     // The free room decides what is dropped, and can decide whether two orders of a loop have the same effect.
     if (networkOf(this.#model, route).overflow === "drop" || this.#isInComparedLoop)
       this.#readCells(poolOf(this.#model, route));
