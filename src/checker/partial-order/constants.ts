@@ -9,9 +9,9 @@ import {
   boundBy,
   cardinality,
   type Expr,
-  isExpr,
   isStateRead,
   type Local,
+  partsOf,
   type Variable,
 } from "../../language/ir/index.ts";
 import { type Bindings, equal, type Machine, type State, type Value } from "../interpreter/index.ts";
@@ -44,7 +44,8 @@ export class Constants {
   readonly #budget: Budget;
   /** The variables that no step assigns, and on which all initial states agree. */
   readonly #variables: ReadonlySet<Variable>;
-  readonly #inputs = new Map<Expr, { readonly readsState: boolean; readonly locals: readonly number[] }>();
+  readonly #readsState = new Map<Expr, boolean>();
+  readonly #freeLocals = new Map<Expr, readonly number[]>();
 
   constructor(machine: Machine, starts: readonly [State, ...State[]], budget: Budget) {
     const { actions, variables } = machine.model;
@@ -64,12 +65,21 @@ export class Constants {
 
   /** Whether `expr` may read a part of the state that can change. */
   readsState(expr: Expr): boolean {
-    return this.#inputsOf(expr).readsState;
+    return cached(this.#readsState, expr, () => {
+      this.#budget.spend(5);
+      // A call within a recursive group does not list the bodies that it evaluates.
+      if (expr.kind === "read" ? !this.#variables.has(expr.variable) : isStateRead(expr) || expr.kind === "recurse")
+        return true;
+      return (
+        (expr.kind === "apply" && this.readsState(expr.define.body)) ||
+        partsOf(expr).some((part) => this.readsState(part))
+      );
+    });
   }
 
   /** Whether `context` has a value for each local that `expr` needs. */
   isClosed(expr: Expr, { locals }: Context): boolean {
-    return this.#inputsOf(expr).locals.every((id) => locals.has(id));
+    return this.#freeLocalsOf(expr).every((id) => locals.has(id));
   }
 
   /** Whether evaluating `expr` has the same result in every state. That result may be a model error. */
@@ -99,18 +109,24 @@ export class Constants {
     return items?.map((item) => ({ ...withLocal(context, local, item), cases: context.cases * items.length }));
   }
 
-  #inputsOf(expr: Expr) {
-    return cached(this.#inputs, expr, () => {
-      const nodes = allCodeIn(expr).filter(isExpr);
-      this.#budget.spend(5 * nodes.length);
-      const bound = new Set(
-        nodes.flatMap((node) => (node.kind === "apply" ? node.define.parameters : boundBy(node))).map(({ id }) => id),
-      );
-      const used = new Set(nodes.flatMap((node) => (node.kind === "local" ? [node.local.id] : [])));
-      // A call within a recursive group does not list the bodies that it evaluates.
-      const varies = (node: Expr) =>
-        node.kind === "read" ? !this.#variables.has(node.variable) : isStateRead(node) || node.kind === "recurse";
-      return { readsState: nodes.some(varies), locals: [...used].filter((id) => !bound.has(id)) };
+  /** One local can be both free and bound: a theory's symbol gets its parameter `t` as the argument `t`. */
+  #freeLocalsOf(expr: Expr): readonly number[] {
+    const within = (parts: readonly Expr[], bound: readonly Local[]) =>
+      parts.flatMap((part) => this.#freeLocalsOf(part)).filter((free) => !bound.some(({ id }) => id === free));
+    return cached(this.#freeLocals, expr, () => {
+      if (expr.kind === "local") return [expr.local.id];
+      const called = expr.kind === "apply" ? within([expr.define.body], expr.define.parameters) : [];
+      return [...new Set([...called, ...within(partsOf(expr), boundBy(expr)), ...within(outerPartsOf(expr), [])])];
     });
   }
+}
+
+/** The parts of `expr` that are evaluated before it binds any local. */
+function outerPartsOf(expr: Expr): readonly Expr[] {
+  if (expr.kind === "letIn") return [expr.value];
+  if (expr.kind === "match") return [expr.subject];
+  if (expr.kind === "recurse") return expr.arguments;
+  if (expr.kind === "choose") return [expr.binder.domain];
+  if (!("binders" in expr)) return [];
+  return [...(expr.kind === "fold" ? [expr.initial] : []), ...expr.binders.slice(0, 1).map(({ domain }) => domain)];
 }

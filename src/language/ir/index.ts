@@ -83,7 +83,6 @@ export {
   childrenOf,
   codeOf,
   eachStatement,
-  isExpr,
 } from "./model/traversal.ts";
 export { cardinality, hasInterchangeable, maxTicks } from "./model/type-facts.ts";
 export { valuesOf } from "./model/type-values.ts";
