@@ -3,7 +3,7 @@
  * delivery can hide an overflow from it, so each capacity at risk gets one more search.
  */
 import { cached } from "../../base/support/index.ts";
-import { canFail, type Model } from "../../language/ir/index.ts";
+import { canFail, coverageMarksOf, type Expr, type Model } from "../../language/ir/index.ts";
 import { recordMarks } from "../counterexample/index.ts";
 import {
   type asSearchable,
@@ -77,6 +77,8 @@ class ReducedSearch {
   readonly #keys = new WeakMap<State, string>();
   /** The `reachable` claims that are met. */
   readonly #met = new Set<number>();
+  /** The marks of the antecedents of step invariants that some step would set, if it changed nothing that they read. */
+  readonly #possibleMarks = new Set<number>();
   readonly #risks: OverflowRisks;
   #enabledSteps = 0;
   #takenSteps = 0;
@@ -117,6 +119,8 @@ class ReducedSearch {
       outcome = next.kind === "holds" ? { ...outcome, statistics } : { ...next, properties, statistics };
       searches += 1;
     }
+    // Only the full search can tell whether a step that was put off sets such a mark.
+    if (outcome.kind === "holds" && [...this.#possibleMarks].some((mark) => !this.#marks[mark])) return undefined;
     return this.#isConclusive(outcome) ? { outcome, marks: this.#marks, searches } : undefined;
   }
 
@@ -170,10 +174,10 @@ class ReducedSearch {
   #checkAssumptions(state: State): void {
     for (const [position, { kind, formula }] of this.#searchable.properties.entries()) {
       if (kind === "step invariant") {
-        // This also sets the marks of the antecedents that an invisible step from this state would set.
-        this.#searchable.property(position, state, state);
-        if (!isTrue(this.#machine.evaluate(formula, state, state)))
-          throw new GaveUp("a step invariant rejects a step that changes nothing that it reads");
+        const stutters = (part: Expr) => isTrue(this.#machine.evaluate(part, state, state));
+        for (const { property, formulas, mark } of coverageMarksOf(this.#machine.model).implications)
+          if (property === position && !this.#marks[mark] && formulas.some(stutters)) this.#possibleMarks.add(mark);
+        if (!stutters(formula)) throw new GaveUp("a step invariant rejects a step that changes nothing that it reads");
       } else if (kind === "reachable" && canFail(formula) && "failure" in this.#machine.evaluate(formula, state))
         throw new GaveUp("a `reachable` claim has an error");
     }
