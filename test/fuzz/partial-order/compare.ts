@@ -11,7 +11,7 @@ import { type Model, symmetryOf } from "../../../src/language/ir/index.ts";
 import { NothingCompared } from "../../comparisons.ts";
 import { idle } from "../dead-data/compare.ts";
 
-const work = { trial: 1e9, total: 1e9 };
+const work = { trial: 3e6, total: 3e6 };
 const subjectOf = (finding: Finding) =>
   `${findingKind(finding)} ${"property" in finding ? finding.property?.name : ""}`;
 
@@ -33,10 +33,7 @@ export async function compareSearches(model: Model, deadlock: boolean, search = 
     deepStrictEqual(first.kind === "unreached", full.findings[0]!.kind === "unreached");
     if (first.kind === "unreached") deepStrictEqual(outcome.properties, full.properties);
   } else {
-    ok(
-      full.marks!.every((mark, at) => mark <= marks[at]!),
-      "the reduction adds no vacuity warning",
-    );
+    deepStrictEqual(marks, full.marks, "the vacuity warnings differ");
     const { cut, constrained } = outcome.statistics;
     deepStrictEqual(cut + constrained > 0, full.statistics.cut > 0, "one search cuts steps");
   }

@@ -6,7 +6,7 @@ import { type Dice, rolled } from "../soundness/dice.ts";
 
 export const looseModelOf = (seed: number, run: number): string => rolled(writeModel, seed, run);
 
-type Hazard = "none" | "overflow" | "assertion" | "range" | "guard";
+type Hazard = "none" | "overflow" | "assertion" | "range" | "guard" | "order";
 
 function writeNetwork(dice: Dice, hazard: Hazard): string {
   const discipline = dice.one(["fifo", "fifo", "unordered"]);
@@ -15,6 +15,11 @@ function writeNetwork(dice: Dice, hazard: Hazard): string {
   if (dice.chance(20)) return dice.one(["set", "unordered capacity 0"]);
   return `${discipline} ${capacity} overflow ${dice.one(["block", "block", "drop", "bound"])}`;
 }
+
+/** The order of the keys matters unless the assignment changes nothing. */
+const scan = `procedure scan(how: 0..1) {
+  for key in Key { if key = first { return }; if how = 0 { a.flag := True } else { insert 1 into pool } }
+}`;
 
 /** `peers` are expressions for the processes that this one may send to. */
 function writeProcess(dice: Dice, header: string, peers: readonly string[], hazard: Hazard, network: string): string[] {
@@ -48,6 +53,7 @@ function writeProcess(dice: Dice, header: string, peers: readonly string[], haza
         [1, () => `require ${condition()}`],
         [1, () => `pick k${++locals} in 0..1 { ${statement(`k${locals}`)} }`],
         [1, () => `for k${++locals} in ${dice.one(["0..1", "1..v"])} { m[k${locals}] := ¬m[k${locals}] }`],
+        [hazard === "order" ? 3 : 0, () => `scan(${dice.between(0, 1)})`],
         [hazard === "assertion" ? 5 : 0, () => `assert ${condition()} ∨ ${condition()} ∨ ${condition()}, "random"`],
       ],
       () => "v := 0",
@@ -86,6 +92,7 @@ function writeProcess(dice: Dice, header: string, peers: readonly string[], haza
     "durable replied: Bool = False",
     "shared flag: Bool = False",
     "procedure mark(i: 0..2) { m[i] := True }",
+    ...(hazard === "order" ? [scan] : []),
     ...Array.from({ length }, (_, at) => step(at)),
     ...["M", "N"].map(handler),
     // A step that can always be taken, and changes nothing else, tempts the search to put off all others.
@@ -96,7 +103,7 @@ function writeProcess(dice: Dice, header: string, peers: readonly string[], haza
 }
 
 function writeModel(dice: Dice): string {
-  const hazard = dice.one<Hazard>(["none", "none", "none", "none", "overflow", "assertion", "range", "guard"]);
+  const hazard = dice.one<Hazard>(["none", "none", "none", "none", "overflow", "assertion", "range", "guard", "order"]);
   const network = writeNetwork(dice, hazard);
   const others = dice.one(["single", "single", "ordered", "symmetric"]);
   const process = (header: string, ...peers: string[]) => writeProcess(dice, header, peers, hazard, network);
@@ -112,6 +119,7 @@ function writeModel(dice: Dice): string {
     "state total: 0..3 = 1",
     "state ticks: -20..20 = 0",
     "state pool: Set<0..2> = {}",
+    ...(hazard === "order" ? ["type Key = symmetric key[1..2]", "state first: Key in Key"] : []),
     "define isSet(i: 0..2) = m[i]",
     ...(others === "single"
       ? [...process("A as a", "b", "c"), ...process("B as b", "c", "a"), ...process("C as c", "a", "b")]

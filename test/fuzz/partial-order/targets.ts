@@ -59,6 +59,7 @@ export function targetsOf(model: Model, dice: Dice): readonly string[] {
       `reachable Rare: ${rare()} ∨ ${rare(5)}\nreachable Other: ${rare()}`,
       `step invariant Safe: a.pc ≠ old(a.pc) → ¬${rare(2)}`,
       `step invariant Safe: ∀ q ∈ B: q.v ≥ old(q.v) ∨ ¬${rare(1)}`,
+      `step invariant Antecedent: old(${rare()}) → g ≥ 0`,
       `step invariant Safe: ¬${rare(2)} ∨ a.v ≠ old(a.v)`,
       "refines Dial with { shown = (a.v + g) mod 3 }\nmodel Dial\nstate shown: 0..2 in 0..1\naction turn(next in 0..2) when next ≠ shown - 2 { shown := next }",
     ]),

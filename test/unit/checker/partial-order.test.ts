@@ -1,0 +1,56 @@
+/** Models in which a rare order of steps, or a rare form of code, decides the result of partial-order reduction. */
+import { expect, it } from "vitest";
+import { compareSearches } from "../../fuzz/partial-order/compare.ts";
+import { modelIn } from "../../fuzz/soundness/examine.ts";
+
+/** `risky` fails only if `y` is raised before `x`. */
+const race = `state x: 0..1 = 0
+state y: 0..1 = 0
+action raiseX when x = 0 { x := 1 }
+action raiseY when y = 0 { y := 1 }
+define risky = 1 div (1 + x - y) ≥ 0`;
+
+const scan = (declaration: string, statement: string) => `type Key = symmetric key[1..2]
+state first: Key in Key
+${declaration}
+process P as p {
+  durable isSet: Bool = False
+  durable isScanned: Bool = False
+  action prepare when ¬isSet { isSet := True; ${statement} }
+  action scan when ¬isScanned { isScanned := True; for key in Key { if key = first { return }; ${statement} } }
+}`;
+
+const theory = (axiom: string, range: string) => `${race}
+satisfies Bounded for (t in ${range}) with { isOn = t = 1, value = x }
+theory Bounded
+state isOn: Bool
+state value: 0..1
+define fits(k: 0..1): Bool = if k = 1 then fits(0) else (isOn → value ≤ 1)
+axiom Fits: ${axiom}`;
+
+it.each([
+  ["the guard of a handler that gets no message", `${race}\nmessage M\nprocess P as p { on M when risky { } }`],
+  [
+    "the guard of a handshake's handler",
+    `${race}\nmessage M\nnetwork fifo capacity 0
+process P as p { action tell when x + y = 2 { send M to q } }\nprocess Q as q { on M when risky { } }`,
+  ],
+  ["the domain of a parameter", `${race}\naction never(i in 0..(if risky then 0 else 1)) when i > 1 { }`],
+  ["a loop that assigns in some orders", scan("state flag: Bool = False", "flag := True")],
+  ["a loop that inserts in some orders", scan("state pool: Set<0..1> = {}", "insert 1 into pool")],
+  ["a loop that sends in some orders", scan("message M\nnetwork set", "send M to p")],
+])("finds the error in %s", async (_name, text) => {
+  expect(await compareSearches(modelIn(`model Test\n${text}`), false)).toMatchObject({ isDecided: true, holds: false });
+});
+
+it.each([
+  ["a theory with a recursive definition", theory("fits(1)", "1..2")],
+  ["a theory for a changing range", theory("isOn → value ≤ 1", "0..y")],
+])("decides %s", async (_name, text) => {
+  expect(await compareSearches(modelIn(`model Test\n${text}`), false)).toMatchObject({ isDecided: true, holds: true });
+});
+
+it("leaves a model to the full search if only a step that was put off could make an antecedent true", async () => {
+  const text = `model Test\n${race}\nstep invariant Stays: old(x + y = 2) → x = 1`;
+  expect(await compareSearches(modelIn(text), false)).toMatchObject({ isDecided: false });
+});
