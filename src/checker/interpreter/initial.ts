@@ -27,10 +27,18 @@ export function initialStates(
   evaluator: Evaluator,
   onProgress?: (count: number) => void,
 ): { states: readonly State[]; failures: readonly Failure[] } {
+  return enumerate(evaluator, true, onProgress);
+}
+
+function enumerate(
+  evaluator: Evaluator,
+  testsMembers: boolean,
+  onProgress: ((count: number) => void) | undefined,
+): ReturnType<typeof initialStates> {
   const states: State[] = [];
   const rejections = new RejectionTracker();
   const failures: Failure[] = [];
-  const filters = earlyFilters(evaluator.universe.model);
+  const filters = earlyFilters(evaluator.universe.model, testsMembers);
   let tried = 0;
   forEachBranch((choices) => {
     if (++tried % progressInterval === 0) onProgress?.(states.length);
@@ -42,8 +50,11 @@ export function initialStates(
       failures.push(problem.failure);
     }
   });
-  if (states.length === 0 && failures.length === 0) failures.push(rejections.failure());
-  return { states, failures };
+  if (states.length > 0 || failures.length > 0) return { states, failures };
+  // A test by member can reject a candidate ahead of an earlier condition, and would then take the blame for it.
+  if ([...filters.values()].flat().some(({ index, byMember }) => byMember && index > 0))
+    return enumerate(evaluator, false, onProgress);
+  return { states, failures: [rejections.failure()] };
 }
 
 /** A conjunct of an `initially` condition, which can reject a candidate before all variables have a value. */
@@ -56,17 +67,22 @@ interface Filter {
 }
 
 /** For each position in the initialization order, the filters that read only the variables before it. */
-function earlyFilters({ initially, initializationOrder }: Model): ReadonlyMap<number, readonly Filter[]> {
+function earlyFilters(model: Model, testsMembers: boolean): ReadonlyMap<number, readonly Filter[]> {
+  const { initially, initializationOrder } = model;
   const filters = new Map<number, readonly Filter[]>();
+  let canFailSoFar = false;
   for (const [index, formula] of initially.entries())
     for (const conjunct of conjunctsOf(formula)) {
+      canFailSoFar ||= canFail(conjunct);
       const parts = allCodeIn(conjunct);
       // These read variables that the formula does not name.
       if (parts.some(({ kind }) => ["enabled", "urgent", "sent"].includes(kind))) continue;
       const read = new Set(parts.flatMap((part) => (part.kind === "read" ? part.variable : [])));
       const position = initializationOrder.findLastIndex((variable) => read.has(variable)) + 1;
       const last = initializationOrder[position - 1];
-      const byMember = last && memberBindersOf(conjunct, last);
+      // A complete state is tested against all conditions in order, so an error in an earlier one counts.
+      const mayHideError = canFailSoFar && position === initializationOrder.length;
+      const byMember = testsMembers && last && !mayHideError ? memberBindersOf(conjunct, last) : undefined;
       filters.set(position, [...(filters.get(position) ?? []), { index, conjunct, byMember }]);
     }
   return filters;

@@ -87,3 +87,13 @@ test("a machine computes its initial states once", () => {
   const machine = machineOf("model M state x: 0..2 in 0..2");
   expect(machine.initialStates().states).toBe(machine.initialStates().states);
 });
+
+test.each([
+  ["exists a in P: a.y = 7", "forall a in P: a.y = 1", "`initially exists a in P: a.y = 7`"],
+  ["forall a, b in P: a != b => a.y != b.y", "forall a in P: a.y = 1", "a != b => a.y != b.y`"],
+  ["exists a in P: a.y = 0", "forall a in P: a.y = 1", "a.y = 1` together with the conditions before it"],
+  ["forall a in P: 2 div a.y > 0", "forall a in P: a.y > 0", " is 0"],
+])("testing member by member keeps the error of `%s` before `%s`", (first, second, ending) => {
+  const text = `model M process P as p[1..3] { durable y: 0..1 in 0..1 } initially ${first} initially ${second}`;
+  expect(machineOf(text).initialStates().failures[0]?.message.slice(-ending.length)).toBe(ending);
+});
