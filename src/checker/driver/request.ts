@@ -11,6 +11,8 @@ export interface SearchRequest {
   /** Look for all violations, not only the first. */
   readonly continue: boolean;
   readonly maxStates?: number;
+  /** See `CompiledSearchOptions`. */
+  readonly maxTransitions?: number;
   readonly maxDepth?: number;
   /** The time limit, in seconds. */
   readonly maxTime?: number;

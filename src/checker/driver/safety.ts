@@ -311,6 +311,7 @@ async function run(
   const compiled = {
     ...options,
     observeLevel: request.attempt?.observeLevel,
+    maxTransitions: request.maxTransitions,
     exact: request.exact,
     seed: request.seed ?? 0,
     memoryBytes: memoryFor(request, environment),

@@ -3,16 +3,24 @@
  * with the least values, and raises one at a time, up to the job's own. A violation there says nothing about the job:
  * `Quorum=1` breaks most protocols.
  */
-import { type Span, spanText, wordsOfText } from "../../base/source/index.ts";
-import { type Action, defaultSampleAbove, type Model, settingName, withSampling } from "../../language/ir/index.ts";
+import { type Phase, type Span, spanText, wordsOfText } from "../../base/source/index.ts";
+import {
+  type Action,
+  canEnumerate,
+  defaultSampleAbove,
+  type Model,
+  settingName,
+  withSampling,
+} from "../../language/ir/index.ts";
 import type { Finding, Verdict } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
-import { createMachine } from "../interpreter/index.ts";
+import { createMachine, type Machine } from "../interpreter/index.ts";
 import type { SmallerSearch } from "../search/index.ts";
 import { settingsOfMember } from "./families/members.ts";
 import { defaultRequest } from "./request.ts";
 import { checkSafety } from "./safety.ts";
 import type { Job } from "./selection.ts";
+import { isLarger, type StaticSizes, staticSizesOf } from "./static-sizes.ts";
 import { limitOf } from "./stopped.ts";
 import type { Supervisor } from "./supervisor.ts";
 import { planSymmetry } from "./symmetry.ts";
@@ -46,6 +54,10 @@ interface Candidate {
 }
 
 const limits = { states: 100_000, transitions: 1_500_000, memory: 2 ** 26 };
+/** The limit of states is tested between levels. This one also ends a level, and the search then has no result. */
+const maxTransitions = 4 * limits.transitions;
+/** The interpreter reports progress after each batch of 1024 candidates for an initial state. */
+const initialBatches = { max: 16, work: 30_000 };
 /** The work of lowering a model and of compiling it, in transitions. */
 const fixedWork = { lowering: 15_000, compiling: 50_000 };
 /** Compiling takes longer than a search of this many states, so among such candidates the highest comes first. */
@@ -57,7 +69,11 @@ export class SmallerConfigurations {
   readonly #job: Job;
   readonly #depth: number;
   readonly #watch: Supervisor;
-  readonly #dimensions: readonly Dimension[];
+  readonly #dimensions: Dimension[] = [];
+  readonly #unprobed: Dimension[];
+  /** The lowest valid values that the probes have reached. */
+  #probed: SmallerViolation["set"] = {};
+  #ownSizes: StaticSizes | undefined;
   readonly #queue: Candidate[] = [];
   readonly #seen = new Set<string>();
 
@@ -66,9 +82,7 @@ export class SmallerConfigurations {
     this.#job = job;
     this.#depth = depth;
     this.#watch = watch;
-    this.#dimensions = dimensionsOf(job);
-    this.#seen.add(this.#dimensions.map(({ own }) => own).join());
-    this.#add({ values: this.#dimensions.map(({ least }) => least), rank: 0, height: 0 });
+    this.#unprobed = dimensionsOf(job);
   }
 
   /** Searches the most promising configuration. Returns undefined if none is left, or if a limit ends the work. */
@@ -76,6 +90,7 @@ export class SmallerConfigurations {
     const rankOf = ({ rank }: Candidate) => Math.max(trivialRank, rank);
     const candidate = this.#queue.sort((one, other) => rankOf(other) - rankOf(one) || one.height - other.height).pop();
     try {
+      if (this.#unprobed.length > 0) return this.#probe(this.#unprobed.shift()!);
       return candidate && (await this.#search(candidate));
     } catch (error) {
       // The walks notice a time limit or an interrupt at their next poll.
@@ -84,28 +99,67 @@ export class SmallerConfigurations {
     }
   }
 
+  /**
+   * Keeps a dimension at the job's value if a lower one enlarges the model, as in `p[1..2000 div Shard]`. It descends
+   * in steps (500, 499, 62, 7, 1), because a model that has grown by much can take long even to lower.
+   */
+  #probe(dimension: Dimension): SmallerSearch {
+    const { name, least, own } = dimension;
+    let set = this.#probed;
+    let work = 0;
+    let grows = false;
+    for (let value = own; value > least && !grows; work += fixedWork.lowering) {
+      value = value === own ? own - 1 : Math.max(least, Math.floor(value / 8));
+      const model = this.#lower({ ...set, [name]: value }).value;
+      if (!model) continue;
+      set = { ...set, [name]: value };
+      grows = this.#isLarger(model);
+    }
+    if (!grows) {
+      this.#probed = set;
+      this.#dimensions.push(dimension);
+    }
+    if (this.#unprobed.length === 0) {
+      this.#seen.add(this.#dimensions.map((one) => one.own).join());
+      this.#add({ values: this.#dimensions.map((one) => one.least), rank: 0, height: 0 });
+    }
+    return { work };
+  }
+
+  #lower(set: SmallerViolation["set"]): Phase<Model> {
+    const settings = settingsOfMember(Object.entries(set).map(([name, value]) => `${name}=${value}`));
+    return this.#watch.cancellable(() => this.#job.modelWith!(settings));
+  }
+
+  #isLarger(model: Model): boolean {
+    this.#ownSizes ??= staticSizesOf(this.#job.model);
+    return isLarger(staticSizesOf(model), this.#ownSizes);
+  }
+
   async #search(candidate: Candidate): Promise<SmallerSearch> {
     const { values, rank, parent } = candidate;
     const lowered = this.#dimensions.filter(({ own }, at) => values[at]! < own);
     const set = Object.fromEntries(lowered.map((one) => [one.name, values[this.#dimensions.indexOf(one)]!]));
-    const settings = settingsOfMember(Object.entries(set).map(([name, value]) => `${name}=${value}`));
-    const { value: model, diagnostics } = this.#watch.cancellable(() => this.#job.modelWith!(settings));
-    if (!model || !isSearchable(model)) {
+    const { value: model, diagnostics } = this.#lower(set);
+    const machine = model && !this.#isLarger(model) && isSearchable(model) ? this.#safetyMachineOf(model) : undefined;
+    const batches = machine ? this.#watch.cancellable(() => countInitialBatches(machine)) : 0;
+    const preparing = fixedWork.lowering + batches * initialBatches.work;
+    if (!machine || batches > initialBatches.max) {
       // After `assume Servers > 1` fails, only a raise of `Servers` can help.
       const blamed = lowered.filter(({ name }) => mentions(diagnostics[0]?.span, name));
       if (blamed.length > 0) this.#raise({ ...candidate, rank: rank + 1 }, blamed);
       else this.#raise({ ...candidate, rank: 2 * rank + 1000 }, lowered);
-      return { work: fixedWork.lowering };
+      return { work: preparing };
     }
-    const properties = model.properties.filter(({ kind }) => kind !== "reachable");
-    const { statistics, limit, findings } = await this.#check({ ...model, properties }, parent);
-    // How far a search gets before its memory is full can depend on timing.
-    if (limit === "memory") return { work: limits.transitions };
+    const { properties } = machine.model;
+    const { statistics, limit, findings } = await this.#check(machine, parent);
+    // How far a search gets within its last level can depend on timing.
+    if (limit === "memory") return { work: maxTransitions };
     const { states, transitions } = statistics;
     // A raise that changed nothing is unlikely to matter until others have followed.
     const next = states === parent?.states ? 20 * states + 100 : states;
     if (!limit || limit === "depth") this.#raise({ ...candidate, rank: next, parent: statistics }, lowered);
-    const work = fixedWork.lowering + fixedWork.compiling + transitions;
+    const work = preparing + fixedWork.compiling + transitions;
     const [finding] = findings;
     const route = finding && routeOf(finding, this.#job.model);
     // The walks have checked every initial state of the job, so an empty route leads nowhere.
@@ -116,22 +170,28 @@ export class SmallerConfigurations {
     return { work, route };
   }
 
+  #safetyMachineOf(model: Model): Machine {
+    const properties = model.properties.filter(({ kind }) => kind !== "reachable");
+    const behaviours = { ...model.behaviours, properties: [] };
+    return this.#watch.cancellable(() => createMachine({ ...model, properties, behaviours }));
+  }
+
   /** Checks safety on one thread, within limits that do not depend on the machine. */
-  async #check(whole: Model, parent: Candidate["parent"]): Promise<Verdict> {
+  async #check(machine: Machine, parent: Candidate["parent"]): Promise<Verdict> {
     const watch = this.#watch;
-    const model = { ...whole, behaviours: { ...whole.behaviours, properties: [] } };
+    const { model } = machine;
     const branching = parent ? parent.transitions / (parent.states + 1) : 20;
     const request = {
       ...defaultRequest,
       symmetry: "auto" as const,
       workers: 1,
       maxStates: Math.min(limits.states, Math.ceil(limits.transitions / (branching + 1))),
+      maxTransitions,
       maxDepth: this.#depth,
       maxMemory: limits.memory,
       // `--only` must name something, so the command for a model with only assertions also finds its deadlocks.
       deadlock: model.properties.length === 0,
     };
-    const machine = watch.cancellable(() => createMachine(model));
     const renaming = watch.cancellable(() => planSymmetry({ ...this.#job, model, isAsWritten: false }, request));
     const environment = watch.part("searching a smaller configuration");
     return (await checkSafety(machine, { ...request, renaming, maxTime: watch.secondsLeft }, environment)).verdict;
@@ -161,10 +221,23 @@ const mentions = (span: Span | undefined, name: string): boolean =>
 
 /** Whether the engine supports the model, and a search would not have to enumerate a range that walks sample. */
 const isSearchable = (model: Model): boolean =>
-  limitsOf(model).length === 0 && !withSampling(model, defaultSampleAbove).sampling;
+  limitsOf(model).length === 0 && canEnumerate(model) && !withSampling(model, defaultSampleAbove).sampling;
+
+/** Enumerates the initial states, which the machine keeps. Gives up as soon as the count exceeds the maximum. */
+function countInitialBatches(machine: Machine): number {
+  let batches = 0;
+  try {
+    machine.initialStates(() => {
+      if (++batches > initialBatches.max) throw new RangeError("too many candidates for an initial state");
+    });
+  } catch (error) {
+    if (batches <= initialBatches.max) throw error;
+  }
+  return batches;
+}
 
 /** A parameter such as `Quorum = N div 2 + 1` is left out, so that it follows the others. */
-function dimensionsOf({ model, settings }: Job): readonly Dimension[] {
+function dimensionsOf({ model, settings }: Job): Dimension[] {
   const { parameters, networks, faults } = model;
   const namesInValueOf = (name: string) => {
     const setting = settings.find((one) => settingName(one) === name);

@@ -37,6 +37,8 @@ export type LevelObserver = (level: ObservedLevel) => "continue" | "stop";
 
 export interface CompiledSearchOptions extends SearchOptions {
   readonly observeLevel?: LevelObserver;
+  /** Abandons the search, even within a level, with the limit `memory` and without findings. */
+  readonly maxTransitions?: number;
   /** The memory budget for the visited table, the frontier and the predecessor log together. */
   readonly memoryBytes: number;
   /** The seed for the fingerprint keys. */

@@ -206,6 +206,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
         return this.#finish(limit, before);
       }
       const reached = yield* this.#expandLevel(queue, size);
+      if (this.#hasTooManyTransitions) return this.#cancelledOutcome("memory");
       if (this.#crowded !== undefined) return { kind: "crowded", crowded: this.#crowded };
       if (this.#parallel?.isUsed && this.#hasProblems) return "again";
       const found = this.#events.some(({ event, level }) => level === this.#depth && !event.expanding);
@@ -282,6 +283,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   }
 
   *#pauseWhenDue(): SlicedWork<Limit | undefined> {
+    if (this.#hasTooManyTransitions) return "memory";
     if (this.#options.now() - this.#paused < millisecondsBetweenPauses) return undefined;
     return (yield () => this.#pause(undefined)) as Limit | undefined;
   }
@@ -311,6 +313,11 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
 
   get #hasLostStates(): boolean {
     return this.#explorer.halted || this.#control.get("exhausted") !== 0;
+  }
+
+  get #hasTooManyTransitions(): boolean {
+    const { maxTransitions } = this.#options;
+    return maxTransitions !== undefined && this.#sum("transitions") > maxTransitions;
   }
 
   get #hasProblems(): boolean {

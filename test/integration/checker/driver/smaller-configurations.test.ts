@@ -42,6 +42,15 @@ it("finds a bug that the other walks miss, with a trace at the given size", asyn
   expect(verdict.findings).toMatchObject([{ kind: "violated", trace: { steps: { length: 61 } } }]);
 });
 
+it("is also used by the walks after a search has reached its limit", async () => {
+  const dials = `process Dial as d[1..(if Turns = 20 then 8 else 1)] ordered {
+    durable x: 0..99 = 0 action turn(k in 1..9) { x := (x + k) mod 100 } }`;
+  const job = jobFor(`${vault(20)} ${dials}`);
+  const { verdict, guidedWalks } = await checkJob(job, { ...defaultRequest, workers: 1, maxMemory: 2 ** 24 }, idle);
+  expect(verdict).toMatchObject({ limit: "memory", findings: [{ kind: "violated" }] });
+  expect(guidedWalks).toMatchObject({ found: { followsSmaller: true }, smaller: { set: { Turns: 1 } } });
+});
+
 it("gives the same result with any number of workers, and with the walks that it reports", async () => {
   const { startWorker, end } = await bundleWorker();
   onTestFinished(end);
@@ -98,6 +107,16 @@ it.each([
   expect((await session.run(smaller.again.split(" ").slice(1))).code).toBe(code);
 });
 
+it("sets an imported parameter with `--set`", async () => {
+  const session = createSession();
+  const model = counter("state level: Level = 0  invariant Low: Limit > 1 or n < 1");
+  session.files.set("counter.spec", `theory Sizes  param Limit = 3  type Level = 0..Limit\n${model}`);
+  const { output } = await session.run(
+    "counter.spec -c default --simulate --guided --walks 512 --workers 1".split(" "),
+  );
+  expect(output).toContain(" --set Sizes.Limit=1 ");
+});
+
 it("gives the library the options for a smaller violation", async () => {
   const model = { file: "test.spec", text: counter() };
   const options = { set: { Armed: true }, workers: 1 };
@@ -131,12 +150,12 @@ it.each(["time", "interrupted"])("ends during a smaller search at the limit %s",
   expect(simulation?.walks).toBeLessThan(guided.walks);
 });
 
-/** Returns the settings of every smaller configuration with a violation. */
-async function violationsOf(declarations: string) {
+/** Returns the settings of the smaller configurations with a violation, up to `count`. */
+async function violationsOf(declarations: string, count = Infinity) {
   const text = `model M  param N = 6  state n: 0..9 = 0  action up when n < 3 { n += 1 }  ${declarations}`;
   const smaller = new SmallerConfigurations(jobFor(text), 200, new Supervisor(idle, {}));
   const found = [];
-  for (let search = await smaller.searchNext(); search; search = await smaller.searchNext())
+  for (let search = await smaller.searchNext(); search && found.length < count; search = await smaller.searchNext())
     if (search.route) found.push(smaller.violation?.set);
   return found;
 }
@@ -155,4 +174,41 @@ it.each([
   "action pay(x in 0..5000) when N < 6 { n := x mod 9 }  invariant Low: n < 5",
 ])("learns nothing from initial states or sampled ranges: %s", async (declarations) => {
   expect(await violationsOf(declarations)).toEqual([]);
+});
+
+it.each([
+  "process P as p[1..2000 div Unit] { durable x: 0..3 = 0 }",
+  "process P as p[1..(101 - Unit) * (101 - Unit) * (101 - Unit)] { durable x: 0..3 = 0 }",
+  "state x: 0..103 - Unit = 0",
+  "state x: 0..200 in 0..200 div Unit",
+  "action idle(x in 0..200 div Unit) { n := n }",
+  "action idle { pick x in 0..200 div Unit; n := n }",
+  "invariant Wide: forall x in 0..200 div Unit: x + n >= 0",
+  "message M { x: 0..200 div Unit } from P to P  process P as p[1..1] { on M { } }",
+  "message M from P to P  network fifo capacity 400 div Unit  process P as p[1..1] { on M { } }",
+])("keeps a parameter whose lower values enlarge the model, and lowers the others: %s", async (declarations) => {
+  const found = await violationsOf(`param Unit = 100  ${declarations}  invariant Low: N > 1 or n < 3`, 1);
+  expect(found).toEqual([{ N: 1 }]);
+});
+
+it.each([
+  {
+    cause: "a size that grows only at one value",
+    declarations: "process P as p[1..(if N = 2 then 9 else 1)] { durable x: 0..3 = 0 }",
+  },
+  {
+    cause: "a disabled `initially` condition",
+    declarations: "process P as p[1..6] { durable x: 0..99 in 0..99 }  initially forall a in P: N = 2 or a.x = 0",
+  },
+  {
+    cause: "too many instances in one state",
+    declarations: "action spin(x in 0..999, y in 0..999, z in 0..999 * (N - 1)) when N = 2 { n := n }",
+  },
+  {
+    cause: "too many transitions in one level",
+    declarations: "state x: 0..999 = 0  action spin(y in 0..999, z in 0..999) when N = 2 { x := y }",
+  },
+])("skips a configuration with $cause", async ({ declarations }) => {
+  const found = await violationsOf(`${declarations}  invariant Low: N > 2 or n < 3`);
+  expect(found).toEqual([{ N: 1 }]);
 });
