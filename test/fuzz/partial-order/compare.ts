@@ -6,6 +6,7 @@ import type { SearchRequest } from "../../../src/checker/driver/request.ts";
 import { checkSafety } from "../../../src/checker/driver/safety.ts";
 import { limitsOf } from "../../../src/checker/engine/index.ts";
 import { asSearchable, createMachine } from "../../../src/checker/interpreter/index.ts";
+import { hasFootprints } from "../../../src/checker/partial-order/groups.ts";
 import { searchReduced } from "../../../src/checker/partial-order/index.ts";
 import { type Model, symmetryOf } from "../../../src/language/ir/index.ts";
 import { NothingCompared } from "../../comparisons.ts";
@@ -47,6 +48,7 @@ export async function compareSearches(model: Model, deadlock: boolean, search = 
  */
 export async function compareChecks(model: Model, run: number) {
   if (limitsOf(model).length > 0) throw new NothingCompared("the engine does not support the model");
+  if (!hasFootprints(model)) throw new NothingCompared("the reduction does not support the model");
   const { sorts } = symmetryOf(model);
   const request = {
     engine: "compiled",
