@@ -21,13 +21,13 @@ const orders = (size) => (build, folder) => {
   return row("conform", `${count(input.lines)} lines about ${count(size)} orders`, run);
 };
 
-function raft(build, folder) {
+const raft = (writes) => (build, folder) => {
   const traces = join(folder, "traces");
   rmSync(traces, { recursive: true, force: true });
-  lockstep(build, ["cluster", "raft", "--trace-dir", traces, "--do", "put x 0; load 200 1"]);
+  lockstep(build, ["cluster", "raft", "--trace-dir", traces, "--do", `put x 0; load ${writes} 1`]);
   const run = lockstep(build, ["conform", "models/raft.spec", join(traces, "trace.jsonl")], { memory: true });
   return row("conform", `${/[\d,]+ events/.exec(run.stdout)} of a Raft cluster`, run);
-}
+};
 
 const transactions = (kind, level) => (build, folder) => {
   const file = join(folder, "history.jsonl");
@@ -42,7 +42,7 @@ export const logs = {
   rows: [
     orders(10_000),
     orders(280_000),
-    raft,
+    raft(1000),
     transactions("lists", "strict-serializable"),
     transactions("registers", "serializable"),
   ],
