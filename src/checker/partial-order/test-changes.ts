@@ -9,6 +9,7 @@ import { type Trend, trendOf } from "./trends.ts";
 export class TestChanges {
   readonly #analysis: Analysis;
   readonly #start: State;
+  readonly #canFail = new Map<Expr, boolean>();
   readonly #trends = new Map<Expr, Map<Variable, Trend>>();
 
   /** `start` is any initial state. */
@@ -17,15 +18,17 @@ export class TestChanges {
     this.#start = start;
   }
 
-  /** Whether `write`, to a cell that `test` reads, may change its result to `value` or to an error. */
+  /**
+   * Whether `write`, to a cell that `test` reads, may change its result to `value`. Every write counts if the test can
+   * fail: `slot := Some(1)` only makes `slot.value = 1` true, but it also removes an error.
+   */
   mayTurn(test: Test, write: Write, value: boolean): boolean {
-    // `phase := Done` cannot make `phase = Idle` true.
-    if (write.value !== undefined && test.reads.length === 1) return this.#resultAfter(write, test) !== !value;
     const { formula } = test;
+    if (cached(this.#canFail, formula, () => canFail(formula))) return true;
+    // `phase := Done` cannot make `phase = Idle` true.
+    if (write.value !== undefined && test.reads.length === 1) return this.#resultAfter(write, test) === value;
     const trends = cached(this.#trends, formula, () => new Map());
-    const trend = cached(trends, write.variable, () =>
-      canFail(formula) ? "unknown" : trendOf(formula, write.variable),
-    );
+    const trend = cached(trends, write.variable, () => trendOf(formula, write.variable));
     const grows = write.kind === "+" || write.kind === "insert" || write.value === true;
     const shrinks = write.kind === "-" || write.value === false;
     if (trend === "unknown" || !(grows || shrinks)) return true;
