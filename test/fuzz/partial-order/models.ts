@@ -36,7 +36,10 @@ function writeProcess(dice: Dice, header: string, peers: readonly string[], haza
         [3, () => dice.one(["ticks ≥ 1", "ticks < 2", "v + ticks > 1", "1 - ticks ≥ v", "1 ∈ pool", "0 ∉ pool"])],
         [1, () => dice.one(["len(pool) < 1 + v", "(a.flag → ticks > 0)", "count(r in B where r.flag) ≤ v"])],
         [network === "set" ? 4 : 0, () => `${dice.one(["", "¬"])}${query()}`],
-        [hazard === "guard" ? 6 : 0, () => `${dice.one(["[1, 2][g + v + 1]", "2 div (2 - w)", "2 div (2 - g)"])} > 0`],
+        [
+          hazard === "guard" ? 6 : 0,
+          () => `${dice.one(["[1, 2][g + v + 1]", "2 div (2 - w)", "2 div (2 - g)", "2 div g"])} > 0`,
+        ],
       ],
       () => "True",
     );
@@ -63,7 +66,9 @@ function writeProcess(dice: Dice, header: string, peers: readonly string[], haza
     const to = dice.one([...peers, ...varying]);
     return `send ${message()} { k: ${dice.one(["v", "0", "1"])} } to ${to}`;
   };
-  const length = dice.between(1, 2);
+  // Two messages on one route can overtake each other in an unordered network.
+  const sendsTwice = dice.chance(20);
+  const length = sendsTwice ? 2 : dice.between(1, 2);
   const step = (at: number) => {
     const hasParameter = dice.chance(12);
     const guard = [`pc = ${at}`, ...dice.some([condition()], 35)];
@@ -73,7 +78,7 @@ function writeProcess(dice: Dice, header: string, peers: readonly string[], haza
       `pc := ${at + 1 === length && dice.chance(8) ? 0 : at + 1};`,
       [
         ...dice.some([statement(hasParameter ? "p" : "1")], 70),
-        ...dice.some([send()], 60),
+        ...(sendsTwice ? [`send M { k: ${at + 1} } to ${peers.at(-1)}`] : dice.some([send()], 60)),
         ...dice.some([`require ${condition()}`], 5),
       ].join("; "),
       "}",
@@ -82,7 +87,7 @@ function writeProcess(dice: Dice, header: string, peers: readonly string[], haza
   const handler = (name: string) => {
     const guard = dice.chance(30) ? ` when ${dice.one(["pc > 0", "msg.k ≠ v", condition()])}` : "";
     const reply = !isHandshake && dice.chance(25) ? `; if ¬replied { replied := True; ${send()} }` : "";
-    return `on ${name}${guard} { ${statement("msg.k")}${reply} }`;
+    return `on ${name}${guard} { ${dice.chance(25) ? "w := (2 * w + msg.k) mod 3" : statement("msg.k")}${reply} }`;
   };
   return [
     `process ${header} {`,

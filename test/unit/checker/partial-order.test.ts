@@ -35,6 +35,20 @@ it.each([
     `${race}\nmessage M\nnetwork fifo capacity 0
 process P as p { action tell when x + y = 2 { send M to q } }\nprocess Q as q { on M when risky { } }`,
   ],
+  [
+    "a guard that another step repairs",
+    `${race}\nstate slot: Option<0..1> = None
+action fill when slot = None { slot := Some(1) }
+state isReady: Bool = False
+action prepare when x + y = 2 ∧ ¬isReady { isReady := True }
+action take when isReady ∧ slot.value = 1 { }`,
+  ],
+  [
+    "a message that overtakes another",
+    `message M { k: 1..2 }\nnetwork unordered capacity 2 each overflow block
+process P as p { durable last: 0..2 = 0  on M { assert msg.k > last, "in order"; last := msg.k } }
+process Q as q { durable k: 0..2 = 0  action tell when k < 2 { k += 1; send M { k } to p } }`,
+  ],
   ["the domain of a parameter", `${race}\naction never(i in 0..(if risky then 0 else 1)) when i > 1 { }`],
   ["a loop that assigns in some orders", scan("state flag: Bool = False", "flag := True")],
   ["a loop that inserts in some orders", scan("state pool: Set<0..1> = {}", "insert 1 into pool")],
