@@ -18,8 +18,8 @@ export function planRemoval(job: Job, request: JobRequest): SearchRequest["remov
 }
 
 /**
- * The full search has taken a few seconds when it reaches `startsAt`. An attempt that fails its trial adds a small
- * share of that, and one that uses all its work adds about ten seconds.
+ * The full search has taken a few seconds when it reaches `startsAt`. An attempt that fails its trial adds up to a
+ * second, and one that uses all its work adds about ten seconds.
  */
 export const partialOrderDefaults: PartialOrderPlan = {
   startsAt: 2_000_000,
@@ -27,13 +27,23 @@ export const partialOrderDefaults: PartialOrderPlan = {
   work: { trial: 400_000, total: 30_000_000 },
 };
 
+/** Faults and a shared capacity link the steps of most processes. Such a model gets its attempt this much later. */
+const delayIfLinked = 10;
+
 export function planPartialOrder(job: Job, request: JobRequest): PartialOrderPlan | undefined {
   // The reduction keeps neither the number of states nor their depths, even with `--reduce auto`.
   if (!planRemoval(job, request) || expectsCounts(job) || request.maxDepth !== undefined) return undefined;
-  if ((request.maxStates ?? Number.POSITIVE_INFINITY) <= partialOrderDefaults.startsAt) return undefined;
+  const { faults, networks } = job.model;
+  const isLinked =
+    faults.length > 0 || networks.some(({ capacity, each, handshake }) => capacity && !each && !handshake);
+  const delay = isLinked ? delayIfLinked : 1;
+  const { startsAt, shortensUntil, work } = partialOrderDefaults;
+  if ((request.maxStates ?? Number.POSITIVE_INFINITY) <= delay * startsAt) return undefined;
   const expected = job.configuration.outcomes.find(({ kind }) => kind === "violates" || kind === "deadlocks");
   return {
-    ...partialOrderDefaults,
+    startsAt: delay * startsAt,
+    shortensUntil: delay * shortensUntil,
+    work,
     ...(expected && { expects: expected.kind === "violates" ? "property" : "deadlock" }),
   };
 }

@@ -57,6 +57,16 @@ it.each([{}, { reduce: "auto" } as const])("is not used if the configuration exp
   expect(result.partialOrder).toBeUndefined();
 });
 
+it("is tried later in a model with faults", async () => {
+  const text = `${ring}fault pause { total: 1 }`;
+  const spy = vi.spyOn(PartialOrderAttempt.prototype, "resultAfter");
+  onTestFinished(() => spy.mockRestore());
+  await run(text, nodes(20, { maxStates: 50_000 }));
+  expect(spy).not.toHaveBeenCalled();
+  await run(text, nodes(20, { maxStates: 50_001 }));
+  expect(spy).toHaveBeenCalled();
+});
+
 it("leaves a model to the full search if its steps depend on each other", async () => {
   const result = await run(`model Mixer
 state mixed: 0..6 = 0
