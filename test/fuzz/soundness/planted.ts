@@ -67,8 +67,8 @@ export const planted: readonly Planted[] = [
     edits: [
       [
         "src/checker/interpreter/initial.ts",
-        "if (states.length === 0 && failures.length === 0) failures.push(rejections.failure());",
-        "if (states.length < 0) failures.push(rejections.failure());",
+        "return { states, failures: [rejections.failure()] };",
+        "return { states, failures: [] };",
       ],
     ],
   },
