@@ -4,6 +4,7 @@
 import { condition } from "./conditions.ts";
 import type { Profile } from "./declarations.ts";
 import { domain } from "./domains.ts";
+import { countContents } from "./environment.ts";
 import { integer } from "./integers.ts";
 import { domainName, type GenContext, together } from "./reads.ts";
 import { count, type Shape, write } from "./shapes.ts";
@@ -211,8 +212,20 @@ export function declareRounds(gen: GenContext, self: Kind): Lines {
     const guard = dice.chance(30) ? ` when ${condition(gen, { ...scope, inboxes: [] }, 1)}` : "";
     return braced(`on round${index}${guard}`, block(gen, scope, dice.between(1, 4), 2));
   };
-  if (dice.chance(50)) return handler("");
-  return Array.from({ length: last + 1 }, (_, at) => at).flatMap((at) => (dice.chance(75) ? handler(` ${at}`) : []));
+  const handlers = dice.chance(50)
+    ? [handler("")]
+    : Array.from({ length: last + 1 }, (_, at) => (dice.chance(75) ? handler(` ${at}`) : []));
+  world.roundChoices *= Math.max(...handlers.map((lines) => choicesIn(gen, lines))) ** self.members.names.length;
+  return handlers.flat();
+}
+
+/** Estimates the choices of one process in a round handler: three for each `pick`, and any forged message it reads. */
+function choicesIn({ world }: GenContext, handler: Lines): number {
+  const picks = handler.filter((line) => line.trimStart().startsWith("pick ")).length;
+  const forged = world.faults.has("byzantine")
+    ? world.messages.filter(({ name }) => handler.some((line) => line.includes(`inbox(${name})`)))
+    : [];
+  return forged.reduce((all, message) => all * (countContents(message) + 1), 3 ** picks);
 }
 
 export function declareTask(gen: GenContext, self: Kind): Lines {

@@ -57,8 +57,10 @@ function writeMessage({ name, fields, from, to }: Message): string {
   return `message ${name}${content === "" ? "" : ` { ${content} }`} from ${ends(from)} to ${ends(to)}`;
 }
 
+export const countContents = ({ fields }: Message): number => fields.reduce((all, { shape }) => all * count(shape), 1);
+
 /** A forged message can have any contents, so only messages with few values may be forged. */
-const isForgeable = ({ fields }: Message): boolean => fields.reduce((all, { shape }) => all * count(shape), 1) <= 24;
+const isForgeable = (message: Message): boolean => countContents(message) <= 24;
 
 const hasConnections = ({ network }: Message): boolean => ["fifo", "unordered"].includes(network.discipline);
 

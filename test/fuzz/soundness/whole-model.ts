@@ -23,6 +23,12 @@ import { emptyWorld, type Kind } from "./world.ts";
 /** The model for the given seed and run number. */
 export const modelOf = (seed: number, run: number): string => rolled(writeModel, seed, run);
 
+/**
+ * All processes run a round in one step, so their choices multiply, and the order check repeats them for each order of
+ * the processes. No limit on states bounds that work, so a model with more choices in a round is generated again.
+ */
+const maxRoundChoices = 500;
+
 function writeModel(dice: Dice): string {
   const gen: GenContext = { dice, world: emptyWorld(dice.chance(17)) };
   const { world } = gen;
@@ -52,6 +58,7 @@ function writeModel(dice: Dice): string {
     ...(dice.chance(20) ? declareProcedure(gen, undefined) : []),
   ];
   const processes = world.kinds.flatMap((kind) => writeProcess(gen, kind, profile, budget));
+  if (world.roundChoices > maxRoundChoices) return writeModel(dice);
   const actions = [
     ...Array.from({ length: dice.chance(35) ? 1 : 0 }, () => declareAction(gen, undefined, profile)).flat(),
     ...declareDrivers(gen, undefined, 60, (scope) => guardOf(gen, scope)),

@@ -66,6 +66,8 @@ export interface World {
   readonly faults: Set<string>;
   /** The number of the last round, with a synchronous network. */
   rounds: number | undefined;
+  /** An estimate of the ways to run one round: the product of the choices of all processes. */
+  roundChoices: number;
   /** Actions that formulas may refer to, as in `enabled(Node.act1)`. */
   readonly actions: { readonly owner: Kind | undefined; readonly name: string }[];
   /** The operation history and its client type. */
@@ -87,6 +89,7 @@ export function emptyWorld(risky: boolean): World {
     messages: [],
     faults: new Set(),
     rounds: undefined,
+    roundChoices: 1,
     actions: [],
     history: undefined,
     fresh: (prefix) => `${prefix}${++last}`,
