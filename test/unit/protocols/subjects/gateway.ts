@@ -37,6 +37,6 @@ export const gateway: Subject = {
       why: "of two backends that drain at once, the second only stops later",
     },
     "balancer.ts hash: off by one 5": equivalent("it is another hash function, which serves as well"),
-    "gateway.ts gateway.request: drop field 7": equivalent("`failedAt` is only compared with the names of backends"),
+    "gateway.ts gateway.request: drop field 11": equivalent("`failedAt` is only compared with the names of backends"),
   },
 };
