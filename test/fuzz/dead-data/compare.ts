@@ -4,9 +4,10 @@ import { type Finding, findingKind, type Verdict } from "../../../src/checker/co
 import type { CheckerEnvironment } from "../../../src/checker/driver/index.ts";
 import { checkSafety } from "../../../src/checker/driver/safety.ts";
 import { limitsOf } from "../../../src/checker/engine/index.ts";
-import { asSearchable, createMachine } from "../../../src/checker/interpreter/index.ts";
+import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import { coverageMarksOf, deadDataOf, type Model, symmetryOf } from "../../../src/language/ir/index.ts";
 import { NothingCompared } from "../../comparisons.ts";
+import { reachableStates } from "../reachable-states.ts";
 
 export const idle: CheckerEnvironment = {
   now: () => 0,
@@ -22,18 +23,12 @@ const summaryOf = (finding: Finding): string =>
   `${findingKind(finding)} ${"property" in finding ? finding.property?.name : ""} ${"trace" in finding ? finding.trace?.steps.length : ""}`;
 
 function marksOfActionsWithoutStep(model: Model): readonly number[] {
-  const machine = createMachine(model);
-  const { inside } = asSearchable(machine);
   const stepless = new Map(coverageMarksOf(model).actions);
-  const states = new Map(machine.initialStates().states.map((state) => [machine.key(state), state]));
-  for (const state of states.values()) {
-    if (!(inside(state) as { value?: boolean }).value) continue;
-    for (const { label, target } of machine.expand(state).steps) {
+  for (const { expansion } of reachableStates(createMachine(model)))
+    for (const { label } of expansion?.steps ?? []) {
       stepless.delete(label.action);
       if (label.handshake) stepless.delete(label.handshake.handler);
-      states.set(machine.key(target), target);
     }
-  }
   return [...stepless.values()];
 }
 

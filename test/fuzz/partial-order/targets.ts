@@ -1,24 +1,20 @@
 /** Writes properties that only a few orders of a model's steps violate, by looking at all its states first. */
-import { asSearchable, createMachine, type State } from "../../../src/checker/interpreter/index.ts";
+import { createMachine, type State } from "../../../src/checker/interpreter/index.ts";
 import type { Model } from "../../../src/language/ir/index.ts";
 import { NothingCompared } from "../../comparisons.ts";
+import { reachableStates } from "../reachable-states.ts";
 import type { Dice } from "../soundness/dice.ts";
 
 const maxStates = 400;
 
 /** Returns declarations, each of which is to be added to the model on its own. */
 export function targetsOf(model: Model, dice: Dice): readonly string[] {
-  const machine = createMachine(model);
-  const { inside } = asSearchable(machine);
-  const states = new Map(machine.initialStates().states.map((state) => [machine.key(state), state]));
+  const states: State[] = [];
   const deadlocks: State[] = [];
-  for (const state of states.values()) {
-    if (states.size > maxStates) throw new NothingCompared("the model is too large");
-    if (!(inside(state) as { value?: boolean }).value) continue;
-    const { steps, failures, deadlocked } = machine.expand(state);
-    if (failures.length > 0) return [];
-    if (deadlocked) deadlocks.push(state);
-    for (const { target } of steps) states.set(machine.key(target), target);
+  for (const { state, expansion } of reachableStates(createMachine(model))) {
+    if (states.push(state) > maxStates) throw new NothingCompared("the model is too large");
+    if (expansion?.failures.length) return [];
+    if (expansion?.deadlocked) deadlocks.push(state);
   }
   const fields = model.variables.filter(({ name }) => ["pc", "v", "w", "flag", "g", "total", "ticks"].includes(name));
   /** Describes the rarest combination of values of some fields. */
@@ -44,7 +40,7 @@ export function targetsOf(model: Model, dice: Dice): readonly string[] {
     }
     return [...counts].sort((a, b) => a[1] - b[1])[0]![0];
   };
-  const rare = (count = dice.between(2, 4)) => rarest(states.values(), count);
+  const rare = (count = dice.between(2, 4)) => rarest(states, count);
   const [{ discipline, handshake } = { discipline: "set", handshake: true }] = model.networks;
   const query = handshake ? "True" : `${discipline === "set" ? "sent" : "inFlight"}(M${dice.one(["", " to a"])})`;
   return [
