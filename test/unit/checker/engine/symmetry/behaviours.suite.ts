@@ -7,7 +7,8 @@ import { symmetricModel } from "./random-symmetric-models.ts";
 
 export function symmetricBehaviourTests(sample: Sample): void {
   it("random models get the same verdicts with and without symmetry reduction", async () => {
-    const seed = sample.seed(1);
+    // The fuzzer `crowds` has the same generator, and uses the first three seeds.
+    const seed = sample.seed(4);
     await compareGenerated(sample.isExtended ? 200 : 6, async (run) => {
       const again = `npm run soundness -- --only crowds --seed ${seed} --run ${run}`;
       expect(await compareBehaviours(symmetricModel(seed, run), run % 10 === 9), again).toEqual([]);
