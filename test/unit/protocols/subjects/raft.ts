@@ -52,6 +52,10 @@ export const raft: Subject = {
   },
   bugs: plantedBugs,
   explained: {
+    "replication.ts replication.AppendEntriesResponse: swap plus with minus 5": {
+      kind: "missed",
+      why: "the model lets a leader back up by one entry, and a wrong jump needs a longer log than any search has",
+    },
     "server.ts serverOf: drop field 3": { kind: "missed", why: "only the shell of a cluster calls `status`" },
     "commitment.ts commitment.apply: drop early return 2": {
       kind: "missed",

@@ -37,6 +37,9 @@ export const recovery: Subject = {
   },
   bugs: plantedBugs,
   explained: {
+    "checkpoint.ts nextCheckpoint: drop operand 1": equivalent(
+      "a key without a value is stored as null, which reads as absent",
+    ),
     "checkpoint.ts nextCheckpoint: drop change of a collection 2": equivalent(
       "the keys that were only read are stored again with their current values, and a stored null reads as absent",
     ),
