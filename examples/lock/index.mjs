@@ -67,7 +67,7 @@ export default {
   //     input?.type === "Request" && !steps.some(({ send }) => send) ? `${input.from} got no reply` : undefined,
   // },
 
-  // The state that the system must reach once faults stop. Finds code that makes no progress.
+  // The state that the system must reach once faults stop. Finds a lack of progress. `compare` then needs code for Client too.
   // goal: {
   //   requests: [{ type: "Request" }],
   //   missing: (states) => (states.get("server").holder ? undefined : "no client holds the lock"),
