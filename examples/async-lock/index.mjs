@@ -1,4 +1,4 @@
-// The protocol definition for `check compare`, `check simulate` and `check cluster`.
+// The protocol definition for `lockstep compare`, `lockstep simulate` and `lockstep cluster`.
 import { asyncProcess } from "lockstep";
 
 /** @type {import("lockstep").Protocol} */

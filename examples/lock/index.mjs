@@ -55,7 +55,7 @@ export default {
   // The maximum number of model states to visit in finding the model actions of one step of the code.
   // maxMatchStates: 10_000,
 
-  // Named searches, each of which adjusts the settings above. `check compare` runs them all, and `--search NAME` one.
+  // Named searches, each of which adjusts the settings above. `lockstep compare` runs them all, and `--search NAME` one.
   // searches: {
   //   small: {},
   //   crowded: { set: { Clients: 3 }, within: null },
@@ -119,7 +119,7 @@ export default {
   //   "the holder has a name": (states) => (states.get("server")?.holder === "" ? "the name is empty" : undefined),
   // }),
 
-  // Additional commands for the shell of `check cluster`. Each yields requests as a workload does, and returns the text to print.
+  // Additional commands for the shell of `lockstep cluster`. Each yields requests as a workload does, and returns the text to print.
   // commands: {
   //   try: {
   //     usage: "try",
