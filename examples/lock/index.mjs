@@ -24,7 +24,7 @@ export default {
   /** The code for each process type. The model runs the types without code, here the clients. */
   processes: { Server: server },
 
-  // The remaining fields are optional. Each example works when you uncomment it.
+  // The remaining fields are optional. Uncomment an example to use it, along with any that its comment names.
 
   // Selects one of the model's checks, and overrides its parameters and fault budgets.
   // config: "default",
@@ -67,18 +67,21 @@ export default {
   //     input?.type === "Request" && !steps.some(({ send }) => send) ? `${input.from} got no reply` : undefined,
   // },
 
-  // The state that the system must reach once faults stop. Finds a lack of progress. `compare` then needs code for Client too.
+  // The state that the system must reach once faults stop. Finds code that makes no progress.
+  // It needs `workload` in simulation, and code for Client in `lockstep compare`.
   // goal: {
   //   requests: [{ type: "Request" }],
   //   missing: (states) => (states.get("server").holder ? undefined : "no client holds the lock"),
   // },
 
   // Checks of a finished run, given its final states and the clients' messages. Finds results that are wrong as a whole.
+  // This example needs `goal`.
   // output: {
   //   "the lock is held in the end": ({ states }) => (states.get("server").holder ? undefined : "the lock is free"),
   // },
 
   // Performs one client operation in simulation and clusters, instead of the model's clients. Finds bugs that need long runs.
+  // This example needs `object`, which chooses the `kind` of each operation.
   // *workload({ kind }, { nodes: { Server: [to] } }) {
   //   const answer = yield { to, request: { type: kind === "acquire" ? "Request" : "Release" }, within: 100 };
   //   return answer && answer.type === "Grant";

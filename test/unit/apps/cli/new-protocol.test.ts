@@ -2,7 +2,7 @@
  * Tests `check new protocol`: the generated code conforms to its model, both as written and with every commented-out
  * section enabled.
  */
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import ts from "typescript";
@@ -15,7 +15,6 @@ import { createFakeHost } from "./fake-host.ts";
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-new-"));
 afterAll(() => rmSync(home, { recursive: true }));
 const folder = path.join(home, "my-lock");
-const definition = path.join(folder, "index.mjs");
 
 async function run(...args: readonly string[]) {
   const host = { ...createFakeHost(new Map()), ...disk, packageFolder: "." };
@@ -31,16 +30,27 @@ it("writes a folder whose code conforms to its model", async () => {
   expect(await run("new", "protocol", folder)).toMatchObject({ exit: 151 });
 });
 
+/** Returns the definition of a new copy of the folder, since a module is loaded only once for each path. */
+function editedCopy(name: string, edit: (text: string) => string): string {
+  cpSync(folder, path.join(home, name), { recursive: true });
+  const definition = path.join(home, name, "index.mjs");
+  writeFileSync(definition, edit(readFileSync(definition, "utf8")));
+  return definition;
+}
+
+const uncommented = (text: string) => text.replace(/^ {2}\/\/ (?=[*}]| |[a-z_]\w*(?::|,$))/gm, "  ");
+
 it("shows every property of a definition, and each works when uncommented", async () => {
-  const text = readFileSync(definition, "utf8");
-  const lines = text
-    .split("\n")
-    .map((line) => (/^ {2}\/\/ (?=[*}]| |[a-z_]\w*(?::|,$))/.test(line) ? line.replace("// ", "") : line));
-  writeFileSync(definition, lines.join("\n"));
+  const definition = editedCopy("whole", uncommented);
   const { default: whole } = (await import(definition)) as { default: object };
   expect(Object.keys(whole).sort()).toEqual(Object.keys(protocolProperties).sort());
-  expect(await run("lockstep", folder)).toMatchObject({ exit: 0 });
-  expect(await run("simulate", folder, "--seeds", "3")).toMatchObject({ exit: 0 });
+  expect(await run("simulate", definition, "--seeds", "3")).toMatchObject({
+    exit: 0,
+    text: expect.stringContaining("final output"),
+  });
+  // As its comment says, `compare` needs code for the clients to check the goal.
+  const withoutGoal = editedCopy("without-goal", (text) => uncommented(text).replace(/^ {2}goal: .*?^ {2}},\n/ms, ""));
+  expect(await run("compare", withoutGoal)).toMatchObject({ exit: 0, text: expect.stringContaining("in 2 searches") });
   const program = ts.createProgram([definition], {
     allowJs: true,
     skipLibCheck: true,
