@@ -49,6 +49,8 @@ const ruleOf = (production: IProduction) => (production instanceof NonTerminal ?
 
 /** Rules that appear to start with any expression, but whose gates reject keywords. */
 const gated = new Set(["assignment", "rangeType", "typeArgument"]);
+/** Rules that appear to start with any name, with the names that their gates accept. */
+const leadingNames = Object.entries({ extreme: ["min", "max"], copiesExpression: ["copies"] });
 /** Open-ended constructs such as quantifiers have many parses. The first few accept everything that the others do. */
 const maxStacks = 12;
 
@@ -81,7 +83,8 @@ export class ViablePrefix {
   }
 
   after(lexeme: Lexeme): ViablePrefix | undefined {
-    const shifts = shiftsOf(this.#stacks).filter(({ token }) => isToken(lexeme, token));
+    const excluded = new Set(leadingNames.flatMap(([name, names]) => (names.includes(lexeme.text) ? [] : name)));
+    const shifts = shiftsOf(this.#stacks, excluded).filter(({ token }) => isToken(lexeme, token));
     const restsOf = (some: typeof shifts) => [...new Set(some.map(({ rest }) => rest))].slice(0, maxStacks);
     return shifts.length > 0
       ? new ViablePrefix(restsOf(shifts), restsOf(shifts.filter(({ token }) => !isAnyWord(token))))

@@ -97,6 +97,7 @@ describe("completion in a freshly opened file", () => {
     ["require { e.‸ for e in log }", "term ok"],
     ["append msg.‸", "term entry"],
     ["require bitOr(msg.‸)", "term entry"],
+    ["require abs(abs(abs(msg.‸))) > 0", "term entry"],
     ["append { ok: True, ‸", "term"],
     ["self.‸", "log state size"],
     ["send ‸", "Vote"],
