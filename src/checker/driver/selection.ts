@@ -174,7 +174,9 @@ export function selectJobs(path: string, library: Library, choice: SelectionOpti
   if (choice.model !== undefined && !exists && checks.length + skipped.length + diagnostics.length === 0) {
     diagnostics.push({ rule: "usage", message: `\`${path}\` has no model ${choice.model}` });
   }
-  return { value: { checks, jobs: checks.filter(isJob), skipped, theories, deep }, diagnostics };
+  // An error in a theory is found again in each model that imports it.
+  const value = { checks, jobs: checks.filter(isJob), skipped, theories, deep };
+  return { value, diagnostics: uniqueDiagnostics(diagnostics) };
 }
 
 /**

@@ -69,7 +69,7 @@ export function selectProofs(path: string, library: Library, options: SelectionO
   }
   if (options.model !== undefined && units.length === 0 && !program.skippedNames.has(options.model))
     diagnostics.push({ rule: "usage", message: `\`${path}\` has no model ${options.model}` });
-  return { value: { jobs, skipped }, diagnostics };
+  return { value: { jobs, skipped }, diagnostics: uniqueDiagnostics(diagnostics) };
 }
 
 function declarationsOf(unit: Unit, { config, all }: SelectionOptions): Phase<readonly Declared[]> {
