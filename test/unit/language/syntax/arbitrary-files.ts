@@ -150,7 +150,10 @@ const uses = optional(names);
 const code: fc.Arbitrary<CodeDeclaration> = fc.oneof(
   fc.record({ kind: kind("after"), target, body: block, doc, span }),
   fc.record({ kind: kind("loop invariant"), name, target, variable: name, uses, formula: expression, doc, span }),
-  fc.record({ kind: kind("handler"), event, guard, bound: optional(expression), body: block, doc, span }),
+  fc
+    .record({ kind: kind("handler"), event, guard, bound: optional(expression), body: block, doc, span })
+    // A round cannot have a bound, and `on round bound` reads `bound` as the name of its number.
+    .map((handler) => (handler.event.kind === "round" ? { ...handler, bound: undefined } : handler)),
   fc.record({
     kind: kind("action"),
     urgent: fc.boolean(),
