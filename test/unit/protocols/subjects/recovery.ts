@@ -37,6 +37,7 @@ export const recovery: Subject = {
   },
   bugs: plantedBugs,
   explained: {
+    "replica.ts replica.status: drop field 5": { kind: "missed", why: "only the shell of a cluster calls `status`" },
     "checkpoint.ts nextCheckpoint: drop operand 1": equivalent(
       "a key without a value is stored as null, which reads as absent",
     ),
