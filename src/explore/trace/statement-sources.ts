@@ -44,13 +44,17 @@ function names(code: string, subject: string): boolean {
   return plain(code).includes(plain(subject).replace(/(?<=.{4})(?:ies|e?s)$/, ""));
 }
 
-const depthOf = (code: string): number => code.split("(").length - code.split(")").length;
+const isOpen = (code: string, [open, close]: string): boolean => code.split(open!).length > code.split(close!).length;
 
-/** The text of a function up to the end of its call, and the top-level declarations that this text uses. */
+/**
+ * The text of a function up to the end of its call, and the top-level declarations that this text uses. If an async
+ * function returns a query builder, the statement's line is the function's header, and the text is the whole function.
+ */
 function codeOf({ line, firstLine }: StackLine, source: string): string {
   const lines = source.split("\n");
+  const brackets = line === firstLine ? ["()", "{}"] : ["()"];
   let end = line;
-  while (end < line + maxCallLines && depthOf(lines.slice(line - 1, end).join("")) > 0) end++;
+  while (end < line + maxCallLines && brackets.some((pair) => isOpen(lines.slice(line - 1, end).join(""), pair))) end++;
   const code = lines.slice(firstLine - 1, end).join("\n");
   const words = new Set(code.match(/[\w$]+/g));
   const used = source.split(/^(?=[a-z])/m).filter((part) => {
