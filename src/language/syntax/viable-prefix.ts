@@ -15,6 +15,7 @@ import {
   Terminal,
   type TokenType,
 } from "chevrotain";
+import { cached } from "../../base/support/index.ts";
 import { isToken, type Lexeme } from "./lexemes.ts";
 import { allKeywords, Integer, NameToken, TextToken, Word } from "./lexer/tokens.ts";
 import { getGrammar } from "./parse.ts";
@@ -24,11 +25,8 @@ type Sequence = readonly IProduction[];
 const known = new WeakMap<IProduction, readonly Sequence[]>();
 
 /** The expansions of a production, in the parser's order of preference. */
-function alternativesOf(production: IProduction): readonly Sequence[] {
-  const found = known.get(production) ?? expand(production);
-  known.set(production, found);
-  return found;
-}
+const alternativesOf = (production: IProduction): readonly Sequence[] =>
+  cached(known, production, () => expand(production));
 
 function expand(production: IProduction): readonly Sequence[] {
   const { definition } = production as IProduction & { definition: IProduction[] };
@@ -51,11 +49,15 @@ const ruleOf = (production: IProduction) => (production instanceof NonTerminal ?
 const gated = new Set(["assignment", "rangeType", "typeArgument"]);
 /** Rules that appear to start with any name, with the names that their gates accept. */
 const leadingNames = Object.entries({ extreme: ["min", "max"], copiesExpression: ["copies"] });
-/** Open-ended constructs such as quantifiers have many parses. The first few accept everything that the others do. */
-const maxStacks = 12;
 
-/** A stack of productions that remain to be parsed. Stacks are interned, so equal stacks are the same object. */
+/**
+ * A stack of the productions that remain to be parsed in one rule. Stacks are interned, so equal stacks are the same
+ * object. All parses that enter a rule at the same token share its stacks (a graph-structured stack). Otherwise each
+ * level of `min(min(…` would double their number.
+ */
 class Stack {
+  /** If this stack is empty, the stacks that continue after the rule. */
+  readonly callers = new Set<Stack>();
   readonly #above = new Map<IProduction, Stack>();
 
   constructor(
@@ -85,7 +87,7 @@ export class ViablePrefix {
   after(lexeme: Lexeme): ViablePrefix | undefined {
     const excluded = new Set(leadingNames.flatMap(([name, names]) => (names.includes(lexeme.text) ? [] : name)));
     const shifts = shiftsOf(this.#stacks, excluded).filter(({ token }) => isToken(lexeme, token));
-    const restsOf = (some: typeof shifts) => [...new Set(some.map(({ rest }) => rest))].slice(0, maxStacks);
+    const restsOf = (some: typeof shifts) => [...new Set(some.map(({ rest }) => rest))];
     return shifts.length > 0
       ? new ViablePrefix(restsOf(shifts), restsOf(shifts.filter(({ token }) => !isAnyWord(token))))
       : undefined;
@@ -105,8 +107,13 @@ export class ViablePrefix {
 
   /** The shortest token sequence that completes the file. */
   ending(): string {
-    const endingOf = ({ top, rest }: Stack): readonly string[] =>
-      top && rest ? [...shortest(top), ...endingOf(rest)] : [];
+    const endings = new Map<Stack, readonly string[]>();
+    const endingOf = (stack: Stack): readonly string[] =>
+      cached(endings, stack, () => {
+        const { top, rest, callers } = stack;
+        if (top && rest) return [...shortest(top), ...endingOf(rest)];
+        return callers.size > 0 ? shortestOf([...callers].map(endingOf)) : [];
+      });
     return shortestOf(this.#stacks.map(endingOf)).join(" ");
   }
 }
@@ -117,12 +124,24 @@ const isAnyWord = (token: TokenType): boolean => token === NameToken || token ==
 function shiftsOf(stacks: readonly Stack[], without?: ReadonlySet<string>) {
   const found: { token: TokenType; rest: Stack }[] = [];
   const seen = new Set<Stack>();
+  const entered = new Map<string, Stack>();
+  const enter = (name: string, caller: Stack): Stack => {
+    const bottom = cached(entered, name, () => new Stack());
+    bottom.callers.add(caller);
+    // The rule can be empty, and has already returned to its other callers.
+    if (seen.has(bottom)) visit(caller);
+    return bottom;
+  };
   const visit = (stack: Stack): void => {
-    const { top, rest } = stack;
-    if (!top || !rest || seen.has(stack) || without?.has(ruleOf(top))) return;
+    if (seen.has(stack)) return;
     seen.add(stack);
-    if (top instanceof Terminal) found.push({ token: top.terminalType, rest });
-    else for (const sequence of alternativesOf(top)) visit(rest.push(sequence));
+    const { top, rest, callers } = stack;
+    if (!top || !rest) callers.forEach(visit);
+    else if (top instanceof Terminal) found.push({ token: top.terminalType, rest });
+    else if (!without?.has(ruleOf(top))) {
+      const below = top instanceof NonTerminal ? enter(ruleOf(top), rest) : rest;
+      for (const sequence of alternativesOf(top)) visit(below.push(sequence));
+    }
   };
   stacks.forEach(visit);
   return found;
