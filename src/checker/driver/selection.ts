@@ -390,8 +390,8 @@ export function blame(
   ];
 }
 
-const diagnosticKey = ({ rule, message, span }: Diagnostic): string =>
-  `${rule} ${span?.start} ${span?.source.path} ${message}`;
+const diagnosticKey = ({ rule, message, span, found }: Diagnostic): string =>
+  `${rule} ${span?.start} ${span?.source.path} ${message} ${found}`;
 
 /** Whether `wanted` contains `name`, either in full or, for an axiom, without its theory. */
 export const isListed = (name: string, wanted: readonly string[]) =>
