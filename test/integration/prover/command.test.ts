@@ -55,6 +55,14 @@ describe("before the induction", () => {
     expect(JSON.parse(files.get("a.sarif") as string).runs[0].results).toMatchObject([{ ruleId: "safety" }]);
   });
 
+  it("has the warnings in its JSON", async () => {
+    const model = `${broken}\ndefine valueOf(one: Option<0..3>) = match one { Some(V): V, None: 0 }`;
+    const { text } = await run({ "a.spec": model }, "prove", "a.spec", "--json");
+    const [errors, json] = text.split(/^(?=\{$)/m);
+    expect(errors).toContain("warning[deprecated]");
+    expect(JSON.parse(json).results).toMatchObject([{ warnings: [{ rule: "deprecated" }] }]);
+  });
+
   it.each([
     [151, "did you mean `Distinct`", tickets, "--only", "Distinc"],
     [151, "did you mean `draw`", tickets, "--action", "drew"],

@@ -211,8 +211,10 @@ async function proveEach(
     };
     const saving = request.save ? saveProof(result, summary.verdict === "proved", host) : undefined;
     if (saving?.error) unsaved.push(saving.error);
-    if (request.json) results.json.push({ file: job.path, ...summary, saved: saving?.path, ...tracesOf(result) });
-    else {
+    if (request.json) {
+      const warnings = job.warnings.length > 0 ? job.warnings.map(jsonDiagnostic) : undefined;
+      results.json.push({ file: job.path, ...summary, warnings, saved: saving?.path, ...tracesOf(result) });
+    } else {
       if (!request.quiet || summary.verdict !== "proved")
         context.print(proofText(result, summary, checks, { width, paint, saves: request.save, ...commands }));
       if (saving?.note) context.printLine(saving.note);
