@@ -7,10 +7,9 @@
  *
  *     searches … until a route | attempt | searches | attempt, along the latest route | searches | …
  */
-import type { Cancellable } from "../generic/time-slices.ts";
 import { GuidedWalks, walksPerRound } from "./archive.ts";
 import type { Route } from "./route.ts";
-import { WalkRunner } from "./walk-runner.ts";
+import { WalkRunner, type WalkRunnerOptions } from "./walk-runner.ts";
 import type { WalkAssignment, WalkReport } from "./walker.ts";
 
 /** The search of one smaller configuration. */
@@ -40,7 +39,7 @@ export class RoutedWalks {
   walks = 0;
   readonly #searches: SmallerSearches;
   readonly #assignment: WalkAssignment;
-  readonly #cancellable: Cancellable | undefined;
+  readonly #options: WalkRunnerOptions;
   readonly #others = { walks: 0, work: 0 };
   #work = 0;
   /** The value of `#work` at which the current attempt, or the turn of the searches, ends. */
@@ -48,10 +47,10 @@ export class RoutedWalks {
   #route: Route | undefined;
   #attempt: GuidedWalks | undefined;
 
-  constructor(searches: SmallerSearches, assignment: WalkAssignment, cancellable: Cancellable | undefined) {
+  constructor(searches: SmallerSearches, assignment: WalkAssignment, options: WalkRunnerOptions) {
     this.#searches = searches;
     this.#assignment = assignment;
-    this.#cancellable = cancellable;
+    this.#options = options;
   }
 
   /** Does the work that a block of the other walks allows, up to the first failure. Returns its walks' reports. */
@@ -82,7 +81,7 @@ export class RoutedWalks {
     if (!this.#route) return search !== undefined;
     if (search && !search.route && this.#work < this.#turnEnd) return true;
     const assignment = { ...this.#assignment, route: this.#route };
-    const runner = new WalkRunner(assignment, { workers: 1, cancellable: this.#cancellable });
+    const runner = new WalkRunner(assignment, { ...this.#options, workers: 1 });
     this.#attempt = new GuidedWalks(runner, assignment);
     this.#turnEnd = this.#work + workOfTurn.attempt;
     return true;

@@ -160,7 +160,7 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
   const local = () => new WalkRunner(assignment, options);
   const runner = views ? new GuidedWalks(local(), assignment) : (options.source ?? local());
   const total = new Totals(probe.actionCount, () => (options.now() - started) / 1000);
-  const routed = options.smaller && new RoutedWalks(options.smaller, assignment, cancellable);
+  const routed = options.smaller && new RoutedWalks(options.smaller, assignment, options);
   let hasFailed = false;
   let limit: Limit | undefined = "walks";
   let walkFailure: WalkFailure | undefined;

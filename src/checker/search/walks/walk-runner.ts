@@ -2,7 +2,7 @@
  * Runs random walks, on a worker pool or on the current thread. Walks are assigned to workers in advance (round-robin),
  * so the results do not depend on timing.
  */
-import { type Cancellable, Cancelled, runToCompletion } from "../generic/time-slices.ts";
+import { type Cancellable, Cancelled, runInSlices, runToCompletion, type SlicedWork } from "../generic/time-slices.ts";
 import type { StartWorkerFor } from "../generic/worker.ts";
 import { WorkerPool } from "../generic/worker-pool.ts";
 import {
@@ -19,13 +19,14 @@ export interface WalkRunnerOptions {
   readonly startWorker?: StartWorkerFor<WalkTask>;
   /** Resolves after the given delay. */
   readonly sleep?: (milliseconds: number) => Promise<void>;
+  readonly now: () => number;
   /** Lets the host cancel a walk that runs on the current thread. */
   readonly cancellable?: Cancellable;
 }
 
-/** The number of walks that the current thread runs between two polls. */
-const walksPerPoll = 8;
-const guidedWalksPerPoll = 32;
+/** The number of walks in one report of the current thread. It polls after each report, and during a slow one. */
+const walksPerReport = 8;
+const guidedWalksPerReport = 32;
 const pollMilliseconds = 100;
 
 type GuideOf = (walk: number) => WalkGuide;
@@ -97,11 +98,11 @@ export class WalkRunner implements WalkSource {
   ): Promise<WalkReport[]> {
     const { cancellable = runToCompletion } = this.#options;
     const reports: WalkReport[] = [];
-    const count = guideOf ? guidedWalksPerPoll : walksPerPoll;
+    const count = guideOf ? guidedWalksPerReport : walksPerReport;
     for (let at = from; at < to; at += count) {
       const request = requestFor(at, Math.min(to, at + count), 1, guideOf);
       try {
-        reports.push(cancellable(() => walker.run(request)));
+        reports.push(await runInSlices(this.#slices(walker, request, shouldStop), cancellable));
       } catch (error) {
         // The earlier reports still count.
         if (error instanceof Cancelled && (await shouldStop())) break;
@@ -110,5 +111,19 @@ export class WalkRunner implements WalkSource {
       if (await shouldStop()) break;
     }
     return reports;
+  }
+
+  /** The clock decides only when to poll. It never divides a report, so the results do not depend on it. */
+  *#slices(walker: Walker, request: WalkRequest, shouldStop: () => Promise<boolean>): SlicedWork<WalkReport> {
+    const { now } = this.#options;
+    const walks = walker.runEach(request);
+    let polled = now();
+    for (;;) {
+      const { done, value } = walks.next();
+      if (done) return value;
+      if (now() - polled < pollMilliseconds) continue;
+      if (yield shouldStop) Atomics.store(this.#stop, 0, 1);
+      polled = now();
+    }
   }
 }

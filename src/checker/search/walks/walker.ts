@@ -165,7 +165,16 @@ export class Walker {
   }
 
   /** Runs the requested walks, ending early if the stop flag is set. */
-  run({ from, to, stride, guides }: WalkRequest): WalkReport {
+  run(request: WalkRequest): WalkReport {
+    const walks = this.runEach(request);
+    for (;;) {
+      const { done, value } = walks.next();
+      if (done) return value;
+    }
+  }
+
+  /** Like `run`, but yields after each walk. The caller must finish one request before it starts another. */
+  *runEach({ from, to, stride, guides }: WalkRequest): Iterator<void, WalkReport> {
     this.#taken = new Array<number>(this.#assignment.assembly.actionCount).fill(0);
     this.#reached = new Set();
     this.#fresh = [];
@@ -182,6 +191,7 @@ export class Walker {
       longest = Math.max(longest, this.#ordinals.length);
       const failure = this.#currentFailure;
       if (failure) failures.push({ ...failure, walk, ordinals: [...this.#ordinals], words });
+      yield;
     }
     const cut = this.#probe.cut() - cutBefore;
     return {

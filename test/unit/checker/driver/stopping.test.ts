@@ -43,6 +43,48 @@ it.each(["time", "interrupted"])("shrinking a walk stops, and keeps the violatio
   expect(expansions).toBe(7);
 });
 
+/** An environment in which a second passes whenever the clock is read, so every walk is slow. */
+function slow(): CheckerEnvironment {
+  let readings = 0;
+  return { ...idle, now: () => 1000 * readings++ };
+}
+
+it.each([false, true])("slow walks yield after each walk, and stop there (guided: %s)", async (guided) => {
+  const machine = createMachine(modelIn(`${dials} invariant P: ∀ p ∈ Dial: p.x < 10`));
+  const handlers: (() => void)[] = [];
+  let yields = 0;
+  const { verdict, simulation } = await simulateModel(
+    machine,
+    { ...usualRequest, guided },
+    {
+      ...slow(),
+      onInterrupt(handler) {
+        handlers.push(handler);
+        return () => {};
+      },
+      async yieldToEventLoop() {
+        if (++yields === 3) for (const handler of handlers) handler();
+      },
+    },
+  );
+  expect([verdict.limit, simulation.walks]).toEqual(["interrupted", 3]);
+});
+
+it.each([
+  [false, 9, 1],
+  [false, 10, 0],
+  [true, 9, 1],
+  [true, 10, 0],
+])("the speed of walks does not change their result (guided: %s, x < %i)", async (guided, limit, findings) => {
+  const machine = createMachine(modelIn(`${dials} invariant P: ∃ p ∈ Dial: p.x < ${limit}`));
+  const resultWith = async (environment: CheckerEnvironment) => {
+    const { verdict, simulation } = await simulateModel(machine, { ...usualRequest, guided, walks: 600 }, environment);
+    expect(verdict.findings).toHaveLength(findings);
+    return { ...simulation, seconds: 0 };
+  };
+  expect(await resultWith(slow())).toEqual(await resultWith(idle));
+});
+
 it.each(["building the state graph", "behaviours"])("cancelling %s keeps the result of the search", async (stopped) => {
   const machine = createMachine(
     modelIn(`${dials} invariant P: True property Q: always eventually (∀ p ∈ Dial: p.x = 0)`),
