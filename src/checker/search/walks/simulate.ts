@@ -19,7 +19,7 @@ import { randomsOf } from "./randoms.ts";
 import { RoutedWalks, type SmallerSearches } from "./routed-walks.ts";
 import { SeenStates } from "./seen.ts";
 import { WalkRunner, type WalkSource } from "./walk-runner.ts";
-import { originOf, type WalkAssignment, type WalkFailure, type WalkReport, type WalkTask } from "./walker.ts";
+import { originOf, type WalkAssignment, Walker, type WalkFailure, type WalkReport, type WalkTask } from "./walker.ts";
 
 export interface SimulationOptions {
   readonly walks: number;
@@ -193,12 +193,6 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
   for (const position of total.reached) findings.reach(position);
   const origin = originOf(walkFailure?.ordinals[0] ?? 0, assignment);
   followed.salt = origin.salt;
-  const ordinals = [starts[origin.index]?.ordinal ?? 0, ...(walkFailure?.ordinals.slice(1) ?? [])];
-  const levels = new WalkPath(ordinals);
-  const events = (walkFailure ? [walkFailure] : []).map(({ notice, id, expanding, words }) => ({
-    event: { notice, id, expanding, position: 0, words },
-    level: ordinals.length,
-  }));
   const { walks, ...statistics } = { ...total.counts, taken: total.taken };
   const counts = {
     states: statistics.states,
@@ -210,7 +204,15 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
     seconds: statistics.seconds,
   };
   const properties = findings.verdicts(false);
+  const events = (walkFailure ? [walkFailure] : []).map(({ notice, id, expanding, words, ordinals }) => ({
+    event: { notice, id, expanding, position: 0, words },
+    level: ordinals.length,
+  }));
   const replay = () => {
+    const taken = walkFailure?.ordinals ?? [];
+    const ordinals = walkFailure && views ? new Walker(assignment).ordinalsOf(taken) : taken;
+    if ("crowded" in ordinals) return ordinals;
+    const levels = new WalkPath([starts[origin.index]?.ordinal ?? 0, ...ordinals.slice(1)]);
     if (walkFailure) confirmEvents(machine, { encode }, findings, levels, events, options.deadlock);
     return findings.outcome(levels, counts, findings.any ? undefined : limit, false);
   };
@@ -222,6 +224,7 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
     const found = namesOfProblems(machine, events);
     outcome = { kind: "inconclusive", limit: error.limit, statistics: counts, properties, found };
   }
+  if (outcome.kind === "crowded") return outcome;
   return {
     kind: "done",
     outcome,

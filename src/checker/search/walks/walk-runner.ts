@@ -28,6 +28,8 @@ export interface WalkRunnerOptions {
 const walksPerReport = 8;
 const guidedWalksPerReport = 32;
 const pollMilliseconds = 100;
+/** Reading the clock can cost as much as a step, so it is read less often while steps take under a millisecond. */
+const maxStepsPerReading = 16;
 
 type GuideOf = (walk: number) => WalkGuide;
 
@@ -102,26 +104,31 @@ export class WalkRunner implements WalkSource {
     for (let at = from; at < to; at += count) {
       const request = requestFor(at, Math.min(to, at + count), 1, guideOf);
       try {
-        reports.push(await runInSlices(this.#slices(walker, request, shouldStop), cancellable));
+        await runInSlices(this.#slices(walker, request, shouldStop), cancellable);
       } catch (error) {
-        // The earlier reports still count.
-        if (error instanceof Cancelled && (await shouldStop())) break;
-        throw error;
+        // The finished walks still count.
+        if (!(error instanceof Cancelled && (await shouldStop()))) throw error;
       }
+      reports.push(walker.takeReport());
       if (await shouldStop()) break;
     }
     return reports;
   }
 
   /** The clock decides only when to poll. It never divides a report, so the results do not depend on it. */
-  *#slices(walker: Walker, request: WalkRequest, shouldStop: () => Promise<boolean>): SlicedWork<WalkReport> {
+  *#slices(walker: Walker, request: WalkRequest, shouldStop: () => Promise<boolean>): SlicedWork<void> {
     const { now } = this.#options;
-    const walks = walker.runEach(request);
     let polled = now();
-    for (;;) {
-      const { done, value } = walks.next();
-      if (done) return value;
-      if (now() - polled < pollMilliseconds) continue;
+    let lastReading = polled;
+    let stepsPerReading = 1;
+    let steps = 0;
+    for (const _ of walker.steps(request)) {
+      if (++steps < stepsPerReading) continue;
+      const reading = now();
+      stepsPerReading = reading - lastReading < 1 ? Math.min(maxStepsPerReading, 2 * stepsPerReading) : 1;
+      steps = 0;
+      lastReading = reading;
+      if (reading - polled < pollMilliseconds) continue;
       if (yield shouldStop) Atomics.store(this.#stop, 0, 1);
       polled = now();
     }

@@ -6,7 +6,14 @@
  * A guided walk draws actions by weight until one has a step, so it evaluates few of them in each state.
  */
 
-import { type Notice, openProbe, type Probe, type ProbeAssembly, type ViewLayout } from "../../engine/index.ts";
+import {
+  type CapacityOverflow,
+  type Notice,
+  openProbe,
+  type Probe,
+  type ProbeAssembly,
+  type ViewLayout,
+} from "../../engine/index.ts";
 import { AbstractSteps } from "../compiled/abstract-steps.ts";
 import { createGenerator, type Generator } from "./generator.ts";
 import { randomsOf } from "./randoms.ts";
@@ -77,7 +84,7 @@ interface WalkEvent {
 /** The failure that ended a walk. */
 export interface WalkFailure extends WalkEvent {
   readonly walk: number;
-  /** The walk's origin (see `originOf`), followed by the index of each step taken. */
+  /** The walk's origin (see `originOf`), followed by the index of each step taken, or a guided walk's choices. */
   readonly ordinals: readonly number[];
   /** The last state. */
   readonly words: Uint32Array;
@@ -103,6 +110,23 @@ export interface WalkReport {
   readonly successors?: number;
 }
 
+/** The parts of a `WalkReport` that grow with each walk. */
+interface Tally {
+  walks: number;
+  steps: number;
+  longest: number;
+  successors: number;
+  /** The probe's count of cut branches when the tally began. */
+  readonly cutBefore: number;
+  readonly taken: number[];
+  readonly reached: Set<number>;
+  readonly fresh: number[];
+  readonly failures: WalkFailure[];
+}
+
+/** Work that yields before each step of a walk. */
+type Steps<Result> = IterableIterator<void, Result>;
+
 export class Walker {
   readonly #assignment: WalkAssignment;
   readonly #probe: Probe;
@@ -122,11 +146,8 @@ export class Walker {
   #inside: boolean[] = [];
   /** In a guided walk: the owner of each step, numbered as in `ViewLayout`. */
   readonly #owners: number[] = [];
-  #taken: number[] = [];
-  #reached = new Set<number>();
-  #fresh: number[] = [];
+  #tally: Tally;
   #ordinals: number[] = [];
-  #successorCount = 0;
   #salt = 0;
   #expanding = false;
   #failure: WalkEvent | undefined;
@@ -140,7 +161,7 @@ export class Walker {
     };
     this.#probe = openProbe(assembly, {
       emit: (action) => this.#addSuccessor(action),
-      reached: (property) => void this.#reached.add(property),
+      reached: (property) => void this.#tally.reached.add(property),
       violated: mark("violated"),
       failed: mark("failed property"),
       image: (property) => this.#compare(property),
@@ -157,6 +178,7 @@ export class Walker {
     );
     this.#views = assignment.views && new ViewTracker(assignment.views, this.#probe.cells);
     this.#stop = new Int32Array(assignment.stop);
+    this.#tally = this.#newTally();
     this.#successors = new Uint32Array(64 * assembly.wordCount);
     this.#stateProperties = assembly.properties
       .filter(({ isStepProperty }) => !isStepProperty)
@@ -166,47 +188,67 @@ export class Walker {
 
   /** Runs the requested walks, ending early if the stop flag is set. */
   run(request: WalkRequest): WalkReport {
-    const walks = this.runEach(request);
-    for (;;) {
-      const { done, value } = walks.next();
-      if (done) return value;
+    const steps = this.steps(request);
+    while (!steps.next().done);
+    return this.takeReport();
+  }
+
+  /** Like `run`, but yields before each step, and leaves the results for `takeReport`. */
+  *steps({ from, to, stride, guides }: WalkRequest): Steps<void> {
+    const tally = this.#tally;
+    for (let walk = from; walk < to && this.#crowded === undefined && !this.#isStopped; walk += stride) {
+      this.#failure = undefined;
+      const guide = guides?.[(walk - from) / stride];
+      const words = yield* guide ? this.#guidedWalk(walk, guide) : this.#walk(walk);
+      tally.walks += 1;
+      tally.steps += this.#ordinals.length - (guide?.start?.choices.length ?? 0);
+      tally.longest = Math.max(tally.longest, this.#ordinals.length);
+      const failure = this.#currentFailure;
+      if (failure) tally.failures.push({ ...failure, walk, ordinals: [...this.#ordinals], words });
     }
   }
 
-  /** Like `run`, but yields after each walk. The caller must finish one request before it starts another. */
-  *runEach({ from, to, stride, guides }: WalkRequest): Iterator<void, WalkReport> {
-    this.#taken = new Array<number>(this.#assignment.assembly.actionCount).fill(0);
-    this.#reached = new Set();
-    this.#fresh = [];
-    this.#successorCount = 0;
-    const failures: WalkFailure[] = [];
-    const cutBefore = this.#probe.cut();
-    let [walks, steps, longest] = [0, 0, 0];
-    for (let walk = from; walk < to && this.#crowded === undefined && !this.#isStopped; walk += stride) {
-      this.#failure = undefined;
-      const guide = guides?.[walks];
-      const words = guide ? this.#guidedWalk(walk, guide) : this.#walk(walk);
-      walks += 1;
-      steps += this.#ordinals.length - (guide?.start?.choices.length ?? 0);
-      longest = Math.max(longest, this.#ordinals.length);
-      const failure = this.#currentFailure;
-      if (failure) failures.push({ ...failure, walk, ordinals: [...this.#ordinals], words });
-      yield;
-    }
-    const cut = this.#probe.cut() - cutBefore;
+  /** Returns the results since the last call. It evaluates nothing, so it also works after `steps` was cancelled. */
+  takeReport(): WalkReport {
+    const { cutBefore, reached, fresh, successors, ...counts } = this.#tally;
+    this.#tally = this.#newTally();
     return {
-      walks,
-      steps,
-      longest,
-      cut,
-      taken: this.#taken,
-      reached: [...this.#reached],
-      fresh: Uint32Array.from(this.#fresh),
-      failures: guides
-        ? failures.slice(0, 1).map((one) => ({ ...one, ordinals: this.#ordinalsOf(one.ordinals) }))
-        : failures,
-      ...(this.#views && { sightings: this.#views.take(), successors: this.#successorCount }),
+      ...counts,
+      cut: this.#tally.cutBefore - cutBefore,
+      reached: [...reached],
+      fresh: Uint32Array.from(fresh),
+      ...(this.#views && { sightings: this.#views.take(), successors }),
       crowded: this.#crowded,
+    };
+  }
+
+  /** Converts the choices of a guided walk to indices among all steps of each state. */
+  ordinalsOf([first = 0, ...choices]: readonly number[]): readonly number[] | CapacityOverflow {
+    const { assembly } = this.#assignment;
+    const words = this.#start(first);
+    const ordinals = [first];
+    for (const choice of choices) {
+      this.#load(words);
+      this.#expand(this.#probe.expand);
+      if (this.#crowded !== undefined) return { kind: "crowded", crowded: this.#crowded };
+      const ordinal = this.#actions.indexOf(choice % assembly.actionCount) + Math.floor(choice / assembly.actionCount);
+      this.#copySuccessor(ordinal, words);
+      ordinals.push(ordinal);
+    }
+    return ordinals;
+  }
+
+  #newTally(): Tally {
+    return {
+      walks: 0,
+      steps: 0,
+      longest: 0,
+      successors: 0,
+      cutBefore: this.#probe.cut(),
+      taken: new Array<number>(this.#assignment.assembly.actionCount).fill(0),
+      reached: new Set(),
+      fresh: [],
+      failures: [],
     };
   }
 
@@ -238,18 +280,19 @@ export class Walker {
   }
 
   /** Runs one walk and returns its last state. */
-  #walk(number: number): Uint32Array {
+  *#walk(number: number): Steps<Uint32Array> {
     const { seed, depth } = this.#assignment;
     const draw = createGenerator(seed, number);
     this.#ordinals = [this.#drawOrigin(number, draw)];
     const words = this.#start(this.#ordinals[0]!);
     for (;;) {
+      yield;
       this.#checkState(words);
       if (this.#failure || this.#ordinals.length >= depth || this.#isStopped) return words;
       this.#expand(this.#probe.expand);
       if (this.#failure || this.#crowded !== undefined || this.#actions.length === 0) return words;
       const ordinal = this.#choose(draw);
-      this.#taken[this.#actions[ordinal]!]! += 1;
+      this.#tally.taken[this.#actions[ordinal]!]! += 1;
       this.#ordinals.push(ordinal);
       this.#copySuccessor(ordinal, words);
       if (this.#inside[ordinal]) continue;
@@ -260,7 +303,7 @@ export class Walker {
   }
 
   /** Like `#walk`, but leaves choices instead of ordinals (see `WalkGuide`). */
-  #guidedWalk(number: number, { weights, start }: WalkGuide): Uint32Array {
+  *#guidedWalk(number: number, { weights, start }: WalkGuide): Steps<Uint32Array> {
     const { seed, depth, views, route } = this.#assignment;
     const draw = createGenerator(seed, number);
     const speeds = Array.from({ length: views!.ownerCount }, () => processWeights[draw(processWeights.length)]!);
@@ -275,10 +318,11 @@ export class Walker {
     this.#checkState(words);
     this.#views!.start();
     while (!this.#failure && choices.length < end && !this.#isStopped) {
+      yield;
       const at = nextStep();
       if (at === undefined) break;
       const action = this.#actions[at]!;
-      this.#taken[action]! += 1;
+      this.#tally.taken[action]! += 1;
       choices.push(action + weights.length * at);
       this.#copySuccessor(at, words);
       this.#checkState(words);
@@ -313,20 +357,6 @@ export class Walker {
     return undefined;
   }
 
-  /** Converts the choices of a guided walk to indices among all steps of each state. */
-  #ordinalsOf([first = 0, ...choices]: readonly number[]): readonly number[] {
-    const { assembly } = this.#assignment;
-    const words = this.#start(first);
-    const ordinals = choices.map((choice) => {
-      this.#load(words);
-      this.#expand(this.#probe.expand);
-      const ordinal = this.#actions.indexOf(choice % assembly.actionCount) + Math.floor(choice / assembly.actionCount);
-      this.#copySuccessor(ordinal, words);
-      return ordinal;
-    });
-    return [first, ...ordinals];
-  }
-
   /** Fills the buffers with the steps that `run` emits. */
   #expand(run: () => void): void {
     if (this.#actions.length > 0) {
@@ -336,7 +366,7 @@ export class Walker {
     this.#expanding = true;
     run();
     this.#expanding = false;
-    this.#successorCount += this.#actions.length;
+    this.#tally.successors += this.#actions.length;
   }
 
   #copySuccessor(step: number, words: Uint32Array): void {
@@ -358,12 +388,12 @@ export class Walker {
     this.#load(words);
     for (const position of this.#stateProperties) {
       // A `reachable` property is not evaluated again once it has been reached.
-      if (!this.#reached.has(position)) this.#probe.properties.get(position)?.();
+      if (!this.#tally.reached.has(position)) this.#probe.properties.get(position)?.();
     }
     if (this.#assignment.countsStates === false) return;
     const [high, low] = hashes(words);
     // Most states of guided walks are new, so filtering them here would not pay.
-    if (this.#views || this.#seen.add(high, low)) this.#fresh.push(high, low);
+    if (this.#views || this.#seen.add(high, low)) this.#tally.fresh.push(high, low);
   }
 
   /** Checks that the abstract model allows a step whose abstract state changed. */

@@ -38,6 +38,19 @@ it.each([
   expect((await check({ file: "test.spec", text: lock + more }, { ...guided, walks: 1500 })).verdict).toBe(verdict);
 });
 
+it("builds the trace if only an action that the walk did not draw overflows a buffer", async () => {
+  const text = `model Wide
+state x: 0..1 = 0
+state total: 0..200 = 0
+action wide when total = 0 { for i in 1..200 { pick one in 1..1 total += one } }
+action go when x = 0 { x := 1 }
+invariant Stays: x = 0`;
+  for (const seed of [1, 2, 3, 4, 5, 6]) {
+    const { verdict, trace } = await check({ file: "test.spec", text }, { ...guided, walks: 1, seed });
+    expect([verdict, trace?.steps.length]).toEqual(["violated", 1]);
+  }
+});
+
 it("finds Raft's figure 8 at generous bounds", async () => {
   const set = { MaxTerm: 5, MaxElections: 6, MaxLog: 2, InFlight: 3 };
   const result = await check(resolve("models/known-bugs/raft-figure-8.spec"), { ...guided, set, walks: 20_000 });

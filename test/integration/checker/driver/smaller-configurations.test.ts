@@ -133,7 +133,7 @@ it.each(["time", "interrupted"])("ends during a smaller search at the limit %s",
   const handlers = new Set<() => void>();
   const show = (progress: unknown) => {
     if (!String(progress).includes("smaller")) return;
-    if (limit === "time") now = 1e6;
+    if (limit === "time") now = 1e10;
     else for (const handler of handlers) handler();
   };
   const environment: CheckerEnvironment = {
@@ -145,7 +145,8 @@ it.each(["time", "interrupted"])("ends during a smaller search at the limit %s",
       return () => void handlers.delete(handler);
     },
   };
-  const { verdict, simulation } = await walk(jobFor(counter()), { maxTime: 500 }, environment);
+  // Each step reads the clock, so the limit is one that only the jump in `show` reaches.
+  const { verdict, simulation } = await walk(jobFor(counter()), { maxTime: 1e6 }, environment);
   expect(verdict.limit).toBe(limit);
   expect(simulation?.walks).toBeLessThan(guided.walks);
 });

@@ -43,13 +43,13 @@ it.each(["time", "interrupted"])("shrinking a walk stops, and keeps the violatio
   expect(expansions).toBe(7);
 });
 
-/** An environment in which a second passes whenever the clock is read, so every walk is slow. */
+/** An environment in which a second passes whenever the clock is read, so every step is slow. */
 function slow(): CheckerEnvironment {
   let readings = 0;
   return { ...idle, now: () => 1000 * readings++ };
 }
 
-it.each([false, true])("slow walks yield after each walk, and stop there (guided: %s)", async (guided) => {
+it.each([false, true])("a slow walk yields before each step, and stops there (guided: %s)", async (guided) => {
   const machine = createMachine(modelIn(`${dials} invariant P: ∀ p ∈ Dial: p.x < 10`));
   const handlers: (() => void)[] = [];
   let yields = 0;
@@ -67,7 +67,19 @@ it.each([false, true])("slow walks yield after each walk, and stop there (guided
       },
     },
   );
-  expect([verdict.limit, simulation.walks]).toEqual(["interrupted", 3]);
+  expect([verdict.limit, simulation.walks]).toEqual(["interrupted", 1]);
+  expect(simulation.steps).toBeLessThanOrEqual(4);
+});
+
+it.each([false, true])("cancelling a walk keeps the violation of an earlier one (guided: %s)", async (guided) => {
+  const machine = createMachine(modelIn(`${dials} invariant P: ∀ p ∈ Dial: p.x < 2`));
+  let slices = 0;
+  // The violation takes at most five steps, so the tenth slice lies in the first few walks.
+  const cancellable: CheckerEnvironment["cancellable"] = (work) =>
+    ++slices === 10 ? { ended: "interrupted" } : { value: work() };
+  const { verdict, simulation } = await simulateModel(machine, { ...usualRequest, guided }, { ...slow(), cancellable });
+  expect([verdict.limit, verdict.findings[0]?.kind, simulation.found?.walk]).toEqual(["interrupted", "violated", 1]);
+  expect(simulation.walks).toBeLessThan(8);
 });
 
 it.each([
