@@ -70,7 +70,7 @@ export class WalkRunner implements WalkSource {
     if (this.#executor instanceof Walker) return this.#runHere(this.#executor, from, to, shouldStop, guideOf);
     const { workers, sleep } = this.#options;
     const reports: WalkReport[] = [];
-    await this.#executor.broadcast({
+    const responses = this.#executor.broadcast({
       request: (index) => requestFor(from + index, to, workers, guideOf),
       onResponse: (report, index) => {
         reports[index] = report;
@@ -84,7 +84,13 @@ export class WalkRunner implements WalkSource {
         return isStopping ? "stopping" : "continue";
       },
     });
-    return reports;
+    try {
+      await responses;
+    } catch (error) {
+      if (!(error instanceof Cancelled)) throw error;
+    }
+    // A worker that is stuck in a step has not reported. The caller knows the limit, and keeps the other results.
+    return reports.filter((report) => report !== undefined);
   }
 
   async terminate(): Promise<void> {

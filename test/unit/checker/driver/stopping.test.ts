@@ -97,6 +97,27 @@ it.each([
   expect(await resultWith(slow())).toEqual(await resultWith(idle));
 });
 
+it("an interrupt is reported as one if the workers of a simulation are stuck", async () => {
+  const machine = createMachine(modelIn(`${dials} invariant P: True`));
+  const handlers: (() => void)[] = [];
+  const computer: CheckerEnvironment["computer"] = {
+    cores: 2,
+    freeMemory: () => 2 ** 30,
+    cpuSeconds: () => undefined,
+    peakMemory: () => undefined,
+    async sleep() {
+      for (const handler of handlers) handler();
+    },
+    startWorker: () => ({ send() {}, onReport() {}, onEnd() {}, async end() {} }),
+  };
+  const onInterrupt = (handler: () => void) => {
+    handlers.push(handler);
+    return () => {};
+  };
+  const { verdict } = await simulateModel(machine, { ...usualRequest, workers: 2 }, { ...idle, computer, onInterrupt });
+  expect(verdict).toMatchObject({ limit: "interrupted", findings: [] });
+});
+
 it.each(["building the state graph", "behaviours"])("cancelling %s keeps the result of the search", async (stopped) => {
   const machine = createMachine(
     modelIn(`${dials} invariant P: True property Q: always eventually (∀ p ∈ Dial: p.x = 0)`),
