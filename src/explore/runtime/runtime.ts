@@ -2,6 +2,7 @@
 import { syncBuiltinESMExports } from "node:module";
 import { type CallSite, Inspector, syncImports } from "../../instrumentation/interception/index.ts";
 import { ClockTests } from "./clock-tests.ts";
+import { Restart } from "./errors/node-error.ts";
 import { forgetSites } from "./errors/source-lines.ts";
 import { hookFiles } from "./files/file-hooks.ts";
 import { AddonThread } from "./globals/addon-thread.ts";
@@ -55,6 +56,9 @@ export interface RuntimeOptions {
   readonly turnTimeout?: number;
 }
 
+/** The factor by which `requireTime` raises the timeout. It is large, because each attempt repeats the work. */
+const timeoutGrowth = 8;
+
 let queue: Promise<unknown> = Promise.resolve();
 
 /** Runs `work` with a runtime. The globals belong to the whole thread, so concurrent calls run one after the other. */
@@ -91,8 +95,8 @@ export class Runtime {
   sharedImport: { readonly node: string; readonly site: CallSite } | undefined;
   /** What a pass assumes about listeners and state that the search does not control. */
   readonly assumptions = new Set<string>();
-  /** In milliseconds. Undefined under a debugger. */
-  readonly turnTimeout: number | undefined;
+  /** In milliseconds. Undefined under a debugger. `requireTime` raises it. */
+  turnTimeout: number | undefined;
   /** When the latest turn began, in real time. */
   turnStart = 0;
   readonly #resources = createResourceHook();
@@ -168,6 +172,16 @@ export class Runtime {
       this.turnStart = realNow();
       return this.#shared.watching(work);
     }, this.turnTimeout);
+  }
+
+  /**
+   * Call it between the steps of finite work that cannot yield. The timeout of a running turn cannot be extended. So once
+   * half of it has passed, this raises the timeout of later turns, and throws `Restart`.
+   */
+  requireTime(): void {
+    if (this.turnTimeout === undefined || realNow() - this.turnStart < this.turnTimeout / 2) return;
+    this.turnTimeout *= timeoutGrowth;
+    throw new Restart();
   }
 
   /** Calls synchronous user code at a virtual time. Returns what it throws, but throws a `NodeError` for timers and I/O. */

@@ -10,7 +10,7 @@
  *     fires a timeout of the user's              fires one that repeats
  */
 import { cached } from "../../base/support/index.ts";
-import { dateAt } from "../runtime/index.ts";
+import { dateAt, type Runtime } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { DataItem, Staging } from "../scenario/staging.ts";
 import { timesInText, withoutTimes } from "../stores/index.ts";
@@ -114,6 +114,7 @@ export class Housekeeping {
   readonly #settings: Settings;
   readonly #host: Host;
   readonly #staging: Staging;
+  readonly #runtime: Runtime;
   readonly #plans = new Map<string, NodeMove | "end">();
   /**
    * The later rounds of the latest plan that begin with an advance, by `#timingOf`. A run that fires two timers in another
@@ -122,11 +123,12 @@ export class Housekeeping {
   #plannedAdvances = new Set<string>();
   readonly #restingEnds = new Set<string>();
 
-  constructor(system: RunningSystem, settings: Settings, host: Host, staging: Staging) {
+  constructor(system: RunningSystem, settings: Settings, host: Host, staging: Staging, runtime: Runtime) {
     this.#system = system;
     this.#settings = settings;
     this.#host = host;
     this.#staging = staging;
+    this.#runtime = runtime;
   }
 
   /** The move of the clock with which a run goes on from a row in which only time can pass. */
@@ -301,6 +303,7 @@ export class Housekeeping {
     const writes = new Map<string, number>();
     let lastWork = ahead.row;
     for (let round = ahead.next(); round; round = ahead.next()) {
+      this.#runtime.requireTime();
       const [before, after] = [this.#host.dataIn(round.before), this.#host.dataIn(round.after)];
       const [added, removed] = [surplus(after, before), surplus(before, after)];
       const written = writtenBy(added, removed);

@@ -55,7 +55,7 @@ export class Stages extends EnabledMoves {
     this.#staging = staging;
     this.#runtime = runtime;
     this.prepared = system.newRow();
-    this.housekeeping = new Housekeeping(system, settings, this, staging);
+    this.housekeeping = new Housekeeping(system, settings, this, staging, runtime);
     this.#hasUntil = Number.isFinite(settings.until);
     this.#leftExpiries = new LeftExpiries(system.servers);
     this.#last = system.nodes.find(({ name }) => name === staging.last);

@@ -1,6 +1,7 @@
 /** Timers that never stop neither prevent a verdict of `operations`, nor hide a race, nor invent one. */
 import { lookup } from "node:dns";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { Runtime } from "../../../src/explore/runtime/runtime.ts";
 import { outcomeOf } from "../../unit/explore/outcomes.ts";
 
 class Database {
@@ -161,6 +162,23 @@ it.each(Object.entries(deferrals))("a race is found after %s, and replays", asyn
   const replayed = await search(app(false), { ...options, replay: counterexample.replay, delays: undefined });
   expect(replayed.verdict).toBe("violated");
   expectNamedPass(await search(app(true), options));
+});
+
+it("gets more time, and finds the race, if running ahead has used half of a turn", async () => {
+  const { turn } = Runtime.prototype;
+  const timeouts = new Set();
+  const spy = vi.spyOn(Runtime.prototype, "turn").mockImplementation(function (work) {
+    timeouts.add(this.turnTimeout);
+    return turn.call(this, () => {
+      this.turnStart -= 6000;
+      return work();
+    });
+  });
+  onTestFinished(() => spy.mockRestore());
+  const app = ({ db }) => ({ handle: deferrals["a flush"](db, () => draw(db, false)) });
+  const { operations } = await search(app, { ignore: ["db.data.seen"] });
+  expect(operations.cases[0].race.differences[0].path).toBe("db.data.count");
+  expect([...timeouts]).toEqual([10_000, 80_000]);
 });
 
 /** Each starts timers, and may return what a request does after its update. */
