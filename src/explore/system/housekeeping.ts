@@ -282,7 +282,7 @@ export class Housekeeping {
 
   #forecast(start: Row, nodes: readonly NodeColumn[], startup: readonly NodeTimer[], exact?: ExactPass): Forecast {
     const isStartup = (timer: NodeTimer) => startup.some((one) => isSameTimer(one, timer));
-    const ahead = new TimerRounds(this.#system, this.#settings, nodes, start, isStartup, exact);
+    const ahead = new TimerRounds(this.#system, this.#runtime, this.#settings, nodes, start, isStartup, exact);
     const rounds = this.#roundsOf(ahead);
     const isSweepRefused =
       ahead.end === "refused" &&
@@ -303,7 +303,6 @@ export class Housekeeping {
     const writes = new Map<string, number>();
     let lastWork = ahead.row;
     for (let round = ahead.next(); round; round = ahead.next()) {
-      this.#runtime.requireTime();
       const [before, after] = [this.#host.dataIn(round.before), this.#host.dataIn(round.after)];
       const [added, removed] = [surplus(after, before), surplus(before, after)];
       const written = writtenBy(added, removed);

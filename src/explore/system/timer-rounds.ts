@@ -7,6 +7,7 @@
  *
  * A postponed heartbeat lets its lock expire, so a second pass without postponing checks what the first one has seen.
  */
+import type { Runtime } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import { isRefusal } from "../stores/index.ts";
 import { horizon, nextCheckpoint } from "./checkpoints.ts";
@@ -52,6 +53,7 @@ export class TimerRounds {
   /** The row after the last complete round. */
   row: Row;
   readonly #system: RunningSystem;
+  readonly #runtime: Runtime;
   readonly #nodes: readonly NodeColumn[];
   readonly #enabled: EnabledMoves;
   readonly #isStartup: (timer: NodeTimer) => boolean;
@@ -68,6 +70,7 @@ export class TimerRounds {
   /** `isStartup` tells whether a timer was already running before the first operation. */
   constructor(
     system: RunningSystem,
+    runtime: Runtime,
     settings: Settings,
     nodes: readonly NodeColumn[],
     row: Row,
@@ -77,6 +80,7 @@ export class TimerRounds {
     this.#exact = exact;
     this.row = row;
     this.#system = system;
+    this.#runtime = runtime;
     this.#nodes = nodes;
     this.#enabled = new EnabledMoves(system, settings);
     this.#isStartup = isStartup;
@@ -108,6 +112,7 @@ export class TimerRounds {
     };
     try {
       for (let next: NodeMove | undefined = move; next; next = this.#pendingMove()) {
+        this.#runtime.requireTime();
         this.#take(next, fired);
         if (this.row[columns.violation] !== 0) return stop("failed");
         if (++this.#steps > maxSteps.postponing + (this.#exact?.steps ?? 0)) return stop("unknown");

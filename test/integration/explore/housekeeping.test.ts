@@ -181,6 +181,19 @@ it("gets more time, and finds the race, if running ahead has used half of a turn
   expect([...timeouts]).toEqual([10_000, 80_000]);
 });
 
+it("checks its time at each step of a long round", async () => {
+  const spy = vi.spyOn(Runtime.prototype, "requireTime");
+  onTestFinished(() => spy.mockRestore());
+  const app = ({ db }) => {
+    setInterval(async () => {
+      for (let read = 0; read < 50; read++) await db.get("beats");
+    }, 3_600_000);
+    return { handle: () => draw(db, false) };
+  };
+  expect((await search(app)).verdict).toBe("violated");
+  expect(spy.mock.calls.length).toBeGreaterThan(500);
+});
+
 /** Each starts timers, and may return what a request does after its update. */
 type Timers = Record<string, (db, every: (ms: number, round: () => unknown) => void, after) => unknown>;
 
