@@ -1,6 +1,6 @@
 /** Lists what an object holds, including what only the inspector can read: private fields and the variables of closures. */
 import { types } from "node:util";
-import { type Inspector, isNodeScope, variablesOf } from "../../instrumentation/interception/index.ts";
+import { type Inspector, variablesOf } from "../../instrumentation/interception/index.ts";
 import { factsOf, isNative, sourceOf } from "../../instrumentation/javascript/index.ts";
 import { type AnyFunction, isHook } from "./globals/patches.ts";
 import type { Runtime } from "./runtime.ts";
@@ -103,6 +103,6 @@ function closureOf(fn: AnyFunction, inspector: Inspector): Contents | undefined 
   if (bound) return ["bound", [bound.target, bound.self, ...bound.given]];
   // A native function that belongs to one instance resolves a promise, for which a suspended function may be waiting.
   if (isNative(fn)) return suspended;
-  const own = isNodeScope(scopes) ? scopes.slice(0, -1) : scopes;
+  const own = inspector.isNodeFunction(fn) ? scopes.slice(0, -1) : scopes;
   return [sourceOf(fn), variablesOf(fn, own).flatMap(({ name, value }) => [name, value])];
 }

@@ -35,7 +35,6 @@ export { hidesState, isModule, isRequire } from "./object-kinds.ts";
 export { PropertyPatches } from "./property-patches.ts";
 export {
   type Capture,
-  isNodeScope,
   type PrivateField,
   platformVariable,
   Reachable,

@@ -4,8 +4,10 @@
  */
 import type { Debugger, Runtime, Session } from "node:inspector";
 import { cached } from "../../base/support/index.ts";
+import { sourceOf } from "../javascript/index.ts";
 import { builtin } from "./builtins.ts";
 import type { AnyFunction } from "./interception.ts";
+import { mayBeInNodeScript } from "./node-scripts.ts";
 
 /** A copy of the variables of one scope. */
 export interface Scope {
@@ -41,7 +43,12 @@ interface Breakpoint {
 
 /** The URL of each script by its id, which is the same in all sessions of a thread. */
 const scriptUrls = new Map<string, string>();
-const scriptIds = new WeakMap<AnyFunction, string | undefined>();
+/** By the id of a script: whether it is one of Node's own modules. */
+const isNodeScript = new Map<string, boolean>();
+const locations = new WeakMap<AnyFunction, Debugger.Location | undefined>();
+
+const locationIn = (properties: Properties["internalProperties"]): Debugger.Location | undefined =>
+  properties?.find(({ name }) => name === "[[FunctionLocation]]")?.value?.value;
 
 const boxName = "lockstep.inspector";
 const receiversName = "lockstep.receivers";
@@ -86,6 +93,7 @@ export class Inspector {
   internalsOf(fn: AnyFunction): Internals {
     const { internalProperties = [] } = this.#propertiesOf(fn);
     const read = (name: string) => this.#valueOf(internalProperties.find((one) => one.name === name)?.value);
+    locations.set(fn, locationIn(internalProperties));
     const target = read("[[TargetFunction]]") as AnyFunction | undefined;
     if (target)
       return { scopes: [], bound: { target, self: read("[[BoundThis]]"), given: read("[[BoundArgs]]") as [] } };
@@ -99,13 +107,20 @@ export class Inspector {
 
   /** Where a function's parameters begin. Undefined for native and bound functions, and for proxies. */
   locationOf(fn: AnyFunction): Debugger.Location | undefined {
-    const { internalProperties = [] } = this.#propertiesOf(fn);
-    return internalProperties.find(({ name }) => name === "[[FunctionLocation]]")?.value?.value;
+    return cached(locations, fn, () => locationIn(this.#propertiesOf(fn).internalProperties));
+  }
+
+  /** Whether one of Node's own modules defines a function. */
+  isNodeFunction(fn: AnyFunction): boolean {
+    const location = this.locationOf(fn);
+    if (!location) return false;
+    const decide = () => mayBeInNodeScript(sourceOf(fn), location) && (this.fileOf(fn) ?? "").startsWith("node:");
+    return cached(isNodeScript, location.scriptId, decide);
   }
 
   /** The path or URL of the script that defines a function. The first call is slow, since it lists all scripts. */
   fileOf(fn: AnyFunction): string | undefined {
-    const id = cached(scriptIds, fn, () => this.locationOf(fn)?.scriptId);
+    const id = this.locationOf(fn)?.scriptId;
     if (id !== undefined && !scriptUrls.has(id) && !this.#isDebugging) {
       this.#post("Debugger.enable", {});
       this.#post("Debugger.disable", {});

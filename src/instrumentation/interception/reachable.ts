@@ -37,14 +37,6 @@ export const platformVariable = /^(?:primordials|require|jitiImport|__vite_ssr_(
 /** Vitest's tables of all mocks in the process. Through them, one spy would reach the code of unrelated tests. */
 const mockRegistries = ["REGISTERED_MOCKS", "MOCK_CONFIGS", "MOCK_RESTORE"];
 
-/** Node's own modules keep copies of the built-in functions under such names. The last two identify its timers. */
-const nodeVariable =
-  /^(?:primordials|internalBinding|(?:Array|Function|Promise|String)Prototype[A-Z]\w+|ObjectDefinePropert(?:y|ies)|ObjectSetPrototypeOf|ERR_INVALID_ARG_TYPE|knownTimersById|timerListQueue)$/;
-
-/** Whether the outermost of a function's scopes is that of one of Node's own modules. */
-export const isNodeScope = (scopes: readonly { readonly object: object }[]): boolean =>
-  Object.keys(scopes.at(-1)?.object ?? {}).some((name) => nodeVariable.test(name));
-
 /** A variable of an enclosing scope that a function names. */
 export interface Variable {
   readonly name: string;
@@ -322,11 +314,10 @@ export class Reachable {
     for (const argument of bound?.given ?? []) this.#noteUnreplaceable(argument, name);
     if (isNative(fn)) return;
     const facts = factsOf(fn);
+    const variables = variablesOf(fn, scopes);
     // Resetting the state of Node's modules, such as the pool of `Buffer`, would corrupt the whole process. Of Node's
     // functions, only the functions that they wrap are followed, as for `promisify(save)`.
-    const isNodes = isNodeScope(scopes) && this.#inspector.fileOf(fn)?.startsWith("node:");
-    const variables = variablesOf(fn, scopes);
-    if (isNodes) {
+    if (this.#inspector.isNodeFunction(fn)) {
       for (const { value, isTopLevel } of variables)
         if (!isTopLevel && typeof value === "function") this.#add(value, name);
       return;
