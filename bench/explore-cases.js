@@ -5,7 +5,7 @@ const named = (prefix, count, node) =>
 
 /** Three shops that pay the same order, with cockatiel's `retry`. */
 async function checkout() {
-  const { Bank, Checkout } = await import("../test/unit/explore/checkout.mjs");
+  const { Bank, Checkout } = await import("../test/integration/explore/checkout.mjs");
   return {
     stores: { db: new Map(), bank: new Bank() },
     nodes: named("shop", 3, ({ db, bank }) => new Checkout(db, bank, (order) => order).pay("o1").catch(() => {})),

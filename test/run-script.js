@@ -7,7 +7,7 @@ import { build, stop } from "esbuild";
 const scripts = {
   extended: { extended: "test/extended/run.ts" },
   groups: { groups: "test/groups/run.ts" },
-  histories: { histories: "test/unit/traces/histories/history-run.ts" },
+  histories: { histories: "test/integration/traces/histories/history-run.ts" },
   mutation: { mutation: "test/fuzz/mutation/run.ts", "mutation-worker": "test/fuzz/mutation/worker.ts" },
   oracle: { oracle: "test/e2e/oracle/run.ts" },
   page: { page: "bench/page.ts" },

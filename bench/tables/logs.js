@@ -1,7 +1,7 @@
 /** The table about `conform` and `history`. */
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { jsonLines, transactionEvents } from "../../test/unit/traces/histories/random-transactions.js";
+import { jsonLines, transactionEvents } from "../../test/integration/traces/histories/random-transactions.js";
 import { count, lockstep, rounded } from "../measure.js";
 import { writeOrderLog } from "../order-log.js";
 

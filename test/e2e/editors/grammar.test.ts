@@ -1,6 +1,6 @@
 /**
  * Checks that the TextMate grammar in `editors/` covers every word of the language. Operators are covered by
- * `test/unit/language/operators.test.ts`.
+ * `test/integration/language/operators.test.ts`.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -4,6 +4,7 @@ import { lockstepEngineTests } from "../../fuzz/compare/engines.suite.ts";
 import { limitTests } from "../../fuzz/compare/limits.suite.ts";
 import { observedValueTests } from "../../fuzz/compare/values.suite.ts";
 import { handshakeConformanceTests } from "../../integration/conformance/cluster/handshake-model.suite.ts";
+import { stepMatchingTests } from "../../integration/conformance/compare/matching-reference.suite.ts";
 import { nodeViewTests } from "../../integration/conformance/compare/view.suite.ts";
 import { replicatedServiceTests } from "../../integration/explore/async-process/timed-services.suite.ts";
 import { redisConcurrencyTests } from "../../integration/explore/databases/redis-concurrency.suite.ts";
@@ -16,7 +17,6 @@ import { reductionTests } from "../../integration/explore/reductions.suite.ts";
 import { exploreReferenceTests } from "../../integration/explore/reference.suite.ts";
 import { respellingTests } from "../../integration/explore/respelling.suite.ts";
 import { extendedSample } from "../../sample.ts";
-import { stepMatchingTests } from "../../unit/conformance/compare/matching-reference.suite.ts";
 
 describe("lockstep/engines", () => lockstepEngineTests(extendedSample));
 describe("lockstep/limits", () => limitTests(extendedSample));

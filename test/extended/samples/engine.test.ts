@@ -4,9 +4,9 @@ import { loopOrderTests } from "../../fuzz/order/loops.suite.ts";
 import { refinementTests } from "../../integration/checker/driver/refinement/random.suite.ts";
 import { coverageMarkTests } from "../../integration/checker/driver/vacuity/agreement.suite.ts";
 import { differentialTests } from "../../integration/checker/engine/differential.suite.ts";
+import { membershipTests } from "../../integration/checker/engine/membership.suite.ts";
 import { sameAnswerTests } from "../../integration/checker/engine/same-answers.suite.ts";
 import { extendedSample } from "../../sample.ts";
-import { membershipTests } from "../../unit/checker/engine/membership.suite.ts";
 
 describe("engine/differential", () => differentialTests(extendedSample));
 describe("engine/membership", () => membershipTests(extendedSample));

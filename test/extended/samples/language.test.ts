@@ -3,11 +3,11 @@ import { describe } from "vitest";
 import { mutatedInputTests } from "../../integration/apps/cli/mutated-input.suite.ts";
 import { modelAnalysisTests } from "../../integration/apps/lsp/language/models.suite.ts";
 import { monitorTests } from "../../integration/language/ir/histories/monitor.suite.ts";
+import { listLayoutTests } from "../../integration/language/syntax/lists.suite.ts";
+import { randomTextTests } from "../../integration/language/syntax/robustness.suite.ts";
+import { roundTripTests } from "../../integration/language/syntax/round-trip.suite.ts";
 import { extendedSample } from "../../sample.ts";
 import { patternTests } from "../../unit/language/ir/patterns.suite.ts";
-import { listLayoutTests } from "../../unit/language/syntax/lists.suite.ts";
-import { randomTextTests } from "../../unit/language/syntax/robustness.suite.ts";
-import { roundTripTests } from "../../unit/language/syntax/round-trip.suite.ts";
 
 describe("syntax/lists", () => listLayoutTests(extendedSample));
 describe("syntax/robustness", () => randomTextTests(extendedSample));

@@ -1,11 +1,11 @@
 /** The extended samples of the tests of temporal properties. */
 import { describe } from "vitest";
+import { symmetricBehaviourTests } from "../../integration/checker/engine/symmetry/behaviours.suite.ts";
+import { branchingTests } from "../../integration/checker/search/liveness/branching.suite.ts";
+import { finitePrefixTests } from "../../integration/checker/search/liveness/finite-prefix.suite.ts";
+import { parallelCaseTests } from "../../integration/checker/search/liveness/parallel-cases.suite.ts";
 import { temporalPropertyTests } from "../../integration/checker/search/liveness/random.suite.ts";
 import { extendedSample } from "../../sample.ts";
-import { symmetricBehaviourTests } from "../../unit/checker/engine/symmetry/behaviours.suite.ts";
-import { branchingTests } from "../../unit/checker/search/liveness/branching.suite.ts";
-import { finitePrefixTests } from "../../unit/checker/search/liveness/finite-prefix.suite.ts";
-import { parallelCaseTests } from "../../unit/checker/search/liveness/parallel-cases.suite.ts";
 
 describe("liveness/branching", () => branchingTests(extendedSample));
 describe("liveness/finite-prefix", () => finitePrefixTests(extendedSample));

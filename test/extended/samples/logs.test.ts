@@ -1,13 +1,13 @@
 /** The extended samples of the tests of logs and histories. */
 import { describe } from "vitest";
+import { historySearchTests } from "../../integration/traces/histories/history-search.suite.ts";
+import { setHistoryTests } from "../../integration/traces/histories/history-sets.suite.ts";
+import { isolationTests } from "../../integration/traces/histories/isolation.suite.ts";
 import { fanInTests } from "../../integration/traces/logs/fan-in.suite.ts";
 import { logMutantTests } from "../../integration/traces/logs/log-mutants.suite.ts";
 import { generatedLogTests } from "../../integration/traces/logs/traces.suite.ts";
 import { extendedSample } from "../../sample.ts";
 import { ednTests } from "../../unit/traces/histories/history-edn.suite.ts";
-import { historySearchTests } from "../../unit/traces/histories/history-search.suite.ts";
-import { setHistoryTests } from "../../unit/traces/histories/history-sets.suite.ts";
-import { isolationTests } from "../../unit/traces/histories/isolation.suite.ts";
 import { inputReaderTests } from "../../unit/traces/input/fuzz.suite.ts";
 
 describe("histories/history-edn", () => ednTests(extendedSample));

@@ -6,9 +6,9 @@ import { partialOrderTests } from "../../fuzz/partial-order/partial-order.suite.
 import { evaluatorTests } from "../../fuzz/soundness/soundness.suite.ts";
 import { symmetricModelTests } from "../../integration/checker/engine/symmetry/models.suite.ts";
 import { symmetryTests } from "../../integration/checker/engine/symmetry/random.suite.ts";
+import { incrementalTests } from "../../integration/checker/interpreter/incremental.suite.ts";
 import { diskSearchTests } from "../../integration/checker/search/disk/models.suite.ts";
 import { extendedSample } from "../../sample.ts";
-import { incrementalTests } from "../../unit/checker/interpreter/incremental.suite.ts";
 
 describe("disk/models", () => diskSearchTests(extendedSample));
 describe("interpreter/incremental", () => incrementalTests(extendedSample));

@@ -3,8 +3,12 @@
  * docs/reference/language.md.
  */
 
-import { decideByReference, temporalParts, type Walkable } from "../../unit/checker/search/liveness/reference.ts";
-import { hasRefutingPrefix } from "../../unit/checker/search/liveness/reference-prefixes.ts";
+import {
+  decideByReference,
+  temporalParts,
+  type Walkable,
+} from "../../integration/checker/search/liveness/reference.ts";
+import { hasRefutingPrefix } from "../../integration/checker/search/liveness/reference-prefixes.ts";
 import { isOfCode, type Label } from "./actions.ts";
 import { environment } from "./environment-predicates.ts";
 import type { Graph, Node } from "./explore.ts";

@@ -1,16 +1,16 @@
 /** The fuzzers ("examinations") that `npm run soundness` runs. Each pairs a model generator with an oracle. */
 
 import fc from "fast-check";
+import { symmetricModel } from "../../integration/checker/engine/symmetry/random-symmetric-models.ts";
+import { compare as compareBehaviour } from "../../integration/checker/search/liveness/compare.ts";
+import { livenessModel } from "../../integration/checker/search/liveness/random.ts";
+import { edgeModel } from "../../integration/checker/search/liveness/random-edges.ts";
+import { checkRandomFormulas } from "../../integration/checker/search/liveness/random-graphs.ts";
 import { checkLadder } from "../../unit/apps/cli/random-ladders.ts";
 import { compare as compareStates } from "../../unit/checker/engine/differential.ts";
 import { compareBehaviours } from "../../unit/checker/engine/symmetry/behaviours.ts";
 import { compareReduced } from "../../unit/checker/engine/symmetry/comparison.ts";
 import { relationModel } from "../../unit/checker/engine/symmetry/random-relations.ts";
-import { symmetricModel } from "../../unit/checker/engine/symmetry/random-symmetric-models.ts";
-import { compare as compareBehaviour } from "../../unit/checker/search/liveness/compare.ts";
-import { livenessModel } from "../../unit/checker/search/liveness/random.ts";
-import { edgeModel } from "../../unit/checker/search/liveness/random-edges.ts";
-import { checkRandomFormulas } from "../../unit/checker/search/liveness/random-graphs.ts";
 import { checkRandomGrid } from "../../unit/checker/search/random-grids.ts";
 import { subjects } from "../../unit/language/ir/histories/free-clients.ts";
 import { HistoryComparison } from "../../unit/language/ir/histories/history-comparison.ts";

@@ -6,7 +6,7 @@ import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { explore, postgres } from "../../../src/index.ts";
 import { counterexampleOf, endsOf, outcomeOf } from "../../unit/explore/outcomes.ts";
-import { project } from "../../unit/explore/project.ts";
+import { project } from "./project.ts";
 
 /** Two nodes increment a counter inside a companion's code. The test fails if its endpoint or its folder is used. */
 async function counting(companion: string, stores = {}) {

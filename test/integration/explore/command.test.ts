@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, it } from "vitest";
-import { project } from "../../unit/explore/project.ts";
+import { project } from "./project.ts";
 
 const cli = path.resolve("dist/cli.js");
 const node = (...words: string[]) =>

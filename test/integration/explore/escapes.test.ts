@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, it } from "vitest";
 import { Log, outcomeOf, sleep } from "../../unit/explore/outcomes.ts";
-import { project } from "../../unit/explore/project.ts";
+import { project } from "./project.ts";
 
 const temporaryFolder = () => dirname(project({ "empty.txt": "" }));
 

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { pathToFileURL } from "node:url";
 import { afterAll, expect, it } from "vitest";
 import { accessibilityViolations, launch } from "../../e2e/web/browser.ts";
-import { project } from "../../unit/explore/project.ts";
+import { project } from "./project.ts";
 
 const browser = await launch();
 afterAll(() => browser.close());

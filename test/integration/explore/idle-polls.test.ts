@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { explore } from "../../../src/index.ts";
 import { counterexampleOf, Log, outcomeOf, sleep } from "../../unit/explore/outcomes.ts";
-import { bank, queueOf, workerOf } from "../../unit/explore/workers.mjs";
+import { bank, queueOf, workerOf } from "./workers.mjs";
 
 const hour = 3_600_000;
 const folding = expect.stringContaining("a poll that repeats");

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { sfc32 } from "../../../src/base/random/index.ts";
 import { explore } from "../../../src/index.ts";
 import type { Sample } from "../../sample.ts";
-import { bank, handlers, queueOf, workerOf } from "../../unit/explore/workers.mjs";
+import { bank, handlers, queueOf, workerOf } from "./workers.mjs";
 
 function randomSystem(seed: number) {
   const next = sfc32([seed, 5, 4], 12);

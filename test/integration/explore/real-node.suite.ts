@@ -11,7 +11,7 @@ import { sfc32 } from "../../../src/base/random/index.ts";
 import { compareGenerated, NothingCompared } from "../../comparisons.ts";
 import type { Sample } from "../../sample.ts";
 import { endsOf } from "../../unit/explore/outcomes.ts";
-import { project } from "../../unit/explore/project.ts";
+import { project } from "./project.ts";
 
 class Store {
   count = 0;

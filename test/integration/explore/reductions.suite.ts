@@ -4,7 +4,7 @@ import { sfc32 } from "../../../src/base/random/index.ts";
 import { compareGenerated, NothingCompared } from "../../comparisons.ts";
 import type { Sample } from "../../sample.ts";
 import { counterexampleOf, outcomeOf } from "../../unit/explore/outcomes.ts";
-import { project } from "../../unit/explore/project.ts";
+import { project } from "./project.ts";
 
 /** Statements of a request handler that wait. `seen` becomes its answer, and `key` is the caller's name. */
 const waits = [

@@ -1,5 +1,5 @@
 /**
- * Runs the unit tests of `explore` and of purity again in other spellings, together with the modules that they write, and
+ * Runs tests of `explore` and of purity again in other spellings, together with the modules that they write, and
  * requires that nothing which was reported becomes a pass. Their own assertions quote names and lines, so they are ignored.
  */
 import { createRequire } from "node:module";
@@ -12,19 +12,24 @@ import * as library from "../../../src/index.ts";
 import { bucketOf, type Sample } from "../../sample.ts";
 import { failureOf } from "../../unit/conformance/compare/failure.ts";
 import * as outcomes from "../../unit/explore/outcomes.ts";
-import { project } from "../../unit/explore/project.ts";
+import { project } from "./project.ts";
 import { respellings } from "./respell.ts";
 
 /** The standard sample has the files whose cases depend on the inspection of code, and one spelling of each case. */
 const standardFiles = [
-  "explore/shared-state",
-  "explore/globals",
-  "explore/scenario-mistakes",
-  "explore/stores",
-  "conformance/compare/purity",
-  "conformance/compare/hidden-state",
+  "integration/explore/shared-state",
+  "integration/explore/globals",
+  "integration/explore/scenario-mistakes",
+  "unit/explore/stores",
+  "unit/conformance/compare/purity",
+  "integration/conformance/compare/hidden-state",
 ];
-const furtherFiles = ["explore/modules", "explore/explore", "explore/large-searches", "explore/event-loop"];
+const furtherFiles = [
+  "integration/explore/modules",
+  "integration/explore/explore",
+  "integration/explore/large-searches",
+  "integration/explore/event-loop",
+];
 
 /** What one search has found: a reason not to pass, or else the number of different ends, if the case collects them. */
 type Finding = "reported" | number;
@@ -39,7 +44,7 @@ const inert = new Proxy(() => {}, { get: (_, key) => (key === "then" ? undefined
 
 /** Evaluates a test file in another spelling, and returns its tests. */
 function casesOf(name: string, respell: (text: string) => string): readonly Case[] {
-  const file = path.resolve(import.meta.dirname, `../../unit/${name}.test.ts`);
+  const file = path.resolve(import.meta.dirname, `../../${name}.test.ts`);
   const cases: Case[] = [];
   const searches: Promise<Finding>[] = [];
   const recording =
@@ -68,14 +73,20 @@ function casesOf(name: string, respell: (text: string) => string): readonly Case
   const outcomeOf = recording(outcomes.outcomeOf, ({ verdict }) => (verdict === "holds" ? 0 : "reported"));
   const lockstep = { ...library, explore: recording(library.explore, () => 0) };
   const respellFile = ([name, text]) => [name, /\.[cm]?js$/.test(name) ? respell(text) : text];
+  /** How the test file imports a module that this file imports as `own`. */
+  const specifierOf = (own: string) =>
+    path.relative(path.dirname(file), path.resolve(import.meta.dirname, own)).replace(/^(?!\.)/, "./");
   const standIns = {
     vitest: { it: withEach(register), describe: withEach((_, body) => body()), expect: inert, vi, onTestFinished },
     lockstep,
-    "../../../src/index.ts": lockstep,
-    "../../../../src/index.ts": lockstep,
-    "./failure.ts": { failureOf: recording(failureOf, (text) => (text === "nothing was found" ? 0 : "reported")) },
-    "./project.ts": { project: (files) => project(Object.fromEntries(Object.entries(files).map(respellFile))) },
-    "./outcomes.ts": {
+    [specifierOf("../../../src/index.ts")]: lockstep,
+    [specifierOf("../../unit/conformance/compare/failure.ts")]: {
+      failureOf: recording(failureOf, (text) => (text === "nothing was found" ? 0 : "reported")),
+    },
+    [specifierOf("./project.ts")]: {
+      project: (files) => project(Object.fromEntries(Object.entries(files).map(respellFile))),
+    },
+    [specifierOf("../../unit/explore/outcomes.ts")]: {
       ...outcomes,
       outcomeOf,
       counterexampleOf: async (options) => (await outcomeOf(options)).counterexample,

@@ -5,7 +5,7 @@ import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { cached } from "../../../src/base/support/index.ts";
 import { counterexampleOf, endsOf, Log } from "../../unit/explore/outcomes.ts";
-import { project } from "../../unit/explore/project.ts";
+import { project } from "./project.ts";
 
 const compilers = {
   5: path.resolve("test/clients/node_modules/typescript-5"),

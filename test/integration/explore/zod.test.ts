@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 // The test's own copy has created the same global variables.
 import "zod";
 import { explore } from "../../../src/index.ts";
-import { project } from "../../unit/explore/project.ts";
+import { project } from "./project.ts";
 
 function moduleWith(code: string, specifier = "zod"): string {
   const file = project({ "main.mjs": `import { z } from "${specifier}"; ${code}` });

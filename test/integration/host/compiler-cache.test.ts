@@ -4,7 +4,7 @@ import path from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { outputOf, runCompiler } from "../../../src/host/typescript/project-compiler.ts";
 import { ProjectConfigs } from "../../../src/host/typescript/project-config.ts";
-import { project } from "../../unit/explore/project.ts";
+import { project } from "../explore/project.ts";
 
 it("compiles again only if an imported type appears or changes", () => {
   const source = 'import type { Id } from "./id"; export class Order { @Object id!: Id }';

@@ -6,8 +6,8 @@
 import { describe, expect, it } from "vitest";
 import type * as Histories from "../../../../src/traces/histories/index.ts";
 import type * as Objects from "../../../../src/traces/histories/objects/index.ts";
+import { explainable } from "../../../integration/traces/histories/history-oracle.ts";
 import { type PlantedBug, plantIn } from "../../../plant-bug.ts";
-import { explainable } from "../../../unit/traces/histories/history-oracle.ts";
 import { declaredIn, objectNames } from "../../../unit/traces/histories/objects.ts";
 import {
   createHistory,

@@ -1,7 +1,7 @@
 /** Validates a log that is much larger than the heap that it may use. */
 import { describe, expect, it } from "vitest";
 import { conform } from "../../../../src/traces/logs/index.ts";
-import { header, model } from "../../../unit/traces/logs/counter-log.ts";
+import { header, model } from "../../../integration/traces/logs/counter-log.ts";
 import { requestOf } from "../../../unit/traces/logs/logs.ts";
 
 describe("reading in chunks", () => {

@@ -11,8 +11,8 @@ import { createTaskHandler, type StartWorker } from "../../../../src/checker/sea
 import { createSession } from "../../../e2e/docs/session.ts";
 import { modelIn } from "../../../fuzz/soundness/examine.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
-import { MemoryStorage } from "../../../unit/checker/search/disk/memory-storage.ts";
 import { usualRequest } from "../../../unit/checker/search/liveness/check.ts";
+import { MemoryStorage } from "../search/disk/memory-storage.ts";
 
 const tree = (property: string, last = 31) => `model Tree state x: 1..${last} = 1
   action grow(bit in 0..1) when 2 * x < ${last} { x := 2 * x + bit }

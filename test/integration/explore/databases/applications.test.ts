@@ -2,7 +2,7 @@
 import { createRequire } from "node:module";
 import { describe, expect, it } from "vitest";
 import { endsOf, outcomeOf } from "../../../unit/explore/outcomes.ts";
-import { project } from "../../../unit/explore/project.ts";
+import { project } from "../project.ts";
 import { clientFile, startPostgres } from "./servers.ts";
 
 const schema = "create table account (id int primary key, balance int); insert into account values (1, 100)";

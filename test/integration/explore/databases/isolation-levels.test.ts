@@ -3,7 +3,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { Backend } from "../../../../src/explore/databases/postgres/backend.ts";
 import { Cluster } from "../../../../src/explore/databases/postgres/cluster.ts";
 import { runHistory } from "../../../unit/traces/histories/history-command.ts";
-import { jsonLines, randomIntegers, transactionSource } from "../../../unit/traces/histories/random-transactions.js";
+import { jsonLines, randomIntegers, transactionSource } from "../../traces/histories/random-transactions.js";
 
 const { server } = await Cluster.of({ bin: process.env.LOCKSTEP_SERVERS, env: process.env, now: 0 });
 const sessions = await Promise.all(Array.from({ length: 5 }, () => Backend.open(server, "postgres")));

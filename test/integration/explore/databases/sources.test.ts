@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, it } from "vitest";
 import { outcomeOf } from "../../../unit/explore/outcomes.ts";
-import { project } from "../../../unit/explore/project.ts";
+import { project } from "../project.ts";
 import { clientFile, startPostgres, startRedis } from "./servers.ts";
 
 const db = await startPostgres("create table counters (n int); insert into counters values (0)");

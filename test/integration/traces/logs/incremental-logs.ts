@@ -4,8 +4,8 @@ import { createMachine, equal } from "../../../../src/checker/interpreter/index.
 import { isSameEnvelope } from "../../../../src/traces/logs/implementation-steps.ts";
 import { conform } from "../../../../src/traces/logs/index.ts";
 import { rolled } from "../../../fuzz/soundness/dice.ts";
-import { compareAlong, mixed } from "../../../unit/checker/interpreter/incremental-comparison.ts";
 import { requestOf } from "../../../unit/traces/logs/logs.ts";
+import { compareAlong, mixed } from "../../checker/interpreter/incremental-comparison.ts";
 
 /** Returns the path that explains a log, as states of the full model including its ghost variables. */
 function pathOf(model: string, log: string) {

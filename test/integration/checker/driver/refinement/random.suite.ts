@@ -6,8 +6,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createGenerator } from "../../../../../src/checker/search/walks/generator.ts";
 import type { Sample } from "../../../../sample.ts";
-import { compiled, interpreted } from "../../../../unit/checker/driver/refinement/compare.ts";
 import { bundleWorker, type WorkerBundle } from "../../../../unit/checker/search/worker-bundle.ts";
+import { compiled, interpreted } from "./compare.ts";
 
 /** A state machine in which `steps[s]` lists the successors of state `s`. */
 interface Machine {

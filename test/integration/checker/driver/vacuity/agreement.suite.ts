@@ -12,8 +12,8 @@ import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { modelOf as randomModel } from "../../../../fuzz/soundness/whole-model.ts";
 import type { Sample } from "../../../../sample.ts";
 import { examine } from "../../../../unit/checker/driver/vacuity/examine.ts";
-import { livenessModel } from "../../../../unit/checker/search/liveness/random.ts";
 import { bundleWorker, type WorkerBundle } from "../../../../unit/checker/search/worker-bundle.ts";
+import { livenessModel } from "../../search/liveness/random.ts";
 
 interface Case {
   readonly path: string;

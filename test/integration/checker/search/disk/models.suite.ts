@@ -7,8 +7,8 @@ import { modelOf } from "../../../../e2e/models/model.ts";
 import { findingsOf, interpret, limitsOf, modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { modelOf as randomModel } from "../../../../fuzz/soundness/whole-model.ts";
 import type { Sample } from "../../../../sample.ts";
-import { MemoryStorage } from "../../../../unit/checker/search/disk/memory-storage.ts";
 import { bundleWorker, type WorkerBundle } from "../../../../unit/checker/search/worker-bundle.ts";
+import { MemoryStorage } from "./memory-storage.ts";
 
 export const tiny = 2 ** 13;
 

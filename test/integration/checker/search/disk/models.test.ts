@@ -14,7 +14,7 @@ import { type Model, symmetryOf } from "../../../../../src/language/ir/index.ts"
 import { modelOf } from "../../../../e2e/models/model.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { standardSample } from "../../../../sample.ts";
-import { MemoryStorage } from "../../../../unit/checker/search/disk/memory-storage.ts";
+import { MemoryStorage } from "./memory-storage.ts";
 import { diskSearchTests, onDisk, resumed, searched, tiny } from "./models.suite.ts";
 
 describe("a deep model whose steps lead back to old states", () => {

@@ -5,8 +5,8 @@ import { describe, expect, it } from "vitest";
 import { compareGenerated } from "../../../../comparisons.ts";
 import type { Sample } from "../../../../sample.ts";
 import { check } from "../../../../unit/checker/search/liveness/check.ts";
-import { compare } from "../../../../unit/checker/search/liveness/compare.ts";
-import { livenessModel } from "../../../../unit/checker/search/liveness/random.ts";
+import { compare } from "./compare.ts";
+import { livenessModel } from "./random.ts";
 
 export function temporalPropertyTests(sample: Sample): void {
   const seed = sample.seed(2026);

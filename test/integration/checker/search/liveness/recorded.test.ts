@@ -21,8 +21,8 @@ import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { createFakeHost } from "../../../../unit/apps/cli/fake-host.ts";
 import { allSymmetry } from "../../../../unit/checker/engine/symmetry/behaviours.ts";
 import { check, summary, usualRequest } from "../../../../unit/checker/search/liveness/check.ts";
-import { livenessModel } from "../../../../unit/checker/search/liveness/random.ts";
 import { bundleWorker } from "../../../../unit/checker/search/worker-bundle.ts";
+import { livenessModel } from "./random.ts";
 
 const folder = path.resolve(import.meta.dirname, "../../../../..");
 const textOf = (file: string) => readFileSync(path.join(folder, file), "utf8");

@@ -1,0 +1,89 @@
+/** Tests that every line of a service's log reaches `read`, or is counted as damaged by itself. */
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { conform, type Mapping } from "../../../../../src/index.ts";
+import { Ledger } from "../../../../../src/traces/input/index.ts";
+import { readLogLines } from "../../../../../src/traces/logs/keys/log-lines.ts";
+import { sourceOf } from "../../../../unit/traces/input/read.ts";
+import { orderModel } from "../../../../unit/traces/logs/keys/order-logs.ts";
+
+/** Reads a log whose characters are its bytes. Returns what became of each entry, and checks the count of lines. */
+function entriesOf(text: string) {
+  const ledger = new Ledger();
+  const entries = [];
+  for (const entry of readLogLines({ path: "log", open: sourceOf(Buffer.from(text, "latin1")) }, ledger))
+    entries.push({ line: entry.line, value: "value" in entry ? entry.value : "damaged" });
+  const { lines, used, skipped, damaged } = ledger.summary();
+  const expected = text.replace(/(?:\r\n|\r|\n)$/, "").split(/\r\n|\r|\n/).length;
+  expect([lines, used + skipped + damaged]).toEqual([expected, expected]);
+  return entries;
+}
+
+const record = { msg: "paid", items: [{ id: 1 }, [2, "}"]], user: { name: 'a "b"' } };
+const [compact, indented] = [JSON.stringify(record), JSON.stringify(record, null, 2)];
+const docker = (log: string) => JSON.stringify({ log: `${log}\n`, stream: "stdout" });
+const prefixed = (text: string) => text.replace(/^/gm, "web-1  | ");
+
+/** Each is one record or one message. */
+const units = [
+  ...[compact, indented, prefixed(compact), prefixed(indented), docker(compact), docker("job 1 begin"), "{}"],
+  ...["10:00:02 INFO job 1 begin", "INFO: job 1 begin", "[INFO] job 1 begin", "[] job 1", "[{main}] job 1", ""],
+  ...['"GET /" 200', '"quoted"', "42", "  true", "[1, 2]", `body: ${compact}`, "caf\xe9 opened", "\0\0\0\0"],
+  ...["STATEMENT: SELECT '{\n\t\"a\": [1,\n\t2' FROM jobs", '{"items": [1, 2 ... (shortened)', '{"items": [', '{"a":'],
+];
+
+it("reads the other lines in the same way, however one line is cut or damaged", () => {
+  const inserted = fc.constantFrom("", "{", "[", '"', ",", ":", "\\", '{"a":', '{"a":[', "\0", "\xff", "\r ");
+  const log = fc.array(fc.constantFrom(...units), { minLength: 2, maxLength: 8 });
+  const damage = fc.record({ line: fc.nat(), at: fc.nat(), inserted, isCut: fc.boolean(), isEnded: fc.boolean() });
+  fc.assert(
+    fc.property(log, damage, (parts, { inserted, isCut, isEnded, ...position }) => {
+      const lines = [...parts, "end"].flatMap((part, unit) => part.split("\n").map((text) => ({ text, unit })));
+      const index = position.line % (lines.length - 1);
+      const { text, unit } = lines[index]!;
+      const at = position.at % (text.length + 1);
+      const changed = (text.slice(0, at) + inserted + (isCut ? "" : text.slice(at))).split("\r");
+      const others = (all: typeof lines) =>
+        entriesOf(all.map((one) => one.text).join("\n") + (isEnded ? "\n" : ""))
+          .map(({ line, value }) => ({ unit: all[line - 1]!.unit, value }))
+          .filter((entry) => entry.unit !== unit);
+      expect(others(lines.toSpliced(index, 1, ...changed.map((text) => ({ text, unit }))))).toEqual(others(lines));
+    }),
+    { seed: 66, numRuns: 1000 },
+  );
+});
+
+it.each<[string, readonly unknown[]]>([
+  [`{"a":\n${compact}\n${compact}\n`, ["damaged", record, record]],
+  [`{"a":[\n${indented}\n`, ["damaged", record]],
+  ["{\nINFO: up\n", ["{", "INFO: up"]],
+  ["[\nup\n", ["damaged", "up"]],
+  ["[] up\n[{main}] up\n", ["[] up", "[{main}] up"]],
+  [`[${compact},{"a":\nup\n`, [record, "damaged", "up"]],
+  [`[\n${compact},\n"b":1},\n${compact}\n]\n`, [record, "damaged", '"b":1},', record]],
+  [`${compact} up\n`, [record, "up"]],
+])("reads %j", (text, values) => {
+  expect(entriesOf(text).map(({ value }) => value)).toEqual(values);
+});
+
+it.each(['{"a":\n', '{"a": [1,\n', '{"a": [1,\nup\n'])("takes linear time for thousands of %j", (lines) => {
+  const entries = entriesOf(`${lines.repeat(5000)}${indented}\nup\n`);
+  expect(entries.filter(({ value }) => value === "damaged")).toHaveLength(5000);
+  expect(entries.slice(-2).map(({ value }) => value)).toEqual([record, "up"]);
+});
+
+describe("a declared loss", () => {
+  const read: Mapping["read"] = (line) => /^\w+$/.test(line) && { action: line };
+  const check = (text: string, lost: number) => conform(orderModel, { text }, { mapping: { read, lost } });
+
+  it("does not hide a violation after an unclosed brace", async () => {
+    const { failures, events } = await check('create\n{"items": [1, 2\npay\nship\nship\n', 1);
+    expect([events, failures[0]?.lines]).toEqual([4, ["log:5"]]);
+  });
+
+  it("is counted in lines", async () => {
+    const text = 'create\n{\n  "a": 1,\n  "b": 2,\npay\n';
+    expect((await check(text, 1)).report).toContain("3 damaged lines");
+    expect(await check(text, 3)).toMatchObject({ report: "", events: 2 });
+  });
+});
