@@ -1,7 +1,7 @@
 /**
  * Resumes the `--disk` folders that releases wrote with a low `--max-states`. Each `searches.json` has the arguments of the
  * searches, and the counts with which that release finished them. Those in `bundled-checkpoints` check bundled models and
- * their variants.
+ * their variants, and small models for which the release generated new code.
  */
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -48,7 +48,7 @@ describe.each(releases.slice(2))("the searches of bundled models by %s", (releas
     if (name === "quorum") expect(result.disk.restarted).toBe(true);
     else expect(result.disk.resumedFrom).toBeGreaterThanOrEqual(50);
     // The models of the older releases were chosen because their text has changed.
-    expect(output.includes(`from release ${release}, with which`)).toBe(release !== "39a60717");
+    expect(output.includes(`from release ${release}, with which`)).toBe(["e7064343", "587ab68e"].includes(release));
   });
 });
 

@@ -1,22 +1,26 @@
 /**
- * Definitions that combine a bundled protocol with a variant of its model keep passing with the installed package. Each
- * passed with the build of the release in whose `definitions` folder it is, whose model lacked a parameter of today's.
+ * Users' protocol definitions keep their verdicts with the installed package. Each got its verdict from the build of the
+ * release in whose `definitions` folder it is. Those before fca27e01 passed, and combine a bundled protocol with a variant
+ * of a model that lacked a parameter of today's.
  */
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { installedProject } from "../e2e/installed/package.ts";
 import { type InstalledProgram, installedProgram } from "../e2e/installed/program.ts";
+import { commandsIn, expectAsRecorded } from "./commands.ts";
+import { releasesFrom } from "./releases.ts";
 
+const withCommands = releasesFrom("fca27e01");
 let project: string;
 let program: InstalledProgram;
 
 beforeAll(async () => {
   project = mkdtempSync(join(tmpdir(), "lockstep-definitions-"));
   symlinkSync(join(await installedProject(), "node_modules"), join(project, "node_modules"));
-  for (const release of ["e7064343", "587ab68e"])
+  for (const release of ["e7064343", "587ab68e", ...withCommands])
     cpSync(`test/compat/${release}/definitions`, join(project, release), { recursive: true });
   program = installedProgram(project);
 });
@@ -24,6 +28,12 @@ beforeAll(async () => {
 afterAll(() => {
   program.end();
   rmSync(project, { recursive: true, force: true });
+});
+
+describe.each(withCommands)("the definitions of %s", (release) => {
+  it.each(commandsIn(`${release}/definitions`))("$line", (command) =>
+    expectAsRecorded(program, join(project, release), command),
+  );
 });
 
 /** Runs a command, and returns its exit code and the reasons for which it skipped inherited settings. */

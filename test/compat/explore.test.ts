@@ -1,16 +1,18 @@
 /**
- * The failures that releases saved from `explore` still replay, and their seeds still find them. Each `NAME.outcomes.json`
+ * The failures that releases saved from `explore` still replay, and recorded seeds still find them. Each `NAME.outcomes.json`
  * is what `node run.mjs NAME.mjs` printed with that release.
  */
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { installedProject } from "../e2e/installed/package.ts";
-import { releases } from "./releases.ts";
+import { installedProgram } from "../e2e/installed/program.ts";
+import { commandsIn, expectAsRecorded } from "./commands.ts";
+import { releasesFrom } from "./releases.ts";
 
-const saving = releases.slice(releases.indexOf("587ab68e"));
+const saving = releasesFrom("587ab68e");
 const files = saving.flatMap((release) => ["plain", "servers"].map((name) => ({ release, name })));
 let project: string;
 
@@ -28,4 +30,10 @@ it.each(files)("the saved failures and seeds of $name in $release keep their out
   const cwd = join(project, release);
   const printed = execFileSync(process.execPath, ["run.mjs", `${name}.mjs`], { cwd, encoding: "utf8" });
   expect(JSON.parse(printed)).toEqual(JSON.parse(readFileSync(join(cwd, `${name}.outcomes.json`), "utf8")));
+});
+
+describe.each(releasesFrom("fca27e01"))("the commands of %s", (release) => {
+  it.each(commandsIn(`${release}/explore`))("$line", (command) =>
+    expectAsRecorded(installedProgram(project, true), join(project, release), command),
+  );
 });

@@ -3,7 +3,7 @@
  * and saved tests. The fixtures were recorded with each release's own build, and are never regenerated.
  */
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import ts from "typescript";
@@ -15,6 +15,7 @@ import { installedProject } from "../e2e/installed/package.ts";
 import { type InstalledProgram, installedProgram } from "../e2e/installed/program.ts";
 import { createFakeHost } from "../unit/apps/cli/fake-host.ts";
 import { connect } from "../unit/apps/mcp/client.ts";
+import { commandsIn, expectAsRecorded } from "./commands.ts";
 import { releases } from "./releases.ts";
 
 interface Offered {
@@ -23,25 +24,12 @@ interface Offered {
   readonly rules: readonly string[];
   readonly tools: readonly { name: string; required: string[]; types: Record<string, string | null> }[];
   readonly modules: Record<string, readonly string[]>;
-  readonly link: string;
-}
-
-interface Command {
-  readonly line: string;
-  readonly exit: number;
-  /** Of `--json`, as `fieldsOf` lists them. */
-  readonly fields?: readonly string[];
+  /** Absent if the release wrote links as the previous one did. */
+  readonly link?: string;
 }
 
 const fixture = (release: string, name: string) => path.join(import.meta.dirname, release, name);
 const recorded = <T>(release: string, name: string): T => JSON.parse(readFileSync(fixture(release, name), "utf8"));
-
-/** Every path in a JSON value with its type: `.results[].states: number`. */
-function fieldsOf(value: unknown, at = ""): readonly string[] {
-  if (Array.isArray(value)) return [`${at}: array`, ...value.flatMap((item) => fieldsOf(item, `${at}[]`))];
-  if (typeof value !== "object" || value === null) return [`${at}: ${value === null ? "null" : typeof value}`];
-  return [`${at}: object`, ...Object.entries(value).flatMap(([key, item]) => fieldsOf(item, `${at}.${key}`))];
-}
 
 /** The model's ghost variables. The current two-phase commit model has none, so this list is empty. */
 const emptyToday = ".lockstep.outside[]";
@@ -94,17 +82,15 @@ describe.each(releases)("release %s", (release) => {
     for (const rule of rules) expect(await main(["explain", rule], createFakeHost(new Map())), rule).toBe(0);
   });
 
-  it.each(recorded<Command[]>(release, "commands.json"))("$line", async ({ line, exit, fields }) => {
-    const { code, text, output } = await program.run(folderOf(release), line.split(" "));
-    expect(code, text).toBe(exit);
-    if (!fields) return;
-    const today = new Set(fieldsOf(JSON.parse(output)));
-    expect(fields.filter((field) => !today.has(field) && !field.startsWith(emptyToday))).toEqual([]);
+  it.each(commandsIn(release))("$line", async (command) => {
+    const fields = command.fields?.filter((field) => !field.startsWith(emptyToday));
+    await expectAsRecorded(program, folderOf(release), { ...command, fields });
   });
 });
 
 describe.each(releases.slice(1))("release %s", (release) => {
   const { tools, modules, link } = recorded<Offered>(release, "interface.json");
+  const hasOwn = (name: string) => existsSync(fixture(release, `commands/${name}`));
   const node = (...args: string[]) => {
     const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: folderOf(release), encoding: "utf8" });
     return { status, text: stdout + stderr };
@@ -143,22 +129,25 @@ describe.each(releases.slice(1))("release %s", (release) => {
     expect(node("program.mjs")).toEqual({ status: 0, text: "done\n" });
   });
 
-  it("runs a CommonJS program", () => {
-    expect(node("program.cjs")).toEqual({ status: 0, text: "done\n" });
-  });
+  if (hasOwn("program.cjs"))
+    it("runs a CommonJS program", () => {
+      expect(node("program.cjs")).toEqual({ status: 0, text: "done\n" });
+    });
 
-  it("runs a saved test, which fails until the code is repaired", () => {
-    expect(node("--test", "wrong.saved.mjs")).toEqual({ status: 1, text: expect.stringContaining("server.holder") });
-    const saved = readFileSync(path.join(folderOf(release), "wrong.saved.mjs"), "utf8");
-    writeFileSync(path.join(folderOf(release), "right.saved.mjs"), saved.replace("./wrong/", "./right/"));
-    expect(node("--test", "right.saved.mjs").status).toBe(0);
-  });
+  if (hasOwn("wrong.saved.mjs"))
+    it("runs a saved test, which fails until the code is repaired", () => {
+      expect(node("--test", "wrong.saved.mjs")).toEqual({ status: 1, text: expect.stringContaining("server.holder") });
+      const saved = readFileSync(path.join(folderOf(release), "wrong.saved.mjs"), "utf8");
+      writeFileSync(path.join(folderOf(release), "right.saved.mjs"), saved.replace("./wrong/", "./right/"));
+      expect(node("--test", "right.saved.mjs").status).toBe(0);
+    });
 
-  it("opens a link of the playground", async () => {
-    const opened = readLink(link);
-    expect(opened).toMatchObject({ file: "faults.spec", check: "Never.default", at: "1" });
-    expect(validateVersion(opened)).toBeUndefined();
-    const text = readFileSync(path.join(folderOf(release), "faults.spec"), "utf8");
-    expect(await unpackTexts(opened)).toEqual(new Map([["faults.spec", text]]));
-  });
+  if (link)
+    it("opens a link of the playground", async () => {
+      const opened = readLink(link);
+      expect(opened).toMatchObject({ file: "faults.spec", check: "Never.default", at: "1" });
+      expect(validateVersion(opened)).toBeUndefined();
+      const text = readFileSync(path.join(folderOf(release), "faults.spec"), "utf8");
+      expect(await unpackTexts(opened)).toEqual(new Map([["faults.spec", text]]));
+    });
 });

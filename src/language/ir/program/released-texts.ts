@@ -7,7 +7,7 @@
 import type { Library } from "./program.ts";
 
 /** The releases that had variants, from oldest to newest. */
-export const releasesWithVariants: readonly string[] = ["7ab3765", "e7064343", "587ab68e", "39a60717"];
+export const releasesWithVariants: readonly string[] = ["7ab3765", "e7064343", "587ab68e", "39a60717", "fca27e01"];
 
 /** The parts of a path such as `node_modules/lockstep/released/e7064343/models/raft.spec`. */
 interface BundledPath {

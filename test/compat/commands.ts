@@ -1,0 +1,36 @@
+/** Repeats the commands in a `commands.json`, which has what a release's own build gave for them. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "vitest";
+import type { InstalledProgram } from "../e2e/installed/program.ts";
+
+interface Command {
+  readonly line: string;
+  readonly exit: number;
+  /** Of `--json`, as `fieldsOf` lists them. Those that an earlier command has may be left out. */
+  readonly fields?: readonly string[];
+  /** The part of `--json` whose values must stay the same too. */
+  readonly values?: object;
+}
+
+/** The recorded commands of a folder in `test/compat`. */
+export const commandsIn = (folder: string): readonly Command[] =>
+  JSON.parse(readFileSync(join(import.meta.dirname, folder, "commands.json"), "utf8"));
+
+/** Every path in a JSON value with its type: `.results[].states: number`. */
+function fieldsOf(value: unknown, at = ""): readonly string[] {
+  if (Array.isArray(value)) return [`${at}: array`, ...value.flatMap((item) => fieldsOf(item, `${at}[]`))];
+  if (typeof value !== "object" || value === null) return [`${at}: ${value === null ? "null" : typeof value}`];
+  return [`${at}: object`, ...Object.entries(value).flatMap(([key, item]) => fieldsOf(item, `${at}.${key}`))];
+}
+
+export async function expectAsRecorded(program: InstalledProgram, folder: string, command: Command): Promise<void> {
+  const { line, exit, fields, values = {} } = command;
+  const { code, text, output } = await program.run(folder, line.split(" "));
+  expect(code, text).toBe(exit);
+  if (!fields) return;
+  const report = JSON.parse(output);
+  const today = new Set(fieldsOf(report));
+  expect(fields.filter((field) => !today.has(field))).toEqual([]);
+  expect(report).toMatchObject(values);
+}
