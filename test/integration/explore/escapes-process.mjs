@@ -111,7 +111,9 @@ const sources = {
     return { register: (run) => signal.addEventListener("abort", run), fire: () => controller.abort() };
   },
   port({ port1, port2 } = new MessageChannel()) {
-    return { register: (run) => port1.on("message", run), fire: () => port2.postMessage(0) };
+    // The message must arrive before the next search begins.
+    const delivered = once(port1, "message");
+    return { register: (run) => port1.on("message", run), fire: () => port2.postMessage(0) ?? delivered };
   },
   array(queue = []) {
     return { register: (run) => queue.push(run), fire: () => queue[0]() };
