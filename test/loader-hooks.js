@@ -1,8 +1,7 @@
 /** Node's module hooks for the TypeScript files in `src`. `test/loader.ts` registers them and says why. */
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
-import { transform, version } from "esbuild";
+import { transformSync, version } from "esbuild";
 
 const sources = new URL("../src/", import.meta.url).href;
 const cache = new URL("../node_modules/.cache/test-loader/", import.meta.url);
@@ -14,10 +13,11 @@ export function resolve(specifier, context, nextResolve) {
   return nextResolve(own ? `${sources}${own[1] ? `${own[1]}/` : ""}index.ts` : specifier, context);
 }
 
-export async function load(url, context, nextLoad) {
+export function load(url, context, nextLoad) {
   if (!url.startsWith(sources) || !url.endsWith(".ts")) return nextLoad(url, context);
-  const sourcefile = fileURLToPath(url);
-  const text = readFileSync(sourcefile, "utf8");
+  // Relative to the cache, which the sandboxes of the groups share.
+  const sourcefile = `../../../src/${url.slice(sources.length)}`;
+  const text = readFileSync(new URL(url), "utf8");
   // The inspector sends every inline source map each time that a lock-step search enables the debugger.
   const options = { loader: "ts", target: "node20.19", sourcemap: "external", sourcefile, tsconfigRaw };
   const key = createHash("sha256")
@@ -25,12 +25,12 @@ export async function load(url, context, nextLoad) {
     .digest("hex");
   const [codeFile, mapFile] = [new URL(`${key}.js`, cache), new URL(`${key}.js.map`, cache)];
   if (!existsSync(codeFile)) {
-    const { code, map } = await transform(text, options);
+    const { code, map } = transformSync(text, options);
     mkdirSync(cache, { recursive: true });
     writeAtomically(mapFile, map);
-    writeAtomically(codeFile, `${code}//# sourceMappingURL=${mapFile}\n`);
+    writeAtomically(codeFile, code);
   }
-  return { format: "module", source: readFileSync(codeFile, "utf8"), shortCircuit: true };
+  return { format: "module", source: `${readFileSync(codeFile)}//# sourceMappingURL=${mapFile}\n`, shortCircuit: true };
 }
 
 /** Another worker may read the file at any time. */
