@@ -37,7 +37,7 @@ export const plantedBugs = {
     rule: "§3, Theorem 1",
     edits: [["calls.ts", "resultOf([...call, other], values, me)", "values[keyOf([...call, other])]!"]],
     shows: ".decision",
-    search: "nested-calls",
+    search: 3,
   },
   "lost messages are not retransmitted": {
     rule: "A1",

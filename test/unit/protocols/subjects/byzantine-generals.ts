@@ -2,16 +2,29 @@
 import { plantedBugs } from "../../../../src/protocols/byzantine-generals/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 
+/** One combination of the values of `nested-calls`: g2 hears RETREAT in the calls of OM(0), and ATTACK in the others. */
+const retreatsInInnermostCalls = (states) =>
+  Object.entries(states.get("g2").values).every(([call, order]) => (order === "Retreat") === /via.*via/.test(call));
+
 export const byzantineGenerals: Subject = {
   code: ["calls.ts", "general.ts"],
   named: {
     small: 704,
     "four-generals": 554,
     "traitorous-commander": 5172,
-    "nested-calls": { pairs: 502, isSlow: true },
+    "nested-calls": 502,
     "five-generals": 150,
   },
-  searches: [[{ "byzantine.who": "{g3}" }, 78], "small", "nested-calls", "four-generals"],
+  searches: [
+    [{ "byzantine.who": "{g3}" }, 78],
+    "small",
+    "four-generals",
+    [
+      { Generals: 4, M: 2, "byzantine.who": "{g1, g3, g4}", "byzantine.forges": "{Oral}", "restart.total": 0 },
+      54,
+      retreatsInInnermostCalls,
+    ],
+  ],
   seeds: 600,
   runs: [{ Generals: 7, M: 2 }],
   cluster: {
