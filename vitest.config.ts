@@ -22,6 +22,7 @@ export default defineConfig({
         testTimeout: name === "extended" ? 1_800_000 : 300_000,
       },
     })),
+    tags: [{ name: "large", description: "Runs in `npm run test:large`, and not in its group." }],
     hookTimeout: 300_000,
     // No test uses these certificates, and Node would load them at the start of every process.
     env: { NODE_EXTRA_CA_CERTS: "" },

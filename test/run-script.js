@@ -8,6 +8,7 @@ const scripts = {
   extended: { extended: "test/extended/run.ts" },
   groups: { groups: "test/groups/run.ts" },
   histories: { histories: "test/integration/traces/histories/history-run.ts" },
+  large: { large: "test/groups/run.ts" },
   mutation: { mutation: "test/fuzz/mutation/run.ts", "mutation-worker": "test/fuzz/mutation/worker.ts" },
   oracle: { oracle: "test/e2e/oracle/run.ts" },
   page: { page: "bench/page.ts" },

@@ -34,6 +34,11 @@ export function readOptions<const Of extends Options>(
   }
 }
 
+export function reject(message: string): never {
+  console.error(message);
+  process.exit(2);
+}
+
 /** Parses the process's own arguments. Exits after `--help` or an invalid option. */
 export function scriptArguments<const Of extends Options>(
   script: string,

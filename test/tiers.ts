@@ -4,3 +4,6 @@ export const tierFolders = {
   integration: ["test/integration", "test/e2e", "test/compat", "test/fuzz"],
   extended: ["test/extended"],
 } as const;
+
+/** The options of a test that, if it is large, runs in `npm run test:large` instead of its group. */
+export const largeIf = (isLarge: boolean) => ({ tags: isLarge ? ["large"] : [] });

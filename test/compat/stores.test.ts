@@ -6,6 +6,7 @@
  * quorum-replication       write tea
  * optimistic-transactions  put a 1; put b 2
  */
+// @module-tag large
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";

@@ -4,7 +4,7 @@
  */
 import { randomInt } from "node:crypto";
 import { createVitest } from "vitest/node";
-import { scriptArguments } from "../script-options.ts";
+import { reject, scriptArguments } from "../script-options.ts";
 import { isAbout, isInShard, parseShard } from "../selection.ts";
 
 const { values, positionals: subjects } = scriptArguments(
@@ -19,11 +19,6 @@ const { values, positionals: subjects } = scriptArguments(
   },
   "[MODEL or PROTOCOL …]",
 );
-
-function reject(message: string): never {
-  console.error(message);
-  process.exit(2);
-}
 
 const shard = parseShard(values.shard) ?? reject(`--shard takes INDEX/COUNT, such as 3/20, not \`${values.shard}\`.`);
 const seed = values.seed ?? process.env.LOCKSTEP_SEED ?? String(randomInt(2, 1_000_000));

@@ -5,69 +5,74 @@
  * is not an input becomes a stub with the same exports. Calling or reading an export throws, and is also recorded in
  * a file, because the code under test might catch the error.
  */
-import { execFileSync } from "node:child_process";
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
-import { tmpdir } from "node:os";
-import { dirname, join, relative } from "node:path";
+import { execFileSync, spawnSync } from "node:child_process";
+import fs from "node:fs";
+import { availableParallelism, tmpdir } from "node:os";
+import { dirname, join, relative, resolve } from "node:path";
 import { buildSync } from "esbuild";
+import { installedIn } from "./inputs.js";
 
-const packageFolders = ["node_modules", "test/clients/node_modules", "test/clients/prisma-6/node_modules"];
 const usesFile = "stubs-used.log";
+const transformCache = "node_modules/.cache/test-loader";
 
 /** Returns the absolute path of the copy. `files` are relative to the working directory. */
 export function createSandbox(name, files) {
   // A new folder, because another run may be testing other inputs of the same group. It is outside the checkout,
   // because Lockstep also looks for a model in parent folders.
-  const sandbox = realpathSync(mkdtempSync(join(tmpdir(), `lockstep-${name}-`)));
+  const sandbox = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), `lockstep-${name}-`)));
   for (const file of files.filter((one) => !one.includes("node_modules/")))
-    cpSync(file, join(sandbox, file), { verbatimSymlinks: true });
+    fs.cpSync(file, join(sandbox, file), { verbatimSymlinks: true });
   // Hard links where possible, since a symbolic link would change the paths that Node reports.
-  for (const folder of packageFolders.filter((one) => files.includes(`${one}/.package-lock.json`))) {
-    const entries = readdirSync(folder).filter((entry) => !/^\.(?:cache|vite)/.test(entry));
-    mkdirSync(join(sandbox, folder));
-    const isLinkable = statSync(folder).dev === statSync(sandbox).dev;
-    execFileSync("cp", [isLinkable ? "-al" : "-a", ...entries, join(sandbox, folder)], { cwd: folder });
+  for (const folder of files.filter((one) => one.endsWith("/.package-lock.json")).map(dirname)) {
+    fs.mkdirSync(join(sandbox, folder, ".cache"), { recursive: true });
+    const isLinkable = fs.statSync(folder).dev === fs.statSync(sandbox).dev;
+    execFileSync("cp", [isLinkable ? "-al" : "-a", ...installedIn(folder), join(sandbox, folder)], { cwd: folder });
   }
+  fs.mkdirSync(transformCache, { recursive: true });
+  fs.symlinkSync(resolve(transformCache), join(sandbox, transformCache));
   // The bundled protocols are found by listing their folder, and so need no stubs.
-  mkdirSync(join(sandbox, "src/protocols"), { recursive: true });
-  const sources = readdirSync("src", { recursive: true }).map((file) => join("src", file));
-  const missing = sources.filter((file) => /^(?!src\/protocols\/).*\.ts$/.test(file) && !files.includes(file));
+  fs.mkdirSync(join(sandbox, "src/protocols"), { recursive: true });
+  const sources = ["types/index.d.ts", ...fs.readdirSync("src", { recursive: true }).map((file) => join("src", file))];
+  const missing = sources.filter((file) => /^(?!src\/protocols\/).*\.\w+$/.test(file) && !files.includes(file));
   for (const [file, text] of stubsOf(missing, join(sandbox, usesFile))) {
-    mkdirSync(dirname(join(sandbox, file)), { recursive: true });
-    writeFileSync(join(sandbox, file), text);
+    fs.mkdirSync(dirname(join(sandbox, file)), { recursive: true });
+    fs.writeFileSync(join(sandbox, file), text);
   }
   return sandbox;
 }
 
-/** Lists the exports of stubs that were used in a sandbox, as `FILE:NAME`. */
-export function stubsUsedIn(sandbox) {
-  const file = join(sandbox, usesFile);
-  return existsSync(file) ? [...new Set(readFileSync(file, "utf8").trim().split("\n"))] : [];
+/** Builds a sandbox and runs the tests that have the `tags` in the given files. Deletes it if they pass. */
+export function passesIn(sandbox, tests, tags) {
+  // Many of these tests wait for processes and timers, so one more worker than cores keeps the cores busy.
+  // With `CI`, Vitest rejects a test that is marked as the only one to run.
+  const env = { VITEST_MAX_WORKERS: String(availableParallelism() + 1), ...process.env, CI: "true" };
+  // The tests start the program thousands of times.
+  env.NODE_COMPILE_CACHE = join(sandbox, "node_modules/.cache/node");
+  const run = (...words) => spawnSync("npm", ["--silent", "run", ...words], { cwd: sandbox, stdio: "inherit", env });
+  const succeeds = (...words) => run(...words).status === 0;
+  const passes = tests.length > 0 && succeeds("build") && succeeds("test:full", "--", ...tests, `--tagsFilter=${tags}`);
+  const used = [...new Set(fs.readFileSync(join(sandbox, usesFile), { encoding: "utf8", flag: "a+" }).match(/.+/g))];
+  if (used.length > 0) console.error(`The group used files that are not among its inputs:\n  ${used.join("\n  ")}`);
+  if (passes && used.length === 0) fs.rmSync(sandbox, { recursive: true });
+  else console.error(`The ${tests.length} test files failed in ${sandbox}, which has only the inputs in turbo.jsonc.`);
+  return passes && used.length === 0;
 }
 
-/** Returns pairs of a path and its text. */
+/** Returns pairs of a path and its text. Styles and declarations, which the build only passes on, become empty. */
 function stubsOf(files, log) {
-  if (files.length === 0) return [];
-  const { metafile } = buildSync({ entryPoints: files, outdir: "stubs", format: "esm", metafile: true, write: false });
+  const entryPoints = files.filter((file) => /(?<!\.d)\.tsx?$/.test(file));
+  const { metafile } = buildSync({ entryPoints, outdir: "stubs", format: "esm", metafile: true, write: false });
   const stubs = Object.values(metafile.outputs).map(({ entryPoint: file, exports }) => {
     const lines = [
       `import { stub as $stub } from "./${relative(dirname(file), "src/stub.ts")}";`,
-      ...(readFileSync(file, "utf8").match(/^export \* from .*/gm) ?? []),
+      ...(fs.readFileSync(file, "utf8").match(/^export \* from .*/gm) ?? []),
       ...exports.map((name) => `export const ${name} = /* @__PURE__ */ $stub("${file}:${name}");`),
     ];
     return [file, lines.join("\n")];
   });
-  return [...stubs, ["src/stub.ts", stubFactory(log)]];
+  return files.length === 0
+    ? []
+    : new Map([...files.map((file) => [file, ""]), ...stubs, ["src/stub.ts", stubFactory(log)]]);
 }
 
 /** The handler of the proxy is a proxy too, so every operation that a proxy can trap is a use. A browser has no `process`. */

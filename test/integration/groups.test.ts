@@ -1,27 +1,47 @@
 /**
- * Runs `npm run test:groups` with the real `turbo.jsonc` in a small Git repository, changes its files, and checks which
- * groups run again. Only the build and the test runner are replaced: a test file is a plain script.
+ * Runs `test:groups` and `test:large` with the real `turbo.jsonc` in a small Git repository, changes its files, and
+ * checks what runs again. Only the build and the test runner are replaced: a test file is a plain script.
  */
 import { execFileSync, spawnSync } from "node:child_process";
-import { chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { programVersions } from "../groups/program-versions.js";
-import { integrationGroups as all } from "../groups/turbo.js";
 
+const all = ["checker", "prover", "conformance", "protocols", "explore", "commands", "apps", "package"];
 const folder = mkdtempSync(join(tmpdir(), "lockstep-groups-"));
 const repository = join(folder, "repository");
 const cache = join(folder, "cache");
 
 const checkerTest = "test/integration/checker/a.test.ts";
 const protocolTest = "test/integration/protocols/a.test.ts";
+const generatedClient = "test/clients/node_modules/.prisma/client/index.js";
 const files = {
   [checkerTest]: "",
   [protocolTest]: "",
   "test/integration/prover/a.test.ts": "",
   "test/integration/traces/a.test.ts": "",
   "test/integration/explore/a.test.ts": "",
+  "test/compat/proofs.test.ts": "",
+  "test/integration/protocols/one.test.ts": "",
+  "test/integration/protocols/two.test.ts": "",
+  "test/unit/protocols/subjects/one.ts": "",
+  "test/unit/protocols/subjects/two.ts": "",
+  "src/protocols/one/index.ts": 'export default { model: "models/one.spec" };',
+  "src/protocols/one/log.ts": "",
+  "src/protocols/two/index.ts": 'import "../one/log.ts";',
+  "models/one.spec": 'use "lines.spec"',
   "test/e2e/web/a.test.ts": "",
   "test/e2e/docs/a.test.ts": "",
   "src/explore/index.ts": "export const explore = () => 1;",
@@ -30,7 +50,7 @@ const files = {
   "package-lock.json": '{ "lockfileVersion": 3, "packages": {} }',
   "vitest.js": `import { buildSync } from "esbuild";
     import { runInThisContext } from "node:vm";
-    for (const file of process.argv.slice(2))
+    for (const file of process.argv.slice(2, -1))
       runInThisContext(buildSync({ entryPoints: [file], bundle: true, write: false }).outputFiles[0].text);`,
 };
 
@@ -58,19 +78,19 @@ const optionsWith = (env = {}) => ({
 });
 
 /** Returns the exit code, the output, and the result of each group. */
-function run(words: readonly string[], env = {}) {
-  const { status, stdout, stderr } = spawnSync("npm", ["run", "test:groups", "--", ...words], optionsWith(env));
+function run(words: readonly string[], env = {}, script = "test:groups") {
+  const { status, stdout, stderr } = spawnSync("npm", ["run", script, "--", ...words], optionsWith(env));
   const results = [...stdout.matchAll(/^(\w+) +\w{16} +\d+ files +(\w+)/gm)].map(([, name, result]) => [name, result]);
   return { status, text: stdout + stderr, results: Object.fromEntries(results) };
 }
 
-/** Returns the groups that a run would not skip, without running them. */
-function outdated(): readonly string[] {
-  const script = `import { describeGroups, integrationGroups, unhashedDetails } from "./test/groups/turbo.js";
-    process.env.LOCKSTEP_FILE_DETAILS = unhashedDetails();
-    console.log(JSON.stringify(describeGroups(integrationGroups).filter((one) => !one.hasPassed).map((one) => one.name)));`;
-  const options = optionsWith({ LOCKSTEP_PROGRAM_VERSIONS: versions });
-  return JSON.parse(execFileSync(process.execPath, ["--input-type=module", "-e", script], options));
+/** Returns the groups or subjects that a run would not skip, without running them. */
+function outdated(kind = "group", among = all): readonly string[] {
+  const script = `import { describeTasks } from "./test/groups/inputs.js";
+    console.log(JSON.stringify(describeTasks(...process.argv.slice(1)).flatMap(({ parts }) => parts)));`;
+  const words = ["--input-type=module", "-e", script, kind, versions];
+  const parts = JSON.parse(execFileSync(process.execPath, words, optionsWith()));
+  return among.filter((name) => !existsSync(join(cache, parts.find((part) => part.name === name).hash)));
 }
 
 const each = (result: string) => Object.fromEntries(all.map((name) => [name, result]));
@@ -82,7 +102,10 @@ beforeAll(() => {
   write("package.json", JSON.stringify({ name: "small", type: "module", scripts: replaced }));
   for (const [file, text] of Object.entries(files)) write(file, text);
   for (const file of copied) cpSync(file, join(repository, file), { recursive: true });
-  write("node_modules/.package-lock.json", "{}");
+  const packages = { "node_modules/turbo": {}, "node_modules/esbuild": {} };
+  write("node_modules/.package-lock.json", JSON.stringify({ packages }));
+  write("test/clients/node_modules/.package-lock.json", "{}");
+  write(generatedClient, `generated in ${repository}`);
   for (const name of ["turbo", "esbuild"])
     symlinkSync(resolve("node_modules", name), join(repository, "node_modules", name));
   git("init");
@@ -103,15 +126,21 @@ describe("a change", () => {
     ["docs/page.md", ["package"]],
     ["README.md", ["package"]],
     ["test/unit/checker/new.test.ts", ["package"]],
-    ["src/explore/index.ts", ["explore", "package"]],
-    ["src/explore/databases/new.ts", ["explore", "package"]],
-    ["test/clients/package-lock.json", ["explore", "package"]],
-    ["test/integration/explore/fixture.mjs", ["explore", "package"]],
-    ["src/prover/encoding/new.ts", ["prover", "package"]],
-    ["src/lemmas/search/new.ts", ["prover", "package"]],
-    ["test/integration/prover/support.ts", ["prover", "package"]],
+    ["src/explore/index.ts", ["explore", "commands", "package"]],
+    ["src/explore/databases/new.ts", ["explore", "commands", "package"]],
+    ["test/clients/package-lock.json", ["explore", "commands", "package"]],
+    ["test/integration/explore/fixture.mjs", ["explore", "commands", "package"]],
+    ["src/prover/encoding/new.ts", ["prover", "commands", "package"]],
+    ["src/lemmas/search/new.ts", ["prover", "commands", "package"]],
+    ["test/integration/prover/support.ts", ["prover", "commands", "package"]],
     [checkerTest, ["checker", "package"]],
-    ["src/protocols/raft/server.ts", ["conformance", "protocols", "apps", "package"]],
+    ["src/protocols/raft/server.ts", ["conformance", "protocols", "commands", "apps", "package"]],
+    ["biome.json", ["package"]],
+    ["bench/tables/search.js", ["package"]],
+    ["src/apps/web/main.tsx", ["commands", "apps", "package"]],
+    ["test/compat/new/interface.json", ["commands", "apps", "package"]],
+    ["src/apps/cli/main.ts", ["conformance", "commands", "apps", "package"]],
+    ["types/index.d.ts", ["conformance", "commands", "apps", "package"]],
     ["src/traces/logs/search.ts", all.slice(1)],
     ["models/raft.spec", all],
     ["src/checker/search/index.ts", all],
@@ -126,16 +155,34 @@ describe("a change", () => {
 
   it("that deletes a file counts too", () => {
     change("src/explore/index.ts");
-    expect(outdated()).toEqual(["explore", "package"]);
+    expect(outdated()).toEqual(["explore", "commands", "package"]);
   });
 
-  it("of line endings or of a mode counts too, although Turborepo's own hash ignores both", () => {
+  it("of line endings or of a mode counts too, although Git may ignore both", () => {
     change("models/lines.spec", "a line\r\n");
     expect(outdated()).toEqual(all);
     write("models/lines.spec", "a line\n");
     expect(outdated()).toEqual([]);
     chmodSync(join(repository, "models/lines.spec"), 0o755);
     expect(outdated()).toEqual(all);
+  });
+
+  it("of generated code in node_modules counts too, but not that of a tool's cache", () => {
+    write("node_modules/.vite/results.json", "{}");
+    write(generatedClient, "broken");
+    onTestFinished(() => write(generatedClient, `generated in ${repository}`));
+    expect(outdated()).toEqual(["explore", "commands", "package"]);
+    write("node_modules/@generated/client/index.js", "");
+    onTestFinished(() => rmSync(join(repository, "node_modules/@generated"), { recursive: true }));
+    expect(outdated()).toEqual(all);
+  });
+
+  it("of the checkout's path does not count, although generated code names it", () => {
+    const clone = join(folder, "clone");
+    cpSync(repository, clone, { recursive: true });
+    write(join(clone, generatedClient), `generated in ${clone}`);
+    const { stdout } = spawnSync("npm", ["run", "test:groups", "--", "--list"], { ...optionsWith(), cwd: clone });
+    expect(stdout).toContain("Every group has a recorded pass");
   });
 
   it.each(["postgres", "redis-server"])("of the version of %s runs a group again", (program) => {
@@ -170,16 +217,8 @@ it("forgets a pass if the same inputs fail with --force", () => {
   expect(outdated()).toContain("checker");
 });
 
-it("fails if a signal stops Turborepo, which then exits with 0", () => {
-  change(
-    checkerTest,
-    `const ps = (field, pid) =>
-      String(process.getBuiltinModule("node:child_process").execSync("ps -o " + field + "= -p " + pid)).trim();
-    let pid = process.pid;
-    while (ps("comm", pid) !== "turbo") pid = Number(ps("ppid", pid));
-    process.kill(pid, "SIGTERM");
-    setTimeout(() => process.exit(1), 60_000);`,
-  );
+it("fails if a signal stops the tests", () => {
+  change(checkerTest, 'process.kill(process.pid, "SIGTERM"); setTimeout(() => {}, 60_000);');
   expect(run(["checker"])).toMatchObject({ status: 1, results: { checker: "FAILED" } });
 });
 
@@ -188,6 +227,44 @@ it("gives each run a copy of its own, and keeps it after a failure", () => {
   const copies = [run(["checker"]), run(["checker"])].map(({ text }) => /failed in (\S+),/.exec(text)![1]);
   expect(new Set(copies).size).toBe(2);
   for (const copy of copies) expect(readFileSync(join(copy, checkerTest), "utf8")).toContain("planted");
+});
+
+it("prints a group's CPU time beside its budget, and passes above it", () => {
+  const file = "test/groups/budgets.js";
+  change(file, readFileSync(file, "utf8").replace(/checker: \w+/, "checker: 0"));
+  const text = expect.stringMatching(/passed in \d+ s, \d+ CPU s = \d+ calibration searches, OVER its budget of 0/);
+  expect(run(["checker"])).toMatchObject({ status: 0, text });
+});
+
+describe("the large cases of a protocol", () => {
+  const runLarge = (...words: readonly string[]) => run([...words, "one", "two"], {}, "test:large");
+  const unrecorded = () => outdated("large", ["one", "two"]);
+
+  beforeAll(() => {
+    expect(runLarge("--list")).toMatchObject({ status: 0, text: expect.stringMatching(/^one .* no recorded pass/m) });
+    expect(runLarge()).toMatchObject({ status: 0, results: { one: "passed", two: "passed" } });
+  });
+
+  it.each([
+    ["src/protocols/one/new.ts", ["one"]],
+    ["models/lines.spec", ["one"]],
+    ["test/unit/protocols/subjects/two.ts", ["two"]],
+    ["src/protocols/one/log.ts", ["one", "two"]],
+    ["src/conformance/compare/search.ts", ["one", "two"]],
+    ["src/apps/cli/main.ts", []],
+    ["models/other.spec", []],
+  ])("run again after a change to %s: %j", (file, subjects) => {
+    change(file, "// changed");
+    expect(unrecorded()).toEqual(subjects);
+  });
+
+  it("fail in their subject, and not in their group", () => {
+    const test = 'if (!process.argv.includes("--tagsFilter=!large")) throw new Error("planted");';
+    change("test/integration/protocols/two.test.ts", test);
+    expect(run(["protocols"]).results).toEqual({ protocols: "passed" });
+    expect(runLarge()).toMatchObject({ status: 1, results: { one: "skipped", two: "FAILED" } });
+    expect(unrecorded()).toEqual(["two"]);
+  });
 });
 
 describe("a test cannot depend on a file outside its group's inputs", () => {

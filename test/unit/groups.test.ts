@@ -1,25 +1,42 @@
-/** Checks the groups of `turbo.jsonc` against the files of this repository. It is a unit test, so that it always runs. */
+/** Checks `turbo.jsonc` against the files of this repository. It is a unit test, so that it always runs. */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { describeGroups, integrationGroups } from "../groups/turbo.js";
+import { budgets } from "../groups/budgets.js";
+import { describeTasks, withReferences } from "../groups/inputs.js";
 import { tierFolders } from "../tiers.ts";
 
-const groups = describeGroups(integrationGroups);
+const [groups, subjects] = ["group", "large"].map((kind) => describeTasks(kind).flatMap(({ parts }) => parts));
+
+const files = tierFolders.integration
+  .flatMap((folder) =>
+    // The folders in `test/compat` hold fixtures.
+    readdirSync(folder, { recursive: folder !== "test/compat" }).map((name) => `${folder}/${name}`),
+  )
+  .filter((file) => file.endsWith(".test.ts"))
+  .map((file) => file.replaceAll("\\", "/"))
+  .sort();
 
 it("runs each file of the integration tier in exactly one group", () => {
-  const files = tierFolders.integration
-    .flatMap((folder) =>
-      // The folders in `test/compat` hold fixtures.
-      readdirSync(folder, { recursive: folder !== "test/compat" }).map((name) => `${folder}/${name}`),
-    )
-    .filter((file) => file.endsWith(".test.ts"))
-    .map((file) => file.replaceAll("\\", "/"));
-  expect(groups.flatMap(({ tests }) => tests).sort()).toEqual(files.sort());
+  const grouped = groups.flatMap(({ name, tests }) => (name === "node" ? [] : tests));
+  expect(grouped.filter((file) => !/^test\/(?:unit|smoke)\//.test(file)).sort()).toEqual(files);
 });
 
-it("has a script for each group, since Turborepo would count a task without one as passed", () => {
-  const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
-  const declared = readFileSync("turbo.jsonc", "utf8").match(/(?<=")group:\w+(?=":)/g);
-  expect(declared).toEqual([...integrationGroups, "node"].map((name) => `group:${name}`));
-  for (const task of declared) expect(scripts[task], task).toBe("node test/groups/run-group.js");
+it("has a budget for each group", () => {
+  expect(Object.keys(budgets)).toEqual(groups.map(({ name }) => name));
+});
+
+it("has each file with large cases in exactly one subject, since no group runs them", () => {
+  const hasTag = (file: string) => /\blargeIf\(|\btags: .*"large"|@module-tag/.test(readFileSync(file, "utf8"));
+  const tagged = files.filter((file) => withReferences([file]).some((one) => one !== "test/tiers.ts" && hasTag(one)));
+  expect(subjects.flatMap(({ tests }) => tests).sort()).toEqual(tagged);
+});
+
+it("has a subject for each protocol, with its model and the code that it builds on", () => {
+  const inputsOf = (protocol: string) => subjects.find(({ name }) => name === protocol).files;
+  for (const name of readdirSync("src/protocols").filter((one) => one !== "README.md"))
+    expect(inputsOf(name), name).toContainEqual(expect.stringMatching(/^models\/.*\.spec$/));
+  expect(inputsOf("raft-membership")).toEqual(
+    expect.arrayContaining(["src/protocols/raft/log.ts", "models/raft.spec", "spec/consensus.spec"]),
+  );
+  expect(inputsOf("saga").filter((file) => file.includes("raft"))).toEqual([]);
 });

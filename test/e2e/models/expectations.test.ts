@@ -10,9 +10,22 @@ import { runScenario } from "../../../src/checker/counterexample/index.ts";
 import { axiomsOf } from "../../../src/checker/driver/index.ts";
 import { configurations } from "../../../src/language/ir/index.ts";
 import { type MappingDeclaration, parse } from "../../../src/language/syntax/index.ts";
+import { largeIf } from "../../tiers.ts";
 import { exploreFast, firedFast } from "./compiled.ts";
 import { expectVerdict, models, specs } from "./expectations.ts";
 import { configurationsOf, machineOf, modelOf, nameOf, root, unitOf } from "./model.ts";
+
+const largeConfigurations = {
+  "models/cap.spec": ["cap"],
+  "models/channel.spec": ["ring"],
+  "models/channel-handshake.spec": ["twoConnections"],
+  "models/flp.spec": ["flp"],
+  "models/multi-paxos.spec": ["again", "pipeline", "ballots"],
+  "models/paxos.spec": ["five"],
+  "models/pbft.spec": ["gap", "views"],
+  "models/raft-membership.spec": ["rivals", "jointOfFour"],
+  "models/registry.spec": ["roles"],
+};
 
 describe.each(models)("%s", (path) => {
   const machine = machineOf(path, { config: "default" });
@@ -21,7 +34,9 @@ describe.each(models)("%s", (path) => {
   });
 
   for (const own of configurationsOf(path).filter(({ name }) => name !== "deep"))
-    it(`${own.name}: has the expected verdict`, () => expectVerdict(path, own));
+    it(`${own.name}: has the expected verdict`, largeIf(largeConfigurations[path]?.includes(own.name)), () =>
+      expectVerdict(path, own),
+    );
 });
 
 describe("models/raft.spec default", () => {

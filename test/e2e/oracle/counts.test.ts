@@ -64,7 +64,7 @@ test("EWD840 matches TLC's generated states with one step per disjunct of a guar
   expect(statistics).toMatchObject({ states: 302, transitions: 2001, depth: 9 });
 });
 
-test("EWD998 matches TLC's generated states with one step per disjunct of a guard", async () => {
+test("EWD998 matches TLC's generated states with one step per disjunct of a guard", { tags: "large" }, async () => {
   const text = edit(
     readSpec("ewd998-small.spec"),
     "action initiateProbe when token.at_ = n0 ∧ (token.color = Black ∨ n0.color = Black ∨ n0.counter + token.sum > 0) {",
@@ -77,7 +77,9 @@ test("EWD998 matches TLC's generated states with one step per disjunct of a guar
   expect(statistics).toMatchObject({ states: 1520618, transitions: 11238019, depth: 59 });
 });
 
-test("PaxosCommit matches TLC's generated states with one step per witness of a decision", async () => {
+test("PaxosCommit matches TLC's generated states with one step per witness of a decision", {
+  tags: "large",
+}, async () => {
   let text = readSpec("paxos-commit.spec");
   text = edit(
     text,

@@ -3,10 +3,10 @@ import { describe } from "vitest";
 import { randomKillTests } from "../../e2e/cli/kills.suite.ts";
 import { etcdTests } from "../../e2e/installed/etcd-raft.suite.ts";
 import { protocolCopyTests } from "../../e2e/installed/package.suite.ts";
-import { dataLimitTests } from "../../integration/protocols/data-limit.suite.ts";
-import { jobsClusterTests } from "../../integration/protocols/jobs-programs.suite.ts";
-import { protocolProcessTests } from "../../integration/protocols/processes.suite.ts";
-import { streamClusterTests } from "../../integration/protocols/stream-processes.suite.ts";
+import { dataLimitTests } from "../../integration/protocols/commands/data-limit.suite.ts";
+import { jobsClusterTests } from "../../integration/protocols/commands/jobs-programs.suite.ts";
+import { protocolProcessTests } from "../../integration/protocols/commands/processes.suite.ts";
+import { streamClusterTests } from "../../integration/protocols/commands/stream-processes.suite.ts";
 import { extendedSample } from "../../sample.ts";
 
 describe("cli/kills", () => randomKillTests(extendedSample));

@@ -146,7 +146,7 @@ describe.each(Object.entries(timers))("a timer that %s", (_, start) => {
     expectNamedPass(await search(logIn(true)));
   });
 
-  it("lets the fix pass with `prepare`, `finalRead` and a retry", async () => {
+  it("lets the fix pass with `prepare`, `finalRead` and a retry", { tags: "large" }, async () => {
     const options = { prepare: () => sleep(1500), finalRead: ({ db }) => db.size("sessions"), idempotent: ["call"] };
     expectNamedPass(await search(logIn(true), options));
   });
@@ -415,7 +415,7 @@ it.each([
   ["alone", 600, () => {}],
   ["beside a heartbeat", 120, () => void setInterval(() => {}, 2000)],
   ["on the line of a timer of the start", 30, () => void sleep(2000)],
-])("follows a countdown to its end: %s", async (_, ticks, start) => {
+])("follows a countdown to its end: %s", { tags: "large" }, async (_, ticks, start) => {
   const app = ({ db }) => {
     start();
     const countDown = async (value) => {
@@ -441,7 +441,7 @@ describe.each([
       return { handle: () => sleep(600).then(() => void draw(db, isFixed)) };
     };
 
-  it("has its race found, and its fix passes", async () => {
+  it("has its race found, and its fix passes", { tags: "large" }, async () => {
     expect((await search(app(false))).operations.cases[0].race?.differences[0].path).toBe("db.data.seen");
     expect((await search(app(true))).verdict).toBe("holds");
   });

@@ -5,6 +5,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { Sample } from "../../sample.ts";
+import { largeIf } from "../../tiers.ts";
 import { outcomeOf } from "../../unit/explore/outcomes.ts";
 
 const digit = fc.nat(2);
@@ -142,9 +143,8 @@ function explored(given: Case, projections: readonly State[]) {
 }
 
 export function modelRuleTests(sample: Sample): void {
-  it.each(sample.seeds(sample.isExtended ? 20 : 3))(
-    "rejects the same change as the reference: batch %#",
-    async (seed) => {
+  for (const [batch, seed] of sample.seeds(sample.isExtended ? 20 : 3).entries())
+    it(`rejects the same change as the reference: batch ${batch}`, largeIf(batch > 0), async () => {
       const verdicts = new Set<string>();
       for (const given of fc.sample(cases, { seed, numRuns: 100, unbiased: true })) {
         const projections = projectionsOf(given);
@@ -159,6 +159,5 @@ export function modelRuleTests(sample: Sample): void {
         verdicts.add(verdict);
       }
       expect([...verdicts].sort()).toEqual(["holds", "violated"]);
-    },
-  );
+    });
 }

@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { sfc32 } from "../../../src/base/random/index.ts";
 import { compareGenerated, NothingCompared } from "../../comparisons.ts";
 import type { Sample } from "../../sample.ts";
+import { largeIf } from "../../tiers.ts";
 import { counterexampleOf, outcomeOf } from "../../unit/explore/outcomes.ts";
 import { project } from "./project.ts";
 
@@ -85,24 +86,29 @@ async function search(options: object, observe: (world: never) => string) {
 }
 
 export function reductionTests(sample: Sample): void {
-  const services = 20;
-  for (let batch = 0; batch < (sample.isExtended ? 15 : 1); batch++)
-    it(`finds the same states, ends and shortest paths in ${services} random services, batch ${batch + 1}`, async () => {
-      const reduced = await compareGenerated(services, async (run) => {
-        const { text, options, observe, mergeIdle } = generate(sample.seed(1000 * batch + run));
-        const plain = await search({ ...options, reduce: false, maxStates: 2500 }, observe);
-        if (plain.outcome.cause === "maxStates") throw new NothingCompared("the unreduced search reached its limit");
-        const merged = await search({ ...options, reduce: true, mergeIdle }, observe);
-        for (const { outcome } of [plain, merged])
-          expect(outcome.message ?? outcome.reason ?? outcome.verdict, text).toBe("holds");
-        // The search would hide a wrong merge that it notices, by starting again without merging.
-        expect(merged.outcome.warnings, text).toEqual(plain.outcome.warnings);
-        expect(merged.seen, text).toEqual(plain.seen);
-        const failing = { ...options, always: (world) => observe(world) !== plain.last };
-        const lengthOf = async (reduce: boolean) => (await counterexampleOf({ ...failing, reduce })).steps.length;
-        if (run % 3 === 0) expect(await lengthOf(true), text).toBe(await lengthOf(false));
-        return merged.outcome.assumptions.some((one) => one.includes("independent requests"));
-      });
-      expect(reduced).toContain(true);
-    });
+  for (const services of sample.isExtended ? [20] : [5, 20])
+    for (let batch = 0; batch < (sample.isExtended ? 15 : 1); batch++)
+      it(
+        `finds the same states, ends and shortest paths in ${services} random services, batch ${batch + 1}`,
+        largeIf(services > 5),
+        async () => {
+          const reduced = await compareGenerated(services, async (run) => {
+            const { text, options, observe, mergeIdle } = generate(sample.seed(1000 * batch + run));
+            const plain = await search({ ...options, reduce: false, maxStates: 2500 }, observe);
+            if (plain.outcome.cause === "maxStates")
+              throw new NothingCompared("the unreduced search reached its limit");
+            const merged = await search({ ...options, reduce: true, mergeIdle }, observe);
+            for (const { outcome } of [plain, merged])
+              expect(outcome.message ?? outcome.reason ?? outcome.verdict, text).toBe("holds");
+            // The search would hide a wrong merge that it notices, by starting again without merging.
+            expect(merged.outcome.warnings, text).toEqual(plain.outcome.warnings);
+            expect(merged.seen, text).toEqual(plain.seen);
+            const failing = { ...options, always: (world) => observe(world) !== plain.last };
+            const lengthOf = async (reduce: boolean) => (await counterexampleOf({ ...failing, reduce })).steps.length;
+            if (run % 3 === 0) expect(await lengthOf(true), text).toBe(await lengthOf(false));
+            return merged.outcome.assumptions.some((one) => one.includes("independent requests"));
+          });
+          expect(reduced).toContain(true);
+        },
+      );
 }

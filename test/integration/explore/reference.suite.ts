@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { sfc32 } from "../../../src/base/random/index.ts";
 import { compareGenerated, NothingCompared } from "../../comparisons.ts";
 import type { Sample } from "../../sample.ts";
+import { largeIf } from "../../tiers.ts";
 import { counterexampleOf, outcomeOf } from "../../unit/explore/outcomes.ts";
 import { type Io, type Program, referenceSearch } from "./reference-search.ts";
 
@@ -134,44 +135,48 @@ function optionsOf({ stores, clients, services, ...others }: Program) {
 const observe = ({ x, y, a, b = undefined }): string => JSON.stringify([x.value, y.value, a, b]);
 
 export function exploreReferenceTests(sample: Sample): void {
-  const systems = 30;
   const [batches, maxPrefixes] = sample.isExtended ? [20, 60_000] : [1, 10_000];
 
-  for (let batch = 0; batch < batches; batch++)
-    it(`finds the same states, ends and shortest paths in ${systems} random systems, batch ${batch + 1}`, async () => {
-      await compareGenerated(systems, async (run) => {
-        const seed = sample.seed(1000 * batch + run + 1);
-        const program = randomProgram(seed);
-        const expected = referenceSearch(program, observe, maxPrefixes);
-        if (!expected) throw new NothingCompared("the reference search reached its limit");
-        const options = optionsOf(program);
-        // With more delays than any run can use, the bounded search must reach everything too.
-        for (const delays of ["all", 1_000_000]) {
-          const [all, ends] = [new Set<string>(), new Set<string>()];
-          const outcome = await outcomeOf({
-            ...options,
-            delays,
-            mergeIdle: seed % 4 === 0,
-            always: (world: unknown) => void all.add(observe(world)),
-            atEnd: (world: unknown) => void ends.add(observe(world)),
-          });
-          const name = `seed ${seed}, delays ${delays}`;
-          expect(outcome.cause ?? outcome.message ?? outcome.verdict, name).toMatch(
-            expected.ends.size > 0 ? /^holds$/ : /^(noEnd|nothingHappened)$/,
-          );
-          expect([...all].sort(), name).toEqual([...expected.all.keys()].sort());
-          expect([...ends].sort(), name).toEqual([...expected.lasts.keys()].sort());
-        }
+  for (const systems of sample.isExtended ? [30] : [10, 30])
+    for (let batch = 0; batch < batches; batch++)
+      it(
+        `finds the same states, ends and shortest paths in ${systems} random systems, batch ${batch + 1}`,
+        largeIf(systems > 10),
+        async () => {
+          await compareGenerated(systems, async (run) => {
+            const seed = sample.seed(1000 * batch + run + 1);
+            const program = randomProgram(seed);
+            const expected = referenceSearch(program, observe, maxPrefixes);
+            if (!expected) throw new NothingCompared("the reference search reached its limit");
+            const options = optionsOf(program);
+            // With more delays than any run can use, the bounded search must reach everything too.
+            for (const delays of ["all", 1_000_000]) {
+              const [all, ends] = [new Set<string>(), new Set<string>()];
+              const outcome = await outcomeOf({
+                ...options,
+                delays,
+                mergeIdle: seed % 4 === 0,
+                always: (world: unknown) => void all.add(observe(world)),
+                atEnd: (world: unknown) => void ends.add(observe(world)),
+              });
+              const name = `seed ${seed}, delays ${delays}`;
+              expect(outcome.cause ?? outcome.message ?? outcome.verdict, name).toMatch(
+                expected.ends.size > 0 ? /^holds$/ : /^(noEnd|nothingHappened)$/,
+              );
+              expect([...all].sort(), name).toEqual([...expected.all.keys()].sort());
+              expect([...ends].sort(), name).toEqual([...expected.lasts.keys()].sort());
+            }
 
-        let [check, depths] =
-          seed % 2 === 0 && expected.ends.size > 0 ? ["atEnd", expected.ends] : ["always", expected.all];
-        if (seed % 3 === 0 && Number.isFinite(program.until)) [check, depths] = ["atUntil", expected.lasts];
-        const [deepest, depth] = [...depths].at(-1)!;
-        const failing = { ...options, [check]: (world: unknown) => observe(world) !== deepest };
-        const { steps, replay } = await counterexampleOf(failing);
-        expect(steps.length, `seed ${seed}`).toBe(depth);
-        if (run % 3 === 0) expect((await counterexampleOf({ ...failing, replay })).steps).toEqual(steps);
-        if (run % 3 === 1) expect((await counterexampleOf({ ...failing, delays: 1_000_000 })).steps).toEqual(steps);
-      });
-    });
+            let [check, depths] =
+              seed % 2 === 0 && expected.ends.size > 0 ? ["atEnd", expected.ends] : ["always", expected.all];
+            if (seed % 3 === 0 && Number.isFinite(program.until)) [check, depths] = ["atUntil", expected.lasts];
+            const [deepest, depth] = [...depths].at(-1)!;
+            const failing = { ...options, [check]: (world: unknown) => observe(world) !== deepest };
+            const { steps, replay } = await counterexampleOf(failing);
+            expect(steps.length, `seed ${seed}`).toBe(depth);
+            if (run % 3 === 0) expect((await counterexampleOf({ ...failing, replay })).steps).toEqual(steps);
+            if (run % 3 === 1) expect((await counterexampleOf({ ...failing, delays: 1_000_000 })).steps).toEqual(steps);
+          });
+        },
+      );
 }

@@ -7,6 +7,7 @@ import { describe, expect, it } from "vitest";
 import type { ConformanceOutcome } from "../../../src/traces/logs/index.ts";
 import { validateTraces } from "../../fuzz/mutation/detectors.ts";
 import { standardSample } from "../../sample.ts";
+import { largeIf } from "../../tiers.ts";
 import { verdictOf } from "../../unit/traces/logs/logs.ts";
 import { protocolChecks } from "./protocol-checks.ts";
 
@@ -45,14 +46,17 @@ export async function protocolTests(name: string): Promise<void> {
     });
 
     for (const search of searches)
-      it(`conforms to its model in lock-step: ${search.title}`, async () => {
+      it(`conforms to its model in lock-step: ${search.title}`, largeIf(search.isLarge), async () => {
         expect((await reportOf(search)).pairs).toBe(search.pairs);
       });
 
-    it("takes every action in lock-step", async () => {
-      const lists = [];
-      for (const search of searches) lists.push((await reportOf(search)).never);
-      expect(lists.reduce((all, some) => all.filter((one) => some.includes(one)))).toEqual([]);
+    it("takes every action in lock-step", { tags: "large" }, async () => {
+      let untaken: readonly string[] | undefined;
+      // The large searches have just run, and usually suffice.
+      for (const search of searches.toSorted((one, other) => other.isLarge - one.isLarge))
+        if (untaken?.length !== 0)
+          untaken = (await reportOf(search)).never.filter((one) => untaken?.includes(one) ?? true);
+      expect(untaken).toEqual([]);
     });
 
     it("leaves traces that the model accepts, with its invariants decided in every state", () => {

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { check } from "../../../src/index.ts";
+import { largeIf } from "../../tiers.ts";
 import { closeSolverAfterAll, proveModel } from "./support.ts";
 
 closeSolverAfterAll();
@@ -13,6 +14,8 @@ function listedParameters(name: string): readonly string[] {
   const row = rows.find((one) => one.startsWith("| [") && one.split("|")[1]!.includes(`](proofs/${name})`));
   return row?.split("|")[3]?.match(/(?<=`)\w+(?=`)/g) ?? [];
 }
+
+const largeProofs = ["multi-paxos.spec", "pbft.spec", "raft.spec", "three-phase-commit.spec"];
 
 describe.each(readdirSync("models/proofs").filter((name) => name.endsWith(".spec")))("models/proofs/%s", (name) => {
   const path = `models/proofs/${name}`;
@@ -27,9 +30,13 @@ describe.each(readdirSync("models/proofs").filter((name) => name.endsWith(".spec
     expect((await check(path)).verdict).toBe("holds");
   });
 
-  it.each(proofs)("%s is proved for all values of those parameters", async (config) => {
-    const { exit, text, scope } = await proveModel(path, { config });
-    expect(exit, text).toBe(0);
-    expect(scope.arbitrary).toEqual(listedParameters(name));
-  });
+  it.each(proofs)(
+    "%s is proved for all values of those parameters",
+    largeIf(largeProofs.includes(name)),
+    async (config) => {
+      const { exit, text, scope } = await proveModel(path, { config });
+      expect(exit, text).toBe(0);
+      expect(scope.arbitrary).toEqual(listedParameters(name));
+    },
+  );
 });

@@ -8,24 +8,26 @@ export interface TestSearch {
   readonly title: string;
   /** The expected number of product states. */
   readonly pairs: number;
-  readonly isSlow: boolean;
+  /** Whether the search is left to `npm run test:large`, because no planted bug needs it. */
+  readonly isLarge: boolean;
   /** Returns the protocol, or an edited copy of it, with the settings of this search. */
   applyTo(protocol: Protocol): Protocol;
 }
 
 /** The entries of `searches` in their order, followed by the other named searches. */
-export function testSearchesOf({ searches, named }: Subject): readonly TestSearch[] {
+export function testSearchesOf({ searches, named, bugs }: Subject): readonly TestSearch[] {
   return [...new Set([...searches, ...Object.keys(named)])].map((entry) => {
     if (typeof entry !== "string") {
       const [set, pairs, within] = entry;
       const title = `${JSON.stringify(set)}${within ? " with its own bound" : ""}`;
-      return { title, pairs, isSlow: false, applyTo: (protocol) => withSearch(protocol, { set, within }) };
+      return { title, pairs, isLarge: false, applyTo: (protocol) => withSearch(protocol, { set, within }) };
     }
-    const expected = named[entry];
-    if (expected === undefined) throw new Error(`the search \`${entry}\` is not listed in \`named\``);
+    const pairs = named[entry];
+    if (pairs === undefined) throw new Error(`the search \`${entry}\` is not listed in \`named\``);
     return {
       title: entry,
-      ...(typeof expected === "number" ? { pairs: expected, isSlow: false } : expected),
+      pairs,
+      isLarge: !searches.includes(entry) && !Object.values(bugs).some(({ search }) => search === entry),
       applyTo: (protocol) => withSearch(protocol, protocol.searches![entry]!),
     };
   });

@@ -11,14 +11,14 @@ export interface Subject {
   /** The files to mutate: those with code that the nodes run, but not contracts, properties or workloads. */
   readonly code: readonly string[];
   /**
-   * The number of product states of each of the definition's named `searches`. A search marked as
-   * `{ pairs, isSlow: true }` is repeated only for the planted bugs that name it.
+   * The number of product states of each of the definition's named `searches`. One that neither `searches` nor a planted
+   * bug names is a large case.
    */
-  readonly named: { readonly [search: string]: number | { readonly pairs: number; readonly isSlow: true } };
+  readonly named: { readonly [search: string]: number };
   /**
    * Small, complete lock-step searches for the planted bugs: either the name of a named search, or settings with their
-   * number of product states and an optional `within`. Together with the named searches
-   * that are not slow, they take every action and handler.
+   * number of product states and an optional `within`. Together with the named searches, they take every action and
+   * handler.
    */
   readonly searches: readonly (string | readonly [set: Settings, pairs: number, within?: Protocol["within"]])[];
   /** Additional searches, used only for mutants. They are cut off at a limit. */
@@ -74,7 +74,7 @@ export interface PlantedBug {
   readonly isUndecided?: boolean;
   /**
    * A search that finds the bug, which avoids trying the earlier ones: an index in `searches`, or the name of a named
-   * search. If that one is slow, only the extended tier looks for the bug.
+   * search. Name the smallest, because `.ci/run` also runs it on the correct code.
    */
   readonly search?: number | string;
   /** A seed that finds the bug, which is tried first. */

@@ -92,14 +92,18 @@ describe("outage", () => {
     expect(kindsOf(await outcomeOf(system))).toEqual(["longOutage"]);
   });
 
-  it.each(["crash", "fail", "late", "outage"])("combines with %s, while ioredis reconnects", async (fault) => {
-    const file = clientFile("redis/ioredis.js");
-    const a = ({ load }) => load(file).client.incr("count");
-    const system = { stores: { cache }, env: { REDIS_URL: cache.url }, nodes: { a }, refusals: 1 };
-    const both = fault === "outage" ? { outage: 2 } : { ...faults, [fault]: 1 };
-    const counts = await endsOf({ ...system, faults: both }, ({ cache }) => Number(cache.count));
-    expect(counts).toEqual(fault === "late" ? ["1", "2"] : ["1", "2", "3"]);
-  });
+  it.each(["crash", "fail", "late", "outage"])(
+    "combines with %s, while ioredis reconnects",
+    { tags: "large" },
+    async (fault) => {
+      const file = clientFile("redis/ioredis.js");
+      const a = ({ load }) => load(file).client.incr("count");
+      const system = { stores: { cache }, env: { REDIS_URL: cache.url }, nodes: { a }, refusals: 1 };
+      const both = fault === "outage" ? { outage: 2 } : { ...faults, [fault]: 1 };
+      const counts = await endsOf({ ...system, faults: both }, ({ cache }) => Number(cache.count));
+      expect(counts).toEqual(fault === "late" ? ["1", "2"] : ["1", "2", "3"]);
+    },
+  );
 
   it("is new work for a node whose other work is delayed, so that a delay of it costs another `late`", async () => {
     const { port } = cache;

@@ -3,6 +3,7 @@
  * levels. Only the transactions are given: the search must find each anomaly exactly where that table allows it.
  */
 import { describe, expect, it } from "vitest";
+import { largeIf } from "../../../tiers.ts";
 import { outcomesOf } from "./scripts.ts";
 import { startPostgres } from "./servers.ts";
 
@@ -88,12 +89,13 @@ describe.each([
     ],
     saw({ a: [0], b: [0] }),
   ],
-])("%s is prevented from %s upwards", (_name, weakest, transactions, isAnomaly) => {
-  it.each(levels)("%s", async (level) => {
-    const outcomes = await outcomesOf(
-      db,
-      transactions.map((lines) => [`begin isolation level ${level}`, ...lines, "commit"]),
-    );
-    expect(outcomes.some(isAnomaly)).toBe(levels.indexOf(level) < levels.indexOf(weakest));
-  });
+])("%s is prevented from %s upwards", (name, weakest, transactions, isAnomaly) => {
+  for (const level of levels)
+    it(level, largeIf(name === "OTV" && level === serializable), async () => {
+      const outcomes = await outcomesOf(
+        db,
+        transactions.map((lines) => [`begin isolation level ${level}`, ...lines, "commit"]),
+      );
+      expect(outcomes.some(isAnomaly)).toBe(levels.indexOf(level) < levels.indexOf(weakest));
+    });
 });

@@ -2,6 +2,7 @@
 import { beforeAll, expect, it } from "vitest";
 import { sfc32 } from "../../../../src/base/random/index.ts";
 import type { Sample } from "../../../sample.ts";
+import { largeIf } from "../../../tiers.ts";
 import { outcomesOf } from "./scripts.ts";
 import { startPostgres } from "./servers.ts";
 
@@ -106,6 +107,9 @@ function autocommitCaseOf(seed: number) {
 
 const connectionError = /ECONNREFUSED|ECONNRESET|57P03|terminated unexpectedly/;
 
+/** With the default seed, these cases take most of the time. */
+const largeCases = [3, 6];
+
 export function mergingTests(sample: Sample): void {
   const stores = {};
   beforeAll(async () => {
@@ -125,9 +129,10 @@ export function mergingTests(sample: Sample): void {
     expect(await outcomesOf(merged, nodes, { faults }), JSON.stringify(scripts)).toEqual(expected);
     expect(await outcomesOf(merged, nodes, { faults, delays: 1_000_000 }), "unlimited delays").toEqual(expected);
   }
-  it.each(sample.seeds(sample.isExtended ? 252 : 8))("case %$ has the same outcomes with and without merging", (seed) =>
-    compare(caseOf(seed)),
-  );
+  for (const [at, seed] of sample.seeds(sample.isExtended ? 252 : 8).entries())
+    it(`case ${at + 1} has the same outcomes with and without merging`, largeIf(largeCases.includes(at + 1)), () =>
+      compare(caseOf(seed)),
+    );
   it.each(sample.seeds(sample.isExtended ? 100 : 4))(
     "autocommit case %$ has the same outcomes with and without merging",
     (seed) => compare(autocommitCaseOf(seed)),

@@ -16,7 +16,7 @@ export const chainReplication: Subject = {
     "interrupted-join": 15_684,
   },
   // In order: a new server and a master restart; head or tail failure; two updates; middle failure; failure during a
-  // copy; two new servers.
+  // copy; two new servers; a master restart during a change; a former head that rejoins.
   searches: [
     [{ Servers: 2, Founders: 1, "crash.total": 0, "restart.total": 1 }, 72],
     [{ Servers: 2 }, 212],
@@ -24,6 +24,8 @@ export const chainReplication: Subject = {
     "small",
     [{ Servers: 2, Founders: 1 }, 820],
     [{ Founders: 1, "crash.total": 0 }, 268],
+    "master-restart",
+    "rejoin",
   ],
   seeds: 100,
   runs: [{ Servers: 5, Founders: 2 }],

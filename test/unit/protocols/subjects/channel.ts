@@ -12,7 +12,7 @@ export const channel: Subject = {
     crash: 1613,
     relay: 2682,
     ring: 1315,
-    "ring-two-messages": { pairs: 1918, isSlow: true },
+    "ring-two-messages": 1918,
     "both-ways": 393,
   },
   searches: ["small", "loss", "reset"],

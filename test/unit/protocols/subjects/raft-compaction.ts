@@ -21,7 +21,7 @@ export const raftCompaction: Subject = {
     "stale-snapshot": 2977,
     conflicts: 11407,
     "four-servers": 1586,
-    batches: { pairs: 3348, isSlow: true },
+    batches: 3348,
   },
   searches: [
     [{ Servers: 2, "restart.total": 1 }, 274, s2ElectsS1],

@@ -20,7 +20,7 @@ export const stream: Subject = {
     "shared-reducer": 1109,
     "parallel-stages": 476,
     "parallel-restart": 1520,
-    "two-reducers-restart": { pairs: 18_472, isSlow: true },
+    "two-reducers-restart": 18_472,
     "parallel-timeout": 2481,
   },
   searches: ["small", [{ Buffer: 1, DetectsIdle: true }, 556]],

@@ -1,9 +1,10 @@
 /** Tests a follower that lags further than the lock-step searches reach: its leader goes back quickly, and sends batches. */
+// @module-tag large
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { runProgram } from "../../unit/conformance/cluster/run-program.ts";
+import { runProgram } from "../../../unit/conformance/cluster/run-program.ts";
 
 it("a new Raft leader brings an empty follower up to date as the model allows", async () => {
   const cwd = mkdtempSync(path.join(tmpdir(), "lockstep-catch-up-"));

@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { createRandom } from "../../../src/conformance/simulation/random.ts";
-import type { Sample } from "../../sample.ts";
-import { runProgram } from "../../unit/conformance/cluster/run-program.ts";
+import { createRandom } from "../../../../src/conformance/simulation/random.ts";
+import type { Sample } from "../../../sample.ts";
+import { runProgram } from "../../../unit/conformance/cluster/run-program.ts";
 
 const victims = ["operator", "s1", "coordinator", "s2"];
 

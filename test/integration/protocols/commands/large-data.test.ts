@@ -1,7 +1,8 @@
 /** Tests clusters with more data, or more moves of it, than the lock-step searches reach. */
+// @module-tag large
 import { tmpdir } from "node:os";
 import { expect, it } from "vitest";
-import { runProgram } from "../../unit/conformance/cluster/run-program.ts";
+import { runProgram } from "../../../unit/conformance/cluster/run-program.ts";
 
 it.each([
   [

@@ -1,4 +1,5 @@
-import { standardSample } from "../../sample.ts";
+// @module-tag large
+import { standardSample } from "../../../sample.ts";
 import { protocolProcessTests } from "./processes.suite.ts";
 
 protocolProcessTests(standardSample);

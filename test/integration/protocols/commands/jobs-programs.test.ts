@@ -1,8 +1,8 @@
 /** Tests the programs of the jobs protocol against independent implementations, in one process and in a cluster. */
 import { describe, expect, it } from "vitest";
-import { createRandom } from "../../../src/conformance/simulation/random.ts";
-import { programs, runSequentially } from "../../../src/protocols/jobs/programs.ts";
-import { standardSample } from "../../sample.ts";
+import { createRandom } from "../../../../src/conformance/simulation/random.ts";
+import { programs, runSequentially } from "../../../../src/protocols/jobs/programs.ts";
+import { standardSample } from "../../../sample.ts";
 import {
   cluster,
   distances,

@@ -1,9 +1,10 @@
 /** Runs the commands of `stream`, `channel` and `registry` as processes, with replies that need several pages. */
+// @module-tag large
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { runProgram } from "../../unit/conformance/cluster/run-program.ts";
+import { runProgram } from "../../../unit/conformance/cluster/run-program.ts";
 
 async function answersTo(options: string, script: string, file = ""): Promise<readonly string[]> {
   const cwd = mkdtempSync(join(tmpdir(), "lockstep-commands-"));

@@ -7,11 +7,11 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import type { Protocol } from "lockstep";
 import { describe, expect, it, onTestFinished } from "vitest";
-import type { Sample } from "../../sample.ts";
-import { type ProgramResult, runProgram } from "../../unit/conformance/cluster/run-program.ts";
-import { modelPathOf } from "../../unit/conformance/simulation/simulators.ts";
-import { subjects } from "../../unit/protocols/subjects.ts";
-import { checkLog, verdictOf } from "../../unit/traces/logs/logs.ts";
+import type { Sample } from "../../../sample.ts";
+import { type ProgramResult, runProgram } from "../../../unit/conformance/cluster/run-program.ts";
+import { modelPathOf } from "../../../unit/conformance/simulation/simulators.ts";
+import { subjects } from "../../../unit/protocols/subjects.ts";
+import { checkLog, verdictOf } from "../../../unit/traces/logs/logs.ts";
 
 interface Case {
   readonly options?: string;
@@ -75,7 +75,7 @@ function clusterOf(name: string, options = "") {
 }
 
 async function expectConformingLog(name: string, cwd: string): Promise<void> {
-  const { default: protocol }: { default: Protocol } = await import(`../../../src/protocols/${name}/index.ts`);
+  const { default: protocol }: { default: Protocol } = await import(`../../../../src/protocols/${name}/index.ts`);
   const trace = readFileSync(path.join(cwd, "run/trace.jsonl"), "utf8");
   const bounds = { ...subjects[name]!.cluster.bounds, ...cases[name]?.bounds };
   expect(verdictOf(checkLog(modelPathOf(protocol), trace, { mapping: { bounds } }))).toBe("accepted");

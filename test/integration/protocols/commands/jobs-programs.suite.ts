@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { createRandom, type Random } from "../../../src/conformance/simulation/random.ts";
-import type { Sample } from "../../sample.ts";
-import { runProgram } from "../../unit/conformance/cluster/run-program.ts";
+import { createRandom, type Random } from "../../../../src/conformance/simulation/random.ts";
+import type { Sample } from "../../../sample.ts";
+import { runProgram } from "../../../unit/conformance/cluster/run-program.ts";
 
 const oddWords = ["__proto__", "constructor", "日本語", "😀", '"quoted"', "back\\slash", "\u0001"];
 

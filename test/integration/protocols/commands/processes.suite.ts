@@ -6,20 +6,20 @@ import path from "node:path";
 import { promisify } from "node:util";
 import type { Protocol } from "lockstep";
 import { expect, it, onTestFinished } from "vitest";
-import { main } from "../../../src/apps/cli/main.ts";
-import { disk } from "../../../src/host/host.ts";
-import type { Sample } from "../../sample.ts";
-import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
-import { bundleProgram } from "../../unit/conformance/cluster/program.ts";
-import { modelPathOf } from "../../unit/conformance/simulation/simulators.ts";
-import { subjects } from "../../unit/protocols/subjects.ts";
-import { checkLog, verdictOf } from "../../unit/traces/logs/logs.ts";
-import { root } from "./protocol-checks.ts";
+import { main } from "../../../../src/apps/cli/main.ts";
+import { disk } from "../../../../src/host/host.ts";
+import type { Sample } from "../../../sample.ts";
+import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
+import { bundleProgram } from "../../../unit/conformance/cluster/program.ts";
+import { modelPathOf } from "../../../unit/conformance/simulation/simulators.ts";
+import { subjects } from "../../../unit/protocols/subjects.ts";
+import { checkLog, verdictOf } from "../../../unit/traces/logs/logs.ts";
+import { root } from "../protocol-checks.ts";
 
 export function protocolProcessTests(sample: Sample): void {
   it.each(sample.cases(Object.keys(subjects), 2))("%s runs as processes", async (name) => {
     const { cluster } = subjects[name]!;
-    const { default: protocol }: { default: Protocol } = await import(`../../../src/protocols/${name}/index.ts`);
+    const { default: protocol }: { default: Protocol } = await import(`../../../../src/protocols/${name}/index.ts`);
     const folder = mkdtempSync(path.join(tmpdir(), "lockstep-trial-"));
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
     const { file } = await bundleProgram();

@@ -1,7 +1,7 @@
 /** Tests which command gets a node's refusal, and what the command then says about its earlier requests. */
 import { expect, it } from "vitest";
-import { project } from "../../e2e/editors/project.ts";
-import { runProgram } from "../../unit/conformance/cluster/run-program.ts";
+import { project } from "../../../e2e/editors/project.ts";
+import { runProgram } from "../../../unit/conformance/cluster/run-program.ts";
 
 const model = `model Notes
 process Server as server {

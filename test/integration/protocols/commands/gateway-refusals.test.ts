@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { runProgram } from "../../unit/conformance/cluster/run-program.ts";
+import { runProgram } from "../../../unit/conformance/cluster/run-program.ts";
 
 it("gateway gives the reason for each refused operation, and leaves the counter unchanged", async () => {
   const cwd = mkdtempSync(join(tmpdir(), "lockstep-refusals-"));

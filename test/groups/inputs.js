@@ -1,0 +1,88 @@
+/** Lists and hashes the inputs of the groups and of the subjects of large cases, which `turbo.jsonc` declares. */
+import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { createRequire } from "node:module";
+import { basename, dirname, join } from "node:path/posix";
+
+const turbo = createRequire(import.meta.url).resolve("turbo/bin/turbo");
+const isFile = (path) => statSync(path, { throwIfNoEntry: false })?.isFile();
+const isTest = (file) => /^test\/.*\.test\.ts$/.test(file);
+
+/** Returns the entries of a `node_modules` folder, without the caches that tools keep there. */
+export const installedIn = (folder) => readdirSync(folder).filter((name) => !/^\.(?:cache|.*vite)/.test(name));
+
+/** Returns the files in `node_modules` that npm has not installed, such as Prisma's generated client. */
+function generatedBeside(lockFile) {
+  const [folder, lock] = [dirname(lockFile), readFileSync(lockFile, "utf8")];
+  return installedIn(folder)
+    .flatMap((name) => (name[0] === "@" ? readdirSync(join(folder, name)).map((one) => join(name, one)) : name))
+    .filter((name) => name !== ".bin" && !lock.includes(`"node_modules/${name}"`))
+    .map((name) => join(folder, name))
+    .flatMap((path) => (isFile(path) ? path : readdirSync(path, { recursive: true }).map((one) => join(path, one))));
+}
+
+/** Returns `files` and the helpers, fixtures, protocols and models whose paths they quote, at any depth. */
+export function withReferences(files) {
+  const found = new Set(files);
+  // The table of all protocols would make each protocol an input of every other.
+  for (const file of found)
+    if (/(?<!protocols\/subjects)\.(?:[cm]?[jt]s|spec)$/.test(file))
+      for (const [, quoted] of readFileSync(file, "utf8").matchAll(/"([\w./-]+\.(?:[cm]?[jt]s|spec))"/g)) {
+        const target = [join(dirname(file), quoted), quoted].find(isFile);
+        if (target && !/^(?:src\/(?!protocols)|dist|node_modules)/.test(target)) found.add(target);
+      }
+  return [...found];
+}
+
+/** Divides the task `large:protocols` into one subject for each protocol. Any other task is one subject. */
+function subjectsOf({ name, tests, files }) {
+  // Turborepo adds these two to the inputs of every task.
+  const declared = files.filter((file) => !isTest(file) && file !== "package.json" && file !== "turbo.jsonc");
+  if (name !== "protocols") return [{ name, tests, files: [...declared, ...withReferences(tests)] }];
+  const common = declared.filter((file) => !file.startsWith("src/protocols/"));
+  return tests.flatMap((test) => {
+    const protocol = basename(test, ".test.ts");
+    const own = declared.filter((file) => file.startsWith(`src/protocols/${protocol}/`));
+    if (own.length === 0) return [];
+    const referenced = withReferences([...own, `test/unit/protocols/subjects/${protocol}.ts`]);
+    return { name: protocol, tests: [test], files: [test, ...common, ...referenced] };
+  });
+}
+
+/**
+ * Describes the tasks of one `kind`, `group` or `large`, in the working directory. A task has the `files` with which it
+ * runs, and `parts` whose passes are recorded separately: the group itself, or subjects. A part has `tests` and its
+ * own `files`. Given the programs' `versions`, it has the `hash` of all these and of the environment.
+ */
+export function describeTasks(kind, versions) {
+  const ids = readFileSync("turbo.jsonc", "utf8").match(new RegExp(`(?<=")${kind}:[\\w-]+(?=":)`, "g"));
+  const env = { ...process.env, TURBO_TELEMETRY_DISABLED: "1" };
+  const words = [turbo, "run", "files:all", "files:installed-clients", ...ids, "--cache=local:", "--dry-run=json"];
+  const plan = JSON.parse(execFileSync(process.execPath, words, { env, maxBuffer: 2 ** 28, stdio: "pipe" }));
+  const taskOf = (id) => plan.tasks.find(({ task }) => task === id);
+  const filesOf = (id) => [...Object.keys(taskOf(id).inputs), ...taskOf(id).dependencies.flatMap(filesOf)];
+  const digests = new Map();
+  function digestOf(file) {
+    if (digests.has(file) || !isFile(file)) return digests.get(file);
+    // Generated code names the checkout, but another clone must get the same hash.
+    const text = file.includes("node_modules/") && readFileSync(file, "latin1").replaceAll(process.cwd(), "");
+    const hash = createHash("sha256").update(text || readFileSync(file));
+    return digests.set(file, [file, statSync(file).mode & 0o100, hash.digest("hex")]).get(file);
+  }
+  function hashOf(part) {
+    const generated = part.files.filter((file) => file.endsWith("/.package-lock.json")).flatMap(generatedBeside);
+    const contents = [...new Set([...part.files, ...generated])].sort().map(digestOf);
+    const inputs = [kind, part.tests, contents, versions, plan.globalCacheInputs.environmentVariables.configured];
+    return createHash("sha256").update(JSON.stringify(inputs)).digest("hex").slice(0, 16);
+  }
+  return ids.map((id) => {
+    const task = { name: id.split(":")[1], tests: Object.keys(taskOf(id).inputs).filter(isTest), files: filesOf(id) };
+    const files = kind === "group" ? task.files : ["files:all", "files:installed-clients"].flatMap(filesOf);
+    const parts = (kind === "group" ? [task] : subjectsOf(task)).map((part) => ({
+      ...part,
+      hash: versions && hashOf(part),
+    }));
+    return { name: task.name, files: [...new Set(files)].filter(existsSync), parts };
+  });
+}
