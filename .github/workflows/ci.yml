@@ -9,7 +9,17 @@ permissions:
   contents: read
 
 jobs:
+  # Both of these jobs, `test` and `large`, are required for a merge.
   test:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: test
+            command: .ci/run
+          - name: large
+            command: .ci/install-programs && npm ci && npm run test:install && npm run test:large --
     runs-on: ubuntu-latest
     # .ci/run installs Debian packages, so it runs as root in a Debian image, on the oldest supported Node. Bookworm's
     # golang-etcd-server-dev is etcd 3.4, for which examples/etcd-raft is written.
@@ -22,16 +32,13 @@ jobs:
       TURBO_CACHE_DIR: /tmp/test-groups
     steps:
       - uses: actions/checkout@v6
-      # The groups of tests that have passed. A pull request starts from those of main, and cannot add to them.
+      # The groups and subjects that have passed. A pull request starts from those of main, and cannot add to them.
       - uses: actions/cache@v5
         with:
           path: ${{ env.TURBO_CACHE_DIR }}
-          key: test-groups-${{ github.sha }}
-          restore-keys: test-groups-
-      - run: .ci/run
-        if: github.event_name == 'pull_request'
-      - run: .ci/run --force
-        if: github.event_name != 'pull_request'
+          key: passes-${{ matrix.name }}-${{ github.sha }}
+          restore-keys: passes-${{ matrix.name }}-
+      - run: ${{ matrix.command }} ${{ github.event_name != 'pull_request' && '--force' || '' }}
 
   node:
     runs-on: ubuntu-latest
