@@ -25,7 +25,7 @@ beforeAll(async () => {
     logLevel: "silent",
   });
   // Optimized code does not count its calls, and the point at which V8 optimizes varies between runs.
-  const output = execFileSync(process.execPath, ["--no-opt", path.join(folder, "count.js"), ...names], {
+  const output = execFileSync(process.execPath, ["--no-opt", "--no-maglev", path.join(folder, "count.js"), ...names], {
     encoding: "utf8",
   });
   for (const line of output.trim().split("\n")) {
