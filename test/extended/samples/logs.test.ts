@@ -3,12 +3,12 @@ import { describe } from "vitest";
 import { historySearchTests } from "../../integration/traces/histories/history-search.suite.ts";
 import { setHistoryTests } from "../../integration/traces/histories/history-sets.suite.ts";
 import { isolationTests } from "../../integration/traces/histories/isolation.suite.ts";
+import { inputReaderTests } from "../../integration/traces/input/fuzz.suite.ts";
 import { fanInTests } from "../../integration/traces/logs/fan-in.suite.ts";
 import { logMutantTests } from "../../integration/traces/logs/log-mutants.suite.ts";
 import { generatedLogTests } from "../../integration/traces/logs/traces.suite.ts";
 import { extendedSample } from "../../sample.ts";
 import { ednTests } from "../../unit/traces/histories/history-edn.suite.ts";
-import { inputReaderTests } from "../../unit/traces/input/fuzz.suite.ts";
 
 describe("histories/history-edn", () => ednTests(extendedSample));
 describe("histories/history-search", () => historySearchTests(extendedSample));

@@ -7,7 +7,7 @@ import { describe, expect, it } from "vitest";
 import { searchCompiled } from "../../../../src/checker/search/index.ts";
 import { compare } from "../../../fuzz/soundness/compare.ts";
 import { evaluators } from "../../../fuzz/soundness/evaluators.ts";
-import { type Toy, toyEngine, toyMachine } from "./toy.ts";
+import { type Toy, toyEngine, toyMachine } from "../../../unit/checker/engine/toy.ts";
 
 const limits = { maxStates: 1000 };
 const engine = { engine: evaluators.engine! };

@@ -3,7 +3,7 @@
  * guards on the sender of a forged message.
  */
 import { expect, it } from "vitest";
-import { compare, modelOfText } from "./differential.ts";
+import { compare, modelOfText } from "../../../unit/checker/engine/differential.ts";
 
 const patterns = ["", "{ n: k }", "{ last: True }", "{ n: k, last: False }"];
 const ends = ["", " from a3", " to a1", " from a1 to a3"];

@@ -5,8 +5,8 @@ import { expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { lower } from "../../../../src/language/ir/index.ts";
 import { mappingTypes } from "../../../../src/traces/logs/model/type-writer.ts";
-import { createFakeHost } from "../../apps/cli/fake-host.ts";
-import { requestOf } from "./logs.ts";
+import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
+import { requestOf } from "../../../unit/traces/logs/logs.ts";
 
 const { program, unit } = requestOf("models/raft.spec", "");
 const model = lower(program, unit, []).value;

@@ -11,9 +11,9 @@ import { positionAt } from "../../../../src/base/source/index.ts";
 import { type History, isFields, prefixOf, prepareHistory } from "../../../../src/traces/histories/index.ts";
 import { likelyObject } from "../../../../src/traces/histories/objects/index.ts";
 import { StateTable } from "../../../../src/traces/histories/state-table.ts";
-import { expectations } from "./history-expectations.ts";
-import { specified } from "./objects.ts";
-import { createHistory, smallShape } from "./random-history.ts";
+import { expectations } from "../../../unit/traces/histories/history-expectations.ts";
+import { specified } from "../../../unit/traces/histories/objects.ts";
+import { createHistory, smallShape } from "../../../unit/traces/histories/random-history.ts";
 
 const specify = (operations: History["operations"]) => ({
   value: likelyObject(objectFiles.map(specified), operations),

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { InputError, parseJson, readLines, showJson } from "../../../../src/traces/input/index.ts";
 import type { Sample } from "../../../sample.ts";
-import { encodings, read, sourceOf } from "./read.ts";
+import { encodings, read, sourceOf } from "../../../unit/traces/input/read.ts";
 
 const { value } = fc.letrec((tie) => ({
   value: fc.oneof(

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { conform, type LogEvent, type Mapping } from "../../../../../src/index.ts";
 import { inMilliseconds } from "../../../../../src/traces/logs/keys/time-units.ts";
-import { orderModel } from "./order-logs.ts";
+import { orderModel } from "../../../../unit/traces/logs/keys/order-logs.ts";
 
 const start = 1_772_359_200_101;
 

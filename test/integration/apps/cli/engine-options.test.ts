@@ -1,7 +1,7 @@
 /** Tests that the options that control how a model is explored do not change the result. */
 import { expect, test } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
-import { createFakeHost } from "./fake-host.ts";
+import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 
 const model = `model Grid
 process P as p[1..5] ordered { durable x: 0..6 = 0  action up when x < 6 { x += 1 } }

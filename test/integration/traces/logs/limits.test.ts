@@ -1,6 +1,6 @@
 /** Checks the verdict on logs that exceed a type which no parameter sizes. `test/fuzz/compare` varies the type. */
 import { expect, it } from "vitest";
-import { logOf, runConform } from "./command-run.ts";
+import { logOf, runConform } from "../../../unit/traces/logs/command-run.ts";
 
 const model = `model Ticker
 type Count = 0..2

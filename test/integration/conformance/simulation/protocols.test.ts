@@ -1,10 +1,10 @@
 /** Tests that correct protocols pass all simulated runs, and that a few seeds are enough to find a planted bug. */
 import { describe, expect, it } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";
-import { server as lockServer } from "../compare/lock.ts";
-import { lease, server as leaseServer } from "./lease.ts";
-import { register, replica } from "./register.ts";
-import { firstViolationOf, runs } from "./simulators.ts";
+import { server as lockServer } from "../../../unit/conformance/compare/lock.ts";
+import { lease, server as leaseServer } from "../../../unit/conformance/simulation/lease.ts";
+import { register, replica } from "../../../unit/conformance/simulation/register.ts";
+import { firstViolationOf, runs } from "../../../unit/conformance/simulation/simulators.ts";
 
 /** Wraps a process so that `change` can plant a bug in each of its steps. */
 const changed = (code: Process, change: (step: object, input: { readonly type: string }) => object): Process => ({
@@ -16,7 +16,7 @@ const changed = (code: Process, change: (step: object, input: { readonly type: s
 });
 
 describe("a lock server whose clients come from the model", () => {
-  const lock: Protocol = { model: "../compare/lock.spec", processes: { Server: lockServer } };
+  const lock: Protocol = { model: "../../../unit/conformance/compare/lock.spec", processes: { Server: lockServer } };
 
   it("conforms to the model", async () => {
     const { failure, steps } = await runs(lock, 5);

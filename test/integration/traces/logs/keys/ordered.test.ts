@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { conform, type Mapping } from "../../../../../src/index.ts";
 import { bucketOf, runSeed } from "../../../../sample.ts";
-import { checkOrders, eventsOf, orderModel, outcomes, read } from "./order-logs.ts";
+import { checkOrders, eventsOf, orderModel, outcomes, read } from "../../../../unit/traces/logs/keys/order-logs.ts";
 
 const checkFiles = (texts: string[], mapping: Mapping) =>
   conform(

@@ -3,7 +3,7 @@
  * states and false in others, the engine must agree with the interpreter in each state.
  */
 import { describe, expect, it } from "vitest";
-import { compare, modelOfText } from "./differential.ts";
+import { compare, modelOfText } from "../../../unit/checker/engine/differential.ts";
 
 /** Cache sizes: one so small that most entries are evicted, and one that holds everything. */
 const sizes = [1, 2 ** 14];

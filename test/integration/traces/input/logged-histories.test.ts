@@ -3,7 +3,7 @@
  * skipped.
  */
 import { describe, expect, it } from "vitest";
-import { op, runHistory } from "../histories/history-command.ts";
+import { op, runHistory } from "../../../unit/traces/histories/history-command.ts";
 
 type Fields = Record<string, unknown>;
 

@@ -5,10 +5,10 @@
 import { readFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";
-import { checkLog, verdictOf } from "../../traces/logs/logs.ts";
-import { RunningSystem } from "../cluster/running-system.ts";
-import { reader, server } from "../compare/rumour.ts";
-import { firstViolationOf, runs, simulatorOf } from "./simulators.ts";
+import { RunningSystem } from "../../../unit/conformance/cluster/running-system.ts";
+import { reader, server } from "../../../unit/conformance/compare/rumour.ts";
+import { firstViolationOf, runs, simulatorOf } from "../../../unit/conformance/simulation/simulators.ts";
+import { checkLog, verdictOf } from "../../../unit/traces/logs/logs.ts";
 
 const byzantineServer: Process = {
   recover: () => ({ value: 0 }),
@@ -21,7 +21,7 @@ const byzantineServer: Process = {
 const file = "test/unit/conformance/compare/rumour.spec";
 const model = readFileSync(file, "utf8");
 const rumour = (enough: number): Protocol => ({
-  model: "../compare/rumour.spec",
+  model: "../../../unit/conformance/compare/rumour.spec",
   processes: { Server: server, Reader: reader(enough) },
   byzantine: { Server: byzantineServer },
   contract: { "servers know the truth": ({ after }) => (after.value === 0 ? "it does not" : undefined) },

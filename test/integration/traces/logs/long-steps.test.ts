@@ -1,6 +1,6 @@
 /** Tests events that stand for many model actions, or whose parameters follow only from the messages that they send. */
 import { describe, expect, it } from "vitest";
-import { type CheckOptions, checkLog, verdictOf } from "./logs.ts";
+import { type CheckOptions, checkLog, verdictOf } from "../../../unit/traces/logs/logs.ts";
 
 const model = `model Replicate
 param Peers = 2

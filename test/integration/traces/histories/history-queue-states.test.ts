@@ -7,8 +7,8 @@ import { QueueStates } from "../../../../src/traces/histories/queue-states.ts";
 import { LinearizationSearch } from "../../../../src/traces/histories/search.ts";
 import type { DequeueInterval, QueueStep } from "../../../../src/traces/histories/sequential-object.ts";
 import { noState } from "../../../../src/traces/histories/state-table.ts";
-import { objectOf } from "./objects.ts";
-import { createHistory } from "./random-history.ts";
+import { objectOf } from "../../../unit/traces/histories/objects.ts";
+import { createHistory } from "../../../unit/traces/histories/random-history.ts";
 
 function plainStep(items: readonly Datum[], step: QueueStep): readonly Datum[] | undefined {
   if (step.kind === "enqueue") return [...items, step.item];

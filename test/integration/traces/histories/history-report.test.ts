@@ -7,9 +7,9 @@ import { describe, expect, it } from "vitest";
 import { type HistoryReport, historyText, historyTimeline } from "../../../../src/output/report/conformance/index.ts";
 import { createPaint, displayWidth } from "../../../../src/output/report/index.ts";
 import { checkHistory, inferInitialValue, type Operation } from "../../../../src/traces/histories/index.ts";
-import { type Element, readXml } from "../../output/report/xml.ts";
-import { objectNames, objectOf, specified } from "./objects.ts";
-import { createHistory, smallShape } from "./random-history.ts";
+import { type Element, readXml } from "../../../unit/output/report/xml.ts";
+import { objectNames, objectOf, specified } from "../../../unit/traces/histories/objects.ts";
+import { createHistory, smallShape } from "../../../unit/traces/histories/random-history.ts";
 
 const all = (element: Element, name: string): readonly Element[] => [
   ...(element.name === name ? [element] : []),

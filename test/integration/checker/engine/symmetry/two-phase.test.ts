@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import { createMachine } from "../../../../../src/checker/interpreter/index.ts";
 import { symmetryOf } from "../../../../../src/language/ir/index.ts";
 import { modelOf } from "../../../../e2e/models/model.ts";
-import { exploreReduced } from "./comparison.ts";
+import { exploreReduced } from "../../../../unit/checker/engine/symmetry/comparison.ts";
 
 const counts: readonly (readonly [number, number])[] = [
   [3, 80],

@@ -10,8 +10,8 @@ import type { EventLine, HeaderLine, TraceLine } from "../../../../src/base/log/
 import { openFile } from "../../../../src/conformance/cluster/disk/storage.ts";
 import { ClientRecords } from "../../../../src/conformance/cluster/index.ts";
 import { NodeTrace, type Past } from "../../../../src/conformance/cluster/traces/node-trace.ts";
-import { mergeTraces } from "./merge-files.ts";
-import { readTrace } from "./witness.ts";
+import { mergeTraces } from "../../../unit/conformance/cluster/merge-files.ts";
+import { readTrace } from "../../../unit/conformance/cluster/witness.ts";
 
 const header: HeaderLine = {
   trace: "lockstep/1",

@@ -7,7 +7,7 @@ import { againLine, optionsOf, optionTable, validateOptions } from "../../../src
 import { byzantineCodeOf } from "../../../src/conformance/protocol/definition/index.ts";
 import { check, explore, lockstep, type Protocol, simulate } from "../../../src/index.ts";
 import { defaultLimits } from "../../../src/traces/logs/index.ts";
-import { createFakeHost } from "../apps/cli/fake-host.ts";
+import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 
 const example = new URL("../../../examples/lock/index.mjs", import.meta.url);
 const lock: Protocol = { ...(await import(example.href)).default, model: new URL("lock.spec", example) };

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { type Environment, isTrueIn } from "../../../src/lemmas/clauses/index.ts";
 import { hasBit } from "../../../src/lemmas/learning/hitting-set.ts";
 import { Block, joinPlanOf } from "../../../src/lemmas/samples/index.ts";
-import { holdsIn, isExcluded, subjectOf, unlimited } from "./subject.ts";
+import { holdsIn, isExcluded, subjectOf, unlimited } from "../../unit/lemmas/subject.ts";
 
 it.each(["options", "votes", "unordered"])("the columns and violators of a block of %s", (name) => {
   const { table, steps, randomClause, textOf } = subjectOf(name, 75);

@@ -1,7 +1,7 @@
 /** Tests `eval`, and the values and places that a counterexample of the same model shows. */
 import { expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
-import { createFakeHost } from "./fake-host.ts";
+import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 
 const model = `model Log
 param Item = 1

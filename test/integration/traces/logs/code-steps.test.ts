@@ -3,7 +3,7 @@
  * message that the model cannot receive may be ignored, but neither excuses any other difference.
  */
 import { describe, expect, it } from "vitest";
-import { checkLog, verdictOf } from "./logs.ts";
+import { checkLog, verdictOf } from "../../../unit/traces/logs/logs.ts";
 
 const model = `model Count
 param Voters = 2
