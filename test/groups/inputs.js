@@ -6,7 +6,7 @@ import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path/posix";
 
 const turbo = createRequire(import.meta.url).resolve("turbo/bin/turbo");
-const isFile = (path) => statSync(path, { throwIfNoEntry: false })?.isFile();
+const isFile = (path) => existsSync(path) && statSync(path).isFile();
 const isTest = (file) => /^test\/.*\.test\.ts$/.test(file);
 
 /** Returns the entries of a `node_modules` folder, without the caches that tools keep there. */
@@ -23,7 +23,7 @@ function generatedBeside(lockFile) {
 }
 
 /** Returns `files` and the helpers, fixtures, protocols and models whose paths they quote, at any depth. */
-export function withReferences(files) {
+function withReferences(files) {
   const found = new Set(files);
   // The table of all protocols would make each protocol an input of every other.
   for (const file of found)
@@ -35,18 +35,22 @@ export function withReferences(files) {
   return [...found];
 }
 
+/** Whether a test file, or a helper of it such as `largeIf`, tags a case as large. */
+export const hasLargeCases = (test) =>
+  withReferences([test]).some((file) => /\btags\b[^;]*"large"|@module-tag\s/.test(readFileSync(file, "utf8")));
+
 /** Divides the task `large:protocols` into one subject for each protocol. Any other task is one subject. */
-function subjectsOf({ name, tests, files }) {
-  // Turborepo adds these two to the inputs of every task.
-  const declared = files.filter((file) => !isTest(file) && file !== "package.json" && file !== "turbo.jsonc");
+function subjectsOf({ name, tests: candidates, files }) {
+  const tests = candidates.filter(hasLargeCases);
+  // Turborepo adds its two files to the inputs of every task.
+  const declared = files.filter((file) => ![...candidates, "package.json", "turbo.jsonc"].includes(file));
   if (name !== "protocols") return [{ name, tests, files: [...declared, ...withReferences(tests)] }];
   const common = declared.filter((file) => !file.startsWith("src/protocols/"));
-  return tests.flatMap((test) => {
+  return tests.map((test) => {
     const protocol = basename(test, ".test.ts");
     const own = declared.filter((file) => file.startsWith(`src/protocols/${protocol}/`));
-    if (own.length === 0) return [];
-    const referenced = withReferences([...own, `test/unit/protocols/subjects/${protocol}.ts`]);
-    return { name: protocol, tests: [test], files: [test, ...common, ...referenced] };
+    const roots = own.length > 0 ? [...own, `test/unit/protocols/subjects/${protocol}.ts`] : [test];
+    return { name: protocol, tests: [test], files: [test, ...common, ...withReferences(roots)] };
   });
 }
 

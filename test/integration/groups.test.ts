@@ -27,6 +27,8 @@ const cache = join(folder, "cache");
 const checkerTest = "test/integration/checker/a.test.ts";
 const protocolTest = "test/integration/protocols/a.test.ts";
 const generatedClient = "test/clients/node_modules/.prisma/client/index.js";
+/** In two pieces, so that this file does not get the tag. */
+const largeTag = ["// @module", "tag large\n"].join("-");
 const files = {
   [checkerTest]: "",
   [protocolTest]: "",
@@ -34,8 +36,8 @@ const files = {
   "test/integration/traces/a.test.ts": "",
   "test/integration/explore/a.test.ts": "",
   "test/compat/proofs.test.ts": "",
-  "test/integration/protocols/one.test.ts": "",
-  "test/integration/protocols/two.test.ts": "",
+  "test/integration/protocols/one.test.ts": largeTag,
+  "test/integration/protocols/two.test.ts": largeTag,
   "test/unit/protocols/subjects/one.ts": "",
   "test/unit/protocols/subjects/two.ts": "",
   "src/protocols/one/index.ts": 'export default { model: "models/one.spec" };',
@@ -260,7 +262,7 @@ describe("the large cases of a protocol", () => {
 
   it("fail in their subject, and not in their group", () => {
     const test = 'if (!process.argv.includes("--tagsFilter=!large")) throw new Error("planted");';
-    change("test/integration/protocols/two.test.ts", test);
+    change("test/integration/protocols/two.test.ts", largeTag + test);
     expect(run(["protocols"]).results).toEqual({ protocols: "passed" });
     expect(runLarge()).toMatchObject({ status: 1, results: { one: "skipped", two: "FAILED" } });
     expect(unrecorded()).toEqual(["two"]);

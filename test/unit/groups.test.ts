@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { budgets } from "../groups/budgets.js";
-import { describeTasks, withReferences } from "../groups/inputs.js";
+import { describeTasks, hasLargeCases } from "../groups/inputs.js";
 import { tierFolders } from "../tiers.ts";
 
 const [groups, subjects] = ["group", "large"].map((kind) => describeTasks(kind).flatMap(({ parts }) => parts));
@@ -26,9 +26,7 @@ it("has a budget for each group", () => {
 });
 
 it("has each file with large cases in exactly one subject, since no group runs them", () => {
-  const hasTag = (file: string) => /\blargeIf\(|\btags: .*"large"|@module-tag/.test(readFileSync(file, "utf8"));
-  const tagged = files.filter((file) => withReferences([file]).some((one) => one !== "test/tiers.ts" && hasTag(one)));
-  expect(subjects.flatMap(({ tests }) => tests).sort()).toEqual(tagged);
+  expect(subjects.flatMap(({ tests }) => tests).sort()).toEqual(files.filter(hasLargeCases));
 });
 
 it("has a subject for each protocol, with its model and the code that it builds on", () => {

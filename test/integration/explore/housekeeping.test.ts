@@ -2,6 +2,7 @@
 import { lookup } from "node:dns";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { Runtime } from "../../../src/explore/runtime/runtime.ts";
+import { largeIf } from "../../tiers.ts";
 import { outcomeOf } from "../../unit/explore/outcomes.ts";
 
 class Database {
@@ -152,17 +153,18 @@ describe.each(Object.entries(timers))("a timer that %s", (_, start) => {
   });
 });
 
-it.each(Object.entries(deferrals))("a race is found after %s, and replays", async (_, start) => {
-  const app =
-    (isFixed: boolean) =>
-    ({ db }) => ({ handle: start(db, () => draw(db, isFixed)) });
-  const options = { ignore: ["db.data.seen"] };
-  const { counterexample, operations } = await search(app(false), options);
-  expect(operations.cases[0].race.differences[0].path).toMatch(/^db\.(?:data\.count|sessions)/);
-  const replayed = await search(app(false), { ...options, replay: counterexample.replay, delays: undefined });
-  expect(replayed.verdict).toBe("violated");
-  expectNamedPass(await search(app(true), options));
-});
+for (const [name, start] of Object.entries(deferrals))
+  it(`a race is found after ${name}, and replays`, largeIf(name === "a flush in every round"), async () => {
+    const app =
+      (isFixed: boolean) =>
+      ({ db }) => ({ handle: start(db, () => draw(db, isFixed)) });
+    const options = { ignore: ["db.data.seen"] };
+    const { counterexample, operations } = await search(app(false), options);
+    expect(operations.cases[0].race.differences[0].path).toMatch(/^db\.(?:data\.count|sessions)/);
+    const replayed = await search(app(false), { ...options, replay: counterexample.replay, delays: undefined });
+    expect(replayed.verdict).toBe("violated");
+    expectNamedPass(await search(app(true), options));
+  });
 
 it("gets more time, and finds the race, if running ahead has used half of a turn", async () => {
   const { turn } = Runtime.prototype;

@@ -10,6 +10,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { sfc32 } from "../../../src/base/random/index.ts";
 import * as library from "../../../src/index.ts";
 import { bucketOf, type Sample } from "../../sample.ts";
+import { largeIf } from "../../tiers.ts";
 import { failureOf } from "../../unit/conformance/compare/failure.ts";
 import * as outcomes from "../../unit/explore/outcomes.ts";
 import { project } from "./project.ts";
@@ -114,27 +115,32 @@ function casesOf(name: string, respell: (text: string) => string): readonly Case
 
 export function respellingTests(sample: Sample): void {
   const files = sample.isExtended ? [...standardFiles, ...furtherFiles] : standardFiles;
-  it.each(files)("no other spelling turns a case of %s into a pass", async (file) => {
-    const next = sfc32([sample.seed(1), bucketOf(file, 1000), 7], 12);
-    const toss = () => next() % 2 === 0;
-    const { minified, aliased, transpiled } = respellings;
-    const combined = (text: string) => minified(transpiled(aliased(text, toss), toss), toss);
-    const variants = Object.entries({ ...respellings, combined }).map(
-      ([how, respell]) => [how, casesOf(file, (text) => respell(text, toss))] as const,
+  for (const file of files)
+    it(
+      `no other spelling turns a case of ${file} into a pass`,
+      largeIf(/(?:shared|hidden)-state/.test(file)),
+      async () => {
+        const next = sfc32([sample.seed(1), bucketOf(file, 1000), 7], 12);
+        const toss = () => next() % 2 === 0;
+        const { minified, aliased, transpiled } = respellings;
+        const combined = (text: string) => minified(transpiled(aliased(text, toss), toss), toss);
+        const variants = Object.entries({ ...respellings, combined }).map(
+          ([how, respell]) => [how, casesOf(file, (text) => respell(text, toss))] as const,
+        );
+        const lost: string[] = [];
+        let compared = 0;
+        for (const [index, { name, run }] of casesOf(file, (text) => text).entries()) {
+          const expected = await run();
+          if (expected.every((finding) => finding === 0)) continue;
+          for (const [how, cases] of sample.isExtended ? variants : [variants[next() % variants.length]]) {
+            const actual = await cases[index].run();
+            const isKept = (finding: Finding, at: number) => actual[at] === "reported" || actual[at] === finding;
+            if (!expected.every(isKept)) lost.push(`${name}, ${how}: [${expected}] became [${actual}]`);
+            compared++;
+          }
+        }
+        expect(lost).toEqual([]);
+        expect(compared).toBeGreaterThan(4);
+      },
     );
-    const lost: string[] = [];
-    let compared = 0;
-    for (const [index, { name, run }] of casesOf(file, (text) => text).entries()) {
-      const expected = await run();
-      if (expected.every((finding) => finding === 0)) continue;
-      for (const [how, cases] of sample.isExtended ? variants : [variants[next() % variants.length]]) {
-        const actual = await cases[index].run();
-        const isKept = (finding: Finding, at: number) => actual[at] === "reported" || actual[at] === finding;
-        if (!expected.every(isKept)) lost.push(`${name}, ${how}: [${expected}] became [${actual}]`);
-        compared++;
-      }
-    }
-    expect(lost).toEqual([]);
-    expect(compared).toBeGreaterThan(4);
-  });
 }

@@ -54,7 +54,7 @@ it("goes on to a failure that needs more than one delay, unless `delays` is give
   expect(await counterexampleOf(system)).toMatchObject({ isShortest: true });
 });
 
-it("names the covered bound if the exhaustive search reaches a limit", async () => {
+it("names the covered bound if the exhaustive search reaches a limit", { tags: "large" }, async () => {
   const system = systemOf(db, [sale, sale, sale, sale]);
   const { states, schedules } = (await outcomeOf({ ...system, delays: 1 })).statistics;
   expect(await outcomeOf({ ...system, maxStates: states })).toMatchObject({

@@ -108,7 +108,7 @@ function autocommitCaseOf(seed: number) {
 const connectionError = /ECONNREFUSED|ECONNRESET|57P03|terminated unexpectedly/;
 
 /** With the default seed, these cases take most of the time. */
-const largeCases = [3, 6];
+const largeCases = [3, 4, 6, 7];
 
 export function mergingTests(sample: Sample): void {
   const stores = {};
