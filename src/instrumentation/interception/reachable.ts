@@ -316,10 +316,11 @@ export class Reachable {
     const facts = factsOf(fn);
     const variables = variablesOf(fn, scopes);
     // Resetting the state of Node's modules, such as the pool of `Buffer`, would corrupt the whole process. Of Node's
-    // functions, only the functions that they wrap are followed, as for `promisify(save)`.
+    // functions, only the properties and the functions that they wrap are followed, as for `promisify(save)`.
     if (this.#inspector.isNodeFunction(fn)) {
       for (const { value, isTopLevel } of variables)
         if (!isTopLevel && typeof value === "function") this.#add(value, name);
+      this.#keepAssignedProperties(fn, name);
       return;
     }
     this.variables.set(fn, variables);
@@ -344,6 +345,15 @@ export class Reachable {
       else if (typeof parent === "function" && !isNative(parent)) this.#add(parent, name);
     }
     this.#keep(fn, name);
+  }
+
+  /** The user's code can keep state on one of Node's functions, as in `lookup.cache = new Map()`. */
+  #keepAssignedProperties(fn: AnyFunction, name: string): void {
+    // The caches of `Module` lead to every module in the process.
+    if (Object.is(fn, builtin("node:module"))) return;
+    const snapshot = new Snapshot(fn, this.#inspector);
+    this.objects.set(snapshot, name);
+    for (const key of Object.keys(fn)) this.#add(snapshot.properties.get(key), `${name}.${key}`);
   }
 
   /** Follows the globals that a function names: directly, or as properties of a variable that holds the global object. */

@@ -54,6 +54,20 @@ it.each([
         log.add(state.set("k", 1).get("k")),
   ],
   [
+    "a property of one of Node's functions",
+    (state = promisify((done) => done())) =>
+      ({ log }) => {
+        state.calls = (state.calls ?? 0) + 1;
+        return log.add(state.calls);
+      },
+  ],
+  [
+    "a cache on one of Node's functions",
+    (state = Object.assign(promisify(format), { cache: new Map() })) =>
+      ({ log }) =>
+        log.add(state.cache.set("k", 1).get("k")),
+  ],
+  [
     "a lazy id",
     (state) =>
       ({ log }) => {
