@@ -22,7 +22,7 @@ function generatedBeside(lockFile) {
     .flatMap((path) => (isFile(path) ? path : readdirSync(path, { recursive: true }).map((one) => join(path, one))));
 }
 
-/** Returns `files` and the helpers, fixtures, protocols and models whose paths they quote, at any depth. */
+/** Returns `files` and the helpers, protocols and models whose paths they quote, at any depth. */
 function withReferences(files) {
   const found = new Set(files);
   // The table of all protocols would make each protocol an input of every other.
@@ -43,14 +43,16 @@ export const hasLargeCases = (test) =>
 function subjectsOf({ name, tests: candidates, files }) {
   const tests = candidates.filter(hasLargeCases);
   // Turborepo adds its two files to the inputs of every task.
-  const declared = files.filter((file) => ![...candidates, "package.json", "turbo.jsonc"].includes(file));
+  const declared = ["package-lock.json", ...files].filter(
+    (file) => ![...candidates, "package.json", "turbo.jsonc"].includes(file),
+  );
   if (name !== "protocols") return [{ name, tests, files: [...declared, ...withReferences(tests)] }];
   const common = declared.filter((file) => !file.startsWith("src/protocols/"));
   return tests.map((test) => {
     const protocol = basename(test, ".test.ts");
     const own = declared.filter((file) => file.startsWith(`src/protocols/${protocol}/`));
-    const roots = own.length > 0 ? [...own, `test/unit/protocols/subjects/${protocol}.ts`] : [test];
-    return { name: protocol, tests: [test], files: [test, ...common, ...withReferences(roots)] };
+    const roots = [test, ...own, `test/unit/protocols/subjects/${protocol}.ts`].filter(isFile);
+    return { name: protocol, tests: [test], files: [...common, ...withReferences(roots)] };
   });
 }
 

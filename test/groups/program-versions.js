@@ -4,7 +4,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 
 const servers = ["postgres", "redis-server", "valkey-server"];
-const others = ["npm", "chromium", "nvim", "python3", "cc", "z3", "cvc5"];
+const others = ["npm", "chromium", "nvim", "python3", "cc", "z3", "cvc5", "etcd"];
 /** The variables with which a developer selects another program. */
 const overrides = ["CHROMIUM", "NVIM_PROGRAM", "LOCKSTEP_REDIS_SERVER"];
 

@@ -36,7 +36,8 @@ const files = {
   "test/integration/traces/a.test.ts": "",
   "test/integration/explore/a.test.ts": "",
   "test/compat/proofs.test.ts": "",
-  "test/integration/protocols/one.test.ts": largeTag,
+  "test/integration/protocols/one.test.ts": `${largeTag}import "../../fuzz/mutation/load.ts";`,
+  "test/fuzz/mutation/load.ts": "",
   "test/integration/protocols/two.test.ts": largeTag,
   "test/unit/protocols/subjects/one.ts": "",
   "test/unit/protocols/subjects/two.ts": "",
@@ -253,6 +254,7 @@ describe("the large cases of a protocol", () => {
     ["test/unit/protocols/subjects/two.ts", ["two"]],
     ["src/protocols/one/log.ts", ["one", "two"]],
     ["src/conformance/compare/search.ts", ["one", "two"]],
+    ["test/fuzz/mutation/load.ts", ["one"]],
     ["src/apps/cli/main.ts", []],
     ["models/other.spec", []],
   ])("run again after a change to %s: %j", (file, subjects) => {

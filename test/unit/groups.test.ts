@@ -1,5 +1,5 @@
 /** Checks `turbo.jsonc` against the files of this repository. It is a unit test, so that it always runs. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { expect, it } from "vitest";
 import { budgets } from "../groups/budgets.js";
 import { describeTasks, hasLargeCases } from "../groups/inputs.js";
