@@ -28,7 +28,7 @@ function withReferences(files) {
   // The table of all protocols would make each protocol an input of every other.
   for (const file of found)
     if (/(?<!protocols\/subjects)\.(?:[cm]?[jt]s|spec)$/.test(file))
-      for (const [, quoted] of readFileSync(file, "utf8").matchAll(/"([\w./-]+\.(?:[cm]?[jt]s|spec))"/g)) {
+      for (const [, quoted] of readFileSync(file, "utf8").matchAll(/"([\w./-]+\.(?:[cm]?[jt]s|spec|jsonc))"/g)) {
         const target = [join(dirname(file), quoted), quoted].find(isFile);
         if (target && !/^(?:src\/(?!protocols)|dist|node_modules)/.test(target)) found.add(target);
       }

@@ -2,6 +2,7 @@
  * Runs `test:groups` and `test:large` with the real `turbo.jsonc` in a small Git repository, changes its files, and
  * checks what runs again. Only the build and the test runner are replaced: a test file is a plain script.
  */
+// @module-tag large
 import { execFileSync, spawnSync } from "node:child_process";
 import {
   chmodSync,
@@ -27,8 +28,7 @@ const cache = join(folder, "cache");
 const checkerTest = "test/integration/checker/a.test.ts";
 const protocolTest = "test/integration/protocols/a.test.ts";
 const generatedClient = "test/clients/node_modules/.prisma/client/index.js";
-/** In two pieces, so that this file does not get the tag. */
-const largeTag = ["// @module", "tag large\n"].join("-");
+const largeTag = 'const options = { tags: "large" };';
 const files = {
   [checkerTest]: "",
   [protocolTest]: "",
@@ -236,7 +236,7 @@ it("prints a group's CPU time beside its budget, and passes above it", () => {
   const file = "test/groups/budgets.js";
   change(file, readFileSync(file, "utf8").replace(/checker: \w+/, "checker: 0"));
   const text = expect.stringMatching(/passed in \d+ s, \d+ CPU s = \d+ calibration searches, OVER its budget of 0/);
-  expect(run(["checker"])).toMatchObject({ status: 0, text });
+  expect(run(["--force", "checker"])).toMatchObject({ status: 0, text });
 });
 
 describe("the large cases of a protocol", () => {
