@@ -41,7 +41,7 @@ export default defineConfig({
     // Node loads the sources itself (test/loader.ts), except for the web UI, which imports JSX and style sheets.
     server: { deps: { external: [new RegExp(`^${escaped(sources)}/(?!apps/web/).*\\.ts$`)] } },
     setupFiles: ["./test/loader.ts", "./test/seed.ts"],
-    reporters: process.env.CI ? ["default", "./test/slowest-files.ts"] : ["default"],
+    reporters: ["default"],
     // Cache transformed modules in `node_modules` between runs.
     experimental: { fsModuleCache: true },
   },

@@ -7,8 +7,8 @@ export const budgets = {
   conformance: 1,
   protocols: 1,
   explore: 1,
-  commands: 1,
   apps: 1,
+  commands: 1,
   package: 1,
   node: 1,
 };

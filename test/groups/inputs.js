@@ -29,8 +29,8 @@ function withReferences(files) {
   for (const file of found)
     if (/(?<!protocols\/subjects)\.(?:[cm]?[jt]s|spec)$/.test(file))
       for (const [, quoted] of readFileSync(file, "utf8").matchAll(/"([\w./-]+\.(?:[cm]?[jt]s|spec|jsonc))"/g)) {
-        const target = [join(dirname(file), quoted), quoted].find(isFile);
-        if (target && !/^(?:src\/(?!protocols)|dist|node_modules)/.test(target)) found.add(target);
+        const target = [join(dirname(file), quoted), join(quoted)].find(isFile);
+        if (target && !/^src\/(?!protocols)|^dist|node_modules/.test(target)) found.add(target);
       }
   return [...found];
 }
@@ -40,12 +40,11 @@ export const hasLargeCases = (test) =>
   withReferences([test]).some((file) => /\btags\b[^;]*"large"|@module-tag\s/.test(readFileSync(file, "utf8")));
 
 /** Divides the task `large:protocols` into one subject for each protocol. Any other task is one subject. */
-function subjectsOf({ name, tests: candidates, files }) {
+function subjectsOf(name, candidates, files) {
   const tests = candidates.filter(hasLargeCases);
   // Turborepo adds its two files to the inputs of every task.
-  const declared = ["package-lock.json", ...files].filter(
-    (file) => ![...candidates, "package.json", "turbo.jsonc"].includes(file),
-  );
+  const ignored = [...candidates, "package.json", "turbo.jsonc"];
+  const declared = ["package-lock.json", ...files.filter((file) => !ignored.includes(file))];
   if (name !== "protocols") return [{ name, tests, files: [...declared, ...withReferences(tests)] }];
   const common = declared.filter((file) => !file.startsWith("src/protocols/"));
   return tests.map((test) => {
@@ -76,19 +75,20 @@ export function describeTasks(kind, versions) {
     const hash = createHash("sha256").update(text || readFileSync(file));
     return digests.set(file, [file, statSync(file).mode & 0o100, hash.digest("hex")]).get(file);
   }
-  function hashOf(part) {
+  function withHash(part) {
     const generated = part.files.filter((file) => file.endsWith("/.package-lock.json")).flatMap(generatedBeside);
     const contents = [...new Set([...part.files, ...generated])].sort().map(digestOf);
     const inputs = [kind, part.tests, contents, versions, plan.globalCacheInputs.environmentVariables.configured];
-    return createHash("sha256").update(JSON.stringify(inputs)).digest("hex").slice(0, 16);
+    return { ...part, hash: createHash("sha256").update(JSON.stringify(inputs)).digest("hex").slice(0, 16) };
   }
-  return ids.map((id) => {
-    const task = { name: id.split(":")[1], tests: Object.keys(taskOf(id).inputs).filter(isTest), files: filesOf(id) };
-    const files = kind === "group" ? task.files : ["files:all", "files:installed-clients"].flatMap(filesOf);
-    const parts = (kind === "group" ? [task] : subjectsOf(task)).map((part) => ({
-      ...part,
-      hash: versions && hashOf(part),
-    }));
-    return { name: task.name, files: [...new Set(files)].filter(existsSync), parts };
+  const testsOf = (id) => Object.keys(taskOf(id).inputs).filter(isTest);
+  return ids.map((id, at) => {
+    const taken = ids.slice(at + 1).flatMap((later) => (later === "group:node" ? [] : testsOf(later)));
+    const own = Object.keys(taskOf(id).inputs).filter((file) => !taken.includes(file));
+    const inputs = [...own, ...taskOf(id).dependencies.flatMap(filesOf)];
+    const [name, tests] = [id.split(":")[1], own.filter(isTest)];
+    const parts = kind === "group" ? [{ name, tests, files: inputs }] : subjectsOf(name, tests, inputs);
+    const files = kind === "group" ? inputs : ["files:all", "files:installed-clients"].flatMap(filesOf);
+    return { name, files: [...new Set(files)].filter(existsSync), parts: versions ? parts.map(withHash) : parts };
   });
 }

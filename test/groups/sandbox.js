@@ -60,6 +60,7 @@ export function passesIn(sandbox, tests, tags) {
 
 /** Returns pairs of a path and its text. Styles and declarations, which the build only passes on, become empty. */
 function stubsOf(files, log) {
+  if (files.length === 0) return [];
   const entryPoints = files.filter((file) => /(?<!\.d)\.tsx?$/.test(file));
   const { metafile } = buildSync({ entryPoints, outdir: "stubs", format: "esm", metafile: true, write: false });
   const stubs = Object.values(metafile.outputs).map(({ entryPoint: file, exports }) => {
@@ -70,9 +71,7 @@ function stubsOf(files, log) {
     ];
     return [file, lines.join("\n")];
   });
-  return files.length === 0
-    ? []
-    : new Map([...files.map((file) => [file, ""]), ...stubs, ["src/stub.ts", stubFactory(log)]]);
+  return new Map([...files.map((file) => [file, ""]), ...stubs, ["src/stub.ts", stubFactory(log)]]);
 }
 
 /** The handler of the proxy is a proxy too, so every operation that a proxy can trap is a use. A browser has no `process`. */

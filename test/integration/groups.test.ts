@@ -20,7 +20,7 @@ import { delimiter, dirname, join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { programVersions } from "../groups/program-versions.js";
 
-const all = ["checker", "prover", "conformance", "protocols", "explore", "commands", "apps", "package"];
+const all = ["checker", "prover", "conformance", "protocols", "explore", "apps", "commands", "package"];
 const folder = mkdtempSync(join(tmpdir(), "lockstep-groups-"));
 const repository = join(folder, "repository");
 const cache = join(folder, "cache");
@@ -137,13 +137,13 @@ describe("a change", () => {
     ["src/lemmas/search/new.ts", ["prover", "commands", "package"]],
     ["test/integration/prover/support.ts", ["prover", "commands", "package"]],
     [checkerTest, ["checker", "package"]],
-    ["src/protocols/raft/server.ts", ["conformance", "protocols", "commands", "apps", "package"]],
+    ["src/protocols/raft/server.ts", ["conformance", "protocols", "apps", "commands", "package"]],
     ["biome.json", ["package"]],
     ["bench/tables/search.js", ["package"]],
-    ["src/apps/web/main.tsx", ["commands", "apps", "package"]],
-    ["test/compat/new/interface.json", ["commands", "apps", "package"]],
-    ["src/apps/cli/main.ts", ["conformance", "commands", "apps", "package"]],
-    ["types/index.d.ts", ["conformance", "commands", "apps", "package"]],
+    ["src/apps/web/main.tsx", ["apps", "commands", "package"]],
+    ["test/compat/new/interface.json", ["apps", "commands", "package"]],
+    ["src/apps/cli/main.ts", ["conformance", "apps", "commands", "package"]],
+    ["types/index.d.ts", ["conformance", "apps", "commands", "package"]],
     ["src/traces/logs/search.ts", all.slice(1)],
     ["models/raft.spec", all],
     ["src/checker/search/index.ts", all],
