@@ -57,6 +57,8 @@ export async function createReader(): Promise<Reader> {
             const called = await program.run(folder, args, command);
             return { ...called, text: called.text.replaceAll("npx lockstep", "npx check") };
           }
+          // The pages show TAP, which only older versions of Node write to a pipe by default.
+          if (args[0] === "--test") args.unshift("--test-reporter=tap");
           const { status, stdout, stderr, error } = spawnSync(command, args, { cwd: folder, encoding: "utf8" });
           if (error)
             throw new Error(
