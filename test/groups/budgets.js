@@ -28,8 +28,11 @@ function calibrate() {
   return process.cpuUsage(start).user / 1e6;
 }
 
+/** The fastest calibration so far, since a busy machine can double the time of one. */
+let search = Number.POSITIVE_INFINITY;
+
 export function budgetText(group, seconds) {
-  const search = Math.min(...Array.from({ length: 5 }, calibrate));
+  search = Math.min(search, ...Array.from({ length: 8 }, calibrate));
   const used = Math.round(seconds / search);
   return `${used} calibration searches, ${used > budgets[group] ? "OVER" : "within"} its budget of ${budgets[group]}`;
 }
