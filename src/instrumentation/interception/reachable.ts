@@ -347,13 +347,17 @@ export class Reachable {
     this.#keep(fn, name);
   }
 
-  /** The user's code can keep state on one of Node's functions, as in `lookup.cache = new Map()`. */
+  /** The user's code can keep state on one of Node's functions or classes, as in `lookup.cache = new Map()`. */
   #keepAssignedProperties(fn: AnyFunction, name: string): void {
     // The caches of `Module` lead to every module in the process.
     if (Object.is(fn, builtin("node:module"))) return;
-    const snapshot = new Snapshot(fn, this.#inspector);
-    this.objects.set(snapshot, name);
-    for (const key of Object.keys(fn)) this.#add(snapshot.properties.get(key), `${name}.${key}`);
+    for (const owner of [fn, fn.prototype].filter((one) => Object(one) === one && !isRuntimeObject(one))) {
+      const snapshot = new Snapshot(owner, this.#inspector);
+      this.objects.set(snapshot, name);
+      // An assignment makes an enumerable property, unlike the declaration of a method.
+      for (const [key, value] of snapshot.properties)
+        if (Object.prototype.propertyIsEnumerable.call(owner, key)) this.#add(value, `${name}.${String(key)}`);
+    }
   }
 
   /** Follows the globals that a function names: directly, or as properties of a variable that holds the global object. */

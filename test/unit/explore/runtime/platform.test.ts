@@ -68,3 +68,11 @@ it("attaches no debugger for the user's code, because that would discard the use
   expect(post).toHaveBeenCalled();
   expect(post.mock.calls.map(([method]) => method)).not.toContain("Debugger.enable");
 });
+
+it("reaches what the user has assigned to Node's class, also under a symbol or in its prototype", () => {
+  const [key, first, second] = [Symbol(), () => 1, () => 2];
+  Headers[key] = first;
+  Headers.prototype.second = second;
+  onTestFinished(() => void [delete Headers[key], delete Headers.prototype.second]);
+  expect([...new Reachable(openInspector(), { Headers }).variables.keys()]).toEqual([first, second]);
+});
