@@ -90,7 +90,6 @@ describe.each(releases)("release %s", (release) => {
 
 describe.each(releases.slice(1))("release %s", (release) => {
   const { tools, modules, link } = recorded<Offered>(release, "interface.json");
-  const hasOwn = (name: string) => existsSync(fixture(release, `commands/${name}`));
   const node = (...args: string[]) => {
     const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: folderOf(release), encoding: "utf8" });
     return { status, text: stdout + stderr };
@@ -129,12 +128,11 @@ describe.each(releases.slice(1))("release %s", (release) => {
     expect(node("program.mjs")).toEqual({ status: 0, text: "done\n" });
   });
 
-  if (hasOwn("program.cjs"))
-    it("runs a CommonJS program", () => {
-      expect(node("program.cjs")).toEqual({ status: 0, text: "done\n" });
-    });
+  it("runs a CommonJS program", () => {
+    expect(node("program.cjs")).toEqual({ status: 0, text: "done\n" });
+  });
 
-  if (hasOwn("wrong.saved.mjs"))
+  if (existsSync(fixture(release, "commands/wrong.saved.mjs")))
     it("runs a saved test, which fails until the code is repaired", () => {
       expect(node("--test", "wrong.saved.mjs")).toEqual({ status: 1, text: expect.stringContaining("server.holder") });
       const saved = readFileSync(path.join(folderOf(release), "wrong.saved.mjs"), "utf8");
