@@ -2,15 +2,15 @@
 import { existsSync, readFileSync } from "node:fs";
 
 export const budgets = {
-  checker: 1,
-  prover: 1,
-  conformance: 1,
-  protocols: 1,
-  explore: 1,
-  apps: 1,
-  commands: 1,
-  package: 1,
-  node: 1,
+  checker: 3400,
+  prover: 1600,
+  conformance: 8800,
+  protocols: 8400,
+  explore: 10_800,
+  apps: 7900,
+  commands: 2700,
+  package: 7700,
+  node: 3600,
 };
 
 /** The CPU seconds of the child processes that have ended, and of their children. NaN except on Linux. */
