@@ -12,15 +12,15 @@ export const graceMilliseconds = 500;
 const overdueMilliseconds = 250;
 const maxTimeout = 2 ** 31 - 1;
 
-/** Statements for a thread, which end the task that the main thread is running. */
+/**
+ * Statements for an unref'ed thread, which end the task that the main thread is running. The thread then stays alive,
+ * because Node aborts the process if it exits while the main thread is closing its session.
+ */
 export const terminateMainThread = `
   const session = new (require("node:inspector").Session)();
-  const keepAlive = setInterval(() => {}, 1000);
+  setInterval(() => {}, 1000);
   session.connectToMainThread();
-  session.post("Runtime.terminateExecution", () => {
-    session.disconnect();
-    clearInterval(keepAlive);
-  });`;
+  session.post("Runtime.terminateExecution", () => session.disconnect());`;
 
 /** `state[0]` becomes 1 when the main thread has given up waiting, or the work is done. */
 const watchdog = `
@@ -35,7 +35,7 @@ export async function withDeadline<T>(work: () => Promise<T>, milliseconds: numb
   const state = new Int32Array(new SharedArrayBuffer(4));
   const workerData = { state, deadline: Date.now() + wait + overdueMilliseconds };
   // If this build of Node has no inspector, only work that awaits can be abandoned.
-  new Worker(watchdog, { eval: true, execArgv: [], workerData }).on("error", () => {});
+  new Worker(watchdog, { eval: true, execArgv: [], workerData }).on("error", () => {}).unref();
   const release = () => {
     Atomics.store(state, 0, 1);
     Atomics.notify(state, 0);
