@@ -20,8 +20,6 @@ export default defineConfig({
         include: folders.map((folder) => `${folder}/**/*.test.ts`),
         // Timeouts only catch hangs, so they leave room for a busy machine.
         testTimeout: name === "extended" ? 1_800_000 : 300_000,
-        // From Node 24 on, Maglev optimizes hot code. Only the long searches of the extended tier repay TurboFan too.
-        execArgv: name !== "extended" && Number.parseInt(process.versions.node, 10) >= 24 ? ["--no-turbofan"] : [],
       },
     })),
     tags: [{ name: "large", description: "Runs in `npm run test:large`, and not in its group." }],
