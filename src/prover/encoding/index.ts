@@ -15,5 +15,5 @@ export { valuesOf } from "./quantifiers.ts";
 export type { ErrorMode } from "./run.ts";
 export { frameOf, type State, slotOf, withLocal } from "./state.ts";
 export { System, type Transition } from "./system.ts";
-export { casesOf, firstIndexOf, Types } from "./types.ts";
+export { casesOf, Types } from "./types.ts";
 export { expect, fieldOf, isCase, payloadOf, type Value } from "./values.ts";

@@ -15,7 +15,6 @@ import {
   type Evaluator,
   expect,
   fieldOf,
-  firstIndexOf,
   isCase,
   payloadOf,
   type State,
@@ -109,7 +108,7 @@ export class StateReader {
         return this.#term(expect("term", value));
       case "symmetric": {
         const index = this.#term(expect("term", value));
-        return (answers) => type.members[(index(answers) as number) - firstIndexOf(type)]!;
+        return (answers) => type.members[(index(answers) as number) - type.firstIndex]!;
       }
       case "process": {
         const kinds = type.kinds.map((kind) => {

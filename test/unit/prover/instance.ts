@@ -12,7 +12,7 @@ import {
   type Variable,
 } from "../../../src/language/ir/index.ts";
 import { reachableFrom } from "../../../src/language/ir/model/nodes.ts";
-import { casesOf, firstIndexOf, type System } from "../../../src/prover/encoding/index.ts";
+import { casesOf, type System } from "../../../src/prover/encoding/index.ts";
 import { type Compound, compound, type Datum, integersFrom, sequence, tuple } from "./data.ts";
 import { Structure } from "./structure.ts";
 import { readKey, readPart } from "./symbols.ts";
@@ -42,7 +42,7 @@ export class Instance {
     this.#spacing = types.isInstance ? 1 : 2;
     const nodes = [...reachableFrom(model)];
     const members = (nodes.filter((node) => "members" in node) as unknown as (ProcessKind | SymmetricType)[]).map(
-      (of) => [of.name, of.members.map((_, at) => firstIndexOf(of) + at)] as const,
+      (of) => [of.name, of.members.map((_, at) => of.firstIndex + at)] as const,
     );
     const structure = new Structure(parameters, new Map(members));
     this.structure = structure;
@@ -118,7 +118,7 @@ export class Instance {
       case "int":
         return value as Datum;
       case "symmetric":
-        return firstIndexOf(type) + type.members.indexOf(value as string);
+        return type.firstIndex + type.members.indexOf(value as string);
       case "process": {
         const tag = this.#model.processes.findIndex(({ members }) => members.includes(value as string));
         const { firstIndex, members } = this.#model.processes[tag]!;

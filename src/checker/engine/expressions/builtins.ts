@@ -166,12 +166,12 @@ function extremeOf(name: "min" | "max", set: Value, { routine }: Scope): Value {
   return shapes.isScalar(item) ? scalar(item, [before, load(at)]) : stored(item, at, before);
 }
 
-/** Returns the index of an ordered member: the number in its name. */
+/** Returns the index of an ordered member. */
 function numberOf(member: Value, { routine }: Scope): Value {
   const { shapes } = routine.unit;
   const { type } = member;
   if (type.kind === "symmetric") {
-    const first = firstNumber(type);
+    const first = type.firstIndex;
     const bounds: Type = { kind: "int", low: first, high: first + type.members.length - 1 };
     return scalar(bounds, i32.add(cellOf(member), i32.const(first)));
   }
@@ -187,15 +187,12 @@ function numberOf(member: Value, { routine }: Scope): Value {
   return scalar(bounds, shift === 0 ? cellOf(member) : i32.add(cellOf(member), i32.const(shift)));
 }
 
-const firstNumber = (type: Extract<Type, { kind: "symmetric" }>): number =>
-  Number(/\d+$/.exec(type.members[0] ?? "")?.[0] ?? 1);
-
 function memberAt(type: Type, number: Value, { routine }: Scope): Value {
   const { shapes } = routine.unit;
   const held = hold(routine, number);
   const [low, first, count] =
     type.kind === "symmetric"
-      ? [firstNumber(type), 0, type.members.length]
+      ? [type.firstIndex, 0, type.members.length]
       : ((): [number, number, number] => {
           assert(type.kind === "process", "only members have an index");
           const [kind] = type.kinds;

@@ -47,7 +47,7 @@ export class Universe {
     for (const kind of model.processes) enter(kind.members, kind.firstIndex);
     for (const type of symmetricTypesIn(model)) {
       const { members } = (model.widening?.storedType(type) ?? type) as SymmetricType;
-      enter(members, Number(/\d+$/.exec(members[0] ?? "")?.[0] ?? 1));
+      enter(members, type.firstIndex);
     }
     this.order = new Order(ranks);
 

@@ -248,7 +248,7 @@ function declareSubstitutedType(names: Names, type: Type): void {
 /** A placeholder with two members for a theory's abstract type, used to type-check the theory on its own. */
 function abstractType(names: Names, name: string): Type {
   const members = [`${name}₁`, `${name}₂`];
-  const type: Type = { kind: "symmetric", name, members, ordered: false };
+  const type: Type = { kind: "symmetric", name, members, ordered: false, firstIndex: 1 };
   for (const member of members) names.members.set(member, type);
   return type;
 }

@@ -210,13 +210,8 @@ const index: BuiltIn = (context, scope, node) => {
 };
 
 function indexRange(type: Type): Type {
-  if (type.kind === "process") {
-    const [kind] = type.kinds;
-    return kind ? integer(kind.firstIndex, kind.firstIndex + kind.members.length - 1) : never;
-  }
-  if (type.kind !== "symmetric") return never;
-  const numbers = type.members.map((member) => Number(/\d+$/.exec(member)?.[0] ?? "0"));
-  return integer(Math.min(...numbers), Math.max(...numbers));
+  const of = type.kind === "process" ? type.kinds[0] : type.kind === "symmetric" ? type : undefined;
+  return of ? integer(of.firstIndex, of.firstIndex + of.members.length - 1) : never;
 }
 
 const indexOf: BuiltIn = (context, scope, node) => {

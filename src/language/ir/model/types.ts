@@ -59,6 +59,8 @@ export interface SymmetricType {
   readonly name: string;
   readonly members: readonly string[];
   readonly ordered: boolean;
+  /** The index of the first member. It is 1 if the members are listed by name. */
+  readonly firstIndex: number;
 }
 
 /**

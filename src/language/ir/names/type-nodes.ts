@@ -4,7 +4,7 @@ import type { CaseNode, Expression, TypeArgument, TypedName, TypeNode } from "..
 import { recordSize } from "../model/declared-sizes.ts";
 import type { SizeBounds } from "../model/sizes.ts";
 import { cardinality } from "../model/type-facts.ts";
-import { bool, type Case, type Field, integer, never, type Type } from "../model/types.ts";
+import { bool, type Case, type Field, integer, never, type SymmetricType, type Type } from "../model/types.ts";
 import { evaluateUnpinned } from "../program/constants.ts";
 import { operation } from "../program/size-expressions.ts";
 import type { Context } from "./context.ts";
@@ -105,15 +105,10 @@ function describedType(context: Context, names: Names, node: TypeNode, hint: str
       return { kind: "tuple", items: node.items.map((item, i) => resolveType(context, names, item, `${hint}${i}`)) };
     case "variantType":
       return variant(context, names, node.cases, hint);
-    case "symmetricType":
-      return declareMembers(
-        context,
-        names,
-        hint,
-        node.members.map((member) => member.text),
-        false,
-        node.span,
-      );
+    case "symmetricType": {
+      const members = node.members.map((member) => member.text);
+      return declareMembers(context, names, { name: hint, members, ordered: false, firstIndex: 1 }, node.span);
+    }
     case "memberType": {
       const range = constantRange(context, names, node.range, `the members of ${hint}`);
       if (!range) return never;
@@ -126,7 +121,8 @@ function describedType(context: Context, names: Names, node: TypeNode, hint: str
         { length: range.high - range.low + 1 },
         (_, i) => `${node.prefix.text}${range.low + i}`,
       );
-      const type = declareMembers(context, names, hint, members, node.ordered, node.span);
+      const declared = { name: hint, members, ordered: node.ordered, firstIndex: range.low };
+      const type = declareMembers(context, names, declared, node.span);
       context.sizes?.members(type, range.bounds);
       return type;
     }
@@ -170,16 +166,9 @@ function variant(context: Context, names: Names, nodes: readonly CaseNode[], nam
   return type;
 }
 
-function declareMembers(
-  context: Context,
-  names: Names,
-  name: string,
-  members: readonly string[],
-  ordered: boolean,
-  span: Span,
-): Type {
-  const type: Type = { kind: "symmetric", name, members, ordered };
-  for (const member of members) {
+function declareMembers(context: Context, names: Names, declared: Omit<SymmetricType, "kind">, span: Span): Type {
+  const type: Type = { kind: "symmetric", ...declared };
+  for (const member of type.members) {
     if (names.members.has(member)) context.report("duplicate-name", span, `the member \`${member}\` is declared twice`);
     names.members.set(member, type);
   }

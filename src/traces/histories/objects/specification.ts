@@ -62,7 +62,7 @@ function lowered(declared: DeclaredObject, members?: LoggedValues["members"]): P
     const name = node.name.text;
     // Use placeholder names that are not valid identifiers, so that a logged value cannot shadow a field or parameter.
     const own = Array.from({ length: members?.get(name)?.size ?? 2 }, (_, at) => `${name} ${at}`);
-    types.set(name, { kind: "symmetric", name, members: own, ordered: false });
+    types.set(name, { kind: "symmetric", name, members: own, ordered: false, firstIndex: 1 });
     filled.push([own, name]);
   }
   const { value: object, diagnostics } = lowerObject(declared, types);

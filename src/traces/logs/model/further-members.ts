@@ -12,8 +12,9 @@ const known = new WeakMap<SymmetricType, readonly string[]>();
 /** The declared members, followed by further ones. A type that lists its members by name gains none. */
 export const extendedMembers = (type: SymmetricType): readonly string[] =>
   cached(known, type, () => {
-    const { members } = type;
+    const { members, firstIndex } = type;
     const length = declaredSizeOf(type) ? extensionOf(members.length) : 0;
-    const further = (at: number) => members.at(-1)!.replace(/\d+$/, (last) => `${Number(last) + at + 1}`);
+    const prefix = members[0]!.slice(0, -`${firstIndex}`.length);
+    const further = (at: number) => `${prefix}${firstIndex + members.length + at}`;
     return [...members, ...Array.from({ length }, (_, at) => further(at))];
   });

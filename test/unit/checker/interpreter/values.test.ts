@@ -16,7 +16,7 @@ const order = new Order(
     ["s2", 1],
   ]),
 );
-const server: Type = { kind: "symmetric", name: "Server", members: ["s1", "s2", "s10"], ordered: false };
+const server: Type = { kind: "symmetric", name: "Server", members: ["s1", "s2", "s10"], ordered: false, firstIndex: 1 };
 const small = integer(0, 1);
 const shape: Type = {
   kind: "variant",
