@@ -1,6 +1,6 @@
 /** Generates range checks, and conversions between the representations of compatible types. */
 
-import { assert } from "../../../base/support/index.ts";
+import { assert, InternalError } from "../../../base/support/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
 import { type Address, offsetBy, type Value } from "../code/representation.ts";
 import type { Routine, Scope } from "../code/routine.ts";
@@ -86,7 +86,7 @@ export function fits(routine: Routine, value: Value, type: Type): Code | undefin
       return tests.reduce((sum, test) => i32.or(sum, test));
     }
     case "record": {
-      if (from.kind !== "record") return undefined;
+      assert(from.kind === "record", "both are records");
       return from.fields.reduce<Code | undefined>((sum, { name }) => {
         const target = type.fields.find((field) => field.name === name);
         const { offset, type: inner } = shapes.fieldOffset(from, name);
@@ -104,7 +104,7 @@ export function fits(routine: Routine, value: Value, type: Type): Code | undefin
       return inner && when(tagOf(value), inner, i32.const(1), "i32");
     }
     case "map": {
-      if (from.kind !== "map") return undefined;
+      assert(from.kind === "map", "both are maps");
       const cells = shapes.cells(from.value);
       return Array.from({ length: shapes.space(from.key) }, (_none, key) =>
         part(routine, value, from.value, key * cells),
@@ -114,7 +114,11 @@ export function fits(routine: Routine, value: Value, type: Type): Code | undefin
     case "seq":
     case "bag":
       return fitsCollection(routine, value, type);
-    default:
+    case "never":
+      return i32.const(0);
+    case "bool":
+    case "variant":
+    case "symmetric":
       return undefined;
   }
 }
@@ -159,7 +163,11 @@ function holdsNever(type: Type): boolean {
       return type.fields.some((field) => holdsNever(field.type));
     case "tuple":
       return type.items.some(holdsNever);
-    default:
+    case "bool":
+    case "int":
+    case "process":
+    case "symmetric":
+    case "variant":
       return false;
   }
 }
@@ -228,7 +236,7 @@ export function convertInto(routine: Routine, at: Address, value: Value, type: T
     const whole = held.value;
     switch (type.kind) {
       case "record": {
-        if (from.kind !== "record") return [];
+        assert(from.kind === "record", "both are records");
         return sortedFields(type.fields).map(({ name, type: target }) => {
           const source = shapes.fieldOffset(from, name);
           const goal = shapes.fieldOffset(type, name);
@@ -255,7 +263,7 @@ export function convertInto(routine: Routine, at: Address, value: Value, type: T
         );
       }
       case "map": {
-        if (from.kind !== "map") return [];
+        assert(from.kind === "map", "both are maps");
         const width = shapes.cells(type.value);
         if (shapes.ordinalKey(from.key) === shapes.ordinalKey(type.key)) {
           return Array.from({ length: shapes.space(type.key) }, (_none, key) => {
@@ -314,8 +322,15 @@ export function convertInto(routine: Routine, at: Address, value: Value, type: T
           ]),
         ];
       }
-      default:
+      case "never":
+        // No value fits, so this code follows a test that always fails.
         return [];
+      case "bool":
+      case "int":
+      case "process":
+      case "symmetric":
+      case "variant":
+        throw new InternalError(`cannot convert a value of kind ${from.kind} to ${type.kind}`);
     }
   };
   return [held.before, inner()];
