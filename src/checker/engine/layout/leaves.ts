@@ -134,7 +134,7 @@ export function leavesOf(shapes: Shapes, type: Type, ordered: boolean): readonly
       visit(item, cell + 1 + at * cells, true);
     }
   };
-  const insideCases = containsListInCase(type);
+  const insideCases = containsListInCase(shapes, type);
   visit(type, 0, false);
   return leaves;
 }
@@ -143,24 +143,28 @@ export function leavesOf(shapes: Shapes, type: Type, ordered: boolean): readonly
  * Whether a variant case contains a list. Such a list shares its cells with other cases, so it keeps its length leaf,
  * and its packed order differs from the value order.
  */
-function containsListInCase(type: Type, inside = false): boolean {
+function containsListInCase(shapes: Shapes, type: Type, inside = false): boolean {
   switch (type.kind) {
     case "variant":
-      return type.cases.some(({ fields }) => fields.some((field) => containsListInCase(field.type, true)));
+      return type.cases.some(({ fields }) => fields.some((field) => containsListInCase(shapes, field.type, true)));
     case "record":
-      return type.fields.some((field) => containsListInCase(field.type, inside));
+      return type.fields.some((field) => containsListInCase(shapes, field.type, inside));
     case "tuple":
-      return type.items.some((item) => containsListInCase(item, inside));
+      return type.items.some((item) => containsListInCase(shapes, item, inside));
     case "option":
-      return containsListInCase(type.item, inside);
+      return containsListInCase(shapes, type.item, inside);
     case "set":
-      return containsListInCase(type.item, inside);
+      return (inside && shapes.setForm(type).kind === "list") || containsListInCase(shapes, type.item, inside);
     case "seq":
     case "bag":
-      return inside || containsListInCase(type.item, inside);
+      return inside || containsListInCase(shapes, type.item, inside);
     case "map":
-      return containsListInCase(type.value, inside);
-    default:
+      return containsListInCase(shapes, type.value, inside);
+    case "bool":
+    case "int":
+    case "process":
+    case "symmetric":
+    case "never":
       return false;
   }
 }
