@@ -179,7 +179,7 @@ export class PlainCells {
         const sorted = (list: List): List => [...list].sort((x, y) => this.compare(type.item, y, x));
         return lists(type.item, sorted(left as List), sorted(right as List));
       }
-      default:
+      case "never":
         return 0;
     }
   }
@@ -214,7 +214,7 @@ export class PlainCells {
         const items: PlainValue[] = [];
         if (form.kind === "row") {
           for (let position = form.max - 1; position >= 0; position--) {
-            const ordinal = cells[at + position] ?? 0;
+            const ordinal = (cells[at + position] ?? 0) >>> 0;
             if (ordinal > 0) items.push(this.unrank(type.item, ordinal - 1));
           }
           return items;
