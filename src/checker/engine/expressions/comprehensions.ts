@@ -53,7 +53,11 @@ export function eachInDomain(domain: Expr, scope: Scope, body: (item: Value) => 
   if (domain.kind === "setOf" && isIdentity(domain)) {
     // For {x for x in S where P}, filter the items of S directly.
     const visit = () => body(evaluate(domain.value, scope));
-    return eachAssignment(domain.binders, domain.where, scope, visit, { lazy: visiting.lazy });
+    const { binders, where } = domain;
+    const { lazy, mayStop } = visiting;
+    // The set is undefined if P fails for any item, including those that the loop does not reach.
+    const check = mayStop && where && canFail(where) ? eachAssignment(binders, where, scope, () => []) : undefined;
+    return [check ?? [], eachAssignment(binders, where, scope, visit, { lazy, mayStop: mayStop && !check })];
   }
   const value = keep(routine, evaluate(domain, scope));
   return [value.before, eachItem(routine, value.value, body, visiting)];
@@ -94,7 +98,11 @@ export function eachAssignment(
   where: Expr | undefined,
   scope: Scope,
   body: () => Code,
-  { lazy, required = conjunctsOf(where) }: { readonly lazy?: boolean; readonly required?: readonly Expr[] } = {},
+  {
+    lazy,
+    mayStop,
+    required = conjunctsOf(where),
+  }: Omit<Visiting, "onlyCase"> & { readonly required?: readonly Expr[] } = {},
 ): Code {
   // Taking a sample has an effect, even if the conditions then reject it.
   const conditions = binders.some((binder) => samplerOf(binder, scope)) ? [] : required;
@@ -107,7 +115,11 @@ export function eachAssignment(
     };
     const sampler = samplerOf(binder, scope);
     if (sampler) return eachSampled(sampler, scope, eachAssignment, bind);
-    return eachInDomain(binder.domain, scope, bind, { lazy, onlyCase: requiredCaseOf(binders, at, conditions) });
+    return eachInDomain(binder.domain, scope, bind, {
+      lazy,
+      mayStop,
+      onlyCase: requiredCaseOf(binders, at, conditions),
+    });
   };
   return level(0);
 }
@@ -297,14 +309,15 @@ export function chooseWitness(expr: Extract<Expr, { kind: "choose" }>, scope: Sc
   const found = routine.local();
   const done = new Label("choose");
   let result: { type: Type; at: Address } | undefined;
-  const code = eachAssignment([expr.binder], expr.where, scope, () => {
+  const visit = (): Code => {
     const item = scope.names.get(name.id);
     assert(item, "a binder has a value");
     const at = routine.temporary(Math.max(1, shapes.cells(item.type)));
     result = { type: item.type, at };
     const take = [local.set(found, i32.const(1)), convertInto(routine, at, item, item.type)];
     return unique ? [when(local.get(found), routine.fail()), take] : [take, jump(done)];
-  });
+  };
+  const code = eachAssignment([expr.binder], expr.where, scope, visit, { mayStop: !unique });
   if (!result) return stored({ kind: "never" }, routine.at(0), routine.fail());
   const { type, at } = result;
   const before = [local.set(found, i32.const(0)), block(done, code), when(i32.eqz(local.get(found)), routine.fail())];

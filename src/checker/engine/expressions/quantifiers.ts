@@ -117,7 +117,10 @@ function eachRelevant(
     ({ formula, negated }): Expr =>
       negated === exists ? { kind: "not", operand: formula, type: formula.type, span: formula.span } : formula,
   );
-  return eachInDomain(binders[at]!.domain, scope, visit, { onlyCase: requiredCaseOf(binders, at, conditions) });
+  return eachInDomain(binders[at]!.domain, scope, visit, {
+    mayStop: true,
+    onlyCase: requiredCaseOf(binders, at, conditions),
+  });
 }
 
 /** Flattens a body into its conjuncts or disjuncts (according to `joint`), in order. */

@@ -35,6 +35,8 @@ export interface Visiting {
   readonly lazy?: boolean;
   /** The body does nothing for variants of any other case, so the loop may skip them. */
   readonly onlyCase?: number | undefined;
+  /** The body may leave the loop, or have an effect that a later failure does not undo. */
+  readonly mayStop?: boolean;
 }
 
 /** The ordinals from `first` up to, but excluding, `end`. */
