@@ -14,6 +14,7 @@ import type {
   Expr,
   Message,
   Model,
+  Type,
   Variable,
 } from "../../../language/ir/index.ts";
 import { type CapacityName, capacityId } from "../layout/capacities.ts";
@@ -43,11 +44,18 @@ interface MarkBuffer {
 export interface DefinitionFunction {
   /** (state, past, self, one cell or address per argument) → 1 if evaluation fails, otherwise 0. */
   readonly index: number;
-  readonly type: Value["type"];
+  readonly type: Type;
   /** The address at which the function leaves its result. */
   readonly answer: Address;
   readonly fails: boolean;
   readonly reads: { readonly state: ReadSet; readonly past: ReadSet };
+}
+
+/** An expensive definition, compiled for arguments within `types`. */
+interface Specialization {
+  readonly types: readonly Type[];
+  /** Undefined if the definition cannot be compiled as a function. */
+  readonly compiled: DefinitionFunction | undefined;
 }
 
 /** The functions of definitions that call each other, and what they read (see `expressions/recursion.ts`). */
@@ -96,8 +104,8 @@ export interface Compilation {
   readonly orderShows: number | undefined;
   /** The indices of functions generated on demand, by name. */
   readonly functions: Map<string, number>;
-  /** Keyed by definition and call signature. Undefined if the definition cannot be compiled as a function. */
-  readonly definitions: Map<string, DefinitionFunction | undefined>;
+  /** Keyed by definition, calling context and the layout of the arguments. */
+  readonly definitions: Map<string, Specialization[]>;
   readonly recursiveGroups: Map<readonly Define[], RecursiveGroup>;
   /** Function bodies that are still to be generated. */
   readonly waiting: (() => void)[];

@@ -3,7 +3,8 @@
  * that it reads, so an expensive one is compiled as a function with a cache. The key consists of cells, not packed
  * words, because actions evaluate definitions on partially updated states.
  */
-import { cardinality, type Define, type Expr, partsOf, type Type } from "../../../language/ir/index.ts";
+import { cached } from "../../../base/support/index.ts";
+import { cardinality, type Define, type Expr, includes, partsOf, type Type } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import { ReadSet } from "../code/reads.ts";
 import { addressCode, type Value } from "../code/representation.ts";
@@ -19,6 +20,8 @@ const minCost = 10_000;
 const maxWords = 128;
 /** The cache size for each definition. Results this expensive are worth the memory. */
 const maxBytes = 2 ** 22;
+/** The maximum number of functions for arguments with one layout. Each has a cache, so further calls are inlined. */
+const maxSpecializations = 16;
 
 /**
  * Compiles a memoized call of a definition with the held arguments `known`. Returns undefined if the definition should
@@ -41,8 +44,14 @@ export function callMemoized(define: Define, scope: Scope, known: readonly Value
     selfNumber,
     ...known.map(({ type, form }) => `${form} ${shapes.key(type)}`),
   ].join();
-  if (!definitions.has(name)) definitions.set(name, defineFunction(define, scope, known, maxMemoEntries));
-  const called = definitions.get(name);
+  const all = cached(definitions, name, () => []);
+  // The code of a body relies on the ranges and capacities of its arguments, and not only on their layout.
+  let fitting = all.find(({ types }) => types.every((type, at) => includes(type, known[at]!.type)));
+  if (!fitting && all.length < maxSpecializations) {
+    fitting = { types: known.map(({ type }) => type), compiled: defineFunction(define, scope, known, maxMemoEntries) };
+    all.push(fitting);
+  }
+  const called = fitting?.compiled;
   if (!called) return undefined;
   routine.readsOf(state)?.add(called.reads.state);
   routine.readsOf(past)?.add(called.reads.past);
