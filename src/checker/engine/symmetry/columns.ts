@@ -67,9 +67,22 @@ class Columns {
       }
     }
     for (const network of this.#plan.networks) this.#visitNetwork(network);
+    this.#entangleSharedValues();
     const sorts = this.#members.numbered.map(({ sort }) => sort);
     const tables = sorts.filter((sort) => !this.#entangled.has(sort)).map((sort) => this.#table(sort));
     return { tables, entangled: sorts.filter((sort) => this.#entangled.has(sort)) };
+  }
+
+  /**
+   * Entangles the sorts that share a variable or a message's content with an entangled sort. Colours hash such a value
+   * as a whole before any rows are sorted, so they would depend on the names of the other sort's members.
+   */
+  #entangleSharedValues(): void {
+    const { variables, messages } = this.#model;
+    const types = [...variables.map(({ type }) => type), ...messages.map(contentType)];
+    // The loop also visits the sorts that it adds.
+    for (const sort of this.#entangled)
+      for (const type of types) if (this.#members.mentioned(type).includes(sort)) this.#entangle(type, []);
   }
 
   #table(sort: Sort): Table {
@@ -166,6 +179,7 @@ class Columns {
         return;
       }
       default:
+        // Entangled sorts are canonicalized by a search, which works for every type.
         this.#entangle(type, mentions);
     }
   }
