@@ -80,14 +80,26 @@ const constants: ReadonlySet<Expr["kind"]> = new Set(["literal", "member", "cons
 /** Whether `expr` is a constant of the form that `valuesOf` produces. */
 export const isConstant = (expr: Expr): boolean => constants.has(expr.kind) && partsOf(expr).every(isConstant);
 
-/** Formats a constant. Within one type, equal texts mean equal values. `nameOf` renames members. */
+/**
+ * A text that identifies a constant: constants of compatible types are equal exactly if their texts are. `nameOf`
+ * renames members.
+ */
 export function constantText(expr: Expr, nameOf: (member: string) => string = (name) => name): string {
-  const text = (part: Expr) => constantText(part, nameOf);
+  if (expr.kind === "member") return nameOf(expr.name);
+  const sorted =
+    expr.kind === "record" ? { ...expr, fields: expr.fields.toSorted((a, b) => (a.name < b.name ? -1 : 1)) } : expr;
+  return format(sorted, (part) => constantText(part, nameOf));
+}
+
+/** Formats a constant for people, with the fields of records in their written order. */
+export const showConstant = (expr: Expr): string => format(expr, showConstant);
+
+function format(expr: Expr, text: (part: Expr) => string): string {
   switch (expr.kind) {
     case "literal":
       return String(expr.value);
     case "member":
-      return nameOf(expr.name);
+      return expr.name;
     case "construct": {
       const name =
         expr.type.kind === "variant"

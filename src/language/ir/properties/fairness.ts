@@ -9,7 +9,7 @@ import { userActionKinds } from "../environment/step-names.ts";
 import type { Fairness, StepPattern } from "../model/behaviours.ts";
 import type { Action, Expr, Local } from "../model/model.ts";
 import { compatible, join } from "../model/relations.ts";
-import { constantText, valuesOf } from "../model/type-values.ts";
+import { showConstant, valuesOf } from "../model/type-values.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { rejectHandshakeDelivery } from "../names/handshake-rules.ts";
@@ -166,7 +166,7 @@ function valuesFor(context: Context, each: Name, choice: Choice): readonly Choic
     return undefined;
   }
   return values.map((value: Expr) => ({
-    shown: shownWith(constantText(value)),
+    shown: shownWith(showConstant(value)),
     patterns: choice.patterns.map((pattern, at) => ({
       ...pattern,
       where: [...pattern.where, { local: locals[at] as Local, value }],
@@ -204,7 +204,7 @@ function actionsOf(context: Context, names: Names, atom: FairAtom): readonly Act
     atom.kind === "deliver"
       ? []
       : [...names.actionsNamed(wanted), ...drops].filter(
-          (action) => !atom.process || action.process?.name === atom.process.text,
+          (action) => !atom.process || (action.process && action.process === names.kinds.get(atom.process.text)),
         );
   if (found.length === 0) {
     const near = closest(name.text, [
