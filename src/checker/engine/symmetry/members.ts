@@ -25,13 +25,13 @@ export class Members {
   readonly numbered: readonly NumberedSort[];
   /** The number of processes plus the number of members of the symmetric types that are renamed. */
   readonly count: number;
-  readonly #byName = new Map<string, Mention>();
+  readonly #indices = new Map<Sort, ReadonlyMap<string, number>>();
   readonly #types = new Map<Type, readonly Sort[]>();
 
   constructor(shapes: Shapes, sorts: readonly Sort[]) {
     let next = shapes.memberCount;
     this.numbered = sorts.map((sort) => {
-      for (const [member, name] of sort.members.entries()) this.#byName.set(name, { sort, member });
+      this.#indices.set(sort, new Map(sort.members.map((name, member) => [name, member])));
       const count = sort.members.length;
       const first = sort.process ? shapes.firstOf(sort.process) : next;
       if (!sort.process) next += count;
@@ -53,7 +53,7 @@ export class Members {
    */
   offsetOf(type: Extract<Type, { kind: "symmetric" | "process" }>): number | undefined {
     if (type.kind === "process") return this.mentioned(type).length > 0 ? 0 : undefined;
-    return this.numbered.find(({ sort }) => !sort.process && sort.name === type.name)?.first;
+    return this.numbered.find(({ sort }) => sort.type === type)?.first;
   }
 
   /** Returns the sorts whose members can occur in values of a type. */
@@ -75,7 +75,7 @@ export class Members {
       case "process":
         return this.numbered.flatMap(({ sort }) => (sort.process && type.kinds.includes(sort.process) ? [sort] : []));
       case "symmetric":
-        return this.numbered.flatMap(({ sort }) => (!sort.process && sort.name === type.name ? [sort] : []));
+        return this.numbered.flatMap(({ sort }) => (sort.type === type ? [sort] : []));
       case "record":
         return type.fields.flatMap((field) => this.mentioned(field.type));
       case "tuple":
@@ -106,10 +106,11 @@ export class Members {
     switch (type.kind) {
       case "process":
       case "symmetric": {
-        const mention = this.#byName.get(value as string);
-        if (!mention || !this.mentioned(type).includes(mention.sort))
-          return { mentions: [], pattern: JSON.stringify(value) };
-        return { mentions: [mention], pattern: `*${mention.sort.name}` };
+        for (const sort of this.mentioned(type)) {
+          const member = this.#indices.get(sort)?.get(value as string);
+          if (member !== undefined) return { mentions: [{ sort, member }], pattern: `*${sort.name}` };
+        }
+        return { mentions: [], pattern: JSON.stringify(value) };
       }
       case "record":
         return this.#withinAll(
@@ -126,6 +127,7 @@ export class Members {
         return inner && { mentions: inner.mentions, pattern: `${at}${inner.pattern}` };
       }
       default:
+        // Without fixed positions, the sorts are canonicalized by a search, which works for every type.
         return undefined;
     }
   }

@@ -12,19 +12,26 @@ import type { Span } from "../../../base/source/index.ts";
 import type { Action, Binder, Expr, Model, Property } from "../model/model.ts";
 import { reachableFrom, symmetricTypesIn } from "../model/nodes.ts";
 import { allCodeIn, type Code, type CodeHolder } from "../model/traversal.ts";
-import type { ProcessKind } from "../model/types.ts";
+import type { ProcessKind, SymmetricType, Type } from "../model/types.ts";
 import type { Loop } from "./independence.ts";
 import { type NamedOrder, namedOrderOf } from "./loop-order.ts";
 
 /** A set of members that may be permuted. */
 export interface Sort {
+  /** For messages only. Several types can have one name, and so can members that are declared in different units. */
   readonly name: string;
   readonly members: readonly string[];
   /** Undefined for a symmetric type. */
   readonly process?: ProcessKind;
+  /** Undefined for a process type. */
+  readonly type?: SymmetricType;
   /** The number of leading members that keep their identity, because a temporal formula tracks them. */
   readonly followed?: number;
 }
+
+/** Whether the members of `sort` are values of `type`. */
+const isSortOf = (sort: Sort, type: Type): boolean =>
+  type.kind === "process" ? type.kinds.some((kind) => kind === sort.process) : type === sort.type;
 
 /** The reason why the members of a type are not interchangeable. If `type` is absent, it applies to all types. */
 export interface Asymmetry {
@@ -56,11 +63,11 @@ export function sortsOf(model: Model): readonly Sort[] {
   const kinds = model.processes
     .filter(({ ordered, members }) => !ordered && members.length > 1)
     .map((process): Sort => ({ name: process.name, members: process.members, process }));
-  const types = new Map<string, Sort>();
   const parts = [model.variables, model.messages, model.actions, model.properties];
-  for (const { name, members, ordered } of symmetricTypesIn(parts))
-    if (!ordered && members.length > 1) types.set(name, { name, members });
-  return [...kinds, ...types.values()];
+  const types = symmetricTypesIn(parts)
+    .filter(({ ordered, members }) => !ordered && members.length > 1)
+    .map((type): Sort => ({ name: type.name, members: type.members, type }));
+  return [...kinds, ...types];
 }
 
 interface Part {
@@ -124,42 +131,35 @@ const isAction = (node: object): node is Action => "rounds" in node && "paramete
 
 const hasOrder = (node: Action | Code): node is Action | Loop => isLoop(node) || isAction(node);
 
-/** Whether a loop or round iterates over some of `members` in name order. */
-function iteratesOver(node: Action | Loop, members: readonly string[]): boolean {
-  if (!isAction(node)) return bindsUnordered(node, members);
-  return (node.rounds ?? []).some(({ process }) => process.members.some((one) => members.includes(one)));
+/** Whether a loop or round iterates over members of `sort` in name order. */
+function iteratesOver(node: Action | Loop, sort: Sort): boolean {
+  if (!isAction(node)) return bindsUnordered(node, sort);
+  return (node.rounds ?? []).some(({ process }) => process === sort.process);
 }
 
 /** The first construct that distinguishes the members of the sort, if there is one. */
-export function asymmetryOf(
-  { name, members }: Sort,
-  model: Model,
-  properties: readonly Property[],
-): Asymmetry | undefined {
+export function asymmetryOf(sort: Sort, model: Model, properties: readonly Property[]): Asymmetry | undefined {
+  const { name, members } = sort;
   for (const part of partsOf(model, properties)) {
     for (const node of nodesOf(part.content)) {
       const { span } = node;
-      if (node.kind === "member" && members.includes(node.name))
+      if (node.kind === "member" && isSortOf(sort, node.type) && members.includes(node.name))
         return { type: name, reason: `${part.name} refers to ${node.name} by name`, span };
-      if (node.kind === "sequenceOf" && bindsUnordered(node, members))
+      if (node.kind === "sequenceOf" && bindsUnordered(node, sort))
         return { type: name, reason: `${part.name} builds a sequence from a set of members`, span };
       if (!part.steps || !hasOrder(node)) continue;
       const namedOrder = namedOrderOf(node, part.steps);
-      if (namedOrder && iteratesOver(node, members))
+      if (namedOrder && iteratesOver(node, sort))
         return { type: name, reason: `${namedOrder.what} in ${part.name} runs in name order`, span };
     }
   }
   return undefined;
 }
 
-/** Whether a sequence comprehension or loop iterates over an unordered collection that involves `members`. */
-function bindsUnordered({ binders }: { readonly binders: readonly Binder[] }, members: readonly string[]): boolean {
+/** Whether a sequence comprehension or loop iterates over an unordered collection that involves `sort`. */
+function bindsUnordered({ binders }: { readonly binders: readonly Binder[] }, sort: Sort): boolean {
   return binders.some(
     ({ domain, local }) =>
-      domain.type.kind !== "seq" &&
-      [...reachableFrom(local.type)].some(
-        (type) =>
-          Array.isArray(type.members) && (type.members as readonly string[]).some((one) => members.includes(one)),
-      ),
+      domain.type.kind !== "seq" && new Set<unknown>(reachableFrom(local.type)).has(sort.process ?? sort.type),
   );
 }
