@@ -1,0 +1,127 @@
+/**
+ * Checks the keys of maps where several expressions get one type, as the branches of `if` and the elements of a set do.
+ * That type has the expected keys, or else those of the first operand. A map with other keys is a model error.
+ */
+import type { Expression } from "../../syntax/tree.ts";
+import { localOf } from "../model/builders.ts";
+import { haveSameValues, pairedKeys, withKeysOf } from "../model/map-keys.ts";
+import type { Expr, MatchArm } from "../model/model.ts";
+import { compatible, join } from "../model/relations.ts";
+import { boundedPartsOf, sizeOf } from "../model/type-facts.ts";
+import { integer, never, type Type } from "../model/types.ts";
+import type { Context } from "../names/context.ts";
+import type { Scope } from "../names/scope.ts";
+import { evaluateUnpinned } from "../program/constants.ts";
+
+/** For an expression whose operands got checks, the same expression without them. */
+const unchecked = new WeakMap<Expr, Expr>();
+
+/** Whether the maps in `given` have the keys of those in `type`. For a proof, they must have them at every size. */
+function hasKeysOf({ sizes }: Context, given: Type, type: Type): boolean {
+  const growAlike = (a: Type, b: Type): boolean => {
+    if (a.kind !== "int") return [a, b].flatMap(boundedPartsOf).length === 0;
+    const bounds = sizes?.bounds.get(a);
+    return bounds !== undefined && JSON.stringify(bounds) === JSON.stringify(sizes?.bounds.get(b));
+  };
+  const areSame = pairedKeys(type, given).every(([a, b]) => haveSameValues(a, b) && (!sizes || growAlike(a, b)));
+  // Incompatible types have been reported.
+  return areSame || !compatible(type, given);
+}
+
+/** `operand`, with a run-time check unless its maps have the keys of those in `type`. */
+export const checkedKeys = (context: Context, operand: Expr, type: Type): Expr =>
+  hasKeysOf(context, operand.type, type)
+    ? operand
+    : { kind: "checked", operand, type: withKeysOf(operand.type, type), span: operand.span };
+
+/** Adds the checks that the operands of `expr` need. `node` is its source. */
+export function withExactKeys(context: Context, scope: Scope, node: Expression, expr: Expr, expected?: Type): Expr {
+  return checkJoin(context, useBranches(context, expr), () => {
+    if (expected || node.kind !== "if" || expr.kind !== "if") return expected;
+    return evaluateUnpinned(node.condition, scope.names) === false ? expr.otherwise.type : undefined;
+  });
+}
+
+function checkJoin(context: Context, given: Expr, preferredType?: () => Type | undefined): Expr {
+  const expr = given.kind === "caseField" ? separateCases(context, given) : given;
+  let needsChecks = false;
+  mapJoined(expr, (operand, type) => {
+    if (!hasKeysOf(context, operand.type, type)) needsChecks = true;
+    return operand;
+  });
+  if (!needsChecks) return expr;
+  const preferred = preferredType?.();
+  const type = preferred && compatible(expr.type, preferred) ? withKeysOf(expr.type, preferred) : expr.type;
+  const result = mapJoined({ ...expr, type }, (operand, joined) => checkedKeys(context, operand, joined));
+  unchecked.set(result, expr);
+  return result;
+}
+
+/** Replaces the operands whose types are joined in that of `expr`. `change` also gets the joined type. */
+function mapJoined(expr: Expr, change: (operand: Expr, type: Type) => Expr): Expr {
+  const { type } = expr;
+  if (expr.kind === "if") return { ...expr, then: change(expr.then, type), otherwise: change(expr.otherwise, type) };
+  if (expr.kind === "match")
+    return { ...expr, arms: expr.arms.map((arm) => ({ ...arm, body: change(arm.body, type) })) };
+  if ((expr.kind === "set" || expr.kind === "sequence") && "item" in type)
+    return { ...expr, items: expr.items.map((item) => change(item, type.item)) };
+  if (expr.kind === "setOperation" && expr.operator === "union")
+    return { ...expr, left: change(expr.left, type), right: change(expr.right, type) };
+  if (expr.kind === "builtin" && expr.name === "concat")
+    return { ...expr, arguments: expr.arguments.map((argument) => change(argument, type)) };
+  return expr;
+}
+
+/** Turns the read of a field into a `match`, if its maps have different keys in different cases. */
+function separateCases(context: Context, expr: Extract<Expr, { kind: "caseField" }>): Expr {
+  const { operand, name, type, span } = expr;
+  const cases = operand.type.kind === "variant" ? operand.type.cases : [];
+  const named = cases.flatMap(({ fields }) => fields.filter((field) => field.name === name));
+  if (named.every((field) => hasKeysOf(context, field.type, type))) return expr;
+  const arms = cases.map(({ fields }, caseIndex): MatchArm<Expr> => {
+    const binds = fields.map((field) => (field.name === name ? context.local(name, field.type) : undefined));
+    const bound = binds.find((local) => local !== undefined);
+    // In a case without the field, the original expression reports the error.
+    return { caseIndex, binds, body: bound ? localOf(bound, span) : expr };
+  });
+  return { kind: "match", subject: operand, arms, type, span };
+}
+
+/**
+ * Moves an operation that accepts maps with any keys into the branches of its operand, which then need no common type:
+ * `(if c then a else b)[k]` becomes `if c then a[k] else b[k]`.
+ */
+function useBranches(context: Context, expr: Expr): Expr {
+  const inBranches = (operand: Expr, use: (branch: Expr) => Expr): Expr | undefined => {
+    const choice = unchecked.get(operand);
+    if (choice?.kind !== "if" && choice?.kind !== "match") return undefined;
+    let type: Type = never;
+    const moved = mapJoined(choice, (branch) => {
+      const result = useBranches(context, use(branch));
+      type = join(type, result.type);
+      return result;
+    });
+    return checkJoin(context, { ...moved, type, span: expr.span });
+  };
+  if (expr.kind === "index" && expr.collection.type.kind === "map") {
+    const entry = (collection: Expr): Expr =>
+      collection.type.kind === "map" ? { ...expr, collection, type: collection.type.value } : collection;
+    return inBranches(expr.collection, entry) ?? expr;
+  }
+  if (expr.kind === "builtin" && expr.name === "len")
+    return (
+      inBranches(expr.arguments[0]!, (of) => ({ ...expr, arguments: [of], type: integer(0, sizeOf(of.type)) })) ?? expr
+    );
+  if (expr.kind === "compare" || (expr.kind === "setOperation" && expr.type.kind === "bool")) {
+    const listed = unchecked.get(expr.right);
+    // The elements of a set literal are compared one by one, without building the set.
+    if ((expr.operator === "in" || expr.operator === "notin") && listed?.kind === "set" && listed.type.kind === "set")
+      return useBranches(context, { ...expr, right: listed });
+    return (
+      inBranches(expr.left, (left) => ({ ...expr, left })) ??
+      inBranches(expr.right, (right) => ({ ...expr, right })) ??
+      expr
+    );
+  }
+  return expr;
+}
