@@ -10,6 +10,7 @@ import {
   isHandshake,
   type Message,
   type Model,
+  operations,
   type Place,
   partsOf,
   proofOfLoop,
@@ -138,8 +139,9 @@ export class Footprint {
     if (expr.kind === "if") {
       const condition = evaluate(expr.condition);
       if (condition !== undefined) return [condition ? expr.then : expr.otherwise];
-    } else if (expr.kind === "logic" && expr.operator !== "iff") {
-      const last = expr.operands.findIndex((operand) => evaluate(operand) === (expr.operator === "or"));
+    } else if (expr.kind === "logic") {
+      const { shortCircuit } = operations[expr.operator];
+      const last = shortCircuit ? expr.operands.findIndex((operand) => evaluate(operand) === shortCircuit.on) : -1;
       if (last >= 0) return expr.operands.slice(0, last);
     }
     return partsOf(expr);
@@ -176,7 +178,8 @@ export class Footprint {
     }
     const among = (...parts: Expr[]) => [...new Set(parts.flatMap((part) => this.#processesIn(part, context)))];
     if (expr.kind === "if") return among(expr.then, expr.otherwise);
-    if (expr.kind === "setOperation" && expr.operator !== "union") return among(expr.left);
+    if (expr.kind === "setOperation" && (expr.operator === "intersect" || expr.operator === "minus"))
+      return among(expr.left);
     const type = expr.type.kind === "set" ? expr.type.item : expr.type;
     return (type.kind === "process" ? type.kinds : this.#model.processes).flatMap(({ members }) => members);
   }

@@ -3,12 +3,19 @@
  * (`False < True`) are ordered. For example, `passed ≤ received` rises with `received`: once it is true,
  * `received += 1` cannot make it false.
  */
-import { allCodeIn, type Expr, partsOf, type Variable } from "../../language/ir/index.ts";
+import { allCodeIn, type Expr, type Polarity, partsOf, polarityOf, type Variable } from "../../language/ir/index.ts";
 
 /** `rises` and `falls` include that the value stays the same. */
 export type Trend = "stays" | "rises" | "falls" | "unknown";
 
 const opposite = (trend: Trend): Trend => (trend === "rises" ? "falls" : trend === "falls" ? "rises" : trend);
+
+/** The trend that an operand with this polarity gives to the result. */
+const through: Readonly<Record<Polarity, (trend: Trend) => Trend>> = {
+  positive: (trend) => trend,
+  negative: opposite,
+  none: (trend) => (trend === "stays" ? trend : "unknown"),
+};
 
 const together = (...trends: Trend[]): Trend =>
   trends.reduce((all, one) => (all === "stays" ? one : one === "stays" || one === all ? all : "unknown"), "stays");
@@ -25,33 +32,22 @@ export function trendOf(expr: Expr, variable: Variable): Trend {
   switch (expr.kind) {
     case "read":
       return reads(expr.owner) ? "unknown" : "rises";
+    case "logic":
     case "not":
-      return opposite(of(expr.operand));
-    case "logic": {
-      const [first, ...rest] = expr.operands.map(of);
-      if (expr.operator === "iff") return "unknown";
-      return together(expr.operator === "implies" ? opposite(first!) : first!, ...rest);
-    }
+    case "negate":
+    case "arithmetic":
+    case "compare":
+    case "setOperation":
+    case "builtin":
+      return together(...partsOf(expr).map((operand, at) => through[polarityOf(expr, at)](of(operand))));
     case "quantifier":
       return like(expr.body);
     case "aggregate":
       return like(expr.operator === "count" ? expr.where : expr.value);
     case "apply":
       return like(expr.define.body);
-    case "arithmetic":
-      if (expr.operator === "+") return together(of(expr.left), of(expr.right));
-      return expr.operator === "-" ? together(of(expr.left), opposite(of(expr.right))) : "unknown";
-    case "compare": {
-      if (expr.left.type.kind !== "int" || expr.operator === "=" || expr.operator === "!=") return "unknown";
-      const difference = together(of(expr.left), opposite(of(expr.right)));
-      return expr.operator.startsWith(">") ? difference : opposite(difference);
-    }
-    case "setOperation":
-      if (expr.operator === "in") return like(expr.right);
-      return expr.operator === "notin" ? opposite(like(expr.right)) : "unknown";
-    case "builtin":
-      return expr.name === "len" || expr.name === "isQuorum" ? like(expr.arguments[0]) : "unknown";
     default:
+      // With an unknown trend, every write may change the formula in both directions.
       return "unknown";
   }
 }

@@ -61,6 +61,7 @@ export {
 export { isFixed, isStateRead, isTemporal, mentions } from "./model/mentions.ts";
 export type * from "./model/model.ts";
 export { symmetricTypesIn } from "./model/nodes.ts";
+export { type OperationExpr, operationOf, operations, type Polarity, polarityOf } from "./model/operations.ts";
 export {
   asWritten,
   blocksOf,

@@ -2,7 +2,15 @@
  * Encodes the condition under which evaluating an expression is no model error. It may be too strong, but is never too
  * weak: it requires the body of a quantifier to be defined for all items, although the interpreter can stop early.
  */
-import { type Binder, type Expr, partsOf } from "../../language/ir/index.ts";
+import { unreachable } from "../../base/support/index.ts";
+import {
+  type Binder,
+  type Expr,
+  type OperationExpr,
+  operationOf,
+  operations,
+  partsOf,
+} from "../../language/ir/index.ts";
 import {
   all,
   and,
@@ -52,10 +60,13 @@ export function areRowsDefined(
 function definedness(expr: Expr, frame: Frame, evaluator: Evaluator): Term {
   const defined = (part: Expr | undefined, inner = frame) => isDefined(part, inner, evaluator);
   const term = (part: Expr) => evaluator.term(part, frame);
+  const strict = (whole: StrictExpr) =>
+    andThen(all(partsOf(whole).map((part) => defined(part))), () => precondition(whole, frame, evaluator));
   switch (expr.kind) {
     case "logic": {
-      if (expr.operator === "iff") break;
-      const continues = (operand: Expr) => (expr.operator === "or" ? not(term(operand)) : term(operand));
+      const { shortCircuit } = operations[expr.operator];
+      if (!shortCircuit) return strict(expr);
+      const continues = (operand: Expr) => (shortCircuit.on ? not(term(operand)) : term(operand));
       const from = ([operand, ...rest]: readonly Expr[]): Term =>
         andThen(defined(operand), () => (rest.length > 0 ? whenever(continues(operand!), () => from(rest)) : True));
       return from(expr.operands);
@@ -103,12 +114,35 @@ function definedness(expr: Expr, frame: Frame, evaluator: Evaluator): Term {
     case "recurse":
       // Their evaluation is refused.
       return term(expr);
+    default:
+      // Requiring every operand is never too weak, and `precondition` has a case for each remaining kind.
+      return strict(expr);
   }
-  return andThen(all(partsOf(expr).map((part) => defined(part))), () => precondition(expr, frame, evaluator));
 }
 
+/** The kinds of expression that can be treated as evaluating each operand once, in the same frame. */
+type StrictExpr = Exclude<
+  Expr,
+  {
+    kind:
+      | "if"
+      | "match"
+      | "letIn"
+      | "apply"
+      | "old"
+      | "quantifier"
+      | "setOf"
+      | "sequenceOf"
+      | "aggregate"
+      | "mapOf"
+      | "choose"
+      | "fold"
+      | "recurse";
+  }
+>;
+
 /** What an expression needs once all its operands have values. */
-function precondition(expr: Expr, frame: Frame, evaluator: Evaluator): Term {
+function precondition(expr: StrictExpr, frame: Frame, evaluator: Evaluator): Term {
   const { types } = evaluator;
   const value = (part: Expr) => evaluator.value(part, frame);
   switch (expr.kind) {
@@ -121,14 +155,13 @@ function precondition(expr: Expr, frame: Frame, evaluator: Evaluator): Term {
       const self = expr.process && value(expr.process);
       return not(any(expr.actions().map((action) => evaluator.actions.canFail(action, frame.state, self))));
     }
+    case "urgent":
+      // The interpreter does not fail here. The failure of an urgent action is a model error of that action.
+      return True;
     case "valueOf":
       return isCase(value(expr.option), 1);
     case "caseField":
       return any(casesWithField(expr).map(([tag]) => isCase(value(expr.operand), tag)));
-    case "arithmetic":
-      return expr.operator === "div" || expr.operator === "mod"
-        ? not(same(evaluator.term(expr.right, frame), literal(0)))
-        : True;
     case "with": {
       let base = value(expr.base);
       return all(
@@ -140,21 +173,68 @@ function precondition(expr: Expr, frame: Frame, evaluator: Evaluator): Term {
         }),
       );
     }
-    case "builtin": {
-      const { name } = expr;
-      const first = () => value(expr.arguments[0]!);
-      if (name === "head" || name === "last" || name === "tail")
-        return atMost(literal(1), expect("seq", first()).length);
-      if (name === "indexOf") return contains(expect("seq", first()), value(expr.arguments[1]!));
-      if (name === "memberAt") {
-        const { low, high } = types.members(membersOf(expr.type)).bounds!;
-        return between(low, expect("term", first()), high);
-      }
-      const isOfSet = (name === "min" || name === "max") && expr.arguments[0]!.type.kind !== "int";
-      return isOfSet ? hasAtLeast(1, itemsOf(evaluator.collection(expr.arguments[0]!, frame))) : True;
+    case "logic":
+    case "not":
+    case "negate":
+    case "arithmetic":
+    case "compare":
+    case "setOperation":
+    case "builtin":
+      return meetsRequirement(expr, frame, evaluator);
+    case "literal":
+    case "member":
+    case "self":
+    case "local":
+    case "read":
+    case "sent":
+    case "inbox":
+    case "construct":
+    case "record":
+    case "tuple":
+    case "set":
+    case "sequence":
+    case "domain":
+    case "range":
+    case "is":
+    case "field":
+    case "slice":
+    case "temporal":
+    case "taken":
+      return True;
+    default:
+      return unreachable(expr);
+  }
+}
+
+function meetsRequirement(expr: OperationExpr, frame: Frame, evaluator: Evaluator): Term {
+  const { requires } = operationOf(expr);
+  const operands = partsOf(expr);
+  const [first, second] = operands as readonly [Expr, Expr];
+  const sequence = () => expect("seq", evaluator.value(first, frame));
+  switch (requires) {
+    case "nothing":
+      return True;
+    case "no overflow":
+    case "small set":
+      // These are limits of the checker. In a proof, integers and sets are unbounded.
+      return True;
+    case "non-zero divisor":
+      return not(same(evaluator.term(second, frame), literal(0)));
+    case "non-negative operands":
+      return all(operands.map((operand) => atMost(literal(0), evaluator.term(operand, frame))));
+    case "non-empty collection":
+      if (operands.length > 1) return True;
+      return first.type.kind === "seq"
+        ? atMost(literal(1), sequence().length)
+        : hasAtLeast(1, itemsOf(evaluator.collection(first, frame)));
+    case "present item":
+      return contains(sequence(), evaluator.value(second, frame));
+    case "existing member": {
+      const { low, high } = evaluator.types.members(membersOf(expr.type)).bounds!;
+      return between(low, evaluator.term(first, frame), high);
     }
     default:
-      return True;
+      return unreachable(requires);
   }
 }
 

@@ -213,14 +213,8 @@ export class Evaluator {
       case "not":
       case "negate":
         return operate(expr.kind, [term(expr.operand)]);
-      case "logic": {
-        const [first, second] = expr.operands as readonly [Expr, Expr];
-        if (expr.operator === "iff") return same(term(first), term(second));
-        if (expr.operator === "implies") return whenever(term(first), () => term(second));
-        return expr.operator === "or"
-          ? someOf(expr.operands, term)
-          : not(someOf(expr.operands, (one) => not(term(one))));
-      }
+      case "logic":
+        return connect(expr, term);
       case "arithmetic":
         return calculate(expr.operator, term(expr.left), term(expr.right));
       case "compare":
@@ -422,4 +416,21 @@ function combine(operator: Node<"setOperation">["operator"], left: Value, right:
   return operator === "subset"
     ? not(some(combineBags("minus", bag, right), () => True))
     : combineBags(operator, bag, right);
+}
+
+/** Encodes a logical operator. An operand that a constant before it skips is not encoded. */
+function connect({ operator, operands }: Extract<Expr, { kind: "logic" }>, term: (operand: Expr) => Term): Term {
+  const [first, second] = operands as readonly [Expr, Expr];
+  switch (operator) {
+    case "and":
+      return not(someOf(operands, (one) => not(term(one))));
+    case "or":
+      return someOf(operands, term);
+    case "implies":
+      return whenever(term(first), () => term(second));
+    case "iff":
+      return same(term(first), term(second));
+    default:
+      return unreachable(operator);
+  }
 }

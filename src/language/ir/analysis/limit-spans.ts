@@ -5,6 +5,7 @@
 import type { Span } from "../../../base/source/index.ts";
 import { declaredSizeOf } from "../model/declared-sizes.ts";
 import type { Expr, Parameter } from "../model/model.ts";
+import { operations, polarityOf } from "../model/operations.ts";
 import { partsOf } from "../model/parts.ts";
 
 /** For the parameters of the definitions that were entered, by id: the text of the argument, if it is a constant. */
@@ -39,15 +40,18 @@ export function limitSpansOf(
       case "setOperation":
         return condition.operator === "in" ? named(constantSpans(condition.right, given)) : [];
       case "logic": {
-        const { operator, operands } = condition;
-        if (operator === "iff") return undefined;
-        const limits = operands.slice(operator === "implies" ? 1 : 0).map((operand) => limitOf(operand, given));
+        const { shortCircuit } = operations[condition.operator];
+        if (!shortCircuit) return undefined;
+        const limits = condition.operands
+          .filter((_, at) => polarityOf(condition, at) === "positive")
+          .map((operand) => limitOf(operand, given));
         if (!limits.every((limit) => limit !== undefined)) return undefined;
         // Any one conjunct may be the false one, so all must have the same limit.
         const names = new Set(limits.map((limit) => String(parametersIn(limit).map(({ name }) => name))));
-        return operator === "and" && names.size > 1 ? undefined : limits.flat();
+        return !shortCircuit.result && names.size > 1 ? undefined : limits.flat();
       }
       default:
+        // No parameter is named as the limit. That affects only the wording of a verdict.
         return [];
     }
   }

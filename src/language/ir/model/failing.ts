@@ -1,7 +1,7 @@
 /** Conservatively determines whether evaluating an expression can cause a model error, from its structure and types. */
 import { unreachable } from "../../../base/support/index.ts";
-import { isBitFunction } from "./bits.ts";
-import type { ArithmeticOperator, Expr } from "./model.ts";
+import type { Expr } from "./model.ts";
+import { type OperationExpr, operationOf } from "./operations.ts";
 import { partsOf } from "./parts.ts";
 import { includes } from "./relations.ts";
 import { cardinality } from "./type-facts.ts";
@@ -15,15 +15,6 @@ export const maxRecursionDepth = 200;
 
 const isAlwaysInteger = (type: Type): boolean =>
   type.kind === "int" && type.low >= -Number.MAX_SAFE_INTEGER && type.high <= Number.MAX_SAFE_INTEGER;
-
-/** Whether an operator is undefined for some operands. */
-const isPartial: Readonly<Record<ArithmeticOperator, boolean>> = {
-  "+": false,
-  "-": false,
-  "*": false,
-  div: true,
-  mod: true,
-};
 
 export function canFail(expr: Expr): boolean {
   switch (expr.kind) {
@@ -46,9 +37,6 @@ export function canFail(expr: Expr): boolean {
     case "index":
       if (expr.collection.type.kind !== "map" || !includes(expr.collection.type.key, expr.index.type)) return true;
       break;
-    case "arithmetic":
-      if ((isPartial[expr.operator] && !constantOf(expr.right)) || !isAlwaysInteger(expr.type)) return true;
-      break;
     case "aggregate":
       if (!isAlwaysInteger(expr.type)) return true;
       break;
@@ -56,6 +44,12 @@ export function canFail(expr: Expr): boolean {
     case "domain":
       if (expr.type.kind !== "set" || cardinality(expr.type.item) > maxItems) return true;
       break;
+    case "logic":
+    case "not":
+    case "negate":
+    case "arithmetic":
+    case "compare":
+    case "setOperation":
     case "builtin":
       if (!isTotal(expr)) return true;
       break;
@@ -82,11 +76,6 @@ export function canFail(expr: Expr): boolean {
     case "fold":
     case "is":
     case "field":
-    case "not":
-    case "negate":
-    case "logic":
-    case "compare":
-    case "setOperation":
     case "old":
     case "temporal":
     case "taken":
@@ -97,10 +86,28 @@ export function canFail(expr: Expr): boolean {
   return partsOf(expr).some(canFail);
 }
 
-/** Whether the built-in function is defined for all arguments of these types. */
-function isTotal(call: Extract<Expr, { kind: "builtin" }>): boolean {
-  if (isBitFunction(call.name)) return call.arguments.every(({ type }) => type.kind === "int" && type.low >= 0);
-  return ["len", "isQuorum", "index", "concat", "closure"].includes(call.name) || isMember(call);
+/** Whether the operation is evidently defined for all values of its operands. */
+function isTotal(expr: OperationExpr): boolean {
+  const { requires, isAssumedToFail } = operationOf(expr);
+  if (isAssumedToFail) return false;
+  switch (requires) {
+    case "nothing":
+      return true;
+    case "no overflow":
+      return isAlwaysInteger(expr.type);
+    case "non-zero divisor":
+      return Boolean(constantOf(partsOf(expr)[1]!)) && isAlwaysInteger(expr.type);
+    case "non-negative operands":
+      return partsOf(expr).every(({ type }) => type.kind === "int" && type.low >= 0);
+    case "existing member":
+      return isMember(partsOf(expr)[0]!, expr.type);
+    case "non-empty collection":
+    case "present item":
+    case "small set":
+      return false;
+    default:
+      return unreachable(requires);
+  }
 }
 
 /** The value of a constant integer expression: a literal, or the `len` of a type. */
@@ -111,8 +118,8 @@ function constantOf(expr: Expr): number | undefined {
 }
 
 /** Recognizes `Replica[n mod len(Replica)]`, which is valid for every n if replicas are numbered from 0. */
-function isMember({ name, arguments: [index], type }: Extract<Expr, { kind: "builtin" }>): boolean {
-  if (name !== "memberAt" || index?.kind !== "arithmetic" || index.operator !== "mod") return false;
+function isMember(index: Expr, type: Type): boolean {
+  if (index.kind !== "arithmetic" || index.operator !== "mod") return false;
   const [kind, ...others] = type.kind === "process" ? type.kinds : [];
   const count = constantOf(index.right) ?? 0;
   return kind?.firstIndex === 0 && others.length === 0 && count > 0 && count <= kind.members.length;

@@ -6,6 +6,7 @@ import { cached } from "../../../base/support/index.ts";
 import { localOf } from "./builders.ts";
 import { mentions } from "./mentions.ts";
 import type { Define, Expr, Local, Procedure } from "./model.ts";
+import { polarityOf } from "./operations.ts";
 import { mapParts, partsOf } from "./parts.ts";
 import { bodyOf, type Code, childrenOf, isExpr } from "./traversal.ts";
 
@@ -64,6 +65,7 @@ export function bindingsOf(code: Code): readonly Binding[] {
       return [...passed, { kind: "argument", local: ownerOf(code.define, code.self), value: code.self }];
     }
     default: {
+      // Every other node that binds a name has binders, which are found here by their shape.
       const binders = code.kind === "choose" ? [code.binder] : "binders" in code ? code.binders : [];
       const bound = binders.map(
         ({ local, domain }): Binding =>
@@ -117,7 +119,7 @@ export function usesInOtherStates(local: Local, scope: readonly Code[]): readonl
 const isComparison = (code: Code): code is Extract<Expr, { kind: "compare" | "setOperation" | "logic" }> =>
   code.kind === "compare" ||
   (code.kind === "setOperation" && code.type.kind === "bool") ||
-  (code.kind === "logic" && code.operator === "iff");
+  (code.kind === "logic" && polarityOf(code, 0) === "none");
 
 /** Whether a use compares the name with `value` itself, as in `let first = x in always x >= first`. */
 export function comparesWith({ comparison }: OtherStateUse, value: Expr): boolean {
