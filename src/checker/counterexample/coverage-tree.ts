@@ -16,6 +16,7 @@ import {
   type LogicOperator,
   type MatchArm,
   type Model,
+  operations,
   type Procedure,
   partsOf,
   type Stmt,
@@ -208,13 +209,12 @@ function evaluatedParts(expr: Expr): readonly Expr[] {
   return isMembership && expr.right.kind === "set" ? [expr.left, ...expr.right.items] : partsOf(asWritten(expr));
 }
 
-/** Which operands each operator evaluates. "other" means that it always evaluates all of them. */
-const shapeOfLogic: Readonly<Record<LogicOperator, Point["shape"]>> = {
-  and: "all",
-  or: "any",
-  implies: "first decides",
-  iff: "other",
-};
+function shapeOfLogic(operator: LogicOperator): Point["shape"] {
+  const { shortCircuit } = operations[operator];
+  if (!shortCircuit) return "other";
+  if (shortCircuit.on !== shortCircuit.result) return "first decides";
+  return shortCircuit.on ? "any" : "all";
+}
 
 function shapeOf(expr: Expr): Point["shape"] {
   switch (expr.kind) {
@@ -223,7 +223,7 @@ function shapeOf(expr: Expr): Point["shape"] {
     case "if":
       return "first decides";
     case "logic":
-      return shapeOfLogic[expr.operator];
+      return shapeOfLogic(expr.operator);
     case "quantifier":
     case "match":
     case "apply":
@@ -233,6 +233,7 @@ function shapeOf(expr: Expr): Point["shape"] {
     case "fold":
       return "other";
     default:
+      // No connective is left, so only a `where` can skip an operand.
       expr satisfies Exclude<Expr, Connective>;
       return "where" in expr && expr.where ? "last decides" : "other";
   }

@@ -3,6 +3,7 @@
  * instrumented copy of the model.
  */
 
+import { unreachable } from "../../base/support/index.ts";
 import {
   type Action,
   type Expr,
@@ -117,8 +118,17 @@ function instrument(body: readonly Stmt[], note: Probe, log: Variable): readonly
         return { ...statement, body: noted(statement.body) };
       case "call":
         return { ...statement, procedure: { ...statement.procedure, body: noted(statement.procedure.body) } };
-      default:
+      case "assign":
+      case "let":
+      case "setLocal":
+      case "send":
+      case "discard":
+      case "require":
+      case "assert":
+      case "leave":
         return statement;
+      default:
+        return unreachable(statement);
     }
   };
   return noted(body);

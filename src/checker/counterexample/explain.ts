@@ -186,6 +186,7 @@ class Descent {
       case "old":
         return leaf();
       default:
+        // No connective is left, and the whole expression is always a true explanation.
         expression satisfies Exclude<Expr, Connective>;
         return leaf();
     }

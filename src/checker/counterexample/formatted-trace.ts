@@ -3,6 +3,7 @@
  * terminal or the web UI is left to the reports.
  */
 
+import { unreachable } from "../../base/support/index.ts";
 import type { Variable } from "../../language/ir/index.ts";
 import {
   type Envelope,
@@ -183,8 +184,11 @@ function shownValue(variable: Variable, value: Value, machine: Machine): ShownVa
       const tasks = machine.model.variables.filter((one) => one.role === "control" && one.process === variable.process);
       return tasks.length > 1 ? { ...at, name: `${variable.name} at` } : at;
     }
-    default:
+    case "field":
+    case "round":
       return named(variable.name, " = ", valueFormatter(machine)(value, variable.type));
+    default:
+      return unreachable(variable.role);
   }
 }
 

@@ -10,6 +10,7 @@ import {
   type Expr,
   isTooLargeToBuild,
   mentions,
+  operations,
   partsOf,
 } from "../../language/ir/index.ts";
 import { ImmutableSet, is, List, type Machine, type State, type Value } from "../interpreter/index.ts";
@@ -119,6 +120,7 @@ export class OperandValues {
         break;
       }
       default: {
+        // Any expression can be shown by its own value and those of its parts.
         const [only, ...others] = expression.kind === "builtin" ? expression.arguments : [];
         const argument = only && others.length === 0 && computed.has(only.kind) ? this.#value(only, scope) : undefined;
         if (isShown && only && argument !== undefined) {
@@ -146,9 +148,10 @@ export class OperandValues {
 
   /** Adds the operand that decides the result alone, or else all of them. */
   #addLogic({ operator, operands }: Expr & { kind: "logic" }, scope: Frame, isStated: boolean): void {
+    const { shortCircuit } = operations[operator];
     const decides = (operand: Expr, at: number) =>
-      this.#value(operand, scope) === (operator === "implies" ? at > 0 : operator === "or");
-    const isShortCircuit = operator === "and" || operator === "or" || operator === "implies";
+      this.#value(operand, scope) === (at < operands.length - 1 ? shortCircuit?.on : shortCircuit?.result);
+    const isShortCircuit = shortCircuit !== undefined;
     const deciding = isShortCircuit ? operands.find(decides) : undefined;
     for (const operand of deciding ? [deciding] : operands)
       this.add(operand, scope, isStated && isShortCircuit && !deciding);

@@ -140,6 +140,7 @@ export function isStateless(expression: Expr): boolean {
     case "sequenceOf":
       return false;
     default:
+      // The remaining kinds read the state only through their parts.
       return partsOf(expression satisfies Exclude<Expr, StateRead>).every(isStateless);
   }
 }

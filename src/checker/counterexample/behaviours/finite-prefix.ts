@@ -5,7 +5,7 @@
  * checks which continuations are satisfiable.
  */
 
-import { InternalError } from "../../../base/support/index.ts";
+import { InternalError, unreachable } from "../../../base/support/index.ts";
 import type { Behaviours, Formula } from "../../../language/ir/index.ts";
 import type { Machine } from "../../interpreter/index.ts";
 import type { Reaching } from "./behaviour.ts";
@@ -156,8 +156,12 @@ function evaluated(formula: Formula, positions: Positions): Known {
         const [left, right] = [values(part.left), values(part.right)];
         return backwards((at, later) => or([right[at], and([left[at], later])]));
       }
-      default:
+      case "state":
+      case "taken":
+      case "canReach":
         return positions.map((position) => position.get(nameOf(part)));
+      default:
+        return unreachable(part);
     }
   };
   return values(formula)[0];

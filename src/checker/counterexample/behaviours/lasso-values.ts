@@ -3,7 +3,7 @@
  * together with the step that leaves it. The values serve explanations only; verdicts use the lowered formula.
  */
 
-import { cached } from "../../../base/support/index.ts";
+import { cached, unreachable } from "../../../base/support/index.ts";
 import { type Binder, type Expr, isTemporal, partsOf } from "../../../language/ir/index.ts";
 import type { Machine, State, Value } from "../../interpreter/index.ts";
 import { valueFormatter } from "../text/show.ts";
@@ -164,9 +164,17 @@ export class LassoValues {
       case "logic": {
         const { operator, operands } = expression;
         const [left, right] = operands as readonly [Expr, Expr];
-        if (operator === "iff") return chosen(left, term(right), term(right, true));
-        if (operator === "implies") return { isConjunction: false, operands: [term(left, true), term(right)] };
-        return { isConjunction: operator === "and", operands: operands.map((operand) => term(operand)) };
+        switch (operator) {
+          case "and":
+          case "or":
+            return { isConjunction: operator === "and", operands: operands.map((operand) => term(operand)) };
+          case "implies":
+            return { isConjunction: false, operands: [term(left, true), term(right)] };
+          case "iff":
+            return chosen(left, term(right), term(right, true));
+          default:
+            return unreachable(operator);
+        }
       }
       case "quantifier": {
         const operands = this.#scopes(expression.binders, scope, at)?.map((inner) => ({
@@ -187,6 +195,7 @@ export class LassoValues {
         return only({ expression: expression.define.body, scope: { bindings, self, names: scope.names } });
       }
       default:
+        // The value is then unknown, and the explanation claims nothing about it.
         return undefined;
     }
   }

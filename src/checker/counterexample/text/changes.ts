@@ -4,6 +4,7 @@
  * that is shorter.
  */
 
+import { unreachable } from "../../../base/support/index.ts";
 import type { Model, Type, Variable } from "../../../language/ir/index.ts";
 import {
   ImmutableMap,
@@ -71,10 +72,15 @@ function variableChanges(
       return [ImmutableSet.isSet(after) && after.isEmpty() ? "the partition heals" : `cut off: ${show(after)}`];
     case "control":
       return [`${prefix}at ${show(before)} → ${show(after)}`];
-    default: {
+    case "field":
+    case "byzantine":
+    case "round":
+    case "incarnation": {
       const change = [variable.type, before, after, `${prefix}${variable.name}`, show] as const;
       return commonChange(...change) ?? differences(...change);
     }
+    default:
+      return unreachable(variable.role);
   }
 }
 
@@ -156,6 +162,7 @@ function partChanges(type: Type, before: Value, after: Value, path: string, show
       return below(type.item, before.arguments.get(0), after.arguments.get(0), `${path}.value`);
     }
     default:
+      // The caller then shows both values in full.
       return undefined;
   }
 }

@@ -3,6 +3,7 @@
  * whose type contains a tuple are formatted by type instead.
  */
 
+import { unreachable } from "../../../base/support/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
 import {
   ImmutableMap,
@@ -75,8 +76,14 @@ function childTypes(type: Type): readonly Type[] {
       return [type.key, type.value];
     case "variant":
       return type.cases.flatMap((item) => item.fields.map((field) => field.type));
-    default:
+    case "bool":
+    case "int":
+    case "symmetric":
+    case "process":
+    case "never":
       return [];
+    default:
+      return unreachable(type);
   }
 }
 
@@ -116,7 +123,13 @@ function byType(value: Value, type: Type, show: Show): string {
         .sort()
         .join(", ")}}`;
     }
-    default:
+    case "bool":
+    case "int":
+    case "symmetric":
+    case "process":
+    case "never":
       return show(value);
+    default:
+      return unreachable(type);
   }
 }

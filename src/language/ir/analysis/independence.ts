@@ -10,6 +10,7 @@
  * another fails, the outcome depends on which runs first.
  * The analysis is conservative. Loops that it cannot prove are compared in different orders at run time.
  */
+import { unreachable } from "../../../base/support/index.ts";
 import { canFail } from "../model/failing.ts";
 import type { Expr, Local, Model, PathStep, RoundHandler, StateRead, Stmt, Variable } from "../model/model.ts";
 import { partsOf } from "../model/parts.ts";
@@ -142,7 +143,7 @@ class IterationEffects {
       case "leave":
         return leaves;
       default:
-        return false;
+        return unreachable(statement);
     }
   }
 
@@ -236,6 +237,7 @@ class IterationEffects {
       case "inbox":
         return true;
       default:
+        // The remaining kinds read the state only through their parts.
         return partsOf(expr satisfies Exclude<Expr, StateRead>).every((part) => apart(part));
     }
   }

@@ -178,6 +178,7 @@ export abstract class ExpressionPrinter extends ListPrinter {
       case "letIn":
         return this.#hasBareIn(e.body);
       default:
+        // The other forms enclose their operands in brackets, or bind more tightly than `in`.
         return false;
     }
   }

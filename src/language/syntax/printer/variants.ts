@@ -1,4 +1,5 @@
 /** Formats the edits of a model variant. */
+import { unreachable } from "../../../base/support/index.ts";
 import type { Declaration, RemovalTarget, TaskStep, Unit, VariantEdit } from "../tree/index.ts";
 import { DeclarationPrinter } from "./declarations.ts";
 import { quoted } from "./expressions.ts";
@@ -29,8 +30,11 @@ export class VariantPrinter extends DeclarationPrinter {
           const because = ` because ${quoted(edit.because)}`;
           return { span, doc: edit.doc, print: () => ["remove ", this.#target(edit.target), because] };
         }
-        default:
+        case "open process":
+        case "open task":
           return { span, doc: edit.doc, print: () => this.#opened(edit) };
+        default:
+          return unreachable(edit);
       }
     });
   }

@@ -316,6 +316,7 @@ class AbstractRun {
       case "letIn":
         return this.#value(expr.body, path, this.#bind([expr.local], [expr.value], path, locals));
       default:
+        // `#unknown` is safe for any expression.
         break;
     }
     return this.#unknown(expr, path);

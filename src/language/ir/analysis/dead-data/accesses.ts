@@ -97,7 +97,15 @@ function record(node: Code, found: Accesses): void {
     case "for":
       found.loops.push(node);
       break;
+    case "setLocal":
+    case "pick":
+    case "discard":
+    case "assert":
+    case "call":
+    case "leave":
+      break;
     default:
-      node satisfies Exclude<Expr, StateRead> | Stmt;
+      // The remaining expressions read the state only through their parts, which are visited too.
+      node satisfies Exclude<Expr, StateRead>;
   }
 }
