@@ -50,6 +50,7 @@ export { endsFault } from "./model/declarations.ts";
 export { declaredSizeOf, recordSize } from "./model/declared-sizes.ts";
 export { canFail, maxRecursionDepth } from "./model/failing.ts";
 export { type HandshakeReceivers, handshakeReceiversOf, isHandshake } from "./model/handshakes.ts";
+export { haveSameKeys, haveSameValues, requiredKeysOf, withKeysOf, withOptionalKeys } from "./model/map-keys.ts";
 export {
   inverseOf,
   isTestedByStructure,

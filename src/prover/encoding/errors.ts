@@ -248,8 +248,14 @@ function isFunction(expr: Extract<Expr, { kind: "mapOf" }>, frame: Frame, evalua
   const someRow = (test: (row: Frame) => Term) => evaluator.someRow(binders, where, frame, test);
   const isUnambiguous = isBoundName(key, binders) ? True : not(someRow((a) => someRow((b) => differ(a, b))));
   const keys = type.kind === "map" ? evaluator.types.declared(type.key) : undefined;
-  if (keys && isBounded(keys))
-    return and(isUnambiguous, every(domainOf(keys), expect("map", evaluator.value(expr, frame)).keys.has));
+  if (keys && isBounded(keys)) {
+    const given = expect("map", evaluator.value(expr, frame)).keys;
+    return and(
+      isUnambiguous,
+      every(domainOf(keys), given.has),
+      every(given, (one) => isOfShape(one, keys)),
+    );
+  }
   // The key type is inferred. If it is that of the bound name, it is exact for a type or for a range between numbers.
   const { domain } = binders[0]!;
   const isOwnType = isBoundName(key, binders) && !where && type.kind === "map" && type.key === key.type;
