@@ -118,6 +118,17 @@ describe("types with one name", () => {
     ),
   );
 
+  it.each(["v", "w"])("ordered members v1 and v2 are not swapped like a refined model's %s[1..2]", (prefix) =>
+    expectVerdict(
+      `type V = v[1..2] ordered state seen: Set<V> = {}
+      action see(v in V) when index(v) = 1 { insert v into seen } fair weak see
+      property All: ∀ v ∈ V: ◇ v ∈ seen
+      refines Counter with { n = len(seen) }
+      model Counter type W = symmetric ${prefix}[1..2] state n: 0..2 = 0 action rise(w in W) when n < 2 { n += 1 }`,
+      "violated",
+    ),
+  );
+
   it("a refined model may have other members with the same names", () =>
     expectVerdict(
       `type V = symmetric v[1..3] state seen: Set<V> = {} action see(v in V) { insert v into seen }

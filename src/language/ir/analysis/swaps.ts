@@ -14,6 +14,7 @@
  * violates φ thus maps to one that violates π(φ), and vice versa.
  */
 import type { Model, Property } from "../model/model.ts";
+import { symmetricTypesIn } from "../model/nodes.ts";
 import { isInstance, type RenamableParts, type Renaming, renamableParts, transpositions } from "./renamable.ts";
 import { asymmetryOf, sortsOf } from "./symmetry.ts";
 
@@ -38,14 +39,20 @@ export function symmetricSwaps(model: Model): readonly Swap[] {
     .filter(({ atoms, events }) => moves(atoms) || moves(events));
 }
 
-/** The member lists of the unordered types whose members the model never distinguishes. */
+/**
+ * The member lists of the unordered types whose members the model never distinguishes. A `Renaming` applies to names, so
+ * a type is left out if another, such as one of a refined model, has a member with the same name.
+ */
 export function interchangeableMembers(model: Model): readonly (readonly string[])[] {
   const predicates = model.behaviours.atoms.map((atom): Property => {
     const formula = isInstance(atom) ? atom.define.body : atom;
     return { name: "a property", kind: "invariant", formula, cites: [], span: atom.span };
   });
+  const [declared, ambiguous] = [new Set<string>(), new Set<string>()];
+  for (const { members } of [...model.processes, ...symmetricTypesIn(model)])
+    for (const member of members) (declared.has(member) ? ambiguous : declared).add(member);
   return sortsOf(model)
-    .filter((sort) => !asymmetryOf(sort, model, predicates))
+    .filter((sort) => !sort.members.some((member) => ambiguous.has(member)) && !asymmetryOf(sort, model, predicates))
     .map(({ members }) => members);
 }
 
