@@ -133,6 +133,7 @@ function valuesOf({ type }: Variable): { readonly low: number; readonly count: n
     case "variant":
       return { low: 0, count: type.cases.length };
     default:
+      // Too many values to dispatch on, so the action is always tried.
       return { low: 0, count: Number.POSITIVE_INFINITY };
   }
 }

@@ -211,7 +211,9 @@ class ColourHasher {
           this.#mixInto(hash, i64.extendU(tagOf(value))),
           eachItem(routine, value, (item) => this.#hashValue(item, hash)),
         ];
-      default:
+      case "bool":
+      case "int":
+      case "never":
         return this.#hashCells(value, hash, cells);
     }
   }
@@ -283,7 +285,9 @@ class ColourHasher {
           ]),
         ];
       }
-      default:
+      case "bool":
+      case "int":
+      case "never":
         return [];
     }
   }

@@ -195,7 +195,9 @@ function writeImage(routine: Routine, renaming: Renaming, value: Value, to: Addr
         ]),
       ];
     }
-    default:
+    case "bool":
+    case "int":
+    case "never":
       return write(routine, to, value);
   }
 }

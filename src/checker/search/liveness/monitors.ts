@@ -9,6 +9,7 @@
  * satisfies all.
  */
 
+import { unreachable } from "../../../base/support/index.ts";
 import { Alphabet } from "./automata/alphabet.ts";
 import { type Automaton, automatonOverAllLetters } from "./automata/automaton.ts";
 import { Product, propositionalParts } from "./automata/product.ts";
@@ -104,6 +105,10 @@ function literalsIn(formula: NormalFormula, found: Set<string>): void {
       literalsIn(formula.left, found);
       literalsIn(formula.right, found);
       break;
+    case "true":
+    case "false":
+      break;
     default:
+      unreachable(formula);
   }
 }

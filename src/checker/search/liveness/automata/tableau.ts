@@ -3,6 +3,7 @@
  * verification of linear temporal logic", 1999), specialized to concrete letters. If a temporal operator has
  * propositional operands, the letter determines a single branch.
  */
+import { InternalError } from "../../../../base/support/index.ts";
 import { conjunction, disjunction, isEternal, isPropositional, type NormalFormula } from "../formulas/formula.ts";
 import type { Alphabet } from "./alphabet.ts";
 
@@ -97,7 +98,7 @@ export class Tableau {
         return either([...both(expand(left), now), ...both(now, [{ next: self, postponed: 0n }])]);
       }
       default:
-        return [];
+        throw new InternalError(`\`${formula.kind}\` has no temporal expansion`);
     }
   }
 

@@ -1,5 +1,6 @@
 /** Tests whether a propositional formula holds anywhere in a graph, for some state and a step from it. */
 
+import { InternalError } from "../../../../base/support/index.ts";
 import type { StateGraph } from "../graph/graph.ts";
 import type { Formula } from "./formula.ts";
 
@@ -33,8 +34,14 @@ function isPropositional(formula: Formula): boolean {
     case "and":
     case "or":
       return formula.operands.every(isPropositional);
-    default:
-      return formula.kind === "constant" || formula.kind === "state" || formula.kind === "taken";
+    case "constant":
+    case "state":
+    case "taken":
+      return true;
+    case "always":
+    case "eventually":
+    case "until":
+      return false;
   }
 }
 
@@ -60,6 +67,6 @@ export function isTrue(graph: StateGraph, valuation: number, events: ReadonlySet
     case "or":
       return formula.operands.some((operand) => isTrue(graph, valuation, events, operand));
     default:
-      return false;
+      throw new InternalError(`\`${formula.kind}\` is not propositional`);
   }
 }

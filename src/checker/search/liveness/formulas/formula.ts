@@ -3,6 +3,7 @@
  * `release` are the only temporal operators. Rewrite rules hoist suffix-invariant ("eternal") subformulas such as □◇p
  * and ◇□p, because the automata for the remainder are much smaller.
  */
+import { InternalError } from "../../../../base/support/index.ts";
 
 /**
  * A formula as the model states it. `state` refers to an atom (a state predicate) and `taken` to an event (a kind of
@@ -262,7 +263,9 @@ function inTheLimit(formula: NormalFormula): NormalFormula {
       return formula.left.kind === "false"
         ? eventuallyAlways(formula.right)
         : release(inTheLimit(formula.left), inTheLimit(formula.right));
-    default:
+    case "true":
+    case "false":
+    case "literal":
       return formula;
   }
 }
@@ -300,7 +303,9 @@ function replaced(formula: NormalFormula, key: string, value: NormalFormula): No
       return until(replaced(formula.left, key, value), replaced(formula.right, key, value));
     case "release":
       return release(replaced(formula.left, key, value), replaced(formula.right, key, value));
-    default:
+    case "true":
+    case "false":
+    case "literal":
       return formula;
   }
 }
@@ -315,7 +320,8 @@ export function isPropositional(formula: NormalFormula): boolean {
     case "and":
     case "or":
       return formula.operands.every(isPropositional);
-    default:
+    case "until":
+    case "release":
       return false;
   }
 }
@@ -329,7 +335,10 @@ export function evaluatePropositional(formula: NormalFormula, truth: (literal: L
       return formula.operands.every((operand) => evaluatePropositional(operand, truth));
     case "or":
       return formula.operands.some((operand) => evaluatePropositional(operand, truth));
-    default:
+    case "true":
+    case "false":
       return formula.kind === "true";
+    default:
+      throw new InternalError(`\`${formula.kind}\` is not propositional`);
   }
 }

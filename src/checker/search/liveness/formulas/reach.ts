@@ -77,7 +77,9 @@ export class Reachability {
           left: this.formula(formula.left, optimistic),
           right: this.formula(formula.right, optimistic),
         };
-      default:
+      case "constant":
+      case "state":
+      case "taken":
         return formula;
     }
   }
