@@ -111,12 +111,19 @@ export interface Compilation {
   readonly waiting: (() => void)[];
 }
 
-/** A bump allocator for the instance's private area. Nothing is ever freed. */
+/** Addresses are signed 32-bit constants, and some buffers precede the private area. */
+const maxAreaBytes = 2 ** 31 - 2 ** 24;
+
+/**
+ * A bump allocator for the instance's private area. Nothing is ever freed. An area that grows too large fails like any
+ * other allocation, so that the interpreter takes over.
+ */
 export class Area {
   #next = 0;
   take(bytes: number): number {
     const at = this.#next;
-    this.#next += (bytes + 7) & ~7;
+    this.#next += 8 * Math.ceil(bytes / 8);
+    if (!(this.#next <= maxAreaBytes)) throw new RangeError("cannot allocate the intermediate values of a compiled model");
     return at;
   }
   /** Includes 8 spare bytes, because a window on a bitset may reach beyond its last cell (see `network/bits.ts`). */
