@@ -113,7 +113,7 @@ function instancesOf(action: Action, scope: Scope, visitor: Visitor): Code {
     action.parameters.length === 0
       ? each()
       : routine.trying(
-          () => eachAssignment(action.parameters, undefined, scope, each, { lazy: true, required }),
+          () => eachAssignment(action.parameters, undefined, scope, each, { lazy: true, mayStop: true, required }),
           failed,
         ),
   ]);
