@@ -126,6 +126,11 @@ export const rules = {
     explanation:
       "The run reached its time or memory limit, or was interrupted, while the model was being loaded or compiled. `--max-time` applies separately to each phase that it limits. A model with fewer or smaller types compiles faster.",
   },
+  "engine-disagreement": {
+    title: "The compiled engine and the interpreter disagree",
+    explanation:
+      "After a pass, the interpreter repeats the engine's work on a sample of states. A difference is a bug in Lockstep, so there is no verdict. Please report it. Meanwhile, use the option that the message names.",
+  },
   checkpoint: {
     title: "The folder of a disk-backed search cannot be used",
     explanation:
