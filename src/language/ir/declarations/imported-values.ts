@@ -6,12 +6,13 @@ import { cached } from "../../../base/support/index.ts";
 import type { Expression, ParamDeclaration, Unit } from "../../syntax/tree.ts";
 import type { Parameter } from "../model/model.ts";
 import type { TheorySettings } from "../names/context.ts";
-import { type Constant, type ConstantNames, evaluateUnpinned, foldConstant } from "../program/constants.ts";
+import { type Constant, type ConstantNames, evaluateUnpinned } from "../program/constants.ts";
 import { exportersOf, visibleTheories } from "../program/exports.ts";
 import { importedParameters, ownParameters } from "../program/imported-parameters.ts";
 import type { Reporter } from "../program/reporter.ts";
 import type { Settings } from "../program/settings.ts";
 import { countIn, type SizeRecorder } from "../program/size-recorder.ts";
+import { foldSetting, warnOfNamesakes } from "../program/theory-settings.ts";
 import { usedImports } from "../program/used-imports.ts";
 import { checkAssumptions, shownValue } from "./parameters.ts";
 
@@ -85,7 +86,8 @@ export class ImportedValues {
       const names = this.#namesOf(this.#root);
       // An integer keeps its size. Folding anything else pins.
       const sizes = typeof this.#valueOf(theory, node) === "number" ? this.#sizes : undefined;
-      const folded = foldConstant(override, sizes ? { ...names, sizes: undefined } : names);
+      const folded = foldSetting(override, this.#root, sizes ? { ...names, sizes: undefined } : names);
+      warnOfNamesakes(this.#reporter, folded, this.#root, theory);
       sizes?.standsFor.set(folded, sizes.of(override, names));
       own.set(node.name.text, folded);
     }

@@ -19,8 +19,8 @@ import type { TypedObject } from "../model/model.ts";
 import type { Type } from "../model/types.ts";
 import { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
-import { foldConstant } from "../program/constants.ts";
 import type { Program } from "../program/program.ts";
+import { foldSetting, warnOfNamesakes } from "../program/theory-settings.ts";
 import { mappedType } from "../properties/properties.ts";
 import { typeObject } from "./object.ts";
 
@@ -94,7 +94,7 @@ export function objectOfHistory(
     const { text } = one.name;
     const setting = settings.get(text);
     if (one.kind === "param") {
-      if (setting) parameters.set(text, foldConstant(setting, names));
+      if (setting) parameters.set(text, foldSetting(setting, model, names));
       continue;
     }
     const type = setting ? mappedType(context, names, setting) : namesake(one, names, history);
@@ -106,6 +106,8 @@ export function objectOfHistory(
       });
   }
   if (context.diagnostics.length > errorsBefore) return undefined;
+  for (const [name, value] of parameters)
+    if (unit !== model && settings.has(name)) warnOfNamesakes(context, value, model, unit, [...types.keys()]);
   const initialValues = new Map([...settings].map(([name, value]) => [name, { value, names }]));
   return typeObject(context, unit === model ? names : namesOf(context, unit, types, parameters), node, initialValues);
 }

@@ -139,29 +139,6 @@ export function evaluateUnpinned(
   }
 }
 
-/** Replaces the constant parts of `node` by literals, so that it can be evaluated in a unit that cannot see `names`. */
-export function foldConstant(node: Expression, names: ConstantNames): Expression {
-  const { span } = node;
-  const value = evaluateConstant(node, names);
-  if (value !== undefined)
-    return typeof value === "number" ? { kind: "integer", value, span } : { kind: "boolean", value, span };
-  const fold = (part: Expression) => foldConstant(part, names);
-  switch (node.kind) {
-    case "set":
-    case "tuple":
-    case "sequence":
-      return { ...node, items: node.items.map(fold) };
-    case "record":
-      return { ...node, fields: node.fields.map((field) => ({ ...field, value: fold(field.value) })) };
-    case "call":
-      return { ...node, arguments: node.arguments.map(fold) };
-    case "binary":
-      return { ...node, left: fold(node.left), right: fold(node.right) };
-    default:
-      return node;
-  }
-}
-
 /** Splits `name` or `Theory.name` into the name and the tables in which to look it up. */
 export function qualified(node: Expression, names: ConstantNames): { home: ConstantNames; name: string } | undefined {
   if (node.kind === "name") return { home: names, name: node.name };
