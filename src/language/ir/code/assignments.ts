@@ -5,6 +5,7 @@ import type { Expression, Statement } from "../../syntax/tree.ts";
 import { stepInto } from "../expressions/access.ts";
 import { coerce, expression, mismatchKind, typed } from "../expressions/expected.ts";
 import { assignedValue, type LocalPlace } from "../expressions/locals.ts";
+import { checkedKeys } from "../expressions/map-joins.ts";
 import { interval } from "../expressions/operators.ts";
 import { howToShare } from "../expressions/sharing.ts";
 import { literalOf, localOf } from "../model/builders.ts";
@@ -232,7 +233,7 @@ export function changeCollection(
     {
       kind: "builtin",
       name,
-      arguments: [readPlace(place), item],
+      arguments: [readPlace(place), node.kind === "remove" ? item : checkedKeys(context, item, type.item)],
       type: changedType(node.kind, type, item.type),
       span: node.span,
     },

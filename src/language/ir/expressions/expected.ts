@@ -11,12 +11,13 @@ import { hasBag } from "../model/type-facts.ts";
 import { bool, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
+import { withExactKeys } from "./map-joins.ts";
 import { hasSetLiteral, isPlace, needsExpectedType } from "./open-types.ts";
 import { missingSomeHint, optionAsValueHint } from "./option-hints.ts";
 
 /** Lowers `node` in `scope`. `expected` is a hint for type inference and is not enforced. */
 export function expression(context: Context, scope: Scope, node: Expression, expected?: Type): Expr {
-  const result = context.lowerExpression(context, scope, node, expected);
+  const result = withExactKeys(context, scope, node, context.lowerExpression(context, scope, node, expected), expected);
   context.listener?.expression(node, result.type, expected);
   if (node.kind === "call" && result.type.kind === "never") typeSkipped(context, scope, node.arguments);
   return result;
