@@ -233,6 +233,11 @@ export const semanticRules = {
     explanation:
       "A model's own `param MaxTerm` hides that of a theory, but the theory's types and defines still use the theory's. A setting changes both only if they have the same default. Declare the parameter once, in the theory; `--set` and checks can set it there. If the two are unrelated, rename one.",
   },
+  "quorum-whole": {
+    title: "It is not evident of what `isQuorum` needs a majority",
+    explanation:
+      "`isQuorum(S)` counts against the declared type of the elements of S. This set has no such type, combines different ones, or may have elements outside it. Name the whole, or declare the type.\n\n    isQuorum(east, Id)\n    define east: Set<Id> = {1, 2}",
+  },
   "taken-position": {
     title: "This use of `taken` is not invariant under stuttering",
     explanation:

@@ -33,8 +33,11 @@ export function applyBuiltin(expr: Extract<Expr, { kind: "builtin" }>, values: r
         has: (subset) => every(expect("set", subset), has),
       };
     }
-    case "isQuorum":
-      return (types.countsQuorums ? hasMoreThanHalf : containsMajority)(expect("set", first), expect("set", second));
+    case "isQuorum": {
+      const [set, whole] = [expect("set", first), expect("set", second)];
+      const members = expr.isSubset ? set : combineSets("intersect", set, whole);
+      return (types.countsQuorums ? hasMoreThanHalf : containsMajority)(members, whole);
+    }
     case "sum":
       return totalOf(expect("set", first), termOf);
     case "index":

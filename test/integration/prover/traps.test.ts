@@ -193,6 +193,13 @@ describe("the members of the default size", () => {
     status: "unsupported",
     exit: 3,
   });
+  trap("a quorum among some of the members", {
+    model: `param N = 2
+      state chosen: Set<1..N> = {}
+      action add(i in 1..N) { insert i into chosen }
+      invariant Claim: «len(chosen) ≥ 2|{1, 2} ⊆ chosen» → isQuorum(chosen, {1, 2})`,
+    values: { N: 3 },
+  });
   trap("a refinement mapping", {
     model: `param N = 2
       process Node as n[1..N] ordered { durable done: Bool = False action finish { done := True } }

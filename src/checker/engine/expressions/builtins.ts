@@ -15,7 +15,7 @@ import { eachItem, sizeCode } from "../values/items.ts";
 import { insertSorted, positionOf, removeAt } from "../values/lists.ts";
 import { tagOf } from "../values/ordinals.ts";
 import { addItem } from "../values/set-items.ts";
-import { copyOf, withItem, withoutItem } from "../values/sets.ts";
+import { combineSets, copyOf, withItem, withoutItem } from "../values/sets.ts";
 import { subsetsOf } from "../values/subsets.ts";
 import { type Code, i32, i64, local, select } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
@@ -46,8 +46,11 @@ export function builtin(expr: BuiltinCall, scope: Scope): Value {
     case "isQuorum": {
       assert(second, "`isQuorum` has two arguments");
       const [part_, all] = [hold(routine, first), hold(routine, second)];
-      const twice = i32.shl(sizeCode(routine, part_.value), i32.const(1));
-      return truth([part_.before, all.before, i32.gtS(twice, sizeCode(routine, all.value))]);
+      const members = expr.isSubset
+        ? { before: [], value: part_.value }
+        : hold(routine, combineSets(routine, "intersect", part_.value, all.value));
+      const twice = i32.shl(sizeCode(routine, members.value), i32.const(1));
+      return truth([part_.before, all.before, members.before, i32.gtS(twice, sizeCode(routine, all.value))]);
     }
     case "sum": {
       const held = hold(routine, first);

@@ -34,8 +34,10 @@ export function applyBuiltin(expr: BuiltinCall, values: readonly Value[], scope:
       return Math.abs(first as number);
     case "subsets":
       return subsetsOf(first as ImmutableSet<Value>, expr, scope);
-    case "isQuorum":
-      return 2 * (first as ImmutableSet<Value>).size > (second as ImmutableSet<Value>).size;
+    case "isQuorum": {
+      const whole = second as ImmutableSet<Value>;
+      return 2 * (first as ImmutableSet<Value>).count((item) => whole.has(item)) > whole.size;
+    }
     case "sum":
       return sumOf(scope.universe.order.items(first) as readonly number[], expr, scope);
     case "index":

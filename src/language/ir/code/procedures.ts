@@ -4,7 +4,6 @@
  */
 import type { Span } from "../../../base/source/index.ts";
 import type { Local, Procedure } from "../model/model.ts";
-import { widen } from "../model/relations.ts";
 import type { Context } from "../names/context.ts";
 import type { Names, ProcedureEntry } from "../names/names.ts";
 import { codeScope, declareLocal } from "../names/scope.ts";
@@ -30,9 +29,9 @@ export function elaborateProcedure(
   let scope = codeScope(names, entry.process);
   const parameters: Local[] = [];
   for (const parameter of node.parameters) {
-    const local = context.local(
+    const local = context.parameter(
       parameter.name.text,
-      widen(resolveType(context, names, parameter.type, parameter.name.text)),
+      resolveType(context, names, parameter.type, parameter.name.text),
     );
     parameters.push(local);
     scope = declareLocal(context, scope, parameter.name, local);

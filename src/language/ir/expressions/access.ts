@@ -15,13 +15,17 @@ import type { Context } from "../names/context.ts";
 import { findLocal, type Scope } from "../names/scope.ts";
 import { defineExpression } from "./defines.ts";
 import { coerce, expression, mismatchKind, typed } from "./expected.ts";
-import { nameExpression, qualifierOf, scopeIn, variableExpression } from "./name-expressions.ts";
+import { nameExpression, qualifierOf, scopeIn, variableExpression, withSpan } from "./name-expressions.ts";
 
 export function fieldExpression(context: Context, scope: Scope, node: Extract<Expression, { kind: "field" }>): Expr {
   const home = qualifierOf(context, scope, node);
   if (home === "withheld") return context.poison(node.span);
   if (home)
-    return { ...nameExpression(context, scopeIn(scope, home), node.field.text, node.field.span), span: node.span };
+    return withSpan(
+      context,
+      nameExpression(context, scopeIn(scope, home), node.field.text, node.field.span),
+      node.span,
+    );
   const object = expression(context, scope, node.object);
   const { text, span } = node.field;
   const { type } = object;
@@ -50,7 +54,7 @@ export function fieldExpression(context: Context, scope: Scope, node: Extract<Ex
       ...(sizeGuidance(type, node) ?? didYouMean(near, span) ?? { hint: missingFieldHint(type, text) }),
     });
   }
-  return context.poison(node.span);
+  return context.poison(node.span, object);
 }
 
 const caseFields = (type: Type): readonly Field[] =>
@@ -151,7 +155,7 @@ export function indexExpression(context: Context, scope: Scope, node: Extract<Ex
   const key = keyType(type);
   if (!key) {
     mismatchKind(context, collection, "a map, a sequence, a bag or an ordered type");
-    return context.poison(span);
+    return context.poison(span, collection);
   }
   const index = typed(context, scope, node.index, key, type.kind === "seq" ? "an index" : "a key");
   return { kind: "index", collection, index, type: valueType(type), span };
@@ -169,7 +173,7 @@ export function openSlice(context: Context, scope: Scope, node: Extract<Expressi
   const [low, high] = [end(node.low, 1), end(node.high, lastIndex)];
   if (sequence.type.kind === "seq") return { kind: "slice", sequence, low, high, type: sequence.type, span };
   mismatchKind(context, sequence, "a sequence");
-  return context.poison(span);
+  return context.poison(span, sequence);
 }
 
 function keyType(type: Type): Type | undefined {
@@ -246,13 +250,18 @@ export function withExpression(
 ): Expr {
   const base = expression(context, scope, node.object, expected);
   let { type } = base;
+  let isComplete = true;
   const changes: { path: PathStep[]; value: Expr }[] = [];
   for (const setting of node.settings) {
     const change = lowerUpdate(context, scope, base.type, setting);
-    if (!change) continue;
+    if (!change) {
+      isComplete = false;
+      continue;
+    }
     changes.push({ path: change.path, value: change.value });
     type = widenAt(type, change.path, change.value.type, join);
   }
+  if (!isComplete) return context.poison(node.span, base);
   return { kind: "with", base, changes, type, span: node.span };
 }
 

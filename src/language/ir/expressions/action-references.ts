@@ -5,10 +5,11 @@
 
 import type { Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
+import { conjunctionOf, domainOf, isIn } from "../model/builders.ts";
 import { handshakeReceiversOf } from "../model/handshakes.ts";
 import type { Action, Expr } from "../model/model.ts";
 import { allCodeIn } from "../model/traversal.ts";
-import type { ProcessKind } from "../model/types.ts";
+import { bool, type ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { rejectHandshakeDelivery } from "../names/handshake-rules.ts";
 import type { Names } from "../names/names.ts";
@@ -22,7 +23,7 @@ export function actionReference(
   node: Expression,
 ): { actions: () => readonly Action[]; process?: Expr } {
   const { names } = scope;
-  let kind: ProcessKind | undefined = scope.self;
+  let kinds: readonly ProcessKind[] = scope.self ? [scope.self] : [];
   let process: Expr | undefined = scope.self && {
     kind: "self",
     type: { kind: "process", kinds: [scope.self] },
@@ -37,16 +38,16 @@ export function actionReference(
         ? names.kinds.get(node.object.name)
         : undefined;
     if (owner) {
-      kind = owner;
+      kinds = [owner];
       process = undefined;
     } else {
       process = expression(context, scope, node.object);
-      kind = process.type.kind === "process" ? process.type.kinds[0] : undefined;
+      kinds = process.type.kind === "process" ? process.type.kinds : [];
     }
   }
   const wanted = name;
   const actions = () =>
-    names.actionsNamed(wanted ?? "").filter(({ process }) => process === undefined || process === kind);
+    names.actionsNamed(wanted ?? "").filter(({ process }) => process === undefined || kinds.includes(process));
   context.postpone(() => {
     rejectHandshakeDelivery(context, names, actions()[0]?.receives?.message, node.span);
     if (wanted === undefined || actions().length === 0) {
@@ -58,16 +59,26 @@ export function actionReference(
   return { actions, process };
 }
 
+/** `enabled(node)`. If the process can have several types, only the actions of its actual type count. */
+export function enabledExpression(context: Context, scope: Scope, node: Expression, span: Span): Expr {
+  const { actions: all, process } = actionReference(context, scope, node);
+  const enabled = (actions: () => readonly Action[]): Expr => {
+    context.postpone(() => rejectEnabledCycle(context, scope.names, actions, span));
+    return { kind: "enabled", actions, process, type: bool, span };
+  };
+  if (process?.type.kind !== "process" || process.type.kinds.length === 1) return enabled(all);
+  const operands = process.type.kinds.map((kind) => {
+    const hasType = isIn(process, domainOf({ kind: "process", kinds: [kind] }, span), span);
+    return conjunctionOf([hasType, enabled(() => all().filter((action) => (action.process ?? kind) === kind))], span);
+  });
+  return { kind: "logic", operator: "or", operands, type: bool, span };
+}
+
 /**
  * Reports an `enabled(a)` that is evaluated again while evaluating `a`, either in its code or in a handler of a
  * handshake that it sends.
  */
-export function rejectEnabledCycle(
-  context: Context,
-  names: Names,
-  referenced: () => readonly Action[],
-  span: Span,
-): void {
+function rejectEnabledCycle(context: Context, names: Names, referenced: () => readonly Action[], span: Span): void {
   const tried = new Set(referenced());
   for (const action of tried) {
     for (const { handlers } of handshakeReceiversOf(names, action)) for (const handler of handlers) tried.add(handler);

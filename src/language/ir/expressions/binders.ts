@@ -34,6 +34,7 @@ export function bindAll(
     const domain = collectionExpression(context, inner, domainNode, expected && { kind: "set", item: expected });
     const item = itemType(context, domain);
     const local = context.local(node.name.text, item);
+    context.bindings.set(local.id, { itemOf: domain });
     binders.push({ local, domain });
     rejectCaseName(context, inner, node.name, local, "binder");
     inner = node.name.parts

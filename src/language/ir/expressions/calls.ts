@@ -5,27 +5,19 @@ import type { Expression } from "../../syntax/tree.ts";
 import { type BitFunction, bitwiseBounds } from "../model/bits.ts";
 import { literalOf, negation, readFor, readOf } from "../model/builders.ts";
 import type { Builtin, Expr } from "../model/model.ts";
-import { compatible, includes, join } from "../model/relations.ts";
+import { compatible, includes } from "../model/relations.ts";
 import { isOrderedType, sizeOf } from "../model/type-facts.ts";
 import { bool, integer, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { HistoryEntry } from "../names/names.ts";
 import { findLocal, type Scope } from "../names/scope.ts";
-import { actionReference, rejectEnabledCycle } from "./action-references.ts";
+import { actionReference, enabledExpression } from "./action-references.ts";
 import { defineExpression } from "./defines.ts";
 import { correct, isKnown, membership, partitioned, timerState } from "./environment-reads.ts";
-import {
-  checkCommonType,
-  coerce,
-  condition,
-  expression,
-  lowerPair,
-  mismatchKind,
-  typed,
-  wrongCount,
-} from "./expected.ts";
+import { coerce, condition, expression, mismatchKind, typed, wrongCount } from "./expected.ts";
 import { inboxExpression, inFlightCall } from "./messages.ts";
 import { findCase, qualifierOf } from "./name-expressions.ts";
+import { isQuorum } from "./quorums.ts";
 import { valueInSnapshot } from "./snapshots.ts";
 
 type Call = Extract<Expression, { kind: "call" }>;
@@ -111,7 +103,7 @@ function memberCall(context: Context, scope: Scope, node: Call, callee: Extract<
       expected: "a definition of the process",
       hint: foreignWordHint(callee.field.text, "value"),
     });
-  return context.poison(node.span);
+  return context.poison(node.span, owner);
 }
 
 type BuiltIn = (context: Context, scope: Scope, node: Call) => Expr;
@@ -122,7 +114,7 @@ function one(name: Builtin, accepts: (type: Type) => boolean, wanted: string, re
     const [only] = node.arguments;
     if (!only || node.arguments.length > 1) return wrongCount(context, node, `one argument: ${wanted}`);
     const value = expression(context, scope, only);
-    if (value.type.kind === "never") return context.poison(node.span);
+    if (value.type.kind === "never") return value;
     if (!accepts(value.type)) {
       mismatchKind(context, value, wanted);
       return context.poison(node.span);
@@ -151,7 +143,7 @@ function extreme(name: "min" | "max"): BuiltIn {
     if (!first) return wrongCount(context, node, `${name}(a, b) or ${name}(set)`);
     if (rest.length === 0) {
       const value = expression(context, scope, first);
-      if (value.type.kind === "never") return context.poison(node.span);
+      if (value.type.kind === "never") return value;
       if (value.type.kind !== "set" || (value.type.item.kind !== "int" && value.type.item.kind !== "never")) {
         mismatchKind(context, value, "two or more integers, a set of integers, or `e for x in S`");
         return context.poison(node.span);
@@ -168,37 +160,12 @@ function extreme(name: "min" | "max"): BuiltIn {
   };
 }
 
-/** Whether `value` is a variable or a part of one, and so has a declared type. */
-function isStored(value: Expr): boolean {
-  if (value.kind === "old") return isStored(value.operand);
-  if (value.kind === "field") return isStored(value.record);
-  return value.kind === "index" ? isStored(value.collection) : value.kind === "read";
-}
-
-const isQuorum: BuiltIn = (context, scope, node) => {
-  const [first, second] = node.arguments;
-  if (!first || node.arguments.length > 2) return wrongCount(context, node, "isQuorum(set) or isQuorum(set, of)");
-  const [set, given] = second
-    ? lowerPair(context, scope, first, second)
-    : [expression(context, scope, first), undefined];
-  if (set.type.kind !== "set") {
-    mismatchKind(context, set, "a set");
-    return context.poison(node.span);
-  }
-  if (given && !checkCommonType(context, set, given, "the two sets of `isQuorum`", node.span))
-    return context.poison(node.span);
-  // An inferred range, even one that is taken from a declared type, has no formula. `join` copies it without bounds.
-  const of = context.alwaysChecks(set.type.item) && !isStored(set) ? join(set.type.item, set.type.item) : set.type.item;
-  const all: Expr = given ?? { kind: "domain", of, type: { ...set.type, item: of }, span: node.span };
-  return { kind: "builtin", name: "isQuorum", arguments: [set, all], type: bool, span: node.span };
-};
-
 const index: BuiltIn = (context, scope, node) => {
   const [only] = node.arguments;
   if (!only || node.arguments.length > 1) return wrongCount(context, node, "index(p)");
   const member = expression(context, scope, only);
   const { type } = member;
-  if (type.kind === "never") return context.poison(node.span);
+  if (type.kind === "never") return member;
   if (!isOrderedType(type)) {
     context.report("unordered", member.span, "the members of this type are unordered, so they have no index", {
       expected: "a member of a type declared `ordered`",
@@ -220,7 +187,7 @@ const indexOf: BuiltIn = (context, scope, node) => {
   const sequence = expression(context, scope, first);
   if (sequence.type.kind !== "seq") {
     mismatchKind(context, sequence, "a sequence");
-    return context.poison(node.span);
+    return context.poison(node.span, sequence);
   }
   const item = typed(context, scope, second, sequence.type.item, "the item");
   const type = integer(1, Math.max(1, sequence.type.max));
@@ -231,7 +198,7 @@ function bits(name: BitFunction): BuiltIn {
   return (context, scope, node) => {
     if (node.arguments.length !== 2) return wrongCount(context, node, `${name}(a, b)`);
     const [a, b] = node.arguments.map((one) => typed(context, scope, one, integer(0, 0), `an argument of \`${name}\``));
-    if (a?.type.kind !== "int" || b?.type.kind !== "int") return context.poison(node.span);
+    if (a?.type.kind !== "int" || b?.type.kind !== "int") return context.poison(node.span, a!, b!);
     return { kind: "builtin", name, arguments: [a, b], type: bitwiseBounds(name, a.type, b.type), span: node.span };
   };
 }
@@ -268,7 +235,7 @@ function processPredicate(answer: (context: Context, scope: Scope, process: Expr
     }
     if (type.kind !== "process") {
       mismatchKind(context, process, "a process");
-      return context.poison(node.span);
+      return context.poison(node.span, process);
     }
     return answer(context, scope, process, node.span);
   };
@@ -315,7 +282,12 @@ const idle: BuiltIn = (context, scope, node) => {
   if (!client || more) return wrongCount(context, node, "a history and a client");
   const entry = historyIn(context, scope, node);
   if (!entry) return context.poison(node.span);
-  const owner = typed(context, scope, client, entry.by, "the client");
+  const given = typed(context, scope, client, entry.by, "the client");
+  // Other clients are the keys of a map, whose lookup checks them.
+  const owner =
+    entry.by.kind === "process"
+      ? coerce(context, given, entry.by, "the client", includes(entry.by, given.type))
+      : given;
   return negation(readFor(entry.pending, owner, node.span), node.span);
 };
 
@@ -333,9 +305,7 @@ const taken: BuiltIn = (context, scope, node) => {
 const enabled: BuiltIn = (context, scope, node) => {
   const [only] = node.arguments;
   if (!only || node.arguments.length > 1) return wrongCount(context, node, "enabled(action)");
-  const { actions, process } = actionReference(context, scope, only);
-  context.postpone(() => rejectEnabledCycle(context, scope.names, actions, node.span));
-  return { kind: "enabled", actions, process, type: bool, span: node.span };
+  return enabledExpression(context, scope, only, node.span);
 };
 
 const canReach: BuiltIn = (context, scope, node) => {

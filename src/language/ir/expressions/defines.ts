@@ -6,7 +6,7 @@
 import type { Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import type { Define, Expr, Local } from "../model/model.ts";
-import { includes, widen } from "../model/relations.ts";
+import { includes } from "../model/relations.ts";
 import type { Context } from "../names/context.ts";
 import type { DefineEntry, Names, OpenDefine } from "../names/names.ts";
 import { declareLocal, type Scope } from "../names/scope.ts";
@@ -27,7 +27,7 @@ export function elaborateDefine(context: Context, names: Names, entry: DefineEnt
   if (known) return known;
   const usage = noUsage();
   const parameters = (node.parameters ?? []).map(({ name, type }) =>
-    context.local(name.text, widen(resolveType(context, names, type, name.text))),
+    context.parameter(name.text, resolveType(context, names, type, name.text)),
   );
   const result = node.result && resolveType(context, names, node.result, node.name.text);
   const position = openDefines.length;
@@ -84,6 +84,7 @@ function lowerBody(
     scope = declareLocal(context, scope, name, parameters[at]!);
   if (!result) return expression(context, scope, node.value);
   const value = typed(context, scope, node.value, result, `the value of \`${node.name.text}\``);
+  context.declaredTypes.set(value, result);
   return result.kind === "int" ? value : coerce(context, value, result, "the result", includes(result, value.type));
 }
 

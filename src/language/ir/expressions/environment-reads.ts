@@ -4,7 +4,7 @@
  */
 import type { Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
-import { comparison, conjunctionOf, domainOf, isIn, literalOf, negation, readOf } from "../model/builders.ts";
+import { comparison, conjunctionOf, domainOf, isIn, literalOf, localOf, negation, readOf } from "../model/builders.ts";
 import type { Expr } from "../model/model.ts";
 import { bool, type ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -61,21 +61,65 @@ export function correct(context: Context, scope: Scope, process: Expr, span: Spa
 
 /**
  * `partitioned()`: a partition exists. `partitioned(p)`: it also applies to p. `partitioned(p, q)`: it separates p from
- * q.
+ * q. A collection or an option stands for any of its processes.
  */
 export function partitioned(context: Context, scope: Scope, node: Extract<Expression, { kind: "call" }>): Expr {
   const { span } = node;
   const { side } = scope.names.hidden;
   const [first, second] = node.arguments.map((argument) => expression(context, scope, argument));
+  warnOfExtraArguments(context, node, 2);
+  for (const argument of [first, second]) if (argument) warnOfNonProcess(context, argument);
   if (!side) return literalOf(false, span);
   const cutOff = readOf(side.variable, undefined, span);
   const none: Expr = { kind: "set", items: [], type: side.variable.type, span };
   const isPartitioned = comparison("!=", cutOff, none, span);
   if (!first) return isPartitioned;
   const of = domainOf(side.of, span);
-  if (!second) return conjunctionOf([isPartitioned, isIn(first, of, span)], span);
-  const apart = comparison("!=", isIn(first, cutOff, span), isIn(second, cutOff, span), span);
-  return conjunctionOf([isIn(first, of, span), isIn(second, of, span), apart], span);
+  return someProcess(context, first, span, (one) => {
+    if (!second) return conjunctionOf([isPartitioned, isIn(one, of, span)], span);
+    return someProcess(context, second, span, (other) => {
+      const apart = comparison("!=", isIn(one, cutOff, span), isIn(other, cutOff, span), span);
+      return conjunctionOf([isIn(one, of, span), isIn(other, of, span), apart], span);
+    });
+  });
+}
+
+/** Whether `test` holds for `value` if it is a process, and otherwise for some process in it. */
+function someProcess(context: Context, value: Expr, span: Span, test: (process: Expr) => Expr): Expr {
+  const { type } = value;
+  if (type.kind === "process") return test(value);
+  if (!("item" in type)) return type.kind === "never" ? value : literalOf(false, span);
+  const local = context.local("p", type.item);
+  const body = someProcess(context, localOf(local, value.span), span, test);
+  if (type.kind !== "option")
+    return { kind: "quantifier", quantifier: "exists", binders: [{ local, domain: value }], body, type: bool, span };
+  const arms = [
+    { caseIndex: 1, binds: [local], body },
+    { binds: [], body: literalOf(false, span) },
+  ];
+  return { kind: "match", subject: value, arms, type: bool, span };
+}
+
+function warnOfNonProcess(context: Context, { type, span }: Expr): void {
+  let inner = type;
+  while ("item" in inner) inner = inner.item;
+  if (inner.kind === "process" || inner.kind === "never") return;
+  context.warn({
+    rule: "type-mismatch",
+    span,
+    message: "this is not a process, so `partitioned` is always false",
+    hint: "pass a process or a set of processes",
+  });
+}
+
+function warnOfExtraArguments(context: Context, node: Extract<Expression, { kind: "call" }>, max: number): void {
+  for (const { span } of node.arguments.slice(max))
+    context.warn({
+      rule: "argument-count",
+      span,
+      message: "this argument is ignored",
+      hint: "remove it, or pass it in a call of its own",
+    });
 }
 
 /** `known(e)`: the attacker can derive the value. False if the attacker is turned off. */
@@ -97,13 +141,14 @@ export function timerState(
 ): (context: Context, scope: Scope, node: Extract<Expression, { kind: "call" }>) => Expr {
   return (context, scope, node) => {
     const [only] = node.arguments;
+    warnOfExtraArguments(context, node, 1);
     const timer = only && expression(context, scope, only);
     if (timer?.kind !== "read" || timer.variable.role !== "timer") {
       if (timer?.type.kind !== "never")
         context.report("type-mismatch", only?.span ?? node.span, `the argument of \`${state}\` must be a timer`, {
           expected: "a field declared `timer`",
         });
-      return context.poison(node.span);
+      return timer ? context.poison(node.span, timer) : context.poison(node.span);
     }
     return timerIs(timer, state, node.span);
   };

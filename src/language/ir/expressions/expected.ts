@@ -155,7 +155,9 @@ export function coerce(context: Context, value: Expr, type: Type, what: string, 
     mismatch(context, value, type, what);
     return value;
   }
-  return fits && !context.alwaysChecks(type) ? value : { kind: "checked", operand: value, type, span: value.span };
+  if (!fits || context.alwaysChecks(type)) return { kind: "checked", operand: value, type, span: value.span };
+  context.declaredTypes.set(value, type);
+  return value;
 }
 
 /** Reports a call with the wrong number of arguments. */

@@ -172,7 +172,8 @@ function matchExpression(
       else mismatch(context, body, type, "this `match` arm");
       return body;
     },
-    match: (subject, arms): Expr => ({ kind: "match", subject, arms, type, span: node.span }),
+    match: (subject, arms): Expr =>
+      subject.type.kind === "never" ? subject : { kind: "match", subject, arms, type, span: node.span },
   });
 }
 
@@ -191,7 +192,7 @@ function atExpression(context: Context, scope: Scope, node: Extract<Expression, 
   const kind = owner.type.kind === "process" && owner.type.kinds.length === 1 ? owner.type.kinds[0] : undefined;
   if (!kind) {
     mismatchKind(context, owner, "a process of a single type");
-    return context.poison(node.span);
+    return context.poison(node.span, owner);
   }
   const stepTests: Expr[] = [];
   for (const variable of scope.names.hidden.controls.get(kind) ?? []) {

@@ -27,7 +27,9 @@ export function localDefinition(
     ? typed(context, scope, node.value, declared, `\`${text}\``)
     : expression(context, scope, node.value, expected);
   const value = declared ? coerce(context, raw, declared, `\`${text}\``, includes(declared, raw.type)) : raw;
-  return { local: context.local(text, declared ?? value.type), value };
+  const local = context.local(text, declared ?? value.type);
+  context.bindings.set(local.id, { values: [value] });
+  return { local, value };
 }
 
 export function letExpression(
@@ -85,6 +87,8 @@ export function assignedValue(
   const canGrow = context.fits(type, value.type) && includes(both, type) && includes(both, value.type);
   if (inference?.infers(local)) context.sizes?.requireSameKeys(type, value.type, value.span);
   if (!canGrow || !inference?.infers(local)) return coerce(context, value, type, what, includes(type, value.type));
+  const binding = context.bindings.get(local.id);
+  if (path.length === 0 && binding && "values" in binding) binding.values.push(value);
   if (!inference.assign(local, widenAt(local.type, path, value.type, join), repeats))
     context.report("type-mismatch", value.span, `the type of \`${local.name}\` would contain itself`, {
       hint: `declare its type: \`${local.name}: Type = …\``,

@@ -47,7 +47,7 @@ export function nameExpression(context: Context, scope: Scope, name: string, spa
   const constant = names.constants.get(name);
   if (constant !== undefined) return literalOf(constant, span, names.formulas.get(name));
   const structured = names.structured.get(name);
-  if (structured) return { ...structured, span };
+  if (structured) return withSpan(context, structured, span);
   const member = names.members.get(name);
   if (member) return memberExpression(context, scope, name, member, span);
   if (name === "round" && names.hidden.round) return variableExpression(context, scope, names.hidden.round, span);
@@ -59,6 +59,14 @@ export function nameExpression(context: Context, scope: Scope, name: string, spa
   if (home) return nameExpression(context, scopeIn(scope, home), name, span, expected);
   reportUnknownName(context, scope, name, span);
   return context.poison(span);
+}
+
+/** A copy of `value` at another location. */
+export function withSpan(context: Context, value: Expr, span: Span): Expr {
+  const copy = { ...value, span };
+  const declared = context.declaredTypes.get(value);
+  if (declared) context.declaredTypes.set(copy, declared);
+  return copy;
 }
 
 /** The scope in which an imported name is resolved. */

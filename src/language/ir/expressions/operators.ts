@@ -42,12 +42,14 @@ export function binaryExpression(context: Context, scope: Scope, node: Binary, e
       return membership(context, scope, node, node.operator);
     case "subset": {
       const [left, right] = sets(context, scope, node);
+      if (left.type.kind === "never" || right.type.kind === "never") return context.poison(span, left, right);
       return { kind: "setOperation", operator: "subset", left, right, type: bool, span };
     }
     case "union":
     case "intersect":
     case "minus": {
       const [left, right] = sets(context, scope, node, expected);
+      if (left.type.kind === "never" || right.type.kind === "never") return context.poison(span, left, right);
       const type = node.operator === "union" ? unionType(left.type, right.type) : left.type;
       return { kind: "setOperation", operator: node.operator, left, right, type, span };
     }
@@ -62,7 +64,10 @@ export function binaryExpression(context: Context, scope: Scope, node: Binary, e
     }
     case "+":
       return plus(context, scope, node, expected);
-    default:
+    case "-":
+    case "*":
+    case "div":
+    case "mod":
       return arithmetic(context, scope, node, node.operator);
   }
 }
@@ -129,7 +134,7 @@ function membership(context: Context, scope: Scope, node: Binary, operator: "in"
     const hint =
       "the first `in` ends the value of a `let`; put a membership test in parentheses: `let b = (x in S) in …`";
     mismatchKind(context, right, "a set, a bag, a sequence or a type", isLetBody ? { hint } : undefined);
-    return context.poison(span);
+    return context.poison(span, right);
   }
   if (!context.fits(left.type, right.type.item)) {
     context.report("type-mismatch", span, `the two sides of \`${node.symbol}\` have incompatible types`, {
@@ -162,7 +167,7 @@ function unionType(left: Type, right: Type): Type {
   if (left.kind === "bag" && right.kind === "bag")
     return { ...left, item: join(left.item, right.item), max: left.max + right.max };
   if (left.kind === "set" && right.kind === "set") return { kind: "set", item: join(left.item, right.item) };
-  return left.kind === "never" ? right : left;
+  return left;
 }
 
 /** `+`, which adds integers or concatenates sequences. */
@@ -207,7 +212,7 @@ function concatenation(context: Context, left: Expr, right: Expr, span: Span): E
       hint: `write \`[${spanText(item.span)}]\` for a sequence of one element`,
       fix: replace(item.span, `[${spanText(item.span)}]`),
     });
-  return context.poison(span);
+  return context.poison(span, left, right);
 }
 
 function arithmetic(context: Context, scope: Scope, node: Binary, operator: ArithmeticOperator): Expr {

@@ -108,6 +108,7 @@ function readPattern(context: Context, scope: Scope, subject: Part, arm: Written
     for (const [at, pattern] of (given ?? []).entries()) {
       if (isWildcard(pattern)) continue;
       const local = known[at]?.local ?? context.local("_", types[at] ?? never);
+      if (part.value.type.kind === "option") context.bindings.set(local.id, { itemOf: part.value });
       known[at] ??= { local, value: localOf(local, pattern.span), arguments: [] };
       readArgument(known[at], pattern);
     }

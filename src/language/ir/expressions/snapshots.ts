@@ -41,6 +41,7 @@ export function valueInSnapshot(
     value,
     span,
   };
+  context.bindings.set(known.local.id, { values: [value] });
   snapshot.lets.set(node, known);
   return localOf(known.local, span);
 }

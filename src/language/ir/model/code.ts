@@ -331,7 +331,13 @@ type Plain = Typed &
         readonly base: Expr;
         readonly changes: readonly { readonly path: readonly PathStep[]; readonly value: Expr }[];
       }
-    | { readonly kind: "builtin"; readonly name: Builtin; readonly arguments: readonly Expr[] }
+    | {
+        readonly kind: "builtin";
+        readonly name: Builtin;
+        readonly arguments: readonly Expr[];
+        /** For `isQuorum`: the set is known to be a subset of the whole, so it is enough to compare their sizes. */
+        readonly isSubset?: true;
+      }
   );
 
 export type Builtin =
@@ -340,7 +346,7 @@ export type Builtin =
   | "max" // of two or more integers, or of a non-empty set of integers
   | "abs"
   | "subsets" // of a set
-  | "isQuorum" // (set, of): whether `set` has more than half of `of`
+  | "isQuorum" // (set, of): whether `set` has more than half of the elements of `of`
   | "sum" // of a set of integers
   | "index" // of an ordered member
   | "memberAt" // (i): the member of `type` with that index; model error if there is none

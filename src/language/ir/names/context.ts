@@ -6,7 +6,7 @@
 import type { Span } from "../../../base/source/index.ts";
 import type { Expression, Unit } from "../../syntax/tree.ts";
 import type { Expr, Local } from "../model/model.ts";
-import { compatible } from "../model/relations.ts";
+import { compatible, widen } from "../model/relations.ts";
 import { boundedPartsOf } from "../model/type-facts.ts";
 import { never, type Type } from "../model/types.ts";
 import { Reporter } from "../program/reporter.ts";
@@ -21,6 +21,8 @@ type LowerExpression = (context: Context, scope: Scope, node: Expression, expect
 
 /** The values that replace the defaults of imported parameters, by the names of the theory and of the parameter. */
 export type TheorySettings = ReadonlyMap<string, ReadonlyMap<string, Expression>>;
+
+type Binding = { readonly values: Expr[] } | { readonly itemOf: Expr } | { readonly declared: Type };
 
 export class Context extends Reporter {
   /** Injected so that each expression form can lower its operands without importing all the other forms. */
@@ -38,6 +40,10 @@ export class Context extends Reporter {
   theorySettings: TheorySettings = new Map();
   /** The locals that some expression has referred to. */
   readonly readLocals = new Set<Local>();
+  /** The declared types of the values that fit them, and so have no `checked` node. */
+  readonly declaredTypes = new WeakMap<Expr, Type>();
+  /** By id, where the locals get their values. Any other local has exactly its declared type. */
+  readonly bindings = new Map<number, Binding>();
   readonly #postponed: (() => void)[] = [];
   #locals = 0;
   #numbers = 0;
@@ -76,6 +82,13 @@ export class Context extends Reporter {
     return { id: this.#locals++, name, type };
   }
 
+  /** A parameter of a definition or procedure. Integer arguments are not checked, so its type has no range. */
+  parameter(name: string, declared: Type): Local {
+    const local = this.local(name, widen(declared));
+    this.bindings.set(local.id, { declared });
+    return local;
+  }
+
   number(): number {
     return this.#numbers++;
   }
@@ -91,8 +104,17 @@ export class Context extends Reporter {
 
   /**
    * A placeholder for an invalid expression. Its type is compatible with every type, which prevents follow-on errors.
+   * An operand of type `never` can also occur in a valid model, as `None.value`, so evaluating the placeholder is a model
+   * error: that of the first such operand, if there is one.
    */
-  poison(span: Span): Expr {
-    return { kind: "literal", value: false, type: never, span };
+  poison(span: Span, ...operands: readonly Expr[]): Expr {
+    const option: Expr = {
+      kind: "construct",
+      caseIndex: 0,
+      arguments: [],
+      type: { kind: "option", item: never },
+      span,
+    };
+    return operands.find(({ type }) => type.kind === "never") ?? { kind: "valueOf", option, type: never, span };
   }
 }

@@ -145,7 +145,7 @@ describe("bounds", () => {
   it.each([
     ["isQuorum(s)", "0..N"],
     ["isQuorum({x + 1})", undefined],
-    ["isQuorum(grown)", undefined],
+    ["isQuorum(grown)", "0..N"],
   ])("of the domain of `%s` are %s", (test, expected) => {
     const model = lowered(`param N = 2 state x: 0..2 = 0 state s: Set<0..N> = {}
       action a { var grown = s minus {}; insert x into grown; require ${test} }`);

@@ -1,0 +1,250 @@
+/**
+ * Finds the declared types from which the elements of a set come. The type of an expression cannot tell, because its
+ * ranges are only bounds, which depend on how the expression is written.
+ */
+import { cached, unreachable } from "../../../base/support/index.ts";
+import type { Expr } from "../model/model.ts";
+import { includes } from "../model/relations.ts";
+import { innerTypesOf } from "../model/type-facts.ts";
+import { fieldNamed, type Type } from "../model/types.ts";
+import type { Context } from "../names/context.ts";
+
+/** Leads to a part of a value. A step is the name of a field, or `item`. */
+type Path = readonly string[];
+/** The step to the elements of a collection, the values of a map or the content of an option. */
+const item = "[]";
+
+interface Origin {
+  readonly type: Type;
+  /** Whether it is the type of a single value, a constant range, or part of the declared type of a collection. */
+  readonly source: "value" | "range" | "collection";
+}
+
+/** The declared types of the elements of `set`, or none. If it intersects different ones, `areInConflict` is set. */
+export function declaredItemTypes(context: Context, set: Expr): { types: readonly Type[]; areInConflict: boolean } {
+  const known = new Map<Expr, Map<string, readonly Origin[]>>();
+  let areInConflict = false;
+
+  const find = (expr: Expr, path: Path): readonly Origin[] => {
+    const type = typeAt(expr.type, path);
+    const annotated = declaredAt(context.declaredTypes.get(expr), path);
+    if (annotated.length > 0) return annotated;
+    const byPath = cached(known, expr, () => new Map<string, readonly Origin[]>());
+    return cached(byPath, path.join(), () => {
+      // The new value of a `var` may lead back to itself.
+      byPath.set(path.join(), []);
+      const found = type ? [...new Set(ofForm(expr, path))] : [];
+      return found.length === 0 && type && isNominal(type) ? [{ type, source: "value" }] : found;
+    });
+  };
+
+  /** The origins of values that become elements of a collection. `path` starts at the collection. */
+  const ofItems = (items: readonly Expr[], [step, ...rest]: Path): readonly Origin[] => {
+    const origins = step ? findAll(items, rest) : [];
+    return rest.includes(item) ? origins : origins.map(({ type }) => ({ type, source: "value" }));
+  };
+
+  const findAll = (parts: readonly Expr[], path: Path): readonly Origin[] =>
+    preferring(
+      parts.flatMap((part) => find(part, path)),
+      isOfSet,
+    );
+
+  /** The origin of a tuple, record or option, if each of its parts has exactly one type. */
+  const composed = (parts: readonly Expr[], build: (types: readonly Type[]) => Type): readonly Origin[] => {
+    const origins = parts.map((part) => find(part, []));
+    const types = origins.map((some) => widest(context, some));
+    if (types.some(({ length }) => length !== 1)) return [];
+    return [
+      {
+        type: build(types.flat()),
+        source: origins.flat().some(({ source }) => source === "value") ? "value" : "range",
+      },
+    ];
+  };
+
+  const ofSetOperation = (
+    { operator, left, right }: Extract<Expr, { kind: "setOperation" }>,
+    path: Path,
+  ): readonly Origin[] => {
+    const both = findAll([left, right], path);
+    if (operator === "minus") return find(left, path).some(isOfCollection) ? find(left, path) : both;
+    if (operator !== "intersect") return both;
+    const origins = preferring(both, isOfCollection);
+    const declared = [left, right].flatMap((side) => widest(context, find(side, path).filter(isOfCollection)));
+    areInConflict ||= declared.some((one) => declared.some((other) => !includes(one, other)));
+    return origins;
+  };
+
+  const ofBuiltin = (call: Extract<Expr, { kind: "builtin" }>, path: Path): readonly Origin[] => {
+    const first = call.arguments[0]!;
+    switch (call.name) {
+      case "subsets":
+        return path.length > 1 ? find(first, path.slice(1)) : [];
+      case "head":
+      case "last":
+        return find(first, [item, ...path]);
+      case "min":
+      case "max":
+        return first.type.kind === "set" ? find(first, [item]) : findAll(call.arguments, path);
+      case "tail":
+      case "toSet":
+      case "closure":
+      case "concat":
+        return path.length > 0 ? findAll(call.arguments, path) : [];
+      case "insert":
+      case "append":
+        return preferring([...find(first, path), ...ofItems(call.arguments.slice(1), path)], isOfSet);
+      case "index":
+        return [{ type: call.type, source: "value" }];
+      default:
+        // Without an origin, the caller warns.
+        return [];
+    }
+  };
+
+  const ofForm = (expr: Expr, path: Path): readonly Origin[] => {
+    const [step, ...rest] = path;
+    switch (expr.kind) {
+      case "read":
+      case "domain":
+      case "inbox":
+      case "caseField":
+      case "recurse":
+        return declaredAt(expr.type, path);
+      case "checked": {
+        const declared = declaredAt(expr.type, path);
+        return declared.length > 0 ? declared : find(expr.operand, path);
+      }
+      case "local": {
+        const binding = context.bindings.get(expr.local.id);
+        if (!binding) return declaredAt(expr.type, path);
+        if ("declared" in binding) return declaredAt(binding.declared, path);
+        return "values" in binding ? findAll(binding.values, path) : find(binding.itemOf, [item, ...path]);
+      }
+      case "range": {
+        const isConstant = [expr.low, expr.high].every(({ type }) => type.kind === "int" && type.low === type.high);
+        return step && isConstant ? [{ type: typeAt(expr.type, path)!, source: "range" }] : [];
+      }
+      case "apply":
+        return find(expr.define.body, path);
+      case "old":
+        return find(expr.operand, path);
+      case "letIn":
+        return find(expr.body, path);
+      case "fold":
+        return findAll([expr.initial, expr.body], path);
+      case "if":
+        return findAll([expr.then, expr.otherwise], path);
+      case "match":
+        return findAll(
+          expr.arms.map(({ body }) => body),
+          path,
+        );
+      case "with":
+        return find(expr.base, path);
+      case "slice":
+        return find(expr.sequence, path);
+      case "field":
+        return find(expr.record, [expr.name, ...path]);
+      case "valueOf":
+        return find(expr.option, [item, ...path]);
+      case "index":
+        return expr.collection.type.kind === "bag" ? [] : find(expr.collection, [item, ...path]);
+      case "choose":
+        return find(expr.binder.domain, [item, ...path]);
+      case "set":
+      case "sequence":
+        return ofItems(expr.items, path);
+      case "setOf":
+      case "sequenceOf":
+      case "mapOf":
+        return step ? find(expr.value, rest) : [];
+      case "tuple":
+        return step
+          ? find(expr.items[Number(step)]!, rest)
+          : composed(expr.items, (items) => ({ kind: "tuple", items }));
+      case "record": {
+        const { fields } = expr;
+        if (step) return find(fields.find(({ name }) => name === step)!.value, rest);
+        return composed(
+          fields.map(({ value }) => value),
+          (types) => ({
+            kind: "record",
+            fields: fields.map(({ name }, at) => ({ name, type: types[at]! })),
+          }),
+        );
+      }
+      case "construct":
+        if (expr.type.kind !== "option" || expr.arguments.length === 0) return [];
+        return step
+          ? findAll(expr.arguments, rest)
+          : composed(expr.arguments, ([of]) => ({ kind: "option", item: of! }));
+      case "setOperation":
+        return expr.type.kind === "bool" ? [] : ofSetOperation(expr, path);
+      case "builtin":
+        return ofBuiltin(expr, path);
+      case "literal":
+      case "member":
+      case "self":
+      case "aggregate":
+      case "arithmetic":
+      case "negate":
+      case "not":
+      case "logic":
+      case "quantifier":
+      case "compare":
+      case "is":
+      case "sent":
+      case "enabled":
+      case "urgent":
+      case "temporal":
+      case "taken":
+        return [];
+      default:
+        return unreachable(expr);
+    }
+  };
+
+  const types = widest(context, find(set, [item]));
+  return { types, areInConflict };
+}
+
+const isOfSet = ({ source }: Origin): boolean => source !== "value";
+const isOfCollection = ({ source }: Origin): boolean => source === "collection";
+
+const preferring = (origins: readonly Origin[], isPreferred: (origin: Origin) => boolean): readonly Origin[] =>
+  origins.some(isPreferred) ? origins.filter(isPreferred) : origins;
+
+/** The types of the origins, without those that another includes. */
+function widest(context: Context, origins: readonly Origin[]): readonly Type[] {
+  let kept: readonly Type[] = [];
+  for (const { type } of origins)
+    if (!kept.some((other) => alwaysIncludes(context, other, type)))
+      kept = [...kept.filter((other) => !alwaysIncludes(context, type, other)), type];
+  return kept;
+}
+
+/** Whether one declared type includes another. In a proof, that must be so at every size. */
+export const alwaysIncludes = (context: Context, whole: Type, part: Type): boolean =>
+  whole === part || (includes(whole, part) && !context.alwaysChecks(whole));
+
+function declaredAt(declared: Type | undefined, path: Path): readonly Origin[] {
+  const type = typeAt(declared, path);
+  return type && isFiniteType(type) ? [{ type, source: path.includes(item) ? "collection" : "value" }] : [];
+}
+
+function typeAt(type: Type | undefined, [step, ...rest]: Path): Type | undefined {
+  if (!type || step === undefined) return type;
+  if (type.kind === "record") return typeAt(fieldNamed(type.fields, step, 0)?.type, rest);
+  return typeAt(innerTypesOf(type).at(type.kind === "tuple" ? Number(step) : -1), rest);
+}
+
+const isFiniteType = (type: Type): boolean =>
+  type.kind === "int"
+    ? Number.isFinite(type.high - type.low)
+    : type.kind !== "never" && innerTypesOf(type).every(isFiniteType);
+
+/** Whether nothing in the type can have been inferred: it has no range, no maximum size and no unknown part. */
+const isNominal = (type: Type): boolean =>
+  type.kind !== "int" && type.kind !== "never" && !("max" in type) && innerTypesOf(type).every(isNominal);
