@@ -1,15 +1,16 @@
 /** Lowers a model's properties, including the axioms of the theories that it satisfies. */
 
-import type { Span } from "../../../base/source/index.ts";
+import { type Span, spanText } from "../../../base/source/index.ts";
 import type { Cites, Expression, MappingDeclaration, PropertyDeclaration, Unit } from "../../syntax/tree.ts";
 import { declare } from "../declarations/declare.ts";
 import { importedTypesOf } from "../declarations/imports.ts";
 import { bindAll } from "../expressions/binders.ts";
-import { condition, typed } from "../expressions/expected.ts";
+import { coerce, condition, typed } from "../expressions/expected.ts";
 import { checkFrozenNames } from "../expressions/frozen-names.ts";
 import type { Fairness, TemporalProperty } from "../model/behaviours.ts";
 import { literalOf } from "../model/builders.ts";
 import type { Binder, Citation, Define, Expr, Property } from "../model/model.ts";
+import { includes } from "../model/relations.ts";
 import { bool, integer, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
@@ -156,6 +157,7 @@ function mapSymbols(
   node: MappingDeclaration,
   binders: readonly Binder[],
 ): Names {
+  reportRepeatedMappings(context, node);
   const values = new Map(node.mapping.map((entry) => [entry.name.text, entry] as const));
   const types = new Map<string, Type>();
   const symbols = new Set<string>();
@@ -172,6 +174,9 @@ function mapSymbols(
       context.report("unknown-name", entry.name.span, `${theory.name.text} has no symbol \`${entry.name.text}\``, {
         expected: [...symbols].join(", "),
       });
+    } else if (entry.part) {
+      const message = `\`.${entry.part.text}\` is ignored, because \`satisfies\` maps whole symbols`;
+      context.warn({ rule: "unknown-name", span: entry.part.span, message, hint: `write \`${entry.name.text} = …\`` });
     }
   }
   for (const [name, type] of importedTypesOf(context, theory)) if (!types.has(name)) types.set(name, type);
@@ -191,13 +196,31 @@ function mapSymbols(
       continue;
     }
     const type = resolveType(context, names, item.type, text);
-    const value = typed(context, scope, entry.value, type, `the mapping of \`${text}\``);
+    const what = `the mapping of \`${text}\``;
+    const given = typed(context, scope, entry.value, type, what);
+    const value = coerce(context, given, type, what, includes(type, given.type));
     names.symbols.set(text, {
       define: symbolDefine(context, text, value, entry.value.span, binders),
       arguments: binders.map((binder) => binder.local),
     });
   }
   return names;
+}
+
+/** Two mappings of a symbol contradict each other. A mere repetition gets a warning. */
+function reportRepeatedMappings(context: Context, { mapping }: MappingDeclaration): void {
+  for (const { name, value } of mapping) {
+    const first = mapping.find((entry) => entry.name.text === name.text)!;
+    if (first.name === name) continue;
+    const message = `\`${name.text}\` is mapped twice`;
+    const guidance = {
+      hint: "remove one of the mappings",
+      related: [{ span: first.name.span, message: "first mapped here" }],
+    };
+    if (spanText(first.value.span) === spanText(value.span))
+      context.warn({ rule: "duplicate-name", span: name.span, message, ...guidance });
+    else context.report("duplicate-name", name.span, message, guidance);
+  }
 }
 
 export function reportMissingMapping(context: Context, node: MappingDeclaration, theory: Unit, name: string): void {
