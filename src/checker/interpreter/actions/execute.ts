@@ -141,7 +141,7 @@ function sendAll(statement: Extract<Stmt, { kind: "send" }>, scope: Scope, branc
     return storedValue(field, target, scope);
   });
   const from = evaluate(statement.from, scope) as string;
-  const to = evaluate(statement.to, scope);
+  const to = storedValue(statement.to, `the receiver of ${message.name}`, scope);
   const receivers = (
     typeof to === "string" ? [to] : scope.universe.order.items(to as ImmutableSet<Value>)
   ) as readonly string[];

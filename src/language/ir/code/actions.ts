@@ -197,7 +197,8 @@ function lowerHandler(
   const guard = node.guard && condition(context, scope, node.guard);
   const bound = node.bound && condition(context, scope, node.bound);
   const attack = underAttack(context, names, receives);
-  const body = [...attack.body, ...wholeBody(context, { sends }, scope, node.body)];
+  const senderKinds = possibleSenders(names, message);
+  const body = [...attack.body, ...wholeBody(context, { sends }, { ...scope, senderKinds }, node.body)];
   const conditions = [
     ...processConditions(names, kind, node.span),
     ...connected(names, receives, kind, node.span),
@@ -205,6 +206,11 @@ function lowerHandler(
     ...attack.conditions,
   ];
   return [draft(`on ${text}`, "handler", node.span, { body, process: kind, receives, guard, bound, conditions })];
+}
+
+function possibleSenders({ hidden, senders }: Names, message: Message): readonly ProcessKind[] {
+  const needsNoSend = message.isNotice || hidden.byzantine || hidden.attacker;
+  return message.from.kinds.filter((kind) => needsNoSend || senders.get(message.name)?.has(kind));
 }
 
 /**

@@ -15,7 +15,7 @@ import { coerce, condition, expression, typeSkipped } from "../expressions/expec
 import { localDefinition, repeated, withInference } from "../expressions/locals.ts";
 import { completeFields, findMessage, receivers } from "../expressions/messages.ts";
 import { lowerMatch } from "../expressions/patterns.ts";
-import { assignment, comparison, countOf, literalOf } from "../model/builders.ts";
+import { assignment, comparison, countOf, literalOf, localOf } from "../model/builders.ts";
 import type { Expr, Message, Stmt, Variable } from "../model/model.ts";
 import { compatible, includes } from "../model/relations.ts";
 import { hasInterchangeable } from "../model/type-facts.ts";
@@ -78,7 +78,12 @@ function list(context: Context, code: BlockContext, scope: Scope, nodes: readonl
       return [...result, ...pick(context, inner, node, (picked) => list(context, code, picked, nodes, at + 1))];
     } else {
       const lowered = statement(context, code, inner, node);
-      if (lowered.length === 0) typeSkipped(context, inner, operandsOf(node));
+      if (lowered.length === 0) {
+        typeSkipped(context, inner, operandsOf(node));
+        // Either an error was reported, or the target has no value, as in `None.value.x := 1`.
+        const { span } = "place" in node ? node.place : node;
+        result.push({ kind: "require", condition: context.poison(span), span: node.span });
+      }
       result.push(...lowered);
     }
   }
@@ -158,7 +163,11 @@ function statement(context: Context, code: BlockContext, scope: Scope, node: Sta
     case "match":
       return lowerMatch(context, scope, node, {
         body: ({ body }, inner) => block(context, code, inner, body),
-        match: (subject, arms): Stmt[] => [{ kind: "match", subject, arms, span }],
+        match: (subject, arms): Stmt[] => [
+          subject.type.kind === "never"
+            ? { kind: "require", condition: subject, span }
+            : { kind: "match", subject, arms, span },
+        ],
       });
     case "for": {
       const { binders, inner } = bindAll(context, scope, node.binders);
@@ -336,12 +345,12 @@ function reply(
       },
     );
   }
-  return send(context, code, scope, node, message, {
-    kind: "local",
-    local: sender,
-    type: sender.type,
-    span: node.span,
-  });
+  const { span } = node;
+  const operand = localOf(sender, span);
+  const statements = send(context, code, scope, node, message, operand);
+  if (scope.senderKinds?.every((kind) => message.to.kinds.includes(kind))) return statements;
+  const to: Expr = { kind: "checked", operand, type: message.to, span };
+  return statements.map((one) => (one.kind === "send" ? { ...one, to } : one));
 }
 
 function goto(

@@ -1,9 +1,17 @@
 /** Declares networks and message types, with each message's senders, receivers and network. */
 import { closest, didYouMean } from "../../../base/source/index.ts";
-import type { MessageDeclaration, Name, NetworkDeclaration, Unit } from "../../syntax/tree.ts";
+import { cached } from "../../../base/support/index.ts";
+import {
+  type MessageDeclaration,
+  type Name,
+  type NetworkDeclaration,
+  nodesIn,
+  type Statement,
+  type Unit,
+} from "../../syntax/tree.ts";
 import { areConnected, isResettable, noticeName } from "../model/connections.ts";
 import type { Message, Network } from "../model/model.ts";
-import type { ProcessType } from "../model/types.ts";
+import type { ProcessKind, ProcessType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { constantSize, recordedSize, resolveFields } from "../names/type-nodes.ts";
@@ -31,6 +39,7 @@ export function declareMessages(context: Context, unit: Unit, names: Names): voi
   }
   for (const node of declared) names.networks.push(network(context, names, node));
   const handlers = handlersIn(unit);
+  recordSenders(unit, names);
   const rest = declared.findIndex((node) => node.carries.length === 0);
   for (const [at, node] of declared.entries()) {
     if (node.carries.length === 0 && at !== rest)
@@ -165,6 +174,16 @@ function network(context: Context, names: Names, node: NetworkDeclaration): Netw
     rounds,
     span: node.span,
   };
+}
+
+function recordSenders({ declarations }: Unit, names: Names): void {
+  for (const node of declarations) {
+    const kind = node.kind === "process" && names.kinds.get(node.name.text);
+    if (!kind) continue;
+    for (const one of nodesIn(node) as readonly Statement[])
+      if (one.kind === "send" || one.kind === "broadcast" || one.kind === "reply")
+        cached(names.senders, one.message.name.text, () => new Set<ProcessKind>()).add(kind);
+  }
 }
 
 /** Maps each message name to the names of the processes that handle it. */

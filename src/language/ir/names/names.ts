@@ -179,6 +179,8 @@ export class Names implements ConstantNames {
   /** In a theory satisfied `for (i in S)`: the bound variables that its symbols and definitions depend on. */
   indices: readonly Local[] = [];
   readonly messages = new Map<string, Message>();
+  /** By the name of a message, the process types whose code sends it. */
+  readonly senders = new Map<string, Set<ProcessKind>>();
   readonly networks: Network[] = [];
   /** The value is undefined if the declaration has an error. */
   readonly histories = new Map<string, HistoryEntry | undefined>();
