@@ -231,7 +231,7 @@ export const semanticRules = {
   "hidden-parameter": {
     title: "Two parameters with the same name have different values",
     explanation:
-      "A model's own `param MaxTerm` hides that of a theory, but the theory's types and defines still use the theory's. A setting changes both only if they have the same default. Declare the parameter once, in the theory; `--set` and checks can set it there. If the two are unrelated, rename one.",
+      "A model's own `param MaxTerm` hides that of a theory, but the theory's types and defines still use the theory's. A setting changes both only if they have the same default. Declare the parameter once, in the theory; `--set` and checks can set it there. If the two are unrelated, rename one. The warning also appears if a setting of a theory's parameter names a type, a function or a structured value that both declare. It means the theory's.",
   },
   "quorum-whole": {
     title: "It is not evident of what `isQuorum` needs a majority",
