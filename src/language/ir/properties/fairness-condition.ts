@@ -11,8 +11,10 @@ import { evaluateConstant } from "../program/constants.ts";
 export function fairnessApplies(context: Context, names: Names, { when }: FairDeclaration): boolean {
   if (!when) return true;
   const size = evaluateConstant(when, names);
+  const errorsBefore = context.diagnostics.length;
   const value = typeof size === "boolean" ? size : scalarOf(condition(context, propertyScope(names, "state"), when));
   if (typeof value === "boolean") return value;
+  if (context.diagnostics.length > errorsBefore) return false;
   context.report(
     "constant-expected",
     when.span,
