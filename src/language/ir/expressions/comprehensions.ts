@@ -1,6 +1,7 @@
 /** Lowers set, map and sequence comprehensions, and `count`, `sum`, `min` and `max` over generators. */
 import type { Comprehension, Expression } from "../../syntax/tree.ts";
 import type { Binder, Expr } from "../model/model.ts";
+import { compatible } from "../model/relations.ts";
 import { cardinality } from "../model/type-facts.ts";
 import { integer, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -45,7 +46,7 @@ export function comprehensionExpression(
         value,
         binders,
         where,
-        type: { kind: "map", key: hint?.key ?? key.type, value: value.type },
+        type: { kind: "map", key: hint && compatible(hint.key, key.type) ? hint.key : key.type, value: value.type },
         span,
       };
     }
@@ -87,15 +88,15 @@ export function aggregateExpression(
     if (node.value) expression(context, inner, node.value);
     return { kind: "aggregate", operator: "count", binders, where, type: integer(0, times), span };
   }
-  const value = node.value
-    ? typed(
-        context,
-        inner,
-        node.value,
-        integer(0, 0),
-        node.operator === "sum" ? "the summed expression" : `the operand of \`${node.operator}\``,
-      )
-    : context.poison(span);
+  const written = node.value ?? onlyBoundName(node.comprehension);
+  if (!written) {
+    context.report("syntax", span, `this \`${node.operator}\` has no operand`, {
+      expected: `${node.operator}(e for x in S)`,
+    });
+    return context.poison(span);
+  }
+  const what = node.operator === "sum" ? "the summed expression" : `the operand of \`${node.operator}\``;
+  const value = typed(context, inner, written, integer(0, 0), what);
   if (node.operator !== "sum") {
     const values: Expr = { kind: "setOf", value, binders, where, type: { kind: "set", item: value.type }, span };
     return { kind: "builtin", name: node.operator, arguments: [values], type: value.type, span };
@@ -106,3 +107,9 @@ export function aggregateExpression(
 }
 
 const scaled = (value: number, times: number) => (value === 0 ? 0 : value * times);
+
+/** The operand that `sum(x in S where P)` implies. */
+function onlyBoundName({ binders: [first, ...others] }: Comprehension): Expression | undefined {
+  if (!first || first.name.parts || others.length > 0) return undefined;
+  return { kind: "name", name: first.name.text, span: first.name.span };
+}
