@@ -253,7 +253,7 @@ export const rules = {
   "partial-map": {
     title: "Model error: a map has no value for some key",
     explanation:
-      "Maps are total, so a comprehension or literal must give exactly one value for every key of the key type.\n\n    { s: 0 for s in Server }\n    { [Red]: 3, [Green]: 5 }",
+      "Maps are total, so a comprehension or literal must give exactly one value for every key of the key type, and none for any other key. A map that is stored, passed or combined with other maps must have the keys of that type too.\n\n    { s: 0 for s in Server }\n    { [Red]: 3, [Green]: 5 }",
   },
   timelock: {
     title: "Model error: time can never advance",

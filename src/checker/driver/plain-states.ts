@@ -86,7 +86,9 @@ function plainOf(layout: Layout, type: Type, value: Value): PlainValue {
       const rows = new Map([...entries].map(([key, item]) => [layout.ordinal(type.key, inner(type.key, key)), item]));
       return Array.from({ length: layout.ordinals(type.key) }, (_none, ordinal) => {
         const item = rows.get(ordinal);
-        return item === undefined ? layout.zero(type.value) : inner(type.value, item);
+        if (item !== undefined) return inner(type.value, item);
+        assert(!layout.isValid(type.key, layout.valueOf(type.key, ordinal)), "a map has every key of its type");
+        return layout.zero(type.value);
       });
     }
     default:
@@ -155,49 +157,12 @@ function valueFrom(layout: Layout, type: Type, value: PlainValue): Value {
     case "map": {
       const rows = list.flatMap((item, ordinal): [Value, Value][] => {
         const key = layout.valueOf(type.key, ordinal);
-        return isValidValue(layout, type.key, key) ? [[inner(type.key, key), inner(type.value, item)]] : [];
+        return layout.isValid(type.key, key) ? [[inner(type.key, key), inner(type.value, item)]] : [];
       });
       return mapValue(ImmutableMap(rows));
     }
     default:
       return unreachable(type);
-  }
-}
-
-/**
- * Whether a value decoded from an ordinal belongs to its type. For bags and for sets with a maximum size, some ordinals
- * do not.
- */
-function isValidValue(layout: Layout, type: Type, value: PlainValue): boolean {
-  const list = value as readonly PlainValue[];
-  const all = (types: readonly Type[], values: readonly PlainValue[]): boolean =>
-    values.every((item, at) => isValidValue(layout, types[at] ?? { kind: "never" }, item));
-  switch (type.kind) {
-    case "set":
-      return list.length <= (type.max ?? list.length) && list.every((item) => isValidValue(layout, type.item, item));
-    case "bag": {
-      const ordinals = list.map((item) => layout.ordinal(type.item, item));
-      return ordinals.every((ordinal, at) => at === 0 || ordinal >= (ordinals[at - 1] ?? 0));
-    }
-    case "seq":
-      return list.every((item) => isValidValue(layout, type.item, item));
-    case "map":
-      return list.every((item) => isValidValue(layout, type.value, item));
-    case "tuple":
-      return all(type.items, list);
-    case "record":
-      return all(
-        type.fields.map((field) => field.type),
-        list,
-      );
-    case "option":
-      return all([type.item], (value as PlainCase).arguments);
-    case "variant": {
-      const { case: at, arguments: items } = value as PlainCase;
-      return all(type.cases[at]?.fields.map((field) => field.type) ?? [], items);
-    }
-    default:
-      return true;
   }
 }
 

@@ -85,8 +85,6 @@ export function isListed(shape: Shape): boolean {
 
 export const hasCollection = (shape: Shape): boolean => "isListed" in shape || partsOfShape(shape).some(hasCollection);
 
-export const hasMap = (shape: Shape): boolean => shape.kind === "map" || partsOfShape(shape).some(hasMap);
-
 /** Whether the shape has finitely many values. */
 export function isBounded(shape: Shape): boolean {
   if (shape.kind === "scalar") return shape.sort !== Int || shape.bounds !== undefined;

@@ -10,7 +10,7 @@ import { within } from "./limits.ts";
 import { executeLoop, type Flow, type Interpreter } from "./loops.ts";
 import { equal, fits, itemsOf, someValue } from "./quantifiers.ts";
 import type { Run } from "./run.ts";
-import { hasMap, type Shape } from "./shapes.ts";
+import type { Shape } from "./shapes.ts";
 import { type Frame, mergeFrames, slotOf, withLocal, withSlot } from "./state.ts";
 import { byName } from "./types.ts";
 import { type Collection, expect, nothing, product, type Value } from "./values.ts";
@@ -87,8 +87,7 @@ export class Executor implements Interpreter {
 
   /** It is a model error to store a value that does not fit. */
   store(value: Value, shape: Shape, path: Term): void {
-    // Except that the interpreter stores a map with further keys, which no symbolic state has.
-    this.run.critically(hasMap(shape), () => this.run.enforce(path, fits(value, shape)));
+    this.run.enforce(path, fits(value, shape));
     this.run.check(path, () => isWithinMaxima(value, shape));
   }
 

@@ -19,7 +19,7 @@ import { Evaluator } from "./expressions.ts";
 import { refuse, within } from "./limits.ts";
 import { arbitrary, domainOf, equal, every, fits, someOf } from "./quantifiers.ts";
 import { type ErrorMode, Run } from "./run.ts";
-import { booleans, hasMap, type Shape } from "./shapes.ts";
+import { booleans, type Shape } from "./shapes.ts";
 import { type Frame, frameOf, type State, slotOf, withLocal } from "./state.ts";
 import { Executor } from "./statements.ts";
 import { Types } from "./types.ts";
@@ -185,7 +185,7 @@ export class System {
       };
       const choicesOf = (self?: Value) => evaluator.collection(expr, { ...frame, self });
       const own = evaluator.types.declared(variable.type);
-      run.critically(variable.storage === "ghost" || hasMap(own), () => {
+      run.critically(variable.storage === "ghost", () => {
         run.check(True, () => forAll((_, self) => isDefined(expr, { ...frame, self }, evaluator)));
         if (mode === "value") run.check(True, () => isOfShape(value, shape));
         else if (!given)

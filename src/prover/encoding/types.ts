@@ -137,7 +137,7 @@ export class Types {
 
   members(of: Members): ScalarShape {
     return cached(this.#members, of, () => {
-      const first = firstIndexOf(of);
+      const first = of.firstIndex;
       const declared = this.model.sizes?.boundsOf(of) ?? { low: 1, high: of.members.length };
       const high = plus(this.size(declared.high), minus(literal(first), this.size(declared.low)));
       const indices: ScalarShape = { ...this.integers(literal(first), high), isMember: true };
@@ -151,7 +151,7 @@ export class Types {
   member(type: Type, name: string): Value {
     const of = type.kind === "process" ? type.kinds.find(({ members }) => members.includes(name)) : type;
     if (!of || !("members" in of)) refuse(`the member ${name}`);
-    return this.memberAt(of, literal(firstIndexOf(of) + of.members.indexOf(name)));
+    return this.memberAt(of, literal(of.firstIndex + of.members.indexOf(name)));
   }
 
   memberAt(of: Members, index: Term): Value {
@@ -198,7 +198,9 @@ export class Types {
         if (!isListed && hasMaximum(key)) refuse("a map whose keys are sets or bags with a maximum size");
         return { kind: "map", key, value: this.declared(type.value), isTotal: true, isListed };
       }
-      default: {
+      case "set":
+      case "seq":
+      case "bag": {
         const max = this.isInstance ? (Number.isFinite(type.max) ? type.max : undefined) : bounds?.high;
         return {
           kind: type.kind,
@@ -216,10 +218,6 @@ export function casesOf(type: Extract<Type, { kind: "option" | "variant" }>): { 
     return type.cases.map(({ name, fields }) => ({ name, types: fields.map((one) => one.type) }));
   return [{ name: "None", types: [] }, ...(type.item.kind === "never" ? [] : [{ name: "Some", types: [type.item] }])];
 }
-
-/** The index of the first member, which the interpreter takes from its name. */
-export const firstIndexOf = (of: Members): number =>
-  "firstIndex" in of ? of.firstIndex : Number(/\d+$/.exec(of.members[0]!)?.[0] ?? 1);
 
 /** The members of a sort correspond one to one to their indices. */
 function numbering({ sort, bounds }: ScalarShape): { indexOf(member: Term): Term; at(index: Term): Term } {
@@ -272,7 +270,12 @@ export function operate(operator: SizeOperator, operands: readonly Term[]): Term
     case "div":
     case "mod":
       return calculate(operator, first, second);
-    default:
+    case "=":
+    case "!=":
+    case "<":
+    case "<=":
+    case ">":
+    case ">=":
       return compare(operator, first, second, (index) => index);
   }
 }

@@ -182,13 +182,30 @@ action b when bad { x := True }
 invariant Undefined: bad → 7 ∈ q[1]
 invariant Claim: ¬x`,
   ],
-  [
-    "a map with further keys ends the run",
-    `state b: Map<1..2, Bool> = { i: False for i in 1..2 }
-action go { b := { i: True for i in 1..N }; x := N > 8 }
-invariant Claim: ¬x`,
-  ],
 ])("does not assume that %s", async (_, model) => {
   const job = proofJob(`model M\nparam N = 2\nstate x: Bool = False\n${model}`, { only: ["Claim"] });
   expect(["unknown", "depends"]).toContain((await induceAlone(job)).Claim);
+});
+
+it.each([
+  "a := { i: True for i in 1..N }",
+  "x := a = { i: True for i in 1..N }",
+  "a := if x then a else b",
+  "x := [a, b][1][1]",
+  "let c = if x then a else b; x := c[1]",
+  "var all = {a}; insert b into all; x := a ∈ all",
+])("proves that the keys of maps agree only if they do at every size: %s", async (body) => {
+  const errorsWith = async (last: string) => {
+    const job = proofJob(`model M
+param N = 2
+assume N ≥ 2
+state x: Bool = False
+state a: Map<1..${last}, Bool> = { i: False for i in 1..${last} }
+state b: Map<1..N, Bool> = { i: False for i in 1..N }
+action go { ${body} }
+invariant Trivial: True`);
+    return (await induceAlone(job)).noModelError;
+  };
+  expect(await errorsWith("N")).toBe("proved");
+  expect(await errorsWith("2")).not.toBe("proved");
 });

@@ -7,6 +7,7 @@ import { assert } from "../../../base/support/index.ts";
 import {
   type Binder,
   canFail,
+  cardinality,
   conjunctsOf,
   type Expr,
   hasInterchangeable,
@@ -23,6 +24,8 @@ import { eachOf } from "../values/enumeration.ts";
 import { boundsOf, eachInteger, maxCell } from "../values/integers.ts";
 import { eachItem } from "../values/items.ts";
 import { equality } from "../values/lists.ts";
+import { storageType } from "../values/locals.ts";
+import { fillUnusedRows } from "../values/map-rows.ts";
 import { rank } from "../values/ordinals.ts";
 import { addItem, type Visiting } from "../values/set-items.ts";
 import { withItem } from "../values/sets.ts";
@@ -152,6 +155,9 @@ export function aggregate(expr: Extract<Expr, { kind: "aggregate" }>, scope: Sco
   return after([sum.start, code], sum.value);
 }
 
+/** The maximum number of cells to reserve for the largest possible result of a set comprehension. */
+const maxReservedCells = 2 ** 24;
+
 export function setOf(expr: Extract<Expr, { kind: "setOf" }>, scope: Scope): Value {
   const { routine } = scope;
   const { shapes } = routine.unit;
@@ -162,7 +168,9 @@ export function setOf(expr: Extract<Expr, { kind: "setOf" }>, scope: Scope): Val
     const value = evaluate(expr.value, scope);
     let type: Extract<Type, { kind: "set" }> = { kind: "set", item: value.type };
     const maxCount = maxAssignments(expr.binders, scope);
-    if (Number.isFinite(maxCount)) type = { ...type, max: maxCount };
+    // A bound that follows from a large item type would exceed the memory. Without one, the capacity grows on demand.
+    if (Number.isFinite(maxCount) && shapes.cells({ ...type, max: maxCount }) <= maxReservedCells)
+      type = { ...type, max: maxCount };
     if (shapes.isScalar(type) && shapes.setForm(type).kind === "bits") {
       const mask = routine.local();
       made = { type, mask };
@@ -189,6 +197,11 @@ export function mapOf(expr: Extract<Expr, { kind: "mapOf" }>, scope: Scope): Val
   const { shapes } = routine.unit;
   const keyType = expr.type.kind === "map" ? expr.type.key : expr.key.type;
   const keys = shapes.space(keyType);
+  if (cardinality(keyType) > maxBits && !Number.isFinite(keys)) {
+    // No comprehension can give that many keys a value.
+    const value = storageType(routine, expr.value.type);
+    return stored({ kind: "map", key: { kind: "never" }, value }, routine.at(0), routine.fail());
+  }
   assert(Number.isFinite(keys), "a map has finitely many keys");
   const total = coversAll(expr, keyType);
   const seen: Address = routine.temporary(Math.max(1, Math.ceil(keys / 32)));
@@ -232,7 +245,8 @@ export function mapOf(expr: Extract<Expr, { kind: "mapOf" }>, scope: Scope): Val
     return stored(type, routine.at(0), keys > 0 ? routine.fail() : []);
   }
   const { type, at } = made;
-  const before = total ? code : [clearCells(seen, Math.ceil(keys / 32)), code, allSeen(seen, keyType, scope)];
+  const rows = total ? code : [clearCells(seen, Math.ceil(keys / 32)), code, allSeen(seen, keyType, scope)];
+  const before = [fillUnusedRows(routine, at, type), rows];
   return shapes.isScalar(type) ? scalar(type, [before, load(at)]) : stored(type, at, before);
 }
 

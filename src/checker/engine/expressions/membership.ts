@@ -2,13 +2,20 @@
  * Compiles membership tests for sets that are tested structurally (see `language/ir/model/membership.ts`). It evaluates
  * the same operands as the interpreter's `membership.ts`, so that the same evaluations fail.
  */
-import { type Expr, inverseOf, isTestedByStructure, type SetComprehension } from "../../../language/ir/index.ts";
+import {
+  type Expr,
+  haveSameKeys,
+  inverseOf,
+  isTestedByStructure,
+  type SetComprehension,
+  withKeysOf,
+} from "../../../language/ir/index.ts";
 import { evaluate, holds } from "../code/evaluate.ts";
 import type { Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
 import { hold } from "../code/values.ts";
 import { joinTypes } from "../layout/shapes.ts";
-import { asParameter, fits } from "../values/conversion.ts";
+import { asParameter, convert, fits } from "../values/conversion.ts";
 import { equalValues } from "../values/equality.ts";
 import { compareIntegers } from "../values/integers.ts";
 import { eachItem, itemTypeOf } from "../values/items.ts";
@@ -107,6 +114,7 @@ function structuralTest(set: Expr, scope: Scope): MembershipTest | undefined {
       return isSmall ? either(isSmall, builtTest(set, scope), test, scope) : test;
     }
     default:
+      // The caller builds the set, which is always correct.
       return undefined;
   }
 }
@@ -125,6 +133,10 @@ function comprehensionTest(set: SetComprehension, scope: Scope): MembershipTest 
   const { candidate, hasShape, parts } = inverseOf(set);
   const first = parts.has(binders[0]!.local.id) ? membershipTest(binders[0]!.domain, scope) : undefined;
   const has = (value: Value): Code => {
+    if (!haveSameKeys(value.type, candidate.type)) {
+      const type = withKeysOf(value.type, candidate.type);
+      return when(fits(routine, value, type) ?? i32.const(1), has(convert(routine, value, type)), i32.const(0), "i32");
+    }
     // `{}` and `None` get the item type that `where` expects.
     const whole = hold(routine, asParameter(routine, value, joinTypes(value.type, candidate.type)));
     names.set(candidate.id, whole.value);

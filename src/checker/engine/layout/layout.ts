@@ -54,7 +54,9 @@ export interface Layout {
   ordinals(type: Type): number;
   /** Returns the value that has this ordinal. */
   valueOf(type: Type, ordinal: number): PlainValue;
-  /** Returns an arbitrary value of the type. */
+  /** Whether the result of `valueOf` belongs to its type. It does not for a gap in the ordinals. */
+  isValid(type: Type, value: PlainValue): boolean;
+  /** Returns the first value of the type, which the unused rows of a map hold. */
   zero(type: Type): PlainValue;
 }
 
@@ -76,6 +78,7 @@ export function layOut(model: Model, options: LayoutOptions = {}): Layout {
     ordinal: (type, value) => plain.rank(type, value),
     ordinals: (type) => plan.shapes.space(type),
     valueOf: (type, ordinal) => plain.unrank(type, ordinal),
+    isValid: (type, value) => plain.isValid(type, value),
     zero: (type) => plain.unrank(type, 0),
   };
 }

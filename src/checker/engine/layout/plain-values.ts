@@ -297,6 +297,55 @@ export class PlainCells {
     }
   }
 
+  /** Whether an unranked value belongs to its type. Bags and sets with a maximum size have ordinals that do not. */
+  isValid(type: Type, value: PlainValue): boolean {
+    const list = value as List;
+    const all = (types: readonly Type[], values: List): boolean =>
+      types.every((part, at) => this.isValid(part, partAt(values, at)));
+    switch (type.kind) {
+      case "set":
+      case "seq":
+        return list.length <= (type.max ?? list.length) && list.every((item) => this.isValid(type.item, item));
+      case "bag":
+        return list.every(
+          (item, at) =>
+            this.isValid(type.item, item) && (at === 0 || this.compare(type.item, partAt(list, at - 1), item) <= 0),
+        );
+      case "map": {
+        const gaps = this.gapsOf(type.key);
+        return list.every((item, at) =>
+          gaps.has(at) ? this.rank(type.value, item) === 0 : this.isValid(type.value, item),
+        );
+      }
+      case "tuple":
+        return all(type.items, list);
+      case "record":
+        return all(
+          type.fields.map((field) => field.type),
+          list,
+        );
+      case "option":
+      case "variant":
+        return all(typesOfCase(type, (value as PlainCase).case), (value as PlainCase).arguments);
+      case "bool":
+      case "int":
+      case "process":
+      case "symmetric":
+        return true;
+      case "never":
+        return false;
+    }
+  }
+
+  /** Returns the ordinals that encode no value. */
+  gapsOf(type: Type): ReadonlySet<number> {
+    const gaps = new Set<number>();
+    if (this.#shapes.isDense(type)) return gaps;
+    for (let ordinal = 0; ordinal < this.#shapes.space(type); ordinal++)
+      if (!this.isValid(type, this.unrank(type, ordinal))) gaps.add(ordinal);
+    return gaps;
+  }
+
   rankMixedRadix(types: readonly Type[], values: List): number {
     return types.reduce((sum, type, at) => sum * this.#shapes.space(type) + this.rank(type, partAt(values, at)), 0);
   }

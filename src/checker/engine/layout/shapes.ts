@@ -12,7 +12,8 @@
  *     set                 see `SetForm`
  *
  * It also defines *ordinals*, which number a type's values in the interpreter's order. There may be gaps where exact
- * counting would be expensive. Ordinals index the bits of sets and the rows of maps.
+ * counting would be expensive. Ordinals index the bits of sets and the rows of maps. The row of a gap is unused, and
+ * holds the value with ordinal 0.
  */
 
 import { assert, unreachable } from "../../../base/support/index.ts";
@@ -231,7 +232,11 @@ export class Shapes {
         return this.isDense(type.value) && this.isDense(type.key);
       case "bag":
         return false;
-      default:
+      case "bool":
+      case "int":
+      case "process":
+      case "symmetric":
+      case "never":
         return true;
     }
   }
@@ -272,7 +277,8 @@ export class Shapes {
         return form.kind === "bits" ? `b(${this.ordinalKey(type.item)})` : `l(${form.max},${this.key(type.item)})`;
       }
       case "map":
-        return `m(${this.ordinalKey(type.key)},${this.key(type.value)})`;
+        // What the unused rows hold depends on the ordinals of the values.
+        return `m(${this.ordinalKey(type.key)},${this.key(type.value)}${this.isDense(type.key) ? "" : `,${this.ordinalKey(type.value)}`})`;
       case "seq":
         return `s(${type.max},${this.key(type.item)})`;
       case "bag":
@@ -342,7 +348,7 @@ function assertNever(why: string): Error {
   return new Error(why);
 }
 
-/** Returns the smallest type that contains the values of two compatible types. */
+/** Returns the smallest type that contains the values of two compatible types. Maps keep the keys of `a`. */
 export function joinTypes(a: Type, b: Type): Type {
   if (a === b || b.kind === "never") return a;
   if (a.kind === "never") return b;
@@ -360,8 +366,7 @@ export function joinTypes(a: Type, b: Type): Type {
     const max = combineMaxSizes(a, b, Math.max);
     return max === undefined ? { kind: "set", item } : { kind: "set", item, max };
   }
-  if (a.kind === "map" && b.kind === "map")
-    return { kind: "map", key: joinTypes(a.key, b.key), value: joinTypes(a.value, b.value) };
+  if (a.kind === "map" && b.kind === "map") return { kind: "map", key: a.key, value: joinTypes(a.value, b.value) };
   if ((a.kind === "seq" && b.kind === "seq") || (a.kind === "bag" && b.kind === "bag"))
     return { kind: a.kind, item: joinTypes(a.item, b.item), max: Math.max(a.max, b.max) };
   if (a.kind === "process" && b.kind === "process")

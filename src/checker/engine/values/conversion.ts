@@ -1,7 +1,7 @@
 /** Generates range checks, and conversions between the representations of compatible types. */
 
 import { assert, InternalError } from "../../../base/support/index.ts";
-import type { Type } from "../../../language/ir/index.ts";
+import { haveSameValues, type Type } from "../../../language/ir/index.ts";
 import { type Address, offsetBy, type Value } from "../code/representation.ts";
 import type { Routine, Scope } from "../code/routine.ts";
 import {
@@ -22,7 +22,8 @@ import { type Code, i32, local } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
 import { asInteger, isBetween } from "./integers.ts";
 import { eachItem, sizeCode } from "./items.ts";
-import { caseParts, rank, tagOf, tupleParts } from "./ordinals.ts";
+import { fillUnusedRows, usedRows } from "./map-rows.ts";
+import { caseParts, tagOf, tupleParts } from "./ordinals.ts";
 import { addItem } from "./set-items.ts";
 
 /** Whether every value of `inner` is also a value of `whole`. The two must be the same kind of type. */
@@ -56,7 +57,7 @@ function isWithin(whole: Type, inner: Type): boolean {
         (whole.max === undefined || (inner.max ?? Number.POSITIVE_INFINITY) <= whole.max)
       );
     case "map":
-      return inner.kind === "map" && isWithin(whole.value, inner.value);
+      return inner.kind === "map" && haveSameValues(whole.key, inner.key) && isWithin(whole.value, inner.value);
     case "seq":
     case "bag":
       return inner.kind === whole.kind && isWithin(whole.item, inner.item) && inner.max <= whole.max;
@@ -105,10 +106,11 @@ export function fits(routine: Routine, value: Value, type: Type): Code | undefin
     }
     case "map": {
       assert(from.kind === "map", "both are maps");
+      if (!haveSameValues(from.key, type.key)) return i32.const(0);
       const cells = shapes.cells(from.value);
-      return Array.from({ length: shapes.space(from.key) }, (_none, key) =>
-        part(routine, value, from.value, key * cells),
-      ).reduce<Code | undefined>((sum, item) => both(sum, fits(routine, item, type.value)), undefined);
+      return usedRows(shapes, from)
+        .map((key) => part(routine, value, from.value, key * cells))
+        .reduce<Code | undefined>((sum, item) => both(sum, fits(routine, item, type.value)), undefined);
     }
     case "set":
     case "seq":
@@ -264,39 +266,16 @@ export function convertInto(routine: Routine, at: Address, value: Value, type: T
       }
       case "map": {
         assert(from.kind === "map", "both are maps");
+        // The value does not fit, so this code follows a test that always fails.
+        if (!haveSameValues(from.key, type.key)) return routine.fail();
         const width = shapes.cells(type.value);
-        if (shapes.ordinalKey(from.key) === shapes.ordinalKey(type.key)) {
-          return Array.from({ length: shapes.space(type.key) }, (_none, key) => {
-            const item = part(routine, whole, from.value, key * shapes.cells(from.value));
-            return convertInto(routine, offsetBy(at, 4 * key * width), item, type.value);
-          });
-        }
-        // The two types number the keys differently, so rows move.
-        const row = routine.local();
-        const source = routine.local();
-        return [
-          clearCells(at, cells),
-          local.set(source, i32.const(0)),
-          eachItem(routine, whole, (key) => {
-            const destination = { base: local.get(row), offset: at.offset };
-            assert(whole.form === "stored", "a map is in memory");
-            const address = { base: local.get(source), offset: whole.at.offset };
-            const item: Value = shapes.isScalar(from.value)
-              ? scalar(from.value, i32.load(address.base, address.offset), true)
-              : stored(from.value, address);
-            return [
-              local.set(
-                source,
-                i32.add(whole.at.base, i32.mul(rank(routine, key), i32.const(4 * shapes.cells(from.value)))),
-              ),
-              local.set(
-                row,
-                i32.add(at.base, i32.mul(rank(routine, convert(routine, key, type.key)), i32.const(4 * width))),
-              ),
-              convertInto(routine, destination, item, type.value),
-            ];
-          }),
-        ];
+        // The two types may number the keys differently, but in the same order.
+        const sources = usedRows(shapes, from);
+        const rows = usedRows(shapes, type).map((row, position) => {
+          const item = part(routine, whole, from.value, sources[position]! * shapes.cells(from.value));
+          return convertInto(routine, offsetBy(at, 4 * row * width), item, type.value);
+        });
+        return [fillUnusedRows(routine, at, type), rows];
       }
       case "set": {
         const rows = rowsToRows(shapes, whole, type, at);
@@ -341,5 +320,10 @@ export function check(value: Value, type: Type, { routine }: Scope): Value {
   const held = hold(routine, value);
   const test = fits(routine, held.value, type);
   if (!test) return convert(routine, value, type);
-  return after([held.before, when(i32.eqz(test), routine.fail())], convert(routine, held.value, type));
+  const checking = [held.before, when(i32.eqz(test), routine.fail())];
+  // A type such as `Map<Int, Bool>` has no representation.
+  return after(
+    checking,
+    Number.isFinite(routine.unit.shapes.cells(type)) ? convert(routine, held.value, type) : held.value,
+  );
 }

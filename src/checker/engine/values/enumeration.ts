@@ -22,9 +22,11 @@ import {
   write,
   zero,
 } from "../code/values.ts";
+import { PlainCells } from "../layout/plain-values.ts";
 import { maxBits, type Shapes, sortedFields } from "../layout/shapes.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
+import { usedRows } from "./map-rows.ts";
 import { caseParts, rank, tagOf, tupleParts, unrank } from "./ordinals.ts";
 import { addItem, eachInSet } from "./set-items.ts";
 
@@ -49,6 +51,7 @@ export function canEnumerate(shapes: Shapes, type: Type): boolean {
     case "bag":
       return stacks(shapes, type) <= maxStacks;
     default:
+      // The model is refused with an error that suggests the interpreter.
       return false;
   }
 }
@@ -123,12 +126,13 @@ export function isValidOrdinal(routine: Routine, value: Value): Code {
             i32.and(sum, i32.or(i32.ne(tagOf(whole), i32.const(at)), all(caseParts(routine, whole, at)))),
           i32.const(1),
         );
-      case "map":
-        return all(
-          Array.from({ length: shapes.space(type.key) }, (_none, key) =>
-            part(routine, whole, type.value, key * shapes.cells(type.value)),
-          ),
+      case "map": {
+        const row = (key: number): Value => part(routine, whole, type.value, key * shapes.cells(type.value));
+        return [...new PlainCells(shapes).gapsOf(type.key)].reduce<Code>(
+          (sum, gap) => i32.and(sum, i32.eqz(rank(routine, row(gap)))),
+          all(usedRows(shapes, type).map(row)),
         );
+      }
       case "seq":
       case "bag": {
         const fine = routine.local();
@@ -160,7 +164,11 @@ export function isValidOrdinal(routine: Routine, value: Value): Code {
           local.get(fine),
         ];
       }
-      default:
+      case "bool":
+      case "int":
+      case "process":
+      case "symmetric":
+      case "never":
         return i32.const(1);
     }
   };

@@ -1,7 +1,7 @@
 /** Iterates over the items of a collection, in value order (for a sequence, in its own order). */
 
 import { InternalError } from "../../../base/support/index.ts";
-import type { Type } from "../../../language/ir/index.ts";
+import { cardinality, type Type } from "../../../language/ir/index.ts";
 import type { Value } from "../code/representation.ts";
 import type { Routine } from "../code/routine.ts";
 import { countedLoop } from "../code/values.ts";
@@ -39,7 +39,7 @@ export function eachItem(routine: Routine, collection: Value, body: (item: Value
 export function sizeCode(routine: Routine, value: Value): Code {
   const { shapes } = routine.unit;
   const { type } = value;
-  if (type.kind === "map") return i32.const(shapes.space(type.key));
+  if (type.kind === "map") return i32.const(cardinality(type.key));
   if (type.kind !== "set") return tagOf(value);
   const form = shapes.setForm(type);
   if (form.kind === "list") return tagOf(value);

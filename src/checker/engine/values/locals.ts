@@ -30,7 +30,11 @@ export function storageType(routine: Routine, type: Type): Type {
         item: inner(type.item),
         max: Number.isFinite(type.max) ? type.max : routine.unit.shapes.guessedItems,
       };
-    default:
+    case "bool":
+    case "process":
+    case "symmetric":
+    case "variant":
+    case "never":
       return type;
   }
 }

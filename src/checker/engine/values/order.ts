@@ -1,5 +1,5 @@
 /** Compiles the three-way comparison of values that keeps lists sorted. The result is negative, zero or positive. */
-import { assert } from "../../../base/support/index.ts";
+import { assert, unreachable } from "../../../base/support/index.ts";
 import type { Value } from "../code/representation.ts";
 import type { Routine } from "../code/routine.ts";
 import { cellOf, countedLoop, hold, part, scalar, stored } from "../code/values.ts";
@@ -117,7 +117,7 @@ function compareInto(routine: Routine, left: Value, right: Value, result: number
     case "bag":
       return compareLists(shapes.cells(type.item), "forwards");
     default:
-      return [];
+      return unreachable(type);
   }
 
   /** Compares lexicographically, with a prefix ordered first. Sets are compared from their largest item down. */

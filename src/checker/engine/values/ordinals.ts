@@ -29,7 +29,13 @@ export function rank(routine: Routine, value: Value): Code {
       return rankMember(routine, value);
     case "never":
       return i32.const(0);
-    default:
+    case "record":
+    case "tuple":
+    case "option":
+    case "variant":
+    case "map":
+    case "seq":
+    case "bag":
       break;
   }
   const held = hold(routine, value);
@@ -193,7 +199,13 @@ function unrankScalar(routine: Routine, type: Type, ordinal: Code): Code | undef
       return unrankMember(routine, type, ordinal);
     case "variant":
       return type.cases.every(({ fields }) => fields.length === 0) ? ordinal : undefined;
-    default:
+    case "record":
+    case "tuple":
+    case "option":
+    case "map":
+    case "seq":
+    case "bag":
+    case "never":
       return undefined;
   }
 }

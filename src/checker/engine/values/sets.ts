@@ -1,7 +1,7 @@
 /** Compiles operations on sets and bags: membership, insertion, removal, union, intersection, difference and subset. */
 
 import { assert } from "../../../base/support/index.ts";
-import type { Type } from "../../../language/ir/index.ts";
+import { haveSameKeys, type Type } from "../../../language/ir/index.ts";
 import type { Address, Value } from "../code/representation.ts";
 import type { Routine } from "../code/routine.ts";
 import { cellOf, clearCells, countedLoop, hold, load, put, scalar, stored, write } from "../code/values.ts";
@@ -123,7 +123,8 @@ export function combineSets(
   const maxSize = operator === "union" ? combineMaxSizes(a, b, (x, y) => x + y) : a.max;
   const wide: SetType =
     maxSize === undefined ? { kind: "set", item: joined.item } : { kind: "set", item: joined.item, max: maxSize };
-  if (shapes.setForm(wide).kind !== "bits") return combineLists(routine, operator, left, right, joined);
+  if (shapes.setForm(wide).kind !== "bits" || !haveSameKeys(a, b))
+    return combineLists(routine, operator, left, right, joined);
   const type: SetType = { kind: "set", item: joined.item };
   const one = convert(routine, left, type);
   const other = convert(routine, right, type);
@@ -247,7 +248,7 @@ export function combineBags(
   const max = operator === "union" ? a.max + b.max : operator === "intersect" ? Math.min(a.max, b.max) : a.max;
   const wide: Bag = { kind: "bag", item, max: Math.max(a.max, b.max, max) };
   const x = hold(routine, convert(routine, left, wide));
-  const y = hold(routine, convert(routine, right, wide));
+  const y = hold(routine, haveSameKeys(a, b) ? convert(routine, right, wide) : fittingItems(routine, right, wide));
   const at = routine.temporary(shapes.cells(wide));
   const before: Code[] = [x.before, y.before, clearCells(at, shapes.cells(wide))];
   const insert = (one: Value): Code => insertSorted(routine, at, wide.max, item, one, true);
@@ -271,11 +272,24 @@ export function combineBags(
   return stored(wide, at, before);
 }
 
+/** Returns a bag without the items that do not belong to the item type of `type`, which must have room for all. */
+function fittingItems(routine: Routine, bag: Value, type: Bag): Value {
+  const cells = routine.unit.shapes.cells(type);
+  const at = routine.temporary(cells);
+  const held = hold(routine, bag);
+  const copy = eachItem(routine, held.value, (item) => {
+    const same = hold(routine, convert(routine, item, type.item));
+    const insert = [same.before, insertSorted(routine, at, type.max, type.item, same.value, true)];
+    return when(fits(routine, item, type.item) ?? i32.const(1), insert);
+  });
+  return stored(type, at, [held.before, clearCells(at, cells), copy]);
+}
+
 export function isSubBag(routine: Routine, left: Value, right: Value): Code {
   const [a, b] = [left.type as Bag, right.type as Bag];
   const wide: Bag = { kind: "bag", item: joinTypes(a.item, b.item), max: Math.max(a.max, b.max) };
   const x = hold(routine, convert(routine, left, wide));
-  const y = hold(routine, convert(routine, right, wide));
+  const y = hold(routine, haveSameKeys(a, b) ? convert(routine, right, wide) : fittingItems(routine, right, wide));
   const all = routine.local();
   return [
     x.before,

@@ -14,10 +14,11 @@ import {
   hasInterchangeable,
   includes,
   mentions,
+  showType,
 } from "../../../language/ir/index.ts";
 import { fail } from "../states/failure.ts";
 import { mayBeForged, sentLike } from "../states/network.ts";
-import { maxEnumeratedValues } from "../values/domains.ts";
+import { findTypeMismatch, maxEnumeratedValues } from "../values/domains.ts";
 import { equal, mapValue, type Value } from "../values/values.ts";
 import { storedValue } from "./checked.ts";
 import { contributingValues } from "./contributing-values.ts";
@@ -214,10 +215,18 @@ export function tabulate(expr: Extract<Expr, { kind: "setOf" | "mapOf" | "sequen
 }
 
 function tabulateMap(expr: Extract<Expr, { kind: "mapOf" }>, scope: Scope): Value {
-  const { text } = scope.universe.order;
+  const { order, model } = scope.universe;
+  const { text } = order;
+  const keys = expr.type.kind === "map" ? expr.type.key : expr.key.type;
+  // A widened map may have further keys.
+  const checksKeys = !model.widening && !scope.evaluator.symbolic && !includes(keys, expr.key.type);
   const entries: ImmutableMap<Value, Value> = ImmutableMap<Value, Value>().asMutable();
   someAssignment(expr.binders, expr.where, scope, () => {
     const key = evaluate(expr.key, scope);
+    if (checksKeys && findTypeMismatch(keys, key, order)) {
+      const message = `the map has a value for ${text(key)}, which is outside its key type ${showType(keys)}`;
+      fail("partial-map", message, expr.span, [{ text: spanText(expr.key.span), value: key }]);
+    }
     const value = evaluate(expr.value, scope);
     const other = entries.get(key);
     if (other !== undefined && !equal(other, value)) {
@@ -226,8 +235,14 @@ function tabulateMap(expr: Extract<Expr, { kind: "mapOf" }>, scope: Scope): Valu
     entries.set(key, value);
     return false;
   });
-  if (expr.type.kind === "map" && entries.size < cardinality(expr.type.key)) {
-    const missing = scope.universe.domain(expr.type.key, expr.span).items.find((key) => !entries.has(key));
+  if (entries.size < cardinality(keys)) {
+    if (cardinality(keys) === Infinity)
+      fail(
+        "partial-map",
+        "the map has no value for most keys, because its key type is unbounded; declare the map's type",
+        expr.span,
+      );
+    const missing = scope.universe.domain(keys, expr.span).items.find((key) => !entries.has(key));
     if (missing !== undefined) {
       // A map literal has no single key expression to quote.
       const key = expr.key.span === expr.span ? [] : [{ text: spanText(expr.key.span), value: missing }];

@@ -39,5 +39,12 @@ export function rangeError(
   const found = findTypeMismatch(model.widening?.storedType(type) ?? type, value, order);
   if (!found) return undefined;
   const message = `${target}${found.path} becomes ${order.text(found.value)}, ${found.words}`.replace(/\s*\n\s*/g, " ");
-  return { kind: "error", rule: found.rule, message, span, values: [], exceeded: found.type };
+  return {
+    kind: "error",
+    rule: found.rule,
+    message,
+    span,
+    values: [],
+    exceeded: found.rule === "partial-map" ? undefined : found.type,
+  };
 }

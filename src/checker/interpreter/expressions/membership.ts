@@ -103,6 +103,7 @@ function structuralTest(set: Expr, scope: Scope): MembershipTest | undefined {
     case "setOf":
       return comprehensionTest(set, scope);
     default:
+      // The caller builds the set, which is always correct.
       return undefined;
   }
 }

@@ -4,7 +4,7 @@
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { cached, InternalError, unreachable } from "../../../base/support/index.ts";
-import { cardinality, type Type } from "../../../language/ir/index.ts";
+import { cardinality, requiredKeysOf, type Type } from "../../../language/ir/index.ts";
 import type { Order } from "./order.ts";
 import { allEntriesPass, allItemsPass, maxSmallSize } from "./sharing.ts";
 import { bagValue, type CaseValue, type MapOrBag, mapValue, none, some, type Value, variant } from "./values.ts";
@@ -146,7 +146,7 @@ export function bagOf(items: Iterable<Value>): MapOrBag {
 
 /** Why a value does not fit its type. `path` leads to the offending part, and `reason` says what is wrong with it. */
 interface TypeMismatch {
-  readonly rule: "range" | "capacity";
+  readonly rule: "range" | "capacity" | "partial-map";
   readonly path: string;
   readonly value: Value;
   /** The type of the offending part. */
@@ -175,7 +175,11 @@ function isLargeAndFits(type: Type, value: Value, known: WeakSet<object>, order:
   if (type.kind === "map") {
     const { entries } = value as MapOrBag;
     const entryFits = (key: Value, item: Value) => fits(type.key, key) && fits(type.value, item);
-    return entries.size > maxSmallSize && allEntriesPass(entries, known, entryFits);
+    return (
+      entries.size > maxSmallSize &&
+      entries.size >= cardinality(requiredKeysOf(type)) &&
+      allEntriesPass(entries, known, entryFits)
+    );
   }
   if (type.kind !== "seq" && type.kind !== "set") return false;
   const { size } = value as List<Value> | ImmutableSet<Value>;
@@ -193,6 +197,17 @@ function isMember(type: Type, value: Value, order: Order): boolean {
     memberSets.set(type, members);
   }
   return members.has(value);
+}
+
+/** Checks that a map, whose keys all belong to its key type, lacks none. */
+function findMissingKey(type: Extract<Type, { kind: "map" }>, value: MapOrBag, order: Order): TypeMismatch | undefined {
+  const keys = requiredKeysOf(type);
+  const count = cardinality(keys);
+  if (value.entries.size >= count) return undefined;
+  const missing =
+    count > maxEnumeratedValues ? undefined : enumerate(keys, order).find((key) => !value.entries.has(key));
+  const words = `which has no value for ${missing === undefined ? "some keys of its type" : `the key ${order.text(missing)}`}`;
+  return { rule: "partial-map", path: "", value, type, words };
 }
 
 function computeTypeMismatch(type: Type, value: Value, order: Order): TypeMismatch | undefined {
@@ -236,9 +251,11 @@ function computeTypeMismatch(type: Type, value: Value, order: Order): TypeMismat
     }
     case "map": {
       const { entries } = value as MapOrBag;
-      return first(
-        entries,
-        ([key, item]) => within(type.key, key, "'s key") ?? within(type.value, item, `[${order.text(key)}]`),
+      return (
+        first(
+          entries,
+          ([key, item]) => within(type.key, key, "'s key") ?? within(type.value, item, `[${order.text(key)}]`),
+        ) ?? findMissingKey(type, value as MapOrBag, order)
       );
     }
     case "seq": {

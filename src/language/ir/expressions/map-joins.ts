@@ -6,6 +6,7 @@ import type { Expression } from "../../syntax/tree.ts";
 import { localOf } from "../model/builders.ts";
 import { haveSameValues, pairedKeys, withKeysOf } from "../model/map-keys.ts";
 import type { Expr, MatchArm } from "../model/model.ts";
+import { widenAt } from "../model/paths.ts";
 import { compatible, join } from "../model/relations.ts";
 import { boundedPartsOf, sizeOf } from "../model/type-facts.ts";
 import { integer, never, type Type } from "../model/types.ts";
@@ -13,7 +14,7 @@ import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
 import { evaluateUnpinned } from "../program/constants.ts";
 
-/** For an expression whose operands got checks, the same expression without them. */
+/** For an expression whose operands got or contain checks, the same expression without its own. */
 const unchecked = new WeakMap<Expr, Expr>();
 
 /** Whether the maps in `given` have the keys of those in `type`. For a proof, they must have them at every size. */
@@ -36,10 +37,24 @@ export const checkedKeys = (context: Context, operand: Expr, type: Type): Expr =
 
 /** Adds the checks that the operands of `expr` need. `node` is its source. */
 export function withExactKeys(context: Context, scope: Scope, node: Expression, expr: Expr, expected?: Type): Expr {
+  if (node.kind === "with" && expr.kind === "with") return checkChanges(context, expr);
   return checkJoin(context, useBranches(context, expr), () => {
     if (expected || node.kind !== "if" || expr.kind !== "if") return expected;
     return evaluateUnpinned(node.condition, scope.names) === false ? expr.otherwise.type : undefined;
   });
+}
+
+/** Each change fits the base. But where that has only `None` or `{}`, an earlier change determines the keys. */
+function checkChanges(context: Context, expr: Extract<Expr, { kind: "with" }>): Expr {
+  const changes = expr.changes.map(({ path, value }, at) => {
+    let joined: Type = never;
+    widenAt(expr.type, path, never, (part) => {
+      joined = part;
+      return part;
+    });
+    return { path, value: at === 0 ? value : checkedKeys(context, value, joined) };
+  });
+  return { ...expr, changes };
 }
 
 function checkJoin(context: Context, given: Expr, preferredType?: () => Type | undefined): Expr {
@@ -47,6 +62,7 @@ function checkJoin(context: Context, given: Expr, preferredType?: () => Type | u
   let needsChecks = false;
   mapJoined(expr, (operand, type) => {
     if (!hasKeysOf(context, operand.type, type)) needsChecks = true;
+    if (unchecked.has(operand) && !unchecked.has(expr)) unchecked.set(expr, expr);
     return operand;
   });
   if (!needsChecks) return expr;

@@ -14,6 +14,7 @@ import type { Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
 import { coerce, itemList } from "./expected.ts";
+import { checkedKeys } from "./map-joins.ts";
 
 export function mapLiteral(
   context: Context,
@@ -37,7 +38,7 @@ export function mapLiteral(
   const pair: Type = { kind: "tuple", items: [key, values.type] };
   const items = keys.items.map((item, at): Expr => {
     const fitting = coerce(context, item, key, "this map key", includes(key, item.type));
-    return { kind: "tuple", items: [fitting, values.items[at]!], type: pair, span };
+    return { kind: "tuple", items: [fitting, checkedKeys(context, values.items[at]!, values.type)], type: pair, span };
   });
   if (context.diagnostics.length === errorsBefore) checkKeys(context, keys.items, key, span);
   const local = context.local("entry", pair);

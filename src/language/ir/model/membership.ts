@@ -45,6 +45,7 @@ function operandSets(set: Expr): readonly Expr[] {
     case "apply":
       return [set.define.body];
     default:
+      // Without operands, the set is built, which is always correct.
       return [];
   }
 }

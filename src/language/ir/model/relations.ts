@@ -76,7 +76,10 @@ function joinFields(a: readonly Field[], b: readonly Field[]): readonly Field[] 
   }));
 }
 
-/** The smallest type that includes both types, which must be compatible. */
+/**
+ * The smallest type that includes both types, which must be compatible. Maps keep the keys of `a`, so a value of `b`
+ * needs a check if its keys differ (see `expressions/map-joins.ts`).
+ */
 export function join(a: Type, b: Type): Type {
   if (a.kind === "never") return b;
   if (b.kind === "never") return a;
@@ -91,8 +94,7 @@ export function join(a: Type, b: Type): Type {
       ? { kind: "set", item, max: Math.max(a.max, b.max) }
       : { kind: "set", item };
   }
-  if (a.kind === "map" && b.kind === "map")
-    return { kind: "map", key: join(a.key, b.key), value: join(a.value, b.value) };
+  if (a.kind === "map" && b.kind === "map") return { kind: "map", key: a.key, value: join(a.value, b.value) };
   if (a.kind === "seq" && b.kind === "seq")
     return { kind: "seq", item: join(a.item, b.item), max: Math.max(a.max, b.max) };
   if (a.kind === "bag" && b.kind === "bag")
@@ -108,12 +110,7 @@ export function join(a: Type, b: Type): Type {
  * range cannot be relied on.
  */
 export function widen(type: Type): Type {
-  switch (type.kind) {
-    case "int":
-      return integer(Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);
-    default:
-      return type;
-  }
+  return type.kind === "int" ? integer(Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY) : type;
 }
 
 /**

@@ -14,6 +14,7 @@ import {
   type NewEntry,
   recordSize,
   type Type,
+  withOptionalKeys,
 } from "../../../language/ir/index.ts";
 import { extendedMembers } from "./further-members.ts";
 
@@ -56,7 +57,7 @@ export function typeWidener(margin: Margin): (type: Type) => Type {
       case "option":
         return { ...type, item: widen(type.item) };
       case "map":
-        return { ...type, key: widen(type.key), value: widen(type.value) };
+        return withOptionalKeys(type, widen(type.key), widen(type.value));
       case "tuple":
         return { ...type, items: type.items.map(widen) };
       case "record":
