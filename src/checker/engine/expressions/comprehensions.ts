@@ -155,8 +155,9 @@ export function aggregate(expr: Extract<Expr, { kind: "aggregate" }>, scope: Sco
   return after([sum.start, code], sum.value);
 }
 
-/** The maximum number of cells to reserve for the largest possible result of a set comprehension. */
-const maxReservedCells = 2 ** 24;
+/** The result of a comprehension that can have no items. Its `loop` still runs if a domain can fail. */
+const withoutItems = (binders: readonly Binder[], loop: Code, empty: Value): Value =>
+  binders.some(({ domain }) => canFail(domain)) ? after(loop, empty) : empty;
 
 export function setOf(expr: Extract<Expr, { kind: "setOf" }>, scope: Scope): Value {
   const { routine } = scope;
@@ -166,11 +167,7 @@ export function setOf(expr: Extract<Expr, { kind: "setOf" }>, scope: Scope): Val
     const isWanted = expr.where && holds(expr.where, scope);
     const ifWanted = (add: Code): Code => (isWanted ? when(isWanted, add) : add);
     const value = evaluate(expr.value, scope);
-    let type: Extract<Type, { kind: "set" }> = { kind: "set", item: value.type };
-    const maxCount = maxAssignments(expr.binders, scope);
-    // A bound that follows from a large item type would exceed the memory. Without one, the capacity grows on demand.
-    if (Number.isFinite(maxCount) && shapes.cells({ ...type, max: maxCount }) <= maxReservedCells)
-      type = { ...type, max: maxCount };
+    const type = shapes.resultSet(value.type, maxAssignments(expr.binders, scope));
     if (shapes.isScalar(type) && shapes.setForm(type).kind === "bits") {
       const mask = routine.local();
       made = { type, mask };
@@ -183,7 +180,7 @@ export function setOf(expr: Extract<Expr, { kind: "setOf" }>, scope: Scope): Val
     return ifWanted(addItem(routine, at, type, value));
   };
   const code = eachAssignment(expr.binders, undefined, scope, addValue, { required: conjunctsOf(expr.where) });
-  if (!made) return constant({ kind: "set", item: { kind: "never" } }, 0);
+  if (!made) return withoutItems(expr.binders, code, constant({ kind: "set", item: { kind: "never" } }, 0));
   const { type, at, mask } = made;
   if (mask !== undefined) return scalar(type, [local.set(mask, i32.const(0)), code, local.get(mask)]);
   assert(at, "a set that is not a mask is in memory");
@@ -242,7 +239,7 @@ export function mapOf(expr: Extract<Expr, { kind: "mapOf" }>, scope: Scope): Val
   });
   if (!made) {
     const type: Type = { kind: "map", key: keyType, value: { kind: "never" } };
-    return stored(type, routine.at(0), keys > 0 ? routine.fail() : []);
+    return withoutItems(expr.binders, code, stored(type, routine.at(0), keys > 0 ? routine.fail() : []));
   }
   const { type, at } = made;
   const rows = total ? code : [clearCells(seen, Math.ceil(keys / 32)), code, allSeen(seen, keyType, scope)];
@@ -308,7 +305,7 @@ export function sequenceOf(expr: Extract<Expr, { kind: "sequenceOf" }>, scope: S
       put(at, i32.add(load(at), i32.const(1))),
     ];
   });
-  if (!made) return constant({ kind: "seq", item: { kind: "never" }, max: 0 }, 0);
+  if (!made) return withoutItems(expr.binders, code, constant({ kind: "seq", item: { kind: "never" }, max: 0 }, 0));
   const { type, at } = made;
   const before = [clearCells(at, shapes.cells(type)), code];
   return shapes.isScalar(type) ? scalar(type, [before, load(at)]) : stored(type, at, before);

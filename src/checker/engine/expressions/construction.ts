@@ -21,7 +21,7 @@ export function construct(expr: Extract<Expr, { kind: "construct" }>, scope: Sco
     const [payload] = values;
     if (!payload) return constant({ kind: "option", item: { kind: "never" } }, 0);
     const type: Type = { kind: "option", item: payload.type };
-    if (shapes.cells(type) === 1) return after(payload.form === "stored" ? payload.before : [], constant(type, 1));
+    if (shapes.cells(type) === 1) return after(hold(routine, payload).before, constant(type, 1));
     const at = routine.temporary(shapes.cells(type));
     // Write the payload before the tag, because computing it may still read an earlier value at this address.
     return stored(type, at, [convertInto(routine, offsetBy(at, 4), payload, payload.type), put(at, i32.const(1))]);

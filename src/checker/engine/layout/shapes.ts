@@ -31,6 +31,8 @@ const alwaysBitsLimit = 64;
 const maxRowItems = 64;
 /** Types with more values than this have no ordinals. */
 const maxOrdinals = 2 ** 31;
+/** The maximum number of cells to reserve for the largest possible value of a computed set. */
+const maxReservedCells = 2 ** 24;
 
 /**
  * The three representations of a set:
@@ -154,6 +156,15 @@ export class Shapes {
     const max = Math.min(type.max ?? this.guessedItems, 2 ** 20);
     const itemCells = this.cells(type.item);
     return { kind: "list", max, itemCells, cells: 1 + max * itemCells };
+  }
+
+  /**
+   * Returns the type for a computed set of at most `max` items. If that many would exhaust the memory, it has no maximum
+   * size, so its capacity grows on demand.
+   */
+  resultSet(item: Type, max: number): SetType {
+    const bounded: SetType = { kind: "set", item, max };
+    return Number.isFinite(max) && this.cells(bounded) <= maxReservedCells ? bounded : { kind: "set", item };
   }
 
   /** Returns the number of ordinals of a type, or Infinity if there are too many. */

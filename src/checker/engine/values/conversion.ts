@@ -207,7 +207,9 @@ function shiftBits(routine: Routine, value: Value, type: Type): Value | undefine
   const { shapes } = routine.unit;
   const from = value.type;
   if (type.kind !== "set" || from.kind !== "set" || shapes.cells(type) !== 1) return undefined;
-  if (from.item.kind === "never") return constant(type, 0);
+  // The set is empty, but its evaluation may fail.
+  if (from.item.kind === "never")
+    return value.form === "scalar" && value.repeatable ? constant(type, 0) : scalar(type, cellOf(value));
   const lowest = (item: Type): number | undefined => {
     if (item.kind === "int") return item.low;
     if (item.kind !== "process") return undefined;

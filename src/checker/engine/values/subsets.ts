@@ -3,7 +3,6 @@ import { assert } from "../../../base/support/index.ts";
 import type { Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
 import { cellOf, clearCells, countedLoop, hold, load, scalar, stored } from "../code/values.ts";
-import type { SetType } from "../layout/shapes.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { jumpIf, Label, loop, when } from "../wasm/structure.ts";
 import { eachItem, sizeCode } from "./items.ts";
@@ -54,7 +53,7 @@ export function subsetsOf(set: Value, scope: Scope): Value {
   const { shapes } = routine.unit;
   const form = shapes.setForm(type);
   const maxSize = Math.min(type.max ?? Number.POSITIVE_INFINITY, form.kind === "list" ? form.max : form.bits, maxItems);
-  const result: SetType = { kind: "set", item: type, max: 2 ** maxSize };
+  const result = shapes.resultSet(type, 2 ** maxSize);
   const { cells } = shapes.setForm(result);
   const at = routine.temporary(cells);
   const code = [

@@ -73,3 +73,19 @@ test("a sum without an operand adds its only bound name", async () => {
   expect(await agreedVerdict("state n: 0..3 = 1\ninvariant I: sum(i in 1..3 where i > n) = 5")).toBe("holds");
   await expect(agreedVerdict("invariant I: sum(i in 1..3, j in 1..2 where i > j) = 5")).rejects.toThrow("no operand");
 });
+
+test.each([
+  "s = (if 1 div n = 1 then {} else {})",
+  "s = { i for i in (if 1 div n = 1 then {} else {}) }",
+  "len([i for i in (if 1 div n = 1 then {} else {})]) = 0",
+  "len({ i: 0 for i in (if 1 div n = 1 then {} else {}) }) = 0",
+])("a collection that is always empty can still fail: %s", async (formula) => {
+  const model = `state s: Set<1..2> = {}\nstate n: 0..1 = 1\naction clear { n := 0 }\ninvariant I: ${formula}`;
+  expect(await agreedVerdict(model)).toContain("zero");
+});
+
+test("the subsets of a small set with a large capacity fit in memory", async () => {
+  const model = `state s: Set<0..9999, 600> = {1, 2}
+    invariant I: len(subsets(s) minus {s}) = 3 and len(subsets(s) minus {{}}) = 3`;
+  expect(await agreedVerdict(model)).toBe("holds");
+});
