@@ -239,19 +239,24 @@ function writeMap(
   assert(value.form === "stored", "a multi-cell value is in memory");
   const [source, destination] = [routine.local(), routine.local()];
   const isMoved = renaming.members.mentioned(type.key).length > 0;
+  // A row whose ordinal encodes no key holds the same filler in every state, so it must not be renamed.
+  const hasFillers = !shapes.isDense(type.key) && renaming.members.mentioned(type.value).length > 0;
   return countedLoop(routine, i32.const(0), i32.const(rows), (ordinal) => {
     const key = hold(routine, unrank(routine, type.key, ordinal));
     const image = imageValue(routine, renaming, key.value);
     const find = [image.before, local.set(destination, rank(routine, image.value))];
     const moving = shapes.isDense(type.key) ? find : when(isValidOrdinal(routine, key.value), find);
     const row = hold(routine, valueAt(routine, type.value, { base: local.get(source), offset: value.at.offset }));
+    const target: Address = { base: local.get(destination), offset: to.offset };
+    const renamed = writeImage(routine, renaming, row.value, target);
     return [
       local.set(destination, ordinal),
-      isMoved ? [key.before, moving] : [],
+      isMoved || hasFillers ? key.before : [],
+      isMoved ? moving : [],
       local.set(source, i32.add(value.at.base, i32.mul(ordinal, i32.const(4 * cells)))),
       local.set(destination, i32.add(to.base, i32.mul(local.get(destination), i32.const(4 * cells)))),
       row.before,
-      writeImage(routine, renaming, row.value, { base: local.get(destination), offset: to.offset }),
+      hasFillers ? when(isValidOrdinal(routine, key.value), renamed, write(routine, target, row.value)) : renamed,
     ];
   });
 }

@@ -168,6 +168,18 @@ const shapes: Readonly<Record<string, string>> = {
       "durable said: 0..3 = 0 action say when said < 3 { said += 1 for q in Node { send Say { value: said } to q } }",
     ),
   ),
+  "maps with unused rows": kinds(
+    `${three} type Few = Set<Bool, 1> type Lone = Set<V, 1>`,
+    "state a: Map<Few, V> in { { k: v for k in Few } for v in V } state b: Map<Lone, V> in { { k: v for k in Lone } for v in V } action first(v in V) { a[{}] := v } action second(v in V) { b[{v}] := v }",
+  ),
+  "one type as values and another as a set, in one record": kinds(
+    `${three} type W = symmetric w[1..4]`,
+    "state lock: { owner: V, heir: V, items: Set<W> } in { { owner: a, heir: b, items: {} } for a in V, b in V } action add(w in W) { insert w into lock.items }",
+  ),
+  "one type as values and another as a set, in one message": kinds(
+    `${three} type W = symmetric w[1..4] message Lock { owner: V, heir: V, items: Set<W> } network unordered capacity 1 each overflow block`,
+    "process P as p { action say(a in V, b in V, s in subsets(W)) { send Lock { owner: a, heir: b, items: s } to self } on Lock { } }",
+  ),
   "one type in tables and another in relations": kinds(
     `${three} type W = symmetric w[1..3]`,
     "state seen: Set<W> = {} state rank: Map<W, 0..1> = { w: 0 for w in W } state likes: Map<V, Option<V>> = { v: None for v in V } action see(w in W) { insert w into seen } action rise(w in W) when rank[w] < 1 { rank[w] += 1 } action like(a in V, b in V) { likes[a] := Some(b) }",
