@@ -121,11 +121,25 @@ describe("types with one name", () => {
   it.each(["v", "w"])("ordered members v1 and v2 are not swapped like a refined model's %s[1..2]", (prefix) =>
     expectVerdict(
       `type V = v[1..2] ordered state seen: Set<V> = {}
-      action see(v in V) when index(v) = 1 { insert v into seen } fair weak see
+      action see(v in V) { insert v into seen }
+      action start(v in V) when index(v) = 1 { insert v into seen } fair weak start
       property All: ∀ v ∈ V: ◇ v ∈ seen
       refines Counter with { n = len(seen) }
       model Counter type W = symmetric ${prefix}[1..2] state n: 0..2 = 0 action rise(w in W) when n < 2 { n += 1 }`,
       "violated",
+    ),
+  );
+
+  it.each([
+    ["v[0..2] ordered", "v1 < v0", "violated"],
+    ["v[0..2] ordered", "v0 < v1", "holds"],
+    ["symmetric { v2, v1 }", "∀ l ∈ Level: l ≠ l", "violated"],
+  ] as const)("a theory's %s and the model's v[1..2] keep their own order: %s", (type, claim, verdict) =>
+    expectVerdict(
+      `type V = v[1..2] ordered state x: V = v1 action rise { x := v2 }
+      satisfies Levels with { isHigh = (x = v2 ∧ index(x) = 2) }
+      theory Levels type Level = ${type} state isHigh: Bool invariant Claim: isHigh → ${claim}`,
+      verdict,
     ),
   );
 

@@ -37,19 +37,16 @@ export class Universe {
 
   constructor(model: Model) {
     this.model = model;
-    const ranks = new Map<string, number>();
-    const enter = (members: readonly string[], firstIndex: number) => {
-      for (const [at, member] of members.entries()) {
-        if (!ranks.has(member)) ranks.set(member, ranks.size);
-        this.#numbers.set(member, firstIndex + at);
-      }
-    };
-    for (const kind of model.processes) enter(kind.members, kind.firstIndex);
-    for (const type of symmetricTypesIn(model)) {
+    const types = symmetricTypesIn(model).map((type): MemberList => {
       const { members } = (model.widening?.storedType(type) ?? type) as SymmetricType;
-      enter(members, type.firstIndex);
-    }
-    this.order = new Order(ranks);
+      return { ...type, members };
+    });
+    const lists = [...model.processes, ...types];
+    // Only ordered members have an observable index, so they take precedence over others with the same names.
+    for (const { members, firstIndex, ordered } of lists)
+      for (const [at, member] of members.entries())
+        if (ordered || !this.#numbers.has(member)) this.#numbers.set(member, firstIndex + at);
+    this.order = new Order(ranksOf(lists));
 
     let next = 0;
     for (const variable of model.variables) {
@@ -98,3 +95,23 @@ export class Universe {
 
 /** Returns the members of a process type, in order. */
 export const membersOf = (type: ProcessType): readonly string[] => type.kinds.flatMap((kind) => kind.members);
+
+type MemberList = Pick<SymmetricType, "members" | "ordered" | "firstIndex">;
+
+/**
+ * Ranks members in declaration order. A theory or a refined model may declare `v[0..2]` beside the model's `v[1..2]`,
+ * so a member's predecessors in any ordered type are ranked before it.
+ */
+function ranksOf(lists: readonly MemberList[]): ReadonlyMap<string, number> {
+  const predecessors = new Map<string, string>();
+  for (const { members, ordered } of lists)
+    if (ordered) for (let at = 1; at < members.length; at++) predecessors.set(members[at]!, members[at - 1]!);
+  const ranks = new Map<string, number>();
+  for (const member of lists.flatMap(({ members }) => members)) {
+    const unranked: string[] = [];
+    for (let one: string | undefined = member; one !== undefined && !ranks.has(one); one = predecessors.get(one))
+      unranked.push(one);
+    for (const one of unranked.reverse()) ranks.set(one, ranks.size);
+  }
+  return ranks;
+}
