@@ -10,6 +10,7 @@ import { modelOf } from "../../../../fuzz/soundness/whole-model.ts";
 import type { Sample } from "../../../../sample.ts";
 import { compareReduced } from "../../../../unit/checker/engine/symmetry/comparison.ts";
 import { queueModel } from "../../../../unit/checker/engine/symmetry/random-queues.ts";
+import { relationModel } from "../../../../unit/checker/engine/symmetry/random-relations.ts";
 
 export function symmetryTests(sample: Sample): void {
   const [runs, seed] = [sample.isExtended ? 40 : 16, sample.seed(31)];
@@ -23,6 +24,14 @@ export function symmetryTests(sample: Sample): void {
     });
     expect(results.filter(({ orbits }) => orbits !== undefined).length).toBeGreaterThanOrEqual(runs / 24);
     expect(results.filter(({ verdict }) => verdict !== "holds").length).toBeGreaterThanOrEqual(runs / 24);
+  });
+
+  it("random models with several sorts in nested values have as many fingerprints as orbits", async () => {
+    await compareGenerated(sample.isExtended ? 300 : 20, async (run) => {
+      const text = relationModel(seed, run);
+      const { differences } = await compareReduced(modelIn(text), sample.isExtended ? 1_500 : 300);
+      expect(differences, text).toEqual([]);
+    });
   });
 
   it("random models with FIFO networks have as many fingerprints as orbits", async () => {

@@ -99,10 +99,11 @@ function renamedValue(layout: Layout, type: Type, value: PlainValue, names: Name
     }
     case "map": {
       const rows = value as readonly PlainValue[];
-      const moved = rows.map((item) => inner(type.value, item));
+      const moved = [...rows];
       for (const [ordinal, item] of rows.entries()) {
-        const key = inner(type.key, layout.valueOf(type.key, ordinal));
-        moved[layout.ordinal(type.key, key)] = inner(type.value, item);
+        const key = layout.valueOf(type.key, ordinal);
+        if (layout.isValid(type.key, key))
+          moved[layout.ordinal(type.key, inner(type.key, key))] = inner(type.value, item);
       }
       return moved;
     }
