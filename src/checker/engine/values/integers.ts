@@ -101,7 +101,11 @@ export const addLow = (type: Bounds, distance: Code): Code => i64.add(i64.extend
 
 /** Converts an integer to another type whose range contains it. */
 export function asInteger(routine: Routine, value: Value, type: Type): Value {
-  if (isWide(value.type) === isWide(type)) return { ...value, type };
+  if (isWide(value.type) === isWide(type)) {
+    // A known ordinal counts from the lower bound of the old type.
+    const isRenumbered = value.form === "stored" && type.kind === "int" && boundsOf(value).low !== type.low;
+    return isRenumbered ? stored(type, value.at, value.before, value.changes) : { ...value, type };
+  }
   if (!isWide(type)) return scalar(type, i32.wrap(wideOf(value)));
   return fromWide(routine, type, wideOf(value));
 }
