@@ -9,6 +9,7 @@ import {
   type Code,
   type CodeHolder,
   calledBodyOf,
+  cardinality,
   childrenOf,
   codeOf,
   type Expr,
@@ -19,8 +20,9 @@ import {
 } from "../../language/ir/index.ts";
 import { makeCapacities } from "./layout/capacities.ts";
 import { contentType } from "./layout/plan.ts";
-import { Shapes } from "./layout/shapes.ts";
+import { maxBits, Shapes } from "./layout/shapes.ts";
 import { canEnumerate } from "./values/enumeration.ts";
+import { itemTypeOf } from "./values/items.ts";
 
 /** The maximum number of cells in one variable or message. */
 const maxCells = 2 ** 16;
@@ -47,9 +49,10 @@ export function limitsOf(model: Model): readonly Diagnostic[] {
   for (const message of model.messages) measure(message.name, contentType(message), 1, message.span);
   if (found.length > 0) return found;
   const formulas = model.properties.map(({ formula }) => formula);
-  for (const { of, span } of domainsIn([model.actions, formulas, model.terminal, model.constraints])) {
-    if (canEnumerate(shapes, of)) continue;
-    const message = `the values of \`${spanText(span)}\` cannot be enumerated`;
+  for (const expr of domainsIn([model.actions, formulas, model.terminal, model.constraints])) {
+    if (isSupported(shapes, expr)) continue;
+    const { span } = expr;
+    const message = `the ${expr.kind === "mapOf" ? "keys" : "values"} of \`${spanText(span)}\` cannot be enumerated`;
     found.push({ rule: "uncounted-values", span, message, hint });
   }
   return found;
@@ -57,9 +60,17 @@ export function limitsOf(model: Model): readonly Diagnostic[] {
 
 /** Whether the engine can evaluate an expression that is not part of the model, under the same limits. */
 export const canEvaluate = (expr: Expr, shapes: Shapes): boolean =>
-  shapes.cells(expr.type) <= maxCells && domainsIn(expr).every(({ of }) => canEnumerate(shapes, of));
+  shapes.cells(expr.type) <= maxCells && domainsIn(expr).every((part) => isSupported(shapes, part));
 
-type Domain = Extract<Expr, { kind: "domain" }>;
+/** A map needs an ordinal for each key, unless it has so many keys that building it is a model error. */
+function isSupported(shapes: Shapes, expr: Domain): boolean {
+  if (expr.kind === "domain") return canEnumerate(shapes, expr.of);
+  const keys = itemTypeOf(expr.type);
+  return Number.isFinite(shapes.space(keys)) || cardinality(keys) > maxBits;
+}
+
+/** An expression that enumerates a type. */
+type Domain = Extract<Expr, { kind: "domain" | "mapOf" }>;
 type SetOperation = Extract<Expr, { kind: "setOperation" }> & { readonly operator: "in" | "notin" | "subset" };
 
 /** Matches `x in T` and `s subset T`, which need only inspect the value and not enumerate the type. */
@@ -76,7 +87,7 @@ function domainsIn(holder: CodeHolder): readonly Domain[] {
     const visited = cached(known, tested, () => new Set());
     if (visited.has(code)) return;
     visited.add(code);
-    if (code.kind === "domain" && !tested.has(code)) found.add(code);
+    if (code.kind === "mapOf" || (code.kind === "domain" && !tested.has(code))) found.add(code);
     if (code.kind === "read") visit(code.variable.initial.value, none);
     if (code.kind === "assign") visit(code.place.root.variable.initial.value, none);
     if (isMembership(code)) {
