@@ -18,7 +18,7 @@ import {
   write,
 } from "../code/values.ts";
 import { type SetType, type Shapes, sortedFields } from "../layout/shapes.ts";
-import { type Code, i32, local } from "../wasm/instructions.ts";
+import { type Code, drop, i32, local } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
 import { asInteger, isBetween } from "./integers.ts";
 import { eachItem, sizeCode } from "./items.ts";
@@ -222,7 +222,9 @@ function shiftBits(routine: Routine, value: Value, type: Type): Value | undefine
   const code = cellOf(value);
   const by = a - b;
   const moved = by > 0 ? i32.shl(code, i32.const(by)) : by < 0 ? i32.shrU(code, i32.const(-by)) : code;
-  return scalar(type, Math.abs(by) > 31 ? i32.const(0) : moved, value.form === "scalar" && value.repeatable);
+  const isRepeatable = value.form === "scalar" && value.repeatable;
+  const empty = [isRepeatable ? [] : drop(code), i32.const(0)];
+  return scalar(type, Math.abs(by) > 31 ? empty : moved, isRepeatable);
 }
 
 /** Writes a value in the representation of `type`. */

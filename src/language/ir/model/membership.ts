@@ -22,7 +22,9 @@ const maxCheckedItems = 1024;
 function maxItems(set: Expr): number {
   if (isSubsets(set)) return 2 ** maxItems(set.arguments[0]!);
   if (set.kind === "set") return set.items.length;
-  if (set.kind === "setOf") return set.binders.reduce((product, { domain }) => product * maxItems(domain), 1);
+  // The domains before an empty one are still enumerated.
+  if (set.kind === "setOf")
+    return set.binders.reduce((product, { domain }) => product * Math.max(1, maxItems(domain)), 1);
   if (set.kind === "domain") return cardinality(set.of);
   const operands = operandSets(set);
   return operands.length > 0 ? operands.reduce((sum, operand) => sum + maxItems(operand), 0) : sizeOf(set.type);

@@ -1,6 +1,6 @@
 /** Tests that a verdict does not depend on how the engine represents a set, or on whether it builds one. */
 import { expect, test } from "vitest";
-import { layOut } from "../../../../src/checker/engine/index.ts";
+import { layOut, limitsOf } from "../../../../src/checker/engine/index.ts";
 import { PlainCells } from "../../../../src/checker/engine/layout/plain-values.ts";
 import { modelIn } from "../../../fuzz/soundness/examine.ts";
 import { agreedVerdict } from "./verdicts.ts";
@@ -88,4 +88,23 @@ test("the subsets of a small set with a large capacity fit in memory", async () 
   const model = `state s: Set<0..9999, 600> = {1, 2}
     invariant I: len(subsets(s) minus {s}) = 3 and len(subsets(s) minus {{}}) = 3`;
   expect(await agreedVerdict(model)).toBe("holds");
+});
+
+test.each([
+  "state s: Set<4294967296..4294967299> = {4294967299}\ninvariant I: forall x in {4294967299}: x in s",
+  "state s: Set<0..2147483649, 3> = {2147483648}\ninvariant I: {s} minus {{2147483648}, {445}} = {}",
+  `state s: Set<0..4294967295, 4> = {1}
+   state q: Seq<0..4294967295, 3> = []
+   action go { var x = [q][1]; x := [y for y in s]; q := x }`,
+  "state n: 0..1 = 0\ninvariant I: not (None in { Some(x) for x in 0..9999999, y in tail([n]) where x = y })",
+])("large integers keep their values: %s", async (model) => {
+  expect(await agreedVerdict(model)).toBe("holds");
+});
+
+test("the engine refuses a map whose keys have no ordinals", () => {
+  const model = modelIn(`model M
+    type Pair = Set<0..31, 2>
+    state s: Pair = {}
+    invariant I: ({ k: False for k in Pair } with { [s]: True })[s]`);
+  expect(limitsOf(model).map(({ rule }) => rule)).toEqual(["uncounted-values"]);
 });
