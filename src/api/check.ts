@@ -5,6 +5,7 @@ import { positionAt, type Diagnostic as SourceDiagnostic } from "../base/source/
 import { explainFinding, fullNetworkHint, fullNetworkOf, verdictKind } from "../checker/counterexample/index.ts";
 import {
   checkJob,
+  DisagreementError,
   hasShortestTraces,
   type JobRequest,
   type JobResult,
@@ -62,6 +63,11 @@ export interface CheckOptions extends ModelOptions {
    * where they pay, unless the configuration expects a state count. `auto` removes dead data from the start.
    */
   readonly reduce?: "off" | "auto";
+  /**
+   * `off` skips the audit, in which the interpreter repeats the engine's work on a sample of states after a pass. If
+   * the two disagree, the promise rejects with the state and both results.
+   */
+  readonly audit?: "off" | "auto";
   /** Whether to take random walks instead of exploring every state. Without a violation, the result is inconclusive. */
   readonly simulate?: boolean;
   /** With `simulate`: whether to steer the walks towards rarely seen states, which finds deeper bugs. */
@@ -139,6 +145,11 @@ export interface CheckResult {
   readonly reduced?: { readonly variables: readonly string[]; readonly messages: readonly string[] };
   /** Present if partial-order reduction gave the result. The counts are then the sums over its searches. */
   readonly partialOrder?: { readonly searches: number };
+  /**
+   * The numbers of sampled states in which the interpreter agreed with the search, and with the state graph of temporal
+   * properties. `off` is true with `audit: "off"`. Otherwise, present only after a complete search by the engine.
+   */
+  readonly audit?: { readonly states: number; readonly graphStates?: number; readonly off?: boolean };
   readonly transitions: number;
   readonly depth: number;
   readonly seconds: number;
@@ -207,6 +218,7 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
     return resultData(result, requested);
   } catch (error) {
     signal?.throwIfAborted();
+    if (error instanceof DisagreementError) throw new DisagreementError(error.disagreement, "options");
     const limit = limitOf(error);
     throw limit === undefined ? error : diagnosticsError(caller, [stoppedDiagnostic(limit)]);
   }
@@ -268,6 +280,7 @@ function resultData(result: JobResult, options: CheckOptions): CheckResult {
     states,
     ...(verdict.reduced && { reduced: verdict.reduced }),
     ...(verdict.partialOrder && { partialOrder: verdict.partialOrder }),
+    ...(verdict.audit && { audit: verdict.audit }),
     transitions,
     depth,
     seconds,

@@ -12,7 +12,7 @@ import type * as PlainCheck from "./plain-check.ts";
 const plainOptions = new Set(
   `-a -c -f -q -s -w --all --as-run --config --continue --coverage --depth --engine --exact --fault --format --json --junit
    --max-depth --max-memory --max-states --max-time --memory --model --models --only --profile --quiet --sarif --seed --set --simulate --strict
-   --guided --reduce --sample-above --symmetry --trace --trace-out --verbose --walks --workers`.split(/\s+/),
+   --audit --guided --reduce --sample-above --symmetry --trace --trace-out --verbose --walks --workers`.split(/\s+/),
 );
 
 /** Whether `args` look like a plain check. The script decides; this only avoids loading it in vain. */

@@ -4,7 +4,7 @@
  */
 
 import type { CommandListener } from "../../api/internal/listener.ts";
-import { errorMessage, unreachable } from "../../base/support/index.ts";
+import { unreachable } from "../../base/support/index.ts";
 import { limitOf, stoppedDiagnostic } from "../../checker/driver/index.ts";
 import { exitAfterVerdict } from "../../host/deadline.ts";
 import { packagePathsNote } from "../../host/display-paths.ts";
@@ -14,6 +14,7 @@ import { movePasswords } from "../../queue/address.ts";
 import { parseArguments } from "./arguments.ts";
 import { concludeWithErrors } from "./invocation/conclude.ts";
 import { createContext } from "./invocation/context.ts";
+import { printInternalError } from "./invocation/internal-error.ts";
 
 export async function main(typed: readonly string[], given: Host, listener?: CommandListener): Promise<ExitCode> {
   const { args, environment } = movePasswords(typed, given.environment);
@@ -41,7 +42,10 @@ export async function main(typed: readonly string[], given: Host, listener?: Com
     }
   } catch (error) {
     const limit = limitOf(error);
-    if (limit === undefined) return reportInternalError(error, host);
+    if (limit === undefined) {
+      printInternalError(error, host);
+      return exitCodes.internal;
+    }
     context.printDiagnostics([stoppedDiagnostic(limit)]);
     return exitCodeOfLimit(limit);
   }
@@ -60,16 +64,4 @@ export async function mainOfProcess(args: readonly string[], host: Host): Promis
   process.off("exit", onEarlyExit);
   // The top level of the file may have connected a client, which nothing closes.
   if (args[0] === "explore") exitAfterVerdict();
-}
-
-/** Reports a bug in Lockstep itself. */
-function reportInternalError(error: unknown, host: Host): ExitCode {
-  const message = errorMessage(error);
-  host.errors.write(`${host.command}: internal error: ${message.split("\n")[0]}\n`);
-  host.errors.write(
-    "This is a bug in Lockstep, not a verdict on your model. Please report it with the model that caused it.\n",
-  );
-  if (host.environment.LOCKSTEP_DEBUG && error instanceof Error) host.errors.write(`${error.stack}\n`);
-  else host.errors.write("Set LOCKSTEP_DEBUG=1 to print a stack trace.\n");
-  return exitCodes.internal;
 }

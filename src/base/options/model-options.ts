@@ -82,6 +82,13 @@ export const check = {
       help: "`off` disables dead-data removal and partial-order reduction, which large models get by default; `auto` removes dead data from the start",
       again: true,
     },
+    audit: {
+      flag: "--audit <use>",
+      type: types.oneOf("off", "auto"),
+      library: types.oneOf("off", "auto"),
+      help: "`auto` (default) compares the engine with the interpreter on a sample of states after each pass; `off` skips that, and the verdict says so",
+      again: true,
+    },
   }),
   ...group("Random runs", {
     simulate: {

@@ -107,6 +107,11 @@ export interface Verdict {
   readonly reduced?: { readonly variables: readonly string[]; readonly messages: readonly string[] };
   /** Present if partial-order reduction gave the result. The statistics are then the sums over its searches. */
   readonly partialOrder?: { readonly searches: number };
+  /**
+   * Present after a complete search by the compiled engine: the numbers of sampled states in which the interpreter
+   * agreed with the search, and with the state graph if there is one. `off` means that the user turned the audit off.
+   */
+  readonly audit?: { readonly states: number; readonly graphStates?: number; readonly off?: boolean };
   /** True if the findings of an exhaustive check may have shorter traces. */
   readonly mayHaveShorterTrace?: boolean;
   /** Empty if no violation was found. The first finding determines the verdict. */

@@ -113,6 +113,7 @@ function axiomVerdictOf(
       return { kind: "violated", expected, ...(steps === undefined ? {} : { steps }) };
     }
     default:
+      // An axiom that was not decided never counts as satisfied.
       return { kind: "undecided" };
   }
 }

@@ -35,7 +35,7 @@ export async function* checkMembers(
     const errors = job && request.engine === "compiled" ? unsupportedFeaturesOfJobs([job]) : diagnostics;
     if (!job || errors.length > 0) return { diagnostics: errors };
     const maxTime = request.maxTime && Math.max(0, request.maxTime - watch.seconds);
-    const result = await check(job, { ...request, maxTime }, watch.part(position));
+    const result = await check(job, { ...request, maxTime, familySize: family.members.length }, watch.part(position));
     known?.keep(result.verdict, result.machine);
     return { value: result, diagnostics };
   }

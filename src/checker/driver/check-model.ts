@@ -4,6 +4,7 @@ import { assert } from "../../base/support/index.ts";
 import { stepClasses } from "../../language/ir/index.ts";
 import { type Verdict, verdictKind } from "../counterexample/index.ts";
 import type { Machine } from "../interpreter/index.ts";
+import { Auditor } from "./audit/auditor.ts";
 import type { CheckerEnvironment } from "./environment.ts";
 import { withInterpreterFallback } from "./fallback.ts";
 import { checkLiveness } from "./liveness.ts";
@@ -18,8 +19,12 @@ export async function checkModel(
 ): Promise<Verdict> {
   const classes = needsGraph(machine.model) ? stepClasses(machine.model) : undefined;
   const result = await withInterpreterFallback(request, environment, async (asked) => {
-    const { verdict, graph } = await checkSafety(machine, asked, environment, classes);
-    return classes ? await checkLiveness(machine, verdict, graph, classes, asked, environment) : verdict;
+    const auditor = asked.audit === "off" ? undefined : new Auditor(asked.familySize);
+    const audited = { ...asked, auditor };
+    const { verdict: safety, graph } = await checkSafety(machine, audited, environment, classes);
+    const verdict = classes ? await checkLiveness(machine, safety, graph, classes, audited, environment) : safety;
+    const audit = auditor ? auditor.counts : { states: 0, off: true };
+    return { ...verdict, ...(audit && { audit }) };
   });
   const isDecided = result.properties.every(({ verdict }) => verdict !== "unknown");
   assert(isDecided || verdictKind(result) !== "holds", "a model holds only if every property was decided");

@@ -35,6 +35,8 @@ import {
   searchCompiled,
   searchOnDisk,
 } from "../search/index.ts";
+import type { AuditedSearch } from "./audit/audited-search.ts";
+import { levelSampler } from "./audit/sample.ts";
 import { needsCutCounters, withCutCounters } from "./cut-bounds.ts";
 import { ReductionAbandoned, withoutDeadData } from "./dead-data/reduced-machine.ts";
 import { restoredResult } from "./dead-data/restore.ts";
@@ -53,6 +55,8 @@ export interface CompiledRequest extends CompiledSearchOptions {
   readonly deadData?: DeadData;
   /** Observes the search, and may stop it. */
   readonly sample?: DeadDataSample;
+  /** Whether to keep what an audit needs. */
+  readonly isAudited?: boolean;
   readonly startWorker?: StartWorker;
   /** Present for a disk-backed search. */
   readonly disk?: { readonly storage: SearchStorage; readonly stage: Attempt["stage"] };
@@ -65,6 +69,8 @@ interface CompiledResult {
   readonly marks: Uint8Array;
   /** The state graph, if it was requested and the search visited all of it. */
   readonly graph?: ImagedGraph;
+  /** Present with `isAudited`, unless the result is void because it depends on the order of symmetric members. */
+  readonly audited?: AuditedSearch;
   readonly mayHaveShorterTrace?: boolean;
   /** Whether an earlier attempt was abandoned, so that the outcome's time is that of the last attempt only. */
   readonly isRestarted?: boolean;
@@ -154,11 +160,15 @@ async function attempt(
   const encode = (state: State) => layout.encode(toPlain(layout, state));
   const decode = (words: Uint32Array) => fromPlain(layout, machine, layout.decode(words));
   const engine = { assembly, encode, decode };
-  const searchable = deadData
-    ? withoutDeadData(machine, engine, deadDataRemover(layout, deadData))
-    : asSearchable(machine);
+  const removeDeadData = deadData && deadDataRemover(layout, deadData);
+  const searchable = removeDeadData ? withoutDeadData(machine, engine, removeDeadData) : asSearchable(machine);
   const slots = layout.slots.map((count) => count ?? null);
-  const observers = [request.observeLevel, sample?.observer(layout, request.sorts)];
+  const ofLevels: Uint32Array[] = [];
+  const observers = [
+    request.isAudited ? levelSampler(layout.wordCount, ofLevels) : undefined,
+    request.observeLevel,
+    sample?.observer(layout, request.sorts),
+  ];
   const observeLevel: LevelObserver = (level) =>
     observers.some((observe) => observe?.(level) === "stop") ? "stop" : "continue";
   const observed = { ...request, observeLevel };
@@ -176,7 +186,20 @@ async function attempt(
     : searchCompiled(counting, engine, observed, progress));
   if ("crowded" in found && found.crowded === needsDeadData) throw new ReductionAbandoned();
   if (!("outcome" in found)) return found;
-  const { graph: built, ...rest } = found;
+  const { kind, outcome, resources, marks, graph: built } = found;
+  const audited: AuditedSearch = {
+    ...found.evidence,
+    machine,
+    engine,
+    outcome,
+    ofLevels,
+    deadlock: request.deadlock !== false,
+    seed: request.seed,
+    sorts: request.sorts ?? [],
+    isApproximate: resources.approximate === true,
+    removeDeadData,
+  };
+  const rest = { kind, outcome, resources, marks, ...(request.isAudited && !resources.orderShows && { audited }) };
   if (deadData) return { ...rest, ...restoredResult(rest, original, searchable, deadData) };
   if (!built || !assembly.recorded) return rest;
   const graph = withImages(model, built, assembly.recorded.images);

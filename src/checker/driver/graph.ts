@@ -28,7 +28,7 @@ import {
 import { fairRefinements } from "./abstract-fairness.ts";
 import type { CheckerEnvironment } from "./environment.ts";
 import type { Naming } from "./numbering.ts";
-import { toPlain } from "./plain-states.ts";
+import { fromPlain, toPlain } from "./plain-states.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
 import type { Supervisor } from "./supervisor.ts";
 import { renamingsAmong } from "./symmetry.ts";
@@ -40,6 +40,8 @@ const maxTableBytes = 2 ** 32 - 2 ** 28;
 export interface ImagedGraph extends BuiltGraph<State> {
   readonly abstract: ReadonlyMap<Property, AbstractBehaviour>;
   readonly naming?: Naming;
+  /** In a graph of orbits: returns the state that stands for the orbit of a state. */
+  readonly representativeOf?: (state: State) => State;
 }
 
 /**
@@ -155,7 +157,12 @@ async function attempt(
       atomCount,
       pause,
     );
-    return written.kind === "graph" ? withImages(model, written, assembly.images, naming) : written;
+    if (written.kind !== "graph") return written;
+    const representativeOf = (state: State): State => {
+      const words = encode(state);
+      return "crowded" in words ? state : fromPlain(layout, machine, layout.decode(written.representative(words)));
+    };
+    return { ...withImages(model, written, assembly.images, naming), ...(naming && { representativeOf }) };
   });
 }
 

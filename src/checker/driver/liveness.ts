@@ -23,6 +23,7 @@ import {
   type StateGraph,
 } from "../search/index.ts";
 import { decideAbstractFairness, fairRefinements } from "./abstract-fairness.ts";
+import type { AuditedRequest } from "./audit/auditor.ts";
 import type { CheckerEnvironment } from "./environment.ts";
 import { atomsOf, graphSize, type ImagedGraph, labelsOf, writeGraph } from "./graph.ts";
 import { labelling, type Naming, numberingOf } from "./numbering.ts";
@@ -42,7 +43,7 @@ export async function checkLiveness(
   verdict: Verdict,
   graph: ImagedGraph | undefined,
   classes: StepClasses,
-  request: SearchRequest,
+  request: AuditedRequest,
   environment: CheckerEnvironment,
 ): Promise<Verdict> {
   const { properties } = machine.model.behaviours;
@@ -61,7 +62,7 @@ export async function checkLiveness(
 class LivenessChecker {
   readonly #machine: Machine;
   readonly #verdict: Verdict;
-  readonly #request: SearchRequest;
+  readonly #request: AuditedRequest;
   readonly #watch: Supervisor;
   readonly #environment: CheckerEnvironment;
   readonly #classes: StepClasses;
@@ -74,7 +75,7 @@ class LivenessChecker {
     machine: Machine,
     verdict: Verdict,
     classes: StepClasses,
-    request: SearchRequest,
+    request: AuditedRequest,
     watch: Supervisor,
     environment: CheckerEnvironment,
   ) {
@@ -114,6 +115,7 @@ class LivenessChecker {
       this.#findings.push(this.#watch.cancellable(() => failingAtom(this.#machine, built, numbering)));
       return this.#ended();
     }
+    await this.#request.auditor?.auditGraph(this.#machine, built, this.#watch);
     const verdict = await this.#decideAll(built, numbering).finally(() => this.#sideBySide?.end());
     return {
       ...verdict,

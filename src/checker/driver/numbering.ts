@@ -30,20 +30,25 @@ function imagesUnder({ followed, names }: Naming, of: "events" | "fairness", ren
 }
 
 /**
- * Returns a function that gives the number of a step's label, after applying the renaming `images` if given. It matches
- * the patterns directly, independently of the table that generated code uses.
+ * Returns the fairness conditions and events that a step counts as, after applying the renaming `images` if given. It
+ * matches the patterns directly, independently of the table that generated code uses.
  */
-export function labelling(machine: Machine, { labels }: StepClasses): (label: Label, images?: StepLabel) => number {
+export function stepLabelOf(machine: Machine, label: Label, images?: StepLabel): StepLabel {
   const { fairness, events } = machine.model.behaviours;
-  const numbers = new Map(labels.map((label, at) => [labelKey(label), at]));
+  const positions = (patterns: Model["behaviours"]["events"], of: keyof StepLabel) =>
+    [...patterns.keys()]
+      .filter((at) => patterns[at]?.some((pattern) => machine.fits(pattern, label)))
+      .map((at) => images?.[of][at] ?? at)
+      .sort((one, other) => one - other);
   const fair = fairness.map(({ patterns }) => patterns);
+  return { fair: positions(fair, "fair"), events: positions(events, "events") };
+}
+
+/** Returns a function that gives the number of `stepLabelOf`. */
+export function labelling(machine: Machine, { labels }: StepClasses): (label: Label, images?: StepLabel) => number {
+  const numbers = new Map(labels.map((label, at) => [labelKey(label), at]));
   return (label, images) => {
-    const positions = (patterns: Model["behaviours"]["events"], of: keyof StepLabel) =>
-      [...patterns.keys()]
-        .filter((at) => patterns[at]?.some((pattern) => machine.fits(pattern, label)))
-        .map((at) => images?.[of][at] ?? at)
-        .sort((one, other) => one - other);
-    const number = numbers.get(labelKey({ fair: positions(fair, "fair"), events: positions(events, "events") }));
+    const number = numbers.get(labelKey(stepLabelOf(machine, label, images)));
     assert(number !== undefined, "every label must have a number");
     return number;
   };

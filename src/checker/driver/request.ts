@@ -29,6 +29,10 @@ export interface SearchRequest {
   readonly seed?: number;
   /** The memory limit in bytes. Defaults to 70% of free memory. */
   readonly maxMemory?: number;
+  /** Whether the interpreter audits what the compiled engine reports as true. By default, it does. */
+  readonly audit?: "off" | "auto";
+  /** The number of checks that share one budget for their audits. Defaults to 1. */
+  readonly familySize?: number;
   /** The symmetry reduction to apply, and how to report it. */
   readonly renaming?: SymmetryPlan;
   /** When to remove dead data. By default it stays. */

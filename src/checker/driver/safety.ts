@@ -6,7 +6,17 @@
 import { type DeadData, deadDataOf, type Sort, type StepClasses } from "../../language/ir/index.ts";
 import { type Finding, isTraced, minimizeQuickly, recordMarks, type Verdict } from "../counterexample/index.ts";
 import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
-import { type Attempt, type Outcome, type Progress, type Resources, savedAttempt, search } from "../search/index.ts";
+import {
+  type Attempt,
+  Cancelled,
+  type Outcome,
+  type Progress,
+  type Resources,
+  savedAttempt,
+  search,
+} from "../search/index.ts";
+import type { AuditedSearch } from "./audit/audited-search.ts";
+import type { AuditedRequest } from "./audit/auditor.ts";
 import { compileAndSearch } from "./compiled.ts";
 import { cutsByBound, withCutCounters } from "./cut-bounds.ts";
 import { ReductionAbandoned } from "./dead-data/reduced-machine.ts";
@@ -15,7 +25,7 @@ import type { CheckerEnvironment } from "./environment.ts";
 import { findingOf, reordered } from "./findings.ts";
 import type { ImagedGraph } from "./graph.ts";
 import { PartialOrderAttempt } from "./partial-order.ts";
-import { memoryFor, type SearchRequest } from "./request.ts";
+import { memoryFor } from "./request.ts";
 import { limitOf } from "./stopped.ts";
 import { Supervisor } from "./supervisor.ts";
 import { fewStates, skippedForOrderDependence, skippedForPartialOrder, skippedForSmallModel } from "./symmetry.ts";
@@ -29,7 +39,7 @@ interface SafetyResult {
 /** Runs the safety search within the limits of `request`. Pass `classes` to record the state graph too. */
 export async function checkSafety(
   machine: Machine,
-  request: SearchRequest,
+  request: AuditedRequest,
   environment: CheckerEnvironment,
   classes?: StepClasses,
 ): Promise<SafetyResult> {
@@ -37,7 +47,8 @@ export async function checkSafety(
   try {
     watch.enter("searching");
     const found = await runWithPartialOrder(machine, request, environment, watch, classes);
-    const { outcome, resources, marks, symmetry, graph } = found;
+    const { resources, marks, symmetry, graph } = found;
+    const outcome = await auditedOutcome(found, request, watch);
     const { statistics } = outcome;
     const findings: Finding[] = [];
     for (const violation of outcome.kind === "violated" ? outcome.violations : []) {
@@ -84,6 +95,25 @@ export async function checkSafety(
   }
 }
 
+/** Returns the outcome once its audit has passed. If a limit stops the audit, nothing counts as holding. */
+async function auditedOutcome(
+  { outcome, audited }: SearchResult,
+  { auditor }: AuditedRequest,
+  watch: Supervisor,
+): Promise<SearchResult["outcome"]> {
+  try {
+    if (audited) await auditor?.auditSearch(audited, watch);
+    return outcome;
+  } catch (error) {
+    if (!(error instanceof Cancelled)) throw error;
+    const properties = outcome.properties.map((one) =>
+      one.verdict === "holds" ? { ...one, verdict: "unknown" as const } : one,
+    );
+    const stopped = { properties, limit: error.limit };
+    return outcome.kind === "holds" ? { ...outcome, ...stopped, kind: "inconclusive" } : { ...outcome, ...stopped };
+  }
+}
+
 /** The verdict of a search that was stopped before it found any state. */
 function emptyVerdict({ model }: Machine, limit: Verdict["limit"], seconds: number): Verdict {
   return {
@@ -99,6 +129,7 @@ interface SearchResult extends Pick<Verdict, "symmetry" | "reduced" | "partialOr
   readonly outcome: Outcome<State, Step, Label, Failure>;
   readonly resources?: Resources;
   readonly marks: Uint8Array;
+  readonly audited?: AuditedSearch;
   readonly isRestarted?: boolean;
   readonly outOfMemoryAt?: number;
   readonly graph?: ImagedGraph;
@@ -111,7 +142,7 @@ const statesWorthRestart = 100_000;
 const sampleBytes = 2 ** 26;
 
 /** A request for the full search, during which partial-order reduction may be tried. */
-type FullRequest = SearchRequest & { readonly attempt?: PartialOrderAttempt };
+type FullRequest = AuditedRequest & { readonly attempt?: PartialOrderAttempt };
 
 const inRemainingTime = (request: FullRequest, watch: Supervisor): FullRequest => ({
   ...request,
@@ -120,7 +151,7 @@ const inRemainingTime = (request: FullRequest, watch: Supervisor): FullRequest =
 
 async function runWithPartialOrder(
   machine: Machine,
-  request: SearchRequest,
+  request: AuditedRequest,
   environment: CheckerEnvironment,
   watch: Supervisor,
   classes: StepClasses | undefined,
@@ -313,6 +344,7 @@ async function run(
     observeLevel: request.attempt?.observeLevel,
     maxTransitions: request.maxTransitions,
     exact: request.exact,
+    isAudited: request.auditor !== undefined,
     seed: request.seed ?? 0,
     memoryBytes: memoryFor(request, environment),
     workers: request.workers ?? computer?.cores ?? 1,

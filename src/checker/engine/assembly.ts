@@ -26,6 +26,8 @@ export interface Assembly {
   readonly addresses: SearchAddresses;
   readonly tables: number;
   readonly exact: boolean;
+  /** Whether the module has no visited table, and outputs candidates (see `candidateFields`). */
+  readonly wide?: boolean;
   /** The location of the coverage marks, one byte each (see `coverageMarksOf`). */
   readonly marks: { readonly address: number; readonly count: number };
   /** With `countsCuts`: the location of the counters of cut steps, one i64 for each bound. */
@@ -137,7 +139,7 @@ export function assemble(model: Model, layout: Layout, options: AssemblyOptions 
   const counters = compiled.cutCounters;
   const cutCounters = counters && { address: runtime.frame + counters.offset, count: counters.count };
   const kind = recording ? "numbered" : "plain";
-  const assembled = { search: module.bytes(), table: tableModule(kind), wordCount, addresses, tables, exact };
+  const assembled = { search: module.bytes(), table: tableModule(kind), wordCount, addresses, tables, exact, wide };
   const recorded = recording && {
     shift: recording.shift,
     labels: recording.classes.labels,

@@ -1,9 +1,17 @@
 /** State-space exploration: breadth-first search, random walks, liveness checking and profiling. */
 
 export { AbstractSteps } from "./compiled/abstract-steps.ts";
-export type { CompiledSearchOptions, Engine, LevelObserver, ObservedLevel, Resources } from "./compiled/engine.ts";
+export type {
+  CompiledSearchOptions,
+  Engine,
+  LevelObserver,
+  ObservedLevel,
+  Resources,
+  SearchEvidence,
+} from "./compiled/engine.ts";
 export type { Report } from "./compiled/parallel-expander.ts";
 export { searchCompiled } from "./compiled/search.ts";
+export { type PackedExpansion, type PackedState, Stepper } from "./compiled/stepper.ts";
 export { type Attempt, savedAttempt } from "./disk/checkpoint.ts";
 export { type DiskSearchOptions, searchOnDisk } from "./disk/search.ts";
 export { type SearchStorage, StorageError } from "./disk/storage.ts";
@@ -12,7 +20,7 @@ export { failureAt } from "./generic/orbits.ts";
 export type { Limit, Outcome, Path, SearchStatistics, Violation } from "./generic/outcome.ts";
 export { type Progress, type SearchOptions, search } from "./generic/search.ts";
 export type { Evaluation, PropertyOutline, Searchable } from "./generic/searchable.ts";
-export { type Cancellable, Cancelled } from "./generic/time-slices.ts";
+export { type Cancellable, Cancelled, runInSlices, type SlicedWork } from "./generic/time-slices.ts";
 export type { Worker } from "./generic/worker.ts";
 export {
   type AbstractBehaviour,
@@ -36,6 +44,7 @@ export {
   isEverTrue,
   isTriviallyTrue,
   type Lasso,
+  outside,
   ParallelCaseSearch,
   type Pause,
   type Permutation,
@@ -49,6 +58,7 @@ export {
 } from "./liveness/index.ts";
 export { type PartProfile, type Profile, profileStates } from "./profile/profile.ts";
 export { createTaskHandler, type StartWorker, type Task } from "./task.ts";
+export { createGenerator, type Generator } from "./walks/generator.ts";
 export type { SmallerSearch } from "./walks/routed-walks.ts";
 export {
   randomWalks,

@@ -8,7 +8,7 @@ import { verdictKind } from "../../checker/counterexample/index.ts";
 import type { Expectation, Family, JobResult } from "../../checker/driver/index.ts";
 import { type Checked, checkedWarning } from "./checks/checked.ts";
 import { fallbackNotes } from "./disk.ts";
-import { type Footnote, footnoteLines, listNote, modelNotes, selectedPropertiesNotes } from "./notes.ts";
+import { auditNotes, type Footnote, footnoteLines, listNote, modelNotes, selectedPropertiesNotes } from "./notes.ts";
 import { count, duration, plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { displayWidth, pad, wrap } from "./text/width.ts";
@@ -39,7 +39,7 @@ export class FamilySummary {
   warnings: readonly Diagnostic[] = [];
   readonly #family: Family;
   readonly #rows: Row[] = [];
-  readonly #total = { states: 0, cut: 0, collision: 0, retraced: 0, seconds: 0 };
+  readonly #total = { states: 0, cut: 0, collision: 0, retraced: 0, audited: 0, seconds: 0 };
   readonly #cutBy = new Set<string>();
   /** The properties that hold in every member so far. */
   #held: readonly string[] = [];
@@ -69,8 +69,9 @@ export class FamilySummary {
       this.#cutBy.add(parameters.join(" and ") || bound);
     const held = kind === "holds" ? heldProperties(result).properties : [];
     this.#held = this.#first ? this.#held.filter((name) => held.includes(name)) : held;
+    this.#total.audited += verdict.audit?.states ?? 0;
     if (verdict.isRetraced) this.#total.retraced += 1;
-    for (const note of fallbackNotes(result)) this.#notes.add(note);
+    for (const note of [...fallbackNotes(result), ...auditNotes(verdict)]) this.#notes.add(note);
     if (verdict.partialOrder) this.#notes.add("large members were checked with partial-order reduction");
     if (result.disk?.isCheckpointMissing) this.#withoutCheckpoint += 1;
     const bounds = boundTexts(job.model);
@@ -118,7 +119,7 @@ export class FamilySummary {
     return [...groups.values()];
   }
 
-  text(paint: Paint, width: number): string {
+  text(paint: Paint, width: number, isVerbose = false): string {
     const mark = (met: Row["met"]) => (met === true ? paint.good("✓") : met ? paint.warning("?") : paint.bad("✗"));
     const indented = (text: string, by: string) => wrap(text, width - by.length, "  ").map((line) => by + line);
     const lines = [`${mark(this.#met)} ${wrap(this.#headline(), width - 2).join("\n  ")}`];
@@ -140,7 +141,9 @@ export class FamilySummary {
     }
     const { left, size, notes } = this.content();
     if (left) lines.push(`  ${mark("unchecked")} ${left}`);
-    lines.push(...indented(size, "  ").map((line) => paint.faint(line)), ...footnoteLines(notes, paint, width));
+    const { audited } = this.#total;
+    const audit = isVerbose && audited > 0 ? ` · ${plural(audited, "state")} audited` : "";
+    lines.push(...indented(size + audit, "  ").map((line) => paint.faint(line)), ...footnoteLines(notes, paint, width));
     return lines.join("\n");
   }
 

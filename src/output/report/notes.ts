@@ -59,6 +59,7 @@ export function footnotesOf(result: JobResult, options: NoteOptions, isUnderPass
         )),
     ...(simulation ? undecidedByWalks(job.model, verdict).map(warning) : []),
     ...fallbackNotes(result).map(warning),
+    ...auditNotes(verdict).map(warning),
     ...memoryNotes(result, options),
     ...diskNotes(result),
     ...refused.map(({ type, reason }) =>
@@ -70,6 +71,16 @@ export function footnotesOf(result: JobResult, options: NoteOptions, isUnderPass
     // Last, because its command follows.
     ...(smaller ? [warning(smallerViolationText(smaller))] : []),
   ];
+}
+
+export const auditOffNote = "not audited (`--audit off`): a bug in the engine would go unnoticed";
+
+/** Says why a result was not audited, unless it is a violation that the interpreter has replayed. */
+export function auditNotes({ audit, findings, properties }: Verdict): readonly string[] {
+  if (findings.length > 0 && properties.every(({ verdict }) => verdict !== "holds")) return [];
+  if (audit?.off) return [auditOffNote];
+  const isEmpty = audit?.states === 0 || audit?.graphStates === 0;
+  return isEmpty ? ["not audited: no sampled state was within the interpreter's limits"] : [];
 }
 
 /** A note that names the first few items, if there are any. */

@@ -82,7 +82,9 @@ export async function searchSize(
     const isCompiled = packed !== undefined && unsupportedFeaturesOfJobs([checked]).length === 0;
     const run = (request: Partial<JobRequest>) => {
       const maxTime = Math.max(0.1, (deadline - environment.now()) / 1000);
-      return checkJob(checked, { ...defaultRequest, seed, workers: 1, maxMemory, maxTime, ...request }, environment);
+      // A proof does not rest on a search that finds nothing, so that needs no audit.
+      const common = { ...defaultRequest, audit: "off", seed, workers: 1, maxMemory, maxTime } as const;
+      return checkJob(checked, { ...common, ...request }, environment);
     };
     const result = await run(
       isCompiled ? { maxStates: budget.states } : { maxStates: budget.states / interpreterCost, engine: "interpreter" },

@@ -7,6 +7,7 @@
 import { type Diagnostic, reportableDiagnostics } from "../../../base/source/index.ts";
 import {
   checkJob,
+  DisagreementError,
   type Family,
   isJob,
   type Job,
@@ -218,6 +219,7 @@ async function checkOne(
     const result = await check(job, jobRequest(request), world);
     results.add(result, checksOfResult(result, request));
   } catch (error) {
+    if (error instanceof DisagreementError) return results.addDisagreement(error, job);
     const limit = limitOf(error);
     if (limit === undefined) throw error;
     context.printDiagnostics([stoppedDiagnostic(limit)]);

@@ -4,7 +4,14 @@
  * other limits apply to each member.
  */
 
-import { type checkJob, checkMembers, type Family, limitOf, Supervisor } from "../../../checker/driver/index.ts";
+import {
+  type checkJob,
+  checkMembers,
+  DisagreementError,
+  type Family,
+  limitOf,
+  Supervisor,
+} from "../../../checker/driver/index.ts";
 import {
   allHold,
   checksOfResult,
@@ -39,6 +46,7 @@ export async function checkFamily(
   const mayRetrace = !showsEach && !summary.listsEach;
 
   const first = results.checks.length;
+  let checked = 0;
   let code: ExitCode = exitCodes.holds;
   try {
     for await (const { value: result, diagnostics } of checkMembers(family, asked, watch, mayRetrace, check)) {
@@ -49,6 +57,7 @@ export async function checkFamily(
         break;
       }
       summary.add(result);
+      checked += 1;
       // Only the warnings that all members share are reported, by the summary.
       const member = { ...result, warnings: [] };
       const checks = checksOfResult(member, request);
@@ -60,7 +69,9 @@ export async function checkFamily(
     }
     summary.end(watch.seconds, watch.limit);
   } catch (error) {
-    if (limitOf(error) === undefined) throw error;
+    watch.clear();
+    if (error instanceof DisagreementError) results.addDisagreement(error, family, family.members[checked]);
+    else if (limitOf(error) === undefined) throw error;
     summary.end(watch.seconds, limitOf(error));
   } finally {
     watch.end();
@@ -69,7 +80,7 @@ export async function checkFamily(
   const isNotable =
     !allHold(results.checks.slice(first)) || summary.warnings.some(({ rule }) => rule === "released-text");
   if (request.json || request.asRun || (request.quiet && !isNotable)) return;
-  print(summary.text(paint, width));
+  print(summary.text(paint, width, request.verbose));
   if (allHold(results.checks.slice(first))) printOtherConfigurations(family, request, context);
   for (const warning of summary.warnings) print(diagnosticText(warning, paint, width, "warning"));
 }

@@ -5,16 +5,24 @@
 
 import type { ModelResultEvent } from "../../../api/internal/listener.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { isResumable, type JobResult } from "../../../checker/driver/index.ts";
+import {
+  type DisagreementError,
+  type Family,
+  isResumable,
+  type Job,
+  type JobResult,
+} from "../../../checker/driver/index.ts";
 import { saveText } from "../../../host/files.ts";
 import {
   type Checked,
   checkedWarning,
+  exitCodes,
   type FamilySummary,
   type JsonResult,
   lcovText,
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
+import { printInternalError } from "../invocation/internal-error.ts";
 import { jsonOfResult, printResult, reproduceCommand } from "./print-result.ts";
 import type { CheckRequest } from "./requests.ts";
 import { saveTrace, traceDocument } from "./trace-document.ts";
@@ -30,7 +38,7 @@ export class Results {
   readonly warnings: Checked[] = [];
   /** Errors that appeared only in a later member of a family. */
   readonly errors: Diagnostic[] = [];
-  /** Limits that were reached before a configuration's search began. */
+  /** Why configurations have no result: a limit was reached before the search began, or the audit failed. */
   readonly stops: Diagnostic[] = [];
   /** Errors for output files that could not be written. */
   readonly unwritten: Diagnostic[] = [];
@@ -72,6 +80,18 @@ export class Results {
     if (result.job.member.length > 0 && (isShown || (!this.#member && result.verdict.findings.length > 0)))
       this.#member = event;
     this.#context.listener?.(event);
+  }
+
+  /** Adds a configuration, or a member of a family, whose audit has failed. */
+  addDisagreement(error: DisagreementError, check: Job | Family, member: readonly string[] = []): void {
+    const { name: suite, path: file, configuration } = check;
+    const forMember = member.length === 0 ? "" : ` for ${member.join(", ")}`;
+    printInternalError(error, this.#context.host, suite + forMember);
+    const [reason = "", ...lines] = error.message.split("\n");
+    const [rule, place, details] = ["engine-disagreement" as const, configuration.span, lines.join("\n")];
+    this.stops.push({ rule, span: place, message: reason, hint: details });
+    const subject = { suite, file, name: `all properties${forMember}`, place, details: () => details };
+    this.checks.push({ ...subject, verdict: "error", rule, reason, exit: exitCodes.internal });
   }
 
   /** Removes deprecation warnings that were already printed, so that each appears once for all configurations. */

@@ -7,6 +7,7 @@ import type { Diagnostic } from "../../../base/source/index.ts";
 import { uniqueDiagnostics } from "../../../checker/driver/index.ts";
 import type { SpecLibrary } from "../../../host/files.ts";
 import {
+  auditOffNote,
   type Checked,
   type CheckOutcome,
   type Claim,
@@ -65,18 +66,23 @@ export async function checkTheories(
     errorCode: exitCodes.input,
     checks: [...theories.map(checkOfTypes), ...value.flatMap(checksOfTheory), ...warned.checks],
     json: (conclusion) =>
-      jsonDocument([], diagnostics, conclusion, { theories: traceabilityJson(value), ...warned.json }),
+      jsonDocument([], diagnostics, conclusion, {
+        theories: traceabilityJson(value),
+        ...(request.audit === "off" && { audit: { states: 0, off: true } }),
+        ...warned.json,
+      }),
   });
 }
 
 function printTable(
   theories: readonly TracedTheory[],
-  { format, quiet }: CheckRequest,
+  { format, quiet, audit }: CheckRequest,
   { host, paint, print, width }: CommandContext,
 ): void {
   if (format === "md") print(traceabilityMarkdown(theories));
   else if (format === "html") host.output.write(traceabilityHtml(theories));
   else if (!quiet) print(traceabilityText(theories, paint, width));
+  if (audit === "off" && !quiet) (format === "html" ? host.errors : host.output).write(`\n${auditOffNote}\n`);
 }
 
 export const checkOfTypes = ({ name, path }: WellTyped): Checked => ({

@@ -6,6 +6,7 @@ import { modelBundleSchema } from "./model-bundle.ts";
 import { objectGraphSchema } from "./object-graph.ts";
 
 const whole = z.int().nonnegative();
+const lines = z.array(z.string()).readonly();
 
 /** Parsing drops all other options of the command, so that no path or address travels with a job. */
 export const modelBatchSchema = z.object({
@@ -29,6 +30,7 @@ export const modelBatchSchema = z.object({
     coverage: z.boolean(),
     symmetry: z.enum(symmetries).optional(),
     reduce: z.enum(["off", "auto"]).optional(),
+    audit: z.enum(["off", "auto"]).optional(),
     guided: z.boolean().optional(),
     maxStates: whole.optional(),
     maxDepth: whole.optional(),
@@ -61,6 +63,16 @@ export type ModelJob = z.infer<typeof modelJobSchema>;
 export const checkResultSchema = z.union([
   /** A limit was reached before the search began. */
   z.object({ limit: z.enum(["time", "memory"]) }),
+  /** The audit has failed. Another attempt would hide that at best, so it is a result and not a failed job. */
+  z.object({
+    disagreement: z.object({
+      subject: z.string(),
+      state: lines,
+      interpreter: lines,
+      engine: lines,
+      isOfSymmetry: z.boolean().optional(),
+    }),
+  }),
   /**
    * A `JobResult` without its job and machine. `hasAllProperties` says that its job is that of `withAllProperties`, and
    * `fallback` that it is that of `withReleasedText`.

@@ -6,6 +6,7 @@ import * as z from "zod/v4";
 import {
   type CheckerEnvironment,
   checkJob,
+  DisagreementError,
   type Family,
   isJob,
   type Job,
@@ -92,7 +93,7 @@ export class QueuedChecks {
       const name = [job.name, ...job.member].join(", ");
       const result = await batch.take(String(this.#passed), name, watch, (json) => decodeResult(json, job));
       this.#passed++;
-      if (typeof result === "string") throw new LimitReached(result);
+      if (result instanceof Error) throw result;
       return result;
     } finally {
       watch.end();
@@ -151,9 +152,10 @@ const failedWalk = z.object({ failures: z.array(z.unknown()).min(1) });
 const hasFailedWalk = (json: unknown): boolean =>
   Array.isArray(json) && json.flat().some((report) => failedWalk.safeParse(report).success);
 
-function decodeResult(json: unknown, asked: Job): JobResult | "time" | "memory" {
+function decodeResult(json: unknown, asked: Job): JobResult | LimitReached | DisagreementError {
   const result = checkResultSchema.parse(json);
-  if ("limit" in result) return result.limit;
+  if ("limit" in result) return new LimitReached(result.limit);
+  if ("disagreement" in result) return new DisagreementError(result.disagreement);
   const text = asked.releasedTexts().find(({ release }) => release === result.fallback?.release);
   const checked = text ? asked.withReleasedText(text, result.fallback!.reason)! : asked;
   const job = result.hasAllProperties ? checked.withAllProperties!()! : checked;

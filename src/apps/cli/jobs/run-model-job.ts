@@ -4,6 +4,7 @@ import {
   type CheckerEnvironment,
   checkJob,
   checksProperty,
+  DisagreementError,
   type Family,
   isJob,
   type Job,
@@ -30,11 +31,11 @@ export class ModelJobRunner {
 
   async run(given: unknown, environment: CheckerEnvironment): Promise<unknown> {
     const wanted = modelJobSchema.parse(given);
-    const job = this.#jobOf(wanted);
+    const { job, familySize } = this.#jobOf(wanted);
     // More threads than the worker's share would only slow down the jobs beside this one.
     const cores = environment.computer?.cores ?? 1;
     const workers = Math.min(cores, this.#batch.request.workers ?? cores);
-    const request = { ...this.#batch.request, workers, compares: wanted.compares };
+    const request = { ...this.#batch.request, workers, familySize, compares: wanted.compares };
     if (wanted.walks) {
       const { from, to, slots } = wanted.walks;
       const range = { from, to, slots: slots.map((count) => count ?? undefined) };
@@ -51,13 +52,14 @@ export class ModelJobRunner {
         graph: encodeGraph(result, checked),
       } satisfies CheckResult;
     } catch (error) {
+      if (error instanceof DisagreementError) return { disagreement: error.disagreement } satisfies CheckResult;
       const limit = limitOf(error);
       if (limit === undefined || limit === "interrupted") throw error;
       return { limit } satisfies CheckResult;
     }
   }
 
-  #jobOf({ path, check, member, walks }: ModelJob): Job {
+  #jobOf({ path, check, member, walks }: ModelJob): { readonly job: Job; readonly familySize: number } {
     if (this.#selected?.path !== path) {
       const { selection } = this.#batch;
       const settings = parseSettings(selection.set, selection.fault).value;
@@ -70,6 +72,6 @@ export class ModelJobRunner {
     const job = found && (isJob(found) ? found : values && found.jobOf(values).value);
     const result = walks?.hasAllProperties ? job?.withAllProperties?.() : job;
     if (!result) throw new Error("the models of the batch have no such configuration");
-    return result;
+    return { job: result, familySize: found && !isJob(found) ? found.members.length : 1 };
   }
 }

@@ -1,7 +1,12 @@
 /** The checker service, which runs in a worker. It checks models and answers queries about the results. */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { limitOf, type ProgressStatistics, stoppedDiagnostic } from "../../../checker/driver/index.ts";
+import {
+  DisagreementError,
+  limitOf,
+  type ProgressStatistics,
+  stoppedDiagnostic,
+} from "../../../checker/driver/index.ts";
 import { createPaint, diagnosticText, plural, printable } from "../../../output/report/index.ts";
 import { lineRange, textLibrary } from "../../../output/view/index.ts";
 import { type LiveSpace, liveSpace } from "../../../output/view/space/index.ts";
@@ -87,6 +92,10 @@ export function createCheckService() {
       for (const old of results.keys()) if (old !== shown) results.delete(old);
       return answer(id, order).catch((error) => {
         if (isStackOverflow(error)) return { notice: tooDeep };
+        if (error instanceof DisagreementError) {
+          const detail = `${error.message}\nThese are options of the command line. Please report this, with a link to the model.`;
+          return { notice: { title: "Internal error in Lockstep", isError: true, detail } };
+        }
         const limit = limitOf(error);
         if (!limit) throw error;
         return { notice: { title: "No verdict", detail: stoppedDiagnostic(limit).message } };

@@ -66,6 +66,11 @@ export class Recorder {
     };
   }
 
+  /** The range of the cache of recent fingerprints. */
+  get recent(): { readonly from: number; readonly to: number } {
+    return { from: this.#recent, to: this.#recent + recentEntries * 16 };
+  }
+
   /** Records a step to `outside`: one that a bound cut off, or whose target fails the constraints. */
   outside(): Code {
     return [this.#addStep(), this.#flushIf(this.#areStepsFull())];

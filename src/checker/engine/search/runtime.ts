@@ -53,6 +53,8 @@ export interface SearchAddresses {
   readonly chunkBytes: number;
   /** With `exact`: where full states are stored. */
   readonly stored: number;
+  /** The range that holds the recent fingerprints. Zeroing it forgets them. */
+  readonly recent: { readonly from: number; readonly to: number };
   readonly recording?: RecordingAddresses;
   readonly pages: number;
   /** Data that must be copied to the private area before any function is called. */
@@ -186,6 +188,7 @@ export function defineRuntime(
     log,
     chunkBytes,
     stored,
+    recent: recorder?.recent ?? { from: recent ?? stored, to: stored },
     recording: recorder?.addresses,
     pages: Math.ceil(end / pageBytes),
     tables: compiled.tables,

@@ -65,9 +65,13 @@ function effects<Row>(
   from: Branch,
 ): ReadonlySet<string> {
   const found = new Set<string>();
-  // These are trial runs, so the observer sees only the channels on which their outcome depends.
-  const sending = scope.evaluator.observer?.sending;
-  const unobserved = { ...scope.evaluator, observer: sending && { evaluated() {}, executed() {}, sending } };
+  // These are trial runs, so the observer sees only their cost, and the channels on which their outcome depends.
+  const { observer } = scope.evaluator;
+  const { sending, tried = () => {} } = observer ?? {};
+  const unobserved = {
+    ...scope.evaluator,
+    observer: observer && { evaluated: tried, executed: tried, tried, sending },
+  };
   forEachBranch((choices) => {
     const branch = new Branch(from, choices);
     const inner = new Scope(unobserved, branch, {

@@ -8,7 +8,7 @@ import type { SearchOptions } from "../generic/search.ts";
 import type { Edge, Searchable } from "../generic/searchable.ts";
 import type { StartWorkerFor } from "../generic/worker.ts";
 import type { BuiltGraph } from "../liveness/index.ts";
-import type { SearchInstance } from "./instance.ts";
+import type { Event, SearchInstance } from "./instance.ts";
 import type { SearchTask } from "./parallel-expander.ts";
 
 /** A compiled model, with conversions between interpreter states and packed words. */
@@ -69,6 +69,16 @@ export interface Resources {
   readonly orderShows?: boolean;
 }
 
+/** What an audit needs to know about a search, besides its outcome. */
+export interface SearchEvidence {
+  /** Whether every state was expanded. */
+  readonly isComplete: boolean;
+  /** The events in which the engine found a `reachable` claim true. */
+  readonly witnesses: readonly Event[];
+  /** Looks up a fingerprint in the visited table, which it keeps in memory. Only a complete search in memory has it. */
+  readonly wasVisited?: (fingerprint: bigint) => boolean;
+}
+
 export type CompiledOutcome<State, Step, Label, Failure> =
   | {
       readonly kind: "done";
@@ -78,6 +88,7 @@ export type CompiledOutcome<State, Step, Label, Failure> =
       readonly marks: Uint8Array;
       /** The state graph that the engine recorded. Present only if the search was complete. */
       readonly graph?: BuiltGraph<State>;
+      readonly evidence: SearchEvidence;
     }
   | CapacityOverflow;
 

@@ -74,7 +74,7 @@ export class Explorer {
       tables: this.table.imports(assembly.tables),
     });
     this.#exports = this.instance.exports;
-    this.#reset();
+    this.instance.resetOutput();
   }
 
   get counts(): ExplorerCounts {
@@ -193,18 +193,6 @@ export class Explorer {
     if (this.#exports.orderShows?.value) this.#control.set("orderShows", 1);
   }
 
-  #reset(): void {
-    const { out, tail, logTail, stepTail, startTail, atomTail } = this.#exports;
-    const { output, log, recording } = this.#assembly.addresses;
-    out.value = output;
-    tail.value = output;
-    logTail.value = log;
-    if (!recording || !stepTail || !startTail || !atomTail) return;
-    stepTail.value = recording.steps;
-    startTail.value = recording.starts;
-    atomTail.value = recording.atoms;
-  }
-
   #pressure(): void {
     const { room, halted, fullTables } = this.#exports;
     const taken = this.table.acquireQuota();
@@ -227,7 +215,7 @@ export class Explorer {
       this.#control.set("exhausted", 1);
     }
     this.#record();
-    this.#reset();
+    this.instance.resetOutput();
   }
 
   #record(): void {

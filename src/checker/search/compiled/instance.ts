@@ -133,6 +133,24 @@ export class SearchInstance {
     return new Uint32Array(this.bytes.slice(tail.value, tail.value + words.byteLength).buffer);
   }
 
+  /** Empties the buffers of new states, of the log and of the recorded graph. */
+  resetOutput(): void {
+    const { out, tail, logTail, stepTail, startTail, atomTail } = this.exports;
+    const { output, log, recording } = this.#assembly.addresses;
+    out.value = output;
+    tail.value = output;
+    logTail.value = log;
+    if (!recording || !stepTail || !startTail || !atomTail) return;
+    stepTail.value = recording.steps;
+    startTail.value = recording.starts;
+    atomTail.value = recording.atoms;
+  }
+
+  /** Lets each kind of event be recorded once more. */
+  forgetEvents(): void {
+    this.#recordedEvents.clear();
+  }
+
   takeEvents(): readonly KeyedEvent[] {
     const events = this.#events;
     this.#events = [];

@@ -87,6 +87,7 @@ function emptyOutcome<State, Step extends Edge<State>, Label, Failure>(
     outcome,
     resources: { bytesPerState: 0, collision: 0, isAllocationRefused },
     marks: new Uint8Array(),
+    evidence: { isComplete: false, witnesses: [] },
   };
 }
 
@@ -105,6 +106,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   #initial: readonly State[] = [];
   /** The events to confirm, each with its level. */
   readonly #events: LevelEvent[] = [];
+  readonly #witnesses: Event[] = [];
   #paused: number;
   #depth = 0;
   /** The number of initial states that fail the constraints. */
@@ -181,7 +183,8 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     const properties = this.#findings.verdicts(false);
     const found = detectedProblems.length > 0 ? { found: detectedProblems } : {};
     const outcome = { kind: "inconclusive", limit, statistics, properties, ...found } as const;
-    return { kind: "done", outcome, resources: this.#resources(), marks: this.#marks };
+    const evidence = { isComplete: false, witnesses: this.#witnesses };
+    return { kind: "done", outcome, resources: this.#resources(), marks: this.#marks, evidence };
   }
 
   *#run(): SlicedWork<CompiledOutcome<State, Step, Label, Failure> | "again"> {
@@ -304,8 +307,10 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   #recordEvents(events: readonly Event[]): void {
     for (const event of events) {
       if (event.notice === "crowded") this.#crowded ??= event.id;
-      else if (event.notice === "reached") this.#findings.reach(event.id);
-      else if (event.notice !== "deadlock" || this.#options.deadlock !== false) {
+      else if (event.notice === "reached") {
+        this.#findings.reach(event.id);
+        this.#witnesses.push(event);
+      } else if (event.notice !== "deadlock" || this.#options.deadlock !== false) {
         this.#events.push({ event, level: this.#depth });
       }
     }
@@ -369,7 +374,11 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     const outcome = this.#findings.outcome(this.#predecessors, statistics, ended, continueAfterViolation);
     const graph = isComplete ? this.#recorded.finish(this.#initial) : undefined;
     assert(!graph || graph.graph.size === statistics.states, "the recorded graph has every state");
-    return { kind: "done", outcome, resources: this.#resources(), marks: this.#marks, ...(graph ? { graph } : {}) };
+    const { table } = this.#explorer;
+    const wasVisited = isComplete ? table.has.bind(table) : undefined;
+    const evidence = { isComplete, witnesses: this.#witnesses, wasVisited };
+    const resources = this.#resources();
+    return { kind: "done", outcome, resources, marks: this.#marks, evidence, ...(graph ? { graph } : {}) };
   }
 
   #resources(): Resources {

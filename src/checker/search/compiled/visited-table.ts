@@ -56,6 +56,11 @@ export class VisitedTable {
     );
   }
 
+  has(fingerprint: bigint): boolean {
+    if (this.#kind === "numbered") return this.#instances[0]!.number(fingerprint, 0) !== 0;
+    return this.#instances.some((table, at) => at <= this.fullTables && table.contains(fingerprint) !== 0);
+  }
+
   get fullTables(): number {
     return this.#control.get("fullTables");
   }

@@ -11,6 +11,7 @@ import {
   withSymmetryReduction,
 } from "../compiled/engine.ts";
 import { checkInitialStates } from "../compiled/initial-states.ts";
+import type { Event } from "../compiled/instance.ts";
 import { Findings } from "../generic/findings.ts";
 import type { Limit, Outcome, SearchStatistics } from "../generic/outcome.ts";
 import type { Progress } from "../generic/search.ts";
@@ -52,6 +53,7 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
   readonly #pacer: Pacer;
   #exploration: Exploration | undefined;
   #pipeline: Pipeline | undefined;
+  #isComplete = false;
 
   constructor(
     machine: Searchable<State, Step, Label, Failure>,
@@ -130,7 +132,8 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
         number: (_: number, number: number) => number,
       };
       confirmEvents(this.#machine, this.#engine, findings, arrivals, problems, deadlock !== false);
-      if (!limit && (continueAfterViolation || !findings.any)) findings.finish(statistics, expanded);
+      this.#isComplete = !limit && (continueAfterViolation || !findings.any);
+      if (this.#isComplete) findings.finish(statistics, expanded);
       return findings.outcome(log, { ...statistics, seconds: this.#pacer.seconds }, limit, continueAfterViolation);
     };
     return problems.length > 0 ? cancellable(conclude) : conclude();
@@ -151,8 +154,11 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
   }
 
   #markReached(): void {
-    for (const { event } of this.#exploration?.events ?? [])
-      if (event.notice === "reached") this.#findings.reach(event.id);
+    for (const { id } of this.#witnesses) this.#findings.reach(id);
+  }
+
+  get #witnesses(): readonly Event[] {
+    return (this.#exploration?.events ?? []).flatMap(({ event }) => (event.notice === "reached" ? [event] : []));
   }
 
   get #statistics(): SearchStatistics {
@@ -168,6 +174,8 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
     const { marks = new Uint8Array(), ...flags } = this.#exploration?.observations ?? {};
     const bytesPerState = states === 0 ? 0 : (this.#exploration?.visited.bytes ?? 0) / states;
     const collision = -Math.expm1((-states * (states - 1)) / 2 ** (fingerprintBits + 1));
-    return { kind: "done", outcome, resources: { bytesPerState, collision, isAllocationRefused, ...flags }, marks };
+    const resources = { bytesPerState, collision, isAllocationRefused, ...flags };
+    const evidence = { isComplete: this.#isComplete && outcome.kind !== "inconclusive", witnesses: this.#witnesses };
+    return { kind: "done", outcome, resources, marks, evidence };
   }
 }

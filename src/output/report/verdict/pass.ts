@@ -126,7 +126,7 @@ function otherResults(result: JobResult): readonly string[] {
 }
 
 function searchTexts({ verdict }: JobResult, isFull: boolean): readonly string[] {
-  const { statistics, symmetry, reduced, partialOrder } = verdict;
+  const { statistics, symmetry, reduced, partialOrder, audit } = verdict;
   const risk = collisionText(statistics);
   const isMerged = reduced !== undefined || Boolean(symmetry?.types.length);
   const states = plural(statistics.states, isMerged ? "representative state" : "state");
@@ -135,6 +135,7 @@ function searchTexts({ verdict }: JobResult, isFull: boolean): readonly string[]
       ? statisticsText(statistics, verdict).split(" · ")
       : [partialOrder ? `${states} ${partialOrderNote}` : states, duration(statistics.seconds)]),
     ...(risk === undefined ? [] : [`hash collision risk ${risk}`]),
+    ...(isFull && audit?.states ? [`${plural(audit.states, "state")} audited`] : []),
   ];
 }
 

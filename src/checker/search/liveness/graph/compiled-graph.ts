@@ -32,7 +32,8 @@ export interface GraphEngine<State> {
 }
 
 export type CompiledGraph<State> =
-  | ({ readonly kind: "graph" } & BuiltGraph<State>)
+  /** The result of `representative` is valid until the next call on the graph. */
+  | ({ readonly kind: "graph"; readonly representative: (words: Uint32Array) => Uint32Array } & BuiltGraph<State>)
   | CapacityOverflow
   | { readonly kind: "stopped" }
   /** The model has more states than the given size. */
@@ -118,7 +119,8 @@ class GraphBuilder<State> {
       const words = this.#engine.encode(state);
       return "crowded" in words ? undefined : instance.numberOf(instance.representative(words, renaming)) || undefined;
     };
-    return { kind: "graph", graph: this.#draft.finish(), numberOf, failed: instance.hasFailed };
+    const representative = (words: Uint32Array): Uint32Array => instance.representative(words);
+    return { kind: "graph", graph: this.#draft.finish(), numberOf, representative, failed: instance.hasFailed };
   }
 
   /** Adds the next chunk to the graph. Returns false if it was stopped first. */

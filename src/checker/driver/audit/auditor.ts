@@ -1,0 +1,88 @@
+/**
+ * Audits what the compiled engine reports as true. The interpreter replays every violation, but it is too slow to
+ * repeat a whole search. So it compares a sample of states, with the user's own model and sizes. That makes the audit
+ * an alarm for bugs in the engine, and not a proof that there are none (decision 0097).
+ */
+import { isOutOfMemoryError } from "../../../base/support/index.ts";
+import type { Verdict } from "../../counterexample/index.ts";
+import type { Machine } from "../../interpreter/index.ts";
+import { Cancelled, type PackedState, runInSlices, type SlicedWork } from "../../search/index.ts";
+import type { ImagedGraph } from "../graph.ts";
+import type { SearchRequest } from "../request.ts";
+import type { Supervisor } from "../supervisor.ts";
+import type { AuditedSearch } from "./audited-search.ts";
+import { Budget } from "./budget.ts";
+import { GraphAudit } from "./graph-audit.ts";
+import { packingWork, SearchAudit } from "./search-audit.ts";
+import { confirmWitnesses } from "./witnesses.ts";
+
+/** This many states are compared even if they exceed the budget. In a family, each member gets at least one. */
+const minStates = 3;
+
+/** A request whose result is reported. An auxiliary search, such as one for a shorter trace, has no auditor. */
+export type AuditedRequest = SearchRequest & { readonly auditor?: Auditor };
+
+/** The audit of one check. Its methods throw a `DisagreementError`, or `Cancelled` if `watch` stops them. */
+export class Auditor {
+  /** Undefined until a complete search has been audited. */
+  counts: Verdict["audit"];
+  readonly #familySize: number;
+  readonly #minStates: number;
+  /** What the audit of the graph takes over from that of the search. */
+  #sample: { readonly sampled: readonly PackedState[]; readonly engine: AuditedSearch["engine"] } | undefined;
+
+  constructor(familySize = 1) {
+    this.#familySize = familySize;
+    this.#minStates = Math.ceil(minStates / familySize);
+  }
+
+  /** Confirms the witnesses of a search, and audits it if it is complete. */
+  async auditSearch(search: AuditedSearch, watch: Supervisor): Promise<void> {
+    const { machine, engine, outcome, witnesses, isComplete } = search;
+    if (witnesses.length > 0) watch.cancellable(() => confirmWitnesses(search));
+    if (!isComplete) return;
+    const initial = machine.initialStates().states;
+    try {
+      const { sampled, compared } = await this.#run(machine, outcome.statistics.transitions, watch, (budget) =>
+        new SearchAudit(search, budget).run(initial, this.#minStates),
+      );
+      this.counts = { states: compared };
+      this.#sample = { sampled, engine };
+    } catch (error) {
+      // The system may refuse the memory of one more instance. The verdict then says that no state was compared.
+      if (!isOutOfMemoryError(error)) throw error;
+      this.counts = { states: 0 };
+    }
+  }
+
+  /** Audits the state graph, on the states that were sampled from the search. */
+  async auditGraph(machine: Machine, built: ImagedGraph, watch: Supervisor): Promise<void> {
+    if (!this.#sample || !this.counts) return;
+    const { sampled, engine } = this.#sample;
+    const states = sampled.map((one) => () => engine.decode(one.words));
+    const graphStates = await this.#run(machine, built.graph.steps.length, watch, (budget) =>
+      new GraphAudit(machine, built, budget, packingWork(engine.assembly.wordCount)).run(states, this.#minStates),
+    );
+    this.counts = { ...this.counts, graphStates };
+  }
+
+  /** Runs `work` in cancellable slices, and charges what the interpreter does meanwhile to its budget. */
+  async #run<T>(
+    machine: Machine,
+    transitions: number,
+    watch: Supervisor,
+    work: (budget: Budget) => SlicedWork<T>,
+  ): Promise<T> {
+    const budget = new Budget(transitions, this.#familySize, async () => {
+      if (await watch.pause()) throw new Cancelled(watch.limit!);
+    });
+    const refinements = machine.model.properties.filter(({ abstraction }) => abstraction);
+    const machines = [machine, ...refinements.map((refinement) => machine.image(refinement).machine)];
+    for (const one of machines) one.watch(budget.observer);
+    try {
+      return await runInSlices(work(budget), watch.cancellable);
+    } finally {
+      for (const one of machines) one.watch(undefined);
+    }
+  }
+}
