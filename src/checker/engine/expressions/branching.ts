@@ -65,7 +65,9 @@ export function caseField({ operand, name, type }: Extract<Expr, { kind: "caseFi
 /** Binds an arm's names to the parts of its case. */
 export function bindArm(arm: MatchArm<unknown>, subject: Value, scope: Scope): void {
   if (arm.caseIndex === undefined) return;
-  const parts = caseParts(scope.routine, subject, arm.caseIndex);
+  // A subject of type `never` has already failed.
+  const parts =
+    subject.type.kind === "never" ? arm.binds.map(() => subject) : caseParts(scope.routine, subject, arm.caseIndex);
   for (const [position, bound] of arm.binds.entries()) {
     // If the subject is a literal `None`, this arm is unreachable. It still has to be compiled, so bind a dummy value.
     const value = bound && parts[position]?.type.kind === "never" ? zero(scope.routine, bound.type) : parts[position];

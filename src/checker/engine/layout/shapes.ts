@@ -31,8 +31,8 @@ const alwaysBitsLimit = 64;
 const maxRowItems = 64;
 /** Types with more values than this have no ordinals. */
 const maxOrdinals = 2 ** 31;
-/** The maximum number of cells to reserve for the largest possible value of a computed set. */
-const maxReservedCells = 2 ** 24;
+/** The maximum number of cells to reserve for the largest possible value of a computed collection. */
+export const maxReservedCells = 2 ** 24;
 
 /**
  * The three representations of a set:

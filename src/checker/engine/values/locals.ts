@@ -3,12 +3,13 @@ import type { Type } from "../../../language/ir/index.ts";
 import type { Address, Value } from "../code/representation.ts";
 import type { Routine } from "../code/routine.ts";
 import { after, keep, load, scalar, stored } from "../code/values.ts";
+import { maxReservedCells } from "../layout/shapes.ts";
 import { i32 } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
 import { convert, fits } from "./conversion.ts";
 import { withinIntegers } from "./integers.ts";
 
-/** Gives a type finite bounds. A sequence or bag without a maximum size gets the capacity `items`. */
+/** Gives a type finite bounds. A sequence or bag without a practical maximum size gets the capacity `items`. */
 export function storageType(routine: Routine, type: Type): Type {
   const inner = (part: Type) => storageType(routine, part);
   switch (type.kind) {
@@ -24,12 +25,11 @@ export function storageType(routine: Routine, type: Type): Type {
     case "set":
       return { ...type, item: inner(type.item) };
     case "seq":
-    case "bag":
-      return {
-        ...type,
-        item: inner(type.item),
-        max: Number.isFinite(type.max) ? type.max : routine.unit.shapes.guessedItems,
-      };
+    case "bag": {
+      const { shapes } = routine.unit;
+      const list = { ...type, item: inner(type.item) };
+      return shapes.cells(list) <= maxReservedCells ? list : { ...list, max: shapes.guessedItems };
+    }
     case "bool":
     case "process":
     case "symmetric":

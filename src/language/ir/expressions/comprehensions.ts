@@ -2,7 +2,7 @@
 import type { Comprehension, Expression } from "../../syntax/tree.ts";
 import type { Binder, Expr } from "../model/model.ts";
 import { compatible } from "../model/relations.ts";
-import { cardinality, sizeOf } from "../model/type-facts.ts";
+import { cardinality } from "../model/type-facts.ts";
 import { integer, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
@@ -57,17 +57,11 @@ export function comprehensionExpression(
         value,
         binders,
         where,
-        type: { kind: "seq", item: value.type, max: maxLength(binders) },
+        type: { kind: "seq", item: value.type, max: maxCombinations(binders) },
         span,
       };
     }
   }
-}
-
-/** The capacity of a sequence comprehension. One that follows from a large item type would exceed the memory. */
-function maxLength(binders: readonly Binder[]): number {
-  const byTypes = maxCombinations(binders);
-  return byTypes <= 2 ** 24 ? byTypes : binders.reduce((product, { domain }) => product * sizeOf(domain.type), 1);
 }
 
 /** An upper bound on the number of value combinations of the binders. */
