@@ -160,7 +160,8 @@ export function sameCells(routine: Routine, left: Address, right: Address, cells
 /** Generates code that stores a value whose representation exactly matches the destination's. */
 export function write(routine: Routine, to: Address, value: Value): Code {
   const cells = routine.unit.shapes.cells(value.type);
-  if (cells === 0) return value.form === "stored" ? value.before : [];
+  // There is nothing to store, but the evaluation may fail.
+  if (cells === 0) return hold(routine, value).before;
   if (cells === 1) return put(to, cellOf(value));
   assert(value.form === "stored", "a multi-cell value is in memory");
   return [value.before, copyCells(to, value.at, cells)];
