@@ -104,7 +104,9 @@ export function erased(shape: Shape): Shape {
       return { kind: "sum", cases: mapValues(shape.cases, (one) => ({ ...one, shape: erased(one.shape) })) };
     case "map":
       return { ...shape, key: erased(shape.key), value: erased(shape.value), isTotal: false };
-    default:
+    case "set":
+    case "seq":
+    case "bag":
       return { kind: shape.kind, item: erased(shape.item), isListed: shape.isListed };
   }
 }
