@@ -1,4 +1,5 @@
 /** Decides the `when` of a fairness declaration, which selects the configurations that it applies to. */
+import { encloses } from "../../../base/source/index.ts";
 import type { FairDeclaration } from "../../syntax/tree.ts";
 import { condition } from "../expressions/expected.ts";
 import type { Expr } from "../model/model.ts";
@@ -11,10 +12,10 @@ import { evaluateConstant } from "../program/constants.ts";
 export function fairnessApplies(context: Context, names: Names, { when }: FairDeclaration): boolean {
   if (!when) return true;
   const size = evaluateConstant(when, names);
-  const errorsBefore = context.diagnostics.length;
   const value = typeof size === "boolean" ? size : scalarOf(condition(context, propertyScope(names, "state"), when));
   if (typeof value === "boolean") return value;
-  if (context.diagnostics.length > errorsBefore) return false;
+  if (context.diagnostics.some(({ span }) => span?.source === when.span.source && encloses(when.span, span)))
+    return false;
   context.report(
     "constant-expected",
     when.span,
