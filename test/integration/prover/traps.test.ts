@@ -200,6 +200,18 @@ describe("the members of the default size", () => {
       invariant Claim: «len(chosen) ≥ 2|{1, 2} ⊆ chosen» → isQuorum(chosen, {1, 2})`,
     values: { N: 3 },
   });
+  trap("a reply to a process of another type", {
+    model: `param N = 2
+      message Ask
+      message Grant
+      network set
+      process Client as c[1..N] { action ask { send Ask to server } on Grant { } }
+      process Admin as admin { action probe { send Ask to server } }
+      process Server as server { on Ask from who { if who ∈ Client« ∨ N > 2|» { reply Grant } } }
+      invariant Claim: N ≥ 1`,
+    claim: "noModelError",
+    exit: 75,
+  });
   trap("a refinement mapping", {
     model: `param N = 2
       process Node as n[1..N] ordered { durable done: Bool = False action finish { done := True } }

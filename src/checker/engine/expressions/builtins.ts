@@ -151,7 +151,7 @@ function extremeOf(name: "min" | "max", set: Value, { routine }: Scope): Value {
   const { item } = set.type;
   const held = hold(routine, set);
   const missing = when(i32.eqz(sizeCode(routine, held.value)), routine.fail());
-  if (item.kind !== "int") return after(routine.fail(), constant({ kind: "int", low: 0, high: 0 }, 0));
+  if (item.kind !== "int") return after([held.before, routine.fail()], constant({ kind: "int", low: 0, high: 0 }, 0));
   if (shapes.isScalar(set.type)) {
     const cell = cellOf(held.value);
     const ordinal = name === "min" ? i32.ctz(cell) : i32.sub(i32.const(31), i32.clz(cell));
@@ -236,9 +236,9 @@ function tail(sequence: Value, { routine }: Scope): Value {
 
 function indexOf(sequence: Value, item: Value, { routine }: Scope): Value {
   const { type } = sequence;
-  if (type.kind !== "seq" || type.item.kind === "never")
-    return after(routine.fail(), constant({ kind: "int", low: 1, high: 1 }, 1));
   const [list, held] = [hold(routine, sequence), hold(routine, item)];
+  if (type.kind !== "seq" || type.item.kind === "never")
+    return after([list.before, held.before, routine.fail()], constant({ kind: "int", low: 1, high: 1 }, 1));
   const test = fits(routine, held.value, type.item);
   const same = hold(routine, convert(routine, held.value, type.item));
   const position = routine.local();
@@ -328,13 +328,20 @@ function maxItemsOf(type: SetType, inner: Type, shapes: Shapes): number | undefi
   return form.kind === "list" ? form.max : undefined;
 }
 
+/** The unchanged collection. The item is still evaluated, because that may fail. */
+function afterItem(routine: Routine, collection: Value, item: Value): Value {
+  const held = hold(routine, collection);
+  return after([held.before, hold(routine, item).before], held.value);
+}
+
 /** Removes an item. From a bag or sequence, removes one occurrence. */
 function remove(collection: Value, item: Value, scope: Scope): Value {
   const { routine } = scope;
   const { shapes } = routine.unit;
   const { type } = collection;
   if (type.kind === "never") return collection;
-  if (type.kind === "set") return type.item.kind === "never" ? collection : withoutItem(routine, collection, item);
+  if (type.kind === "set")
+    return type.item.kind === "never" ? afterItem(routine, collection, item) : withoutItem(routine, collection, item);
   assert(type.kind === "seq" || type.kind === "bag", "items are removed only from collections");
   const held = hold(routine, item);
   const test = fits(routine, held.value, type.item);
