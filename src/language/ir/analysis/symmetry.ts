@@ -30,7 +30,7 @@ export interface Sort {
 }
 
 /** Whether the members of `sort` are values of `type`. */
-const isSortOf = (sort: Sort, type: Type): boolean =>
+export const isSortOf = (sort: Sort, type: Type): boolean =>
   type.kind === "process" ? type.kinds.some((kind) => kind === sort.process) : type === sort.type;
 
 /** The reason why the members of a type are not interchangeable. If `type` is absent, it applies to all types. */
