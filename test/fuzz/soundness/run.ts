@@ -6,6 +6,7 @@
 import { spawnSync } from "node:child_process";
 import { NothingCompared } from "../../comparisons.ts";
 import { scriptArguments } from "../../script-options.ts";
+import { measureCoverage } from "./coverage.ts";
 import { type Examination, endWorkers, examinations, type Finding } from "./examinations.ts";
 import { tryPlanted } from "./planted-run.ts";
 
@@ -28,6 +29,8 @@ const { values } = scriptArguments("soundness", {
   shrink: { type: "string", default: "30" },
   /** Plants each bug whose name contains this text (or `all`) in a copy of the checker, and fuzzes that copy. */
   planted: { type: "string" },
+  /** Runs this many batches of each examination, and lists the branches of the engine that they do not reach. */
+  coverage: { type: "string" },
   /** The folder of a baseline checkout. Findings that also occur there are mentioned but not counted. */
   beside: { type: "string" },
 });
@@ -58,6 +61,8 @@ if (values.planted !== undefined)
     minutes,
     (["seed", "known", "only"] as const).flatMap((name) => (values[name] ? [`--${name}`, values[name]] : [])),
   );
+else if (values.coverage !== undefined)
+  process.exitCode = await measureCoverage(chosen, number(values.coverage, "coverage"), seed);
 else if (values.run !== undefined) process.exitCode = await again(chosen[0]!, number(values.run, "run"));
 else process.exitCode = await fuzz();
 endWorkers();
