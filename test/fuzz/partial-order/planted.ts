@@ -19,6 +19,6 @@ export const plantedBugs: readonly PlantedBug[] = [
   bug("senders do not compete for room", "stubborn-sets.ts", "lists.push(pool.senders, ", "lists.push("),
   bug("a drop does not depend on the room", "footprints.ts", '.overflow === "drop"', '.overflow === ""'),
   bug("step properties read nothing", "dependencies.ts", "of stepTestsOf(analysis)", "of []"),
-  bug("a negation keeps the trend", "trends.ts", "opposite(of(expr.operand))", "of(expr.operand)"),
+  bug("a negation keeps the trend", "trends.ts", "negative: opposite", "negative: (trend) => trend"),
   bug("no write disables a guard", "dependencies.ts", "this.turnersOf(test, false)", "[]"),
 ];

@@ -84,13 +84,7 @@ export const plantedBlindly = [
   },
   {
     name: "interpreter (initial states): exactly half of the members are a quorum",
-    edits: [
-      [
-        "src/checker/interpreter/expressions/builtins.ts",
-        "return 2 * (first as ImmutableSet<Value>).size > (second as ImmutableSet<Value>).size;",
-        "return 2 * (first as ImmutableSet<Value>).size >= (second as ImmutableSet<Value>).size;",
-      ],
-    ],
+    edits: [["src/checker/interpreter/expressions/builtins.ts", "> whole.size;", ">= whole.size;"]],
   },
   {
     name: "the lower bound of a difference is computed from both lower bounds",
