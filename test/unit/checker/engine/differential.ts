@@ -7,7 +7,7 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { spanText } from "../../../../src/base/source/index.ts";
-import { firstDifference, toPlain } from "../../../../src/checker/driver/plain-states.ts";
+import { firstDifference, fromPlain, toPlain } from "../../../../src/checker/driver/plain-states.ts";
 import { compile } from "../../../../src/checker/engine/compile.ts";
 import { type Layout, layOut } from "../../../../src/checker/engine/layout/layout.ts";
 import { ModuleBuilder } from "../../../../src/checker/engine/wasm/module.ts";
@@ -299,7 +299,11 @@ class Comparing {
     const { model } = this.#machine;
     const words = this.#encode(state);
     const plain = toPlain(this.#layout, state);
-    const again = this.#layout.encode(this.#layout.decode(words));
+    const decoded = this.#layout.decode(words);
+    const restored = fromPlain(this.#layout, this.#machine, decoded);
+    if (this.#machine.key(restored) !== this.#machine.key(state))
+      return `decoding what was encoded: ${firstDifference(model, plain, toPlain(this.#layout, restored))}`;
+    const again = this.#layout.encode(decoded);
     if (!(again instanceof Uint32Array) || !same(words, again))
       return `encoding what was decoded: ${words} and ${again}`;
     const { cut } = this.#harness.expand(words);
