@@ -14,14 +14,18 @@ import { relationModel } from "../../unit/checker/engine/symmetry/random-relatio
 import { checkRandomGrid } from "../../unit/checker/search/random-grids.ts";
 import { subjects } from "../../unit/language/ir/histories/free-clients.ts";
 import { HistoryComparison } from "../../unit/language/ir/histories/history-comparison.ts";
+import { compareRemoval } from "../dead-data/compare.ts";
+import { protocolOf } from "../dead-data/models.ts";
 import { bodies, modelWith, networks } from "../order/bodies.ts";
 import { judgements } from "../order/judgements.ts";
 import { fuzzMaze, fuzzTwin } from "../reference/examine.ts";
 import { fuzzEachValue } from "../sum-types/each-value.ts";
+import { walkDifferences, writePacking, writeSizes } from "../sum-types/sized-models.ts";
 import { fuzzStores } from "../sum-types/stores.ts";
 import { fuzzSums } from "../sum-types/sums.ts";
 import { fuzzNetworks, fuzzWalk } from "../walks/walk.ts";
 import { compare, differences as differing, type Examiner, interpreted } from "./compare.ts";
+import { type Dice, rolled } from "./dice.ts";
 import { exact, evaluators as usual, withWorkers } from "./evaluators.ts";
 import { type Limits, limitsOf, modelIn } from "./examine.ts";
 import { fuzzNames } from "./named-subformulas.ts";
@@ -79,7 +83,8 @@ async function fuzzEvaluators(seed: number, run: number, print = false): Promise
   };
 }
 
-const signatureOf = (line: string): string => line.replace(/\d+/g, "#").replace(/: interpreter .*/s, "");
+const signatureOf = (line: string): string =>
+  line.replace(/\d+/g, "#").replace(/(: interpreter | in \{"variables"|(?<=was encoded):).*/s, "");
 
 /** Builds a finding whose model is shrunk while at least one of `differences` persists. */
 function findingFor(
@@ -111,10 +116,27 @@ function engineDifferences(text: string, states: number): readonly string[] {
   return difference ? [`engine: ${difference}`] : [];
 }
 
+/** Compares every step of the states along random walks of the given length. */
+const fuzzAlongWalks =
+  (write: (dice: Dice) => string, length: number): Examination["look"] =>
+  async (seed, run, print) => {
+    const text = rolled(write, seed, run);
+    if (print) console.log(text);
+    const look = async (candidate: string) => rolled((dice) => walkDifferences(dice, candidate, length), seed, run);
+    return findingFor(text, await look(text), look);
+  };
+
 /** `judge` throws if the monitor and the history checker disagree. */
 async function fuzzHistories(seed: number, run: number): Promise<undefined> {
   const judges = new HistoryComparison(subjects[run % subjects.length]!);
   for (let at = 0; at < 10; at++) judges.judge(1000 * seed + 10 * run + at);
+}
+
+/** `compareRemoval` throws if the results differ. */
+async function fuzzDeadData(seed: number, run: number, print = false): Promise<undefined> {
+  const text = protocolOf(seed, run);
+  if (print) console.log(text);
+  await compareRemoval(modelIn(text), run);
 }
 
 async function fuzzGrids(seed: number, run: number, print = false): Promise<Finding | undefined> {
@@ -163,15 +185,17 @@ async function fuzzLoops(seed: number, run: number, print = false): Promise<Find
 
 /** See docs/internals/testing.md for what each one tests. */
 export const examinations: readonly Examination[] = [
-  { name: "walks", share: 16, batchSize: 30, look: fuzzWalk },
-  { name: "networks", share: 8, batchSize: 40, look: fuzzNetworks },
-  { name: "twins", share: 12, batchSize: 40, look: fuzzTwin },
-  { name: "mazes", share: 12, batchSize: 40, look: fuzzMaze },
+  { name: "walks", share: 13, batchSize: 30, look: fuzzWalk },
+  { name: "networks", share: 6, batchSize: 40, look: fuzzNetworks },
+  { name: "twins", share: 10, batchSize: 40, look: fuzzTwin },
+  { name: "mazes", share: 9, batchSize: 40, look: fuzzMaze },
   { name: "formulas", share: 4, batchSize: 300, look: checkRandomFormulas },
   { name: "names", share: 2, batchSize: 80, look: fuzzNames },
   { name: "sums", share: 3, batchSize: 15, look: fuzzSums },
-  { name: "stores", share: 7, batchSize: 15, look: fuzzStores },
-  { name: "values", share: 1, batchSize: 10, look: fuzzEachValue },
+  { name: "stores", share: 10, batchSize: 40, look: fuzzStores },
+  { name: "values", share: 2, batchSize: 10, look: fuzzEachValue },
+  { name: "packing", share: 2, batchSize: 150, look: fuzzAlongWalks(writePacking, 2) },
+  { name: "sizes", share: 4, batchSize: 20, look: fuzzAlongWalks(writeSizes, 25) },
   { name: "ladders", share: 2, batchSize: 30, look: checkLadder },
   { name: "histories", share: 2, batchSize: 6, look: fuzzHistories },
   { name: "steps", share: 5, batchSize: 15, look: fuzzSteps },
@@ -180,5 +204,6 @@ export const examinations: readonly Examination[] = [
   { name: "symmetry", share: 6, batchSize: 15, look: fuzzSymmetry },
   { name: "crowds", share: 7, batchSize: 20, look: fuzzCrowds },
   { name: "loops", share: 3, batchSize: 10, look: fuzzLoops },
-  { name: "grids", share: 4, batchSize: 2, look: fuzzGrids },
+  { name: "removal", share: 1, batchSize: 10, look: fuzzDeadData },
+  { name: "grids", share: 3, batchSize: 2, look: fuzzGrids },
 ];

@@ -4,7 +4,7 @@
 import { arranged, compared, indexIn, type Tree, type Trees } from "./shapes.ts";
 
 /**
- * A `map` has the keys 1 and 2, a `record` has the fields a and b, and a `tagged` is
+ * A `map` has the keys 1 and 2, and an `otherMap` has others. A `record` has the fields a and b, and a `tagged` is
  * `Two(item, item) | Nothing | Just(item)`.
  */
 interface Values {
@@ -17,6 +17,7 @@ interface Values {
   readonly Bag: Trees;
   readonly option: Trees;
   readonly map: Trees;
+  readonly otherMap: Trees;
   readonly record: Trees;
   readonly tagged: Trees;
 }
@@ -27,15 +28,15 @@ export interface Rule {
   readonly takes: readonly Sort[];
   /** $1, $2, … are the operands, and @ is a fresh name. */
   readonly text: string;
-  /** Returns undefined for a model error. */
-  readonly value: (...operands: Tree[]) => Tree | boolean | undefined;
+  /** Returns undefined for a model error, and "open" if the evaluators need only agree with each other. */
+  readonly value: (...operands: Tree[]) => Tree | boolean | "open" | undefined;
 }
 
 const rule = <const Takes extends readonly Sort[]>(
   gives: Sort,
   text: string,
   takes: Takes,
-  value: (...operands: { [At in keyof Takes]: Values[Takes[At]] }) => Tree | boolean | undefined,
+  value: (...operands: { [At in keyof Takes]: Values[Takes[At]] }) => ReturnType<Rule["value"]>,
 ): Rule => ({ gives, takes, text, value: value as unknown as Rule["value"] });
 
 const kinds = ["Set", "Seq", "Bag"] as const;
@@ -44,6 +45,7 @@ const isSame = (a: Tree, b: Tree) => compared(a, b) === 0;
 const others = (items: Trees, item: Tree) => items.filter((other) => !isSame(item, other));
 const without = (items: Trees, item: Tree) => items.filter((_item, at) => at !== indexIn(items, item));
 const less = (a: Trees, b: Trees) => b.reduce<Trees>(without, a);
+const within = (a: Trees, b: Trees) => less(a, b).length === 0;
 const inTurn = (kind: Sort, items: Trees) => (kind === "Set" ? items.toReversed() : items);
 const changed = (items: Trees, at: number, item: Tree) =>
   at >= 1 && at <= items.length ? items.with(at - 1, item) : undefined;
@@ -64,7 +66,118 @@ export const overType = (size: number): readonly Rule[] => [
   rule("bool", "({ @: False for @ in Item } with { [$1]: True })[$2]", ["item", "item"], isSame),
 ];
 
+/** Rules that iterate over `Few`, a type with `size` values that is too sparse to have ordinals. */
+export const overSparseType = (size: number): readonly Rule[] => [
+  rule("large", "count(@ in Few where $1)", ["bool"], (a) => a * size),
+  rule("bool", "exists @ in Few: @ = few and $1", ["bool"], (a) => a),
+];
+
+/** Rules in which maps with different keys meet. An `otherMap` has the keys `low..high`. */
+export const overKeys = (low: number, high: number): readonly Rule[] => [
+  rule("item", "$1[$2]", ["otherMap", "int"], (a, b) => a[b - low]),
+  rule("map", "$1", ["otherMap"], () => undefined),
+  rule("otherMap", "$1", ["map"], () => undefined),
+  rule("map", `{ @: $1[@] for @ in ${low}..${high} }`, ["otherMap"], () => undefined),
+  rule("map", "[$1][1]", ["otherMap"], () => undefined),
+  rule("bool", "let @ = $1 in @ in Map<1..2, Item>", ["otherMap"], () => false),
+  // The operands are named, because a comprehension would adopt the key type of the other operand.
+  ...["@ = @b", "Some(@b) = Some(@)", "@ in {@b}", "@b in [@]", "{@} subset {@b}", "{@} minus {@b} = {}"].map((text) =>
+    rule("bool", `let @ = $1 in let @b = $2 in ${text}`, ["map", "otherMap"], () => false),
+  ),
+  rule("bool", `$1 = { @: $1[max(${low}, min(@, ${high}))] for @ in 1..2 }`, ["otherMap"], () => "open"),
+  rule(
+    "bool",
+    `let @ = { @b: $1 for @b in 1..2 } in let @c = { @d: $1 for @d in ${low}..${high} } in @ = @c`,
+    ["item"],
+    () => false,
+  ),
+  rule("int", "len({$1, $2})", ["map", "otherMap"], () => "open"),
+  rule("item", "(if $1 then $2 else $3)[$4]", ["bool", "map", "otherMap", "int"], () => "open"),
+];
+
+/** Membership tests that follow the structure of the set, without building it. */
+const memberships: readonly Rule[] = [
+  rule("bool", "$1 in subsets($2) union subsets($3)", ["Set", "Set", "Set"], (a, b, c) => within(a, b) || within(a, c)),
+  rule(
+    "bool",
+    "$1 in subsets($2) intersect subsets($3)",
+    ["Set", "Set", "Set"],
+    (a, b, c) => within(a, b) && within(a, c),
+  ),
+  rule("bool", "{$1, $2} subset subsets($3)", ["Set", "Set", "Set"], (a, b, c) => within(a, c) && within(b, c)),
+  rule("bool", "$1 in (if $2 then subsets($3) else {$3})", ["Set", "bool", "Set"], (a, b, c) =>
+    b ? within(a, c) : isSame(a, c),
+  ),
+  rule("bool", "$1 in (match $2 { Some(@): subsets({@}), None: {{}} })", ["Set", "option"], (a, b) =>
+    within(a, b.slice(1)),
+  ),
+  rule("bool", "$1 in without($2)", ["Set", "item"], (a, b) => indexIn(a, b) < 0),
+  rule(
+    "bool",
+    "$1 in { { b: @, a: @b } for @ in $2, @b in Item where @ != @b }",
+    ["record", "Set"],
+    ([a, b], c) => indexIn(c, b!) >= 0 && !isSame(a!, b!),
+  ),
+  rule(
+    "bool",
+    "$1 in { Some(@) for @b in $2, @ in Item where @ = @b }",
+    ["option", "Seq"],
+    (a, b) => a.length > 1 && within(a.slice(1), b),
+  ),
+];
+
 export const expressions: readonly Rule[] = [
+  ...memberships,
+  rule(
+    "int",
+    "count(@ in {$1, $2} where @ is Just and @.z = $3)",
+    ["tagged", "tagged", "item"],
+    (a, b, c) => indexIn([a, b], [2, c]) >= 0,
+  ),
+  rule(
+    "bool",
+    "exists @ in {$1, $2}: @.b = $3",
+    ["record", "record", "item"],
+    (a, b, c) => indexIn([a[1]!, b[1]!], c) >= 0,
+  ),
+  rule("int", "count(@ in $1..($1 + $2) where @ != $3)", ["large", "int", "large"], () => "open"),
+  rule("int", "len(($1..($1 + $2)) minus {$3})", ["large", "int", "large"], () => "open"),
+  rule("Seq", "$1[$2..$3]", ["Seq", ...large], (a, b, c) => a.filter((_item, at) => b <= at + 1 && at + 1 <= c)),
+  rule("item", "$1[$2]", ["Seq", "large"], (a, b) => a[b - 1]),
+  rule("item", "$1[$2]", ["map", "large"], (a, b) => a[b - 1]),
+  rule("bool", "($1, $2) <= ($3, $4)", ["int", "large", "int", "large"], (a, b, c, d) => compared([a, b], [c, d]) <= 0),
+  rule("int", "len((0..3) minus {$1})", ["int"], (a) => (a >= 0 && a <= 3 ? 3 : 4)),
+  rule("int", "6 div $1", ["int"], (a) => exact((6 - rest(6, a)) / a)),
+  rule(
+    "bool",
+    "($1, $2) in closure({ (@, @b) for @ in $3, @b in [$1, $2] })",
+    ["item", "item", "Set"],
+    (a, _b, c) => indexIn(c, a) >= 0,
+  ),
+  rule("Seq", "fold(@b = [] for @ in $1: [@] + @b)", ["Seq"], (a) => a.toReversed()),
+  rule("Set", "fold(@b = {} for @ in $1: @b union {@})", ["Bag"], arranged.Set),
+  rule("option", "fold(@b = None for @ in $1: Some(@))", ["Seq"], (a) => (a.length > 0 ? [1, a.at(-1)!] : [0])),
+  // A comprehension is evaluated completely, even if its first item decides the result.
+  rule(
+    "bool",
+    "exists @b in { @ for @ in 1..3 where $1[@] = $1[1] }: @b > 0",
+    ["Seq"],
+    (a) => a.length >= 3 || undefined,
+  ),
+  rule("bool", "forall @b in { @ for @ in $1 where indexOf($2, @) > 0 }: @b = $3", ["Set", "Seq", "item"], (a, b, c) =>
+    less(a, b).length > 0 ? undefined : others(a, c).length === 0,
+  ),
+  // The types of `None`, `{}` and `[]` have no items.
+  ...(
+    [
+      ["option", "None", [0]],
+      ["Set", "{}", []],
+      ["Seq", "[]", []],
+    ] as const
+  ).flatMap(([sort, text, empty]) => [
+    rule("int", `len({$1, $2} minus {${text}})`, [sort, sort], (a, b) => others(arranged.Set([a, b]), empty).length),
+    rule("bool", `let @ = {${text}} in $1 in @`, [sort], (a) => isSame(a, empty)),
+  ]),
   rule("large", "$1 + $2", large, (a, b) => exact(a + b)),
   rule("large", "$1 - $2", large, (a, b) => exact(a - b)),
   rule("large", "$1 * $2", large, (a, b) => exact(a * b)),
@@ -82,6 +195,7 @@ export const expressions: readonly Rule[] = [
   ...sorts.flatMap((sort) => [
     rule(sort, "if $1 then $2 else $3", ["bool", sort, sort], (is, a, b) => (is ? a : b)),
     rule("bool", "$1 = $2", [sort, sort], isSame),
+    rule("bool", "let @ = {$2, $3} in $1 in @", [sort, sort, sort], (a, b, c) => indexIn([b, c], a) >= 0),
   ]),
   ...kinds.flatMap((kind) => [
     rule("int", "len($1)", [kind], (a) => a.length),
@@ -107,6 +221,12 @@ export const expressions: readonly Rule[] = [
   rule("Set", "{ @b for @ in [$1, $2], @b in @ }", ["Seq", "Seq"], (a, b) => arranged.Set([...a, ...b])),
   rule("int", "count(@ in subsets($1) where $2 in @)", ["Set", "item"], (a, b) =>
     indexIn(a, b) < 0 ? 0 : 2 ** (a.length - 1),
+  ),
+  rule(
+    "int",
+    "len(subsets({$1, $2}) minus {$3})",
+    ["item", "item", "Set"],
+    (a, b, c) => (isSame(a, b) ? 2 : 4) - Number(within(c, [a, b])),
   ),
   rule("bool", "$1 in subsets($2)", ["Set", "Set"], (a, b) => less(a, b).length === 0),
   rule("bool", "isQuorum($1 minus $2, $1)", ["Set", "Set"], (a, b) => 2 * less(a, b).length > a.length),
@@ -165,6 +285,7 @@ export const expressions: readonly Rule[] = [
 export const statements: readonly Rule[] = [
   ...sorts.flatMap((sort) => [
     rule(sort, "let @ = $2; $1 := spare$1; $1 := @", [sort, sort], (_a, b) => b),
+    rule(sort, "var @ = [$2][1]; if $3 { @ := $4 }; $1 := @", [sort, sort, "bool", sort], (_a, b, c, d) => (c ? d : b)),
     rule(sort, "put$1($2)", [sort, sort], (_a, b) => b),
     rule(sort, "$1 := spare$1; $1 := old($2)", [sort, sort], (_a, b) => b),
   ]),

@@ -4,11 +4,12 @@
  */
 import { check } from "../../unit/checker/search/liveness/check.ts";
 import { type Dice, rolled } from "../soundness/dice.ts";
-import { arranged, someShapes } from "./shapes.ts";
+import { anyExtent, arranged, levelType, narrowest, someFamily, widest } from "./shapes.ts";
 
 function writeModel(dice: Dice) {
-  const types = ["type Level = level[9..11] ordered"];
-  const [narrow, wide] = someShapes(dice, dice.one([0, 1, 1, 2]), types);
+  const types = [levelType];
+  const family = someFamily(dice, dice.one([0, 1, 1, 2]), types);
+  const [narrow, wide] = [family(narrowest), family(widest)];
   const values = arranged.Set([1, 2, 3, 4].map(() => narrow.draw(dice))).map(narrow.write);
   const names = values.map((_value, at) => `value${at}`);
   const declared = (type: string) => [
@@ -54,7 +55,33 @@ function writeModel(dice: Dice) {
       `action set(v in {${names}}) ${name === "Lame" ? `when it != ${one} or v != ${other}` : ""} { it := v }`,
     ]),
   ].join("\n");
-  return { text, claims, post: writePost(dice, declared(narrow.text), names) };
+  return { text, claims, post: writePost(dice, declared(narrow.text), names), jobs: writeJobs(dice) };
+}
+
+/**
+ * A model with a fairness group of two actions, whose parameters have different types. It must finish only if some job
+ * cannot be retried.
+ */
+function writeJobs(dice: Dice): { readonly text: string; readonly verdict: string } {
+  const types = [levelType];
+  const family = someFamily(dice, dice.one([1, 2]), types);
+  const [narrow, other] = [family(narrowest), family(anyExtent(dice))];
+  if (other.size > 20 || /Set|Seq|Bag|Map/.test(other.text + types)) return writeJobs(dice);
+  const [finished, retried] = dice.chance(70) ? [narrow, other] : [other, narrow];
+  const text = [
+    "model Jobs",
+    ...types,
+    `type Finished = ${finished.text}`,
+    `type Retried = ${retried.text}`,
+    "state over: Bool = False",
+    "state bit: Bool = False",
+    "action finish(job in Finished) { over := True }",
+    "action retry(job in Retried) { bit := not bit }",
+    `fair ${dice.one(["weak", "strong"])} (${dice.one(["finish | retry", "retry | finish"])}) as Work for each job`,
+    "fair weak retry for each job",
+    "property Ends: eventually over",
+  ].join("\n");
+  return { text, verdict: finished.size > retried.size ? "holds" : "violated" };
 }
 
 /**
@@ -83,12 +110,14 @@ function writePost(dice: Dice, declarations: readonly string[], names: readonly 
 }
 
 export async function fuzzEachValue(seed: number, run: number, print = false) {
-  const { text, claims, post } = rolled(writeModel, seed, run);
-  if (print) console.log(`${text}\n${post.text}`);
+  const { text, claims, post, jobs } = rolled(writeModel, seed, run);
+  if (print) console.log(`${text}\n${post.text}\n${jobs.text}`);
   const request = { engine: run % 4 === 3 ? "interpreter" : "compiled", maxMemory: 2 ** 27 } as const;
   const { states } = (await check(post.text, request)).verdict.statistics;
   if (states !== post.states)
     return { differences: [`${states} states, not ${post.states}`], shrunk: async () => post.text };
+  const ends = (await check(jobs.text, request)).verdict.properties[0]?.verdict;
+  if (ends !== jobs.verdict) return { differences: [`Ends: ${ends} found`], shrunk: async () => jobs.text };
   const { verdict } = await check(text, request);
   const differences = claims.flatMap(([claim, holds]) => {
     const found = verdict.properties.find(({ name }) => name === claim.split(/\W/)[1])?.verdict;

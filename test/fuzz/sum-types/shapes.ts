@@ -45,6 +45,8 @@ export const integers = (low: number, high: number): Shape => ({
 
 export const truths: Shape = { ...integers(0, 1), text: "Bool", write: (value) => (value ? "True" : "False") };
 
+export const levelType = "type Level = level[9..11] ordered";
+
 export const levels: Shape = {
   ...integers(9, 11),
   text: "Level",
@@ -64,7 +66,8 @@ export const tuple = (...parts: readonly Shape[]): Shape => ({
 export const record = (a: Shape, b: Shape, isTurned: boolean): Shape => ({
   ...tuple(a, b),
   text: isTurned ? `{ b: ${b.text}, a: ${a.text} }` : `{ a: ${a.text}, b: ${b.text} }`,
-  write: ([one, other]: Trees) => `{ a: ${a.write(one!)}, b: ${b.write(other!)} }`,
+  write: ([one, other]: Trees) =>
+    isTurned ? `{ b: ${b.write(other!)}, a: ${a.write(one!)} }` : `{ a: ${a.write(one!)}, b: ${b.write(other!)} }`,
   read: (value: ImmutableMap<string, Value>) => [a.read(value.get("a")!), b.read(value.get("b")!)],
 });
 
@@ -85,6 +88,7 @@ export const option = (item: Shape): Shape => variant(`Option<${item.text}>`, { 
 
 /** The number of collections with at most the given number of items. */
 function collections(kind: keyof typeof arranged, items: number, most: number): number {
+  if (!Number.isFinite(items)) return items;
   let [ofLength, all] = [1, 1];
   for (let length = 1; length <= most; length++) {
     ofLength =
@@ -100,8 +104,10 @@ function collections(kind: keyof typeof arranged, items: number, most: number): 
 export const collection = (kind: keyof typeof arranged, item: Shape, most?: number): Shape => ({
   text: `${kind}<${item.text}${most ? `, ${most}` : ""}>`,
   size: most ? collections(kind, item.size, most) : 2 ** item.size,
-  draw: (dice) =>
-    arranged[kind](Array.from({ length: Math.min(dice.between(0, 4), most ?? 4) }, () => item.draw(dice))),
+  draw: (dice) => {
+    const length = most && dice.chance(10) ? most : Math.min(dice.between(0, 4), most ?? 4);
+    return arranged[kind](Array.from({ length }, () => item.draw(dice)));
+  },
   has: (value: Trees) => value.length <= (most ?? value.length) && value.every(item.has),
   write: (value: Trees) => (kind === "Seq" ? "[@]" : "{@}").replace("@", value.map(item.write).join(", ")),
   read: (value) => {
@@ -113,71 +119,113 @@ export const collection = (kind: keyof typeof arranged, item: Shape, most?: numb
   },
 });
 
-/** A key type with two values, and its first value. */
-export type Keys = readonly [type: string, first: string];
+/** A key type, and its values in ascending order. */
+export type Keys = readonly [type: string, ...values: string[]];
+
+export const keysFrom = (low: number, high: number): Keys => [
+  `${low}..${high}`,
+  ...Array.from({ length: high - low + 1 }, (_none, at) => String(low + at)),
+];
+
+/** A key is a number, a Boolean, or a set of at most one natural number. */
+const keyOrder = (key: Value): number =>
+  Number(typeof key === "object" ? ([...(key as Iterable<Value>)][0] ?? -1) : key);
 
 /** `name` is the variable that the map's comprehension binds. */
-export const map = ([type, first]: Keys, item: Shape, name: string): Shape => ({
-  ...tuple(item, item),
+export const map = ([type, ...keys]: Keys, item: Shape, name: string): Shape => ({
+  ...tuple(...keys.map(() => item)),
   text: `Map<${type}, ${item.text}>`,
-  write: ([one, other]: Trees) =>
-    `{ ${name}: if ${name} = ${first} then ${item.write(one!)} else ${item.write(other!)} for ${name} in ${type} }`,
+  write: (values: Trees) => `{ ${name}: ${selected(name, keys, values.map(item.write))} for ${name} in ${type} }`,
   read: ({ entries }: MapValue) =>
-    [...entries].sort(([a], [b]) => Number(a) - Number(b)).map(([, one]) => item.read(one)),
+    [...entries].sort(([a], [b]) => keyOrder(a) - keyOrder(b)).map(([, one]) => item.read(one)),
 });
 
-export const ranges = [
+/** An expression that gives the result at the position of the key that `name` equals. */
+export const selected = (name: string, keys: readonly (number | string)[], results: readonly string[]): string =>
+  results.reduceRight((rest, result, at) => `if ${name} = ${keys[at]} then ${result} else ${rest}`);
+
+type Range = readonly [low: number, high: number];
+
+const smallRanges: readonly Range[] = [
   [0, 1],
   [0, 2],
   [1, 3],
   [-2, 1],
+];
+
+/** The engine changes the representation of an integer, or of a set of them, above each of these numbers of values. */
+const thresholds: readonly number[] = [30, 32, 64, 1024, 2 ** 20, 2 ** 31, 2 ** 32];
+
+export const ranges: readonly Range[] = [
+  ...smallRanges,
+  ...thresholds.flatMap((size): Range[] => [
+    [0, size - 1],
+    [0, size],
+  ]),
   [5, 5],
-  [0, 31],
+  [-3, -1],
   [3, 70],
   [-60, 60],
   [0, 255],
   [0, 70_000],
+  [-(2 ** 31), -1],
   [-(2 ** 31), 2 ** 31 - 1],
-  [0, 2 ** 32 - 1],
+  [2 ** 31 - 2, 2 ** 31 + 1],
+  [2 ** 32, 2 ** 32 + 3],
   [-(2 ** 40), 2 ** 40],
-] as const;
+];
+
+/** Capacities on both sides of the engine's thresholds for searching, storing and copying collections. */
+export const largeCapacities: readonly number[] = [7, 8, 17, 64, 65, 95, 96];
+
+/** Chooses a bound or a capacity, given those of the narrowest and the widest type of a family. */
+export type Extent = (narrow: number, wide: number) => number;
+export const narrowest: Extent = (narrow) => narrow;
+export const widest: Extent = (_narrow, wide) => wide;
+export const anyExtent =
+  (dice: Dice): Extent =>
+  (narrow, wide) =>
+    dice.one([narrow, narrow + Math.sign(wide - narrow), wide]);
 
 /**
- * A random type, and a supertype of it with a possibly different memory layout. Variant types are added to
- * `declarations`.
+ * Types of one structure that differ in ranges, capacities and field order, and so in memory layout. Each includes the
+ * narrowest, and is included in the widest.
  */
-export function someShapes(dice: Dice, depth: number, declarations: string[]): readonly [Shape, Shape] {
+export type Family = (extent: Extent) => Shape;
+
+/** A random family of types. Variant types are added to `declarations`. */
+export function someFamily(dice: Dice, depth: number, declarations: string[]): Family {
   const more = () => dice.one([0, 0, 1, 2]);
   if (depth === 0) {
-    const [low, high] = dice.one(dice.chance(50) ? ranges.slice(0, 4) : ranges);
-    const other = dice.one([truths, levels]);
-    return dice.chance(25) ? [other, other] : [integers(low, high), integers(low - more(), high + more())];
+    const [low, high] = dice.one(dice.chance(40) ? smallRanges : ranges);
+    const [lower, higher] = dice.chance(25) ? dice.one(ranges) : [low - more(), high + more()];
+    const other = dice.chance(20) && dice.one([truths, levels]);
+    return (extent) => other || integers(extent(low, Math.min(low, lower)), extent(high, Math.max(high, higher)));
   }
-  const [[a, wideA], [b, wideB]] = [someShapes(dice, depth - 1, declarations), someShapes(dice, 0, declarations)];
-  const most = dice.between(1, 3);
+  const [a, b] = [someFamily(dice, depth - 1, declarations), someFamily(dice, 0, declarations)];
+  const isLarge = depth === 1 && a(widest).size <= 2000 && dice.chance(10);
+  const least = isLarge ? dice.one(largeCapacities) : dice.between(1, 3);
+  const most = least + more();
   const keys = dice.one<Keys>([
-    ["Bool", "False"],
-    ["3..4", "3"],
+    ["Bool", "False", "True"],
+    keysFrom(3, 4),
+    keysFrom(-1, 1),
+    ["Set<0..2, 1>", "{}", "{0}", "{1}", "{2}"],
   ]);
-  return dice.one<() => readonly [Shape, Shape]>([
-    () => [tuple(a, b), tuple(wideA, wideB)],
-    () => [record(b, a, dice.chance(50)), record(wideB, wideA, dice.chance(50))],
-    () => [option(a), option(wideA)],
-    () => [map(keys, a, `key${depth}`), map(keys, wideA, `key${depth}`)],
-    () => [collection("Set", a, most), collection("Set", wideA, wideA.size > 128 ? most + more() : undefined)],
-    ...(["Set", "Seq", "Bag"] as const).map(
-      (kind) => () => [collection(kind, a, most), collection(kind, wideA, most + more())] as const,
-    ),
-    () => {
-      declarations.push(
-        `type Kind${depth} = Both${depth}(y: ${b.text}, x: ${a.text}) | Bare${depth} | One${depth}(z: ${wideB.text})`,
-      );
-      const shape = variant(`Kind${depth}`, {
-        [`Both${depth}`]: [b, a],
-        [`Bare${depth}`]: [],
-        [`One${depth}`]: [wideB],
-      });
-      return [shape, shape];
-    },
-  ])();
+  const families: readonly Family[] = [
+    (extent) => tuple(a(extent), b(extent)),
+    (extent) => record(b(extent), a(extent), dice.chance(50)),
+    (extent) => option(a(extent)),
+    (extent) => map(keys, a(extent), `key${depth}`),
+    (extent) => collection("Set", a(extent), a(widest).size <= 128 && extent(0, 1) ? undefined : extent(least, most)),
+    (extent) => collection("Set", a(extent), extent(least, most)),
+    (extent) => collection("Seq", a(extent), extent(least, most)),
+    (extent) => collection("Bag", a(extent), extent(least, most)),
+  ];
+  if (dice.chance(85)) return dice.one(families);
+  const [x, y, z] = [a(narrowest), b(narrowest), b(widest)];
+  declarations.push(
+    `type Kind${depth} = Both${depth}(y: ${y.text}, x: ${x.text}) | Bare${depth} | One${depth}(z: ${z.text})`,
+  );
+  return () => variant(`Kind${depth}`, { [`Both${depth}`]: [y, x], [`Bare${depth}`]: [], [`One${depth}`]: [z] });
 }

@@ -1,142 +1,18 @@
 /**
- * Generates containers of a random item type, and actions that each modify one. The interpreter must store the expected
+ * Runs generated actions that each modify a container of a random item type. The interpreter must store the expected
  * value, or fail if it does not fit. The engine must reach the same state, bit for bit.
  */
 
 import { limitsOf } from "../../../src/checker/engine/index.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
-import type { Action } from "../../../src/language/ir/index.ts";
+import type { Action, Model } from "../../../src/language/ir/index.ts";
+import { NothingCompared } from "../../comparisons.ts";
 import { differenceIn } from "../../unit/checker/engine/differential.ts";
-import { type Dice, rolled } from "../soundness/dice.ts";
-import { modelIn } from "../soundness/examine.ts";
-import { expressions, overType, type Rule, type Sort, statements } from "./containers.ts";
-import {
-  collection,
-  compared,
-  integers,
-  map,
-  option,
-  ranges,
-  record,
-  type Shape,
-  someShapes,
-  type Tree,
-  truths,
-  variant,
-} from "./shapes.ts";
-
-/** Each row is an initial state. */
-const rows = [0, 1, 2, 3];
-
-interface Term {
-  readonly sort: Sort;
-  readonly text: string;
-  /**
-   * The value in each row. It is "open" (unspecified) if an operand fails, because the operand may not be evaluated.
-   */
-  readonly values: readonly (Tree | "fails" | "open")[];
-}
-
-interface Variable extends Term {
-  readonly shape: Shape;
-  readonly values: readonly Tree[];
-}
-
-/** Two variables of each sort. They draw from a few items, so that items coincide. The second has the wider type. */
-function variablesOf(dice: Dice, lines: string[]): readonly Variable[] {
-  const [narrow, wide] = someShapes(dice, dice.one([0, 1, 1, 1, 2]), lines);
-  const items = [narrow, narrow, narrow, narrow, wide].map((shape, at) => ({
-    name: `value${at}`,
-    value: shape.draw(dice),
-  }));
-  const few = (shape: Shape): Shape => ({
-    ...shape,
-    draw: () => dice.one(items.filter(({ value }) => shape.has(value))).value,
-    write: (wanted) => items.find(({ value }) => compared(value, wanted) === 0)?.name ?? shape.write(wanted),
-  });
-  lines.push(
-    `type Item = ${wide.text}`,
-    ...items.map(({ name, value }) => `${dice.one(["define", "param"])} ${name}: Item = ${wide.write(value)}`),
-    "type Decoy = Nothing | Something",
-    "type Tagged = Two(y: Item, x: Item) | Nothing | Just(z: Item)",
-    "define second(one: Item, other: Item) = other",
-    "define both(one: Item, other: Item) = { at_: if at_ = 1 then one else other for at_ in 1..2 }",
-    "define laboured(one: Item) = if exists w1, w2 in 0..150: w1 = w2 then one else item1",
-  );
-  return [few(narrow), few(wide)].flatMap((item, at) => {
-    const most = () => dice.between(2, 4) + at;
-    const [low, high] = dice.one(ranges);
-    const shapes: Readonly<Record<Sort, Shape>> = {
-      item,
-      int: at === 0 ? integers(0, 2) : { ...integers(-1, 40), draw: () => dice.between(1, 3) },
-      large:
-        at === 0 ? integers(low, high) : { ...integers(-(2 ** 51), 2 ** 51), draw: () => dice.one(dice.one(ranges)) },
-      bool: truths,
-      Set: collection("Set", item, item.size <= 128 && dice.chance(50) ? undefined : most()),
-      Seq: collection("Seq", item, most()),
-      Bag: collection("Bag", item, most()),
-      option: option(item),
-      map: map(["1..2", "1"], item, "key"),
-      record: record(item, item, at > 0),
-      tagged: variant("Tagged", { Two: [few(wide), few(wide)], Nothing: [], Just: [few(wide)] }),
-    };
-    return Object.entries(shapes).map(([sort, shape]) => ({
-      sort: sort as Sort,
-      text: `${sort.toLowerCase()}${at}`,
-      shape,
-      values: rows.map(() => shape.draw(dice)),
-    }));
-  });
-}
-
-const applied = ({ gives, text, value }: Rule, operands: readonly Term[], name: string): Term => ({
-  sort: gives,
-  text: text.replaceAll("@", name).replace(/\$(\d)/g, (_all, at) => operands[at - 1]!.text),
-  values: rows.map((row) => {
-    const given = operands.map(({ values }) => values[row]!);
-    const result = given.some((one) => typeof one === "string") ? "open" : value(...(given as Tree[]));
-    return typeof result === "boolean" ? Number(result) : (result ?? "fails");
-  }),
-});
-
-function writeStores(dice: Dice) {
-  const lines = ["model Stores", "type Level = level[9..11] ordered", `state row: 0..${rows.at(-1)} in {${rows}}`];
-  const variables = variablesOf(dice, lines);
-  const variable = (wanted: Sort) => dice.one(variables.filter(({ sort }) => sort === wanted));
-  const { size } = variables.findLast(({ sort }) => sort === "item")!.shape;
-  const ofType = size <= 300 ? overType(size) : [];
-  let names = 0;
-  const operand = (sort: Sort): Term => {
-    if (dice.chance(70)) return variable(sort);
-    const rule = dice.one(expressions.filter(({ gives }) => gives === sort));
-    const term = applied(rule, rule.takes.map(variable), `x${names++}`);
-    return { ...term, text: `(${term.text})` };
-  };
-  const changes = Array.from({ length: 36 }, () => {
-    const isStatement = dice.chance(35);
-    const rule = dice.one(isStatement ? statements : [...expressions, ...ofType]);
-    const target = variable(rule.gives);
-    const { text, values } = applied(
-      rule,
-      rule.takes.map((sort, at) => (isStatement && at === 0 ? target : operand(sort))),
-      `x${names++}`,
-    );
-    return { target, values, isStatement, code: isStatement ? text : `${target.text} := ${text}` };
-  });
-  for (const { text, shape, values } of variables) {
-    const isUsed = (word: string) => changes.some(({ code }) => code.includes(word + text));
-    const start = values
-      .map(shape.write)
-      .reduceRight((rest, value, row) => `if row = ${row} then ${value} else ${rest}`);
-    lines.push(`state ${text}: ${shape.text} = ${start}`);
-    if (isUsed("spare") || isUsed("put"))
-      lines.push(`state spare${text}: ${shape.text} = ${shape.write(shape.draw(dice))}`);
-    if (isUsed("put"))
-      lines.push(`procedure put${text}(given: ${shape.text}) { ${text} := spare${text}; ${text} := given }`);
-  }
-  lines.push(...changes.map(({ code }, at) => `action change${at} { ${code} }`));
-  return { text: `${lines.join("\n")}\n`, changes };
-}
+import { rolled } from "../soundness/dice.ts";
+import type { Finding } from "../soundness/examinations.ts";
+import { modelIn, NotAModel } from "../soundness/examine.ts";
+import type { Tree } from "./shapes.ts";
+import { type Change, rows, type Stores, writeStores } from "./store-models.ts";
 
 /**
  * Whether the inferred type of the assigned expression includes this value or size. This matters because assignments
@@ -149,10 +25,7 @@ function fitsInferredType({ body: [statement] }: Action, value: Tree): boolean {
   return !("max" in type) || value.length <= (type.max ?? value.length);
 }
 
-export async function fuzzStores(seed: number, run: number, print = false) {
-  const { text, changes } = rolled(writeStores, seed, run);
-  if (print) console.log(text);
-  const model = modelIn(text);
+function differencesOf(model: Model, changes: readonly Change[]): readonly string[] {
   const machine = createMachine(model);
   const { states } = machine.initialStates();
   const differences = rows.flatMap((row) => {
@@ -170,7 +43,59 @@ export async function fuzzStores(seed: number, run: number, print = false) {
       return wanted === found ? [] : [`${code} in row ${row}: ${wanted} by definition, ${found} found`];
     });
   });
-  const ofEngine = differences.length === 0 && limitsOf(model).length === 0 && differenceIn(model, states);
-  if (ofEngine) differences.push(`engine: ${ofEngine}`);
-  return differences.length === 0 ? undefined : { differences, shrunk: async () => text };
+  if (differences.length > 0) return differences;
+  const ofEngine = differenceIn(model, states);
+  return ofEngine ? [`engine: ${ofEngine}`] : [];
+}
+
+/** Compiles the changes, except those that may be refused and are. Any other diagnostic is a finding. */
+function examine({ changes, textOf }: Stores): {
+  readonly changes: readonly Change[];
+  readonly differences: readonly string[];
+} {
+  const text = textOf(changes);
+  try {
+    const model = modelIn(text);
+    const [limit] = limitsOf(model);
+    if (limit) throw new NothingCompared(limit.message);
+    return { changes, differences: differencesOf(model, changes) };
+  } catch (problem) {
+    if (problem instanceof NothingCompared) throw problem;
+    const numbers = problem instanceof NotAModel ? [...problem.message.matchAll(/at line (\d+):/g)] : [];
+    const refused = numbers.map(([, number]) => text.split("\n")[Number(number) - 1]!);
+    const rest = changes.filter(
+      ({ mayBeRefused, define }, at) =>
+        !mayBeRefused || !refused.some((line) => line === define || line.startsWith(`action change${at} `)),
+    );
+    if (rest.length < changes.length) return examine({ changes: rest, textOf });
+    return {
+      changes,
+      differences: [
+        String((problem as Error).stack)
+          .split("\n")
+          .slice(0, 4)
+          .join("\n  "),
+      ],
+    };
+  }
+}
+
+export async function fuzzStores(seed: number, run: number, print = false): Promise<Finding | undefined> {
+  const stores = rolled(writeStores, seed, run);
+  const { textOf } = stores;
+  const { changes, differences } = examine(stores);
+  if (print) console.log(textOf(changes));
+  if (differences.length === 0) return undefined;
+  const shrunk = async (seconds: number): Promise<string> => {
+    const end = performance.now() + 1000 * seconds;
+    let needed = changes;
+    for (let size = 16; size >= 1; size /= 2)
+      for (let at = 0; at < needed.length && performance.now() < end; ) {
+        const rest = needed.toSpliced(at, size);
+        if (examine({ changes: rest, textOf }).differences.length > 0) needed = rest;
+        else at += size;
+      }
+    return textOf(needed);
+  };
+  return { differences, shrunk };
 }
