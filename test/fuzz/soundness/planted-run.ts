@@ -71,7 +71,7 @@ function fuzzWithBug(root: string, one: Planted, minutes: number, more: readonly
       encoding: "utf8",
     });
     const [, seconds = String(60 * minutes), name, first = stderr] =
-      /^(\d+) s: (\w+), model \d+.*\n {2}(.*)$/m.exec(stdout) ?? [];
+      /^(\d+) s: (\w+, model \d+).*\n {2}(.*)$/m.exec(stdout) ?? [];
     for (const line of stdout.match(/^also fails in the baseline.*/gm) ?? []) console.log(line);
     if (status !== 1 || name === undefined) return { found: false, seconds, first: first.slice(0, 160) };
     return { found: true, seconds, first: `${name}: ${first.slice(0, 160)}` };

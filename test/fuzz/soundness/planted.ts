@@ -1,6 +1,7 @@
 /** Planted bugs that cause wrong verdicts, written as small source edits. The fuzzers must detect all of them. */
 import { plantedBlindly } from "./planted-blindly.ts";
 import { plantedLast } from "./planted-last.ts";
+import { plantedInTypes } from "./planted-types.ts";
 
 export interface Planted {
   readonly name: string;
@@ -171,4 +172,5 @@ export const planted: readonly Planted[] = [
   },
   ...plantedBlindly,
   ...plantedLast,
+  ...plantedInTypes,
 ];
