@@ -5,6 +5,7 @@
  * A quantifier over a listed shape becomes a disjunction. In an instance every shape is listed, so its formulas have no
  * quantifiers.
  */
+import { unreachable } from "../../base/support/index.ts";
 import {
   all,
   and,
@@ -99,10 +100,15 @@ export function someValue(shape: Shape, test: Test): Term {
     }
     case "sum":
       return someOf([...shape.cases], ([tag, one]) => someValue(one.shape, (value) => test(arm(tag, value))));
-    default:
+    case "set":
+    case "map":
+    case "seq":
+    case "bag":
       return shape.isListed
         ? someOf(valuesOf(shape), test)
         : exists(boxSortOf(shape), (box) => test(unbox(box, shape)));
+    default:
+      return unreachable(shape);
   }
 }
 
@@ -263,13 +269,17 @@ export function fits(value: Value, shape: Shape): Term {
       const entriesFit = every(map, (key) => and(fits(key, shape.key), fits(map.at(key), shape.value)));
       return and(isCovered, entriesFit);
     }
-    default: {
+    case "set":
+    case "seq":
+    case "bag": {
       const collection = expect(shape.kind, value);
       const itemsFit = every(collection, (item) => fits(item, shape.item));
       if (collection.kind !== "seq") return itemsFit;
       const { length } = collection;
       return and(atMost(literal(0), length), shape.max ? atMost(length, shape.max) : True, itemsFit);
     }
+    default:
+      return unreachable(shape);
   }
 }
 
@@ -315,7 +325,9 @@ function listValues(shape: Shape): readonly Value[] {
       const lists = valuesOf(shape.key).map((key) => valuesOf(shape.value).map((value) => [key, value] as const));
       return combinations(lists).map((entries) => mapOf(entries, shape.key));
     }
-    default: {
+    case "set":
+    case "seq":
+    case "bag": {
       const items = valuesOf(shape.item);
       const build = { set: setOf, seq: sequenceOf, bag: bagOf }[shape.kind];
       const max = numberOf(shape.max) ?? items.length;
@@ -328,6 +340,8 @@ function listValues(shape: Shape): readonly Value[] {
       const itemsAt = (row: readonly number[]) => row.map((at) => items[at]!);
       return rows.map((row) => build(itemsAt(row), shape.item));
     }
+    default:
+      return unreachable(shape);
   }
 }
 

@@ -79,6 +79,7 @@ function splitQuantifiers(root: Term): Term {
       case "exists":
         return splitExistential(first, visit(second, isPositive), isPositive);
       default:
+        // Splitting is optional: an unchanged term keeps its meaning.
         return term;
     }
   };

@@ -5,7 +5,7 @@
  * A bound variable is named by its depth. A formula that a step leaves alone is therefore the same term after the step.
  * A binder is always deeper than the free variables of its body, so substitution cannot capture a variable.
  */
-import { assert, cached } from "../../base/support/index.ts";
+import { assert, cached, unreachable } from "../../base/support/index.ts";
 
 /** `role` guides the choice of triggers. Two sorts are the same if their names are. */
 export interface Sort {
@@ -279,8 +279,14 @@ export function rebuild(term: Term, operands: readonly Term[]): Term {
       return atMost(first, second);
     case "exists":
       return bind(first, second);
-    default:
+    case "+":
+    case "-":
+    case "*":
+    case "div":
+    case "mod":
       return arithmetic(term.operator, first, second);
+    default:
+      return unreachable(term.operator);
   }
 }
 

@@ -3,7 +3,7 @@
  * of expression are compiled. All others, and all errors, are delegated to the interpreter.
  */
 import type { Set as ImmutableSet, List } from "immutable";
-import { cached } from "../../../base/support/index.ts";
+import { cached, unreachable } from "../../../base/support/index.ts";
 import { type Binder, type Expr, inverseOf, isTestedByStructure, partsOf } from "../../../language/ir/index.ts";
 import { matchArm } from "../expressions/match.ts";
 import { calculate, compareBy } from "../expressions/operators.ts";
@@ -177,6 +177,7 @@ export class Compiler implements Context {
       case "recurse":
         return this.#compileTrial(expr);
       default:
+        // The interpreter evaluates any expression, and calls back for its operands.
         return this.#interpretAndWeigh(expr);
     }
   }
@@ -215,8 +216,10 @@ export class Compiler implements Context {
         const [premise, conclusion] = operands as [Code, Code];
         return (scope) => !premise(scope) || conclusion(scope);
       }
-      default:
+      case "iff":
         return this.interpret(expr);
+      default:
+        return unreachable(expr.operator);
     }
   }
 
@@ -314,6 +317,7 @@ function traversesOperands(expr: Expr): boolean {
     case "compare":
       return isCollection(expr.left);
     default:
+      // This only estimates work, and no value depends on it.
       return false;
   }
 }

@@ -43,6 +43,7 @@ function findInputs(expr: Expr): Inputs {
     case "urgent":
       return { ...parts, readsState: true };
     default:
+      // The rest get locals and the past only from their parts. `inbox` occurs in no formula.
       return parts;
   }
 }

@@ -81,6 +81,7 @@ function compilePath(context: Context, expr: Expr): Code<Cell> | undefined {
       return (scope) => locate(scope.as(self(scope)));
     }
     default:
+      // It is no path, so it is evaluated as usual and depends on the whole of each operand.
       return undefined;
   }
 }

@@ -3,7 +3,9 @@
  * domain. It is the ordinary interpreter with other operations. Ranges, capacities, bounds and assertions are ignored,
  * so the caller must take the step again with the values that it finds.
  */
+
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
+import { unreachable } from "../../../base/support/index.ts";
 import { type Binder, conjunctsOf, type Expr, type Stmt, type Type } from "../../../language/ir/index.ts";
 import { execute } from "../actions/execute.ts";
 import { actors, contentOf, eachInstance } from "../actions/instances.ts";
@@ -92,8 +94,18 @@ export class SymbolicExecution implements SymbolicHooks {
           this.sent.push({ message: statement.message, from, to: one, fields });
         return "next";
       }
-      default:
+      case "if":
+      case "match":
+      case "assign":
+      case "let":
+      case "setLocal":
+      case "for":
+      case "discard":
+      case "call":
+      case "leave":
         return undefined;
+      default:
+        return unreachable(statement);
     }
   }
 
@@ -192,6 +204,7 @@ export class SymbolicExecution implements SymbolicHooks {
           return variant(name, chosen, parts);
         }
         default:
+          // Trying each concrete value is exact for any type.
           return known ?? path.oneOf(scope.universe.domain(type, domain.span).items);
       }
     };

@@ -38,6 +38,7 @@ export function operate(expr: Expr, scope: Scope, path: SymbolicPath): Value | T
       return sum;
     }
     default:
+      // The interpreter only moves terms, or uses `SymbolicHooks`. Calculating with one throws `Unsupported`.
       return undefined;
   }
 }

@@ -36,6 +36,7 @@ function targetsIn(node: Declaration): readonly Target[] {
         { name: node.name.text, kind: "task", body },
       ]);
     default:
+      // An `after` that names any other declaration finds no target, which is an error.
       return [];
   }
 }

@@ -47,6 +47,7 @@ function forbiddenIn({ statements }: Block): readonly Statement[] {
       case "for":
         return forbiddenIn(node.body);
       default:
+        // A statement that is not known to be harmless is refused.
         return [node];
     }
   });

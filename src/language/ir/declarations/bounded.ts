@@ -2,7 +2,9 @@
  * Checks that all stored integers are bounded. `Int` is allowed only for the arguments of definitions and procedures.
  * In a variable or message it could grow forever and make the state space infinite.
  */
+
 import type { Span } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import type { Message, Variable } from "../model/model.ts";
 import type { Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -40,7 +42,12 @@ function isUnbounded(type: Type): boolean {
     case "seq":
     case "bag":
       return isUnbounded(type.item);
-    default:
+    case "bool":
+    case "symmetric":
+    case "process":
+    case "never":
       return false;
+    default:
+      return unreachable(type);
   }
 }

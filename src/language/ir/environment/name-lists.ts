@@ -17,6 +17,7 @@ export function nameList(node: Expression): { readonly text: string; readonly sp
         ? [...nameList(node.left), ...nameList(node.right)]
         : [{ text: "", span: node.span }];
     default:
+      // Nothing has the empty name, so `named` reports an error.
       return [{ text: "", span: node.span }];
   }
 }

@@ -2,7 +2,9 @@
  * The deduction rules of the network attacker, as typed expressions and statements: what it learns from a message, and
  * which values it can derive. Its knowledge is one hidden set for each secret type and each hash type.
  */
+
 import type { Span } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import { conjunctionOf, insertion, isIn, literalOf, localOf, negation, readOf } from "../model/builders.ts";
 import type { Binder, Expr, MatchArm, Stmt } from "../model/model.ts";
 import { bool, type Type } from "../model/types.ts";
@@ -20,8 +22,19 @@ export function componentTypes(type: Type): readonly Type[] {
       return type.items;
     case "map":
       return [type.value];
+    case "option":
+    case "set":
+    case "seq":
+    case "bag":
+      return [type.item];
+    case "bool":
+    case "int":
+    case "symmetric":
+    case "process":
+    case "never":
+      return [];
     default:
-      return "item" in type ? [type.item] : [];
+      return unreachable(type);
   }
 }
 
@@ -128,8 +141,14 @@ export class Deduction {
         const local = this.#context.local("item", type.item);
         return each({ local, domain: value }, component(localOf(local, span)));
       }
-      default:
+      case "bool":
+      case "int":
+      case "symmetric":
+      case "process":
+      case "never":
         return all([]);
+      default:
+        return unreachable(type);
     }
   }
 }

@@ -17,6 +17,7 @@ export function hasSetLiteral(node: Expression): boolean {
     case "map":
       return node.entries.some(({ key, value }) => hasSetLiteral(key) || hasSetLiteral(value));
     default:
+      // Any other form is typed by itself, and a set where a bag is needed is a type error.
       return node.kind === "set";
   }
 }
@@ -57,6 +58,7 @@ export function needsExpectedType(scope: Scope, node: Expression): boolean {
     case "if":
       return needsExpectedType(scope, node.then) && needsExpectedType(scope, node.otherwise);
     default:
+      // Any other form is typed by itself, and an ambiguous name in it is an error.
       return false;
   }
 }

@@ -67,6 +67,7 @@ function expectedParts(found: Expr, expected: Type): readonly (readonly [part: E
       if (expected.kind !== "record") return [];
       return found.fields.map(({ name, value }, at) => [value, fieldNamed(expected.fields, name, at)?.type]);
     default:
+      // The type error is then reported without a hint.
       return [];
   }
 }

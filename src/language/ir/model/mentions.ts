@@ -16,6 +16,7 @@ export function isTemporal(expr: Expr): boolean {
     case "apply":
       return inDefine(expr.define, temporalDefines, isTemporal) || partsOf(expr).some(isTemporal);
     default:
+      // The remaining kinds are temporal only through their parts.
       return partsOf(expr satisfies Exclude<Expr, TemporalFormula>).some(isTemporal);
   }
 }

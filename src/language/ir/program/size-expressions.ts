@@ -30,6 +30,7 @@ function fold(operator: SizeOperator, values: readonly Constant[]): Constant | u
     case "if":
       return undefined;
     default:
+      // `binary` has a case for every operator that its type admits.
       return binary(operator, first, second);
   }
 }

@@ -219,6 +219,7 @@ export class SizeRecorder {
         return typeof a === "number" && typeof b === "number" ? bitwise(name, a, b) : undefined;
       }
       default:
+        // Without a formula, `of` pins every parameter, so a proof covers only their current values.
         return undefined;
     }
   }

@@ -72,6 +72,7 @@ export function partName(part: ModelPart): string | undefined {
     case "initially":
       return undefined;
     default:
+      // This does not compile for a kind of declaration that has no name.
       return part.name.text;
   }
 }

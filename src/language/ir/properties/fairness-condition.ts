@@ -68,6 +68,7 @@ function scalarOf(written: Expr): Scalar | undefined {
       return using([expr.left, ...set.items], ([item, ...items]) => items.includes(item!) === (expr.operator === "in"));
     }
     default:
+      // A condition that is not decided is reported as an error.
       return undefined;
   }
 }

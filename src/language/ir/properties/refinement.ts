@@ -336,6 +336,7 @@ function canSubstitute(written: TypeNode | undefined, type: Type): boolean {
         type.cases.every(({ name }, at) => name === written.cases[at]?.name.text)
       );
     default:
+      // The abstract model keeps its own type, and the mapped values must fit it.
       return false;
   }
 }

@@ -3,7 +3,9 @@
  * closed state predicate. Quantifiers over temporal formulas are expanded for every value of their variables. Bound
  * variables are rigid: they keep their values throughout the behaviour, even if their domain depends on the state.
  */
+
 import type { Span } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import { isSystemAction, timeIsBlocked } from "../environment/timelock.ts";
 import type { Antecedent, Behaviours, Formula, StepPattern, TemporalProperty } from "../model/behaviours.ts";
 import { isIn, localOf } from "../model/builders.ts";
@@ -108,6 +110,7 @@ export class TemporalTranslator {
       case "old":
         return this.#misplaced(expr.span);
       default:
+        // A temporal formula inside any other expression is refused.
         return this.#misplaced((expr satisfies Exclude<Expr, Connective | TemporalFormula>).span);
     }
   }
@@ -371,7 +374,14 @@ function atStutter(formula: Formula): Formula {
       if (operands.every((operand, at) => operand === formula.operands[at])) return formula;
       return formula.kind === "and" ? conjunction(operands) : disjunction(operands);
     }
-    default:
+    case "constant":
+    case "state":
+    case "always":
+    case "eventually":
+    case "until":
+    case "canReach":
       return formula;
+    default:
+      return unreachable(formula);
   }
 }
