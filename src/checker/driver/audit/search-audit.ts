@@ -4,7 +4,8 @@
  * - **Properties.** The interpreter finds no violation, model error or deadlock that the search has not reported.
  * - **Steps.** Both have the same successors, and cut the same number of steps.
  * - **Packing.** Unpacking a packed state gives that state.
- * - **Merging.** States with one fingerprint differ only in the names of members, and have the same successors.
+ * - **Merging.** States with one fingerprint differ only in the names of members, and have the same successors. A
+ *   renamed state has the fingerprint of the original.
  * - **Completeness.** Every state that the sample has seen is in the search's visited table.
  * - **Mixtures.** An invariant that was compiled as `True` would agree in nearly every reachable state. So invariants
  *   are also compared in mixtures of two states, which are usually unreachable, and in which they can be false.
@@ -22,11 +23,11 @@ import {
 import type { AuditedSearch } from "./audited-search.ts";
 import { abandonAtLimit, type Budget } from "./budget.ts";
 import { disagree, evaluationText, stepText } from "./disagreement.ts";
-import { outlineOf } from "./outline.ts";
+import { outlineOf, rotated } from "./orbits.ts";
 import { chooseAtMost, Sample, sameWords } from "./sample.ts";
 
 /** How the budget is divided. */
-const shares = { initial: 0.05, states: 0.75, merged: 0.1, mixtures: 0.1 };
+const shares = { initial: 0.05, states: 0.75, merged: 0.05, renamed: 0.05, mixtures: 0.1 };
 /** The engine's transitions for choosing the sample: a minimum, and a number for each unit of the budget. */
 const sampleTransitions = { min: 200, perUnit: 1 / 8 };
 const maxInitialStates = 16;
@@ -78,7 +79,7 @@ export class SearchAudit {
     minStates: number,
   ): SlicedWork<{ readonly sampled: readonly PackedState[]; readonly compared: number }> {
     const budget = this.#budget;
-    const { ofLevels, outcome } = this.#search;
+    const { ofLevels, outcome, sorts } = this.#search;
     const initial: PackedState[] = [];
     const enter = (state: State): void => {
       if (this.#isInside(state)) initial.push(this.#stepper.identify(this.#pack(state, true)));
@@ -90,6 +91,7 @@ export class SearchAudit {
     const compared = yield* budget.each(sampled, shares.states, (state) => this.#compareState(state), minStates);
     if (this.#isCanonical) {
       yield* budget.each(this.#sample.merged, shares.merged, (state) => this.#compareMerged(state));
+      if (sorts.length > 0) yield* budget.each(sampled, shares.renamed, (state) => this.#compareRenamed(state), minStates);
       this.#requireVisited();
     }
     const mix = (state: PackedState): void => this.#compareMixture(state, sampled[this.#random(sampled.length)]!);
@@ -220,6 +222,21 @@ export class SearchAudit {
     if (one.size === other.size && [...one].every((id) => other.has(id))) return;
     const { decode } = this.#search.engine;
     this.#disagreeOnMerge(decode(merged.words), decode(first.words), "the other state has different successors");
+  }
+
+  /** An engine that renames too much or too little shows that in most states, but merges wrongly in only a few. */
+  #compareRenamed({ id, words }: PackedState): void {
+    const { machine, engine, sorts } = this.#search;
+    const state = this.#unpack(words);
+    const other = sorts.reduce((image, sort) => rotated(machine, sort, image), state);
+    const otherWords = engine.encode(other);
+    if ("crowded" in otherWords || this.#stepper.identify(otherWords).id === id || !this.#isCanonical) return;
+    disagree(machine, state, {
+      subject: "whether two states are equivalent",
+      interpreter: ["renames it to", other],
+      engine: ["does not merge the two"],
+      isOfSymmetry: true,
+    });
   }
 
   #disagreeOnMerge(state: State, other: State, reason: string): never {
