@@ -13,43 +13,53 @@ import { fairRefinements } from "../../../../src/checker/driver/abstract-fairnes
 import { SearchAudit } from "../../../../src/checker/driver/audit/search-audit.ts";
 import { atomsOf, labelsOf, recordingOf } from "../../../../src/checker/driver/graph.ts";
 import { checkJob, DisagreementError, defaultRequest, selectJobs } from "../../../../src/checker/driver/index.ts";
-import * as engine from "../../../../src/checker/engine/index.ts";
+import { type Assembly, assemble, assembleGraph, type GraphAssembly, layOut } from "../../../../src/checker/engine/index.ts";
 import { VisitedTable } from "../../../../src/checker/search/compiled/visited-table.ts";
+import { shiftFor } from "../../../../src/checker/search/index.ts";
+import { Auditor } from "../../../../src/checker/driver/audit/auditor.ts";
 import { createLibrary } from "../../../../src/host/files.ts";
 import { check } from "../../../../src/index.ts";
 import { stepClasses, symmetryOf } from "../../../../src/language/ir/index.ts";
 import { jobIn } from "../../../fuzz/soundness/examine.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 
-afterEach(() => vi.restoreAllMocks());
-
 const side = (text: string, which: "$1" | "$2") => `model M ${text.replace(/«(.*?)\|(.*?)»/gs, which)}`;
 
-/** Makes the engine compile the wrong side of `text`. With `isSymmetric`, it also has that side's symmetry. */
+/** The driver compiles in cancellable work, so the host can replace each assembly with the result of this. */
+let recompile: ((right: Assembly | GraphAssembly) => Assembly | GraphAssembly) | undefined;
+
+afterEach(() => {
+  recompile = undefined;
+  vi.restoreAllMocks();
+});
+
+/** Makes the engine compile the wrong side of `text`. With `isSymmetric`, it uses that side's symmetry. */
 function miscompile(text: string, isSymmetric = false): void {
   const { model } = jobIn(side(text, "$2"), "M");
-  const { assemble, assembleGraph } = engine;
-  const [layout, classes, { sorts }] = [engine.layOut(model), stepClasses(model), symmetryOf(model)];
-  vi.spyOn(engine, "assemble").mockImplementation((_model, _layout, options) =>
-    assemble(model, layout, {
-      ...options,
-      sorts: options?.sorts || isSymmetric ? sorts : undefined,
-      recording: options?.recording && recordingOf(model, classes),
-    }),
-  );
-  vi.spyOn(engine, "assembleGraph").mockImplementation((_model, _layout, options) =>
-    assembleGraph(model, layout, {
-      ...options,
-      sorts: options.sorts?.map(({ followed }, at) => ({ ...sorts[at]!, followed })),
-      classes: { ...classes, labels: labelsOf(model, classes) },
-      atoms: atomsOf(model),
-      refinements: fairRefinements(model),
-    }),
-  );
+  const [layout, classes] = [layOut(model), stepClasses(model)];
+  const sorts = isSymmetric ? symmetryOf(model).sorts : undefined;
+  const labels = labelsOf(model, classes);
+  const ofGraph = { sorts, classes: { ...classes, labels }, atoms: atomsOf(model), refinements: fairRefinements(model) };
+  recompile = (right) => {
+    if ("states" in right) {
+      const { states } = right;
+      return assembleGraph(model, layout, { ...ofGraph, states, shift: shiftFor(states, labels.length), exact: false });
+    }
+    const { exact, wide, recorded } = right;
+    return assemble(model, layout, { exact, wide, sorts, recording: recorded && recordingOf(model, classes) });
+  };
 }
 
+const hostFor = (text: string) => ({
+  ...createFakeHost(new Map([["m.spec", side(text, "$1")]]), { columns: 200 }),
+  cancellable(work) {
+    const value = work();
+    return { value: recompile && value?.search instanceof Uint8Array ? recompile(value) : value };
+  },
+});
+
 async function run(text: string, ...args: string[]) {
-  const host = createFakeHost(new Map([["m.spec", side(text, "$1")]]), { columns: 200 });
+  const host = hostFor(text);
   const code = await main(["m.spec", "--model", "M", ...args], host);
   const written = (name: string) => host.written.flatMap((one) => (one.stream === name ? one.text : [])).join("");
   return { code, output: written("output"), errors: written("errors"), files: host.files };
@@ -62,7 +72,7 @@ const blind = `${count} invariant Low: x < «3|4» ${ends}`;
 /** The right model fails, the wrong engine alone passes, and the audit names the difference. */
 async function expectCaught(text: string, subject: string, ...args: string[]) {
   expect([11, 12, 13, 14, 75]).toContain((await run(text, ...args)).code);
-  miscompile(text);
+  miscompile(text, args.includes("--symmetry"));
   expect((await run(text, ...args, "--audit", "off")).code).toBe(0);
   const { code, errors } = await run(text, ...args);
   expect([code, errors]).toEqual([70, expect.stringContaining(subject)]);
@@ -158,10 +168,11 @@ it("notices a state that the search has not visited", async () => {
 });
 
 it("notices that packing changes a state", async () => {
-  const { withSufficientCapacity } = engine;
-  vi.spyOn(engine, "withSufficientCapacity").mockImplementation((model, work) =>
-    withSufficientCapacity(model, (layout) => work({ ...layout, encode: () => new Uint32Array(layout.wordCount) })),
-  );
+  const { auditSearch } = Auditor.prototype;
+  vi.spyOn(Auditor.prototype, "auditSearch").mockImplementation(function (search, watch) {
+    const engine = { ...search.engine, encode: () => Uint32Array.of(0) };
+    return auditSearch.call(this, { ...search, engine }, watch);
+  });
   expect((await run(`state x: 0..3 = 2 ${ends}`)).errors).toMatch(/x = 2\n.*\n.*reads it back as\n +x = 0/);
 });
 
@@ -190,18 +201,25 @@ describe("a disagreement", () => {
     expect(files.get("out.xml")).toMatch(/<error.*x = 3/s);
   });
 
-  it("rejects the library's promise, also on disk and when a finished search is resumed", async () => {
+  it("stops a search on disk, also when the finished search is resumed", async () => {
     miscompile(blind);
-    const [model, disk] = [{ text: side(blind, "$1") }, mkdtempSync(join(tmpdir(), "lockstep-audit-"))];
+    const disk = mkdtempSync(join(tmpdir(), "lockstep-audit-"));
     onTestFinished(() => rmSync(disk, { recursive: true, force: true }));
-    for (const options of [{}, { disk }, { disk, resume: true }])
-      await expect(check(model, options)).rejects.toThrow(/x = 3.*`audit: "off"`/s);
+    expect((await run(blind, "--disk", disk)).errors).toContain("the property `Low`");
+    expect((await run(blind, "--disk", disk, "--resume")).errors).toContain("the property `Low`");
+    expect((await run(blind, "--disk", disk, "--resume", "--audit", "off")).output).toContain("resumed at 4 states");
+  });
+
+  it("rejects the library's promise", async () => {
+    vi.spyOn(VisitedTable.prototype, "has").mockReturnValue(false);
+    const model = { text: `model M ${count} ${ends}` };
+    await expect(check(model)).rejects.toThrow(/x = 0.*`audit: "off"`/s);
     expect(await check(model, { audit: "off" })).toMatchObject({ verdict: "holds", audit: { states: 0, off: true } });
   });
 
   it("reaches the client of a queue", async () => {
     miscompile(blind);
-    const host = createFakeHost(new Map([["m.spec", side(blind, "$1")]]));
+    const host = hostFor(blind);
     const library = createLibrary(host);
     const selection = { all: false, continue: false, only: [], set: [], fault: [], settings: [] };
     const job = selectJobs("m.spec", library, selection).value!.jobs[0]!;
