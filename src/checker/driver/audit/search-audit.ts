@@ -33,8 +33,11 @@ const sampleTransitions = { min: 200, perUnit: 1 / 8 };
 const maxInitialStates = 16;
 /** If a state has more steps, a random choice of them is compared. */
 export const maxComparedSteps = 64;
-/** The more expensive comparisons are made for each action's first step, and for one in this many other steps. */
-const stepsPerThoroughStep = 8;
+/**
+ * Step properties, unpacking and merging are expensive to compare. That is done for each action's first step, and for one
+ * in up to `maxInterval` of the others. In a model with at most `transitions`, it is done for all.
+ */
+const thoroughSteps = { maxInterval: 8, transitions: 200 };
 
 /** The work of packing or unpacking a state. */
 export const packingWork = (wordCount: number): number => 50 + 15 * wordCount;
@@ -158,7 +161,9 @@ export class SearchAudit {
 
   /** Checks a step, and returns its target, packed and as it is stored. Returns undefined if it fails the constraints. */
   #packTarget(state: State, { label, target }: Step): { own: Uint32Array; stored: PackedState } | undefined {
-    const isThorough = !this.#comparedActions.has(label.action) || this.#random(stepsPerThoroughStep) === 0;
+    const { transitions } = this.#search.outcome.statistics;
+    const interval = Math.min(thoroughSteps.maxInterval, Math.ceil(transitions / thoroughSteps.transitions));
+    const isThorough = !this.#comparedActions.has(label.action) || this.#random(interval) === 0;
     this.#comparedActions.add(label.action);
     if (isThorough) this.#compareProperties(this.#ofSteps, target, state);
     if (!this.#isInside(target)) {

@@ -85,7 +85,7 @@ describe.each([[[]], [["--exact"]]])("a false pass with the options %j", (args) 
     ["the step `jump`", `state x: 0..3 = 0 action jump when x = «0|1» { x := 3 } invariant Low: x < 3 ${ends}`],
     ["has the successor", `state x: 0..3 = 0 action jump { x := «3|2» } invariant Low: x < 3`],
     ["fails: x becomes 4", `state x: 0..3 = 0 action rise when x < «4|3» { x += 1 } ${ends}`],
-    ["the step `look`", `${count} action look { assert x < «3|4» }`],
+    ["the step `look`", `${count} action look { assert x < «3|4», "too high" }`],
     ["a deadlock", `${count} terminal when x = «2|3»`],
     ["the property `Inside`", `${count} constraint x < 3 invariant Inside: x < «3|4»`],
     ["claim `High`", `${count} reachable High: x = «4|3» ${ends}`],
@@ -193,7 +193,7 @@ describe("a disagreement", () => {
 
   it("is an error in JSON and JUnit, and names the member of a family", async () => {
     miscompile(blind);
-    const family = `param N = 1 ${blind} check default for N in 1..2 {}`;
+    const family = `param N = 1 ${blind} check default for N in 1..2 expect holds`;
     const { output, files } = await run(family, "--json", "--junit", "out.xml");
     const { exit, checks, diagnostics } = JSON.parse(output);
     expect([exit, diagnostics[0].rule]).toEqual([70, "engine-disagreement"]);
@@ -212,7 +212,7 @@ describe("a disagreement", () => {
 
   it("rejects the library's promise", async () => {
     vi.spyOn(VisitedTable.prototype, "has").mockReturnValue(false);
-    const model = { text: `model M ${count} ${ends}` };
+    const model = { file: "m.spec", text: `model M ${count} ${ends}` };
     await expect(check(model)).rejects.toThrow(/x = 0.*`audit: "off"`/s);
     expect(await check(model, { audit: "off" })).toMatchObject({ verdict: "holds", audit: { states: 0, off: true } });
   });
@@ -249,7 +249,7 @@ describe("a pass", () => {
     expect(await audits(live, "--engine", "interpreter")).toEqual([undefined]);
   });
 
-  it.each([live, `param N = 1 ${live} check default for N in 1..2 {}`])("names --audit off", async (text) => {
+  it.each([live, `param N = 1 ${live} check default for N in 1..2 expect holds`])("names --audit off", async (text) => {
     expect((await run(text, "--audit", "off")).output).toContain("not audited (`--audit off`)");
   });
 
@@ -261,7 +261,7 @@ describe("a pass", () => {
   it("shares one budget among the members of a family", async () => {
     const text = "param N = 1 state x: 0..999 = 0 action rise { x := (x + 1) mod 1000 }";
     const [alone] = await audits(text);
-    const counts = (await audits(`${text} check default for N in 1..20 {}`)).map(({ states }) => states);
+    const counts = (await audits(`${text} check default for N in 1..20 expect holds`)).map(({ states }) => states);
     expect(Math.min(...counts)).toBeGreaterThan(0);
     expect(counts.reduce((sum, one) => sum + one)).toBeLessThanOrEqual(alone.states + counts.length);
   });
