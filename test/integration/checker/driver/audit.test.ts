@@ -193,7 +193,7 @@ describe("a disagreement", () => {
 
   it("is an error in JSON and JUnit, and names the member of a family", async () => {
     miscompile(blind);
-    const family = `param N = 1 ${blind} check default for N in 1..2 expect holds`;
+    const family = `param N = 1 ${blind} check default for N in 1..2 { } expect holds`;
     const { output, files } = await run(family, "--json", "--junit", "out.xml");
     const { exit, checks, diagnostics } = JSON.parse(output);
     expect([exit, diagnostics[0].rule]).toEqual([70, "engine-disagreement"]);
@@ -249,7 +249,7 @@ describe("a pass", () => {
     expect(await audits(live, "--engine", "interpreter")).toEqual([undefined]);
   });
 
-  it.each([live, `param N = 1 ${live} check default for N in 1..2 expect holds`])("names --audit off", async (text) => {
+  it.each([live, `param N = 1 ${live} check default for N in 1..2 { } expect holds`])("names --audit off", async (text) => {
     expect((await run(text, "--audit", "off")).output).toContain("not audited (`--audit off`)");
   });
 
@@ -261,7 +261,7 @@ describe("a pass", () => {
   it("shares one budget among the members of a family", async () => {
     const text = "param N = 1 state x: 0..999 = 0 action rise { x := (x + 1) mod 1000 }";
     const [alone] = await audits(text);
-    const counts = (await audits(`${text} check default for N in 1..20 expect holds`)).map(({ states }) => states);
+    const counts = (await audits(`${text} check default for N in 1..20 { } expect holds`)).map(({ states }) => states);
     expect(Math.min(...counts)).toBeGreaterThan(0);
     expect(counts.reduce((sum, one) => sum + one)).toBeLessThanOrEqual(alone.states + counts.length);
   });
