@@ -37,6 +37,7 @@ import {
 } from "../search/index.ts";
 import type { AuditedSearch } from "./audit/audited-search.ts";
 import { levelSampler } from "./audit/sample.ts";
+import { hasUnhashedCorrection } from "./corrected-constructs.ts";
 import { needsCutCounters, withCutCounters } from "./cut-bounds.ts";
 import { ReductionAbandoned, withoutDeadData } from "./dead-data/reduced-machine.ts";
 import { restoredResult } from "./dead-data/restore.ts";
@@ -180,9 +181,10 @@ async function attempt(
     ...(listsEnvelopes && { listsEnvelopes }),
     ...(skipsItems && { skipsItems }),
   };
+  const trustsShortSignature = resumed && !hasUnhashedCorrection(original.model);
   const counting = withCutCounters(searchable, machine);
   const found = await (disk && saved
-    ? searchOnDisk(counting, engine, { ...observed, storage: disk.storage, attempt: saved }, progress)
+    ? searchOnDisk(counting, engine, { ...observed, storage: disk.storage, attempt: saved, trustsShortSignature }, progress)
     : searchCompiled(counting, engine, observed, progress));
   if ("crowded" in found && found.crowded === needsDeadData) throw new ReductionAbandoned();
   if (!("outcome" in found)) return found;

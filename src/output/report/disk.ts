@@ -33,12 +33,11 @@ export function diskText({ peakBytes, resumedFrom, savedStates }: DiskUse, isUnf
   ].join(" · ");
 }
 
+export const restartReason =
+  "may be wrong, because the version of Lockstep that wrote it evaluates this model or stores states differently";
+
 export const diskWarnings = ({ isRestarted, isCheckpointMissing, failure }: DiskUse): readonly string[] => [
-  ...(isRestarted
-    ? [
-        "the checkpoint was written by a version of Lockstep that stores states differently, so the search started again",
-      ]
-    : []),
+  ...(isRestarted ? [`the checkpoint ${restartReason}, so the search started again`] : []),
   ...(isCheckpointMissing ? ["there was no checkpoint to resume, so the search started from the beginning"] : []),
   ...(failure === undefined ? [] : [failure]),
 ];

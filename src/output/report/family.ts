@@ -7,7 +7,7 @@ import { type Diagnostic, positionAt } from "../../base/source/index.ts";
 import { verdictKind } from "../../checker/counterexample/index.ts";
 import type { Expectation, Family, JobResult } from "../../checker/driver/index.ts";
 import { type Checked, checkedWarning } from "./checks/checked.ts";
-import { fallbackNotes } from "./disk.ts";
+import { fallbackNotes, restartReason } from "./disk.ts";
 import { auditNotes, type Footnote, footnoteLines, listNote, modelNotes, selectedPropertiesNotes } from "./notes.ts";
 import { count, duration, plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
@@ -73,6 +73,7 @@ export class FamilySummary {
     if (verdict.isRetraced) this.#total.retraced += 1;
     for (const note of [...fallbackNotes(result), ...auditNotes(verdict)]) this.#notes.add(note);
     if (verdict.partialOrder) this.#notes.add("large members were checked with partial-order reduction");
+    if (result.disk?.isRestarted) this.#notes.add(`some members started again: the checkpoint of each ${restartReason}`);
     if (result.disk?.isCheckpointMissing) this.#withoutCheckpoint += 1;
     const bounds = boundTexts(job.model);
     const isShared = (one: Diagnostic) =>

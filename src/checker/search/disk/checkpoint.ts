@@ -37,7 +37,7 @@ export interface Level {
 
 export interface Identity {
   readonly attempt: Attempt;
-  /** A hash of the generated code, which determines how states are packed and fingerprinted. */
+  /** Hashes of the generated code, which determines how states are computed, packed and fingerprinted. */
   readonly signature: string;
 }
 
@@ -75,24 +75,33 @@ export const savedAttempt = (storage: SearchStorage): Attempt | undefined => las
 /** The storages in which this process has started an attempt. */
 const attempted = new WeakSet<SearchStorage>();
 
-/** Returns the checkpoint to continue from. If there is none for this attempt and this code, empties the storage. */
-export function checkpointFor(storage: SearchStorage, { attempt, signature }: Identity): Checkpoint | undefined {
+/**
+ * Returns the checkpoint to continue from. If there is none for this attempt and this code, empties the storage. Up to
+ * release 0.4.0, a signature had only its first hash. `trustsShortSignature` says whether that is enough for this model.
+ */
+export function checkpointFor(storage: SearchStorage, { attempt, signature }: Identity, trustsShortSignature: boolean): Checkpoint | undefined {
   const saved = lastCheckpoint(storage);
   const isSameStage = saved?.attempt.stage === attempt.stage;
   const hasSameSlots = JSON.stringify(saved?.attempt.slots) === JSON.stringify(attempt.slots);
   // The first attempt of a run takes its capacities from the checkpoint, unless another version wrote that.
   const isEarlier = saved && (!isSameStage || (!hasSameSlots && attempted.has(storage)));
   attempted.add(storage);
-  if (isSameStage && hasSameSlots && saved?.signature === signature) return saved;
+  const signatures = trustsShortSignature ? [signature, signature.split(" ")[0]] : [signature];
+  if (isSameStage && hasSameSlots && signatures.includes(saved.signature)) return saved;
   storage.clear(isEarlier || storage.committed === undefined ? undefined : "incompatible");
   return undefined;
 }
 
-/** Hashes the search module, its constant data and its first key, with two 32-bit multiplicative hashes. */
-export function signatureOf({ search, addresses }: Assembly, seed: number): string {
+/** Returns a hash of the search module, its constant data and its first key, and one of the modules of refined models. */
+export function signatureOf({ search, addresses, images }: Assembly, seed: number): string {
   const data = new TextEncoder().encode(JSON.stringify([addresses.tables, String(randomKeys(1, seed))]));
+  return `${hashOf([search, data])} ${hashOf([...images.values()].map(({ abstract }) => abstract.bytes))}`;
+}
+
+/** Combines two 32-bit multiplicative hashes. */
+function hashOf(parts: readonly Uint8Array[]): string {
   let [one, other] = [0x811c9dc5, 0];
-  for (const bytes of [search, data])
+  for (const bytes of parts)
     for (let at = 0; at < bytes.length; at++) {
       one = Math.imul(one ^ bytes[at]!, 0x01000193);
       other = Math.imul(other + (other >>> 15) + bytes[at]! + 1, 0x9e3779b1);

@@ -33,6 +33,8 @@ export interface DiskSearchOptions extends Omit<CompiledSearchOptions, "startWor
   readonly startWorker?: StartWorkerFor<ExpanderTask>;
   readonly storage: SearchStorage;
   readonly attempt: Attempt;
+  /** See `checkpointFor`. */
+  readonly trustsShortSignature?: boolean;
 }
 
 /** The engine must have been assembled with `wide`. Continues from the storage's checkpoint, if it is of this attempt. */
@@ -87,7 +89,7 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
     const { storage, attempt, seed, continueAfterViolation, cancellable = runToCompletion } = options;
     const { assembly } = this.#engine;
     const identity = { attempt, signature: signatureOf(assembly, seed) };
-    const saved = checkpointFor(storage, identity);
+    const saved = checkpointFor(storage, identity, options.trustsShortSignature === true);
     const budget = budgetOf(options.memoryBytes);
     const exploration = new Exploration(storage, identity, assembly, budget, saved);
     this.#exploration = exploration;

@@ -1,0 +1,56 @@
+/**
+ * Decides whether a checkpoint of release 0.4.0 or earlier may be wrong although the code of its search is unchanged.
+ *
+ * A correction in the engine or the language normally changes the generated code, whose hash is in the checkpoint. But
+ * those releases left two things out of the hash: the initial states, which the interpreter computes, and the code of
+ * refined models. So these are searched for the constructs that they evaluated wrongly.
+ */
+import {
+  allCodeIn,
+  type Code,
+  canFail,
+  compatible,
+  type Expr,
+  haveSameKeys,
+  includes,
+  innerTypesOf,
+  type Model,
+  partsOf,
+  type Type,
+} from "../../language/ir/index.ts";
+
+export function hasUnhashedCorrection({ variables, initially, properties }: Model): boolean {
+  const initial = allCodeIn([variables.map((variable) => variable.initial.value), initially]);
+  const refined = allCodeIn(properties.flatMap(({ abstraction }) => abstraction?.model.actions ?? []));
+  return [...initial, ...refined].filter(isExpr).some(hasNewMeaning) || refined.filter(isExpr).some(wasMiscompiled);
+}
+
+const isExpr = (code: Code): code is Expr => "type" in code;
+
+/** Whether both evaluators may have given the expression another value. */
+function hasNewMeaning(expr: Expr): boolean {
+  const { type } = expr;
+  if (type.kind === "never" || (type.kind === "symmetric" && type.firstIndex < 0)) return true;
+  if (expr.kind === "mapOf" && type.kind === "map" && !includes(type.key, expr.key.type)) return true;
+  if (expr.kind === "enabled" && expr.process?.type.kind === "process") return expr.process.type.kinds.length > 1;
+  if (expr.kind === "builtin" && expr.name === "isQuorum") {
+    // Without a second argument, the whole was the inferred type of the first.
+    const [set, whole] = expr.arguments as readonly [Expr, Expr];
+    return !expr.isSubset || (whole.span === expr.span && !includes(itemOf(set.type), itemOf(whole.type)));
+  }
+  const types = [expr, ...partsOf(expr)].map((part) => itemOf(part.type));
+  return types.some((one) => types.some((other) => compatible(one, other) && !haveSameKeys(one, other)));
+}
+
+/** Whether only the engine may have: for a set such as `{None}`, a map whose keys are collections, or a failing filter. */
+function wasMiscompiled(expr: Expr): boolean {
+  const { type } = expr;
+  if (expr.kind === "setOf" && expr.where && canFail(expr.where)) return true;
+  if (type.kind === "map") return contains(type.key, ["never", "set", "bag"]);
+  return "item" in type && innerTypesOf(type.item).some((inner) => contains(inner, ["never"]));
+}
+
+const itemOf = (type: Type): Type => ("item" in type ? itemOf(type.item) : type);
+
+const contains = (type: Type, kinds: readonly Type["kind"][]): boolean =>
+  kinds.includes(type.kind) || innerTypesOf(type).some((inner) => contains(inner, kinds));
