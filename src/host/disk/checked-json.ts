@@ -4,9 +4,9 @@ import { crc32 } from "node:zlib";
 import type { Diagnostic } from "../../base/source/index.ts";
 import { codeOf, replaceFile } from "../../files/index.ts";
 
-const format = "lockstep/checkpoint/4";
-/** Version 1 lacks only what a search with dead-data removal writes, and version 2 whether a search samples its levels. */
-const readableFormats = ["lockstep/checkpoint/1", "lockstep/checkpoint/2", "lockstep/checkpoint/3", format];
+const format = "lockstep/checkpoint/5";
+/** Each earlier version only lacks something, so it needs no migration (docs/reference/formats.md). */
+const readableFormats = [...[1, 2, 3, 4].map((version) => `lockstep/checkpoint/${version}`), format];
 
 /** A folder that cannot be used. The diagnostic says why. */
 export class FolderError extends Error {

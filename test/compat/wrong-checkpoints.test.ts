@@ -1,0 +1,34 @@
+/**
+ * Resumes finished searches of release fca27e01, each written by `check NAME.spec --model MODEL --disk NAME`. That
+ * release reported a pass for all of them, which was right only for `unaffected`.
+ */
+import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { createSession } from "../e2e/docs/session.ts";
+
+const root = "test/compat/fca27e01/wrong-checkpoints";
+
+function resumer(name: string, model: string) {
+  const folder = mkdtempSync(join(tmpdir(), "lockstep-checkpoint-"));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  cpSync(`${root}/${name}`, folder, { recursive: true });
+  return () => createSession(200).run([`${root}/${name}.spec`, "--model", model, "--disk", folder, "--resume"]);
+}
+
+it.each([
+  ["memo", "Memo", 12],
+  ["initial-quorum", "InitialQuorum", 12],
+  ["initial-map", "InitialMap", 75],
+  ["refined", "Lock", 12],
+])("starts %s again, once, and says why", async (name, model, code) => {
+  const resume = resumer(name, model);
+  expect(await resume()).toMatchObject({ code, output: expect.stringMatching(/may be wrong.*started again/) });
+  expect(await resume()).toMatchObject({ code, output: expect.not.stringContaining("started again") });
+});
+
+it("keeps the result of a model with a refinement and a quorum that no correction affects", async () => {
+  const resume = resumer("unaffected", "Lock");
+  expect(await resume()).toMatchObject({ code: 0, output: expect.stringContaining("resumed at 3 states") });
+});
