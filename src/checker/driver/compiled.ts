@@ -184,7 +184,12 @@ async function attempt(
   const trustsShortSignature = resumed && !hasUnhashedCorrection(original.model);
   const counting = withCutCounters(searchable, machine);
   const found = await (disk && saved
-    ? searchOnDisk(counting, engine, { ...observed, storage: disk.storage, attempt: saved, trustsShortSignature }, progress)
+    ? searchOnDisk(
+        counting,
+        engine,
+        { ...observed, storage: disk.storage, attempt: saved, trustsShortSignature },
+        progress,
+      )
     : searchCompiled(counting, engine, observed, progress));
   if ("crowded" in found && found.crowded === needsDeadData) throw new ReductionAbandoned();
   if (!("outcome" in found)) return found;

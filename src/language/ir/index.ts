@@ -35,7 +35,7 @@ export { canEnumerate, defaultSampleAbove, withSampling } from "./analysis/sampl
 export { sizeParametersOf } from "./analysis/size-parameters.ts";
 export { labelKey, type StepClasses, type StepLabel, stepClasses } from "./analysis/step-classes.ts";
 export { interchangeableMembers, symmetricSwaps } from "./analysis/swaps.ts";
-export { type Asymmetry, namedOrders, type Sort, symmetryOf } from "./analysis/symmetry.ts";
+export { type Asymmetry, isSortOf, namedOrders, type Sort, symmetryOf } from "./analysis/symmetry.ts";
 export { TrackedMembers } from "./analysis/tracked-members.ts";
 export { targetsOf } from "./code/attachments.ts";
 export { isSystemAction } from "./environment/timelock.ts";
@@ -86,7 +86,7 @@ export {
   codeOf,
   eachStatement,
 } from "./model/traversal.ts";
-export { cardinality, hasInterchangeable, maxTicks } from "./model/type-facts.ts";
+export { cardinality, hasInterchangeable, innerTypesOf, maxTicks } from "./model/type-facts.ts";
 export { valuesOf } from "./model/type-values.ts";
 export * from "./model/types.ts";
 export type { LoweringListener } from "./names/listener.ts";

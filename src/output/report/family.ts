@@ -73,7 +73,8 @@ export class FamilySummary {
     if (verdict.isRetraced) this.#total.retraced += 1;
     for (const note of [...fallbackNotes(result), ...auditNotes(verdict)]) this.#notes.add(note);
     if (verdict.partialOrder) this.#notes.add("large members were checked with partial-order reduction");
-    if (result.disk?.isRestarted) this.#notes.add(`some members started again: the checkpoint of each ${restartReason}`);
+    if (result.disk?.isRestarted)
+      this.#notes.add(`some members started again: the checkpoint of each ${restartReason}`);
     if (result.disk?.isCheckpointMissing) this.#withoutCheckpoint += 1;
     const bounds = boundTexts(job.model);
     const isShared = (one: Diagnostic) =>

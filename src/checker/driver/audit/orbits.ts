@@ -31,7 +31,12 @@ export function rotated(machine: Machine, sort: Sort, state: State): State {
   });
   const envelopes = networks.map(({ id }) =>
     state.envelopes(id).flatMap(({ envelope: { message, from, to, fields }, count }) => {
-      const image = { message, from: rename(from), to: rename(to), fields: renamedFields(message.fields, fields, rename) };
+      const image = {
+        message,
+        from: rename(from),
+        to: rename(to),
+        fields: renamedFields(message.fields, fields, rename),
+      };
       return Array.from({ length: count }, () => image);
     }),
   );
@@ -114,7 +119,9 @@ function renamed(type: Type, value: Value, rename: Renaming): Value {
     }
     case "record": {
       const record = value as ImmutableMap<string, Value>;
-      return ImmutableMap(type.fields.map((one): [string, Value] => [one.name, inner(one.type, record.get(one.name)!)]));
+      return ImmutableMap(
+        type.fields.map((one): [string, Value] => [one.name, inner(one.type, record.get(one.name)!)]),
+      );
     }
     case "tuple":
       return (value as List<Value>).map((item, at) => inner(type.items[at]!, item));

@@ -94,7 +94,8 @@ export class SearchAudit {
     const compared = yield* budget.each(sampled, shares.states, (state) => this.#compareState(state), minStates);
     if (this.#isCanonical) {
       yield* budget.each(this.#sample.merged, shares.merged, (state) => this.#compareMerged(state));
-      if (sorts.length > 0) yield* budget.each(sampled, shares.renamed, (state) => this.#compareRenamed(state), minStates);
+      if (sorts.length > 0)
+        yield* budget.each(sampled, shares.renamed, (state) => this.#compareRenamed(state), minStates);
       this.#requireVisited();
     }
     const mix = (state: PackedState): void => this.#compareMixture(state, sampled[this.#random(sampled.length)]!);

@@ -79,7 +79,11 @@ const attempted = new WeakSet<SearchStorage>();
  * Returns the checkpoint to continue from. If there is none for this attempt and this code, empties the storage. Up to
  * release 0.4.0, a signature had only its first hash. `trustsShortSignature` says whether that is enough for this model.
  */
-export function checkpointFor(storage: SearchStorage, { attempt, signature }: Identity, trustsShortSignature: boolean): Checkpoint | undefined {
+export function checkpointFor(
+  storage: SearchStorage,
+  { attempt, signature }: Identity,
+  trustsShortSignature: boolean,
+): Checkpoint | undefined {
   const saved = lastCheckpoint(storage);
   const isSameStage = saved?.attempt.stage === attempt.stage;
   const hasSameSlots = JSON.stringify(saved?.attempt.slots) === JSON.stringify(attempt.slots);

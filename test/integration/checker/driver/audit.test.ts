@@ -10,13 +10,19 @@ import { QueuedChecks } from "../../../../src/apps/cli/jobs/queued-checks.ts";
 import { ModelJobRunner } from "../../../../src/apps/cli/jobs/run-model-job.ts";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { fairRefinements } from "../../../../src/checker/driver/abstract-fairness.ts";
+import { Auditor } from "../../../../src/checker/driver/audit/auditor.ts";
 import { SearchAudit } from "../../../../src/checker/driver/audit/search-audit.ts";
 import { atomsOf, labelsOf, recordingOf } from "../../../../src/checker/driver/graph.ts";
 import { checkJob, DisagreementError, defaultRequest, selectJobs } from "../../../../src/checker/driver/index.ts";
-import { type Assembly, assemble, assembleGraph, type GraphAssembly, layOut } from "../../../../src/checker/engine/index.ts";
+import {
+  type Assembly,
+  assemble,
+  assembleGraph,
+  type GraphAssembly,
+  layOut,
+} from "../../../../src/checker/engine/index.ts";
 import { VisitedTable } from "../../../../src/checker/search/compiled/visited-table.ts";
 import { shiftFor } from "../../../../src/checker/search/index.ts";
-import { Auditor } from "../../../../src/checker/driver/audit/auditor.ts";
 import { createLibrary } from "../../../../src/host/files.ts";
 import { check } from "../../../../src/index.ts";
 import { stepClasses, symmetryOf } from "../../../../src/language/ir/index.ts";
@@ -39,7 +45,12 @@ function miscompile(text: string, isSymmetric = false): void {
   const [layout, classes] = [layOut(model), stepClasses(model)];
   const sorts = isSymmetric ? symmetryOf(model).sorts : undefined;
   const labels = labelsOf(model, classes);
-  const ofGraph = { sorts, classes: { ...classes, labels }, atoms: atomsOf(model), refinements: fairRefinements(model) };
+  const ofGraph = {
+    sorts,
+    classes: { ...classes, labels },
+    atoms: atomsOf(model),
+    refinements: fairRefinements(model),
+  };
   recompile = (right) => {
     if ("states" in right) {
       const { states } = right;
@@ -249,9 +260,12 @@ describe("a pass", () => {
     expect(await audits(live, "--engine", "interpreter")).toEqual([undefined]);
   });
 
-  it.each([live, `param N = 1 ${live} check default for N in 1..2 { } expect holds`])("names --audit off", async (text) => {
-    expect((await run(text, "--audit", "off")).output).toContain("not audited (`--audit off`)");
-  });
+  it.each([live, `param N = 1 ${live} check default for N in 1..2 { } expect holds`])(
+    "names --audit off",
+    async (text) => {
+      expect((await run(text, "--audit", "off")).output).toContain("not audited (`--audit off`)");
+    },
+  );
 
   it("says so if the interpreter could compare no state", async () => {
     const text = `state x: 0..1 = 0 action look when ∀ i ∈ 0..1200: ∀ j ∈ 0..1200: i + j + x ≥ 0 { x := 1 }`;
