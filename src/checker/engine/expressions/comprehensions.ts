@@ -127,15 +127,18 @@ export function eachAssignment(
   return level(0);
 }
 
+/** Multiplies two bounds, either of which may be infinite. */
+const scaled = (value: number, times: number): number => (value === 0 || times === 0 ? 0 : value * times);
+
 /** Returns an upper bound on the number of assignments, or Infinity if none is known. */
 export function maxAssignments(binders: readonly Binder[], scope: Scope): number {
   const { shapes } = scope.routine.unit;
   return binders.reduce((product, { domain, local: name }) => {
     const { type } = domain;
-    if (type.kind === "seq" || type.kind === "bag") return product * type.max;
+    if (type.kind === "seq" || type.kind === "bag") return scaled(product, type.max);
     const item = scope.names.get(name.id)?.type ?? name.type;
     const maxCount = type.kind === "set" ? (type.max ?? Number.POSITIVE_INFINITY) : Number.POSITIVE_INFINITY;
-    return product * Math.min(maxCount, shapes.space(item));
+    return scaled(product, Math.min(maxCount, shapes.space(item)));
   }, 1);
 }
 
@@ -147,9 +150,8 @@ export function aggregate(expr: Extract<Expr, { kind: "aggregate" }>, scope: Sco
     const value = expr.value && expr.operator === "sum" ? evaluate(expr.value, scope) : one;
     // A loop that counted past one cell's range would not finish in practice.
     const maxCount = Math.min(maxAssignments(expr.binders, scope), expr.operator === "sum" ? Infinity : maxCell);
-    const times = (bound: number): number => (bound === 0 ? 0 : bound * maxCount);
     const { low, high } = boundsOf(value);
-    sum = sumWithin(routine, { low: Math.min(0, times(low)), high: Math.max(0, times(high)) });
+    sum = sumWithin(routine, { low: Math.min(0, scaled(low, maxCount)), high: Math.max(0, scaled(high, maxCount)) });
     return sum.add(value);
   });
   return after([sum.start, code], sum.value);
@@ -329,7 +331,7 @@ export function chooseWitness(expr: Extract<Expr, { kind: "choose" }>, scope: Sc
     return unique ? [when(local.get(found), routine.fail()), take] : [take, jump(done)];
   };
   const code = eachAssignment([expr.binder], expr.where, scope, visit, { mayStop: !unique });
-  if (!result) return stored({ kind: "never" }, routine.at(0), routine.fail());
+  if (!result) return withoutItems([expr.binder], code, stored({ kind: "never" }, routine.at(0), routine.fail()));
   const { type, at } = result;
   const before = [local.set(found, i32.const(0)), block(done, code), when(i32.eqz(local.get(found)), routine.fail())];
   const value: Value = shapes.isScalar(type) ? scalar(type, [before, load(at)]) : stored(type, at, before);

@@ -68,7 +68,7 @@ export function comprehensionExpression(
 function maxCombinations(binders: readonly Binder[]): number {
   return binders.reduce(
     (product, { domain: { type }, local }) =>
-      product * (type.kind === "seq" || type.kind === "bag" ? type.max : cardinality(local.type)),
+      scaled(product, type.kind === "seq" || type.kind === "bag" ? type.max : cardinality(local.type)),
     1,
   );
 }
@@ -106,7 +106,8 @@ export function aggregateExpression(
   return { kind: "aggregate", operator: "sum", value, binders, where, type, span };
 }
 
-const scaled = (value: number, times: number) => (value === 0 ? 0 : value * times);
+/** Multiplies two bounds, either of which may be infinite. */
+const scaled = (value: number, times: number): number => (value === 0 || times === 0 ? 0 : value * times);
 
 /** The operand that `sum(x in S where P)` implies. */
 function onlyBoundName({ binders: [first, ...others] }: Comprehension): Expression | undefined {
