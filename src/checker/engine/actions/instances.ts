@@ -108,12 +108,14 @@ function instancesOf(action: Action, scope: Scope, visitor: Visitor): Code {
   };
   // A handler enumerates its messages before it tests the guard, and that can fail.
   const required = action.receives ? [] : late;
+  // The generated filter of `drift` cannot fail, although `canFail` cannot tell, so it needs no pass of its own.
+  const mayStop = action.kind !== "drift";
   return block(refused, [
     routine.trying(() => early.map((formula) => jumpIf(i32.eqz(holds(formula, scope)), refused)), failed),
     action.parameters.length === 0
       ? each()
       : routine.trying(
-          () => eachAssignment(action.parameters, undefined, scope, each, { lazy: true, mayStop: true, required }),
+          () => eachAssignment(action.parameters, undefined, scope, each, { lazy: true, mayStop, required }),
           failed,
         ),
   ]);
