@@ -123,7 +123,8 @@ export class Area {
   take(bytes: number): number {
     const at = this.#next;
     this.#next += 8 * Math.ceil(bytes / 8);
-    if (!(this.#next <= maxAreaBytes)) throw new RangeError("cannot allocate the intermediate values of a compiled model");
+    if (!(this.#next <= maxAreaBytes))
+      throw new RangeError("cannot allocate the intermediate values of a compiled model");
     return at;
   }
   /** Includes 8 spare bytes, because a window on a bitset may reach beyond its last cell (see `network/bits.ts`). */
