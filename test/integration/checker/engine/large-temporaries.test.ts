@@ -25,3 +25,9 @@ it("a set comprehension does not reserve room for every value of a large type", 
     invariant Low: len({ one for one in [log for i in same({x})] }) + x < 3`);
   expect(result).toEqual({ kind: "violated", fallback: undefined });
 });
+
+it("an accumulator does not reserve room for every value of a large type", async () => {
+  const result = await check(`state ids: Set<0..4294967295, 2> = {7}
+    invariant Low: len(fold(list = [id for id in ids] for i in 0..x: list)) + x < 3`);
+  expect(result).toEqual({ kind: "violated", fallback: undefined });
+});
