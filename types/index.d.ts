@@ -55,6 +55,11 @@ export interface CheckOptions extends ModelOptions {
    * where they pay, unless the configuration expects a state count. `auto` removes dead data from the start.
    */
   readonly reduce?: "off" | "auto";
+  /**
+   * `off` skips the audit, in which the interpreter repeats the engine's work on a sample of states after a pass. If
+   * the two disagree, the promise rejects with the state and both results.
+   */
+  readonly audit?: "off" | "auto";
   /** Whether to take random walks instead of exploring every state. Without a violation, the result is inconclusive. */
   readonly simulate?: boolean;
   /** With `simulate`: whether to steer the walks towards rarely seen states, which finds deeper bugs. */
@@ -135,6 +140,15 @@ export interface CheckResult {
   /** Present if partial-order reduction gave the result. The counts are then the sums over its searches. */
   readonly partialOrder?: {
     readonly searches: number;
+  };
+  /**
+   * The numbers of sampled states in which the interpreter agreed with the search, and with the state graph of temporal
+   * properties. `off` is true with `audit: "off"`. Otherwise, present only after a complete search by the engine.
+   */
+  readonly audit?: {
+    readonly states: number;
+    readonly graphStates?: number;
+    readonly off?: boolean;
   };
   readonly transitions: number;
   readonly depth: number;

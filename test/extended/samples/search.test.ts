@@ -1,6 +1,7 @@
 /** The extended samples of the tests of the searches. */
 import { describe } from "vitest";
 import { publishedCountTests } from "../../e2e/oracle/counts.suite.ts";
+import { auditTests } from "../../integration/checker/driver/audit-generated.suite.ts";
 import { deadDataTests } from "../../fuzz/dead-data/dead-data.suite.ts";
 import { partialOrderTests } from "../../fuzz/partial-order/partial-order.suite.ts";
 import { evaluatorTests } from "../../fuzz/soundness/soundness.suite.ts";
@@ -18,3 +19,4 @@ describe("oracle/counts", () => publishedCountTests(extendedSample));
 describe("symmetry/models", () => symmetricModelTests(extendedSample));
 describe("dead-data/generated", () => deadDataTests(extendedSample));
 describe("partial-order/generated", () => partialOrderTests(extendedSample));
+describe("audit/generated", () => auditTests(extendedSample));

@@ -71,7 +71,8 @@ const hostFor = (text: string) => ({
 
 async function run(text: string, ...args: string[]) {
   const host = hostFor(text);
-  const code = await main(["m.spec", "--model", "M", ...args], host);
+  const config = text.includes("check sizes") ? ["--config", "sizes"] : [];
+  const code = await main(["m.spec", "--model", "M", ...config, ...args], host);
   const written = (name: string) => host.written.flatMap((one) => (one.stream === name ? one.text : [])).join("");
   return { code, output: written("output"), errors: written("errors"), files: host.files };
 }
@@ -204,7 +205,7 @@ describe("a disagreement", () => {
 
   it("is an error in JSON and JUnit, and names the member of a family", async () => {
     miscompile(blind);
-    const family = `param N = 1 ${blind} check default for N in 1..2 { } expect holds`;
+    const family = `param N = 1 ${blind} check sizes for N in 1..2 { } expect holds`;
     const { output, files } = await run(family, "--json", "--junit", "out.xml");
     const { exit, checks, diagnostics } = JSON.parse(output);
     expect([exit, diagnostics[0].rule]).toEqual([70, "engine-disagreement"]);
@@ -260,7 +261,7 @@ describe("a pass", () => {
     expect(await audits(live, "--engine", "interpreter")).toEqual([undefined]);
   });
 
-  it.each([live, `param N = 1 ${live} check default for N in 1..2 { } expect holds`])(
+  it.each([live, `param N = 1 ${live} check sizes for N in 1..2 { } expect holds`])(
     "names --audit off",
     async (text) => {
       expect((await run(text, "--audit", "off")).output).toContain("not audited (`--audit off`)");
@@ -275,7 +276,8 @@ describe("a pass", () => {
   it("shares one budget among the members of a family", async () => {
     const text = "param N = 1 state x: 0..999 = 0 action rise { x := (x + 1) mod 1000 }";
     const [alone] = await audits(text);
-    const counts = (await audits(`${text} check default for N in 1..20 { } expect holds`)).map(({ states }) => states);
+    const counts = (await audits(`${text} check sizes for N in 1..20 { } expect holds`)).map(({ states }) => states);
+    expect(counts).toHaveLength(20);
     expect(Math.min(...counts)).toBeGreaterThan(0);
     expect(counts.reduce((sum, one) => sum + one)).toBeLessThanOrEqual(alone.states + counts.length);
   });
