@@ -4,7 +4,7 @@ import { assert } from "../../base/support/index.ts";
 import { stepClasses } from "../../language/ir/index.ts";
 import { type Verdict, verdictKind } from "../counterexample/index.ts";
 import type { Machine } from "../interpreter/index.ts";
-import { Auditor } from "./audit/auditor.ts";
+import { Auditor } from "./auditor.ts";
 import type { CheckerEnvironment } from "./environment.ts";
 import { withInterpreterFallback } from "./fallback.ts";
 import { checkLiveness } from "./liveness.ts";

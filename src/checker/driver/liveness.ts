@@ -23,7 +23,7 @@ import {
   type StateGraph,
 } from "../search/index.ts";
 import { decideAbstractFairness, fairRefinements } from "./abstract-fairness.ts";
-import type { AuditedRequest } from "./audit/auditor.ts";
+import type { AuditedRequest } from "./auditor.ts";
 import type { CheckerEnvironment } from "./environment.ts";
 import { atomsOf, graphSize, type ImagedGraph, labelsOf, writeGraph } from "./graph.ts";
 import { labelling, type Naming, numberingOf } from "./numbering.ts";

@@ -16,7 +16,7 @@ import {
   search,
 } from "../search/index.ts";
 import type { AuditedSearch } from "./audit/audited-search.ts";
-import type { AuditedRequest } from "./audit/auditor.ts";
+import type { AuditedRequest } from "./auditor.ts";
 import { compileAndSearch } from "./compiled.ts";
 import { cutsByBound, withCutCounters } from "./cut-bounds.ts";
 import { ReductionAbandoned } from "./dead-data/reduced-machine.ts";

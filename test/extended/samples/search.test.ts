@@ -1,10 +1,10 @@
 /** The extended samples of the tests of the searches. */
 import { describe } from "vitest";
 import { publishedCountTests } from "../../e2e/oracle/counts.suite.ts";
-import { auditTests } from "../../integration/checker/driver/audit-generated.suite.ts";
 import { deadDataTests } from "../../fuzz/dead-data/dead-data.suite.ts";
 import { partialOrderTests } from "../../fuzz/partial-order/partial-order.suite.ts";
 import { evaluatorTests } from "../../fuzz/soundness/soundness.suite.ts";
+import { auditTests } from "../../integration/checker/driver/audit-generated.suite.ts";
 import { symmetricModelTests } from "../../integration/checker/engine/symmetry/models.suite.ts";
 import { symmetryTests } from "../../integration/checker/engine/symmetry/random.suite.ts";
 import { incrementalTests } from "../../integration/checker/interpreter/incremental.suite.ts";

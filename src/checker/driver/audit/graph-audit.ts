@@ -9,20 +9,28 @@ import { AbstractMachine, conditionsOf, oneLine } from "../../counterexample/ind
 import { asSearchable, type Label, type Machine, type State } from "../../interpreter/index.ts";
 import {
   type AbstractBehaviour,
+  type BuiltGraph,
   createGenerator,
   type GraphStep,
   outside,
   type SlicedWork,
 } from "../../search/index.ts";
-import { atomsOf, type ImagedGraph } from "../graph.ts";
-import { stepLabelOf } from "../numbering.ts";
 import { abandonAtLimit, type Budget } from "./budget.ts";
 import { disagree, evaluationText, stepText } from "./disagreement.ts";
 import { chooseAtMost } from "./sample.ts";
-import { maxComparedSteps } from "./search-audit.ts";
+import { maxComparedSteps, packingWork } from "./search-audit.ts";
 
 /** The shares of the budget. Atoms alone are cheap, so they are compared in further states. */
 const shares = { states: 0.4, atoms: 0.1 };
+
+/** A graph that the engine has built, with what the interpreter needs to compute its entries. */
+interface AuditedGraph extends BuiltGraph<State> {
+  readonly atoms: readonly Expr[];
+  readonly labelOf: (label: Label) => StepLabel;
+  readonly abstract: ReadonlyMap<Property, AbstractBehaviour>;
+  readonly representativeOf?: (state: State) => State;
+  readonly wordCount: number;
+}
 
 /** A refined model with fairness, as the engine and as the interpreter see it. */
 interface Refined {
@@ -39,19 +47,17 @@ interface Vertex {
 
 export class GraphAudit {
   readonly #machine: Machine;
-  readonly #built: ImagedGraph;
+  readonly #built: AuditedGraph;
   readonly #budget: Budget;
   readonly #packingWork: number;
-  readonly #atoms: readonly Expr[];
   readonly #refined: readonly Refined[];
   readonly #random = createGenerator(0, 2);
 
-  constructor(machine: Machine, built: ImagedGraph, budget: Budget, packingWork: number) {
+  constructor(machine: Machine, built: AuditedGraph, budget: Budget) {
     this.#machine = machine;
     this.#built = built;
     this.#budget = budget;
-    this.#packingWork = packingWork;
-    this.#atoms = atomsOf(machine.model);
+    this.#packingWork = packingWork(built.wordCount);
     this.#refined = [...built.abstract].map(([refinement, compiled]) => ({
       refinement,
       compiled,
@@ -88,7 +94,7 @@ export class GraphAudit {
 
   #compareAtoms({ state, number }: Vertex): void {
     const { graph } = this.#built;
-    for (const [at, atom] of this.#atoms.entries()) {
+    for (const [at, atom] of this.#built.atoms.entries()) {
       const [result, value] = [this.#machine.evaluate(atom, state), graph.isTrue(graph.valuation[number]!, at)];
       if ("failure" in result) abandonAtLimit(result.failure);
       if ("failure" in result || result.value !== value)
@@ -130,7 +136,7 @@ export class GraphAudit {
   #matchingStep(state: State, label: Label, target: State | undefined, steps: readonly GraphStep[]): GraphStep {
     const { graph, numberOf } = this.#built;
     const number = target ? this.#numberOf(target) : outside;
-    const expected = stepLabelOf(this.#machine, label);
+    const expected = this.#built.labelOf(label);
     // With symmetry reduction, the step's renaming must also turn the successor into its representative.
     const hasTarget = (step: GraphStep): boolean =>
       step.target === number &&

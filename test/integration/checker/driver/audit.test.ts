@@ -10,8 +10,8 @@ import { QueuedChecks } from "../../../../src/apps/cli/jobs/queued-checks.ts";
 import { ModelJobRunner } from "../../../../src/apps/cli/jobs/run-model-job.ts";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { fairRefinements } from "../../../../src/checker/driver/abstract-fairness.ts";
-import { Auditor } from "../../../../src/checker/driver/audit/auditor.ts";
 import { SearchAudit } from "../../../../src/checker/driver/audit/search-audit.ts";
+import { Auditor } from "../../../../src/checker/driver/auditor.ts";
 import { atomsOf, labelsOf, recordingOf } from "../../../../src/checker/driver/graph.ts";
 import { checkJob, DisagreementError, defaultRequest, selectJobs } from "../../../../src/checker/driver/index.ts";
 import {

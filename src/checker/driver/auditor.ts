@@ -3,18 +3,19 @@
  * repeat a whole search. So it compares a sample of states, with the user's own model and sizes. That makes the audit
  * an alarm for bugs in the engine, and not a proof that there are none (decision 0097).
  */
-import { isOutOfMemoryError } from "../../../base/support/index.ts";
-import type { Verdict } from "../../counterexample/index.ts";
-import type { Machine } from "../../interpreter/index.ts";
-import { Cancelled, type PackedState, runInSlices, type SlicedWork } from "../../search/index.ts";
-import type { ImagedGraph } from "../graph.ts";
-import type { SearchRequest } from "../request.ts";
-import type { Supervisor } from "../supervisor.ts";
-import type { AuditedSearch } from "./audited-search.ts";
-import { Budget } from "./budget.ts";
-import { GraphAudit } from "./graph-audit.ts";
-import { packingWork, SearchAudit } from "./search-audit.ts";
-import { confirmWitnesses } from "./witnesses.ts";
+import { isOutOfMemoryError } from "../../base/support/index.ts";
+import type { Verdict } from "../counterexample/index.ts";
+import type { Label, Machine } from "../interpreter/index.ts";
+import { Cancelled, type PackedState, runInSlices, type SlicedWork } from "../search/index.ts";
+import type { AuditedSearch } from "./audit/audited-search.ts";
+import { Budget } from "./audit/budget.ts";
+import { GraphAudit } from "./audit/graph-audit.ts";
+import { SearchAudit } from "./audit/search-audit.ts";
+import { confirmWitnesses } from "./audit/witnesses.ts";
+import { atomsOf, type ImagedGraph } from "./graph.ts";
+import { stepLabelOf } from "./numbering.ts";
+import type { SearchRequest } from "./request.ts";
+import type { Supervisor } from "./supervisor.ts";
 
 /** This many states are compared even if they exceed the budget. In a family, each member gets at least one. */
 const minStates = 3;
@@ -60,8 +61,10 @@ export class Auditor {
     if (!this.#sample || !this.counts) return;
     const { sampled, engine } = this.#sample;
     const states = sampled.map((one) => () => engine.decode(one.words));
+    const labelOf = (label: Label) => stepLabelOf(machine, label);
+    const audited = { ...built, atoms: atomsOf(machine.model), labelOf, wordCount: engine.assembly.wordCount };
     const graphStates = await this.#run(machine, built.graph.steps.length, watch, (budget) =>
-      new GraphAudit(machine, built, budget, packingWork(engine.assembly.wordCount)).run(states, this.#minStates),
+      new GraphAudit(machine, audited, budget).run(states, this.#minStates),
     );
     this.counts = { ...this.counts, graphStates };
   }
