@@ -48,7 +48,7 @@ it.each(sizes)("compares and checks versions of a sequence of %i items", (size) 
 it.each(sizes.slice(0, 5))("compares and checks versions of a set and a map of %i items", (size) => {
   const [setType, mapType]: [Type, Type] = [
     { kind: "set", item },
-    { kind: "map", key: item, value: item },
+    { kind: "map", key: { kind: "int", low: 0, high: size - 1 }, value: item },
   ];
   const sets = versionsOf(ImmutableSet<Value>(Range(0, size)), (set) => [
     set.add(-1),
@@ -66,7 +66,9 @@ it.each(sizes.slice(0, 5))("compares and checks versions of a set and a map of %
   const maps = versionsOf(first, (map) => [map.set(1, -1), map.set(1, 0), map.set(-1, 0), map.delete(0)]);
   for (const one of maps) {
     expect(maps.map((other) => equal(mapValue(one), mapValue(other)))).toEqual(maps.map((other) => is(one, other)));
-    expect(fits(mapType, mapValue(one))).toBe(one.every((value, key) => isItem(value) && isItem(key)));
+    expect(fits(mapType, mapValue(one))).toBe(
+      one.size === size && one.every((value, key) => isItem(value) && first.has(key)),
+    );
   }
 });
 
