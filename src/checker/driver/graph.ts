@@ -67,7 +67,7 @@ export async function writeGraph(
 ): Promise<ImagedGraph | "memory" | undefined> {
   const { model } = machine;
   const known = graphSize(model, statistics);
-  const sorts = (request.renaming?.sorts ?? []).filter(({ name }) => symmetry?.types.includes(name));
+  const sorts = symmetry?.types.length ? (request.renaming?.sorts ?? []) : [];
   let followed = sorts.length > 0 ? new TrackedMembers(model, sorts, statistics.cut > 0) : undefined;
   // Some members keep their names in the graph, so each orbit of the safety search splits into several.
   let statesPerOrbit = Math.min(
