@@ -251,7 +251,7 @@ export const rules = {
       "Definitions that call each other can nest 200 calls deep. A deeper recursion usually lacks a base case, or follows a cycle in the state. Use `closure` for reachability, and `fold` for a long sequence.",
   },
   "partial-map": {
-    title: "Model error: a map has no value for some key",
+    title: "Model error: a map has a missing or an extra key",
     explanation:
       "Maps are total, so a comprehension or literal must give exactly one value for every key of the key type, and none for any other key. A map that is stored, passed or combined with other maps must have the keys of that type too.\n\n    { s: 0 for s in Server }\n    { [Red]: 3, [Green]: 5 }",
   },
