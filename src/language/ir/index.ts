@@ -92,7 +92,7 @@ export * from "./model/types.ts";
 export type { LoweringListener } from "./names/listener.ts";
 export { configurations, defaultConfiguration, expectedViolations, proofsOf } from "./program/configurations.ts";
 export { euclidean } from "./program/constants.ts";
-export { declaredBy, exportsOf, mentionedIn, visibleTheories } from "./program/exports.ts";
+export { declares, exportsOf, mentionedIn, visibleTheories } from "./program/exports.ts";
 export {
   declaresParameter,
   droppedParameter,

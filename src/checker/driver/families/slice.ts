@@ -3,13 +3,7 @@
  * slice only, because the rest of the model may be invalid for an incomplete combination, or for one that `where`
  * rejects.
  */
-import {
-  collectImports,
-  declaredBy,
-  importedParameters,
-  mentionedIn,
-  settingName,
-} from "../../../language/ir/index.ts";
+import { collectImports, declares, importedParameters, mentionedIn, settingName } from "../../../language/ir/index.ts";
 import type { Declaration, Expression, Setting, Unit } from "../../../language/syntax/index.ts";
 
 interface Slice {
@@ -20,20 +14,19 @@ interface Slice {
 }
 
 export function sliceFor(expression: Expression, unit: Unit, settings: readonly Setting[]): Slice {
-  const all = unit.declarations.flatMap(withoutState).map((node) => ({ node, names: declaredBy(node) }));
+  const all = unit.declarations.flatMap(withoutState);
   const needed = new Set<Declaration>();
   const mentioned = new Set(mentionedIn(expression));
   // The set grows during iteration, which computes the transitive closure.
   for (const name of mentioned) {
-    const prefix = name.replace(/\d+$/, "#");
-    for (const { node, names } of all) {
-      if (needed.has(node) || !(names.includes(name) || names.includes(prefix))) continue;
+    for (const node of all) {
+      if (needed.has(node) || !declares([node], name)) continue;
       needed.add(node);
       const values = settings.filter((setting) => settingName(setting) === node.name.text);
       for (const other of mentionedIn([node, values])) mentioned.add(other);
     }
   }
-  const declarations = all.map(({ node }) => node).filter((node) => needed.has(node));
+  const declarations = all.filter((node) => needed.has(node));
   const question: Declaration = { kind: "terminal", condition: expression, span: expression.span };
   const imported = collectImports({ ...unit, declarations: [...declarations, question] }, { withAssumptions: false });
   for (const { name, node } of importedParameters(unit)) if (imported.has(node)) mentioned.add(name);

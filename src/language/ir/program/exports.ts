@@ -12,7 +12,7 @@ import {
 const declaredNames = new WeakMap<Declaration, readonly string[]>();
 
 /** The values and types that a declaration names. Numbered members are listed as their prefix and `#`. */
-export const declaredBy = (node: Declaration): readonly string[] =>
+const declaredBy = (node: Declaration): readonly string[] =>
   cached(declaredNames, node, () => {
     const own = /^(?:param|type|define|field|process)$/.test(node.kind) && "name" in node ? [node.name.text] : [];
     if (node.kind === "process") own.push(`${node.alias.text}${node.range ? "#" : ""}`);
@@ -26,8 +26,10 @@ export const declaredBy = (node: Declaration): readonly string[] =>
 
 /** Whether one of `nodes` declares a value or a type of this name. */
 export function declares(nodes: readonly Declaration[], name: string): boolean {
-  const numbered = name.replace(/\d+$/, "#");
-  return nodes.some((node) => declaredBy(node).some((one) => one === name || one === numbered));
+  // A prefix may itself end in a digit, so `dc12` can be a member of `dc[…]` or of `dc1[…]`.
+  const isNumbered = (prefix: string): boolean => name.startsWith(prefix) && /^\d+$/.test(name.slice(prefix.length));
+  const matches = (one: string): boolean => (one.endsWith("#") ? isNumbered(one.slice(0, -1)) : one === name);
+  return nodes.some((node) => declaredBy(node).some(matches));
 }
 
 /** The values and types that a part of the syntax tree refers to. */

@@ -261,7 +261,8 @@ describe("an operand that never has a value", () => {
     "([] with { [1]: $ }) = q",
   ];
   const statements = [
-    "s := $", "var v = {}; remove $ from v",
+    "s := $",
+    "var v = {}; remove $ from v",
     "match $ { Some(v) { x := v } None { } }",
     "for i in $ { x := True }",
     "pick i in $",
@@ -284,5 +285,18 @@ describe("an operand that never has a value", () => {
 
   it("is named in the error", async () => {
     expect(await expectExit(model("require 1 ∉ P.value"), modelError)).toContain("P is None");
+  });
+});
+
+it("finds a member whose prefix ends in a digit, in the set of a family", async () => {
+  const session = createSession(200);
+  session.files.set(
+    "m.spec",
+    `model M type Rack = dc1[1..2] ordered param Home: Rack = dc11 state x: Bool = False terminal when True
+    invariant Low: index(Home) ≤ 2 check each for Home in {dc11, dc12} { } expect holds`,
+  );
+  expect(await session.run(["m.spec", "--config", "each"])).toMatchObject({
+    code: holds,
+    text: expect.stringContaining("all 2 members"),
   });
 });
