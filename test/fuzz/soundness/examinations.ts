@@ -194,7 +194,7 @@ export const examinations: readonly Examination[] = [
   { name: "sums", share: 3, batchSize: 15, look: fuzzSums },
   { name: "stores", share: 10, batchSize: 40, look: fuzzStores },
   { name: "values", share: 2, batchSize: 10, look: fuzzEachValue },
-  { name: "packing", share: 2, batchSize: 150, look: fuzzAlongWalks(writePacking, 2) },
+  { name: "packing", share: 2, batchSize: 300, look: fuzzAlongWalks(writePacking, 2) },
   { name: "sizes", share: 4, batchSize: 20, look: fuzzAlongWalks(writeSizes, 25) },
   { name: "ladders", share: 2, batchSize: 30, look: checkLadder },
   { name: "histories", share: 2, batchSize: 6, look: fuzzHistories },

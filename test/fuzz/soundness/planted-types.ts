@@ -53,4 +53,9 @@ export const plantedInTypes: readonly Planted[] = [
     "return format(sorted, ",
     "return format(expr, ",
   ]),
+  bug("a wide integer keeps its ordinal in another range", [
+    "src/checker/engine/values/integers.ts",
+    "return isRenumbered ?",
+    "return false ?",
+  ]),
 ];

@@ -170,6 +170,17 @@ export const planted: readonly Planted[] = [
     name: "symmetry: refinement sees the step to the orbit representative",
     edits: [["src/checker/search/liveness/refined-graph.ts", "(graph.orbits && abstract", "(graph.none && abstract"]],
   },
+  {
+    name: "symmetry: a sort that shares a value with a searched sort is only sorted",
+    edits: [["src/checker/engine/symmetry/columns.ts", "this.#entangleSharedValues();", ""]],
+  },
+  {
+    name: "symmetry: a sort is identified by its name",
+    edits: [
+      ["src/checker/engine/symmetry/members.ts", "=> sort.type === type)", "=> sort.name === type.name)"],
+      ["src/checker/engine/symmetry/members.ts", "(sort.type === type ?", "(sort.name === type.name ?"],
+    ],
+  },
   ...plantedBlindly,
   ...plantedLast,
   ...plantedInTypes,

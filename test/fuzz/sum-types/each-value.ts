@@ -112,7 +112,7 @@ function writePost(dice: Dice, declarations: readonly string[], names: readonly 
 export async function fuzzEachValue(seed: number, run: number, print = false) {
   const { text, claims, post, jobs } = rolled(writeModel, seed, run);
   if (print) console.log(`${text}\n${post.text}\n${jobs.text}`);
-  const request = { engine: run % 4 === 3 ? "interpreter" : "compiled", maxMemory: 2 ** 27 } as const;
+  const request = { engine: run % 4 === 3 ? "interpreter" : "compiled", maxMemory: 2 ** 27, audit: "off" } as const;
   const { states } = (await check(post.text, request)).verdict.statistics;
   if (states !== post.states)
     return { differences: [`${states} states, not ${post.states}`], shrunk: async () => post.text };
