@@ -66,9 +66,10 @@ export const overType = (size: number): readonly Rule[] => [
   rule("bool", "({ @: False for @ in Item } with { [$1]: True })[$2]", ["item", "item"], isSame),
 ];
 
-/** Rules that iterate over `Few`, a type with `size` values that is too sparse to have ordinals. */
-export const overSparseType = (size: number): readonly Rule[] => [
+/** Rules that iterate over `Few`, a type with `size` values. `few` is one of them. */
+export const overFew = (size: number): readonly Rule[] => [
   rule("large", "count(@ in Few where $1)", ["bool"], (a) => a * size),
+  rule("large", "let @ = Few in len(@ minus {few})", [], () => size - 1),
   rule("bool", "exists @ in Few: @ = few and $1", ["bool"], (a) => a),
 ];
 
@@ -128,6 +129,9 @@ const memberships: readonly Rule[] = [
 
 export const expressions: readonly Rule[] = [
   ...memberships,
+  rule("large", "min({$1}) - max({$2})", large, (a, b) => exact(a - b)),
+  rule("bool", "$1 and (exists @ in subsets(0..20): @ = {})", ["bool"], (a) => (a ? undefined : false)),
+  rule("bool", "$1 in { @ for @ in 0..(1022 + $2) where 6 div (@ - 9) < 0 }", ["int", "int"], () => "open"),
   rule(
     "int",
     "count(@ in {$1, $2} where @ is Just and @.z = $3)",

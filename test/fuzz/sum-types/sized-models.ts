@@ -11,6 +11,8 @@ import { modelIn } from "../soundness/examine.ts";
 import {
   anyExtent,
   collection,
+  type Family,
+  integers,
   levelType,
   narrowest,
   selected,
@@ -59,10 +61,14 @@ export function writePacking(dice: Dice): string {
 /** A model with many processes, actions, messages in flight and properties about them. */
 export function writeSizes(dice: Dice): string {
   const types = [levelType];
-  const family = someFamily(dice, dice.one([0, 0, 0, 1, 1, 2]), types);
+  const isNarrow = dice.chance(30);
+  const family: Family = isNarrow
+    ? (extent) => integers(0, extent(1, 2))
+    : someFamily(dice, dice.one([0, 0, 1, 1, 2]), types);
   const type = () => family(anyExtent(dice)).text;
   const members = dice.one([1, 2, 2, 3, 8, 9, 32, 33]);
-  const discipline = dice.one(["set", "unordered", "fifo", "fifo"]);
+  // A set network with at most 4,096 possible messages is a bitset.
+  const discipline = isNarrow && dice.chance(60) ? "set" : dice.one(["set", "unordered", "fifo", "fifo"]);
   // A broadcast has a branch for each set of receivers that it may drop.
   const overflow = dice.one(["block", "error", ...(members <= 3 ? ["drop"] : [])]);
   const capacity = `capacity ${dice.one([3, 4, 7, 8, 64, 65])} ${dice.one(["", "", "each"])} overflow ${overflow}`;
@@ -117,6 +123,8 @@ export function writeSizes(dice: Dice): string {
       const guard = dice.one([`pc = ${required}`, `${required} = pc`, `self in {${node()}, n1} and pc = ${required}`]);
       return `  action act${at} when ${guard} { pc := ${dice.one(counter.values)}; ${statement()} }`;
     }),
+    `  action take(pair in { (it, 1), (${value()}, 2) }) when self = n1 and pair.1 = 2 { it := pair.0 }`,
+    `  action copy(entry in { { n: 1, it }, { it: ${value()}, n: 2 } }) when self = n1 and entry.n = 2 { it := entry.it }`,
     `  on Ask when msg.it != ${value()} { it := msg.it }`,
     "  on Tell from sender when msg.n = 0 { heard := heard union { p for p in Node where p = sender } }",
     "}",

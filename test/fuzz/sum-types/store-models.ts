@@ -1,6 +1,6 @@
 /** Generates containers of a random item type, and actions that each modify one, with their expected results. */
 import type { Dice } from "../soundness/dice.ts";
-import { expressions, overKeys, overSparseType, overType, type Rule, type Sort, statements } from "./containers.ts";
+import { expressions, overFew, overKeys, overType, type Rule, type Sort, statements } from "./containers.ts";
 import {
   anyExtent,
   collection,
@@ -10,6 +10,7 @@ import {
   type Keys,
   keysFrom,
   largeCapacities,
+  levels,
   levelType,
   map,
   narrowest,
@@ -143,7 +144,18 @@ function defined(
   };
 }
 
-function sparseShape(dice: Dice): Shape {
+/** A type with few values. Its ordinals have gaps or do not exist, or a set of all values has about 32 cells. */
+function enumerableShape(dice: Dice): Shape {
+  const bag = collection("Bag", truths, 2);
+  if (dice.chance(25)) return integers(0, dice.one([1023, 1024]));
+  if (dice.chance(30))
+    return dice.one([
+      option(bag),
+      tuple(levels, bag),
+      record(bag, truths, true),
+      collection("Set", bag, 2),
+      collection("Seq", bag, 2),
+    ]);
   const inner = dice.one([
     collection("Set", integers(-1, dice.one([20, 29, 33])), dice.between(1, 2)),
     collection("Set", collection("Bag", integers(0, 5), 2), 1),
@@ -157,12 +169,12 @@ export function writeStores(dice: Dice): Stores {
   const family = someFamily(dice, dice.one([0, 0, 1, 1, 1, 2]), lines);
   const wide = family(widest);
   const items = [narrowest, narrowest, narrowest, anyExtent(dice), widest].map((extent) => family(extent).draw(dice));
-  const sparse = sparseShape(dice);
+  const few = enumerableShape(dice);
   lines.push(
     `type Item = ${wide.text}`,
     ...items.map((value, at) => `${dice.one(["define", "param"])} value${at}: Item = ${wide.write(value)}`),
-    `type Few = ${sparse.text}`,
-    `define few: Few = ${sparse.write(sparse.draw(dice))}`,
+    `type Few = ${few.text}`,
+    `define few: Few = ${few.write(few.draw(dice))}`,
     "define without(one: Item) = subsets(Item minus {one})",
     "type Decoy = Nothing | Something",
     "type Tagged = Two(y: Item, x: Item) | Nothing | Just(z: Item)",
@@ -182,7 +194,7 @@ export function writeStores(dice: Dice): Stores {
   const rules = [
     ...expressions,
     ...overKeys(...otherKeys),
-    ...overSparseType(sparse.size),
+    ...overFew(few.size),
     ...(wide.size <= 1100 ? overType(wide.size) : []),
   ];
   let names = 0;
