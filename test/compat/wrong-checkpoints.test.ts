@@ -21,6 +21,9 @@ it.each([
   ["memo", "Memo", 12],
   ["initial-quorum", "InitialQuorum", 12],
   ["initial-map", "InitialMap", 75],
+  ["initial-index", "M", 12],
+  ["initial-setting", "M", 12],
+  ["initial-sum", "M", 12],
   ["refined", "Lock", 12],
 ])("starts %s again, once, and says why", async (name, model, code) => {
   const resume = resumer(name, model);

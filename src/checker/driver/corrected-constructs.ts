@@ -5,6 +5,7 @@
  * those releases left two things out of the hash: the initial states, which the interpreter computes, and the code of
  * refined models. So these are searched for the constructs that they evaluated wrongly.
  */
+import { spanText } from "../../base/source/index.ts";
 import {
   allCodeIn,
   type Code,
@@ -19,18 +20,30 @@ import {
   type Type,
 } from "../../language/ir/index.ts";
 
-export function hasUnhashedCorrection({ variables, initially, properties }: Model): boolean {
+export function hasUnhashedCorrection({ variables, initially, properties, parameters }: Model): boolean {
   const initial = allCodeIn([variables.map((variable) => variable.initial.value), initially]);
   const refined = allCodeIn(properties.flatMap(({ abstraction }) => abstraction?.model.actions ?? []));
-  return [...initial, ...refined].filter(isExpr).some(hasNewMeaning) || refined.filter(isExpr).some(wasMiscompiled);
+  // The names in a setting of a theory's parameter were looked up in the theory.
+  const settings = parameters
+    .filter(({ isImported, shown }) => isImported && /\p{L}/u.test(shown.replace(/\b(True|False|None|Some)\b/g, "")))
+    .map(({ name }) => unqualified(name));
+  const isCorrected = (expr: Expr): boolean =>
+    hasNewMeaning(expr) || settings.includes(unqualified(spanText(expr.span)));
+  return [...initial, ...refined].filter(isExpr).some(isCorrected) || refined.filter(isExpr).some(wasMiscompiled);
 }
+
+const unqualified = (name: string): string => name.slice(name.lastIndexOf(".") + 1);
 
 const isExpr = (code: Code): code is Expr => "type" in code;
 
 /** Whether both evaluators may have given the expression another value. */
 function hasNewMeaning(expr: Expr): boolean {
   const { type } = expr;
-  if (type.kind === "never" || (type.kind === "symmetric" && type.firstIndex < 0)) return true;
+  if (type.kind === "never") return true;
+  // The first index was taken to be the digits at the end of the first member's name.
+  if (type.kind === "symmetric" && type.ordered && Number(/\d+$/.exec(type.members[0]!) ?? 1) !== type.firstIndex)
+    return true;
+  if (expr.kind === "aggregate" && expr.operator === "sum" && !/\bfor\b/.test(spanText(expr.span))) return true;
   if (expr.kind === "mapOf" && type.kind === "map" && !includes(type.key, expr.key.type)) return true;
   if (expr.kind === "enabled" && expr.process?.type.kind === "process") return expr.process.type.kinds.length > 1;
   if (expr.kind === "builtin" && expr.name === "isQuorum") {
