@@ -197,7 +197,7 @@ function lowerHandler(
   const guard = node.guard && condition(context, scope, node.guard);
   const bound = node.bound && condition(context, scope, node.bound);
   const attack = underAttack(context, names, receives);
-  const senderKinds = possibleSenders(names, message);
+  const senderKinds = honestSenders(names, message);
   const body = [...attack.body, ...wholeBody(context, { sends }, { ...scope, senderKinds }, node.body)];
   const conditions = [
     ...processConditions(names, kind, node.span),
@@ -208,10 +208,8 @@ function lowerHandler(
   return [draft(`on ${text}`, "handler", node.span, { body, process: kind, receives, guard, bound, conditions })];
 }
 
-function possibleSenders({ hidden, senders }: Names, message: Message): readonly ProcessKind[] {
-  const needsNoSend = message.isNotice || hidden.byzantine || hidden.attacker;
-  return message.from.kinds.filter((kind) => needsNoSend || senders.get(message.name)?.has(kind));
-}
+const honestSenders = ({ senders }: Names, message: Message): readonly ProcessKind[] =>
+  message.from.kinds.filter((kind) => message.isNotice || senders.get(message.name)?.has(kind));
 
 /**
  * For each caller and each reply that it handles, the handler that drops it if its request preceded a crash. A `network set`

@@ -15,7 +15,18 @@ import { coerce, condition, expression, typeSkipped } from "../expressions/expec
 import { localDefinition, repeated, withInference } from "../expressions/locals.ts";
 import { completeFields, findMessage, receivers } from "../expressions/messages.ts";
 import { lowerMatch } from "../expressions/patterns.ts";
-import { assignment, comparison, countOf, literalOf, localOf } from "../model/builders.ts";
+import {
+  assignment,
+  comparison,
+  conjunctionOf,
+  countOf,
+  domainOf,
+  isIn,
+  literalOf,
+  localOf,
+  negation,
+  readOf,
+} from "../model/builders.ts";
 import type { Expr, Message, Stmt, Variable } from "../model/model.ts";
 import { compatible, includes } from "../model/relations.ts";
 import { hasInterchangeable } from "../model/type-facts.ts";
@@ -345,12 +356,29 @@ function reply(
       },
     );
   }
-  const { span } = node;
-  const operand = localOf(sender, span);
-  const statements = send(context, code, scope, node, message, operand);
-  if (scope.senderKinds?.every((kind) => message.to.kinds.includes(kind))) return statements;
-  const to: Expr = { kind: "checked", operand, type: message.to, span };
-  return statements.map((one) => (one.kind === "send" ? { ...one, to } : one));
+  const statements = send(context, code, scope, node, message, localOf(sender, node.span));
+  return statements.map((one) => (one.kind === "send" ? withReceiverCheck(one, scope) : one));
+}
+
+/**
+ * Makes it a model error to reply to a process that is not a receiver. If the request must have been forged, that is no
+ * mistake of the model, and the reply is discarded like any message to a Byzantine process.
+ */
+function withReceiverCheck(reply: Extract<Stmt, { kind: "send" }>, { names, senderKinds }: Scope): Stmt {
+  const { message, to: sender, span } = reply;
+  if (sender.type.kind !== "process") return reply;
+  const { attacker, byzantine } = names.hidden;
+  const others = sender.type.kinds.filter((kind) => !message.to.kinds.includes(kind));
+  const onlyForged = others.filter((kind) => senderKinds && !senderKinds.includes(kind));
+  const isImpersonated = attacker !== undefined && onlyForged.length > 0;
+  if (onlyForged.length === others.length && !isImpersonated) return reply;
+  const checked: Stmt = { ...reply, to: { kind: "checked", operand: sender, type: message.to, span } };
+  const conditions = [
+    ...(isImpersonated ? [domainOf({ kind: "process", kinds: onlyForged }, span)] : []),
+    ...(byzantine ? [readOf(byzantine, undefined, span)] : []),
+  ].map((discarded) => negation(isIn(sender, discarded, span), span));
+  if (conditions.length === 0) return checked;
+  return { kind: "if", condition: conjunctionOf(conditions, span), then: [checked], otherwise: [], span };
 }
 
 function goto(

@@ -41,7 +41,7 @@ export interface Scope {
   readonly inbox?: Set<Message>;
   /** In a handler: the sender, for `reply`. */
   readonly sender?: Local;
-  /** In a handler: the types of process that can send or forge the message, which may be fewer than are declared. */
+  /** In a handler: the types of process whose code sends the message, which may be fewer than are declared. */
   readonly senderKinds?: readonly ProcessKind[];
   /** In a handler: the received fields, including generated ones. */
   readonly content?: Local;
