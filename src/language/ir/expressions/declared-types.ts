@@ -3,8 +3,10 @@
  * ranges are only bounds, which depend on how the expression is written.
  */
 import { cached, unreachable } from "../../../base/support/index.ts";
+import { localOf } from "../model/builders.ts";
 import type { Expr } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
+import { allCodeIn } from "../model/traversal.ts";
 import { innerTypesOf } from "../model/type-facts.ts";
 import { fieldNamed, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -16,12 +18,23 @@ const item = "[]";
 
 interface Origin {
   readonly type: Type;
-  /** Whether it is the type of a single value, a constant range, or part of the declared type of a collection. */
-  readonly source: "value" | "range" | "collection";
+  /**
+   * The type of a single value, a constant range that is used as a set, one over which a name is bound, or part of the
+   * declared type of a collection.
+   */
+  readonly source: "value" | "range" | "binder" | "collection";
 }
 
-/** The declared types of the elements of `set`, or none. If it intersects different ones, `areInConflict` is set. */
-export function declaredItemTypes(context: Context, set: Expr): { types: readonly Type[]; areInConflict: boolean } {
+interface ItemTypes {
+  readonly types: readonly Type[];
+  /** False if there are none, or only ranges that are used as sets: `1..2` says no more about a type than `{1, 2}`. */
+  readonly areDeclared: boolean;
+  /** Whether the set intersects different types, or selects from a range by a collection of a wider type. */
+  readonly areInConflict: boolean;
+}
+
+/** The declared types of the elements of `set`. */
+export function declaredItemTypes(context: Context, set: Expr): ItemTypes {
   const known = new Map<Expr, Map<string, readonly Origin[]>>();
   let areInConflict = false;
 
@@ -45,10 +58,26 @@ export function declaredItemTypes(context: Context, set: Expr): { types: readonl
   };
 
   const findAll = (parts: readonly Expr[], path: Path): readonly Origin[] =>
-    preferring(
-      parts.flatMap((part) => find(part, path)),
-      isOfSet,
-    );
+    withoutValues(parts.flatMap((part) => find(part, path)));
+
+  /** Notes a conflict for `{ i for i in 1..2 where i ∈ alive }` or `… where acked[i] }`, if those have further ids. */
+  const compareWithFilter = ({ value, where }: Extract<Expr, { kind: "setOf" }>): void => {
+    const ranges = find(value, []).filter(({ source }) => source === "binder");
+    if (!where || value.kind !== "local" || ranges.length === 0) return;
+    const isValue = (expr: Expr): boolean => expr.kind === "local" && expr.local.id === value.local.id;
+    const related = allCodeIn(where).flatMap((code): readonly Type[] => {
+      if (code.kind === "setOperation" && isValue(code.left))
+        return widest(context, find(code.right, [item]).filter(isOfCollection));
+      if (code.kind === "apply")
+        return code.define.parameters.flatMap((local, at) =>
+          isValue(code.arguments[at]!) ? widest(context, find(localOf(local, code.span), [])) : [],
+        );
+      return code.kind === "index" && isValue(code.index) && code.collection.type.kind === "map"
+        ? [code.collection.type.key]
+        : [];
+    });
+    areInConflict ||= related.some((type) => !ranges.some((range) => includes(range.type, type)));
+  };
 
   /** The origin of a tuple, record or option, if each of its parts has exactly one type. */
   const composed = (parts: readonly Expr[], build: (types: readonly Type[]) => Type): readonly Origin[] => {
@@ -58,7 +87,7 @@ export function declaredItemTypes(context: Context, set: Expr): { types: readonl
     return [
       {
         type: build(types.flat()),
-        source: origins.flat().some(({ source }) => source === "value") ? "value" : "range",
+        source: origins.flat().some(({ source }) => source === "value") ? "value" : "binder",
       },
     ];
   };
@@ -68,7 +97,18 @@ export function declaredItemTypes(context: Context, set: Expr): { types: readonl
     path: Path,
   ): readonly Origin[] => {
     const both = findAll([left, right], path);
-    if (operator === "minus") return find(left, path).some(isOfCollection) ? find(left, path) : both;
+    // In `(1..3) minus {failed}`, either the range or the wider type of `failed` may be meant.
+    const ranges = both.filter(({ source }) => source === "range");
+    const isWiderValue = (one: Origin): boolean =>
+      one.source === "value" && ranges.some(({ type }) => !includes(type, one.type));
+    areInConflict ||= both.some(isWiderValue);
+    if (operator === "minus") {
+      const own = find(left, path);
+      if (own.some(isOfCollection)) return own;
+      // A removed value does not widen a range, since its type may include a 0 for "nobody".
+      const isWider = (one: Origin): boolean => isWiderValue(one) && !own.includes(one);
+      return own.some(({ source }) => source === "range") ? both.filter((one) => !isWider(one)) : both;
+    }
     if (operator !== "intersect") return both;
     const origins = preferring(both, isOfCollection);
     const declared = [left, right].flatMap((side) => widest(context, find(side, path).filter(isOfCollection)));
@@ -94,7 +134,7 @@ export function declaredItemTypes(context: Context, set: Expr): { types: readonl
         return path.length > 0 ? findAll(call.arguments, path) : [];
       case "insert":
       case "append":
-        return preferring([...find(first, path), ...ofItems(call.arguments.slice(1), path)], isOfSet);
+        return withoutValues([...find(first, path), ...ofItems(call.arguments.slice(1), path)]);
       case "index":
         return [{ type: call.type, source: "value" }];
       default:
@@ -120,7 +160,9 @@ export function declaredItemTypes(context: Context, set: Expr): { types: readonl
         const binding = context.bindings.get(expr.local.id);
         if (!binding) return declaredAt(expr.type, path);
         if ("declared" in binding) return declaredAt(binding.declared, path);
-        return "values" in binding ? findAll(binding.values, path) : find(binding.itemOf, [item, ...path]);
+        if ("values" in binding) return findAll(binding.values, path);
+        const origins = find(binding.itemOf, [item, ...path]);
+        return origins.map((one) => (one.source === "range" ? { ...one, source: "binder" } : one));
       }
       case "range": {
         const isConstant = [expr.low, expr.high].every(({ type }) => type.kind === "int" && type.low === type.high);
@@ -157,6 +199,8 @@ export function declaredItemTypes(context: Context, set: Expr): { types: readonl
       case "sequence":
         return ofItems(expr.items, path);
       case "setOf":
+        compareWithFilter(expr);
+        return step ? find(expr.value, rest) : [];
       case "sequenceOf":
       case "mapOf":
         return step ? find(expr.value, rest) : [];
@@ -206,11 +250,20 @@ export function declaredItemTypes(context: Context, set: Expr): { types: readonl
     }
   };
 
-  const types = widest(context, find(set, [item]));
-  return { types, areInConflict };
+  const origins = find(set, [item]);
+  return {
+    types: widest(context, origins),
+    areDeclared: origins.some(({ source }) => source !== "range"),
+    areInConflict,
+  };
 }
 
-const isOfSet = ({ source }: Origin): boolean => source !== "value";
+/** Single values do not count beside a set with a type. In `alive ∪ {leader}`, the type of `leader` may include a 0. */
+const withoutValues = (origins: readonly Origin[]): readonly Origin[] =>
+  origins.some(({ source }) => source === "collection" || source === "binder")
+    ? origins.filter(({ source }) => source !== "value")
+    : origins;
+
 const isOfCollection = ({ source }: Origin): boolean => source === "collection";
 
 const preferring = (origins: readonly Origin[], isPreferred: (origin: Origin) => boolean): readonly Origin[] =>

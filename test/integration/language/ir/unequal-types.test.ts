@@ -26,6 +26,9 @@ describe("isQuorum", () => {
     state few: Set<1..2> = {1, 2}
     state far: Set<11..12> = {11}
     define east: Set<Id> = {1, 2}
+    define north: Set<Id> = 1..2
+    state me: Id = 1
+    define isAlive(i: Id) = i ∈ alive
     define zones: Map<Bool, Set<Id>> = { b: {1, 2} for b in Bool }
     define maybe: Option<Set<Id>> = Some({1, 2})
     define same(s: Set<Id>) = s
@@ -57,6 +60,9 @@ describe("isQuorum", () => {
     "zones[True]",
     "same({1, 2})",
     "one(1)",
+    "let s: Set<Id> = 1..2 in s",
+    "north",
+    "(1..5) minus {me}",
   ])("counts `%s` against the declared type", async (set) => {
     expect(await expectExit(`${ids} invariant I: isQuorum(${set}) = (len(${set}) ≥ 3)`, holds)).not.toContain(
       "quorum-whole",
@@ -82,6 +88,12 @@ describe("isQuorum", () => {
     ["isQuorum({1, 2})", "no declared type"],
     ["not isQuorum(few ∩ alive) ∧ not isQuorum(alive ∩ few)", "different types"],
     ["isQuorum(few ∪ far)", "different types"],
+    ["isQuorum((1..3) minus {me})", "no declared type"],
+    ["not isQuorum((1..2) ∩ {me, 2})", "different types"],
+    ["isQuorum(if me = 1 then 1..2 else 1..1)", "no declared type"],
+    ["isQuorum(let s = 1..2 in s)", "no declared type"],
+    ["isQuorum({ i for i in 1..2 where i ∈ alive }) = (east ⊆ alive)", "different types"],
+    ["isQuorum({ i for i in 1..2 where isAlive(i) }) = (east ⊆ alive)", "different types"],
     ["not isQuorum(east ∪ {0})", "outside 1..5"],
   ])("warns of `%s`", async (formula, warning) => {
     expect(await expectExit(`${ids} invariant I: ${formula}`, holds)).toContain(warning);
@@ -154,6 +166,23 @@ describe("the receiver of `reply`", () => {
       await expectExit(model(network, "if who ∈ Client { reply Grant }"), notLive);
       await expectExit(model(network, "reply Grant", "on Grant { }"), notLive);
     },
+  );
+
+  it.each([
+    ["attacker {}", "", holds],
+    ["attacker {}", "action ask { send Ask to server }", modelError],
+    ["byzantine { of: Admin }", "", holds],
+    ["byzantine { of: Admin }", "action ask when byzantine(self) { send Ask to server }", holds],
+    ["byzantine { of: Admin }", "action ask { send Ask to server }", modelError],
+  ])("may be anyone if `fault %s` forged the request, with `%s`", (fault, inAdmin, exit) =>
+    expectExit(
+      `model M message Ask message Grant from Server to Client network set
+      process Client as client { action ask { send Ask to server } on Grant { } }
+      process Admin as admin { ${inAdmin} }
+      process Server as server { on Ask { reply Grant } }
+      fault ${fault}`,
+      exit,
+    ),
   );
 });
 
