@@ -143,11 +143,13 @@ export interface CheckResult {
   };
   /**
    * The numbers of sampled states in which the interpreter agreed with the search, and with the state graph of temporal
-   * properties. `off` is true with `audit: "off"`. Otherwise, present only after a complete search by the engine.
+   * properties. `skippedClaims` names the `reachable` claims that were too large for it. `off` is true with
+   * `audit: "off"`. Otherwise, present only after a complete search by the engine.
    */
   readonly audit?: {
     readonly states: number;
     readonly graphStates?: number;
+    readonly skippedClaims?: readonly string[];
     readonly off?: boolean;
   };
   readonly transitions: number;

@@ -109,9 +109,15 @@ export interface Verdict {
   readonly partialOrder?: { readonly searches: number };
   /**
    * Present after a complete search by the compiled engine: the numbers of sampled states in which the interpreter
-   * agreed with the search, and with the state graph if there is one. `off` means that the user turned the audit off.
+   * agreed with the search, and with the state graph if there is one. `skippedClaims` are the `reachable` claims whose
+   * witnesses are beyond the interpreter's limits. `off` means that the user turned the audit off.
    */
-  readonly audit?: { readonly states: number; readonly graphStates?: number; readonly off?: boolean };
+  readonly audit?: {
+    readonly states: number;
+    readonly graphStates?: number;
+    readonly skippedClaims?: readonly string[];
+    readonly off?: boolean;
+  };
   /** True if the findings of an exhaustive check may have shorter traces. */
   readonly mayHaveShorterTrace?: boolean;
   /** Empty if no violation was found. The first finding determines the verdict. */

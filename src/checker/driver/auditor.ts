@@ -40,19 +40,21 @@ export class Auditor {
   /** Confirms the witnesses of a search, and audits it if it is complete. */
   async auditSearch(search: AuditedSearch, watch: Supervisor): Promise<void> {
     const { machine, engine, outcome, witnesses, isComplete } = search;
-    if (witnesses.length > 0) watch.cancellable(() => confirmWitnesses(search));
+    const skippedClaims =
+      witnesses.length === 0 ? [] : await this.#run(machine, 0, watch, (budget) => confirmWitnesses(search, budget));
     if (!isComplete) return;
+    const ofClaims = skippedClaims.length > 0 && { skippedClaims };
     const initial = machine.initialStates().states;
     try {
       const { sampled, compared } = await this.#run(machine, outcome.statistics.transitions, watch, (budget) =>
         new SearchAudit(search, budget).run(initial, this.#minStates),
       );
-      this.counts = { states: compared };
+      this.counts = { states: compared, ...ofClaims };
       this.#sample = { sampled, engine };
     } catch (error) {
       // The system may refuse the memory of one more instance. The verdict then says that no state was compared.
       if (!isOutOfMemoryError(error)) throw error;
-      this.counts = { states: 0 };
+      this.counts = { states: 0, ...ofClaims };
     }
   }
 
@@ -77,6 +79,7 @@ export class Auditor {
     work: (budget: Budget) => SlicedWork<T>,
   ): Promise<T> {
     const budget = new Budget(transitions, this.#familySize, async () => {
+      watch.show("auditing");
       if (await watch.pause()) throw new Cancelled(watch.limit!);
     });
     const refinements = machine.model.properties.filter(({ abstraction }) => abstraction);

@@ -101,9 +101,12 @@ async function auditedOutcome(
   { auditor }: AuditedRequest,
   watch: Supervisor,
 ): Promise<SearchResult["outcome"]> {
+  if (!audited || !auditor) return outcome;
+  const started = watch.seconds;
   try {
-    if (audited) await auditor?.auditSearch(audited, watch);
-    return outcome;
+    await auditor.auditSearch(audited, watch);
+    const { statistics } = outcome;
+    return { ...outcome, statistics: { ...statistics, seconds: statistics.seconds + watch.seconds - started } };
   } catch (error) {
     if (!(error instanceof Cancelled)) throw error;
     const properties = outcome.properties.map((one) =>

@@ -111,7 +111,7 @@ function compute(expr: Expr, scope: Scope): Value {
       if (expr.operator === "subset") return isSubset(expr, scope);
       return combine(expr.operator, evaluate(expr.left, scope), evaluate(expr.right, scope));
     case "domain":
-      return scope.universe.domain(expr.of, expr.span).set;
+      return scope.universe.domain(expr.of, expr.span, scope.evaluator.observer?.working).set;
     case "range":
       return ImmutableSet(integersOf(expr, scope));
     case "setOf":

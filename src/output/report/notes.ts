@@ -80,7 +80,8 @@ export function auditNotes({ audit, findings, properties }: Verdict): readonly s
   if (findings.length > 0 && properties.every(({ verdict }) => verdict !== "holds")) return [];
   if (audit?.off) return [auditOffNote];
   const isEmpty = audit?.states === 0 || audit?.graphStates === 0;
-  return isEmpty ? ["not audited: no sampled state was within the interpreter's limits"] : [];
+  if (isEmpty) return ["not audited: no sampled state was within the interpreter's limits"];
+  return (audit?.skippedClaims ?? []).map((name) => `not audited: the claim ${name} exceeds the interpreter's limits`);
 }
 
 /** A note that names the first few items, if there are any. */

@@ -9,6 +9,7 @@ import type { SlicedWork } from "../../search/index.ts";
 const allowance = { base: 30_000, transitionsPerUnit: 400, max: 1_000_000 };
 /** The work that may go into a minimum number of comparisons, however small the budget is. */
 const maxWorkForMinimum = 2_000_000;
+const maxChargeForRefusal = 10_000;
 const workBetweenPauses = 100_000;
 
 /** Ends the comparison of one item, which then does not count. */
@@ -19,11 +20,9 @@ class Abandoned extends Error {}
  * over more values than it can list. The engine has other limits, so that is no disagreement.
  */
 export function abandonAtLimit(failure: Failure): void {
-  if (isInterpreterLimit(failure)) throw new Abandoned();
+  // An integer overflow is an error in both evaluators.
+  if (isEvaluatorLimit(failure) && failure.rule !== "range") throw new Abandoned();
 }
-
-/** An integer overflow is an error in both evaluators. */
-export const isInterpreterLimit = (failure: Failure): boolean => isEvaluatorLimit(failure) && failure.rule !== "range";
 
 export class Budget {
   readonly total: number;
@@ -41,15 +40,17 @@ export class Budget {
   }
 
   readonly spend = (amount: number): void => {
-    this.#spent += amount;
-    if (this.#spent > this.#limit) throw new Abandoned();
+    const isRefused = this.#spent + amount > this.#limit;
+    // Work that is refused is not done, so it leaves room for cheaper items.
+    this.#spent += isRefused ? Math.min(amount, maxChargeForRefusal) : amount;
+    if (isRefused) throw new Abandoned();
   };
 
   /** Charges the interpreter's work. */
   readonly observer: Observer = {
     evaluated: () => this.spend(1),
     executed: () => this.spend(1),
-    tried: () => this.spend(1),
+    working: this.spend,
     listed: this.spend,
   };
 

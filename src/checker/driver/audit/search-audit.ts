@@ -275,20 +275,22 @@ export class SearchAudit {
       variables.flatMap((one) => (one.process?.members ?? [undefined]).map((owner) => either().get(one, owner))),
       networks.map(({ id }) => either().envelopes(id)),
     );
-    const words = engine.encode(mixture);
-    if ("crowded" in words) return;
-    const events = this.#stepper.check(words);
-    if (events.some(({ notice }) => notice === "crowded")) return;
-    for (const property of this.#ofStates) {
-      if (property.kind !== "invariant" || events.some(({ id }) => properties[id] === property)) continue;
+    // An invariant may take much longer in an unreachable state. The interpreter goes first, since it has a budget.
+    const violated = this.#ofStates.filter((property) => {
       const result = machine.property(property, mixture);
-      if ("value" in result && !result.value)
-        disagree(machine, mixture, {
-          subject: `the property \`${property.name}\`, in a state that need not be reachable`,
-          interpreter: ["False"],
-          engine: ["True"],
-        });
-    }
+      if ("failure" in result) abandonAtLimit(result.failure);
+      return property.kind === "invariant" && "value" in result && !result.value;
+    });
+    const words = violated.length > 0 && engine.encode(mixture);
+    if (!words || "crowded" in words) return;
+    const events = this.#stepper.check(words);
+    const missed = violated.find((property) => !events.some(({ id }) => properties[id] === property));
+    if (missed && events.every(({ notice }) => notice !== "crowded"))
+      disagree(machine, mixture, {
+        subject: `the property \`${missed.name}\`, in a state that need not be reachable`,
+        interpreter: ["False"],
+        engine: ["True"],
+      });
   }
 
   /** Packs a state and removes its dead data. */

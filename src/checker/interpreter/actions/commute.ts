@@ -67,10 +67,11 @@ function effects<Row>(
   const found = new Set<string>();
   // These are trial runs, so the observer sees only their cost, and the channels on which their outcome depends.
   const { observer } = scope.evaluator;
-  const { sending, tried = () => {} } = observer ?? {};
+  const { sending, working } = observer ?? {};
+  const tried = (): void => working?.(1);
   const unobserved = {
     ...scope.evaluator,
-    observer: observer && { evaluated: tried, executed: tried, tried, sending },
+    observer: observer && { evaluated: tried, executed: tried, working, sending },
   };
   forEachBranch((choices) => {
     const branch = new Branch(from, choices);

@@ -27,7 +27,8 @@ import { evaluate, evaluateNumber, holds, type Scope } from "./scope.ts";
 
 /** Lists the values of a binder's domain in order. For types and ranges, no set is built. */
 export function itemsOf(domain: Expr, scope: Scope): readonly Value[] {
-  if (domain.kind === "domain") return scope.universe.domain(domain.of, domain.span).items;
+  if (domain.kind === "domain")
+    return scope.universe.domain(domain.of, domain.span, scope.evaluator.observer?.working).items;
   if (domain.kind === "range") return integersOf(domain, scope);
   const collection = evaluate(domain, scope);
   scope.evaluator.symbolic?.items(collection);
@@ -50,6 +51,7 @@ function extentOf(expr: RangeExpr, scope: Scope): { readonly low: number; readon
 
 export function integersOf(expr: RangeExpr, scope: Scope): readonly number[] {
   const { low, count } = extentOf(expr, scope);
+  scope.evaluator.observer?.working?.(Math.max(0, count));
   const integers: number[] = [];
   for (let offset = 0; offset < count; offset++) integers.push(low + offset);
   return integers;

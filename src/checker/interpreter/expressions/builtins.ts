@@ -138,6 +138,8 @@ function subsetsOf(set: ImmutableSet<Value>, expr: BuiltinCall, scope: Scope): I
     );
   let subsets = knownSubsets.get(set);
   if (!subsets) {
+    // Most of the work is to sort the subsets, with `size` comparisons of up to `size` items for each.
+    scope.evaluator.observer?.working?.(2 ** set.size * set.size ** 2);
     let lists: readonly (readonly Value[])[] = [[]];
     for (const item of scope.universe.order.items(set)) lists = lists.flatMap((list) => [list, [...list, item]]);
     subsets = ImmutableSet<Value>(lists.map((list) => ImmutableSet(list)));

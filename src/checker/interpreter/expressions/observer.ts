@@ -7,8 +7,11 @@ export interface Observer {
   /** Called when `count` assignments of parameters, or of the binders of a `pick` or `for`, are enumerated. */
   listed?(count: number): void;
   executed(statement: Stmt): void;
-  /** Called instead of `evaluated` and `executed` while a loop is tried in other orders. */
-  tried?(): void;
+  /**
+   * Called before work that the other methods do not see: building a large collection, or trying a loop in other orders.
+   * `amount` estimates it, in evaluated expressions.
+   */
+  working?(amount: number): void;
   /** Called when a `pick` is reached, with its number of alternatives. */
   chosen?(statement: Stmt, alternatives: number): void;
   /** Called before a message is sent, whether or not the network has room for it. */

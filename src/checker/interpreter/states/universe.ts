@@ -25,6 +25,9 @@ export interface Domain {
   readonly set: ImmutableSet<Value>;
 }
 
+/** Building one set, map or record takes about as long as evaluating this many expressions. */
+const workPerCompoundValue = 50;
+
 export class Universe {
   readonly model: Model;
   readonly order: Order;
@@ -64,13 +67,14 @@ export class Universe {
     return slot;
   }
 
-  /** Returns all values of a type. If there are too many, it is a model error at `span`. */
-  domain(type: Type, span: Span): Domain {
+  /** Returns all values of a type. If there are too many, it is a model error at `span`. `working` is that of an `Observer`. */
+  domain(type: Type, span: Span, working?: (amount: number) => void): Domain {
     let domain = this.#domains.get(type);
     if (!domain) {
       const size = cardinality(type);
       if (size > maxEnumeratedValues)
         fail("capacity", `this type has ${size} values, which is too many to enumerate`, span);
+      working?.(type.kind === "int" ? size : size * workPerCompoundValue);
       const items = enumerate(type, this.order);
       let set: ImmutableSet<Value> | undefined;
       domain = {

@@ -273,6 +273,23 @@ describe("a pass", () => {
     expect(await run(text)).toMatchObject({ code: 0, output: expect.stringContaining("not audited: no sampled") });
   });
 
+  it("names a claim whose witness is too large for the interpreter", async () => {
+    const text = `${count} reachable Huge: x = 3 ∧ ∃ m ∈ Map<1..9, 0..3>: m[9] = x ${ends}`;
+    expect((await run(text)).output).toContain("not audited: the claim Huge");
+    expect(await audits(text)).toEqual([{ states: 4, skippedClaims: ["Huge"] }]);
+  });
+
+  it("leaves out the states in which the interpreter would build a huge set", async () => {
+    const text = `${count} invariant Huge: x > 1 → ∀ q ∈ subsets(1..18): len(q) + x < 30 ${ends}`;
+    expect(await audits(text)).toEqual([{ states: 2 }]);
+  });
+
+  it("ends although an invariant would take hours in a mixture of states", async () => {
+    const text = `state a: 0..999 = 0 state b: 0..999 = 0 action rise when a < 999 { a += 1; b += 1 }
+      invariant Window: ∀ i, j, k, l, m ∈ b..a: i + j + k + l + m ≥ b ${ends}`;
+    expect((await run(text)).code).toBe(0);
+  });
+
   it("shares one budget among the members of a family", async () => {
     const text = "param N = 1 state x: 0..999 = 0 action rise { x := (x + 1) mod 1000 }";
     const [alone] = await audits(text);
