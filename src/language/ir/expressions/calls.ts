@@ -6,7 +6,7 @@ import { type BitFunction, bitwiseBounds } from "../model/bits.ts";
 import { literalOf, negation, readFor, readOf } from "../model/builders.ts";
 import type { Builtin, Expr } from "../model/model.ts";
 import { compatible, includes } from "../model/relations.ts";
-import { isOrderedType, sizeOf } from "../model/type-facts.ts";
+import { indexRange, isOrderedType, sizeOf } from "../model/type-facts.ts";
 import { bool, integer, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { HistoryEntry } from "../names/names.ts";
@@ -175,11 +175,6 @@ const index: BuiltIn = (context, scope, node) => {
   const range = indexRange(type);
   return { kind: "builtin", name: "index", arguments: [member], type: range, span: node.span };
 };
-
-function indexRange(type: Type): Type {
-  const of = type.kind === "process" ? type.kinds[0] : type.kind === "symmetric" ? type : undefined;
-  return of ? integer(of.firstIndex, of.firstIndex + of.members.length - 1) : never;
-}
 
 const indexOf: BuiltIn = (context, scope, node) => {
   const [first, second] = node.arguments;

@@ -4,11 +4,11 @@
  */
 import { cached, unreachable } from "../../../base/support/index.ts";
 import { localOf } from "../model/builders.ts";
-import type { Expr } from "../model/model.ts";
+import type { Expr, Local } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
 import { allCodeIn } from "../model/traversal.ts";
-import { innerTypesOf } from "../model/type-facts.ts";
-import { fieldNamed, type Type } from "../model/types.ts";
+import { indexRange, innerTypesOf } from "../model/type-facts.ts";
+import { fieldNamed, integer, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 
 /** Leads to a part of a value. A step is the name of a field, or `item`. */
@@ -64,19 +64,49 @@ export function declaredItemTypes(context: Context, set: Expr): ItemTypes {
   const compareWithFilter = ({ value, where }: Extract<Expr, { kind: "setOf" }>): void => {
     const ranges = find(value, []).filter(({ source }) => source === "binder");
     if (!where || value.kind !== "local" || ranges.length === 0) return;
-    const isValue = (expr: Expr): boolean => expr.kind === "local" && expr.local.id === value.local.id;
-    const related = allCodeIn(where).flatMap((code): readonly Type[] => {
-      if (code.kind === "setOperation" && isValue(code.left))
-        return widest(context, find(code.right, [item]).filter(isOfCollection));
-      if (code.kind === "apply")
-        return code.define.parameters.flatMap((local, at) =>
-          isValue(code.arguments[at]!) ? widest(context, find(localOf(local, code.span), [])) : [],
-        );
-      return code.kind === "index" && isValue(code.index) && code.collection.type.kind === "map"
-        ? [code.collection.type.key]
-        : [];
-    });
+    const related = typesUsedWith(value.local, where);
     areInConflict ||= related.some((type) => !ranges.some((range) => includes(range.type, type)));
+  };
+
+  /** The types of what `body` indexes with a name, searches for it, or passes it to. */
+  const typesUsedWith = (local: Local, body: Expr): readonly Type[] => {
+    const isName = (expr: Expr): boolean =>
+      expr.kind === "set" ? expr.items.some(isName) : expr.kind === "local" && expr.local.id === local.id;
+    return allCodeIn(body).flatMap((code): readonly Type[] => {
+      if (code.kind === "index" && isName(code.index)) return indexTypesOf(code.collection.type);
+      if (code.kind === "builtin" && code.name === "memberAt" && isName(code.arguments[0]!))
+        return [indexRange(code.type)];
+      if (code.kind === "apply")
+        return code.define.parameters
+          .filter((_parameter, at) => code.arguments[at]!.kind === "local" && isName(code.arguments[at]!))
+          .flatMap((one) => [
+            ...widest(context, find(localOf(one, code.span), [])),
+            ...typesUsedWith(one, code.define.body),
+          ]);
+      if (code.kind !== "setOperation" && !(code.kind === "compare" && code.operator === "=")) return [];
+      const other = isName(code.left) ? code.right : isName(code.right) ? code.left : undefined;
+      // Of single values, only a name that is bound over a collection counts, as in `∃ j ∈ alive: j = i`.
+      if (!other || (code.kind === "compare" && other.kind !== "local")) return [];
+      return widest(context, find(other, "item" in other.type ? [item] : []).filter(isOfCollection));
+    });
+  };
+
+  /** Cases may give a field of the same name different types. */
+  const ofCaseField = ({ operand, name }: Extract<Expr, { kind: "caseField" }>, path: Path): readonly Origin[] => {
+    const fields = operand.type.kind === "variant" ? operand.type.cases.flatMap((one) => one.fields) : [];
+    const origins = fields.flatMap((field) => (field.name === name ? declaredAt(field.type, path) : []));
+    areInConflict ||= areDifferent(origins.map(({ type }) => type));
+    return origins;
+  };
+
+  const ofUpdate = ({ base, changes }: Extract<Expr, { kind: "with" }>, path: Path): readonly Origin[] => {
+    const ofChanges = changes.flatMap((change) => {
+      const steps = change.path.map((step) => (step.kind === "field" ? step.name : item));
+      return steps.every((step, at) => step === path[at]) ? find(change.value, path.slice(steps.length)) : [];
+    });
+    const origins = withoutValues([...find(base, path), ...ofChanges]);
+    areInConflict ||= areDifferent(origins.filter(isOfCollection).map(({ type }) => type));
+    return origins;
   };
 
   /** The origin of a tuple, record or option, if each of its parts has exactly one type. */
@@ -112,7 +142,7 @@ export function declaredItemTypes(context: Context, set: Expr): ItemTypes {
     if (operator !== "intersect") return both;
     const origins = preferring(both, isOfCollection);
     const declared = [left, right].flatMap((side) => widest(context, find(side, path).filter(isOfCollection)));
-    areInConflict ||= declared.some((one) => declared.some((other) => !includes(one, other)));
+    areInConflict ||= areDifferent(declared);
     return origins;
   };
 
@@ -149,9 +179,10 @@ export function declaredItemTypes(context: Context, set: Expr): ItemTypes {
       case "read":
       case "domain":
       case "inbox":
-      case "caseField":
       case "recurse":
         return declaredAt(expr.type, path);
+      case "caseField":
+        return ofCaseField(expr, path);
       case "checked": {
         const declared = declaredAt(expr.type, path);
         return declared.length > 0 ? declared : find(expr.operand, path);
@@ -184,7 +215,7 @@ export function declaredItemTypes(context: Context, set: Expr): ItemTypes {
           path,
         );
       case "with":
-        return find(expr.base, path);
+        return ofUpdate(expr, path);
       case "slice":
         return find(expr.sequence, path);
       case "field":
@@ -256,6 +287,14 @@ export function declaredItemTypes(context: Context, set: Expr): ItemTypes {
     areDeclared: origins.some(({ source }) => source !== "range"),
     areInConflict,
   };
+}
+
+const areDifferent = (types: readonly Type[]): boolean =>
+  types.some((one) => types.some((other) => !includes(one, other)));
+
+function indexTypesOf(collection: Type): readonly Type[] {
+  if (collection.kind === "seq") return Number.isFinite(collection.max) ? [integer(1, collection.max)] : [];
+  return collection.kind === "map" ? [collection.key] : [];
 }
 
 /** Single values do not count beside a set with a type. In `alive ∪ {leader}`, the type of `leader` may include a 0. */

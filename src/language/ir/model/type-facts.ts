@@ -1,7 +1,7 @@
 /** Queries on types: cardinality, maximum size, symmetry and ordering. */
 import { unreachable } from "../../../base/support/index.ts";
 import { reachableFrom } from "./nodes.ts";
-import type { ProcessKind, SymmetricType, Type } from "./types.ts";
+import { integer, never, type ProcessKind, type SymmetricType, type Type } from "./types.ts";
 
 /** The maximum duration of a timer of this type, in ticks. */
 export const maxTicks = (type: Type): number =>
@@ -136,4 +136,10 @@ export function sizeOf(type: Type): number {
   if (type.kind === "map") return cardinality(type.key);
   if (type.kind === "seq" || type.kind === "bag") return type.max;
   return 0;
+}
+
+/** The indices of the members of an ordered type. */
+export function indexRange(type: Type): Type {
+  const of = type.kind === "process" ? type.kinds[0] : type.kind === "symmetric" ? type : undefined;
+  return of ? integer(of.firstIndex, of.firstIndex + of.members.length - 1) : never;
 }

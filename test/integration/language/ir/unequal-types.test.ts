@@ -29,6 +29,8 @@ describe("isQuorum", () => {
     define north: Set<Id> = 1..2
     state me: Id = 1
     define isAlive(i: Id) = i ∈ alive
+    define isListed(i: Int) = i ∈ alive
+    state ballot: Small(voters: Set<1..3>) | Large(voters: Set<Id>) = Small({1, 2})
     define zones: Map<Bool, Set<Id>> = { b: {1, 2} for b in Bool }
     define maybe: Option<Set<Id>> = Some({1, 2})
     define same(s: Set<Id>) = s
@@ -94,6 +96,13 @@ describe("isQuorum", () => {
     ["isQuorum(let s = 1..2 in s)", "no declared type"],
     ["isQuorum({ i for i in 1..2 where i ∈ alive }) = (east ⊆ alive)", "different types"],
     ["isQuorum({ i for i in 1..2 where isAlive(i) }) = (east ⊆ alive)", "different types"],
+    ["isQuorum({ i for i in 1..2 where Rank[i] < r3 })", "different types"],
+    ["isQuorum({ i for i in 1..2 where [1, 1, 1][i] = 1 })", "different types"],
+    ["isQuorum({ i for i in 1..2 where isListed(i) }) = (east ⊆ alive)", "different types"],
+    ["isQuorum({ i for i in 1..2 where {i} ⊆ alive }) = (east ⊆ alive)", "different types"],
+    ["isQuorum({ i for i in 1..2 where ∃ j ∈ alive: j = i }) = (east ⊆ alive)", "different types"],
+    ["not isQuorum(({ s: few } with { s: east }).s)", "different types"],
+    ["not isQuorum(ballot.voters)", "different types"],
     ["not isQuorum(east ∪ {0})", "outside 1..5"],
   ])("warns of `%s`", async (formula, warning) => {
     expect(await expectExit(`${ids} invariant I: ${formula}`, holds)).toContain(warning);
