@@ -24,7 +24,8 @@ type Rule = Exclude<Failure["rule"], "assertion">;
 
 /** Throws a model error. Line breaks in quoted source text are collapsed. */
 export function fail(rule: Rule, message: string, span: Span, values: Failure["values"] = []): never {
-  throw new ModelFailure({ kind: "error", rule, message: message.replace(/\s*\n\s*/g, " "), span, values });
+  const line = message.replace(/(?<=[([])\s*\n\s*|\s*\n\s*(?=[)\]])/g, "").replace(/\s*\n\s*/g, " ");
+  throw new ModelFailure({ kind: "error", rule, message: line, span, values });
 }
 
 /** Runs `compute`, and returns its value or the failure that it threw. */
