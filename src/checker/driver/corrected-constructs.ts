@@ -20,11 +20,14 @@ import {
   type Type,
 } from "../../language/ir/index.ts";
 
-export function hasUnhashedCorrection({ variables, initially, properties, parameters }: Model): boolean {
-  const initial = allCodeIn([variables.map((variable) => variable.initial.value), initially]);
-  const refined = allCodeIn(properties.flatMap(({ abstraction }) => abstraction?.model.actions ?? []));
+export function hasUnhashedCorrection(model: Model): boolean {
+  const abstractions = model.properties.flatMap(({ abstraction }) => abstraction?.model ?? []);
+  const initial = [model, ...abstractions].flatMap(({ variables, initially }) =>
+    allCodeIn([variables.map((variable) => variable.initial.value), initially]),
+  );
+  const refined = allCodeIn(abstractions.flatMap(({ actions }) => actions));
   // The names in a setting of a theory's parameter were looked up in the theory.
-  const settings = parameters
+  const settings = model.parameters
     .filter(({ isImported, shown }) => isImported && /\p{L}/u.test(shown.replace(/\b(True|False|None|Some)\b/g, "")))
     .map(({ name }) => unqualified(name));
   const isCorrected = (expr: Expr): boolean =>
