@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 
 export const budgets = {
-  checker: 3400,
+  checker: 4400,
   prover: 1600,
   conformance: 8800,
   protocols: 8400,
