@@ -19,7 +19,7 @@ export async function checkModel(
 ): Promise<Verdict> {
   const classes = needsGraph(machine.model) ? stepClasses(machine.model) : undefined;
   const result = await withInterpreterFallback(request, environment, async (asked) => {
-    const auditor = asked.audit === "off" ? undefined : new Auditor(asked.familySize);
+    const auditor = request.audit === "off" ? undefined : new Auditor(request.familySize);
     const audited = { ...asked, auditor };
     const { verdict: safety, graph } = await checkSafety(machine, audited, environment, classes);
     const verdict = classes ? await checkLiveness(machine, safety, graph, classes, audited, environment) : safety;
