@@ -63,3 +63,8 @@ it.each(["lose", "duplicate"])("`%s` in a scenario affects only the named type o
   const failures = model.runs.map((run) => runScenario(createMachine(model), run).failure?.message);
   expect(failures).toEqual([expect.stringContaining("no B is in flight"), undefined]);
 });
+
+it.each(["compiled", "interpreter"] as const)("a constraint that fails initially cuts no step: %s", async (engine) => {
+  const { verdict } = await check("model M state x: 0..1 = 0 constraint 1 div x = 1", { engine });
+  expect(verdict).toMatchObject({ findings: [{ kind: "error" }], statistics: { transitions: 1, cut: 0 } });
+});

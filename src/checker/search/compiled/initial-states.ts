@@ -11,6 +11,8 @@ interface InitialStates<State> {
   readonly states: readonly State[];
   /** The number of states that fail the constraints. */
   readonly constrained: number;
+  /** The number of states that were not offered: those, and the ones in which a constraint cannot be evaluated. */
+  readonly excluded: number;
   readonly cutBy: CutCounts;
   readonly overflow: CapacityOverflow | undefined;
 }
@@ -26,6 +28,7 @@ export function checkInitialStates<State, Step extends Edge<State>, Label, Failu
   const { states, failures } = machine.initial((count) => show?.(`${count} initial states`));
   const initialKeys = new Set<string>();
   let constrained = 0;
+  let failed = 0;
   let cutBy: number[] | undefined;
   let overflow: CapacityOverflow | undefined;
   for (const failure of failures) findings.fail(failure, 1, undefined);
@@ -34,8 +37,10 @@ export function checkInitialStates<State, Step extends Edge<State>, Label, Failu
     const key = machine.key(state);
     findings.check(state, undefined, !initialKeys.has(key), 1, arrival);
     const inside = machine.inside(state);
-    if ("failure" in inside) findings.fail(inside.failure, 1, arrival);
-    if (!("failure" in inside) && inside.value) {
+    if ("failure" in inside) {
+      findings.fail(inside.failure, 1, arrival);
+      failed += 1;
+    } else if (inside.value) {
       initialKeys.add(key);
       const words = engine.encode(state);
       if ("crowded" in words) overflow ??= words;
@@ -45,5 +50,5 @@ export function checkInitialStates<State, Step extends Edge<State>, Label, Failu
       cutBy = countCut(cutBy, machine.excludedBy?.(state));
     }
   }
-  return { states, constrained, cutBy, overflow };
+  return { states, constrained, excluded: constrained + failed, cutBy, overflow };
 }

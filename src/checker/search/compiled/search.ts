@@ -111,6 +111,8 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   #depth = 0;
   /** The number of initial states that fail the constraints. */
   #constrained = 0;
+  /** The number of initial states that the engine has not counted as transitions. */
+  #excluded = 0;
   #initialCutBy: CutCounts;
   #crowded: number | undefined;
   /** The number of states to expand between two clock checks. Adapts to the model's speed. */
@@ -235,6 +237,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     const initial = checkInitialStates(this.#machine, this.#engine, this.#findings, this.#options, offer);
     this.#initial = initial.states;
     this.#constrained = initial.constrained;
+    this.#excluded = initial.excluded;
     this.#initialCutBy = initial.cutBy;
     this.#crowded = initial.overflow?.crowded;
     this.#explorer.finishLevel();
@@ -420,7 +423,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     const constrained = this.#sum("constrained") + this.#constrained;
     return {
       states: this.#states,
-      transitions: this.#sum("transitions") + this.#constrained,
+      transitions: this.#sum("transitions") + this.#excluded,
       depth: this.#depth,
       cut: this.#sum("cut"),
       constrained,

@@ -99,7 +99,7 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
     this.#pipeline = pipeline;
     this.#machine = withSymmetryReduction(this.#machine, this.#engine, pipeline.expander.instance);
     this.#findings = new Findings(this.#machine, options.only);
-    const { overflow, constrained, cutBy } = cancellable(() => this.#checkInitialStates(pipeline, saved));
+    const { overflow, constrained, excluded, cutBy } = cancellable(() => this.#checkInitialStates(pipeline, saved));
     if (overflow) return overflow;
     if (saved?.isComplete) return { statistics: saved.statistics };
     const driver = new LevelDriver(exploration, pipeline, this.#pacer, options, this.#findings.any);
@@ -107,7 +107,7 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
     const { counts, ...initial } = pipeline.expander.finish();
     return driver.start({
       ...initial,
-      counts: { ...counts, transitions: counts.transitions + constrained, constrained, cutBy },
+      counts: { ...counts, transitions: counts.transitions + excluded, constrained, cutBy },
     });
   }
 
