@@ -2,6 +2,8 @@
  * Generates models around a random type, with sizes on both sides of the engine's thresholds. They are too large to
  * search, so the engine is compared with the interpreter along a random walk.
  */
+
+import { isOutOfMemoryError } from "../../../src/base/support/index.ts";
 import { limitsOf } from "../../../src/checker/engine/index.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import { NothingCompared } from "../../comparisons.ts";
@@ -172,6 +174,10 @@ export function walkDifferences(dice: Dice, text: string, length: number): reado
   });
   // A search enlarges a network whose capacity is large or unlimited, so it can have any number of slots.
   const slots = model.networks.map(({ capacity = Infinity }) => (capacity > 64 ? dice.one([8, 256, 257]) : undefined));
-  const { difference } = compare(model, states.length, slots, undefined, states);
-  return difference ? [`engine: ${difference}`] : [];
+  try {
+    const { difference } = compare(model, states.length, slots, undefined, states);
+    return difference ? [`engine: ${difference}`] : [];
+  } catch (error) {
+    throw isOutOfMemoryError(error) ? new NothingCompared("a check would fall back to the interpreter") : error;
+  }
 }

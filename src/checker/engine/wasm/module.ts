@@ -11,6 +11,9 @@ interface FunctionType {
   readonly results: readonly ValueType[];
 }
 
+/** The limit that the WebAssembly JavaScript Interface sets on the parameters and locals of a function. */
+const maxLocals = 50_000;
+
 /** A function under construction. Its parameters are its first locals. */
 export class FunctionBuilder {
   readonly name: string;
@@ -29,6 +32,9 @@ export class FunctionBuilder {
 
   /** Adds a zero-initialized local and returns its index. */
   local(type: ValueType): number {
+    // This fails like any other allocation, so that the interpreter takes over.
+    if (this.type.parameters.length + this.#locals.length >= maxLocals)
+      throw new RangeError("cannot allocate the locals of a compiled function");
     this.#locals.push(type);
     return this.type.parameters.length + this.#locals.length - 1;
   }

@@ -31,3 +31,10 @@ it("an accumulator does not reserve room for every value of a large type", async
     invariant Low: len(fold(list = [id for id in ids] for i in 0..x: list)) + x < 3`);
   expect(result).toEqual({ kind: "violated", fallback: undefined });
 });
+
+it("the interpreter takes over if a step needs more locals than WebAssembly allows", async () => {
+  const result = await check(`message Letter { ids: Set<0..1048575, 65> } network fifo capacity 1 overflow block
+    process P as p { action post { send Letter { ids: {x} } to p } on Letter { } }
+    invariant Low: x < 2`);
+  expect(result).toEqual({ kind: "violated", fallback: "allocation" });
+});
