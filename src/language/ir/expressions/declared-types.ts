@@ -85,8 +85,8 @@ export function declaredItemTypes(context: Context, set: Expr): ItemTypes {
           ]);
       if (code.kind !== "setOperation" && !(code.kind === "compare" && code.operator === "=")) return [];
       const other = isName(code.left) ? code.right : isName(code.right) ? code.left : undefined;
-      // Of single values, only a name that is bound over a collection counts, as in `∃ j ∈ alive: j = i`.
-      if (!other || (code.kind === "compare" && other.kind !== "local")) return [];
+      // Of single values, only an item of a collection or its field counts, as in `∃ j ∈ alive: j = i`.
+      if (!other || (code.kind === "compare" && other.kind !== "local" && other.kind !== "field")) return [];
       return widest(context, find(other, "item" in other.type ? [item] : []).filter(isOfCollection));
     });
   };
@@ -127,23 +127,24 @@ export function declaredItemTypes(context: Context, set: Expr): ItemTypes {
     path: Path,
   ): readonly Origin[] => {
     const both = findAll([left, right], path);
-    // In `(1..3) minus {failed}`, either the range or the wider type of `failed` may be meant.
-    const ranges = both.filter(({ source }) => source === "range");
-    const isWiderValue = (one: Origin): boolean =>
-      one.source === "value" && ranges.some(({ type }) => !includes(type, one.type));
-    areInConflict ||= both.some(isWiderValue);
     if (operator === "minus") {
       const own = find(left, path);
       if (own.some(isOfCollection)) return own;
-      // A removed value does not widen a range, since its type may include a 0 for "nobody".
-      const isWider = (one: Origin): boolean => isWiderValue(one) && !own.includes(one);
-      return own.some(({ source }) => source === "range") ? both.filter((one) => !isWider(one)) : both;
+      if (own.every(({ source }) => source === "value")) return both;
+      // What is removed does not widen a range. But in `(1..3) minus down`, the wider type of `down` may be meant.
+      const isWithin = (one: Origin): boolean => own.some(({ type }) => includes(type, one.type));
+      areInConflict ||= both.some((one) => one.source !== "range" && !isWithin(one));
+      return both.filter(isWithin);
     }
+    const ranges = both.filter(({ source }) => source === "range");
+    areInConflict ||= both.some(
+      (one) => one.source === "value" && ranges.some(({ type }) => !includes(type, one.type)),
+    );
     if (operator !== "intersect") return both;
-    const origins = preferring(both, isOfCollection);
-    const declared = [left, right].flatMap((side) => widest(context, find(side, path).filter(isOfCollection)));
-    areInConflict ||= areDifferent(declared);
-    return origins;
+    areInConflict ||= areDifferent(
+      [left, right].flatMap((side) => widest(context, find(side, path).filter(isOfTypedSet))),
+    );
+    return preferring(both, isOfTypedSet);
   };
 
   const ofBuiltin = (call: Extract<Expr, { kind: "builtin" }>, path: Path): readonly Origin[] => {
@@ -299,10 +300,9 @@ function indexTypesOf(collection: Type): readonly Type[] {
 
 /** Single values do not count beside a set with a type. In `alive ∪ {leader}`, the type of `leader` may include a 0. */
 const withoutValues = (origins: readonly Origin[]): readonly Origin[] =>
-  origins.some(({ source }) => source === "collection" || source === "binder")
-    ? origins.filter(({ source }) => source !== "value")
-    : origins;
+  origins.some(isOfTypedSet) ? origins.filter(({ source }) => source !== "value") : origins;
 
+const isOfTypedSet = ({ source }: Origin): boolean => source === "collection" || source === "binder";
 const isOfCollection = ({ source }: Origin): boolean => source === "collection";
 
 const preferring = (origins: readonly Origin[], isPreferred: (origin: Origin) => boolean): readonly Origin[] =>
