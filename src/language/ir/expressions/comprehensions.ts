@@ -85,7 +85,14 @@ export function aggregateExpression(
   const times = maxCombinations(binders);
   if (node.operator === "count") {
     // `count(e for x in S where P)` also counts combinations. The value of `e` is unused, but it must type-check.
-    if (node.value) expression(context, inner, node.value);
+    const unused = node.value && expression(context, inner, node.value);
+    if (unused?.type.kind === "bool" && !(unused.kind === "literal" && unused.value))
+      context.warn({
+        rule: "type-mismatch",
+        span: unused.span,
+        message: "`count` ignores this condition, and also counts the cases in which it is false",
+        hint: "write `count(x in S where condition)`",
+      });
     return { kind: "aggregate", operator: "count", binders, where, type: integer(0, times), span };
   }
   const written = node.value ?? onlyBoundName(node.comprehension);
