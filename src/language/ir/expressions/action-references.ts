@@ -46,8 +46,14 @@ export function actionReference(
     }
   }
   const wanted = name;
-  const actions = () =>
-    names.actionsNamed(wanted ?? "").filter(({ process }) => process === undefined || kinds.includes(process));
+  const actions = (): readonly Action[] => {
+    const all = names
+      .actionsNamed(wanted ?? "")
+      .filter(({ process }) => process === undefined || kinds.includes(process));
+    // `p.reset` does not also mean a top-level `reset`.
+    const own = all.filter(({ process }) => process !== undefined);
+    return node.kind === "field" && own.length > 0 ? own : all;
+  };
   context.postpone(() => {
     rejectHandshakeDelivery(context, names, actions()[0]?.receives?.message, node.span);
     if (wanted === undefined || actions().length === 0) {
