@@ -28,7 +28,8 @@ export function rank(routine: Routine, value: Value): Code {
     case "process":
       return rankMember(routine, value);
     case "never":
-      return i32.const(0);
+      // Evaluating the value fails.
+      return [hold(routine, value).before, i32.const(0)];
     case "record":
     case "tuple":
     case "option":
