@@ -31,6 +31,7 @@ import { declareMessages } from "./declare-messages.ts";
 import { importsOf } from "./imports.ts";
 import { checkParameterTypes, declareParameters, lowerStructured } from "./parameters.ts";
 import { reportShadowedNames } from "./shadowed-names.ts";
+import { warnOfOtherFields } from "./substituted-variants.ts";
 
 export type MutableVariable = { -readonly [K in keyof Variable]: Variable[K] };
 
@@ -48,6 +49,8 @@ export interface Declared {
 /** Types and process types from another model that replace the declarations with these names. */
 export interface TypeSubstitution {
   readonly types: ReadonlyMap<string, Type>;
+  /** The types that `refines` has matched by name, each with its location. */
+  readonly namesakes?: ReadonlyMap<string, Span>;
   /** Each with the location of the mapping that binds it. */
   readonly kinds: ReadonlyMap<string, { readonly kind: ProcessKind; readonly span: Span }>;
 }
@@ -72,6 +75,8 @@ export function declare(
   for (const node of unit.declarations) if (node.kind === "define") declareDefine(context, names, node, undefined);
   const processes = declareProcesses(context, unit, names, given);
   declareTypes(context, unit, names, given.types);
+  const { namesakes } = given;
+  if (namesakes) context.postpone(() => warnOfOtherFields(context, unit, names, namesakes));
   checkParameterTypes(context, unit, names);
   const variables: Declared["variables"] = [];
   const code: { node: CodeDeclaration; kind?: ProcessKind }[] = [];

@@ -159,6 +159,7 @@ class Mapping {
   /** The types and processes that replace those of the abstract model. */
   given(): TypeSubstitution {
     const types = new Map<string, Type>();
+    const namesakes = new Map<string, Span>();
     const kinds = new Map<string, { readonly kind: ProcessKind; readonly span: Span }>();
     for (const item of this.#unit.declarations) {
       if (item.kind !== "type" && item.kind !== "process") continue;
@@ -169,6 +170,7 @@ class Mapping {
       if (isNamesake) this.#context.listener?.namesake(this.#node, item.name, type);
       if (item.kind === "type") {
         if (type && (entry || isNamesake)) types.set(text, type);
+        if (isNamesake) namesakes.set(text, this.#node.target.span);
         continue;
       }
       const kind = type?.kind === "process" && type.kinds.length === 1 ? type.kinds[0] : undefined;
@@ -188,7 +190,7 @@ class Mapping {
         );
       }
     }
-    return { types, kinds };
+    return { types, namesakes, kinds };
   }
 
   /** The abstract model's parameter settings, evaluated as constants in this model. */
