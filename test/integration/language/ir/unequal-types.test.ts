@@ -64,6 +64,8 @@ describe("isQuorum", () => {
     "one(1)",
     "let s: Set<Id> = 1..2 in s",
     "north",
+    "{ i for i in 1..5 where i ∈ alive } minus (6..7)",
+    "{ i for i in 1..5 where i ∈ alive } ∩ (0..5)",
     "(1..5) minus {me}",
   ])("counts `%s` against the declared type", async (set) => {
     expect(await expectExit(`${ids} invariant I: isQuorum(${set}) = (len(${set}) ≥ 3)`, holds)).not.toContain(
@@ -103,6 +105,8 @@ describe("isQuorum", () => {
     ["isQuorum({ i for i in 1..2 where ∃ j ∈ alive: j = i }) = (east ⊆ alive)", "different types"],
     ["not isQuorum(({ s: few } with { s: east }).s)", "different types"],
     ["not isQuorum(ballot.voters)", "different types"],
+    ["isQuorum({ i for i in 1..3 } minus alive) = (len((1..3) minus alive) ≥ 2)", "different types"],
+    ["not isQuorum({ i for i in 1..2 } ∩ alive)", "different types"],
     ["not isQuorum(east ∪ {0})", "outside 1..5"],
   ])("warns of `%s`", async (formula, warning) => {
     expect(await expectExit(`${ids} invariant I: ${formula}`, holds)).toContain(warning);
@@ -337,4 +341,38 @@ it("finds a member whose prefix ends in a digit, in the set of a family", async 
     code: holds,
     text: expect.stringContaining("all 2 members"),
   });
+});
+
+it("warns that `count` ignores a condition before `for`", async () => {
+  const model = "model M state ok: Bool = False invariant I: count(ok for i in 1..2) = 2";
+  expect(await expectExit(model, holds)).toContain("`count` ignores this condition");
+});
+
+it.each([
+  ["invariant I: enabled(b.reset)", violated],
+  ["property P: eventually taken(B.reset)", notLive],
+])("`%s` is not about a top-level action of that name", (claim, exit) =>
+  expectExit(
+    `model M state g: Bool = False action reset { g := not g } fair weak model
+    process B as b { durable x: Bool = False action reset when not x { x := True } } ${claim}`,
+    exit,
+  ),
+);
+
+it.each(["{P.value}", "{Some(P.value)}", "{(1, P.value)}"])("`%s` fails if P is None", (set) =>
+  expectExit(`model M param P = None state n: 0..1 = 0 action go { n := len(${set}) }`, modelError),
+);
+
+it.each([
+  ["lo: 0..1, hi: 0..1", false],
+  ["low: 0..1, high: 0..0", false],
+  ["hi: 0..1, lo: 0..1", true],
+  ["lo: 0..1, hi: 0..3", true],
+])("a variant with the fields `%s` replaces that of a refined model, with a warning: %s", async (fields, warns) => {
+  const printed = await expectExit(
+    `model A type Bit = 0..1 type R = No | Span(lo: Bit, hi: Bit) state r: R = No terminal when True
+    model M type R = No | Span(${fields}) state y: R = No refines A with { r = y }`,
+    holds,
+  );
+  expect(printed.includes("although its case `Span`")).toBe(warns);
 });
