@@ -4,6 +4,7 @@
  */
 import type { Span } from "../../../base/source/index.ts";
 import { type CaseNode, nodesIn, type TypeNode, type Unit } from "../../syntax/tree.ts";
+import { haveSameValues } from "../model/map-keys.ts";
 import { compatible, includes } from "../model/relations.ts";
 import type { Case } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -43,7 +44,8 @@ function hasOtherFields(context: Context, names: Names, written: CaseNode, { fie
     const errors = context.diagnostics.length;
     const type = resolveType(context, names, node, name.text);
     context.rollBack(errors);
-    return !compatible(type, fields[at]!.type) || !includes(type, fields[at]!.type);
+    const given = fields[at]!.type;
+    return !compatible(type, given) || !(includes(type, given) || haveSameValues(type, given));
   });
 }
 
