@@ -29,6 +29,8 @@ interface ItemTypes {
   readonly types: readonly Type[];
   /** False if there are none, or only ranges that are used as sets: `1..2` says no more about a type than `{1, 2}`. */
   readonly areDeclared: boolean;
+  /** Whether all of them are constant ranges, and none is the type of a declaration. */
+  readonly areRanges: boolean;
   /** Whether the set intersects different types, or selects from a range by a collection of a wider type. */
   readonly areInConflict: boolean;
 }
@@ -127,8 +129,19 @@ export function declaredItemTypes(context: Context, set: Expr): ItemTypes {
     path: Path,
   ): readonly Origin[] => {
     const both = findAll([left, right], path);
+    const own = find(left, path);
+    const typed = both.filter(isOfTypedSet);
+    if (operator === "union") {
+      // A value of a wider type may be a voter that is not counted, as in `followers ∪ {leader}`.
+      const isOutside = (one: Origin): boolean => !typed.some(({ type }) => includes(type, one.type));
+      areInConflict ||=
+        typed.length > 0 && [...own, ...find(right, path)].some((one) => one.source === "value" && isOutside(one));
+    } else if (own.every(({ source }) => source === "range")) {
+      // In `Voters ∩ acks`, an untyped `Voters` may be meant as the whole.
+      const written = typeAt(left.type, path);
+      areInConflict ||= written !== undefined && typed.some(({ type }) => !includes(written, type));
+    }
     if (operator === "minus") {
-      const own = find(left, path);
       if (own.some(isOfCollection)) return own;
       if (own.every(({ source }) => source === "value")) return both;
       // What is removed does not widen a range. But in `(1..3) minus down`, the wider type of `down` may be meant.
@@ -286,6 +299,7 @@ export function declaredItemTypes(context: Context, set: Expr): ItemTypes {
   return {
     types: widest(context, origins),
     areDeclared: origins.some(({ source }) => source !== "range"),
+    areRanges: origins.every(({ source }) => source === "range" || source === "binder"),
     areInConflict,
   };
 }

@@ -43,8 +43,8 @@ function implicitWhole(context: Context, set: Expr, inferred: Type, span: Span):
       hint: `give the set of all voters as the second argument: \`isQuorum(${shorten(spanText(set.span))}, …)\``,
     });
   if (inferred.kind === "never") return valuesOf(inferred);
-  const { types, areDeclared, areInConflict } = declaredItemTypes(context, set);
-  if (!areDeclared) {
+  const { types, areDeclared, areRanges, areInConflict } = declaredItemTypes(context, set);
+  if (!areDeclared || (areRanges && types.length === 1 && mayExceed(set, types[0]!))) {
     warn("the elements of this set have no declared type, so `isQuorum` has to guess the whole from their values");
     // `join` copies the type without the formulas of its bounds, so that a proof is refused.
     return valuesOf(join(inferred, inferred));

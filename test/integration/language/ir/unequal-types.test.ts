@@ -31,6 +31,7 @@ describe("isQuorum", () => {
     define isAlive(i: Id) = i ∈ alive
     define isListed(i: Int) = i ∈ alive
     state ballot: Small(voters: Set<1..3>) | Large(voters: Set<Id>) = Small({1, 2})
+    define withFew(i: Id) = few ∪ {i}
     define zones: Map<Bool, Set<Id>> = { b: {1, 2} for b in Bool }
     define maybe: Option<Set<Id>> = Some({1, 2})
     define same(s: Set<Id>) = s
@@ -41,12 +42,11 @@ describe("isQuorum", () => {
     "West",
     "east ∩ alive",
     "alive ∩ east",
-    "{1, 2} ∩ alive",
-    "(1..2) ∩ alive",
+    "alive ∩ {1, 2}",
+    "alive ∩ (1..2)",
     "(0..9) ∩ alive",
     "east ∪ {3}",
     "{1} ∪ east",
-    "{1, 2} minus alive",
     "alive minus few",
     "(1..5) minus few minus alive",
     "few ∪ alive",
@@ -107,6 +107,11 @@ describe("isQuorum", () => {
     ["not isQuorum(ballot.voters)", "different types"],
     ["isQuorum({ i for i in 1..3 } minus alive) = (len((1..3) minus alive) ≥ 2)", "different types"],
     ["not isQuorum({ i for i in 1..2 } ∩ alive)", "different types"],
+    ["not isQuorum({1, 2} ∩ alive)", "different types"],
+    ["not isQuorum((1..2) ∩ alive)", "different types"],
+    ["not isQuorum({1, 2} minus alive)", "different types"],
+    ["isQuorum(withFew(5))", "different types"],
+    ["isQuorum({ i for i in 2..3 where i = 2 } ∪ {1})", "no declared type"],
     ["not isQuorum(east ∪ {0})", "outside 1..5"],
   ])("warns of `%s`", async (formula, warning) => {
     expect(await expectExit(`${ids} invariant I: ${formula}`, holds)).toContain(warning);
