@@ -62,7 +62,10 @@ export function limitsOf(model: Model): readonly Diagnostic[] {
 export const canEvaluate = (expr: Expr, shapes: Shapes): boolean =>
   shapes.cells(expr.type) <= maxCells && domainsIn(expr).every((part) => isSupported(shapes, part));
 
-/** A map needs an ordinal for each key, unless it has so many keys that building it is a model error. */
+/**
+ * Whether the engine can compile the expression. For a map comprehension, it must be able to number the keys. A key
+ * type with more than `maxBits` values is accepted too, because building such a map is always a model error.
+ */
 function isSupported(shapes: Shapes, expr: Domain): boolean {
   if (expr.kind === "domain") return canEnumerate(shapes, expr.of);
   const keys = itemTypeOf(expr.type);
