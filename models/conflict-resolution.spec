@@ -116,11 +116,12 @@ satisfies EventualConsistency with {
   Replica = Replica,
   Answer = Versions,
   read = { r: r.versions for r in Replica },
-  writing = ∃ r ∈ Replica: r.clock[r] < Writes
+  writing = False  // every behaviour has finitely many writes, so every behaviour must converge
 }
 
-/// Clients eventually make all their writes, and a message that is sent infinitely often is delivered infinitely often.
-fair weak Replica.write, heal
+fair weak Replica.write when Endless
+/// A message that is sent infinitely often is delivered infinitely often.
+fair weak heal
 fair strong Replica.send for each peer
 fair strong deliver State for each from, to
 

@@ -94,7 +94,7 @@ satisfies EventualConsistency with {
   Replica = Replica,
   Answer = Count,
   read = { r: r.value for r in Replica },
-  writing = added + removed < MaxCount
+  writing = False  // every behaviour has finitely many writes, so every behaviour must converge
 }
 
 /// A message that is sent infinitely often is delivered infinitely often.

@@ -52,8 +52,8 @@ fair weak Node
 invariant Correctness: ∀ n ∈ Node:
   n.status = Won → n.initiator ∧ ∀ m ∈ Node ∖ {n}: m.status = Lost ∧ (m.initiator → index(m) > index(n))
 
-// Liveness
-property Liveness: (∃ n ∈ Node: n.status = Candidate) → ◇ ∃ n ∈ Node: n.status = Won
+// Liveness, required from every state and not only from the initial one
+property Liveness: (∃ n ∈ Node: n.status = Candidate) ⇝ ∃ n ∈ Node: n.status = Won
 
 // CHECK_DEADLOCK FALSE: the ring is idle after the election
 terminal when True
