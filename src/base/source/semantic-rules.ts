@@ -233,6 +233,11 @@ export const semanticRules = {
     explanation:
       "A model's own `param MaxTerm` hides that of a theory, but the theory's types and defines still use the theory's. A setting changes both only if they have the same default. Declare the parameter once, in the theory; `--set` and checks can set it there. If the two are unrelated, rename one. The warning also appears if a setting of a theory's parameter names a type, a function or a structured value that both declare. It means the theory's.",
   },
+  "no-effect": {
+    title: "A declaration, clause or setting has no effect",
+    explanation:
+      "The text is accepted, but the verdict is the same without it, so it may claim less than the file suggests. Remove it, or rewrite it as the hint says. The warning affects the exit code only under `--strict`.\n\n    check small { N = 5, N = 2 } expect holds   // only N = 2 is checked",
+  },
   "quorum-whole": {
     title: "It is not evident of what `isQuorum` needs a majority",
     explanation:
