@@ -21,7 +21,7 @@ import {
 } from "../../language/ir/index.ts";
 
 export function hasUnhashedCorrection(model: Model): boolean {
-  const abstractions = model.properties.flatMap(({ abstraction }) => abstraction?.model ?? []);
+  const abstractions = abstractionsOf(model);
   const initial = [model, ...abstractions].flatMap(({ variables, initially }) =>
     allCodeIn([variables.map((variable) => variable.initial.value), initially]),
   );
@@ -34,6 +34,21 @@ export function hasUnhashedCorrection(model: Model): boolean {
     hasNewMeaning(expr) || settings.includes(unqualified(spanText(expr.span)));
   return [...initial, ...refined].filter(isExpr).some(isCorrected) || refined.filter(isExpr).some(wasMiscompiled);
 }
+
+/**
+ * Marks the signature of a model whose initial states were still wrong after 0.4.0, because every timer started
+ * stopped. Empty for any other model.
+ */
+export function signaturePrefixOf(model: Model): string {
+  const isCorrected = ({ variables }: Model): boolean =>
+    variables.some(({ role, initial }) => role === "timer" && !isNone(initial.value));
+  return [model, ...abstractionsOf(model)].some(isCorrected) ? "2:" : "";
+}
+
+const abstractionsOf = ({ properties }: Model): readonly Model[] =>
+  properties.flatMap(({ abstraction }) => abstraction?.model ?? []);
+
+const isNone = (expr: Expr): boolean => expr.kind === "construct" && expr.caseIndex === 0;
 
 const unqualified = (name: string): string => name.slice(name.lastIndexOf(".") + 1);
 

@@ -1,9 +1,10 @@
 /** Lowers variable initializers (a value, or any element of a set) and determines their evaluation order. */
 import { spanText } from "../../../base/source/index.ts";
-import type { TypeNode } from "../../syntax/tree.ts";
-import { coerce, mismatchKind, typed } from "../expressions/expected.ts";
+import type { Expression, TypeNode } from "../../syntax/tree.ts";
+import { coerce, expression, mismatchKind, typed } from "../expressions/expected.ts";
 import { missingSomeHint } from "../expressions/option-hints.ts";
 import { collectionExpression, valuesOfType } from "../expressions/type-values.ts";
+import { localOf } from "../model/builders.ts";
 import type { Expr, Variable } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
 import type { Context } from "../names/context.ts";
@@ -26,7 +27,11 @@ export function initializers(
   const sorted = [0, 1, 2, 3].flatMap((wanted) => own.filter((variable) => rank(variable) === wanted));
   const order = [...hidden, ...sorted];
   for (const { variable, node } of declared.variables) {
-    if (node.timer) {
+    if (node.timer && !variable.process && !theory)
+      context.report("field-storage", node.span, "a timer must be declared in a process, which starts and stops it", {
+        hint: `move it into a process: \`durable timer ${variable.name}: …\``,
+      });
+    if (node.timer && !node.initial) {
       variable.initial = {
         mode: "value",
         value: { kind: "construct", caseIndex: 0, arguments: [], type: variable.type, span: node.span },
@@ -64,16 +69,19 @@ export function initializers(
     const { mode, value: valueNode } = node.initial;
     const what = `the initial value of \`${variable.name}\``;
     if (mode === "=") {
-      const value = typed(context, scope, valueNode, variable.type, what);
+      const value = node.timer
+        ? timerValue(context, scope, valueNode)
+        : typed(context, scope, valueNode, variable.type, what);
       variable.initial = {
         mode: "value",
         value: coerce(context, value, variable.type, what, includes(variable.type, value.type)),
       };
     } else {
-      const value =
+      const written =
         valueNode.kind === "typeValues" && valueNode.type.kind === "variantType"
           ? repeatedVariant(context, variable, node.type, valueNode.type)
           : collectionExpression(context, scope, valueNode, { kind: "set", item: variable.type });
+      const value = node.timer ? timerValues(context, written) : written;
       if (value.type.kind !== "set" || !context.fits(variable.type, value.type.item))
         mismatchKind(
           context,
@@ -112,6 +120,37 @@ export function initializers(
     }
   }
   return order;
+}
+
+/** A timer that has `ticks` left. */
+const started = (ticks: Expr): Expr => ({
+  kind: "construct",
+  caseIndex: 1,
+  arguments: [ticks],
+  type: { kind: "option", item: ticks.type },
+  span: ticks.span,
+});
+
+/** Lowers the initial value of a timer, which is a number of ticks or an `Option`. */
+function timerValue(context: Context, scope: Scope, node: Expression): Expr {
+  if (node.kind === "integer" && node.value === 0)
+    context.warn({
+      rule: "type-mismatch",
+      span: node.span,
+      message: "a timer that starts at 0 is expired, not stopped",
+      hint: "write `None` for a stopped timer, or `Some(0)` for an expired one",
+    });
+  const value = expression(context, scope, node);
+  return value.type.kind === "int" ? started(value) : value;
+}
+
+/** Converts a set of numbers of ticks to values of a timer. Any other expression is unchanged. */
+function timerValues(context: Context, domain: Expr): Expr {
+  const { type, span } = domain;
+  if (type.kind !== "set" || type.item.kind !== "int") return domain;
+  const local = context.local("ticks", type.item);
+  const value = started(localOf(local, span));
+  return { kind: "setOf", value, binders: [{ local, domain }], type: { kind: "set", item: value.type }, span };
 }
 
 /** Lowers `x: A | B in A | B`. Variants are nominal, so the second one must repeat the first, and means that type. */

@@ -113,11 +113,24 @@ export function processConditions(names: Names, kind: ProcessKind, span: Span): 
   ];
 }
 
-/** Resets volatile fields, timers and tasks to their initial values. */
-function resets(context: Context, kind: ProcessKind, variables: readonly Variable[], span: Span): Stmt[] {
+/** Resets volatile fields, timers and tasks to their initial values. While a process is down, these timers are stopped. */
+function resets(
+  context: Context,
+  kind: ProcessKind,
+  variables: readonly Variable[],
+  span: Span,
+  { staysDown = false } = {},
+): Stmt[] {
   const volatile = variables.filter((variable) => variable.process === kind && variable.storage === "volatile");
   const owner = self(kind, span);
   return volatile.map((variable): Stmt => {
+    if (staysDown && variable.role === "timer")
+      return assignment(
+        variable,
+        owner,
+        { kind: "construct", caseIndex: 0, arguments: [], type: variable.type, span },
+        span,
+      );
     const { mode, value } = variable.initial;
     if (mode === "value") return assignment(variable, owner, value, span);
     const local = context.local(variable.name, variable.type);
@@ -242,7 +255,7 @@ function crash(context: Context, parts: EnvironmentParts, plan: FaultPlan, kind:
       set(false),
       ...clearPaused(paused, kind, span),
       ...(plan.dropping ? nextIncarnation(context, parts.names, kind) : []),
-      ...resets(context, kind, parts.variables, span),
+      ...resets(context, kind, parts.variables, span, { staysDown: true }),
     ],
   });
   if (!plan.restarts) return [down];
