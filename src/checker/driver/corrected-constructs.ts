@@ -37,10 +37,11 @@ export function hasUnhashedCorrection(model: Model): boolean {
 
 /**
  * Marks the signature of a model whose initial states were still wrong after 0.4.0, because every timer started
- * stopped. Empty for any other model.
+ * stopped, or because `refines` passed no structured parameter. Empty for any other model.
  */
 export function signaturePrefixOf(model: Model): string {
-  const isCorrected = ({ variables }: Model): boolean =>
+  const isCorrected = ({ variables, parameters }: Model): boolean =>
+    parameters.some(({ shown, replacedDefault = shown }) => replacedDefault !== shown) ||
     variables.some(({ role, initial }) => role === "timer" && !isNone(initial.value));
   return [model, ...abstractionsOf(model)].some(isCorrected) ? "2:" : "";
 }

@@ -26,7 +26,7 @@ import { checkFrozenNamesOfAction } from "./expressions/frozen-names.ts";
 import { declareHistories } from "./histories/declare-histories.ts";
 import { unusedHistories } from "./histories/usage.ts";
 import type { Action, Exception, Message, Model, Network, Run, Variable } from "./model/model.ts";
-import { Context, type TheorySettings } from "./names/context.ts";
+import { Context } from "./names/context.ts";
 import { checkHandshakeSends } from "./names/handshake-rules.ts";
 import type { LoweringListener } from "./names/listener.ts";
 import { propertyScope } from "./names/scope.ts";
@@ -51,8 +51,8 @@ interface Options {
   readonly largeSets?: boolean;
   /** Set when lowering the abstract model of a refinement: the types that it takes from the refining model. */
   readonly given?: TypeSubstitution;
-  /** Set with `given`: the refining model's settings of imported parameters, which both models must agree on. */
-  readonly theorySettings?: TheorySettings;
+  /** Set with `given`: the context of the refining model. Both models must agree on the imported parameters. */
+  readonly refining?: Context;
   /** Set if the settings are incomplete, as while the members of a family are enumerated. */
   readonly skipsImportedAssumptions?: boolean;
   /**
@@ -78,10 +78,11 @@ function lowerUnit(
   program: Program,
   unit: Unit,
   settings: readonly Setting[],
-  { largeSets = false, given, theorySettings, skipsImportedAssumptions, listener, observesResets, sizes }: Options,
+  { largeSets = false, given, refining, skipsImportedAssumptions, listener, observesResets, sizes }: Options,
   unmonitored: readonly string[],
 ): Phase<Model> {
   const context = new Context(lowerExpression, largeSets, listener, sizes);
+  if (refining && given?.values?.size) context.numberAfter(refining);
   for (const warning of program.deprecations) context.deprecate(warning);
   // `unit` may be only a part of a model, whose parameters must keep their names and values.
   const whole = (unit.kind === "model" && program.models.get(unit.name.text)) || unit;
@@ -89,19 +90,19 @@ function lowerUnit(
   const chosen = applySettings(context, adjustableSettings, settings);
   const importedValues = new ImportedValues(context, whole, chosen, sizes);
   if (sizes && !given) importedValues.recordParameters(sizes, chosen);
-  context.theorySettings = theorySettings ?? importedValues.theorySettings();
+  context.theorySettings = refining?.theorySettings ?? importedValues.theorySettings();
   const declared = declare(context, unit, chosen, given);
   attachToCode(context, program, unit, declared);
   // The abstract model of a refinement contributes no claims.
   if (given) declared.names.loopInvariants.clear();
   if (observesResets) observeResets(declared.names);
-  lowerStructured(context, declared.names, declared.structured);
+  const replacements = lowerStructured(context, declared.names, declared.structured, given?.values);
   if (unit.kind === "model") {
     const stored = declared.variables.map(({ variable }) => variable);
     checkBounded(context, stored, declared.names.messages.values());
   }
   checkAssumptions(context, unit, declared.names, sizes);
-  const ownParameters = shownParameters(program, unit, declared.names, chosen);
+  const ownParameters = shownParameters(program, unit, declared.names, chosen, replacements);
   const parameters = given ? ownParameters : importedValues.shownWith(ownParameters, chosen);
   const environment = declareEnvironment(context, unit, declared, chosen, declared.variables.length);
   const firstId = declared.variables.length + environment.hidden.length;
@@ -121,7 +122,7 @@ function lowerUnit(
       const lowered = lower(program, abstract, own, {
         largeSets,
         given: types,
-        theorySettings: context.theorySettings,
+        refining: context,
         listener,
         sizes,
       });

@@ -29,7 +29,7 @@ import { operation } from "../program/size-expressions.ts";
 import { countIn } from "../program/size-recorder.ts";
 import { declareMessages } from "./declare-messages.ts";
 import { importsOf } from "./imports.ts";
-import { checkParameterTypes, declareParameters, lowerStructured } from "./parameters.ts";
+import { checkParameterTypes, declareParameters, lowerStructured, type MappedValue } from "./parameters.ts";
 import { reportShadowedNames } from "./shadowed-names.ts";
 import { warnOfOtherFields } from "./substituted-variants.ts";
 
@@ -53,6 +53,8 @@ export interface TypeSubstitution {
   readonly namesakes?: ReadonlyMap<string, Span>;
   /** Each with the location of the mapping that binds it. */
   readonly kinds: ReadonlyMap<string, { readonly kind: ProcessKind; readonly span: Span }>;
+  /** The structured values that `refines` passes, by the name of the parameter. */
+  readonly values?: ReadonlyMap<string, MappedValue>;
 }
 
 /** Builds the symbol tables of `unit`. `given` holds the types that a `satisfies` or `refines` mapping substitutes. */

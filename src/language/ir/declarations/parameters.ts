@@ -2,9 +2,10 @@
 
 import { type Span, spanText } from "../../../base/source/index.ts";
 import { type Expression, namesIn, type ParamDeclaration, type Unit } from "../../syntax/tree.ts";
-import { coerce, expression, typed } from "../expressions/expected.ts";
-import type { Parameter } from "../model/model.ts";
+import { coerce, expression, mismatch, typed } from "../expressions/expected.ts";
+import type { Expr, Parameter } from "../model/model.ts";
 import { compatible, includes, showType } from "../model/relations.ts";
+import type { Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { propertyScope, type Scope } from "../names/scope.ts";
@@ -95,37 +96,74 @@ export function checkParameterTypes(context: Context, unit: Unit, names: Names):
   }
 }
 
-/** Lowers parameters that are records, maps or variant cases. They must not depend on the state. */
-export function lowerStructured(context: Context, names: Names, structured: readonly ParamDeclaration[]): void {
+/** A structured value that a refining model passes to a parameter of the abstract model. */
+export interface MappedValue {
+  readonly value: Expr;
+  /** Whether it is matched only by name. A namesake of another type is unrelated, so it is not used. */
+  readonly isNamesake: boolean;
+}
+
+/**
+ * Lowers parameters that are records, maps or variant cases. Returns those of the `mapped` values that have replaced a
+ * default.
+ */
+export function lowerStructured(
+  context: Context,
+  names: Names,
+  structured: readonly ParamDeclaration[],
+  mapped?: ReadonlyMap<string, MappedValue>,
+): ReadonlyMap<string, Expr> {
+  const replacements = new Map<string, Expr>();
   for (const node of structured) {
-    const usage = noUsage();
-    const scope: Scope = { ...propertyScope(names, "state"), inFlight: false, usage };
-    const type = node.type && resolveType(context, names, node.type, node.name.text);
-    const value = type
-      ? typed(context, scope, node.value, type, `the parameter \`${node.name.text}\``)
-      : expression(context, scope, node.value);
-    if (usage.variables.size > 0)
-      context.report("constant-expected", node.value.span, "the value of a parameter cannot depend on the state");
+    const name = node.name.text;
+    const type = node.type && resolveType(context, names, node.type, name);
+    const own = structuredValue(context, names, name, node.value, type);
+    const given = mapped?.get(name);
+    if (given && compatible(type ?? own.type, given.value.type)) replacements.set(name, given.value);
+    else if (given && !given.isNamesake) mismatch(context, given.value, type ?? own.type, `the mapping of \`${name}\``);
+    const value = replacements.get(name) ?? own;
     names.structured.set(
-      node.name.text,
+      name,
       type && compatible(type, value.type)
         ? coerce(context, value, type, "the parameter", includes(type, value.type))
         : value,
     );
   }
+  return replacements;
+}
+
+/** Lowers a value for the parameter `name`. It must not depend on the state. */
+export function structuredValue(context: Context, names: Names, name: string, node: Expression, type?: Type): Expr {
+  const usage = noUsage();
+  const scope: Scope = { ...propertyScope(names, "state"), inFlight: false, usage };
+  const value = type
+    ? typed(context, scope, node, type, `the parameter \`${name}\``)
+    : expression(context, scope, node);
+  if (usage.variables.size > 0)
+    context.report("constant-expected", node.span, "the value of a parameter cannot depend on the state");
+  return value;
 }
 
 /** The value of a parameter for display. A structured value is shown as it was `written`. */
-export const shownValue = (constant: Constant | undefined, written: Expression): string =>
+export const shownValue = (constant: Constant | undefined, written: Expression | Expr): string =>
   constant === undefined ? spanText(written.span).replace(/\s+/g, " ") : formatConstant(constant);
 
 /** The parameters with their current values, formatted for display. */
-export function shownParameters(program: Program, unit: Unit, names: Names, settings: Settings): Parameter[] {
+export function shownParameters(
+  program: Program,
+  unit: Unit,
+  names: Names,
+  settings: Settings,
+  replacements: ReadonlyMap<string, Expr>,
+): Parameter[] {
   const root = withBases(program, unit).at(-1)!;
-  return unit.declarations.flatMap((node) => {
+  return unit.declarations.flatMap((node): Parameter[] => {
     if (node.kind !== "param") return [];
     const name = node.name.text;
     const shown = shownValue(names.constants.get(name), settings.parameters.get(name) ?? node.value);
+    const replacement = replacements.get(name);
+    if (replacement)
+      return [{ name, shown: shownValue(undefined, replacement), replacedDefault: shown, span: node.span }];
     return [{ name, shown, span: node.span, ...(!declaresParameter(root, name) && { isOfVariant: true as const }) }];
   });
 }

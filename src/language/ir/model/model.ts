@@ -128,6 +128,8 @@ export interface Parameter {
   readonly isImported?: true;
   /** Set if a variant has added it to the model from which the variant ultimately derives. */
   readonly isOfVariant?: true;
+  /** In an abstract model, the text of the structured default that `refines` has replaced. */
+  readonly replacedDefault?: string;
   readonly span: Span;
 }
 

@@ -93,6 +93,13 @@ export class Context extends Reporter {
     return this.#numbers++;
   }
 
+  /** Skips the ids that `other` has used, so that its expressions can become part of this model. */
+  numberAfter(other: Context): void {
+    this.#locals = other.#locals;
+    this.#numbers = other.#numbers;
+    for (const [id, binding] of other.bindings) this.bindings.set(id, binding);
+  }
+
   /** Postpones a check until everything is declared and lowered. */
   postpone(check: () => void): void {
     this.#postponed.push(check);

@@ -13,6 +13,7 @@ import {
   type Unit,
 } from "../../syntax/tree.ts";
 import type { TypeSubstitution } from "../declarations/declare.ts";
+import { type MappedValue, structuredValue } from "../declarations/parameters.ts";
 import { coerce, typed } from "../expressions/expected.ts";
 import type { Define, Expr, Model, Parameter, Variable } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
@@ -55,12 +56,20 @@ export function lowerRefinement(
   rejectTheoryClauses(context, node);
   const mapping = new Mapping(context, names, node, unit);
   const before = context.diagnostics.length;
-  const given = mapping.given();
+  const types = mapping.given();
   const settings = mapping.settings();
+  const values = mapping.structuredValues(settings);
   if (context.diagnostics.length > before) return;
-  const lowered = lowerModel(unit, settings, given);
+  const lowered = lowerModel(unit, settings, { ...types, values });
   for (const diagnostic of lowered.diagnostics) report(context, diagnostic);
   if (!lowered.value || rejectUnmappable(context, node, lowered.value)) return;
+  for (const { name, replacedDefault } of lowered.value.parameters) {
+    const mapped = values.get(name);
+    if (!mapped || mapped.isNamesake || replacedDefault !== undefined) continue;
+    context.report("constant-expected", mapped.value.span, `the parameter \`${name}\` must be mapped to a constant`, {
+      expected: "an integer, a boolean, or arithmetic on parameters",
+    });
+  }
   if (context.sizes) recordUnmapped(context.sizes, unit, lowered.value, settings);
   // Use the same process list in both models, so that members are represented identically.
   const model: Model = { ...lowered.value, processes: [...names.kinds.values()] };
@@ -69,10 +78,14 @@ export function lowerRefinement(
   claims.properties.push({ name, kind: "refinement", formula, abstraction: { model }, cites: [], span: node.span });
 }
 
+const unmappedParameters = ({ parameters }: Model, mapped: readonly Setting[]): readonly Parameter[] =>
+  parameters.filter(
+    ({ name, replacedDefault }) => replacedDefault === undefined && !mapped.map(settingName).includes(name),
+  );
+
 /** Lists the abstract model's parameters that keep their defaults as fixed in a proof. */
 function recordUnmapped(sizes: SizeRecorder, unit: Unit, abstract: Model, mapped: readonly Setting[]): void {
-  for (const { name, shown, span } of abstract.parameters) {
-    if (mapped.map(settingName).includes(name)) continue;
+  for (const { name, shown, span } of unmappedParameters(abstract, mapped)) {
     // The abstract model follows an imported namesake only if a setting changes that.
     for (const parameter of sizes.values.keys())
       if (parameter.split(".").at(-1) === name)
@@ -90,9 +103,9 @@ export function warnOfUnmappedParameters(
   abstract: Model,
   mapped: readonly Setting[],
 ): void {
-  for (const { name, shown, span } of abstract.parameters) {
+  for (const { name, shown, span } of unmappedParameters(abstract, mapped)) {
     const namesake = parameters.find((one) => one.name === name);
-    if (!namesake || namesake.shown === shown || mapped.map(settingName).includes(name)) continue;
+    if (!namesake || namesake.shown === shown) continue;
     context.warn({
       rule: "hidden-parameter",
       span,
@@ -201,15 +214,6 @@ class Mapping {
       const { span } = entry?.value ?? item;
       const own = this.#names.constants.get(item.name.text) ?? this.#importedSetting(item.name.text);
       const value = entry ? evaluateUnpinned(entry.value, this.#names) : own;
-      if (entry && value === undefined)
-        this.#context.report(
-          "constant-expected",
-          span,
-          `the parameter \`${item.name.text}\` must be mapped to a constant`,
-          {
-            expected: "an integer, a boolean, or arithmetic on parameters",
-          },
-        );
       if (value === undefined) return [];
       if (!entry) this.#context.listener?.namesake(this.#node, item.name);
       const literal: Expression =
@@ -217,6 +221,21 @@ class Mapping {
       this.#recordSize(literal, item.name.text, entry);
       return [{ target: { kind: "path", names: [item.name] }, separator: "=", value: literal, span }];
     });
+  }
+
+  /** The values for the parameters that `settings` leaves out, because they are not integer or boolean constants. */
+  structuredValues(settings: readonly Setting[]): ReadonlyMap<string, MappedValue> {
+    const values = new Map<string, MappedValue>();
+    for (const { name } of ownParameters(this.#unit)) {
+      if (settings.map(settingName).includes(name.text)) continue;
+      const entry = this.#entry(name.text);
+      const value = entry
+        ? structuredValue(this.#context, this.#names, name.text, entry.value)
+        : this.#names.structured.get(name.text);
+      if (value) values.set(name.text, { value, isNamesake: !entry });
+      if (value && !entry) this.#context.listener?.namesake(this.#node, name);
+    }
+    return values;
   }
 
   /** Records the size behind `literal`, which sets the abstract model's parameter `name`. */
@@ -308,6 +327,16 @@ class Mapping {
     for (const entry of this.#node.mapping) {
       if (this.#used.has(entry)) continue;
       const name = entry.part ? `${entry.name.text}.${entry.part.text}` : entry.name.text;
+      if (
+        this.#node.mapping.some(
+          (one) => this.#used.has(one) && one.name.text === entry.name.text && one.part?.text === entry.part?.text,
+        )
+      ) {
+        this.#context.report("duplicate-name", entry.name.span, `\`${name}\` is mapped twice`, {
+          hint: "remove one of the mappings",
+        });
+        continue;
+      }
       const near = closest(name, known);
       this.#context.report(
         "unknown-name",
