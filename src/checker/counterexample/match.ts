@@ -20,7 +20,7 @@ export function matches(machine: Machine, target: RunTarget, label: Label, state
     if (!sameValue(machine.value(argument, state), label.parameters[index]?.value)) return false;
   }
   if (
-    !inOrder(
+    !hasPicks(
       target.picks.map((pick) => ({ name: pick.name, value: machine.value(pick.value, state) })),
       label.picks,
     )
@@ -50,17 +50,20 @@ export function distance(machine: Machine, wanted: WantedEnvelope, envelope: Env
   return [...ends, ...fields].filter(Boolean).length;
 }
 
-/** Whether the wanted picks are a subsequence of the label's picks. */
-function inOrder(
+/** Whether the label has the wanted picks. Order matters only among the names that it has several times. */
+function hasPicks(
   wanted: readonly { readonly name: string; readonly value: Value | undefined }[],
   picks: readonly Named[],
 ): boolean {
-  let at = 0;
-  for (const pick of picks) {
-    const next = wanted[at];
-    if (next && next.name === pick.name && sameValue(next.value, pick.value)) at++;
-  }
-  return at === wanted.length;
+  const isRepeated = (name: string): boolean =>
+    [picks, wanted].some((all) => all.filter((one) => one.name === name).length > 1);
+  let last = -1;
+  return wanted.every(({ name, value }) => {
+    const isWanted = (pick: Named): boolean => pick.name === name && sameValue(value, pick.value);
+    if (!isRepeated(name)) return picks.some(isWanted);
+    last = picks.findIndex((pick, at) => at > last && isWanted(pick));
+    return last >= 0;
+  });
 }
 
 export const sameValue = (first: Value | undefined, second: Value | undefined): boolean =>

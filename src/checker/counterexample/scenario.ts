@@ -5,7 +5,7 @@
  */
 
 import { type Diagnostic, positionAt, spanText } from "../../base/source/index.ts";
-import type { Run, RunStep, RunTarget } from "../../language/ir/index.ts";
+import { type Run, type RunStep, type RunTarget, readsOld } from "../../language/ir/index.ts";
 import type { Machine, State, Step, Value } from "../interpreter/index.ts";
 import type { Trace } from "./behaviours/trace.ts";
 import { explain } from "./explain.ts";
@@ -43,10 +43,12 @@ export function runScenario(machine: Machine, run: Run): RunResult {
   if (error)
     return fail({ span: error.span, message: `run ${run.name}: model error in the initial state: ${error.message}` });
   let candidates = distinct(machine, initial.states);
+  /** The candidates before duplicates are merged. Equal states may differ in what `old` reads. */
+  let reached = candidates;
   for (const step of run.steps) {
     if (step.kind === "expect") {
-      for (const state of candidates) {
-        const failure = checkExpect(machine, run, step, state, candidates.length);
+      for (const state of readsOld(step.condition) ? reached : candidates) {
+        const failure = checkExpect(machine, run, step, state, arrivals.get(state)?.from, candidates.length);
         if (failure) return fail(failure, state);
       }
       continue;
@@ -74,6 +76,7 @@ export function runScenario(machine: Machine, run: Run): RunResult {
     }
     if (step.kind === "disabled") continue;
     if (next.length === 0) return fail(disabledStepError(machine, run, step.target, candidates), candidates[0]);
+    reached = next;
     candidates = distinct(machine, next);
     if (candidates.length > maxCandidates) {
       return fail({
@@ -109,17 +112,18 @@ function checkExpect(
   run: Run,
   step: RunStep & { kind: "expect" },
   state: State,
+  old: State | undefined,
   candidates: number,
 ): Omit<Diagnostic, "rule"> | undefined {
   const { condition } = step;
-  const result = machine.evaluate(condition, state);
+  const result = machine.evaluate(condition, state, old);
   if ("failure" in result)
     return {
       span: step.span,
       message: `run ${run.name}: this expectation cannot be evaluated: ${result.failure.message}`,
     };
   if (result.value) return undefined;
-  const reason = explain(machine, condition, state);
+  const reason = explain(machine, condition, state, old);
   const values = reason?.values.length ? reason.values.join(", ") : undefined;
   return {
     span: step.span,

@@ -85,6 +85,7 @@ export {
   childrenOf,
   codeOf,
   eachStatement,
+  readsOld,
 } from "./model/traversal.ts";
 export { cardinality, hasInterchangeable, innerTypesOf, maxTicks } from "./model/type-facts.ts";
 export { valuesOf } from "./model/type-values.ts";

@@ -30,13 +30,13 @@ import { Context } from "./names/context.ts";
 import { checkHandshakeSends } from "./names/handshake-rules.ts";
 import type { LoweringListener } from "./names/listener.ts";
 import { propertyScope } from "./names/scope.ts";
-import { checkFamilyNames } from "./program/configurations.ts";
+import { checkFamilyNames, configurations, defaultConfiguration } from "./program/configurations.ts";
 import { parameterNamesOf } from "./program/imported-parameters.ts";
 import type { Program } from "./program/program.ts";
 import { type Adjustable, adjustable, applySettings } from "./program/settings.ts";
 import type { SizeRecorder } from "./program/size-recorder.ts";
 import { blameChanges } from "./program/variant-blame.ts";
-import { removals } from "./program/variant-parts.ts";
+import { isSameTree, removals } from "./program/variant-parts.ts";
 import { lowerClaims, lowerFairnessOf } from "./properties/claims.ts";
 import { fairnessApplies } from "./properties/fairness-condition.ts";
 import { checkProofs } from "./properties/proofs.ts";
@@ -192,7 +192,8 @@ function reportableErrors({ diagnostics }: Context, { skippedNames }: Program): 
 /**
  * Lowers the scenarios, which are written for the model's default parameters. Under other settings a scenario may be
  * invalid, for example by naming a member or fault that does not exist. It is then skipped, and its errors are reported
- * only if it is also invalid under the defaults.
+ * only if it is also invalid under the defaults. Scenarios run only in the default configuration, so skipping one there
+ * is a warning.
  */
 function lowerRuns(
   context: Context,
@@ -201,12 +202,22 @@ function lowerRuns(
   { names }: Declared,
   settings: readonly Setting[],
 ): readonly Run[] {
+  const standard = defaultConfiguration(configurations(unit));
+  const isStandard = isSameTree(settings, standard.settings);
   let asWritten: readonly Diagnostic[] | undefined;
   return unit.declarations.flatMap((node) => {
     if (node.kind !== "run") return [];
     const before = context.diagnostics.length;
     const run = lowerRun(context, names, node);
     if (settings.length === 0 || context.diagnostics.length === before) return [run];
+    const { message, span } = context.diagnostics[before]!;
+    if (isStandard)
+      context.warn({
+        rule: "no-effect",
+        span,
+        message: `the scenario \`${node.name.text}\` never runs, because it is invalid under \`check ${standard.name}\`: ${message}`,
+        hint: "scenarios run with the settings of the default check; adapt the scenario, or give `check default` settings that fit it",
+      });
     context.rollBack(before);
     const within = ({ span }: Diagnostic) => span && span.start >= node.span.start && span.end <= node.span.end;
     asWritten ??= lower(program, unit, []).diagnostics;

@@ -57,6 +57,9 @@ export function allCodeIn(holder: CodeHolder): readonly Code[] {
   return [...found];
 }
 
+/** Whether `holder`, or what it calls, reads the previous state. */
+export const readsOld = (holder: CodeHolder): boolean => allCodeIn(holder).some(({ kind }) => kind === "old");
+
 /** Visits every statement in a list, including nested statements and the bodies of called procedures at each call. */
 export function eachStatement(statements: readonly Stmt[], visit: (statement: Stmt) => void): void {
   for (const statement of statements) {

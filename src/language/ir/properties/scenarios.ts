@@ -1,13 +1,14 @@
 /** Lowers `run` scenarios, resolving each step to its actions, member and argument values. */
 import { closest, didYouMean, type Span } from "../../../base/source/index.ts";
 import type { Expression, RunDeclaration, RunTarget as TargetNode } from "../../syntax/tree.ts";
-import { condition, expression, typed } from "../expressions/expected.ts";
+import { condition, expression, mismatchKind, typed } from "../expressions/expected.ts";
 import { findMessage, messageFields } from "../expressions/messages.ts";
 import type { Action, Expr, Run, RunStep, RunTarget } from "../model/model.ts";
 import type { Context } from "../names/context.ts";
 import { rejectHandshakeDelivery } from "../names/handshake-rules.ts";
 import type { Names } from "../names/names.ts";
 import { propertyScope, type Scope } from "../names/scope.ts";
+import { lowerPicks } from "./scenario-picks.ts";
 
 export function lowerRun(context: Context, names: Names, node: RunDeclaration): Run {
   const scope: Scope = { ...propertyScope(names, "step"), literalMembers: true };
@@ -24,18 +25,18 @@ export function lowerRun(context: Context, names: Names, node: RunDeclaration): 
 }
 
 function target(context: Context, scope: Scope, node: TargetNode): RunTarget {
-  const picks = node.picks.flatMap((setting) => {
-    const [name] = setting.target.kind === "path" ? setting.target.names : [];
-    return name ? [{ name: name.text, value: expression(context, scope, setting.value) }] : [];
-  });
-  const base = { picks, forged: false, span: node.span };
+  const parts = partsOf(context, scope, node);
+  return { forged: false, ...parts, picks: lowerPicks(context, scope, parts.actions, node.picks), span: node.span };
+}
+
+function partsOf(context: Context, scope: Scope, node: TargetNode): Parts {
   switch (node.kind) {
     case "action":
-      return { ...base, ...actionTarget(context, scope, node) };
+      return actionTarget(context, scope, node);
     case "message":
-      return { ...base, ...messageTarget(context, scope, node) };
+      return messageTarget(context, scope, node);
     case "environment":
-      return { ...base, ...environmentTarget(context, scope, node) };
+      return environmentTarget(context, scope, node);
   }
 }
 
@@ -167,6 +168,9 @@ function environmentTarget(context: Context, scope: Scope, node: Extract<TargetN
     aboutSets && node.subject.kind === "set"
       ? processSet(context, scope, node.subject)
       : expression(context, scope, node.subject);
+  const member = aboutSets && subject.type.kind === "set" ? subject.type.item : subject.type;
+  if (member.kind !== "process" && member.kind !== "never")
+    mismatchKind(context, subject, aboutSets ? "a set of processes" : "a process");
   if (!aboutSets)
     return {
       actions: actions.filter(
