@@ -27,6 +27,7 @@ import {
   type ReleasedText,
   settingName,
   sourcesOf,
+  unusedSettings,
   withFallbackWarning,
 } from "../../language/ir/index.ts";
 import type { Setting, Unit } from "../../language/syntax/tree.ts";
@@ -345,7 +346,11 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
     otherConfigurations: context.otherConfigurations,
     name: configuration.name === "default" ? unit.name.text : `${unit.name.text} (${configuration.name})`,
     isAsWritten,
-    warnings: [...model.deprecations, ...(program.variants.get(unit.name.text)?.warnings ?? [])],
+    warnings: [
+      ...model.deprecations,
+      ...(program.variants.get(unit.name.text)?.warnings ?? []),
+      ...unusedSettings(program, unit, override(settings, choice.settings)),
+    ],
     withRuns: isStandard && isAsWritten,
     skippedRuns: isStandard && !isAsWritten ? unit.declarations.filter((node) => node.kind === "run").length : 0,
   };

@@ -9,6 +9,7 @@ import { codeActions, roundAction } from "./code/actions.ts";
 import { attachToCode } from "./code/attachments.ts";
 import { elaborateProcedure } from "./code/procedures.ts";
 import { checkBounded } from "./declarations/bounded.ts";
+import { warnOfCapturedNames } from "./declarations/captured-names.ts";
 import { type Declared, declare, type TypeSubstitution } from "./declarations/declare.ts";
 import { ImportedValues } from "./declarations/imported-values.ts";
 import { reportClashingMembers } from "./declarations/imports.ts";
@@ -31,6 +32,7 @@ import { checkHandshakeSends } from "./names/handshake-rules.ts";
 import type { LoweringListener } from "./names/listener.ts";
 import { propertyScope } from "./names/scope.ts";
 import { checkFamilyNames, configurations, defaultConfiguration } from "./program/configurations.ts";
+import { warnOfIgnoredText } from "./program/ignored-text.ts";
 import { parameterNamesOf } from "./program/imported-parameters.ts";
 import type { Program } from "./program/program.ts";
 import { type Adjustable, adjustable, applySettings } from "./program/settings.ts";
@@ -170,6 +172,8 @@ function lowerUnit(
   if (!given && !skipsImportedAssumptions) importedValues.checkAssumptions(context.imported);
   if (!given) checkConfigurations(context, unit, claims, adjustableSettings);
   if (!given) checkProofs(context, unit, declared, claims, adjustableSettings);
+  warnOfIgnoredText(context, program, whole);
+  warnOfCapturedNames(context, program, whole);
   context.runPostponed();
   return context.diagnostics.length > 0
     ? { diagnostics: blameChanges(reportableErrors(context, program), unit, variant, ofBase) }

@@ -22,6 +22,7 @@ import {
   type ProofConfiguration,
   proofsOf,
   settingName,
+  unusedSettings,
 } from "../../language/ir/index.ts";
 import type { Setting, Unit } from "../../language/syntax/tree.ts";
 import { actionName } from "../induction/index.ts";
@@ -137,7 +138,11 @@ function jobOf(
     disabledFaults: unit.declarations.flatMap((node) =>
       node.kind === "fault" && !model.faults.some(({ kind }) => kind === node.fault.text) ? [node.fault.text] : [],
     ),
-    warnings: [...model.deprecations, ...(program.variants.get(model.name)?.warnings ?? [])],
+    warnings: [
+      ...model.deprecations,
+      ...(program.variants.get(model.name)?.warnings ?? []),
+      ...unusedSettings(program, unit, settings),
+    ],
     unit,
     settings,
     withLemmas: (lemmas) =>

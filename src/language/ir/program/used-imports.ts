@@ -69,8 +69,10 @@ export function collectImports(
 }
 
 /** Adds the names that are neither expressions nor types: a history's clients, and shorthand as in `send Vote { term }`. */
-function namesUsedBy(node: Declaration): ReadonlySet<string> {
-  const fields = nodesIn(node).flatMap(({ message }) => (message as Partial<MessageValue> | undefined)?.fields ?? []);
+export function namesUsedBy(node: Declaration): ReadonlySet<string> {
+  const fields = nodesIn(node)
+    .flatMap(({ message, before }) => [message, before])
+    .flatMap((message) => (message as Partial<MessageValue> | undefined)?.fields ?? []);
   const shorthand = fields.flatMap(({ name, value }) => (value ? [] : name.text));
   return new Set([...mentionedIn(node), ...shorthand, ...(node.kind === "history" ? [node.by.text] : [])]);
 }

@@ -4,6 +4,7 @@ import { type Span, spanText } from "../../../base/source/index.ts";
 import type { Cites, Expression, MappingDeclaration, PropertyDeclaration, Unit } from "../../syntax/tree.ts";
 import { declare } from "../declarations/declare.ts";
 import { importedTypesOf } from "../declarations/imports.ts";
+import { lowerStructured } from "../declarations/parameters.ts";
 import { bindAll } from "../expressions/binders.ts";
 import { coerce, condition, typed } from "../expressions/expected.ts";
 import { checkFrozenNames } from "../expressions/frozen-names.ts";
@@ -11,6 +12,7 @@ import type { Fairness, TemporalProperty } from "../model/behaviours.ts";
 import { literalOf } from "../model/builders.ts";
 import type { Binder, Citation, Define, Expr, Property } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
+import { readsOld } from "../model/traversal.ts";
 import { bool, integer, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
@@ -49,7 +51,7 @@ export function lowerProperty(
   node: PropertyDeclaration,
   claims: Claims,
   unitCites: readonly Cites[],
-  theory?: { readonly name: string; readonly wrap: (formula: Expr) => Expr },
+  theory?: { readonly name: string; readonly span: Span; readonly wrap: (formula: Expr) => Expr },
 ): void {
   const name = node.name.text;
   const cites = citations([...node.cites, ...(node.cites.length === 0 ? unitCites : [])]);
@@ -66,6 +68,14 @@ export function lowerProperty(
   const own = propertyScope(names, modifier ?? (mayBeTemporal || isTemporalForm ? "behaviour" : "state"));
   const mayReach = modifier !== "step" && form !== "reachable" && form !== "lemma";
   const { formula, temporal, reaching } = formulaOf(context, { ...own, reaching: mayReach }, node.formula);
+  if (theory && !modifier && readsOld(whole(formula)))
+    context.warn({
+      rule: "no-effect",
+      span: theory.span,
+      message: `the \`old\` in this mapping has no effect on \`${name}\`, which is not about steps`,
+      hint: "declare it as a `step axiom`, or map the symbol to a ghost that holds the previous value",
+      related: [{ span: node.name.span, message: "declared here" }],
+    });
   if (isTemporalForm || (mayBeTemporal && temporal)) {
     // Do not translate a formula that has errors.
     const checkedFormula = context.diagnostics.length > errorsBefore ? literalOf(true, span) : whole(formula);
@@ -129,6 +139,7 @@ export function lowerSatisfies(
   const own: Claims = { properties: [], temporal: claims.temporal, fairness: [] };
   const satisfied = {
     name: theory.name.text,
+    span: node.span,
     wrap: (formula: Expr) => quantified(binders, formula, formula.span),
   };
   for (const axiom of axioms) {
@@ -180,7 +191,11 @@ function mapSymbols(
     }
   }
   for (const [name, type] of importedTypesOf(context, theory)) if (!types.has(name)) types.set(name, type);
-  const { names } = declare(context, theory, context.settingsOf(theory), { types, kinds: new Map() });
+  const { names, structured } = declare(context, theory, context.settingsOf(theory), { types, kinds: new Map() });
+  lowerStructured(context, names, structured);
+  // The model has none of the theory's fields and messages, so an axiom cannot read them.
+  for (const fields of names.fields.values()) fields.clear();
+  names.messages.clear();
   names.indices = binders.map((binder) => binder.local);
   for (const item of theory.declarations) {
     if (item.kind !== "field") continue;

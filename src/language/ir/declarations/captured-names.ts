@@ -1,0 +1,66 @@
+/**
+ * Warns if a variant changes the meaning of inherited text without `replace`, by hiding an imported or built-in name
+ * that its base uses.
+ */
+import type { Declaration, Unit } from "../../syntax/tree.ts";
+import { type Expression, nodesIn } from "../../syntax/tree.ts";
+import { builtinNames } from "../expressions/calls.ts";
+import { declares, exportersOf } from "../program/exports.ts";
+import { withBases } from "../program/gained-parameters.ts";
+import { importedParameters } from "../program/imported-parameters.ts";
+import type { Program } from "../program/program.ts";
+import type { Reporter } from "../program/reporter.ts";
+import { namesUsedBy } from "../program/used-imports.ts";
+import { isSameTree } from "../program/variant-parts.ts";
+
+/** A declaration, and the process that contains it. */
+interface Part {
+  readonly node: Declaration;
+  readonly process?: string;
+}
+
+export function warnOfCapturedNames(reporter: Reporter, program: Program, unit: Unit): void {
+  const [, ...bases] = withBases(program, unit);
+  if (bases.length === 0) return;
+  const parts = partsOf(unit);
+  for (const base of bases) {
+    const ofBase = partsOf(base);
+    const spans = new Set(ofBase.map(({ node }) => node.span));
+    for (const { node, process } of parts.filter((part) => spans.has(part.node.span)))
+      for (const name of namesUsedBy(node)) {
+        const [theory] = exportersOf(base, name);
+        if (!theory && !builtinNames.has(name)) continue;
+        const declarationIn = (all: readonly Part[]): Declaration | undefined =>
+          all.find((one) => (!one.process || one.process === process) && declares([one.node], name))?.node;
+        const now = declarationIn(parts) ?? declarationIn(exportersOf(unit, name).flatMap(partsOf));
+        if (!now || declarationIn(ofBase)) continue;
+        const isCaptured = theory
+          ? !isSameTree(now, declarationIn(partsOf(theory))) && !isSharedParameter(unit, now)
+          : calls(node, name) && now.kind === "define" && now.parameters !== undefined;
+        if (isCaptured)
+          reporter.warn({
+            rule: "variant",
+            span: now.span,
+            message: `this hides ${theory ? `\`${name}\` of ${theory.name.text}` : `the built-in \`${name}\``}, and so changes what ${unit.name.text} inherits`,
+            hint: `rename it; to change the inherited text on purpose, ${now.kind === "param" ? "set the theory's parameter in a check" : "`replace` the declarations that use the name"}`,
+            related: [{ span: node.span, message: `${base.name.text} uses it here` }],
+          });
+      }
+  }
+}
+
+const partsOf = ({ declarations }: Unit): readonly Part[] =>
+  declarations.flatMap((node): readonly Part[] =>
+    node.kind === "process"
+      ? [{ node: { ...node, body: [] } }, ...node.body.map((inner) => ({ node: inner, process: node.name.text }))]
+      : [{ node }],
+  );
+
+const calls = (node: Declaration, name: string): boolean =>
+  (nodesIn(node) as readonly Expression[]).some(
+    (part) => part.kind === "call" && part.callee?.kind === "name" && part.callee.name === name,
+  );
+
+/** Whether `node` counts as one parameter with its imported namesake, as `param N = Limits.N` does. */
+const isSharedParameter = (unit: Unit, node: Declaration): boolean =>
+  node.kind === "param" && importedParameters(unit).some(({ name }) => name === node.name.text);

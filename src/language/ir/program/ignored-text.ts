@@ -1,0 +1,86 @@
+/** Warns of text that has no effect where it is written. This needs only the syntax. */
+import type { Span } from "../../../base/source/index.ts";
+import type { Declaration, FieldDeclaration, Setting, Unit } from "../../syntax/tree.ts";
+import { importedParameters, ownParameters } from "./imported-parameters.ts";
+import type { Program } from "./program.ts";
+import type { Reporter } from "./reporter.ts";
+import { settingName } from "./settings.ts";
+
+export function warnOfIgnoredText(reporter: Reporter, program: Program, unit: Unit): void {
+  for (const { declarations } of program.theories.values())
+    for (const node of declarations) warnInTheory(reporter, node);
+  for (const node of unit.declarations) {
+    if ("settings" in node) warnOfRepeatedSettings(reporter, unit, node.settings ?? []);
+    if (node.kind === "object") for (const field of node.fields) warnOfModifiers(reporter, field, "an object");
+  }
+}
+
+const warn = (reporter: Reporter, span: Span, message: string, hint: string): void =>
+  reporter.warn({ rule: "no-effect", span, message, hint });
+
+const moveToModel =
+  "move it to the model; a theory contributes only its parameters, assumptions, types, symbols, defines, objects and axioms";
+const stateInModel = "remove it; to require it of a model, write `property Starts: initially …` there";
+
+/** For each kind of declaration, what to do if a theory has one. Undefined if it has an effect there. */
+const hintsInTheory: Readonly<Record<Declaration["kind"], string | undefined>> = {
+  param: undefined,
+  assume: undefined,
+  type: undefined,
+  field: undefined,
+  define: undefined,
+  property: undefined,
+  object: undefined,
+  initially: stateInModel,
+  constraint: "write an `axiom` to require it of a model, or move it to the model to limit the search",
+  satisfies: "a model does not inherit these axioms; write a `satisfies` for each theory in the model",
+  process: "declare a `type` and `state` symbols, which `satisfies` maps to the model's processes",
+  message: moveToModel,
+  network: moveToModel,
+  handler: moveToModel,
+  action: moveToModel,
+  task: moveToModel,
+  procedure: moveToModel,
+  after: moveToModel,
+  "loop invariant": moveToModel,
+  fault: moveToModel,
+  fair: moveToModel,
+  refines: moveToModel,
+  terminal: moveToModel,
+  history: moveToModel,
+  check: moveToModel,
+  proof: moveToModel,
+  run: moveToModel,
+};
+
+function warnInTheory(reporter: Reporter, node: Declaration): void {
+  const hint = hintsInTheory[node.kind];
+  if (hint)
+    warn(reporter, node.span, `\`${node.kind === "handler" ? "on" : node.kind}\` has no effect in a theory`, hint);
+  if (node.kind === "object") for (const field of node.fields) warnOfModifiers(reporter, field, "an object");
+  if (node.kind !== "field") return;
+  warnOfModifiers(reporter, node, "a theory");
+  if (node.initial) warn(reporter, node.initial.value.span, "an initial value has no effect in a theory", stateInModel);
+}
+
+function warnOfModifiers(reporter: Reporter, { timer, span }: FieldDeclaration, owner: string): void {
+  if (timer) warn(reporter, span, `time does not pass for a \`timer\` in ${owner}`, "declare an ordinary `state`");
+}
+
+function warnOfRepeatedSettings(reporter: Reporter, unit: Unit, settings: readonly Setting[]): void {
+  const imported = importedParameters(unit);
+  const declared = [...ownParameters(unit).map(({ name }) => name.text), ...imported.map(({ name }) => name)];
+  // `Terms.MaxTerm` is the same setting as `MaxTerm`, unless that sets several declarations.
+  const names = settings.map(settingName).map((written) => {
+    const plain = imported.find(({ qualifiedName }) => qualifiedName === written)?.name;
+    return declared.filter((name) => name === plain).length === 1 ? plain : written;
+  });
+  for (const [at, { span }] of settings.entries())
+    if (names.includes(names[at], at + 1))
+      warn(
+        reporter,
+        span,
+        `\`${names[at]}\` is set twice, so this value has no effect`,
+        "remove one of the settings; to check both values, write two checks",
+      );
+}
