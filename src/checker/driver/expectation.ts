@@ -12,11 +12,15 @@ export interface Expectation {
   readonly met: boolean | "unchecked";
 }
 
-/** An expectation that names only counts also expects that everything holds. */
+/**
+ * An expectation that names only counts also expects that everything holds. A model error or a failed assertion meets no
+ * expectation, even if the search has gone on to find the expected violations.
+ */
 export function checkExpectation(stated: readonly ExpectedOutcome[], verdict: Verdict): Expectation {
   const [first] = stated;
   const isImplied = first !== undefined && stated.every(isCount) && verdictKind(verdict) !== "holds";
-  return compare(isImplied ? [{ kind: "holds", span: first.span }, ...stated] : stated, verdict);
+  const compared = compare(isImplied ? [{ kind: "holds", span: first.span }, ...stated] : stated, verdict);
+  return verdict.findings.some(({ kind }) => kind === "error") ? { ...compared, met: false } : compared;
 }
 
 function compare(outcomes: readonly ExpectedOutcome[], verdict: Verdict): Expectation {

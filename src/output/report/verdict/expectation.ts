@@ -33,7 +33,7 @@ export function outcomeText(outcome: Outcome): string {
 
 /** Formats the actual result in the syntax of an `expect` clause. */
 export function verdictText(verdict: Verdict, outcomes: readonly Outcome[]): string {
-  const first = verdict.findings[0];
+  const first = verdict.findings.find(({ kind }) => kind === "error") ?? verdict.findings[0];
   const counts = outcomes.flatMap((outcome) =>
     outcome.kind === "states" || outcome.kind === "transitions"
       ? [`${outcome.kind} ${count(verdict.statistics[outcome.kind])}`]
