@@ -86,9 +86,10 @@ export type Finding =
 
 /**
  * Why a verdict is inconclusive. `bounds`: all states within the bounds were explored, but a property depends on steps
- * beyond them. `formula`: all states were explored, but a formula is too large to decide.
+ * beyond them. `formula`: all states were explored, but a formula is too large to decide. `constraints`: no initial
+ * state satisfies the constraints, so nothing was explored.
  */
-type InconclusiveReason = Limit | "bounds" | "formula";
+type InconclusiveReason = Limit | "bounds" | "formula" | "constraints";
 
 export interface PropertyResult {
   readonly name: string;

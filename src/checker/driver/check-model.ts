@@ -22,6 +22,7 @@ export async function checkModel(
     const auditor = request.audit === "off" ? undefined : new Auditor(request.familySize);
     const audited = { ...asked, auditor };
     const { verdict: safety, graph } = await checkSafety(machine, audited, environment, classes);
+    if (safety.statistics.states === 0 && safety.limit === undefined) return verdictWithoutStates(safety);
     const verdict = classes ? await checkLiveness(machine, safety, graph, classes, audited, environment) : safety;
     const audit = auditor ? auditor.counts : { states: 0, off: true };
     return { ...verdict, ...(audit && { audit }) };
@@ -29,4 +30,15 @@ export async function checkModel(
   const isDecided = result.properties.every(({ verdict }) => verdict !== "unknown");
   assert(isDecided || verdictKind(result) !== "holds", "a model holds only if every property was decided");
   return result;
+}
+
+/** A search of no states decides nothing, except that an initial state outside the constraints can violate a property. */
+function verdictWithoutStates(safety: Verdict): Verdict {
+  const findings = safety.findings.filter(({ kind }) => kind !== "unreached");
+  return {
+    ...safety,
+    findings,
+    properties: safety.properties.map((one) => (one.verdict === "violated" ? one : { ...one, verdict: "unknown" })),
+    ...(findings.length === 0 && { limit: "constraints" }),
+  };
 }

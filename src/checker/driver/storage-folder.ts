@@ -69,4 +69,4 @@ export function withDiskProgress(environment: CheckerEnvironment, storage: JobSt
 
 /** Whether `limit` stopped a search that can be resumed. The other limits do not depend on resources. */
 export const isResumable = (limit: Verdict["limit"]): limit is Exclude<Limit, "walks"> =>
-  limit !== undefined && limit !== "bounds" && limit !== "formula" && limit !== "walks";
+  limit !== undefined && limit !== "bounds" && limit !== "formula" && limit !== "constraints" && limit !== "walks";

@@ -88,6 +88,7 @@ export const limitTexts = {
   walks: "only random walks were explored",
   bounds: "all states within the bounds were explored, but the result depends on steps that the bounds cut",
   formula: "a temporal formula is too large to decide",
+  constraints: "no initial state satisfies the constraints, so no state was explored",
   interrupted: "interrupted",
 } as const;
 
