@@ -100,7 +100,9 @@ async function proofJobOf(of: string | URL | ModelText, options: ProveOptions, c
   if (!settings) throw diagnosticsError(caller, diagnostics);
   const library = createLibrary(from);
   const selected = selectProofs(path, library, { model, config, only, action, settings });
-  const { jobs = [], skipped = [] } = selected.value ?? {};
+  const { jobs: found = [], skipped = [] } = selected.value ?? {};
+  // A call proves one model, which must have every requested name.
+  const jobs = found.filter((job) => !skipped.some((one) => one.model === job.model.name));
   const lacking = jobs.length > 0 ? [] : skipped.map(({ diagnostic }) => diagnostic);
   const errors = reportableDiagnostics(library.diagnostics, [...selected.diagnostics, ...lacking]);
   if (errors.length > 0) throw diagnosticsError(caller, errors);

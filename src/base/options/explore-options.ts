@@ -115,6 +115,7 @@ export const explore = {
   ...group("What to check", {
     only: {
       flag: "--only <export>",
+      type: types.names,
       help: "explore only this export (default: every export that has `nodes` or `operations`)",
       again: true,
     },

@@ -19,12 +19,13 @@ export const check = {
   ...group("What to check", {
     model: {
       flag: "--model <name>",
+      type: types.names,
       library: types.lenient(types.text),
       help: "check only this model of the file",
       conflicts: ["replay"],
       again: true,
     },
-    config: { ...shared.config, help: "check this configuration instead of `default`" },
+    config: { ...shared.config, type: types.names, help: "check this configuration instead of `default`" },
     set: shared.set,
     fault: shared.fault,
     only: {
@@ -36,7 +37,11 @@ export const check = {
       flag: "-a, --all",
       help: "check every configuration except `deep`, and compare each verdict with its `expect` clause",
     },
-    scenario: { flag: "--scenario <name>", help: "run only this scenario, without exploring the state space" },
+    scenario: {
+      flag: "--scenario <name>",
+      type: types.names,
+      help: "run only this scenario, without exploring the state space",
+    },
     models: shared.repeatable(
       "--models <folder>",
       "folder of the models that claim the theories being checked (default: models/ next to their folder)",
@@ -191,9 +196,16 @@ export const check = {
 
 export const prove = {
   ...group("What to check", {
-    model: { flag: "--model <name>", library: types.text, help: "prove only this model of the file", again: true },
+    model: {
+      flag: "--model <name>",
+      type: types.names,
+      library: types.text,
+      help: "prove only this model of the file",
+      again: true,
+    },
     config: {
       ...shared.config,
+      type: types.names,
       library: types.text,
       help: "use this `proof` or `check` declaration instead of the default one",
     },

@@ -45,6 +45,13 @@ export const texts: ValueType = {
   isRepeatable: true,
 };
 
+/** A name whose flag can be repeated. In MCP, it is a single string. */
+export const names: ValueType = {
+  ...texts,
+  parse: (item, before: readonly string[] = []) => [...new Set([...before, item])],
+  json: "string",
+};
+
 export const oneOf = (...choices: readonly string[]): ValueType => ({
   expected: `"${choices.slice(0, -1).join('", "')}" or "${choices.at(-1)}"`,
   expectedText: choices.join(", "),

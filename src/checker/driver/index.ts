@@ -11,6 +11,14 @@ export { fromPlain, toPlain } from "./plain-states.ts";
 export { profile } from "./profile.ts";
 export { reachesAny } from "./reachability.ts";
 export { defaultRequest, type JobRequest, memoryFor, symmetries } from "./request.ts";
+export {
+  type NameMatches,
+  NameSelector,
+  type RequestedNames,
+  type SkippedModel,
+  skippedWarning,
+  unknownNames,
+} from "./requested-names.ts";
 export { identityOf, identityOfFamily } from "./search-identity.ts";
 export {
   blame,
@@ -18,10 +26,8 @@ export {
   type Family,
   isJob,
   isListed,
-  isMissingName,
   type Job,
   override,
-  type SkippedModel,
   selectJobs,
   uniqueDiagnostics,
 } from "./selection.ts";

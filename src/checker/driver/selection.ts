@@ -32,6 +32,7 @@ import {
 } from "../../language/ir/index.ts";
 import type { Setting, Unit } from "../../language/syntax/tree.ts";
 import { type FamilyMember, inMember, membersOfFamily, settingsOfMember } from "./families/members.ts";
+import { listOfNames, type NameMatches, NameSelector, type RequestedNames } from "./requested-names.ts";
 
 /** One configuration of one model, ready to be explored. */
 export interface Job {
@@ -82,6 +83,7 @@ export interface Job {
  * be thousands.
  */
 export interface Family extends Pick<Job, "path" | "configuration" | "name" | "otherConfigurations"> {
+  readonly modelName: string;
   readonly members: readonly FamilyMember[];
   jobOf(member: FamilyMember): Phase<Job>;
 }
@@ -92,21 +94,13 @@ export const isJob = (check: Job | Family): check is Job => "model" in check;
 export const checksProperty = (property: string, { wanted }: Job): boolean =>
   wanted === undefined || wanted.includes(property);
 
-export interface SkippedModel {
-  readonly model: string;
-  readonly diagnostic: Diagnostic;
-}
-
-interface Selection {
+interface Selection extends NameMatches {
   /** In file order. */
   readonly checks: readonly (Job | Family)[];
   /** The checks that are not families. */
   readonly jobs: readonly Job[];
-  /**
-   * Models that lack a requested configuration, property or parameter. They are skipped, provided that another model
-   * has it.
-   */
-  readonly skipped: readonly SkippedModel[];
+  /** The models whose scenarios belong to the configuration `deep`. `--all` runs them without its search. */
+  readonly scenarioJobs: readonly Job[];
   readonly theories: readonly {
     readonly path: string;
     readonly name: string;
@@ -116,10 +110,8 @@ interface Selection {
   readonly deep: number;
 }
 
-interface SelectionOptions {
-  readonly config?: string;
+interface SelectionOptions extends RequestedNames {
   readonly all: boolean;
-  readonly only: readonly string[];
   /** Also check the properties that the configuration's `checks` clause omits. */
   readonly every?: boolean;
   /** The only property that will be evaluated. */
@@ -128,12 +120,6 @@ interface SelectionOptions {
   readonly continue?: boolean;
   /** Whether the caller supports families. If not, selecting one is an error. */
   readonly families?: boolean;
-  /** Settings given outside the file. They override those of the configuration. */
-  readonly settings: readonly Setting[];
-  /** Whether to skip a model that lacks a requested name. If not, that is an error. */
-  readonly skips?: boolean;
-  /** Select only the model with this name. */
-  readonly model?: string;
   /** Allow sets of any size. Only the interpreter supports them. */
   readonly largeSets?: boolean;
   /** Keep the model's `reachable` claims even if the configuration's `checks` clause lists none. */
@@ -144,39 +130,32 @@ interface SelectionOptions {
 
 /** Resolves `choice` against the file at `path`. */
 export function selectJobs(path: string, library: Library, choice: SelectionOptions): Phase<Selection> {
-  const program = choice.isStored ? linkAsStored(path, library, choice.isStored) : link(path, library);
-  if (!program.value || program.diagnostics.length > 0) return { diagnostics: program.diagnostics };
-  const checks: (Job | Family)[] = [];
-  const skipped: SkippedModel[] = [];
+  const linked = choice.isStored ? linkAsStored(path, library, choice.isStored) : link(path, library);
+  const program = linked.value;
+  if (!program || linked.diagnostics.length > 0) return { diagnostics: linked.diagnostics };
+  const selector = new NameSelector<Job | Family>(path, program, choice);
+  const { checks, skipped, matched, diagnostics } = selector;
   const theories: Selection["theories"][number][] = [];
+  const scenarioJobs: Job[] = [];
   let deep = 0;
-  const diagnostics: Diagnostic[] = [];
-  for (const unit of program.value.units) {
-    if (choice.model !== undefined && unit.name.text !== choice.model) continue;
+  for (const unit of selector.units) {
     if (unit.kind === "theory") {
-      const typed = lower(program.value, unit, []);
+      const typed = lower(program, unit, []);
       diagnostics.push(...typed.diagnostics);
       theories.push({ path, name: unit.name.text, warnings: typed.value?.deprecations ?? [] });
       continue;
     }
-    if (choice.all && choice.config === undefined) deep += configurations(unit).filter(isDeep).length;
-    const phase = selectModel(path, program.value, unit, choice);
-    checks.push(...(phase.value ?? []));
-    for (const diagnostic of phase.diagnostics) {
-      if (choice.skips && isMissingName(diagnostic, choice)) skipped.push({ model: unit.name.text, diagnostic });
-      else diagnostics.push(diagnostic);
+    selector.addModel(unit.name.text, (config, only) => selectModel(path, program, unit, config, { ...choice, only }));
+    if (!choice.all || listOfNames(choice.config).length > 0) continue;
+    deep += configurations(unit).filter(isDeep).length;
+    if (hasScenarios(unit) && isDeep(defaultConfiguration(configurations(unit)))) {
+      const standard = selectModel(path, program, unit, undefined, { all: false, only: [], settings: [] });
+      scenarioJobs.push(...(standard.value ?? []).filter(isJob));
+      diagnostics.push(...standard.diagnostics);
     }
   }
-  // Do not report a model as missing if it, or a file that it uses, has syntax errors. The library reports those.
-  const { units, skippedNames } = program.value;
-  const exists =
-    skippedNames.has(choice.model ?? "") ||
-    units.some(({ kind, name }) => kind === "model" && name.text === choice.model);
-  if (choice.model !== undefined && !exists && checks.length + skipped.length + diagnostics.length === 0) {
-    diagnostics.push({ rule: "usage", message: `\`${path}\` has no model ${choice.model}` });
-  }
   // An error in a theory is found again in each model that imports it.
-  const value = { checks, jobs: checks.filter(isJob), skipped, theories, deep };
+  const value = { checks, jobs: checks.filter(isJob), scenarioJobs, skipped, matched, theories, deep };
   return { value, diagnostics: uniqueDiagnostics(diagnostics) };
 }
 
@@ -185,11 +164,7 @@ export function selectJobs(path: string, library: Library, choice: SelectionOpti
  */
 const isDeep = ({ name }: Configuration): boolean => name === "deep";
 
-/** Whether a diagnostic says only that this one model lacks something that was requested. */
-export function isMissingName({ rule, span }: Diagnostic, { settings }: Pick<SelectionOptions, "settings">): boolean {
-  if (rule === "unknown-configuration" || rule === "unknown-property") return true;
-  return rule === "unknown-parameter" && isIn(settings, span);
-}
+const hasScenarios = (unit: Unit): boolean => unit.declarations.some(({ kind }) => kind === "run");
 
 /** Whether a span is in one of these settings rather than in the file. */
 const isIn = (settings: readonly Setting[], span: Span | undefined): boolean =>
@@ -205,22 +180,23 @@ function selectModel(
   path: string,
   program: Program,
   unit: Unit,
+  config: string | undefined,
   choice: SelectionOptions,
 ): Phase<readonly (Job | Family)[]> {
   const known = configurations(unit);
-  const chosen = chosenOf(known, unit, choice);
-  if (chosen.length === 0 && choice.config === undefined) {
+  const chosen = chosenOf(known, unit, config, choice.all);
+  if (chosen.length === 0 && config === undefined) {
     const message = `${unit.name.text} has only the configuration \`deep\`, which \`--all\` skips`;
     return { diagnostics: [{ rule: "unknown-configuration", message, hint: "check it with `--config deep`" }] };
   }
   if (chosen.length === 0) {
     const names = known.map((item) => item.name);
-    const near = closest(choice.config!, names);
+    const near = closest(config!, names);
     return {
       diagnostics: [
         {
           rule: "unknown-configuration",
-          message: `${unit.name.text} has no configuration \`${choice.config}\``,
+          message: `${unit.name.text} has no configuration \`${config}\``,
           expected: names.join(", "),
           hint: near ? `did you mean \`${near}\`?` : undefined,
         },
@@ -228,9 +204,9 @@ function selectModel(
     };
   }
   const standard = defaultConfiguration(known);
-  const checkable = [...chosenOf(known, unit, { ...choice, config: undefined, all: true }), ...known.filter(isDeep)];
+  const checkable = [...chosenOf(known, unit, undefined, true), ...known.filter(isDeep)];
   const otherConfigurations = known
-    .filter((one) => checkable.includes(one) && !chosen.includes(one))
+    .filter((one) => checkable.includes(one) && !chosen.includes(one) && !listOfNames(choice.config).includes(one.name))
     .map((one) => ({ name: one.name, isDeep: isDeep(one) }));
   const phases = chosen.map((configuration) => {
     const context = {
@@ -258,14 +234,15 @@ export function uniqueDiagnostics(diagnostics: readonly Diagnostic[]): readonly 
 function chosenOf(
   known: readonly Configuration[],
   unit: Unit,
-  { config, all }: SelectionOptions,
+  config: string | undefined,
+  all: boolean,
 ): readonly Configuration[] {
   if (config !== undefined) return known.filter(({ name }) => name === config);
   if (!all) return [defaultConfiguration(known)];
   const shallow = known.filter((item) => !isDeep(item));
   // Next to families, an implicit `default` configuration is needed only to run scenarios.
   const written = shallow.filter(({ outcomes }) => outcomes.length > 0);
-  return written.length === 0 || unit.declarations.some(({ kind }) => kind === "run") ? shallow : written;
+  return written.length === 0 || hasScenarios(unit) ? shallow : written;
 }
 
 interface SelectionContext {
@@ -297,7 +274,10 @@ function selectFamily(context: SelectionContext): Phase<Job | Family> {
   }
   const { name } = tried.value;
   if (choice.families)
-    return { value: { path, configuration, name, members, jobOf, otherConfigurations }, diagnostics: [] };
+    return {
+      value: { path, configuration, name, modelName: unit.name.text, members, jobOf, otherConfigurations },
+      diagnostics: [],
+    };
   const message = `${name} is a family, but a single configuration is needed here`;
   return { diagnostics: [{ rule: "usage", message, hint: `set its parameters, such as ${first.join(", ")}` }] };
 }

@@ -2,10 +2,11 @@
 import { closest, type Diagnostic, type Phase, spanText } from "../../base/source/index.ts";
 import {
   blame,
-  isMissingName,
+  type NameMatches,
+  NameSelector,
   override,
   parseSettings,
-  type SkippedModel,
+  type RequestedNames,
   uniqueDiagnostics,
 } from "../../checker/driver/index.ts";
 import {
@@ -30,20 +31,13 @@ import { claimsOf, isAuxiliary } from "./claims.ts";
 import type { ProofJob, Values } from "./job.ts";
 import { type VariantFile, withLemmas } from "./variant.ts";
 
-export interface SelectionOptions {
-  readonly model?: string;
-  readonly config?: string;
+export interface SelectionOptions extends RequestedNames {
   readonly all?: boolean;
-  readonly only: readonly string[];
   readonly action: readonly string[];
-  /** Settings given outside the file. They fix their parameters. */
-  readonly settings: readonly Setting[];
 }
 
-interface ProofSelection {
+interface ProofSelection extends NameMatches {
   readonly jobs: readonly ProofJob[];
-  /** The models that lack a requested configuration, claim or parameter. */
-  readonly skipped: readonly SkippedModel[];
 }
 
 type Declared = { readonly proof: ProofConfiguration } | { readonly check: Configuration };
@@ -51,29 +45,26 @@ type Declared = { readonly proof: ProofConfiguration } | { readonly check: Confi
 export function selectProofs(path: string, library: Library, options: SelectionOptions): Phase<ProofSelection> {
   const { value: program, diagnostics: linkErrors } = link(path, library);
   if (!program || linkErrors.length > 0) return { diagnostics: linkErrors };
-  const units = program.units.filter(({ name }) => options.model === undefined || name.text === options.model);
-  const jobs: ProofJob[] = [];
-  const skipped: SkippedModel[] = [];
-  const diagnostics: Diagnostic[] = [];
-  for (const unit of units) {
+  const selector = new NameSelector<ProofJob>(path, program, { ...options, skips: true });
+  const { checks: jobs, skipped, matched, diagnostics } = selector;
+  for (const unit of selector.units) {
     if (unit.kind === "theory") {
       diagnostics.push(...lower(program, unit, []).diagnostics);
       continue;
     }
-    const chosen = declarationsOf(unit, options);
-    const phases = (chosen.value ?? []).map((declared) => jobOf(path, library, program, unit, declared, options));
-    jobs.push(...phases.flatMap(({ value }) => value ?? []));
-    for (const diagnostic of uniqueDiagnostics([chosen, ...phases].flatMap((phase) => phase.diagnostics))) {
-      if (isMissingName(diagnostic, options)) skipped.push({ model: unit.name.text, diagnostic });
-      else diagnostics.push(diagnostic);
-    }
+    selector.addModel(unit.name.text, (config, only) => {
+      const chosen = declarationsOf(unit, config, options.all);
+      const phases = (chosen.value ?? []).map((one) => jobOf(path, library, program, unit, one, { ...options, only }));
+      return {
+        value: phases.flatMap(({ value }) => value ?? []),
+        diagnostics: [chosen, ...phases].flatMap((phase) => phase.diagnostics),
+      };
+    });
   }
-  if (options.model !== undefined && units.length === 0 && !program.skippedNames.has(options.model))
-    diagnostics.push({ rule: "usage", message: `\`${path}\` has no model ${options.model}` });
-  return { value: { jobs, skipped }, diagnostics: uniqueDiagnostics(diagnostics) };
+  return { value: { jobs, skipped, matched }, diagnostics: uniqueDiagnostics(diagnostics) };
 }
 
-function declarationsOf(unit: Unit, { config, all }: SelectionOptions): Phase<readonly Declared[]> {
+function declarationsOf(unit: Unit, config: string | undefined, all = false): Phase<readonly Declared[]> {
   const [proofs, checks] = [proofsOf(unit), configurations(unit)];
   const found = (...value: readonly Declared[]) => ({ value, diagnostics: [] });
   if (config === undefined && all && proofs.length > 0) return found(...proofs.map((proof) => ({ proof })));

@@ -12,11 +12,13 @@ import {
   isJob,
   type Job,
   limitOf,
+  type NameMatches,
   parseSettings,
-  type SkippedModel,
   Supervisor,
   selectJobs,
+  skippedWarning,
   stoppedDiagnostic,
+  unknownNames,
   unsupportedFeaturesOfJobs,
 } from "../../../checker/driver/index.ts";
 import { createLibrary, expandPaths } from "../../../host/files.ts";
@@ -40,6 +42,7 @@ import type { Continuation } from "./disk.ts";
 import { checkFamily } from "./family.ts";
 import { type CheckRequest, hidesProgress, jobRequest, validateOptions } from "./requests.ts";
 import { Results } from "./results.ts";
+import { runScenarios } from "./run-scenarios.ts";
 import { checkOfTypes, checkTheories, printWellTyped, reportWarnings, type WellTyped } from "./theories.ts";
 
 export async function runCheck(request: CheckRequest, context: CommandContext): Promise<ExitCode> {
@@ -77,7 +80,8 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
       : undefined;
   const jobs: (Job | Family)[] = [];
   const theories: WellTyped[] = [];
-  const lacking: SkippedModel[] = [];
+  const scenarioJobs: Job[] = [];
+  const files: NameMatches[] = [];
   let deep = 0;
   let faulty = expanded.diagnostics.length;
   const errors: Diagnostic[] = [...expanded.diagnostics];
@@ -89,7 +93,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
     const found = reportableDiagnostics(syntax, selected.diagnostics);
     const reported = new Set(errors);
     errors.push(...found.filter((item) => !reported.has(item)));
-    if (syntax.length === 0) lacking.push(...(selected.value?.skipped ?? []));
+    if (selected.value) files.push({ ...selected.value, ...(syntax.length > 0 && { skipped: [] }) });
     faulty += found.length > 0 ? 1 : 0;
     if (found.length > 0) continue;
     const jobsHere = selected.value?.jobs ?? [];
@@ -99,9 +103,12 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
     faulty += impossible.length > 0 ? 1 : 0;
     if (impossible.length > 0) continue;
     jobs.push(...(selected.value?.checks ?? []));
+    scenarioJobs.push(...(selected.value?.scenarioJobs ?? []));
     deep += selected.value?.deep ?? 0;
     theories.push(...(selected.value?.theories ?? []));
   }
+  const unknown = unknownNames(files, request, jobs.length > 0);
+  if (unknown.length > 0) return concludeWithErrors(request, context, [...errors, ...unknown]);
   if (jobs.length === 0 && theories.length > 0 && errors.length === 0) {
     if (request.disk !== undefined || request.queue !== undefined) {
       const message = `\`${request.disk === undefined ? "--queue" : "--disk"}\` applies to models, not to theories`;
@@ -119,11 +126,10 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
     };
     return concludeWithErrors(request, context, [...errors, usageError], exitCodes.usage);
   }
-  // A requested name that no model has is an error. If only some models lack it, they are skipped.
-  const skipped = jobs.length > 0 ? lacking : [];
-  if (jobs.length === 0) errors.push(...lacking.map(({ diagnostic }) => diagnostic));
+  const skipped = files.flatMap((file) => file.skipped);
   context.printDiagnostics(errors);
-  context.printDiagnostics(skipped.map(skippedWarning), "warning");
+  context.warn(skipped.map(skippedWarning));
+  const scenarios = watch.cancellable(() => scenarioJobs.flatMap((job) => runScenarios(job, request, context)));
   watch.end();
   const verdicts: ExitCode[] = [];
   const results = new Results(request, context);
@@ -162,20 +168,22 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
   if (jobs.length > 0) results.reportMissingTrace();
   errors.push(...results.errors);
   const hasSummary = (jobs.length > 1 || deep > 0) && !errors.some(({ rule }) => rule === "queue");
-  if (!request.json && hasSummary && !request.quiet) printSummary(verdicts, faulty, deep, context);
+  if (!request.json && hasSummary && !request.quiet) printSummary(verdicts, scenarios, faulty, deep, context);
   if (resume && !request.json) (request.asRun ? context.host.errors : context.host.output).write(`\n${resume.note}\n`);
   const listed = theories.map((theory) => ({ file: theory.path, theory: theory.name }));
   return conclude(request, context, {
     errors,
+    strict: request.strict,
     warnings: results.warnings,
     checks: [
+      ...scenarios,
       ...results.checks,
       ...theories.map(checkOfTypes),
       ...warned.checks,
       ...skipped.map(
-        ({ model, diagnostic }): Checked => ({
+        ({ model, diagnostic, isPartial }): Checked => ({
           suite: model,
-          name: "all properties",
+          name: isPartial ? "the names that it lacks" : "all properties",
           file: "",
           verdict: "not requested",
           reason: diagnostic.message,
@@ -195,12 +203,6 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
       }),
   });
 }
-
-const skippedWarning = ({ model, diagnostic: { rule, span, message } }: SkippedModel): Diagnostic => ({
-  rule,
-  span,
-  message: `${message}; skipping ${model}`,
-});
 
 /**
  * Checks one configuration or family and adds it to `results`. If a limit is reached before its search starts, it is
@@ -243,11 +245,12 @@ const unchecked = (
 });
 
 /**
- * Prints the final summary line. `verdicts` has the exit code of each checked configuration, `faulty` counts the files
- * that could not be checked, and `deep` counts the configurations that `--all` skipped.
+ * Prints the final summary line. `verdicts` has the exit code of each checked configuration, `scenarios` ran without a
+ * search, `faulty` counts the files that could not be checked, and `deep` the configurations that `--all` skipped.
  */
 function printSummary(
   verdicts: readonly ExitCode[],
+  scenarios: readonly Checked[],
   faulty: number,
   deep: number,
   { print, paint }: CommandContext,
@@ -255,7 +258,9 @@ function printSummary(
   const failed = verdicts.filter((code) => code !== exitCodes.holds).length;
   const outcome = failed === 0 ? "all passed" : `${failed} did not pass`;
   const others = faulty === 0 ? "" : `; ${plural(faulty, "file")} could not be checked`;
-  const text = `${plural(verdicts.length, "configuration")} checked, ${outcome}${others}`;
-  print(`\n${failed + faulty === 0 ? paint.good(text) : paint.bad(text)}`);
+  const wrong = scenarios.filter(({ verdict }) => verdict !== "holds").length;
+  const runs = wrong === 0 ? "" : `; ${plural(wrong, "scenario")} failed`;
+  const text = `${plural(verdicts.length, "configuration")} checked, ${outcome}${runs}${others}`;
+  print(`\n${failed + wrong + faulty === 0 ? paint.good(text) : paint.bad(text)}`);
   if (deep > 0) print(paint.faint(`skipped ${plural(deep, "configuration")} named deep; use \`--config deep\``));
 }

@@ -63,7 +63,7 @@ function choose(
   if (diagnostics.length > 0) return diagnostics;
   if (files.length !== 1)
     return usage("`--dot` needs exactly one model file", `\`${host.command} FILE --dot | dot -Tsvg > states.svg\``);
-  const found = jobsOf(files[0]!, { model, config, only, settings, faults }, host);
+  const found = jobsOf(files[0]!, { model: model?.at(-1), config: config?.at(-1), only, settings, faults }, host);
   if ("diagnostics" in found) return found.diagnostics;
   const { jobs } = found;
   if (jobs.length > 1)

@@ -87,7 +87,8 @@ export class Examples {
         families: true,
       });
       this.diagnostics.push(...diagnostics);
-      const [check] = value?.checks ?? [];
+      if (!value || value.skipped.length > 0) continue;
+      const [check] = value.checks;
       const job = check && (isJob(check) ? check : check.jobOf(check.members[0]!).value);
       if (!job) continue;
       const { properties, behaviours } = job.model;

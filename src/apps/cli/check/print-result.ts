@@ -3,7 +3,9 @@
 import { againLine } from "../../../base/options/index.ts";
 import { asRun, explainFinding, type Finding, verdictKind } from "../../../checker/counterexample/index.ts";
 import {
+  type Family,
   hasShortestTraces,
+  isJob,
   type Job,
   type JobResult,
   type Simulation,
@@ -142,14 +144,10 @@ const passOptions = (request: CheckRequest, { paint, width }: CommandContext): P
 /**
  * Prints the configurations that were not checked, and how to check them. With `--all`, the final summary does that.
  */
-export function printOtherConfigurations(
-  { path, otherConfigurations }: Pick<Job, "path" | "otherConfigurations">,
-  request: CheckRequest,
-  context: CommandContext,
-): void {
+export function printOtherConfigurations(check: Job | Family, request: CheckRequest, context: CommandContext): void {
   if (checksAll(request)) return;
-  const command = againLine(context.host.command, "check", [path], { model: request.model });
-  for (const line of otherConfigurationLines(otherConfigurations, command, passOptions(request, context)))
+  const command = againLine(context.host.command, "check", [check.path], { model: modelOf(check, request) });
+  for (const line of otherConfigurationLines(check.otherConfigurations, command, passOptions(request, context)))
     context.print(line);
 }
 
@@ -186,6 +184,8 @@ export function reproduceCommand(
   if (saved && request.traceOut !== undefined) return againLine(command, "check", [], { replay: request.traceOut });
   return againLine(command, "check", [job.path], {
     ...request,
+    model: modelOf(job, request),
+    only: onlyOf(job),
     config: configOf(job),
     set: [...job.member, ...request.set],
     seed: request.simulate ? request.seed : undefined,
@@ -194,6 +194,10 @@ export function reproduceCommand(
   });
 }
 
+/** Of the names that the user gave, a command for one result repeats those that concern it. */
+const modelOf = (check: Job | Family, { model }: CheckRequest): string | undefined =>
+  model && (isJob(check) ? check.model.name : check.modelName);
+const onlyOf = ({ isNarrowedByUser, wanted }: Job): Job["wanted"] => (isNarrowedByUser ? wanted : undefined);
 const configOf = ({ configuration: { name } }: Job) => (name === "default" ? undefined : name);
 
 /** Returns the exhaustive check that finds the violation of a smaller configuration, if the walks met one. */
@@ -207,7 +211,7 @@ function smallerCommand(result: JobResult, request: CheckRequest, command: strin
   // A later setting takes precedence, so leaving out a replaced one only shortens the command.
   const isKept = (text: string) => !Object.hasOwn(smaller.set, text.replace(/=\d+$/, ""));
   return againLine(command, "check", [job.path], {
-    model: request.model,
+    model: modelOf(job, request),
     config: configOf(job),
     set: [...[...job.member, ...request.set].filter(isKept), ...texts.filter(isParameter)],
     fault: [...request.fault.filter(isKept), ...texts.filter((text) => !isParameter(text))],
@@ -216,12 +220,12 @@ function smallerCommand(result: JobResult, request: CheckRequest, command: strin
 }
 
 /** The options that repeat the guided walks of an exhaustive check. */
-function optionsOfWalks({ model, wanted }: Job, { seed, depth, walks }: Simulation, request: CheckRequest) {
+function optionsOfWalks(job: Job, { seed, depth, walks }: Simulation, request: CheckRequest) {
   // The walks depend on the properties, which `--continue` and `--all` select differently.
   const only =
     request.continue || request.all
-      ? (wanted ?? [...model.properties.map(({ name }) => name), "deadlock"])
-      : request.only;
+      ? (job.wanted ?? [...job.model.properties.map(({ name }) => name), "deadlock"])
+      : onlyOf(job);
   return { simulate: true, guided: true, seed, depth, walks, only, reduce: undefined, continue: undefined };
 }
 

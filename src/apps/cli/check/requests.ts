@@ -9,9 +9,9 @@ export interface CheckRequest extends Omit<JobRequest, "compares" | "coverage">,
   /** The whole command line, without the program. */
   readonly args: readonly string[];
   readonly paths: readonly string[];
-  readonly model?: string;
-  readonly config?: string;
-  readonly scenario?: string;
+  readonly model?: readonly string[];
+  readonly config?: readonly string[];
+  readonly scenario?: readonly string[];
   /** The values of `--set` and `--fault`, in order. */
   readonly set: readonly string[];
   readonly fault: readonly string[];

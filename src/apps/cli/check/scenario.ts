@@ -1,61 +1,53 @@
-/** `check FILE --scenario NAME`: runs one `run` scenario of a model and skips the search, which can take minutes. */
+/** `check FILE --scenario NAME`: runs the named `run` scenarios of a model and skips the search, which can take minutes. */
 
 import { jobsOf } from "../../../api/internal/jobs.ts";
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
-import { runScenario } from "../../../checker/counterexample/index.ts";
 import type { Job } from "../../../checker/driver/index.ts";
-import { createMachine } from "../../../checker/interpreter/index.ts";
-import type { Run } from "../../../language/ir/index.ts";
 import type { ExitCode } from "../../../output/report/index.ts";
-import { type Checked, checkOfScenario, diagnosticText, verdictMark } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors as refuseWith } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
+import { reportFormatNames } from "../invocation/reports.ts";
 import { withinLimit } from "../invocation/within-limit.ts";
 import type { CheckRequest } from "./requests.ts";
+import { runScenarios } from "./run-scenarios.ts";
 
-const supportedFlags = ["scenario", "model", "max-time", "html", "mermaid"];
+const supportedFlags = ["scenario", "model", "max-time", "html", "mermaid", "json", "quiet", ...reportFormatNames];
 
 /** `flags` lists the names of the options given on the command line. */
 export function checkScenario(request: CheckRequest, flags: readonly string[], context: CommandContext): ExitCode {
-  return withinLimit(context.host, request, () => runNamedScenario(request, flags, context));
+  return withinLimit(context.host, request, () => runNamedScenarios(request, flags, context));
 }
 
-function runNamedScenario(
-  { paths, model, scenario = "" }: CheckRequest,
-  flags: readonly string[],
-  context: CommandContext,
-): ExitCode {
-  const refuse = (...errors: readonly Diagnostic[]) => refuseWith({}, context, errors);
+function runNamedScenarios(request: CheckRequest, flags: readonly string[], context: CommandContext): ExitCode {
+  const { paths, model: models = [undefined], scenario: wanted = [] } = request;
+  const refuse = (...errors: readonly Diagnostic[]) => refuseWith(request, context, errors);
   const other = flags.find((flag) => !supportedFlags.includes(flag));
   if (other || paths.length !== 1) {
     const message = `\`--scenario\` ${other ? `cannot be combined with \`--${other}\`` : "needs exactly one file"}`;
     return refuse({
       rule: "usage",
       message,
-      hint: "`--scenario` only runs one scenario with the settings in the file",
+      hint: "`--scenario` only runs scenarios with the settings in the file",
     });
   }
-  const found = jobsOf(paths[0]!, { model }, context.host);
-  if ("diagnostics" in found) return refuse(...found.diagnostics);
-  const all = found.jobs.flatMap((job) => job.model.runs.map((run) => ({ job, run })));
-  const named = all.filter(({ run }) => run.name === scenario);
-  if (named.length > 0)
-    return conclude({}, context, { checks: named.map(({ job, run }) => runAndPrint(job, run, context)) });
-  const names = all.map(({ run }) => run.name);
-  const near = closest(scenario, names);
-  return refuse({
-    rule: "usage",
-    message: `unknown scenario \`${scenario}\``,
-    expected: names.join(", ") || undefined,
-    hint: near && `did you mean \`${near}\`?`,
-  });
+  const jobs: Job[] = [];
+  for (const model of models) {
+    const found = jobsOf(paths[0]!, { model }, context.host);
+    if ("diagnostics" in found) return refuse(...found.diagnostics);
+    jobs.push(...found.jobs);
+  }
+  const names = jobs.flatMap((job) => job.model.runs.map(({ name }) => name));
+  const unknown = wanted.filter((name) => !names.includes(name));
+  if (unknown.length > 0) return refuse(...unknown.map((name) => unknownScenario(name, names)));
+  return conclude(request, context, { checks: jobs.flatMap((job) => runScenarios(job, request, context)) });
 }
 
-function runAndPrint(job: Job, run: Run, { print, paint, width, listener }: CommandContext): Checked {
-  const result = runScenario(createMachine(job.model), run);
-  const check = checkOfScenario(job, result);
-  if (result.failure) print(diagnosticText(result.failure, paint, width));
-  print(`${verdictMark([check], paint)} ${job.name}: run ${run.name} ${result.failure ? "failed" : "passed"}`);
-  listener?.({ kind: "scenario", job, name: run.name });
-  return check;
+function unknownScenario(name: string, names: readonly string[]): Diagnostic {
+  const near = closest(name, names);
+  return {
+    rule: "usage",
+    message: `unknown scenario \`${name}\``,
+    expected: names.join(", ") || undefined,
+    hint: near && `did you mean \`${near}\`?`,
+  };
 }

@@ -33,7 +33,10 @@ export interface WellTyped {
   readonly warnings: readonly Diagnostic[];
 }
 
-/** Prints the warnings about `theories`. Returns the checks that `--strict` turns them into, and their JSON field. */
+/**
+ * Prints the warnings about `theories`. Returns the checks that `--strict` turns them into, and the JSON field that lists
+ * them after those of the context.
+ */
 export function reportWarnings(
   theories: readonly WellTyped[],
   { quiet, strict }: CheckRequest,
@@ -44,8 +47,11 @@ export function reportWarnings(
   const checks = theories.flatMap(({ name, path, warnings: own }) =>
     (strict ? own : []).map((warning) => checkedWarning(warning, { suite: name, file: path })),
   );
-  return { checks, json: warnings.length > 0 ? { warnings: warnings.map(jsonDiagnostic) } : {} };
+  return { checks, json: warningsField([...context.warnings, ...warnings]) };
 }
+
+export const warningsField = (warnings: readonly Diagnostic[]): { readonly warnings?: readonly object[] } =>
+  warnings.length > 0 ? { warnings: warnings.map(jsonDiagnostic) } : {};
 
 /** Returns undefined if there is no folder of models to check the theories against. */
 export async function checkTheories(
@@ -62,6 +68,7 @@ export async function checkTheories(
   if (!request.json && request.format !== "json") printTable(value, request, context);
   const warned = reportWarnings(theories, request, context);
   return conclude({ ...request, json: request.json || request.format === "json" }, context, {
+    strict: request.strict,
     errors: diagnostics,
     errorCode: exitCodes.input,
     checks: [...theories.map(checkOfTypes), ...value.flatMap(checksOfTheory), ...warned.checks],

@@ -40,7 +40,7 @@ type Budgets = Readonly<Record<string, number>>;
 
 /** The flags that the command reads itself. `forwardedFlags` has the others. */
 interface ExploreRequest extends ReportRequest, PictureRequest {
-  readonly only?: string;
+  readonly only?: readonly string[];
   readonly workers?: number;
   readonly fault?: Budgets;
   /** The lcov output path, or the empty string to print coverage only. */

@@ -4,7 +4,14 @@ import { findLemmas, queryWriter, solverFor } from "../../../api/internal/proofs
 import { againLine } from "../../../base/options/index.ts";
 import { type Diagnostic, reportableDiagnostics } from "../../../base/source/index.ts";
 import { encodeTrace, type Finding, findingKind } from "../../../checker/counterexample/index.ts";
-import { parseSettings, type SkippedModel, Supervisor } from "../../../checker/driver/index.ts";
+import {
+  isListed,
+  type NameMatches,
+  parseSettings,
+  Supervisor,
+  skippedWarning,
+  unknownNames,
+} from "../../../checker/driver/index.ts";
 import { createLibrary, expandPaths, saveText } from "../../../host/files.ts";
 import type { Solver } from "../../../host/solver/solver.ts";
 import {
@@ -36,8 +43,8 @@ import { saveProof } from "./prove-save.ts";
 
 interface ProveRequest extends ProofRequest, ReportRequest {
   readonly paths: readonly string[];
-  readonly model?: string;
-  readonly config?: string;
+  readonly model?: readonly string[];
+  readonly config?: readonly string[];
   readonly set: readonly string[];
   readonly fault: readonly string[];
   readonly only: readonly string[];
@@ -88,14 +95,8 @@ async function proveAll(request: ProveRequest, context: CommandContext): Promise
   const opened = jobs.length > 0 ? solverFor(request.z3, host.packageFolder, host.environment) : undefined;
   errors.push(...(opened?.diagnostics ?? []));
   context.printDiagnostics(errors);
-  context.printDiagnostics(
-    skipped.map(({ model, diagnostic: { rule, span, message } }) => ({
-      rule,
-      span,
-      message: `${message}; skipping ${model}`,
-    })),
-    "warning",
-  );
+  context.warn(skipped.map(skippedWarning));
+  const skippedModels = new Set(skipped.flatMap(({ model, isPartial }) => (isPartial ? [] : model))).size;
   const results: Results = { checks: [], json: [], errors, proved: 0 };
   const solver = opened?.value;
   try {
@@ -105,18 +106,18 @@ async function proveAll(request: ProveRequest, context: CommandContext): Promise
   }
   if (!request.json && jobs.length === 0 && errors.length === 0)
     context.print(`${paint.warning("?")} nothing to prove: the input has no model`);
-  if (!request.json && !request.quiet && solver && jobs.length + skipped.length > 1) {
+  if (!request.json && !request.quiet && solver && jobs.length + skippedModels > 1) {
     const others = [
-      ...(skipped.length > 0 ? [`; ${plural(new Set(skipped.map(({ model }) => model)).size, "model")} skipped`] : []),
+      ...(skippedModels > 0 ? [`; ${plural(skippedModels, "model")} skipped`] : []),
       ...(errors.length > 0 ? [`; ${plural(errors.length, "error")}`] : []),
     ];
     const style = results.proved === jobs.length && errors.length === 0 ? paint.good : paint.bad;
     context.print(`\n${style(`${results.proved} of ${plural(jobs.length, "proof")} succeeded${others.join("")}`)}`);
   }
   const notRequested = skipped.map(
-    ({ model, diagnostic }): Checked => ({
+    ({ model, diagnostic, isPartial }): Checked => ({
       suite: model,
-      name: "all claims",
+      name: isPartial ? "the names that it lacks" : "all claims",
       file: "",
       verdict: "not requested",
       reason: diagnostic.message,
@@ -138,9 +139,9 @@ async function proveAll(request: ProveRequest, context: CommandContext): Promise
 
 function selectAll(request: ProveRequest, { host }: CommandContext) {
   const jobs: ProofJob[] = [];
-  const skipped: SkippedModel[] = [];
+  const files: NameMatches[] = [];
   const { value: settings, diagnostics } = parseSettings(request.set, request.fault);
-  if (!settings) return { jobs, skipped, errors: [...diagnostics] };
+  if (!settings) return { jobs, skipped: [], errors: [...diagnostics] };
   const expanded = expandPaths(host, request.paths);
   const errors = new Set(expanded.diagnostics);
   const library = createLibrary({ ...host, onFallback: undefined });
@@ -153,14 +154,14 @@ function selectAll(request: ProveRequest, { host }: CommandContext) {
       for (const error of found) errors.add(error);
       if (found.length > 0) continue;
       jobs.push(...(selected.value?.jobs ?? []));
-      skipped.push(...(selected.value?.skipped ?? []));
+      if (selected.value) files.push(selected.value);
     }
   } finally {
     watch.end();
   }
-  // A requested name that no model has is an error.
-  if (jobs.length > 0) return { jobs, skipped, errors: [...errors] };
-  return { jobs, skipped: [], errors: [...errors, ...skipped.map(({ diagnostic }) => diagnostic)] };
+  const unknown = unknownNames(files, request, jobs.length > 0);
+  if (unknown.length > 0) return { jobs: [], skipped: [], errors: [...errors, ...unknown] };
+  return { jobs, skipped: files.flatMap((file) => file.skipped), errors: [...errors] };
 }
 
 async function proveEach(
@@ -197,15 +198,15 @@ async function proveEach(
     results.checks.push(...checks);
     if (summary.verdict === "proved") results.proved++;
     context.listener?.({ kind: "proof", summary });
-    const named = {
-      model:
-        request.model ??
-        (jobs.some((one) => one.path === job.path && one.model.name !== job.model.name) ? job.model.name : undefined),
-    };
+    const hasSiblings = jobs.some((one) => one.path === job.path && one.model.name !== job.model.name);
+    const named = { model: request.model || hasSiblings ? job.model.name : undefined };
+    const only = request.only.filter((wanted) =>
+      [...job.requested, ...job.refused].some(({ name }) => isListed(name, [wanted])),
+    );
     const config = job.configuration.name === "default" ? undefined : job.configuration.name;
     const commands = {
       proveCommand: (options: object) =>
-        againLine(host.command, "prove", [job.path], { ...request, ...named, config, ...options }),
+        againLine(host.command, "prove", [job.path], { ...request, ...named, config, only, ...options }),
       checkCommand: (violation: Violation) =>
         againLine(host.command, "check", [job.path], { ...named, ...checkOptionsOf(violation, job) }),
     };

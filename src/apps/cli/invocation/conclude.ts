@@ -8,6 +8,7 @@ import {
   type Checked,
   type Conclusion,
   checkedDiagnostic,
+  checkedWarning,
   conclusionOf,
   type ExitCode,
   exitCodes,
@@ -21,6 +22,8 @@ interface CommandResult {
   readonly checks?: readonly Checked[];
   /** Warnings, built with `checkedWarning`. They appear in SARIF and do not affect the verdict. */
   readonly warnings?: readonly Checked[];
+  /** Whether the warnings of the context count as violations. */
+  readonly strict?: boolean;
   /** Errors in the input, and outputs that could not be written. The caller has printed them. */
   readonly errors?: readonly Diagnostic[];
   /** The exit code for `errors`. By default, each has the code of its rule. */
@@ -32,7 +35,10 @@ interface CommandResult {
 export function conclude(request: ReportRequest, context: CommandContext, result: CommandResult): ExitCode {
   const { checks = [], errors = [], errorCode, json = (conclusion) => jsonDocument([], errors, conclusion) } = result;
   const all = [...errors.map((error) => checkedDiagnostic(error, errorCode ?? exitCodeOfError(error))), ...checks];
-  const unwritten = saveReports(request, conclusionOf(all), result.warnings ?? [], context.host);
+  const warnings = [...(result.warnings ?? [])];
+  for (const warning of context.warnings)
+    (result.strict ? all : warnings).push(checkedWarning(warning, { suite: "input", file: "" }));
+  const unwritten = saveReports(request, conclusionOf(all), warnings, context.host);
   context.printDiagnostics(unwritten);
   const conclusion = conclusionOf([...all, ...unwritten.map((error) => checkedDiagnostic(error, exitCodes.usage))]);
   context.listener?.({ kind: "conclusion", conclusion });

@@ -31,6 +31,10 @@ export interface CommandContext {
   printVerbatim(text: string): void;
   /** Writes diagnostics to stderr. */
   printDiagnostics(diagnostics: readonly Diagnostic[], severity?: Severity): void;
+  /** The warnings about the invocation as a whole, which `conclude` adds to the reports. */
+  readonly warnings: readonly Diagnostic[];
+  /** Prints warnings and adds them to `warnings`, unless they are there already. */
+  warn(warnings: readonly Diagnostic[]): void;
 }
 
 /** The maximum number of diagnostics to print at once. */
@@ -48,11 +52,20 @@ export function createContext(given: Host, listener?: CommandListener): CommandC
   const paint = createPaint(wantsColor(host.environment, host.output.isTerminal));
   const errorPaint = createPaint(wantsColor(host.environment, host.errors.isTerminal));
   const width = Math.max(40, host.output.columns);
+  const warnings: Diagnostic[] = [];
   const context: CommandContext = {
     host,
     paint,
     width,
     listener,
+    warnings,
+    warn(all) {
+      const added = all.filter(
+        (one) => !warnings.some(({ message, span }) => message === one.message && span === one.span),
+      );
+      warnings.push(...added);
+      if (added.length > 0) context.printDiagnostics(added, "warning");
+    },
     printLine: (line) => host.output.write(`${printable(line)}\n`),
     printVerbatim: (text) => (given.output.isTerminal ? host : given).output.write(text),
     print: (text) => host.output.write(`${text}\n`),

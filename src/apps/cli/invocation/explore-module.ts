@@ -51,7 +51,7 @@ const exampleExport = "`export default { stores, nodes, always }`; see docs/code
  */
 export async function loadSystems(
   path: string,
-  only: string | undefined,
+  only: readonly string[] | undefined,
   host: Host,
   run: (system: AsyncSystem) => Promise<ExploreOutcome | undefined>,
 ): Promise<Found> {
@@ -149,7 +149,7 @@ const isSystem = (value: unknown): boolean =>
 function exportedSystems(
   exports: Readonly<Record<string, unknown>>,
   path: string,
-  only: string | undefined,
+  only: readonly string[] | undefined,
   originOf: Origin,
 ): Found {
   // `module.exports = options` is the default export of a CommonJS module, and `module.exports = { a, b }` has two.
@@ -162,14 +162,15 @@ function exportedSystems(
     const message = `\`${path}\` neither exports options for \`explore\` nor calls it`;
     return { diagnostic: { rule: "explore-module", message, hint: `add ${exampleExport}` } };
   }
-  if (only !== undefined && !names.includes(only)) {
-    const near = closest(only, names);
+  const unknown = only?.find((name) => !names.includes(name));
+  if (unknown !== undefined) {
+    const near = closest(unknown, names);
     const hint = near === undefined ? `it exports ${names.join(", ")}` : `did you mean \`${near}\`?`;
-    return { diagnostic: { rule: "usage", message: `\`${path}\` exports no system named \`${only}\``, hint } };
+    return { diagnostic: { rule: "usage", message: `\`${path}\` exports no system named \`${unknown}\``, hint } };
   }
   // The default export comes first. The order of the others depends on the loader, so they are sorted.
   const sorted = names.toSorted((a, b) => Number(b === "default") - Number(a === "default") || (a < b ? -1 : 1));
-  const systems = (only === undefined ? sorted : [only]).map((name) => ({
+  const systems = (only ?? sorted).map((name) => ({
     name: name === "default" ? basename(path) : name,
     exportName: names.length > 1 ? name : undefined,
     file: resolve(path),

@@ -13,8 +13,8 @@ export const modelBatchSchema = z.object({
   kind: z.literal("models"),
   bundle: modelBundleSchema,
   selection: z.object({
-    model: z.string().optional(),
-    config: z.string().optional(),
+    model: lines.optional(),
+    config: lines.optional(),
     all: z.boolean(),
     only: z.array(z.string()),
     continue: z.boolean(),

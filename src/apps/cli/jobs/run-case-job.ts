@@ -21,7 +21,8 @@ type CaseJobRunner = (job: unknown, environment: CheckerEnvironment) => Promise<
 /** `file` is the one that the command has loaded. */
 export async function openCases(shared: unknown, file: string, host: Host): Promise<CaseJobRunner> {
   const { exportName, overrides } = batchSchema.parse(shared);
-  const loaded = await loadSystems(file, exportName, host, async () => undefined);
+  const only = exportName === undefined ? undefined : [exportName];
+  const loaded = await loadSystems(file, only, host, async () => undefined);
   if ("diagnostic" in loaded) throw new Error(loaded.diagnostic.message);
   const [{ options, scenario, realTime }] = loaded.systems as [AsyncSystem];
   host.tuneForConformance?.();
