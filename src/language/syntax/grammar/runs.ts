@@ -49,6 +49,10 @@ const subjectVerbs: readonly EnvironmentVerb[] = [
 ];
 const loneVerbs: readonly EnvironmentVerb[] = ["heal", "tick", "round"];
 
+/** Whether a step that consists of `word` alone is parsed as a verb, and not as an action. */
+export const isStepVerb = (word: string): boolean =>
+  word !== "disconnect" && [...messageVerbs, ...subjectVerbs, ...loneVerbs].some((verb) => verb === word);
+
 export abstract class RunGrammar extends CodeGrammar {
   protected readonly fair = this.RULE("fair", (): FairDeclaration => {
     const doc = this.docComment();

@@ -2,6 +2,7 @@
 
 import type { Span } from "../../../base/source/index.ts";
 import { unreachable } from "../../../base/support/index.ts";
+import { isStepVerb } from "../grammar/runs.ts";
 import type {
   Cites,
   CodeDeclaration,
@@ -312,7 +313,8 @@ export class DeclarationPrinter extends StatementPrinter {
       settings.length > 0 ? [" with ", this.settings(settings, { ...target.span, start: target.span.end })] : "";
     if (target.kind === "action") {
       const items = target.arguments.map((item) => this.expression(item));
-      const called = items.length > 0 ? ["(", intersperse(items, ", "), ")"] : "";
+      const looksLikeVerb = !target.process && isStepVerb(target.name.text);
+      const called = items.length > 0 || looksLikeVerb ? ["(", intersperse(items, ", "), ")"] : "";
       return [target.process ? `${target.process.text}.` : "", target.name.text, called, picks(target.picks)];
     }
     if (target.kind === "environment") {
