@@ -49,7 +49,17 @@ export const rules = {
   "misleading-layout": {
     title: "The indentation suggests a different grouping than the one parsed",
     explanation:
-      "In a bulleted list, the `∧` or `∨` bullets are aligned in one column. Each item must be indented to the right of its bullet, and is parsed as if in parentheses. Outside a list, an operator at the start of a line continues everything above it that is indented further.\n\n    ∧ ∀ p ∈ Node: p.x > 0     // two items\n    ∧ done → x = 1\n\n    ∀ p ∈ Node:               // one formula that contains a list\n      ∧ p.x > 0\n      ∧ done → x = 1\n\nTo use a whole list as an operand, put it in parentheses.",
+      "In a bulleted list, the `∧` or `∨` bullets are aligned in one column. Each item must be indented to the right of its bullet, and is parsed as if in parentheses. Outside a list, an operator at the start of a line continues everything above it that is indented further.\n\n    ∧ ∀ p ∈ Node: p.x > 0     // two items\n    ∧ done → x = 1\n\n    ∀ p ∈ Node:               // one formula that contains a list\n      ∧ p.x > 0\n      ∧ done → x = 1\n\nTo use a whole list as an operand, put it in parentheses.\n\nOutside a list, a quantifier, `=>`, `else` or `let … in` extends as far to the right as it can, whatever the indentation. If the lines suggest otherwise, a warning shows both groupings, and `fmt` leaves the file unchanged. Add parentheses for the one that you mean, or indent the line as far as the part that it continues.\n\n    (∀ p ∈ Node:\n       p.x > 0)\n    ∧ done",
+  },
+  "comment-as-division": {
+    title: "A comment looks like an integer division",
+    explanation:
+      "`//` always starts a comment, and integer division is written `div`. The warning appears if a comment follows an integer operand and consists of arithmetic. If it is meant as a comment, add a word or move it to its own line.\n\n    param Half = N div 2\n    param Copies = N     // that is, 2",
+  },
+  "not-formatted": {
+    title: "Formatting would change a meaning or hide a warning",
+    explanation:
+      "`fmt` parses its own output, and leaves the file unchanged if the result differs from the original. It also does so if formatting would remove the cause of a warning, such as a misleading layout, because only the author knows what was meant. Correct the reported places, and run it again.",
   },
   "open-string": {
     title: "Unterminated string",

@@ -13,6 +13,7 @@ import { hiddenCharacters } from "./lexer/hidden.ts";
 import { type Tokens, tokenize } from "./lexer/tokenize.ts";
 import { tokenSpan } from "./lexer/tokens.ts";
 import type { File } from "./tree/index.ts";
+import { layoutWarningsOf } from "./warnings/layout.ts";
 
 /** In UTF-16 code units. The largest real models are about a hundredth of this size. */
 const maxFileSize = 4 * 1024 * 1024;
@@ -150,7 +151,9 @@ export function parse(source: Source): Phase<File> {
     ...withoutErrorsAfterDroppedSymbol(tokens, [...withoutFollowOnErrors(tokens, errors), ...ruleErrors]),
   );
   diagnostics.push(...unmatchedClosers(tokens, diagnostics));
-  const { units, deprecations } = modernize(file?.units ?? [], grammar.legacyForms);
+  const layoutWarnings =
+    file && diagnostics.length === 0 ? layoutWarningsOf(source, file.units, grammar.legacyForms) : [];
+  const { units, deprecations } = modernize(file?.units ?? [], grammar.legacyForms, layoutWarnings);
 
   diagnostics.sort(byPosition);
   diagnostics.splice(maxDiagnostics);
@@ -165,6 +168,11 @@ export function parse(source: Source): Phase<File> {
       .map((token) => ({ text: token.image, span: tokenSpan(source, token) }));
   const isComplete = errors.length === 0 && grammar.skipped.length === 0;
   const skippedNames = isUnbalanced ? guessed() : isComplete ? undefined : [...grammar.skipped];
-  const optional = { ...(skippedNames && { skippedNames }), ...(deprecations.length > 0 && { deprecations }) };
+  const warnings = [...grammar.warnings, ...layoutWarnings].sort(byPosition).slice(0, maxDiagnostics);
+  const optional = {
+    ...(skippedNames && { skippedNames }),
+    ...(deprecations.length > 0 && { deprecations }),
+    ...(warnings.length > 0 && { warnings }),
+  };
   return { value: { ...file, units, comments: tokens.comments, ...optional }, diagnostics };
 }

@@ -1,3 +1,4 @@
 /** Exports only the syntax tree, for modules that inspect it and do not need the parser. */
 export type * from "./tree/index.ts";
 export { namesIn, nodesIn } from "./tree/walk.ts";
+export { divisionWarningsOf } from "./warnings/division.ts";

@@ -74,7 +74,7 @@ const areSame = (some: readonly string[], others: readonly string[]): boolean =>
 
 function parsed(path: string, text: string): Phase<File> {
   const { value, diagnostics } = parse({ path, text });
-  const errors = [...diagnostics, ...(value?.deprecations ?? [])];
+  const errors = [...diagnostics, ...(value?.deprecations ?? []), ...(value?.warnings ?? [])];
   return errors.length > 0 ? { diagnostics: errors } : { value, diagnostics: [] };
 }
 

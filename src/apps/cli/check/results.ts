@@ -28,7 +28,8 @@ import type { CheckRequest } from "./requests.ts";
 import { saveTrace, traceDocument } from "./trace-document.ts";
 
 const diagnosticKey = ({ span, message }: Diagnostic): string => `${span?.source.path} ${span?.start} ${message}`;
-const isAboutFile = ({ rule }: Diagnostic): boolean => rule === "deprecated" || rule === "released-text";
+const isAboutFile = ({ rule }: Diagnostic): boolean =>
+  ["deprecated", "released-text", "misleading-layout", "comment-as-division"].includes(rule);
 
 export class Results {
   readonly json: JsonResult[] = [];

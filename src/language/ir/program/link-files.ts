@@ -2,7 +2,7 @@
  * Links a file and everything that it uses into one program. Each file is loaded once, and import cycles are reported.
  */
 import { type Phase, replace } from "../../../base/source/index.ts";
-import type { File, Unit } from "../../syntax/tree.ts";
+import { divisionWarningsOf, type File, type Unit } from "../../syntax/tree.ts";
 import { reportLookAlikes } from "./look-alikes.ts";
 import type { Library, Program } from "./program.ts";
 import { Reporter } from "./reporter.ts";
@@ -74,7 +74,12 @@ export function linkFiles(path: string, library: Library): Phase<Program> {
   );
   const variants = deriveVariants(reporter, models, theories, skippedNames);
   const units = linked.get(path)!.own.map((unit) => (unit.variant ? (models.get(unit.name.text) ?? unit) : unit));
-  const deprecations = [...done.values()].flatMap((file) => file?.deprecations ?? []);
+  const files = [...done.values()].flatMap((file) => file ?? []);
+  const deprecations = files.flatMap((file) => [
+    ...(file.deprecations ?? []),
+    ...(file.warnings ?? []),
+    ...divisionWarningsOf(file, files),
+  ]);
   return {
     value: { path, units, theories, models, variants, skippedNames, deprecations },
     diagnostics: reporter.diagnostics,

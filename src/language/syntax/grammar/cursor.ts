@@ -56,6 +56,8 @@ export class Cursor extends EmbeddedActionsParser {
   #depths: readonly number[] = [];
   /** Errors that the parser reported without throwing, because it could continue. */
   readonly recoveredErrors: Diagnostic[] = [];
+  /** Warnings about valid text that is left out of the tree. */
+  readonly warnings: Diagnostic[] = [];
   /** The offsets at which a layout error has been reported. */
   readonly #layoutErrorOffsets = new Set<number>();
   /** Names in skipped text. Later phases must not report them as undeclared. */
@@ -98,6 +100,7 @@ export class Cursor extends EmbeddedActionsParser {
     this.columns = new Columns(source);
     this.#docs = tokens.comments.filter((comment) => comment.doc);
     this.recoveredErrors.length = 0;
+    this.warnings.length = 0;
     this.#layoutErrorOffsets.clear();
     this.skipped.length = 0;
     this.#nesting = 0;

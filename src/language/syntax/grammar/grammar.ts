@@ -1,5 +1,7 @@
 /** Grammar rules for files, units and declarations. This is the complete parser that `../parse.ts` uses. */
+
 import { EOF } from "chevrotain";
+import type { Diagnostic, Span } from "../../../base/source/index.ts";
 import { Bar, Colon, Comma, Equal, keywords, LeftBrace, RightBrace, Semicolon } from "../lexer/tokens.ts";
 import type {
   Block,
@@ -195,7 +197,9 @@ export class Grammar extends VariantGrammar {
       { ALT: () => this.CONSUME(keywords.set) && "set" },
       { ALT: () => this.CONSUME(keywords.synchronous) && "synchronous" },
     ]);
-    this.MANY(() =>
+    const clauses = new Map<string, Span>();
+    this.MANY(() => {
+      const keyword = this.LA(1);
       this.OR2([
         {
           ALT: () => {
@@ -234,8 +238,11 @@ export class Grammar extends VariantGrammar {
             carries = this.SUBRULE(this.names);
           },
         },
-      ]),
-    );
+      ]);
+      const earlier = clauses.get(keyword.image);
+      if (earlier) this.warnings.push(replacedClause(earlier, keyword.image));
+      clauses.set(keyword.image, this.spanFrom(keyword));
+    });
     const span = this.spanFrom(first);
     return { kind: "network", discipline, rounds, capacity, each, overflow, carries, doc, span };
   });
@@ -352,4 +359,13 @@ export class Grammar extends VariantGrammar {
     super();
     this.performSelfAnalysis();
   }
+}
+
+function replacedClause(span: Span, keyword: string): Diagnostic {
+  return {
+    rule: "no-effect",
+    span,
+    message: `this clause has no effect, because a later \`${keyword}\` replaces it`,
+    hint: keyword === "carries" ? "list all messages in one clause: `carries A, B`" : "remove one of the two",
+  };
 }

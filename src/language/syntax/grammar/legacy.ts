@@ -15,7 +15,14 @@ export type LegacyForm =
   | { readonly kind: "liveness"; readonly span: Span; readonly owner: number }
   | { readonly kind: "overflow error" | "bounded"; readonly span: Span }
   | { readonly kind: "assuming" | "at most"; readonly span: Span; readonly owner: number; readonly value: Expression }
-  | { readonly kind: "layout"; readonly span: Span; readonly problem?: string; readonly value: Expression };
+  | {
+      readonly kind: "layout";
+      readonly span: Span;
+      readonly problem?: string;
+      readonly value: Expression;
+      /** The best-effort tree under the current rules. */
+      readonly byLayout?: Expression;
+    };
 
 export class LegacyCursor extends Cursor {
   readonly legacyForms: LegacyForm[] = [];
@@ -103,7 +110,13 @@ export class LegacyCursor extends Cursor {
       const value = attempt();
       this.ignoresLayout = false;
       if (value && this.recoveredErrors.length === known) {
-        this.legacyForms.push({ kind: "layout", span: problem?.span ?? value.span, problem: problem?.message, value });
+        this.legacyForms.push({
+          kind: "layout",
+          span: problem?.span ?? value.span,
+          problem: problem?.message,
+          value,
+          byLayout: current,
+        });
         return value;
       }
       rewind();

@@ -3,12 +3,12 @@
  * the rewritten tree, so `fmt` writes exactly what is checked. docs/migration/upgrading.md lists the forms.
  */
 
-import { type Diagnostic, deprecation, replace, spanAfter } from "../../../base/source/index.ts";
+import { type Diagnostic, deprecation, encloses, replace, spanAfter } from "../../../base/source/index.ts";
 import { unreachable } from "../../../base/support/index.ts";
 import type { LegacyForm } from "../grammar/legacy.ts";
 import { render } from "../printer/layout.ts";
 import { TypePrinter } from "../printer/types.ts";
-import type { Declaration, Expression, MappingDeclaration, TypeNode, Unit } from "../tree/index.ts";
+import type { Declaration, Expression, MappingDeclaration, SyntaxDeprecation, TypeNode, Unit } from "../tree/index.ts";
 import { nodesIn } from "../tree/walk.ts";
 import { withHistoryLimit } from "./history-limit.ts";
 
@@ -16,11 +16,15 @@ import { freshNames, mapTree, NodeBuilder } from "./node-builder.ts";
 
 interface Modernized {
   readonly units: readonly Unit[];
-  readonly deprecations: readonly Diagnostic[];
+  readonly deprecations: readonly SyntaxDeprecation[];
 }
 
-export function modernize(given: readonly Unit[], forms: readonly LegacyForm[]): Modernized {
-  const deprecations = forms.map(warningFor);
+export function modernize(
+  given: readonly Unit[],
+  forms: readonly LegacyForm[],
+  layoutWarnings: readonly Diagnostic[],
+): Modernized {
+  const deprecations = forms.map((form) => warningFor(form, layoutWarnings));
 
   let units = given.map((unit) => withoutPending(unit, deprecations));
   const source = forms[0]?.span.source;
@@ -32,7 +36,7 @@ export function modernize(given: readonly Unit[], forms: readonly LegacyForm[]):
   return { units, deprecations: deprecations.sort((a, b) => a.span!.start - b.span!.start) };
 }
 
-function warningFor(form: LegacyForm): Diagnostic {
+function warningFor(form: LegacyForm, layoutWarnings: readonly Diagnostic[]): SyntaxDeprecation {
   const { span } = form;
   switch (form.kind) {
     case "liveness":
@@ -60,11 +64,11 @@ function warningFor(form: LegacyForm): Diagnostic {
     case "layout": {
       const reading = render(new TypePrinter(undefined).expression(form.value), Number.POSITIVE_INFINITY);
       const shown = reading.replace(/\s+/g, " ");
-      return deprecation(
-        span,
-        `deprecated grouping: ${form.problem ?? "the bullets of this list are not aligned"}`,
-        `the layout is ignored, and the expression is parsed by precedence${shown.length > 300 ? "" : ` as \`${shown}\``}`,
-      );
+      const message = `deprecated grouping: ${form.problem ?? "the bullets of this list are not aligned"}`;
+      const effect = `the layout is ignored, and the expression is parsed by precedence${shown.length > 300 ? "" : ` as \`${shown}\``}`;
+      const warning = { ...deprecation(span, message, effect), grouping: shown };
+      const isMisleading = layoutWarnings.some((one) => encloses(form.value.span, one.span!));
+      return isMisleading ? { ...warning, hint: `${effect}. Correct the layout here, or add parentheses` } : warning;
     }
     default:
       return unreachable(form);

@@ -1,0 +1,234 @@
+/**
+ * Warns where the lines of a valid expression suggest another grouping than the parsed one. Each warning shows both
+ * groupings. The printer never produces such a layout.
+ */
+import { type Diagnostic, encloses, type Source, type Span } from "../../../base/source/index.ts";
+import type { LegacyForm } from "../grammar/legacy.ts";
+import { Columns, startsLine } from "../lexer/columns.ts";
+import { level, operatorForSpelling } from "../lexer/operators.ts";
+import type { Expression, Unit } from "../tree/index.ts";
+import { childrenOf } from "../tree/walk.ts";
+import { usesBoundName } from "./bound-uses.ts";
+import { excerpt } from "./excerpt.ts";
+import { regroupedList } from "./regrouped-lists.ts";
+
+/** A construct whose last part, `body`, has no closing token. */
+interface OpenConstruct {
+  readonly node: Expression;
+  readonly keyword: string;
+  readonly body: Expression;
+  /** The start of the expression that has the construct as an operand, or else of the construct. */
+  readonly outerStart: number;
+}
+
+/** A line break between two operands, before or after their operator. */
+interface LineBreak {
+  readonly operator: Span;
+  readonly symbol: string;
+  /** The offset of the first token of the new line. */
+  readonly start: number;
+  readonly before: Expression;
+  readonly after: Expression;
+}
+
+/** Skips the parentheses that the deprecated precedence rules add, which are not in the text. */
+const asWritten = (node: Expression): Expression =>
+  node.kind === "paren" && node.span.start === node.inner.span.start ? node.inner : node;
+
+/** Matches the start of a line that ends in a bullet. The tree of a deprecated grouping does not record bullets. */
+const endsInBullet = /(?:^|[:=(]|\b(?:when|require|expect))\s*(?:∧|∨|and|or)\s*$/;
+
+const isConnective = (symbol: string): boolean => operatorForSpelling(symbol)?.level === level.connective;
+
+/** The operands of an infix operator. A bulleted list has none, because its layout is its grouping. */
+function operandsOf(node: Expression): readonly Expression[] {
+  if (node.kind === "binary") return [node.left, node.right];
+  return node.kind === "junction" && !node.leading ? node.items : [];
+}
+
+/** The symbol of `node`, if it is an infix operator that binds less tightly than `and`. */
+function looseSymbol(node: Expression): string | undefined {
+  if (node.kind === "binary") return isConnective(node.symbol) ? node.symbol : undefined;
+  return node.kind === "junction" && node.operator === "or" && !node.leading ? node.symbol : undefined;
+}
+
+/** The keyword of `node`, if its part `child` extends to the right over a following `and`. */
+function openingKeyword(node: Expression, child: Expression): string | undefined {
+  if (node.kind === "quantifier" && child === node.body) return node.symbol;
+  if (node.kind === "letIn" && child === node.body) return "let";
+  if (node.kind === "if" && child === node.otherwise) return "else";
+  if (node.kind === "choose" && child === node.where) return "choose";
+  return child === operandsOf(node)[0] ? undefined : looseSymbol(node);
+}
+
+class LayoutChecker {
+  /** At most one warning for each construct. */
+  readonly warnings = new Map<Expression, Diagnostic>();
+  readonly #source: Source;
+  readonly #columns: Columns;
+
+  constructor(source: Source) {
+    this.#source = source;
+    this.#columns = new Columns(source);
+  }
+
+  /** Checks a node of any kind. `open` has the constructs that enclose it without brackets, innermost first. */
+  visit(given: Expression, open: readonly OpenConstruct[], outerStart?: number): void {
+    const node = asWritten(given);
+    for (const lineBreak of this.#lineBreaks(node)) {
+      this.#checkLineBelow(node, lineBreak, open, node !== given);
+      this.#checkPrefix(node, lineBreak);
+    }
+    this.#checkLinesAbove(node);
+    const isOperator = node.kind === "unary" || operandsOf(node).length > 0;
+    for (const child of childrenOf(node) as readonly Expression[]) {
+      const keyword = openingKeyword(node, child);
+      if (keyword === undefined && !isOperator) this.visit(child, []);
+      else {
+        const start = outerStart ?? node.span.start;
+        this.visit(child, keyword ? [{ node, keyword, body: child, outerStart: start }, ...open] : open, start);
+      }
+    }
+  }
+
+  #lineBreaks(node: Expression): readonly LineBreak[] {
+    const source = this.#source;
+    return operandsOf(node).flatMap((after, at, operands) => {
+      const before = operands[at - 1];
+      const between = before ? source.text.slice(before.span.end, after.span.start) : "";
+      if (!before || !between.includes("\n")) return [];
+      const found = /\S+/.exec(between.replace(/\/\/.*/g, (comment) => " ".repeat(comment.length)))!;
+      const [symbol, offset] = [found[0], before.span.end + found.index];
+      const operator = { source, start: offset, end: offset + symbol.length };
+      // A line that ends in `=>` or `+` is plainly unfinished.
+      const starts = node.kind === "junction" ? [offset, after.span.start] : [offset];
+      const start = starts.find((one) => startsLine(source, one));
+      return start === undefined ? [] : [{ operator, symbol, start, before, after }];
+    });
+  }
+
+  #column(offset: number): number {
+    return this.#columns.at(offset).displayWidth;
+  }
+
+  #textBefore(offset: number): string {
+    const { text } = this.#source;
+    return text.slice(text.lastIndexOf("\n", offset) + 1, offset);
+  }
+
+  /** Whether a new line is aligned with `offset`, or indented no further than its line. A bullet is indentation. */
+  #isLevelWith({ start }: LineBreak, offset: number): boolean {
+    const column = this.#column(start);
+    const before = this.#textBefore(offset).trimStart();
+    if (endsInBullet.test(before)) return column <= this.#column(offset);
+    return column === this.#column(offset) || column <= this.#column(offset - before.length);
+  }
+
+  /**
+   * Reports a line that is part of a construct above it, but is not indented as such. `gainsParentheses` says that
+   * `fmt` would show the grouping of `node` with parentheses.
+   */
+  #checkLineBelow(
+    node: Expression,
+    lineBreak: LineBreak,
+    open: readonly OpenConstruct[],
+    gainsParentheses: boolean,
+  ): void {
+    const { operator, symbol, start } = lineBreak;
+    const isLogical = node.kind === "junction" || isConnective(symbol);
+    const column = this.#column(start);
+    let outermost: OpenConstruct | undefined;
+    for (const construct of open) {
+      const [head, body] = [construct.node.span.start, construct.body.span.start];
+      if (!isLogical && construct.node.kind !== "if") break;
+      if (column >= this.#column(body) || column > this.#column(head)) break;
+      // Any indentation continues a line that was merely wrapped.
+      const isWrapped = !startsLine(this.#source, body) && (start !== operator.start || gainsParentheses);
+      if (isWrapped && !this.#isLevelWith(lineBreak, head) && !this.#isLevelWith(lineBreak, construct.outerStart))
+        break;
+      if (usesBoundName(construct.node, start)) break;
+      outermost = construct;
+    }
+    if (!outermost) return;
+    const { node: owner, keyword, body } = outermost;
+    const whole = { ...owner.span, end: body.span.end };
+    this.#report(owner, operator, {
+      problem: `the \`${keyword}\` extends over this \`${symbol}\``,
+      parsed: this.#grouped(whole, body.span.start, whole.end),
+      suggested: this.#grouped(whole, whole.start, lineBreak.before.span.end),
+      confirmation: `indent the line as far as \`${excerpt(this.#source, body.span.start, lineBreak.before.span.end)}\``,
+    });
+  }
+
+  /** Reports `a` with `and b => c` below it, where the `=>` appears to belong to one line. */
+  #checkLinesAbove(node: Expression): void {
+    const symbol = looseSymbol(node);
+    const [left, right] = operandsOf(node).map(asWritten);
+    if (!symbol || left?.kind !== "junction" || !right) return;
+    const lineBreak = this.#lineBreaks(left).at(-1);
+    if (!lineBreak || this.#source.text.slice(lineBreak.start, right.span.start).includes("\n")) return;
+    if (!this.#isLevelWith(lineBreak, left.span.start)) return;
+    const end = this.#lineBreaks(right)[0]?.before.span.end ?? node.span.end;
+    this.#report(node, lineBreak.operator, {
+      problem: `the following \`${symbol}\` applies to both sides of this \`${lineBreak.symbol}\``,
+      parsed: this.#grouped(node.span, left.span.start, left.span.end),
+      suggested: this.#grouped(node.span, lineBreak.after.span.start, end),
+      confirmation: `start a new line at \`${symbol}\``,
+    });
+  }
+
+  /** Reports a line that is indented below `not`, `always` or `eventually`, but is not part of its operand. */
+  #checkPrefix(node: Expression, { operator, symbol, start, before, after }: LineBreak): void {
+    let prefix = before;
+    while (prefix.kind === "unary" && !startsLine(this.#source, prefix.operand.span.start)) prefix = prefix.operand;
+    if (prefix.kind !== "unary") return;
+    const operand = prefix.operand.span.start;
+    if (this.#column(start) < this.#column(operand) || this.#column(start) === this.#column(node.span.start)) return;
+    const whole = { ...before.span, end: after.span.end };
+    this.#report(before, operator, {
+      problem: `the \`${prefix.symbol}\` ends before this \`${symbol}\``,
+      parsed: this.#grouped(whole, whole.start, before.span.end),
+      suggested: this.#grouped(whole, operand, whole.end),
+      confirmation: "indent the line less",
+    });
+  }
+
+  /** The text of `whole`, with parentheses from `start` to `end`. */
+  #grouped(whole: Span, start: number, end: number): string {
+    const part = (from: number, to: number): string => excerpt(this.#source, from, to);
+    return `${part(whole.start, start)} (${part(start, end)}) ${part(end, whole.end)}`.trim();
+  }
+
+  #report(
+    owner: Expression,
+    span: Span,
+    texts: Record<"problem" | "parsed" | "suggested" | "confirmation", string>,
+  ): void {
+    if (this.warnings.has(owner)) return;
+    this.warnings.set(owner, {
+      rule: "misleading-layout",
+      span,
+      message: `${texts.problem}, so the expression means \`${texts.parsed}\``,
+      hint: `the layout suggests \`${texts.suggested}\`. Write the parentheses that you mean or, to keep the meaning, ${texts.confirmation}`,
+    });
+  }
+}
+
+/** The warnings for `units`, which must have no syntax errors and must not have been rewritten by `modernize`. */
+export function layoutWarningsOf(
+  source: Source,
+  units: readonly Unit[],
+  forms: readonly LegacyForm[],
+): readonly Diagnostic[] {
+  const checker = new LayoutChecker(source);
+  const clauses = forms.flatMap((form) => (form.kind === "assuming" ? [form.value] : []));
+  for (const node of childrenOf([units, clauses])) checker.visit(node as Expression, []);
+  let warnings = [...checker.warnings.values()];
+  for (const form of forms) {
+    if (form.kind !== "layout") continue;
+    const regrouped = form.byLayout && regroupedList(form.byLayout, form.value);
+    // The warning about a list covers the lines in it.
+    if (regrouped) warnings = [...warnings.filter(({ span }) => !encloses(form.value.span, span!)), regrouped];
+  }
+  return warnings;
+}
