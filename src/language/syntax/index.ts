@@ -1,5 +1,6 @@
-/** The parser (`parse`) and formatter (`print`) of the modelling language. */
+/** The parser (`parse`) and formatter (`format`, `print`) of the modelling language. */
 
+export { format } from "./format.ts";
 export { fragmentAt } from "./fragment.ts";
 export { type Lexeme, lexemesOf } from "./lexemes.ts";
 export { operatorForSpelling } from "./lexer/operators.ts";

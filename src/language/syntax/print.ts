@@ -11,7 +11,7 @@ import { type Doc, hardLine, indent, render } from "./printer/layout.ts";
 import { VariantPrinter } from "./printer/variants.ts";
 import type { File, Unit } from "./tree/index.ts";
 
-interface PrintOptions {
+export interface PrintOptions {
   /** Converts every operator that has both spellings. By default, each operator keeps its spelling. */
   readonly spelling?: "ascii" | "unicode";
   /** The number of columns, for text that is shown but not saved. */
@@ -50,7 +50,7 @@ function printOnce(file: File, options: PrintOptions): string {
 
 /**
  * The canonical text of `file`, ending in a newline. The tree must be free of syntax errors, because text that was not
- * parsed is not printed.
+ * parsed is not printed. To replace a user's text, use `format`, which verifies the result.
  */
 export function print(file: File, options: PrintOptions = {}): string {
   let text = printOnce(file, options);

@@ -1,11 +1,11 @@
 /**
  * `fmt`: formats model files, and prints the result, writes it back, or only reports differences. Files with syntax
- * errors are not changed.
+ * errors are not changed, nor are those that `format` refuses.
  */
 import { normalize } from "node:path";
-import type { Diagnostic, Source } from "../../../base/source/index.ts";
+import type { Diagnostic, Phase, Source } from "../../../base/source/index.ts";
 import { createLibrary, expandPaths, readSource } from "../../../host/files.ts";
-import { type File, parse, print as printFile } from "../../../language/syntax/index.ts";
+import { type File, format as formatFile, parse } from "../../../language/syntax/index.ts";
 import { type ExitCode, exitCodes, worstExitCode } from "../../../output/report/index.ts";
 import { modernizeSources } from "../../lsp/language/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
@@ -33,7 +33,8 @@ function format(paths: readonly string[], request: FormatRequest, context: Comma
   const { files, diagnostics } = expandPaths(host, paths);
   printDiagnostics(diagnostics);
   const codes: ExitCode[] = diagnostics.length > 0 ? [exitCodes.usage] : [];
-  const parsed: File[] = [];
+  const spelling = request.ascii ? "ascii" : request.unicode ? "unicode" : undefined;
+  const parsed: { readonly file: File; readonly formatted: Phase<string> }[] = [];
   for (const path of files) {
     const read = readSource(host, path);
     if ("diagnostic" in read) {
@@ -42,22 +43,32 @@ function format(paths: readonly string[], request: FormatRequest, context: Comma
       continue;
     }
     const phase = parse(read.source);
-    if (phase.diagnostics.length === 0 && phase.value) parsed.push(phase.value);
+    if (phase.diagnostics.length === 0 && phase.value)
+      parsed.push({ file: phase.value, formatted: formatFile(phase.value, { spelling }) });
     else {
       printDiagnostics(phase.diagnostics);
       codes.push(exitCodes.input);
     }
   }
   // Normalize the paths as `use` does, so that a rename reaches every file that shares the name.
-  const given = parsed.map(({ span: { source } }) => ({ ...source, path: normalize(source.path) }));
-  const { sources, renamed, remaining } = modernizeSources(given, createLibrary(host));
-  const spelling = request.ascii ? "ascii" : request.unicode ? "unicode" : undefined;
-  for (const [at, file] of parsed.entries()) {
-    const rewritten = sources[at] === given[at] ? file : (parse(sources[at]!).value ?? file);
-    const text = printFile(rewritten, { spelling });
-    const errors = file.deprecations || rewritten !== file ? syntaxErrorsIn(file.span.source.path, text) : [];
+  const given = parsed.map(
+    ({
+      file: {
+        span: { source },
+      },
+    }) => ({ ...source, path: normalize(source.path) }),
+  );
+  const modernized = modernizeSources(given, createLibrary(host));
+  const isBlocked = parsed.some(({ formatted }, at) => !formatted.value && modernized.sources[at] !== given[at]);
+  // A rename must reach all of its files or none.
+  const { sources, renamed, remaining } = isBlocked ? { sources: given, renamed: [], remaining: [] } : modernized;
+  for (const [at, { file, formatted }] of parsed.entries()) {
+    const rewritten = sources[at] === given[at] ? undefined : parse(sources[at]!);
+    const { value: text, diagnostics: errors } =
+      rewritten?.value && rewritten.diagnostics.length === 0 ? formatFile(rewritten.value, { spelling }) : formatted;
     printDiagnostics(errors);
-    codes.push(errors.length > 0 ? exitCodes.input : emit(file.span.source, text, request, context));
+    codes.push(text === undefined ? exitCodes.input : emit(file.span.source, text, request, context));
+    if (text !== undefined) printDiagnostics(groupingNotes(file), "warning");
   }
   printDiagnostics(renamed.map(renamingNote), "warning");
   printDiagnostics(
@@ -70,12 +81,11 @@ function format(paths: readonly string[], request: FormatRequest, context: Comma
   return worstExitCode(codes);
 }
 
-/** Returns an error if the rewritten text does not parse, in which case it must not replace the file. */
-function syntaxErrorsIn(path: string, text: string): readonly Diagnostic[] {
-  const [first] = parse({ path, text }).diagnostics;
-  const message = `\`${path}\` was not changed: its deprecated syntax could not be rewritten (${first?.message})`;
-  return first ? [{ rule: "deprecated", message, hint: "docs/migration/upgrading.md lists the replacements" }] : [];
-}
+/** Shows each deprecated grouping once more, since the formatted text has no warning for it. */
+const groupingNotes = ({ deprecations = [] }: File): readonly Diagnostic[] =>
+  deprecations.flatMap(({ grouping, ...warning }) =>
+    grouping ? [{ ...warning, hint: `it is formatted as \`${grouping}\`; check that this is what you mean` }] : [],
+  );
 
 const renamingNote = ({ path, from, to }: { path: string; from: string; to: string }): Diagnostic => ({
   rule: "deprecated",

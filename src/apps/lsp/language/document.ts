@@ -8,12 +8,12 @@ import { errorMessage } from "../../../base/support/index.ts";
 import type { Library } from "../../../language/ir/index.ts";
 import {
   type File,
+  format,
   fragmentAt,
   type Lexeme,
   lexemesOf,
   operatorForSpelling,
   parse,
-  print,
 } from "../../../language/syntax/index.ts";
 import { Alignment } from "./alignment.ts";
 import { FileAnalysis, runToCompletion, type Sliced } from "./analysis.ts";
@@ -112,7 +112,8 @@ export class EditedFile implements SpecDocument {
 
   format() {
     const { value, diagnostics } = this.#parsed();
-    return value && diagnostics.length === 0 ? withLineEndingsOf(this.#source, print(value)) : undefined;
+    const text = value && diagnostics.length === 0 ? format(value).value : undefined;
+    return text && withLineEndingsOf(this.#source, text);
   }
 
   references(offset: number, others: readonly Source[] = []) {

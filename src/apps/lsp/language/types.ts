@@ -116,7 +116,7 @@ export interface SpecDocument {
 
   outline(): readonly OutlineItem[];
   lenses(): readonly Lens[];
-  /** Returns the text as `fmt` would format it, or undefined if it has syntax errors. */
+  /** Returns the text as `fmt` would format it, or undefined if it has syntax errors or `fmt` refuses it. */
   format(): string | undefined;
 
   /** `others` are the workspace's other files, which may use this one. Only the relevant ones are analyzed. */

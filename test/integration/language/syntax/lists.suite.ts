@@ -1,7 +1,7 @@
 /** Tests bulleted lists on random formulas and layouts. */
 import { isDeepStrictEqual } from "node:util";
 import { describe, expect, it } from "vitest";
-import { type File, parse, print } from "../../../../src/language/syntax/index.ts";
+import { type File, format, parse, print } from "../../../../src/language/syntax/index.ts";
 import type { Expression } from "../../../../src/language/syntax/tree.ts";
 import type { Sample } from "../../../sample.ts";
 import { parseCleanly, source, withoutSpans } from "../../../unit/language/syntax/compare.ts";
@@ -53,7 +53,9 @@ export function listLayoutTests(sample: Sample): void {
           const printed = print(tree, { spelling });
           const again = parseCleanly(printed);
           expectSame(meaning(formulaIn(again)), meaning(meant), seed, printed);
-          expectSame(print(again, { spelling }), printed, seed, text);
+          expectSame(format(again, { spelling }).value, printed, seed, text);
+          const narrow = print(tree, { spelling, width: 30 });
+          expectSame(parseCleanly(narrow).warnings, undefined, seed, narrow);
         }
       }
     });

@@ -1,7 +1,7 @@
 /** Tests that random syntax trees survive printing and parsing. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { parse, print } from "../../../../src/language/syntax/index.ts";
+import { format, parse, print } from "../../../../src/language/syntax/index.ts";
 import type { Sample } from "../../../sample.ts";
 import {
   commentsOf,
@@ -23,6 +23,7 @@ export function roundTripTests(sample: Sample): void {
           expect(diagnostics, printed).toEqual([]);
           expect(withoutSpans(value), printed).toEqual(withoutSpans(tree));
           if (value) expect(print(value), printed).toBe(printed);
+          if (value) expect(format(value, { spelling }).diagnostics, printed).toEqual([]);
           const respelt = print(tree, { spelling });
           const again = parse(source(respelt));
           expect(again.diagnostics, respelt).toEqual([]);
@@ -60,7 +61,7 @@ export function roundTripTests(sample: Sample): void {
             commented = `${commented.slice(0, at)}${comment}\n${" ".repeat(column)}${commented.slice(at)}`;
           }
           const { value, diagnostics } = parse(source(commented));
-          fc.pre(!value?.deprecations);
+          fc.pre(!value?.deprecations && !value?.warnings);
           fc.pre(!diagnostics.some(({ rule }) => rule === "misleading-layout"));
           const tree = parseCleanly(commented);
           const printed = print(tree);

@@ -1,0 +1,151 @@
+/** Tests the warnings about text that is parsed otherwise than it appears, and that formatting never hides them. */
+import { describe, expect, it } from "vitest";
+import { type File, format, print } from "../../../../src/language/syntax/index.ts";
+import { divisionWarningsOf } from "../../../../src/language/syntax/tree.ts";
+import { parseCleanly } from "../../../unit/language/syntax/compare.ts";
+
+/** Each kind of place for a formula, which starts at `$`. */
+const places = [
+  "invariant I:\n  $",
+  "invariant I: $",
+  "define d =\n\t$",
+  "action go when $ { }",
+  "process P as p { on M {\n  require $\n} }",
+  "action go { if f($) { } }",
+  "run r { expect $ }",
+];
+
+function placed(place: string, formula: string): File {
+  const margin = /(.*)\$/.exec(place)![1]!.replace(/\S/g, " ");
+  return parseCleanly(`model M\n${place.replace("$", formula.replaceAll("\n", `\n${margin}`))}\n`);
+}
+
+describe("a layout", () => {
+  it.each([
+    ["forall i in S:\n  a\nand b", "forall i in S: (a and b)", "(forall i in S: a) and b"],
+    ["∃ i ∈ S: // any\r\n  a ∨ // or\r\nb", "∃ i ∈ S: (a ∨ b)", "(∃ i ∈ S: a) ∨ b"],
+    ["∀ i ∈ S:\n    a\n    ∧ b\n∧ c", "∀ i ∈ S: (a ∧ b ∧ c)", "(∀ i ∈ S: a ∧ b) ∧ c"],
+    ["∀ i ∈ S:\n  i\n∧ ∀ i ∈ T: i", "∀ i ∈ S: (i ∧ ∀ i ∈ T: i)", "(∀ i ∈ S: i) ∧ ∀ i ∈ T: i"],
+    ["∀ i ∈ S:\n  a ⇒\n    b\n∧ c", "∀ i ∈ S: (a ⇒ b ∧ c)", "(∀ i ∈ S: a ⇒ b) ∧ c"],
+    ["∀ i ∈ S: a ⇒\n  b\n∧ i", "a ⇒ (b ∧ i)", "(a ⇒ b) ∧ i"],
+    ["∀ i ∈ S:\n  a\n⇒ b", "∀ i ∈ S: (a ⇒ b)", "(∀ i ∈ S: a) ⇒ b"],
+    ["∀ i ∈ S: a ∨ b\n∧ c", "∀ i ∈ S: (a ∨ b ∧ c)", "(∀ i ∈ S: a ∨ b) ∧ c"],
+    ["a ∧ ¬∃ i ∈ S: b ∧\nc", "∃ i ∈ S: (b ∧ c)", "(∃ i ∈ S: b) ∧ c"],
+    ["□ ∀ i ∈ S:\n  a\n∧ ◇ b", "∀ i ∈ S: (a ∧ ◇ b)", "(∀ i ∈ S: a) ∧ ◇ b"],
+    ["a => b and\nc", "a => (b and c)", "(a => b) and c"],
+    ["a => b\nand c", "a => (b and c)", "(a => b) and c"],
+    ["a leadsto\n  b\nor c", "a leadsto (b or c)", "(a leadsto b) or c"],
+    ["a or b and\nc", "a or (b and c)", "(a or b) and c"],
+    ["if a then b else\n  c\nand d", "if a then b else (c and d)", "(if a then b else c) and d"],
+    ["if a then 1 else\n  2\n+ d", "if a then 1 else (2 + d)", "(if a then 1 else 2) + d"],
+    ["let v = 1 in\n  v\nand b", "let v = 1 in (v and b)", "(let v = 1 in v) and b"],
+    ["a = choose i in S where\n  i\nand b", "choose i in S where (i and b)", "(choose i in S where i) and b"],
+    ["a\nand b => c", "(a and b) => c", "a and (b => c)"],
+    ["a and\nb or c", "(a and b) or c", "a and (b or c)"],
+    ["always eventually\n  a\n  and b", "(always eventually a) and b", "always eventually (a and b)"],
+    ["∧ ∀ i ∈ S: a\n∧ (b ⇒ c ⇔ d)", "(a ∧ (b ⇒ c ⇔ d))", "(∀ i ∈ S: a)"],
+    ["∧ a ∨ b\n∧ c\n⇒ d", "(b ∧ c)", "(a ∨ b)"],
+    ["∧ a ⇒ b\n ∧ c", "a ⇒ (b ∧ c)", "(a ⇒ b) ∧ c"],
+    ["∧ a\n ∧ b ⇒ c", "(a ∧ b) ⇒ c", "a ∧ (b ⇒ c)"],
+  ])("is misleading in %j", (formula, parsed, suggested) => {
+    for (const place of places) {
+      const file = placed(place, formula);
+      expect(file.warnings, place).toMatchObject([
+        { message: expect.stringContaining(`\`${parsed}\``), hint: expect.stringContaining(`\`${suggested}\``) },
+      ]);
+      expect(format(file).value).toBeUndefined();
+      for (const meant of [parsed, suggested]) expect(placed(place, meant).warnings).toBeUndefined();
+    }
+  });
+
+  it.each([
+    "forall i in S:\n  a\n  and b",
+    "(forall i in S:\n  a)\nand b",
+    "forall i in S: (\n  a\nand b)",
+    "forall (i, j) in S:\n  a\nand f(j)",
+    "forall i in S:\n  a\nand sent(M { i })",
+    "forall i in S: forall j in S:\n  a\n  and b",
+    "a => b and\n  c",
+    "a => b\n     and c",
+    "a\nand b\n=> c",
+    "a and\nb =>\n  c",
+    "a and b or\nc and d",
+    "let v = 1 in\nv\nand b",
+    "always\n  a\nand b",
+    "∧ a ⇒ b\n∧ c",
+    "∨ ∧ a\n  ∧ b\n∨ (b ⇒ c ⇔ d)",
+  ])("is clear in %j", (formula) => {
+    for (const place of places) expect(format(placed(place, formula)).diagnostics, place).toEqual([]);
+  });
+});
+
+describe("a comment", () => {
+  const header =
+    "model M\nparam N = 4\nparam K = 2\ntype T = 0..9\ntype P = On | Off\nstate x: T = 0\nstate S: Set<T> = {}\n";
+
+  it.each([
+    ["param Q = N // 2", "N div 2"],
+    ["param Q = N//2", "N div 2"],
+    ["param Q = 7//2", "7 div 2"],
+    ["param Q = N // K", "N div K"],
+    ["param Q = (N + 1) // 2", "(N + 1) div 2"],
+    ["param Q = N * 2 // 3 + 1  // a supermajority", "N * 2 div 3 + 1"],
+    ["param Q = N // (K + 1)", "N div (K + 1)"],
+    ["define q = len(S) // 2 + 1", "len(S) div 2 + 1"],
+    ["define q = sum(i for i in S) // len(S)", "sum(i for i in S) div len(S)"],
+    ["type Half = 0..N // 2", "N div 2"],
+    ["invariant I: x > N // 2 => S != {}", "N div 2 => S != {}"],
+    ["action a(i in T) {\n  x := x // i; S := {}\n}", "x div i; S := {}"],
+    ["check c {\n  K = N // 2,\n} expect holds", "N div 2,"],
+    ["define q = max(1, N // 2\n)", "N div 2"],
+  ])("looks like a division in %j", (line, suggested) => {
+    const file = parseCleanly(header + line);
+    expect(divisionWarningsOf(file)).toMatchObject([{ hint: expect.stringContaining(`\`${suggested}\``) }]);
+    expect(divisionWarningsOf(parseCleanly(format(file).value ?? header + line))).toHaveLength(1);
+  });
+
+  it.each([
+    "param Q = 3 // servers",
+    "param Q = 3 // 5",
+    "param Q = 5 // 2 * K + 1",
+    "param Q = N // servers",
+    "param Q = N // Q",
+    "param Q = N // max",
+    "param Q = N // 2 servers",
+    "param Q = N // 2 or 3",
+    "param Q = N // 2, at least",
+    "param Q = N // K = 2",
+    "param Q = N // that is, 2",
+    "param Q = N // (2)",
+    "param Q = N // 2a",
+    "param Q = N div 2 + 1 // 3",
+    "param Q = N\n// 2",
+    "define q = S // 2",
+    "define q = On // 2",
+    "define q = x // S",
+  ])("is ordinary in %j", (line) => {
+    expect(divisionWarningsOf(parseCleanly(header + line))).toEqual([]);
+  });
+});
+
+describe("formatting", () => {
+  it.each(["heal", "tick", "round", "crash", "deliver", "partition"])(
+    "keeps the action `%s()` in a scenario",
+    (name) => {
+      const text = `model M\nrun r { ${name}(); expect disabled ${name}(); p.${name} }\n`;
+      expect(format(parseCleanly(text)).value).toBe(text);
+    },
+  );
+
+  it("is refused if the text would have another tree", () => {
+    // Without the semicolon, the two steps are the single step `expect disabled go`.
+    const file = parseCleanly("model M\nrun r {\n  expect disabled;\n  go\n}\n");
+    expect(print(file)).not.toContain(";");
+    expect(format(file)).toMatchObject({ diagnostics: [{ message: expect.stringContaining("change its meaning") }] });
+  });
+
+  it("is refused if it would drop a repeated clause", () => {
+    const { diagnostics } = format(parseCleanly("model M\nnetwork fifo capacity 1 capacity 2\n"));
+    expect(diagnostics.map(({ rule }) => rule)).toEqual(["no-effect", "not-formatted"]);
+  });
+});
