@@ -5,6 +5,7 @@
 import type { Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import { comparison, conjunctionOf, domainOf, isIn, literalOf, localOf, negation, readOf } from "../model/builders.ts";
+import { canFail } from "../model/failing.ts";
 import type { Expr } from "../model/model.ts";
 import { bool, type ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -14,7 +15,7 @@ import { expression, wrongCount } from "./expected.ts";
 
 /** Whether `process` is up, paused or Byzantine. This is a constant if no fault can change it. */
 export function membership(
-  _context: Context,
+  context: Context,
   scope: Scope,
   what: "up" | "paused" | "byzantine",
   process: Expr,
@@ -22,7 +23,7 @@ export function membership(
 ): Expr {
   const { hidden } = scope.names;
   if (what === "byzantine") {
-    if (!hidden.byzantine) return literalOf(false, span);
+    if (!hidden.byzantine) return afterEvaluating(context, [process], literalOf(false, span));
     return isIn(process, readOf(hidden.byzantine, undefined, span), span);
   }
   const table = what === "up" ? hidden.up : hidden.paused;
@@ -33,13 +34,20 @@ export function membership(
     return variable ? readOf(variable, process, span) : usual;
   };
   const [only] = kinds;
-  if (only && kinds.length === 1) return answer(only);
+  if (only && kinds.length === 1) return table.has(only) ? answer(only) : afterEvaluating(context, [process], usual);
   // The process may be of several types, so dispatch on its actual type.
   return kinds.reduceRight<Expr>((otherwise, kind) => {
     const condition = isIn(process, domainOf({ kind: "process", kinds: [kind] }, span), span);
     return { kind: "if", condition, then: answer(kind), otherwise, type: bool, span };
   }, usual);
 }
+
+/** `result`, unless evaluating one of `operands` is a model error. */
+const afterEvaluating = (context: Context, operands: readonly (Expr | undefined)[], result: Expr): Expr =>
+  operands.reduceRight<Expr>((body, value) => {
+    if (!value || !canFail(value)) return body;
+    return { kind: "letIn", local: context.local("p", value.type), value, body, type: body.type, span: body.span };
+  }, result);
 
 /**
  * `correct(p)`, which means not Byzantine. With crashes it would mean staying up forever, which is not a state
@@ -69,7 +77,7 @@ export function partitioned(context: Context, scope: Scope, node: Extract<Expres
   const [first, second] = node.arguments.map((argument) => expression(context, scope, argument));
   warnOfExtraArguments(context, node, 2);
   for (const argument of [first, second]) if (argument) warnOfNonProcess(context, argument);
-  if (!side) return literalOf(false, span);
+  if (!side) return afterEvaluating(context, [first, second], literalOf(false, span));
   const cutOff = readOf(side.variable, undefined, span);
   const none: Expr = { kind: "set", items: [], type: side.variable.type, span };
   const isPartitioned = comparison("!=", cutOff, none, span);
