@@ -19,6 +19,7 @@ import { attackerOf } from "./environment/attacker.ts";
 import { observeResets } from "./environment/disconnect.ts";
 import { declareEnvironment, type Environment } from "./environment/environment.ts";
 import { environmentActions } from "./environment/fault-actions.ts";
+import { warnOfIneffective } from "./environment/ineffective.ts";
 import { checkEnvironmentStepNames } from "./environment/step-names.ts";
 import { elaborateDefine } from "./expressions/defines.ts";
 import { condition } from "./expressions/expected.ts";
@@ -26,7 +27,9 @@ import { lowerExpression } from "./expressions/expressions.ts";
 import { checkFrozenNamesOfAction } from "./expressions/frozen-names.ts";
 import { declareHistories } from "./histories/declare-histories.ts";
 import { unusedHistories } from "./histories/usage.ts";
+import { isResettable } from "./model/connections.ts";
 import type { Action, Exception, Message, Model, Network, Run, Variable } from "./model/model.ts";
+import type { ProcessKind } from "./model/types.ts";
 import { Context } from "./names/context.ts";
 import { checkHandshakeSends } from "./names/handshake-rules.ts";
 import type { LoweringListener } from "./names/listener.ts";
@@ -175,6 +178,7 @@ function lowerUnit(
   warnOfIgnoredText(context, program, whole);
   warnOfCapturedNames(context, program, whole);
   context.runPostponed();
+  if (context.diagnostics.length === 0) warnOfIneffective(context, unit, model, environment.plans);
   return context.diagnostics.length > 0
     ? { diagnostics: blameChanges(reportableErrors(context, program), unit, variant, ofBase) }
     : { value: model, diagnostics: [] };
@@ -241,14 +245,16 @@ function lowerActions(
 ): readonly Action[] {
   const { names } = declared;
   const code = codeActions(context, declared);
-  const fair = new Set(
-    unit.declarations.flatMap((node) => {
-      if (node.kind !== "fair" || !fairnessApplies(context, names, node)) return [];
-      return node.targets.flatMap((target) =>
-        target.atoms.flatMap((atom) => (atom.kind === "name" ? [atom.name.text] : [])),
-      );
-    }),
+  const fair = unit.declarations.flatMap((node) =>
+    node.kind === "fair" && fairnessApplies(context, names, node) ? node.targets.flatMap(({ atoms }) => atoms) : [],
   );
+  const isFair = (step: string, kind?: ProcessKind): boolean =>
+    fair.some(
+      (atom) =>
+        atom.kind === "name" &&
+        atom.name.text === step &&
+        (!atom.process || names.kinds.get(atom.process.text) === kind),
+    );
   const round = roundAction(names, code.rounds);
   const hasUrgent = code.actions.some((action) => action.urgent);
   const drafts = [
@@ -259,7 +265,7 @@ function lowerActions(
       variables: order,
       plans: environment.plans,
       restarts: code.restarts,
-      fair,
+      isFair,
       hasUrgent,
     }),
   ];
@@ -297,7 +303,9 @@ function networks({ names }: Declared, environment: Environment): Network[] {
   const duplication = environment.plans.find((plan) => plan.kind === "duplication");
   return names.networks.map((network) => {
     const isDuplicated = !network.handshake && duplication?.messages.some((message) => message.network === network.id);
-    return { ...network, slack: isDuplicated ? (duplication?.total ?? 0) : 0 };
+    // One spare slot is enough to deliver a message any number of times.
+    const slack = duplication?.total ?? (isResettable(network) ? 1 : 0);
+    return { ...network, slack: isDuplicated ? slack : 0 };
   });
 }
 

@@ -5,26 +5,19 @@
 import type { Span } from "../../../base/source/index.ts";
 import type { ActionDeclaration, HandlerDeclaration, TaskDeclaration } from "../../syntax/tree.ts";
 import type { Declared } from "../declarations/declare.ts";
+import { lastRoundOf } from "../environment/environment.ts";
 import { processConditions } from "../environment/fault-actions.ts";
+import { canCommunicate } from "../environment/partitions.ts";
 import { declaredContent, incarnationCheck } from "../environment/replies.ts";
 import { bindAll, withPlainNames } from "../expressions/binders.ts";
 import { Deduction } from "../expressions/deduction.ts";
 import { condition, typed } from "../expressions/expected.ts";
 import { receivedType } from "../expressions/messages.ts";
-import {
-  type ActionDraft,
-  comparison,
-  domainOf,
-  draft,
-  isIn,
-  literalOf,
-  localOf,
-  negation,
-  readOf,
-  self,
-} from "../model/builders.ts";
+import { type ActionDraft, draft, literalOf, localOf, self } from "../model/builders.ts";
 import type { Action, Expr, Message, RoundHandler, Stmt, Variable } from "../model/model.ts";
+import { blocksOf } from "../model/parts.ts";
 import { isTrackedReply } from "../model/replies.ts";
+import { allCodeIn } from "../model/traversal.ts";
 import { bool, integer, type ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
@@ -70,7 +63,10 @@ export function codeActions(context: Context, declared: Declared): CodeActions {
         });
       if (node.event.kind === "message") actions.push(...lowerHandler(context, names, node, kind, sends));
       else if (node.event.kind === "round") rounds.push(lowerRound(context, names, node, kind, sends));
-      else restarts.set(kind, [...(restarts.get(kind) ?? []), ...lowerRestart(context, names, node, kind, sends)]);
+      else {
+        const earlier = isolated(context, kind, restarts.get(kind) ?? [], node.span);
+        restarts.set(kind, [...earlier, ...lowerRestart(context, names, node, kind, sends)]);
+      }
     }
   }
   return { actions: [...actions, ...dropHandlers(context, names, actions)], rounds, restarts, sent };
@@ -258,24 +254,17 @@ function connected(
   const { side } = names.hidden;
   // Each end detects a reset locally, so its notice does not cross the partition.
   if (!side || receives.message.isNotice) return [];
-  const cutOff = readOf(side.variable, undefined, span);
-  const separated = domainOf(side.of, span);
-  const sender = localOf(receives.sender, span);
-  const receiver = self(kind, span);
-  const free = (process: Expr) => negation(isIn(process, separated, span), span);
-  const together = comparison("=", isIn(sender, cutOff, span), isIn(receiver, cutOff, span), span);
-  return [
-    {
-      condition: {
-        kind: "logic",
-        operator: "or",
-        operands: [together, free(sender), free(receiver)],
-        type: bool,
-        span,
-      },
-      blocked: "a partition separates the sender from the receiver",
-    },
-  ];
+  const condition = canCommunicate(side, localOf(receives.sender, span), self(kind, span), span);
+  return [{ condition, blocked: "a partition separates the sender from the receiver" }];
+}
+
+/** Wraps `body` in a procedure if it has a `return`, which would otherwise also skip the code that follows. */
+function isolated(context: Context, process: ProcessKind, body: readonly Stmt[], span: Span): readonly Stmt[] {
+  const leaves = (one: Stmt): boolean =>
+    one.kind === "leave" || (one.kind !== "call" && blocksOf(one).flat().some(leaves));
+  if (!body.some(leaves)) return body;
+  const procedure = { id: context.number(), name: "on restart", process, parameters: [], body, span };
+  return [{ kind: "call", procedure, arguments: [], span }];
 }
 
 function lowerRestart(
@@ -289,7 +278,15 @@ function lowerRestart(
     context.report("restart-guard", node.guard.span, "`on restart` cannot have a guard, because it always runs", {
       hint: "use `if` in its body",
     });
-  return wholeBody(context, { sends }, codeScope(names, kind), node.body);
+  const body = wholeBody(context, { sends }, codeScope(names, kind), node.body);
+  const warn = (span: Span, when: string, hint: string): void =>
+    context.warn({ rule: "restart-guard", span, message: `no restart is checked in a state where ${when}`, hint });
+  for (const code of allCodeIn(body))
+    if (code.kind === "require" && !code.cuts)
+      warn(code.span, "this is false", "use `if` for a conditional effect, or `pick … where` to restrict a choice");
+  for (const { domain } of body.flatMap((one) => (one.kind === "pick" ? one.binders : [])))
+    if (domain.kind === "read") warn(domain.span, "this is empty", "put the `pick` in an `if` that tests for that");
+  return body;
 }
 
 function lowerRound(
@@ -303,10 +300,18 @@ function lowerRound(
   if (!network) context.report("inbox-outside-round", node.span, "`on round` requires `network synchronous rounds K`");
   const reads = new Set<Message>();
   const scope: Scope = { ...codeScope(names, kind), inbox: reads };
+  const last = lastRoundOf(names.networks);
   const index =
     node.event.kind === "round" && node.event.index
-      ? typed(context, scope, node.event.index, integer(0, network?.rounds ?? 0), "the round")
+      ? typed(context, codeScope(names, kind), node.event.index, integer(0, last), "the round")
       : undefined;
+  if (index?.type.kind === "int" && (index.type.low > last || index.type.high < 0))
+    context.warn({
+      rule: "no-effect",
+      span: index.span,
+      message: `this handler never runs, because the rounds are 0..${last}`,
+      hint: "raise the network's `rounds`; if it is meant only for other settings, write `on round when round = …`",
+    });
   const guard = node.guard && condition(context, scope, node.guard);
   const body = wholeBody(context, { sends }, scope, node.body);
   const conditions = processConditions(names, kind, node.span).map((one) => one.condition);
@@ -333,7 +338,7 @@ export function roundAction(names: Names, handlers: readonly RoundHandler[]): Ac
     kind: "compare",
     operator: "=",
     left: read(round),
-    right: literalOf(network.rounds ?? 0, span),
+    right: literalOf(lastRoundOf(names.networks), span),
     type: bool,
     span,
   };

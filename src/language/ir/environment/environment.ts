@@ -4,19 +4,21 @@
  * `fault-actions.ts`.
  */
 import { type Span, spanText } from "../../../base/source/index.ts";
-import type { Unit } from "../../syntax/tree.ts";
+import type { Expression, Unit } from "../../syntax/tree.ts";
 import type { Declared, MutableVariable } from "../declarations/declare.ts";
-import { expression } from "../expressions/expected.ts";
+import { coerce, expression } from "../expressions/expected.ts";
 import { literalOf } from "../model/builders.ts";
-import type { Expr, Fault, Message, Variable } from "../model/model.ts";
+import type { Expr, Fault, Message, Network, Variable } from "../model/model.ts";
+import { includes } from "../model/relations.ts";
 import { bool, integer, type ProcessKind, type ProcessType, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { codeScope } from "../names/scope.ts";
 import { type Constant, evaluateConstant, evaluateUnpinned } from "../program/constants.ts";
 import { duplicationOnSet } from "../program/legacy.ts";
-import { type FaultKind, type FaultSettings, isCrash, type Settings } from "../program/settings.ts";
+import { type FaultKind, type FaultSettings, hasSetting, isCrash, type Settings } from "../program/settings.ts";
 import { declareAttacker } from "./attacker.ts";
+import { resolveSettings, type Targets, targetsOf } from "./fault-settings.ts";
 import { recordLimits } from "./fault-sizes.ts";
 import { declarePools } from "./fresh.ts";
 import { named, nameList } from "./name-lists.ts";
@@ -30,8 +32,12 @@ export interface FaultPlan {
   readonly total?: number;
   /** The processes that it can affect. */
   readonly of: ProcessType;
+  /** Set if `who` restricts them further. */
+  readonly targets?: Targets;
   /** The messages that can be lost, duplicated or forged. */
   readonly messages: readonly Message[];
+  /** Whether a setting lists the messages. */
+  readonly listsMessages: boolean;
   /** The counter of occurrences. Present only if there is a `total`. */
   readonly used?: Variable;
   /** For a crash fault, whether processes can restart. */
@@ -54,7 +60,7 @@ export function declareEnvironment(
   firstId: number,
 ): Environment {
   const { names } = declared;
-  removeLimitsSetToAny(context, names, settings);
+  for (const [kind, given] of settings.faults) resolveSettings(context, names, kind, given);
   const hidden: MutableVariable[] = [];
   const add: Add = (name, type, role, initial, span, process) => {
     const variable: MutableVariable = {
@@ -139,32 +145,17 @@ export function declareEnvironment(
   return { plans, faults, hidden };
 }
 
-/** `total = any` and `atOnce = any` leave a fault without that limit, unless the model gives `any` a meaning. */
-function removeLimitsSetToAny(context: Context, names: Names, { faults }: Settings): void {
-  for (const [kind, { values }] of faults)
-    for (const limit of ["total", "atOnce"] as const) {
-      const node = values.get(limit);
-      if (node?.kind !== "name" || node.name !== "any") continue;
-      if (names.isTaken("any", undefined) || names.constant("any", node.span) !== undefined) continue;
-      values.delete(limit);
-      // Without `atOnce`, this fault affects at most one process.
-      if (kind === "byzantine" && limit === "atOnce")
-        context.report("constant-expected", node.span, "`byzantine.atOnce` cannot be `any`", {
-          hint: "give the greatest number of Byzantine processes, such as a parameter `F`",
-        });
-    }
-}
-
 const describe = (plan: FaultPlan, who: Span | undefined): Fault => ({
   kind: plan.kind,
   of:
     plan.kind === "loss" || plan.kind === "duplication"
       ? plan.messages.map((message) => message.name)
       : plan.of.kinds.map((kind) => kind.name),
-  atOnce: plan.atOnce,
+  atOnce: hasSetting(plan.kind, "atOnce") ? plan.atOnce : undefined,
   total: plan.total,
   ...(plan.dropping && { dropsReplies: plan.dropping.replies }),
   ...(plan.kind === "crash" && !plan.restarts && { isPermanent: true }),
+  ...(plan.targets && { members: plan.targets.members }),
   ...(plan.kind === "byzantine" && who && { who: spanText(who).replace(/\s+/g, " ") }),
   span: plan.span,
 });
@@ -236,13 +227,16 @@ function planFault(
   const total = count("total");
   // A budget of 0 removes the fault from the model.
   if (onMessages && total !== 0) rejectOnSetNetworks(context, names, kind, given, messages);
+  const who = kind !== "byzantine" && hasSetting(kind, "who") ? given.values.get("who") : undefined;
   return {
     kind,
     span: given.span,
     atOnce: kind === "byzantine" && atOnce === undefined && !given.values.has("who") ? 1 : atOnce,
     total,
     of: { kind: "process", kinds: names.everyone().kinds.filter((candidate) => kinds.includes(candidate)) },
+    targets: who && targetsOf(context, names, who, kinds),
     messages,
+    listsMessages: messageNode !== undefined,
     restarts: restarts !== false,
   };
 }
@@ -286,11 +280,7 @@ function rejectOnSetNetworks(
 function byzantineChoice(context: Context, names: Names, given: FaultSettings, plan: FaultPlan): Variable["initial"] {
   const who = given.values.get("who");
   const type: Type = { kind: "set", item: plan.of };
-  if (who)
-    return {
-      mode: "value",
-      value: expression(context, { ...codeScope(names, undefined), literalMembers: false }, who, type),
-    };
+  if (who) return { mode: "value", value: listedByzantine(context, names, who, type) };
   const { span } = plan;
   const everyone: Expr = { kind: "domain", of: plan.of, type, span };
   const all: Expr = {
@@ -324,11 +314,26 @@ function byzantineChoice(context: Context, names: Names, given: FaultSettings, p
   };
 }
 
+/** Lowers `who`, which is a set of processes or a single one. */
+function listedByzantine(context: Context, names: Names, who: Expression, type: Type): Expr {
+  const value = expression(context, codeScope(names, undefined), who, type);
+  const set: Expr =
+    value.type.kind === "process"
+      ? { kind: "set", items: [value], type: { kind: "set", item: value.type }, span: who.span }
+      : value;
+  return includes(type, set.type) ? set : coerce(context, set, type, "`byzantine.who`", false);
+}
+
+/** The number of the last round. All synchronous networks share one sequence of rounds. */
+export const lastRoundOf = (networks: readonly Network[]): number =>
+  Math.max(0, ...networks.map(({ discipline, rounds = 0 }) => (discipline === "synchronous" ? rounds : 0)));
+
 function declareRounds(names: Names, add: Add, value: ValueOf): void {
   const network = names.networks.find((candidate) => candidate.discipline === "synchronous");
   if (!network) return;
-  names.hidden.round = add("round", integer(0, network.rounds ?? 0), "round", value(0, network.span), network.span);
-  names.sizes?.bounds.set(names.hidden.round.type, { low: 0, high: network.rounds ?? 0 });
+  const last = lastRoundOf(names.networks);
+  names.hidden.round = add("round", integer(0, last), "round", value(0, network.span), network.span);
+  names.sizes?.bounds.set(names.hidden.round.type, { low: 0, high: last });
   names.hidden.over = add("over", bool, "over", value(false, network.span), network.span);
 }
 

@@ -103,6 +103,9 @@ const honest = (names: Names, kind: ProcessKind, span: Span): Condition[] => {
   return [{ condition: among, blocked: "it is Byzantine" }];
 };
 
+const targeted = ({ targets, span }: FaultPlan, kind: ProcessKind): Condition[] =>
+  targets ? [{ condition: targets.includes(self(kind, span)), blocked: "the fault's `who` does not list it" }] : [];
+
 /** The preconditions of every step of a process: it is up, not paused and not Byzantine. */
 export function processConditions(names: Names, kind: ProcessKind, span: Span): Condition[] {
   const { up, paused } = names.hidden;
@@ -150,7 +153,8 @@ interface EnvironmentParts {
   readonly plans: readonly FaultPlan[];
   /** The body of `on restart` for each process type. */
   readonly restarts: ReadonlyMap<ProcessKind, readonly Stmt[]>;
-  readonly fair: ReadonlySet<string>;
+  /** Whether a `fair` declaration names this step, of this process type. */
+  readonly isFair: (step: "restart" | "heal", kind?: ProcessKind) => boolean;
   readonly hasUrgent: boolean;
 }
 
@@ -176,6 +180,7 @@ function faultActions(context: Context, parts: EnvironmentParts, plan: FaultPlan
             ...is(hidden.up, kind, true, span, "it is down"),
             ...honest(parts.names, kind, span),
             ...conditions,
+            ...targeted(plan, kind),
           ],
           body: [
             ...uses,
@@ -200,6 +205,7 @@ function faultActions(context: Context, parts: EnvironmentParts, plan: FaultPlan
               ...honest(parts.names, kind, span),
               ...concurrencyLimit(context, plan, hidden.paused, true),
               ...conditions,
+              ...targeted(plan, kind),
             ],
             body: [...uses, set(true)],
           }),
@@ -249,6 +255,7 @@ function crash(context: Context, parts: EnvironmentParts, plan: FaultPlan, kind:
       ...honest(parts.names, kind, span),
       ...concurrencyLimit(context, plan, up, false),
       ...conditions,
+      ...targeted(plan, kind),
     ],
     body: [
       ...uses,
@@ -261,7 +268,7 @@ function crash(context: Context, parts: EnvironmentParts, plan: FaultPlan, kind:
   if (!plan.restarts) return [down];
   const back = draft("restart", "restart", span, {
     process: kind,
-    fair: parts.fair.has("restart"),
+    fair: parts.isFair("restart", kind),
     repairs: true,
     conditions: is(up, kind, false, span, "it is up"),
     body: [set(true), ...resets(context, kind, parts.variables, span), ...(parts.restarts.get(kind) ?? [])],
@@ -322,7 +329,7 @@ function partition(
       body: [...uses, assignment(side.variable, undefined, localOf(parameter.local, span), span)],
     }),
     draft("heal", "heal", span, {
-      fair: parts.fair.has("heal"),
+      fair: parts.isFair("heal"),
       conditions: [{ condition: comparison("!=", read, none, span), blocked: "the network is not partitioned" }],
       body: [assignment(side.variable, undefined, none, span)],
     }),

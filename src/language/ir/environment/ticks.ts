@@ -9,6 +9,7 @@ import {
   assignment,
   type Condition,
   comparison,
+  conjunctionOf,
   countOf,
   domainOf,
   draft,
@@ -140,11 +141,12 @@ function drift(
     );
   const member = context.local("p", plan.of);
   const one: Expr = { kind: "set", items: [localOf(member, span)], type, span };
+  const isTarget = plan.targets ? [plan.targets.includes(localOf(member, span))] : [];
   limits.push({
     kind: "quantifier",
     quantifier: "forall",
     binders: [{ local: member, domain: chosen }],
-    body: anyTimerRunning(context, timers, one, span),
+    body: conjunctionOf([...isTarget, anyTimerRunning(context, timers, one, span)], span),
     type: bool,
     span,
   });

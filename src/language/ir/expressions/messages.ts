@@ -1,6 +1,7 @@
 /** Lowers message values and the message queries `sent(…)`, `inFlight(…)`, `copies(…)` and `inbox(M)`. */
 import { closest, didYouMean, type Span, spanText } from "../../../base/source/index.ts";
 import type { Expression, MessageValue } from "../../syntax/tree.ts";
+import { inboxWithinSide } from "../environment/partitions.ts";
 import type { Expr, Message } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
 import { isTrackedReply } from "../model/replies.ts";
@@ -188,9 +189,27 @@ export function inboxExpression(context: Context, scope: Scope, node: Extract<Ex
     context.report("inbox-outside-round", node.span, "`inbox` is allowed only in `on round`");
     return context.poison(node.span);
   }
+  if (scope.names.networks[message.network]?.discipline !== "synchronous") {
+    context.report(
+      "inbox-outside-round",
+      node.span,
+      `\`inbox\` requires ${message.name} to be on a synchronous network`,
+      {
+        hint: `receive it with \`on ${message.name}\`, or list it in the \`carries\` of the synchronous network`,
+      },
+    );
+    return context.poison(node.span);
+  }
+  if (scope.self && !message.to.kinds.includes(scope.self))
+    context.warn({
+      rule: "no-effect",
+      span: node.span,
+      message: `${message.name} is not sent to ${scope.self.name}, so it never arrives in this inbox`,
+      hint: `add ${scope.self.name} to the \`to\` of the message`,
+    });
   scope.inbox.add(message);
   const type: Type = { kind: "map", key: message.from, value: { kind: "option", item: receivedType(message) } };
-  return { kind: "inbox", message, type, span: node.span };
+  return inboxWithinSide(context, scope, { kind: "inbox", message, type, span: node.span });
 }
 
 /** Lowers the destination of a message, which is a process or a set of processes. */

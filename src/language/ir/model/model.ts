@@ -177,7 +177,7 @@ export interface Network {
   readonly handshake?: boolean;
   /**
    * The number of envelopes by which duplication may exceed the capacity, which is the `total` of the duplication
-   * fault.
+   * fault, or 1 if it has none.
    */
   readonly slack: number;
   /** For a synchronous network: rounds 0..rounds are run. */
@@ -205,6 +205,8 @@ export interface Fault {
   readonly dropsReplies?: readonly string[];
   /** Set for a crash with `restart: False`. */
   readonly isPermanent?: true;
+  /** The processes to which `who` restricts a crash, restart, pause or drift. */
+  readonly members?: readonly string[];
   /** The source text of a Byzantine fault's `who`. */
   readonly who?: string;
   readonly span: Span;

@@ -1,31 +1,38 @@
 /** Resolves the settings from a configuration and the command line: parameter values and fault budgets. */
-import { closest, didYouMean, type Span } from "../../../base/source/index.ts";
+import { closest, didYouMean, type Span, spanText } from "../../../base/source/index.ts";
 import type { Declaration, Expression, Setting } from "../../syntax/tree.ts";
 import type { Reporter } from "./reporter.ts";
 
-const faultKinds = [
-  "crash",
-  "restart",
-  "loss",
-  "duplication",
-  "disconnect",
-  "partition",
-  "pause",
-  "drift",
-  "byzantine",
-  "attacker",
-] as const;
-export type FaultKind = (typeof faultKinds)[number];
+/** The faults, and the settings that apply to each. */
+export const settingsOfFaults = {
+  crash: ["of", "atOnce", "total", "who", "restart", "dropsReplies"],
+  restart: ["of", "total", "who", "dropsReplies"],
+  loss: ["of", "total"],
+  duplication: ["of", "total"],
+  disconnect: ["of", "total"],
+  partition: ["of", "atOnce", "total"],
+  pause: ["of", "atOnce", "total", "who"],
+  drift: ["of", "atOnce", "total", "who"],
+  byzantine: ["of", "atOnce", "total", "who", "forges"],
+  attacker: ["of", "secrets", "hashes", "knows", "memory", "active", "total"],
+} as const;
+export type FaultKind = keyof typeof settingsOfFaults;
+export type FaultSetting = (typeof settingsOfFaults)[FaultKind][number];
 
-/** The names of a fault's settings. */
-const faultSettings = ["of", "atOnce", "total", "who", "forges", "restart"] as const;
-const crashSettings = [...faultSettings, "dropsReplies"] as const;
-const attackerSettings = ["of", "secrets", "hashes", "knows", "memory", "active", "total"] as const;
-type FaultSetting = (typeof crashSettings)[number] | (typeof attackerSettings)[number];
+const faultKinds = Object.keys(settingsOfFaults) as readonly FaultKind[];
+
+/** Earlier releases accepted these for every fault but the attacker, so they cause only a warning where they do not apply. */
+const toleratedSettings: readonly FaultSetting[] = ["atOnce", "who", "forges", "restart"];
+
+export const hasSetting = (kind: FaultKind, name: FaultSetting): boolean =>
+  settingsOfFaults[kind].some((one) => one === name);
 
 export interface FaultSettings {
   readonly span: Span;
+  /** In the order in which they were last set. */
   readonly values: Map<FaultSetting, Expression>;
+  /** The values in the `fault` declaration, before any check or flag. */
+  readonly declared: ReadonlyMap<FaultSetting, Expression>;
 }
 
 export interface Settings {
@@ -69,7 +76,7 @@ export function adjustable(
     }
     if (faults.has(kind)) reporter.report("duplicate-name", node.span, `\`fault ${kind}\` is declared twice`);
     const values = new Map<FaultSetting, Expression>();
-    faults.set(kind, { span: node.span, values });
+    faults.set(kind, { span: node.span, values, declared: values });
     for (const setting of node.settings ?? []) setFault(reporter, values, kind, setting);
   }
   return { parameterNames, faults };
@@ -82,13 +89,13 @@ export function applySettings(
   settings: readonly Setting[],
 ): Settings {
   const parameters = new Map<string, Expression>();
-  const faults = new Map([...declared].map(([kind, { span, values }]) => [kind, { span, values: new Map(values) }]));
+  const faults = new Map([...declared].map(([kind, fault]) => [kind, { ...fault, values: new Map(fault.values) }]));
   for (const setting of settings) {
     const path = setting.target.kind === "path" ? setting.target.names.map((name) => name.text) : [];
     const [first, second] = path;
     const name = path.join(".");
     if (first !== undefined && path.length === 2 && isFault(first)) {
-      const known = faults.get(first) ?? { span: setting.span, values: new Map<FaultSetting, Expression>() };
+      const known: FaultSettings = faults.get(first) ?? { span: setting.span, values: new Map(), declared: new Map() };
       faults.set(first, known);
       setFault(reporter, known.values, first, setting, second);
     } else if (parameterNames.has(name)) {
@@ -133,11 +140,19 @@ function setFault(
   const name =
     given ??
     (setting.target.kind === "path" && setting.target.names.length === 1 ? (setting.target.names[0]?.text ?? "") : "");
-  const allowed: readonly FaultSetting[] =
-    kind === "attacker" ? attackerSettings : isCrash(kind) ? crashSettings : faultSettings;
-  const known = allowed.find((one) => one === name);
+  const allowed: readonly FaultSetting[] = settingsOfFaults[kind];
+  const known = [...allowed, ...(kind === "attacker" ? [] : toleratedSettings)].find((one) => one === name);
   if (known) {
+    values.delete(known);
     values.set(known, setting.value);
+    // `atOnce: 0` turns any fault off, and `any` is the default.
+    if (allowed.includes(known) || (known === "atOnce" && ["0", "any"].includes(spanText(setting.value.span)))) return;
+    reporter.warn({
+      rule: "no-effect",
+      span: setting.span,
+      message: `\`${name}\` has no effect on \`fault ${kind}\`${known === "atOnce" ? ", unless it is 0" : ""}`,
+      hint: `remove it; the settings of this fault are ${allowed.join(", ")}`,
+    });
     return;
   }
   const near = closest(name, allowed);

@@ -130,9 +130,12 @@ const faultNouns: Readonly<Record<Fault["kind"], readonly [string, string, strin
   attacker: ["forgery by an attacker", "forgeries by an attacker", "attacker"],
 };
 
-function faultText({ kind, of, dropsReplies }: Fault, { sizes, processes, messages, actions }: Model): string {
+function faultText(fault: Fault, { sizes, processes, messages, actions }: Model): string {
+  const { kind, who, dropsReplies } = fault;
+  const of = fault.members ?? fault.of;
   const { total, atOnce } = sizes!.ofFault(kind);
   const [one, many] = faultNouns[kind];
+  if (who) return `the ${many} ${who}`;
   const atMost = (limit: Size | undefined) => {
     if (typeof limit === "number") return `at most ${plural(limit, one, many)}`;
     return limit === undefined ? `any number of ${many}` : `at most ${showSize(limit)} ${many}`;

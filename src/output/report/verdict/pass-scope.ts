@@ -67,7 +67,7 @@ const faultNouns: Readonly<Record<Exclude<Fault["kind"], "attacker">, readonly [
 };
 
 function faultText(fault: Fault, model: Model): string {
-  const { kind, of, total, atOnce, dropsReplies, isPermanent, who } = fault;
+  const { kind, of, total, atOnce, dropsReplies, isPermanent, who, members } = fault;
   const messages = model.messages.filter(({ isNotice }) => !isNotice);
   const isOnMessages = kind === "loss" || kind === "duplication" || kind === "attacker";
   const restriction = (words: string, names: readonly string[], all: readonly { readonly name: string }[]) =>
@@ -75,9 +75,10 @@ function faultText(fault: Fault, model: Model): string {
   const forged = model.byzantine?.forges.map(({ name }) => name) ?? [];
   const isStaggered = kind !== "byzantine" && total !== undefined && atOnce !== undefined && atOnce < total;
   const remarks = [
-    ...(who ? [] : restriction("only", of, isOnMessages ? messages : model.processes)),
+    ...(who ? [] : restriction("only", members ?? of, isOnMessages ? messages : model.processes)),
     ...(kind === "byzantine" ? restriction("forging only", forged, messages) : []),
     ...(isStaggered ? [`${count(atOnce)} at once`] : []),
+    ...(kind === "duplication" && total === undefined ? ["at most 1 beyond the capacity"] : []),
     ...(isPermanent ? ["no restart"] : []),
     ...(dropsReplies ? [`drops ${dropsReplies.join(" and ")}`] : []),
   ];

@@ -1,0 +1,163 @@
+/** Warns of faults and network clauses that cannot affect a model, since its verdict would seem to cover them. */
+import type { Span } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
+import type { Unit } from "../../syntax/tree.ts";
+import { isResettable } from "../model/connections.ts";
+import type { Expr, Message, Model } from "../model/model.ts";
+import { partsOf } from "../model/parts.ts";
+import { allCodeIn, type Code, type CodeHolder, calledBodyOf, childrenOf, codeOf, isExpr } from "../model/traversal.ts";
+import type { ProcessKind } from "../model/types.ts";
+import type { Context } from "../names/context.ts";
+import { type FaultPlan, lastRoundOf } from "./environment.ts";
+import { canSeparate } from "./partitions.ts";
+import { userActionKinds } from "./step-names.ts";
+
+type Warn = (span: Span, message: string, hint: string) => void;
+
+export function warnOfIneffective(context: Context, unit: Unit, model: Model, plans: readonly FaultPlan[]): void {
+  const warn: Warn = (span, message, hint) => context.warn({ rule: "no-effect", span, message, hint });
+  for (const plan of plans) checkFault(warn, model, plan);
+  for (const { kind, of, span } of model.faults)
+    if (of.length === 0)
+      warn(span, `\`fault ${kind}\` has nothing to affect`, "remove it, or declare and list what it affects in `of`");
+  checkNetworks(warn, unit, model);
+}
+
+function checkFault(warn: Warn, model: Model, plan: FaultPlan): void {
+  const { kind, span, of, messages, targets } = plan;
+  if (of.kinds.length === 0) return;
+  const report = (reason: string, remedy: string, on = ""): void =>
+    warn(span, `\`fault ${kind}\` has no effect${on}, because ${reason}`, `${remedy}, or remove it`);
+  /** Unless the fault lists its messages, it is enough that it affects one. */
+  const checkMessages = (isAffected: (message: Message) => boolean, reason: string, remedy: string): void => {
+    const spared = messages.filter((message) => !isAffected(message));
+    if (spared.length > 0 && (plan.listsMessages || spared.length === messages.length))
+      report(reason, remedy, ` on ${spared.map(({ name }) => name).join(", ")}`);
+  };
+  const networkOf = ({ network }: Message) => model.networks[network]!;
+  if (targets?.members.length === 0) report("`who` is empty", "list the processes that it affects");
+  switch (kind) {
+    case "loss":
+      checkMessages((one) => !networkOf(one).handshake, "a handshake is never in flight", "raise the capacity above 0");
+      break;
+    case "duplication":
+      // Duplication on a `network set` has a warning of its own.
+      checkMessages(
+        (one) => isResettable(networkOf(one)) || networkOf(one).discipline === "set",
+        "handshakes and rounds deliver a message only once",
+        "use a `fifo` or `unordered` network with a capacity above 0",
+      );
+      break;
+    case "byzantine":
+      if (plan.listsMessages)
+        checkMessages(
+          ({ from }) => from.kinds.some((sender) => of.kinds.includes(sender)),
+          "a process can forge messages only in its own name",
+          "add the sender's type to `of`",
+        );
+      break;
+    case "drift": {
+      const affected = of.kinds.filter(({ members }) => targets?.members.some((one) => members.includes(one)) ?? true);
+      if (!model.variables.some(({ role, process }) => role === "timer" && process && affected.includes(process)))
+        report("none of its processes has a timer", "apply it to a process with a `timer`");
+      break;
+    }
+    case "partition":
+      if (!canAffectCode(model, plan))
+        report("no message travels between its processes", "list the types of both senders and receivers in `of`");
+      checkSent(warn, model, plan);
+      break;
+    case "crash":
+    case "restart":
+    case "pause":
+    case "disconnect":
+      break;
+    default:
+      unreachable(kind);
+  }
+}
+
+/** Whether a partition can hold back a message, or code asks about it with `partitioned`. */
+function canAffectCode({ messages, actions }: Model, { of }: FaultPlan): boolean {
+  if (messages.some((message) => message.to.kinds.some((receiver) => canSeparate(of, message, receiver)))) return true;
+  const written = actions.filter(({ kind }) => userActionKinds.has(kind) || kind === "round" || kind === "restart");
+  return readsPartition(written.map(({ parameters, guard, body, rounds }) => [parameters, guard, body, rounds]));
+}
+
+const readsPartition = (holder: CodeHolder): boolean =>
+  allCodeIn(holder).some((code) => code.kind === "read" && code.variable.role === "side");
+
+/**
+ * Warns where a process uses `sent` to see across a partition. That is harmless if a step only waits for the message and
+ * all partitions end, because they would merely delay the step, which is possible anyway unless it is urgent.
+ */
+function checkSent(warn: Warn, { actions }: Model, { of, total }: FaultPlan): void {
+  const isTemporary = total !== undefined && actions.some(({ kind, fair }) => kind === "heal" && fair);
+  const check = (roots: readonly Code[], receiver: ProcessKind): void => {
+    const pending = new Set(roots);
+    for (const code of pending) {
+      if (observesOnly(code)) continue;
+      for (const part of [...childrenOf(code), ...calledBodyOf(code)]) pending.add(part);
+      if (code.kind !== "sent" || code.inFlight || code.from?.kind === "self") continue;
+      if (canSeparate(of, code.message, receiver))
+        warn(
+          code.span,
+          "`fault partition` has no effect on `sent`, which also sees messages from the other side",
+          `receive the message with \`on ${code.message.name}\`, or test \`not partitioned(self, sender)\` in the same action`,
+        );
+    }
+  };
+  for (const { process, parameters, guard, body, urgent, rounds = [] } of actions) {
+    for (const handler of rounds) check(codeOf(handler), handler.process);
+    if (!process || readsPartition([parameters, guard, body])) continue;
+    check(codeOf([parameters, guard && isTemporary && !urgent ? withoutWaiting(guard) : guard, body]), process);
+  }
+}
+
+const observesOnly = (code: Code): boolean =>
+  !isExpr(code) &&
+  (code.isGhost || code.kind === "assert" || (code.kind === "assign" && code.place.root.variable.storage === "ghost"));
+
+/** The parts of a guard, without the uses of `sent` that evidently can only enable it. */
+function withoutWaiting(guard: Expr): readonly Expr[] {
+  if (guard.kind === "sent") return [];
+  if (guard.kind === "logic" && ["and", "or"].includes(guard.operator)) return guard.operands.flatMap(withoutWaiting);
+  const body = guard.kind === "quantifier" ? guard.body : guard.kind === "apply" ? guard.define.body : undefined;
+  return body ? [...partsOf(guard).filter((part) => part !== body), ...withoutWaiting(body)] : [guard];
+}
+
+function checkNetworks(warn: Warn, { declarations }: Unit, { networks, messages }: Model): void {
+  const nodes = declarations.filter((node) => node.kind === "network");
+  const last = lastRoundOf(networks);
+  for (const [id, { discipline, rounds, capacity, each, overflow, span }] of nodes.entries()) {
+    const network = networks[id]!;
+    const limit = capacity ? "capacity" : each ? "each" : overflow && "overflow";
+    if (!network.handshake && !messages.some((message) => message.network === id))
+      warn(span, "this network carries no message", "list its messages in `carries`, or remove it");
+    if (discipline !== "synchronous") {
+      if (rounds)
+        warn(rounds.span, "`rounds` has no effect on this network", "write `network synchronous`, or remove `rounds`");
+      if (limit && network.capacity === undefined)
+        warn(span, `\`${limit}\` has no effect without a capacity`, "add `capacity N`, or remove the clause");
+      continue;
+    }
+    if (limit)
+      warn(
+        span,
+        `\`${limit}\` has no effect on a synchronous network`,
+        "remove it; to lose messages, use `fault loss`",
+      );
+    if (rounds && network.rounds !== last)
+      warn(
+        rounds.span,
+        `this limit has no effect, because all networks run until round ${last}`,
+        "give them the same `rounds`",
+      );
+    if (!nodes.some((node) => node.discipline === "synchronous" && node.rounds))
+      warn(
+        span,
+        "without `rounds`, only round 0 runs, so no message is received",
+        "add `rounds K` to run the rounds 0..K",
+      );
+  }
+}

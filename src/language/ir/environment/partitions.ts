@@ -1,0 +1,42 @@
+/** Applies `fault partition` to the ways of receiving a message. */
+import type { Span } from "../../../base/source/index.ts";
+import { comparison, domainOf, isIn, localOf, negation, readOf, self } from "../model/builders.ts";
+import type { Expr, Message } from "../model/model.ts";
+import { bool, type ProcessKind, type ProcessType } from "../model/types.ts";
+import type { Context } from "../names/context.ts";
+import type { Names } from "../names/names.ts";
+import type { Scope } from "../names/scope.ts";
+
+type Side = NonNullable<Names["hidden"]["side"]>;
+
+/** Whether a partition of these processes can separate a sender of `message` from a process of the type `receiver`. */
+export const canSeparate = ({ kinds }: ProcessType, message: Message, receiver: ProcessKind): boolean =>
+  kinds.includes(receiver) &&
+  message.from.kinds.some((sender) => kinds.includes(sender) && !(sender === receiver && sender.single));
+
+/** The condition that no partition separates the two processes. */
+export function canCommunicate(side: Side, sender: Expr, receiver: Expr, span: Span): Expr {
+  const cutOff = readOf(side.variable, undefined, span);
+  const separated = domainOf(side.of, span);
+  const free = (process: Expr) => negation(isIn(process, separated, span), span);
+  const together = comparison("=", isIn(sender, cutOff, span), isIn(receiver, cutOff, span), span);
+  return { kind: "logic", operator: "or", operands: [together, free(sender), free(receiver)], type: bool, span };
+}
+
+/** The inbox without the messages from the other side of a partition. */
+export function inboxWithinSide(context: Context, scope: Scope, inbox: Extract<Expr, { kind: "inbox" }>): Expr {
+  const { side } = scope.names.hidden;
+  const { message, type, span } = inbox;
+  if (!side || !scope.self || type.kind !== "map" || !canSeparate(side.of, message, scope.self)) return inbox;
+  const local = context.local("sender", message.from);
+  const key = localOf(local, span);
+  const value: Expr = {
+    kind: "if",
+    condition: canCommunicate(side, key, self(scope.self, span), span),
+    then: { kind: "index", collection: inbox, index: key, type: type.value, span },
+    otherwise: { kind: "construct", caseIndex: 0, arguments: [], type: type.value, span },
+    type: type.value,
+    span,
+  };
+  return { kind: "mapOf", key, value, binders: [{ local, domain: domainOf(message.from, span) }], type, span };
+}
