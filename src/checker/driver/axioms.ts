@@ -4,25 +4,29 @@
  * it is used instead.
  */
 
+import { positionAt } from "../../base/source/index.ts";
+import { expectedViolations } from "../../language/ir/index.ts";
 import type { PropertyDeclaration, Unit } from "../../language/syntax/tree.ts";
 import { couldFail, type Verdict } from "../counterexample/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
 import type { CheckerEnvironment } from "./environment.ts";
 import type { SearchRequest } from "./request.ts";
-import { checksProperty, type Job } from "./selection.ts";
+import { checksProperty, isListed, type Job } from "./selection.ts";
 
 /** The verdict for one axiom in one model. */
 export type AxiomVerdict =
   | { readonly kind: "holds" }
   /** The axiom holds trivially: no state could make it false, so the check proves nothing. */
   | { readonly kind: "trivial" }
-  /** `expected` is true if the file expects this configuration to violate a property. */
+  /** `expected` is true if the file expects this configuration to violate the axiom. */
   | { readonly kind: "violated"; readonly steps?: number; readonly expected: boolean }
   /** The model declares that it does not satisfy this axiom, and gives a reason. */
   | { readonly kind: "excepted"; readonly because: string }
   /** The model does not claim this axiom: it is not listed in `satisfies … only { … }`. */
   | { readonly kind: "unclaimed" }
+  /** A step of the model fails, so the states behind it were not explored. */
+  | { readonly kind: "error"; readonly rule: "assertion" | "model-error"; readonly message: string }
   | { readonly kind: "undecided" };
 
 export interface CheckedAxiom {
@@ -86,9 +90,6 @@ function pickConfiguration(axiom: string, theory: string, jobs: readonly [Job, .
   return { job: candidates[0] ?? jobs[0], isTrivial };
 }
 
-const isKnownToHold = (property: string, { properties }: Verdict): boolean =>
-  properties.some(({ name, verdict }) => verdict === "holds" && (name === property || name.endsWith(`.${property}`)));
-
 function axiomVerdictOf(
   theory: string,
   axiom: string,
@@ -100,16 +101,20 @@ function axiomVerdictOf(
   if (exception) return { kind: "excepted", because: exception.because };
   const properties = [...model.properties, ...model.behaviours.properties];
   if (!properties.some((item) => item.theory === theory && item.name === axiom)) return { kind: "unclaimed" };
-  switch (verdict.properties.find(({ name }) => name === axiom)?.verdict) {
+  const found = verdict.properties.find(({ name }) => name === axiom)?.verdict;
+  const expected = isListed(`${theory}.${axiom}`, expectedViolations(configuration) ?? []);
+  const failure = verdict.findings.find((item) => item.kind === "error")?.failure;
+  if (failure && (found !== "violated" || expected)) {
+    const { source, start } = failure.span;
+    const message = `${failure.message} (${source.path}:${positionAt(source, start).line})`;
+    return { kind: "error", rule: failure.kind === "assertion" ? "assertion" : "model-error", message };
+  }
+  switch (found) {
     case "holds":
       return { kind: isTrivial ? "trivial" : "holds" };
     case "violated": {
       const finding = verdict.findings.find((item) => "property" in item && item.property?.name === axiom);
       const steps = finding && "trace" in finding ? finding.trace?.steps.length : undefined;
-      // An out-of-date expectation does not make the violation expected.
-      const expected = configuration.outcomes.some(
-        (one) => one.kind === "violates" && one.properties.some(({ text }) => !isKnownToHold(text, verdict)),
-      );
       return { kind: "violated", expected, ...(steps === undefined ? {} : { steps }) };
     }
     default:

@@ -66,12 +66,12 @@ small { display: block; opacity: .65; font-weight: normal }
 span { display: block; padding-left: 1.2em; text-indent: -1.2em }
 span::before { display: inline-block; width: 1.2em; text-indent: 0; content: "–" }
 .holds::before { content: "✓"; color: #1a7f37 }
-.violated::before { content: "✗"; color: #cf222e }
+.violated::before, .error::before { content: "✗"; color: #cf222e }
 .undecided::before { content: "?" }
 .excepted, .trivial, .unclaimed { opacity: .75 }
 @media (prefers-color-scheme: dark) {
   .holds::before { color: #4ac26b }
-  .violated::before { color: #ff8182 }
+  .violated::before, .error::before { color: #ff8182 }
 }
 @media (max-width: 50rem) {
   table, tbody, tr, th, td { display: block }

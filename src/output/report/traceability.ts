@@ -86,6 +86,8 @@ export function claimText({ verdict }: Claim): string {
       return `excepted: ${verdict.because}`;
     case "unclaimed":
       return "not claimed";
+    case "error":
+      return `${verdict.rule === "assertion" ? "failed assertion" : "model error"}: ${verdict.message}`;
     case "undecided":
       return "undecided";
   }
@@ -142,6 +144,7 @@ export function markOf({ verdict }: Claim): string {
     case "holds":
       return "✓";
     case "violated":
+    case "error":
       return "✗";
     case "undecided":
       return "?";
@@ -156,6 +159,8 @@ function colourOf({ verdict }: Claim, paint: Paint): (text: string) => string {
       return paint.good;
     case "violated":
       return verdict.expected ? paint.warning : paint.bad;
+    case "error":
+      return paint.bad;
     case "undecided":
       return paint.warning;
     default:

@@ -14,6 +14,7 @@ import {
   checkedWarning,
   type ExitCode,
   exitCodes,
+  isProblem,
   jsonDiagnostic,
   jsonDocument,
   type TracedTheory,
@@ -22,7 +23,7 @@ import {
   traceabilityMarkdown,
   traceabilityText,
 } from "../../../output/report/index.ts";
-import { conclude } from "../invocation/conclude.ts";
+import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { CheckRequest } from "./requests.ts";
 import { modelFolders, traceTheories } from "./traceability.ts";
@@ -63,11 +64,13 @@ export async function checkTheories(
   const paths = [...new Set(theories.map(({ path }) => path))];
   const folders = modelFolders(paths, request, context);
   if (folders.length === 0) return undefined;
-  const { value = [], diagnostics } = await traceTheories(paths, folders, library, request, context);
+  const reports = { ...request, json: request.json || request.format === "json" };
+  const { value, diagnostics } = await traceTheories(paths, folders, library, request, context);
+  if (!value) return concludeWithErrors(reports, context, diagnostics);
   context.printDiagnostics(diagnostics);
-  if (!request.json && request.format !== "json") printTable(value, request, context);
+  if (!reports.json) printTable(value, request, context);
   const warned = reportWarnings(theories, request, context);
-  return conclude({ ...request, json: request.json || request.format === "json" }, context, {
+  return conclude(reports, context, {
     strict: request.strict,
     errors: diagnostics,
     errorCode: exitCodes.input,
@@ -86,9 +89,10 @@ function printTable(
   { format, quiet, audit }: CheckRequest,
   { host, paint, print, width }: CommandContext,
 ): void {
+  const shown = theories.filter((one) => !quiet || checksOfTheory(one).some(isProblem));
   if (format === "md") print(traceabilityMarkdown(theories));
   else if (format === "html") host.output.write(traceabilityHtml(theories));
-  else if (!quiet) print(traceabilityText(theories, paint, width));
+  else if (shown.length > 0 || !quiet) print(traceabilityText(shown, paint, width));
   if (audit === "off" && !quiet) (format === "html" ? host.errors : host.output).write(`\n${auditOffNote}\n`);
 }
 
@@ -117,6 +121,8 @@ function outcomeOf(verdict: Claim["verdict"]): CheckOutcome {
       return verdict.expected
         ? { verdict: "holds" }
         : { verdict: "violated", rule: "safety", reason: "the model violates the axiom" };
+    case "error":
+      return { verdict: "violated", rule: verdict.rule, reason: verdict.message };
     case "undecided":
       return { verdict: "undecided", reason: "the search ended before the axiom was decided" };
     case "excepted":

@@ -11,15 +11,14 @@ export class TheoryRow {
   readonly skipped: string[] = [];
   readonly #path: string;
   readonly #unit: Unit;
-  readonly #satisfying: Job | undefined;
+  #satisfying: Job | undefined;
   readonly #checked: CheckedAxiom[] = [];
 
   /** `kept` and `broken` are the axiom verdicts in the satisfying and the violating example. */
   constructor(path: string, unit: Unit, kept: readonly CheckedAxiom[], broken: readonly CheckedAxiom[]) {
     this.#path = path;
     this.#unit = unit;
-    const holds = kept.every(({ verdict }) => verdict.kind === "holds" || verdict.kind === "trivial");
-    this.#satisfying = holds ? kept[0]?.job : undefined;
+    this.#satisfying = satisfyingJob(kept);
     // The search of the violating example stops at the violation, so it decides no other axioms.
     this.add([...kept, ...(broken.some(isViolated) ? broken.filter(isViolated) : broken)]);
   }
@@ -38,6 +37,13 @@ export class TheoryRow {
         JSON.stringify(verdict) === JSON.stringify(one.verdict);
       if (this.#unit.declarations.includes(one.axiom) && !this.#checked.some(isSame)) this.#checked.push(one);
     }
+  }
+
+  /** Adds the verdicts of a configuration that the user has selected or changed. It may become the example. */
+  addRequested(all: readonly CheckedAxiom[]): void {
+    const own = all.filter(({ axiom }) => this.#unit.declarations.includes(axiom));
+    if (own.some(({ verdict }) => verdict.kind === "holds")) this.#satisfying ??= satisfyingJob(own);
+    this.#checked.push(...own);
   }
 
   traced(): TracedTheory {
@@ -75,6 +81,12 @@ export class TheoryRow {
     return because ? { because } : undefined;
   }
 }
+
+/** The configuration in which all of these axioms hold, if there is one. */
+const satisfyingJob = (all: readonly CheckedAxiom[]): Job | undefined =>
+  all.every(({ job, verdict: { kind } }) => job === all[0]?.job && (kind === "holds" || kind === "trivial"))
+    ? all[0]?.job
+    : undefined;
 
 const isViolated = ({ verdict }: CheckedAxiom): boolean => verdict.kind === "violated";
 

@@ -2,12 +2,22 @@
  * `check spec/`: for each theory, checks one model that satisfies it and one that violates it, and records the verdict
  * of each axiom. The theory's other models are checked with `--all`, or if no satisfying example is found. Models are
  * read from `--models`, or from the `models` folder next to the theories' folder. Configurations named `deep` are
- * skipped.
+ * skipped. With `--config`, `--set` or `--fault`, every model that has those names is checked with them instead.
  */
 
 import { dirname, join } from "node:path";
 import type { Phase } from "../../../base/source/index.ts";
-import { checkAxioms, type Job, Supervisor, selectJobs, uniqueDiagnostics } from "../../../checker/driver/index.ts";
+import {
+  checkAxioms,
+  type Job,
+  type NameMatches,
+  parseSettings,
+  Supervisor,
+  selectJobs,
+  skippedWarning,
+  uniqueDiagnostics,
+  unknownNames,
+} from "../../../checker/driver/index.ts";
 import { Cancelled } from "../../../checker/search/index.ts";
 import { expandPaths, readSource, type SpecLibrary } from "../../../host/files.ts";
 import { configurations, defaultConfiguration, link } from "../../../language/ir/index.ts";
@@ -62,7 +72,10 @@ export async function traceTheories(
         diagnostics.push(...library.diagnostics.slice(before), ...link(path, library).diagnostics);
       return found;
     });
-    const examples = new Examples(claimants, library);
+    const { config } = request;
+    const settings = parseSettings(request.set, request.fault).value ?? [];
+    const isAsWritten = config === undefined && settings.length === 0;
+    const examples = new Examples(isAsWritten ? claimants : [], library);
     const check = async (jobs: readonly Job[], units: readonly Unit[], label: string, continues = true) => {
       watch.show(label);
       if (await watch.pause()) throw new Cancelled("interrupted");
@@ -75,22 +88,32 @@ export async function traceTheories(
       const kept = good ? await check([good], [unit], label) : [];
       rows.set(unit, new TheoryRow(path, unit, kept, bad ? await check([bad], [unit], label, false) : []));
     }
+    const matches: NameMatches[] = [];
+    let hasChecks = false;
     for (const [at, { path, unit, theories: claimed, isFlawed, isVariant }] of claimants.entries()) {
       // A buggy variant inherits the `satisfies` clauses of its base, but is not a model of the theory.
       if (isFlawed && isVariant) continue;
-      const open = claimed.filter((theory) => request.all || !rows.get(theory)?.isSatisfied);
+      const open = claimed.filter((theory) => request.all || !isAsWritten || !rows.get(theory)?.isSatisfied);
       for (const theory of claimed) if (!open.includes(theory)) rows.get(theory)?.skipped.push(unit.name.text);
       if (open.length === 0) continue;
-      const choice = { all: true, continue: true, families: true, only: [], settings: [], model: unit.name.text };
+      const names = { model: unit.name.text, config, only: [], settings, skips: !isAsWritten };
+      const choice = { ...names, all: true, continue: true, families: config === undefined };
       const selected = withinLimit(context.host, request, () => selectJobs(path, library, choice));
       diagnostics.push(...selected.diagnostics);
-      const checked = await check(
-        selected.value?.jobs ?? [],
-        open,
-        `${at + 1} of ${claimants.length}, ${unit.name.text}`,
-      );
-      for (const theory of open) rows.get(theory)?.add(checked);
+      if (!selected.value) continue;
+      const { jobs } = selected.value;
+      matches.push(selected.value);
+      hasChecks ||= jobs.length > 0;
+      for (const candidates of config ? jobs.map((job) => [job]) : [jobs]) {
+        const checked = await check(candidates, open, `${at + 1} of ${claimants.length}, ${unit.name.text}`);
+        for (const theory of open)
+          if (isAsWritten) rows.get(theory)?.add(checked);
+          else rows.get(theory)?.addRequested(checked);
+      }
     }
+    const unknown = unknownNames(matches, {}, hasChecks);
+    if (unknown.length > 0) return { diagnostics: [...diagnostics, ...unknown] };
+    context.warn(matches.flatMap(({ skipped }) => skipped.map(skippedWarning)));
     return {
       value: [...rows.values()].map((row) => row.traced()),
       diagnostics: uniqueDiagnostics([...diagnostics, ...examples.diagnostics]),
