@@ -1,6 +1,6 @@
 /** The `check` function: model checking from programs and tests. */
 
-import { valueText } from "../base/options/index.ts";
+import { ignoredOptions, valueText } from "../base/options/index.ts";
 import { positionAt, type Diagnostic as SourceDiagnostic } from "../base/source/index.ts";
 import { explainFinding, fullNetworkHint, fullNetworkOf, verdictKind } from "../checker/counterexample/index.ts";
 import {
@@ -212,6 +212,8 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
   const job = jobOf(model, requested, caller, { isSearched: true, isStored: resumedSources(requested) });
   const invalid = diskOptionError(requested) ?? walkOptionError(requested);
   if (invalid) throw diagnosticsError(caller, [invalid]);
+  for (const { message } of ignoredOptions("check", requested, { syntax: "options" }))
+    process.emitWarning(message, "LockstepWarning");
   try {
     const [request, environment] = [{ ...defaultRequest, ...requested }, libraryEnvironment(signal)];
     const { disk } = requested;

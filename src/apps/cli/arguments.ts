@@ -5,16 +5,18 @@
  */
 
 import { Command, CommanderError } from "commander";
+import { ignoredOptions } from "../../base/options/index.ts";
 import { closest, type Diagnostic } from "../../base/source/index.ts";
 import { exitCodes } from "../../output/report/index.ts";
 import { runCheck } from "./check/check.ts";
 import { replayTrace } from "./check/replay.ts";
 import { type CheckRequest, validateDiskOptions } from "./check/requests.ts";
 import { subcommandAliases, subcommands } from "./commands/index.ts";
-import { addHelp, documentedOptions, fullHelpFlag, helpArguments } from "./help.ts";
+import { addHelp, documentedOptions, fullHelpFlag, helpArguments, tableName } from "./help.ts";
 import { concludeWithErrors } from "./invocation/conclude.ts";
-import { addFlags } from "./invocation/flags.ts";
+import { addFlags, givenOptions } from "./invocation/flags.ts";
 import { withPictures } from "./invocation/pictures.ts";
+import { watchRepeats } from "./invocation/repeated-options.ts";
 import { withSafeguards } from "./invocation/safeguards.ts";
 import type { Subcommand, Work } from "./invocation/subcommand.ts";
 
@@ -107,7 +109,13 @@ function parseWith(
         quiet: false,
         strict: false,
       };
-      const request: CheckRequest = { args, paths, ...flags, ...(options as Omit<CheckRequest, "args" | "paths">) };
+      const request: CheckRequest = {
+        args,
+        paths,
+        given: givenOptions(program),
+        ...flags,
+        ...(options as Omit<CheckRequest, "args" | "paths" | "given">),
+      };
       const given = program.options
         .filter((option) => program.getOptionValueSource(option.attributeName()) === "cli")
         .map((option) => option.name());
@@ -139,7 +147,11 @@ function parseWith(
       chosen = child;
     });
   }
-  for (const one of programs) addHelp(one, columns);
+  const warnings: Diagnostic[] = [];
+  for (const one of programs) {
+    watchRepeats(one, tableName(one), (warning) => warnings.push(warning));
+    addHelp(one, columns);
+  }
 
   try {
     program.parse(normalizeCoverageOption(args), { from: "user" });
@@ -154,8 +166,25 @@ function parseWith(
     };
   }
   if (!work) return { kind: "text", text: program.helpInformation() };
-  return { kind: "work", work: withSafeguards(chosen, work), paths: program.processedArgs[0] ?? [] };
+  warnings.push(...ignoredOptions(tableName(chosen), givenOptions(chosen)), ...misplacedOptions(chosen));
+  const guarded = withSafeguards(chosen, work);
+  const warned: Work = (context) => {
+    // With `--watch`, each check prints them.
+    if (!chosen.opts().watch) context.warn(warnings);
+    return guarded(context);
+  };
+  return { kind: "work", work: warned, paths: program.processedArgs[0] ?? [] };
 }
+
+/** Returns a warning for each option in front of a subcommand, where it belongs to the main command. */
+const misplacedOptions = (command: Command): readonly Diagnostic[] =>
+  (command.parent?.options ?? [])
+    .filter((option) => command.parent?.getOptionValueSource(option.attributeName()) === "cli")
+    .map(({ long }) => ({
+      rule: "ignored-option",
+      message: `\`${long}\` has no effect in front of \`${command.name()}\``,
+      hint: "write the options of a command after its name",
+    }));
 
 /**
  * The value of `--coverage` is optional. The next argument is its value only if it ends in `.lcov` or `.info`;

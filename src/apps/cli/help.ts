@@ -1,10 +1,11 @@
 /** The ways to ask for help: `--help`, which fits on a screen, `--help-all`, and `help COMMAND`. */
 import { type Command, CommanderError, Help, type HelpConfiguration, Option } from "commander";
-import { commonOptionsOf } from "../../base/options/index.ts";
+import { type CommandName, commonOptionsOf } from "../../base/options/index.ts";
 import { fullMainHelp, shortMainHelp } from "./main-help.ts";
 
 /** The command's key in the option table. */
-const tableName = (command: Command): string => (command.parent ? command.name() : "check");
+export const tableName = (command: Command): CommandName =>
+  command.parent ? (command.name() as CommandName) : "check";
 
 /** Returns the options that `--help-all` lists, and `--help-all` itself even where it is not listed. */
 export const documentedOptions = (command: Command): readonly Option[] => new Help().visibleOptions(command);

@@ -13,6 +13,8 @@ export interface ToolCall {
   readonly suggestSeconds: number;
   /** The parameter and fault overrides in `args`, such as `N=3`. */
   readonly settings: readonly string[];
+  /** Warnings about arguments that `args` leaves out. */
+  readonly warnings?: readonly { readonly rule: string; readonly message: string }[];
   readonly unsaved?: { readonly path: string; readonly text: string };
 }
 

@@ -57,7 +57,7 @@ export async function answerCall(
 }
 
 /** Runs the command. `failure` is the first event that reports a problem. */
-async function runCommand({ args, seconds }: ToolCall, main: Main, host: Host) {
+async function runCommand({ args, seconds, warnings }: ToolCall, main: Main, host: Host) {
   const written = { output: "", errors: "" };
   const parts: AnswerPart[] = [];
   const codes: ExitCode[] = [exitCodes.inconclusive];
@@ -89,6 +89,7 @@ async function runCommand({ args, seconds }: ToolCall, main: Main, host: Host) {
       parts.unshift(part);
     } else parts.push({ ...part, places: [] });
   });
+  parts.push({ warnings });
   const code = exit === exitCodes.interrupted ? worstExitCode(codes) : exit;
   const lists: AnswerPart = Object.fromEntries(
     listFields.map((field) => [field, parts.flatMap<unknown>((part) => part[field] ?? [])]),

@@ -69,6 +69,11 @@ function callOfModel(
   return text === undefined ? call : { ...call, unsaved: { path, text } };
 }
 
+const ignored = (given: Arguments, names: readonly string[], where: string): ToolCall["warnings"] =>
+  names
+    .filter((name) => given[name])
+    .map((name) => ({ rule: "ignored-option", message: `\`${name}\` has no effect ${where}` }));
+
 export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
   check: agentTool(
     {
@@ -113,8 +118,14 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
     },
     (given) =>
       given.protocol === undefined
-        ? callOfModel({ ...given, simulate: true, walks: given.runs })
-        : callOf("simulate", [given.protocol], { ...given, seeds: given.runs ?? 100 }),
+        ? {
+            ...callOfModel({ ...given, simulate: true, walks: given.runs }),
+            warnings: ignored(given, ["validate"], "without `protocol`"),
+          }
+        : {
+            ...callOf("simulate", [given.protocol], { ...given, seeds: given.runs ?? 100 }),
+            warnings: ignored(given, ["guided", "depth"], "with `protocol`"),
+          },
   ),
   lockstep: agentTool(
     {

@@ -60,6 +60,7 @@ export const check = {
     continue: { flag: "--continue", help: "continue after the first violation and report all of them", again: true },
     workers: {
       flag: "-w, --workers <n>",
+      neutral: 1,
       type: types.count,
       library: types.lenientNumber(types.count),
       help: "number of worker threads (default: one per CPU core)",
@@ -76,12 +77,14 @@ export const check = {
     },
     symmetry: {
       flag: "--symmetry <use>",
+      neutral: "off",
       type: symmetry,
       library: { ...symmetry, fallback: () => ({ value: "auto" }) },
       help: "`auto` (default) merges states that differ only by a permutation of members, where that is sound; `off` disables symmetry reduction",
     },
     reduce: {
       flag: "--reduce <use>",
+      neutral: "off",
       type: types.oneOf("off", "auto"),
       library: types.oneOf("off", "auto"),
       help: "`off` disables dead-data removal and partial-order reduction, which large models get by default; `auto` removes dead data from the start",
@@ -89,6 +92,7 @@ export const check = {
     },
     audit: {
       flag: "--audit <use>",
+      neutral: "off",
       type: types.oneOf("off", "auto"),
       library: types.oneOf("off", "auto"),
       help: "`auto` (default) compares the engine with the interpreter on a sample of states after each pass; `off` skips that, and the verdict says so",
@@ -187,6 +191,7 @@ export const check = {
     dot: { flag: "--dot", help: "print the state graph of a small model in Graphviz format instead of checking it" },
     format: {
       flag: "--format <which>",
+      neutral: "text",
       type: types.oneOf("text", "md", "html", "json"),
       help: "output format of the axiom table, when checking theories",
     },

@@ -64,6 +64,7 @@ export const queue = (work: string): OptionSpec => ({
 
 export const processes = (work: string): OptionSpec => ({
   flag: "-w, --workers <n>",
+  neutral: 1,
   type: types.count,
   help: `number of local processes that run ${work} (default: one per CPU core)`,
 });

@@ -165,6 +165,11 @@ export const rules = {
     explanation:
       "An option, an option value or a setting was not recognized.\n\n    check models/two-phase-commit.spec --set Managers=5 --fault crash.total=1\n\n`check --help-all` lists all options for checking a model. After a command, `--help-all` lists the options of that command.",
   },
+  "ignored-option": {
+    title: "An option has no effect",
+    explanation:
+      "The option does not apply to this kind of run, or a later value replaces it. Remove it, or run the command once for each value. When checking a model, the warning fails `--strict`.\n\n    check counter.spec --set Max=5 --set Max=2    // only Max=2 is checked",
+  },
   "missing-file": {
     title: "A file or folder does not exist",
     explanation:

@@ -4,6 +4,7 @@
  * met.
  */
 
+import { ignoredOptions } from "../../../base/options/index.ts";
 import { type Diagnostic, reportableDiagnostics } from "../../../base/source/index.ts";
 import {
   checkJob,
@@ -116,6 +117,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
     }
     const code = await checkTheories(theories, library, request, context);
     if (code !== undefined) return code;
+    context.warn(ignoredOptions("check", request.given, { input: "on theories without models" }));
   }
   if (request.format !== undefined && request.format !== "text" && request.format !== "json") {
     const hint = "pass a theory that has models, or a folder of such theories";
@@ -128,6 +130,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
   }
   const skipped = files.flatMap((file) => file.skipped);
   context.printDiagnostics(errors);
+  if (errors.length === 0) context.warn(ignoredOptions("check", request.given, { input: "without an axiom table" }));
   context.warn(skipped.map(skippedWarning));
   const scenarios = watch.cancellable(() => scenarioJobs.flatMap((job) => runScenarios(job, request, context)));
   watch.end();

@@ -19,6 +19,7 @@ import { count, type ExitCode, exitCodeOfLimit, exitCodes, worstExitCode } from 
 import { dotOf, ExploredGraph, maxNodes, Stepper } from "../../../output/view/space/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { exitCodeOfError } from "../invocation/error-codes.ts";
+import { replacedWarning } from "../invocation/repeated-options.ts";
 import type { CheckRequest } from "./requests.ts";
 
 const supportedFlags =
@@ -49,7 +50,7 @@ export async function writeDot(
 function choose(
   request: CheckRequest,
   flags: readonly string[],
-  { host }: CommandContext,
+  { host, warn }: CommandContext,
 ): Job | readonly Diagnostic[] {
   const usage = (message: string, hint: string): Diagnostic[] => [{ rule: "usage", message, hint }];
   const { paths, model, config, only, set: settings, fault: faults, symmetry } = request;
@@ -63,6 +64,8 @@ function choose(
   if (diagnostics.length > 0) return diagnostics;
   if (files.length !== 1)
     return usage("`--dot` needs exactly one model file", `\`${host.command} FILE --dot | dot -Tsvg > states.svg\``);
+  for (const [flag, names = []] of Object.entries({ "--model": model, "--config": config }))
+    warn(names.slice(0, -1).map((name) => replacedWarning(`${flag} ${name}`, `${flag} ${names.at(-1)}`)));
   const found = jobsOf(files[0]!, { model: model?.at(-1), config: config?.at(-1), only, settings, faults }, host);
   if ("diagnostics" in found) return found.diagnostics;
   const { jobs } = found;

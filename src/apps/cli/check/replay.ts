@@ -31,6 +31,7 @@ import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import { withinLimit } from "../invocation/within-limit.ts";
 import { failingStep } from "./print-result.ts";
 import type { CheckRequest } from "./requests.ts";
+import { warningsField } from "./theories.ts";
 
 export function replayTrace(request: CheckRequest, file: string, context: CommandContext): ExitCode {
   const { host, print, printLine, paint, width } = context;
@@ -75,7 +76,7 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
   const errors = [...library.diagnostics, ...selected.diagnostics];
   const current: Job | undefined = selected.value?.jobs[0];
   if (errors.length > 0 || !current) return refuse(errors, exitCodeOfErrors(errors));
-  if (!request.json && !request.quiet) context.printDiagnostics(current.model.deprecations, "warning");
+  if (request.strict || (!request.json && !request.quiet)) context.warn(current.warnings);
 
   const started = host.now();
   const watch = new Supervisor(host, request);
@@ -93,7 +94,7 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
       const replayed = watch.cancellable(() => replay(document, origin, other));
       if (replayed.kind === "stale") continue;
       [job, machine, result] = [released, other, replayed];
-      context.printDiagnostics(released.model.deprecations.slice(0, 1), "warning");
+      context.warn(released.model.deprecations.slice(0, 1));
     }
   } catch (error) {
     const limit = limitOf(error);
@@ -116,7 +117,8 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
   const replayed = { file, model: origin.model, config: origin.configuration, property: origin.property, ...outcome };
   const code = conclude(request, context, {
     checks: [check],
-    json: (conclusion) => jsonDocument([], [], conclusion, { replay: replayed }),
+    strict: request.strict,
+    json: (conclusion) => jsonDocument([], [], conclusion, { replay: replayed, ...warningsField(context.warnings) }),
   });
   if (request.json) return code;
   if (result.kind === "stale") {

@@ -1,5 +1,6 @@
 /** The parsed options of the main `check` command, as produced by `arguments.ts`. */
 
+import type { GivenOptions } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { JobRequest } from "../../../checker/driver/index.ts";
 import type { Host } from "../../../host/host.ts";
@@ -9,6 +10,7 @@ export interface CheckRequest extends Omit<JobRequest, "compares" | "coverage">,
   /** The whole command line, without the program. */
   readonly args: readonly string[];
   readonly paths: readonly string[];
+  readonly given: GivenOptions;
   readonly model?: readonly string[];
   readonly config?: readonly string[];
   readonly scenario?: readonly string[];

@@ -3,6 +3,7 @@
  * derives the exit code from its verdicts. Otherwise it reports only that the theories are well-typed.
  */
 
+import { ignoredOptions } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { uniqueDiagnostics } from "../../../checker/driver/index.ts";
 import type { SpecLibrary } from "../../../host/files.ts";
@@ -25,6 +26,7 @@ import {
 } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
+import { replacedWarning } from "../invocation/repeated-options.ts";
 import type { CheckRequest } from "./requests.ts";
 import { modelFolders, traceTheories } from "./traceability.ts";
 
@@ -68,6 +70,11 @@ export async function checkTheories(
   const { value, diagnostics } = await traceTheories(paths, folders, library, request, context);
   if (!value) return concludeWithErrors(reports, context, diagnostics);
   context.printDiagnostics(diagnostics);
+  const hasModels = value.some(({ axioms }) => axioms.some(({ claims }) => claims.length > 0));
+  const input = hasModels || diagnostics.length > 0 ? "on the axiom table" : "on theories without models";
+  context.warn(ignoredOptions("check", request.given, { input }));
+  if (request.json && request.format && request.format !== "json")
+    context.warn([replacedWarning(`--format ${request.format}`, "--json")]);
   if (!reports.json) printTable(value, request, context);
   const warned = reportWarnings(theories, request, context);
   return conclude(reports, context, {

@@ -3,7 +3,7 @@
 import { basename, resolve } from "node:path";
 import { savedFailureText, showPath } from "../../../api/exploration-report.ts";
 import { runExploration } from "../../../api/internal/exploration.ts";
-import { againLine, optionsOf } from "../../../base/options/index.ts";
+import { againLine, ignoredOptions, optionsOf } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { stoppedDiagnostic } from "../../../checker/driver/index.ts";
 import { Cancelled } from "../../../checker/search/index.ts";
@@ -112,6 +112,8 @@ class ExploreRun {
       return concludeWhileLoading("explore", path, { limit: loaded.ended, isForced: true }, request, context);
     if ("diagnostic" in loaded.value) this.#fail(loaded.value.diagnostic);
     else await this.#exploreAll(loaded.value.systems);
+    if (this.#explorations.length > 0 && this.#explorations.every(({ outcome }) => !outcome.operations))
+      context.warn(ignoredOptions("explore", { ...request }, { input: "on a system without `operations`" }));
     if (!recorder || this.#explorations.length === 0) return this.#conclude(undefined);
     const verdicts = this.#explorations.map(({ outcome }) =>
       outcome.mode === "exhaustive" || outcome.verdict !== "holds" ? outcome.verdict : "sampled",
@@ -137,6 +139,10 @@ class ExploreRun {
   }
 
   async #exploreAll(systems: readonly AsyncSystem[]): Promise<void> {
+    if (systems.length === 0)
+      this.#context.warn(
+        ignoredOptions("explore", { ...this.#request }, { input: "on a script that calls `explore`" }),
+      );
     if (this.#request.replay !== undefined && systems.length > 1) {
       const hint = `select one with \`--only\`: ${systems.map(({ exportName }) => exportName).join(", ")}`;
       return this.#fail({ rule: "usage", message: "`--replay` requires a single system", hint });

@@ -1,7 +1,9 @@
 /** `view`: serves the web UI, or exports it as a static site. */
+
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { jobsOf } from "../../../api/internal/jobs.ts";
+import { ignoredOptions } from "../../../base/options/index.ts";
 import { commandLinePath, type Diagnostic } from "../../../base/source/index.ts";
 import { watchSaves } from "../../../host/file-watcher.ts";
 import { createLibrary, expandPaths, readSource, saveText } from "../../../host/files.ts";
@@ -43,6 +45,7 @@ async function show(file: string | undefined, options: ViewOptions, context: Com
   let errors = path === undefined ? [] : validateInput(path, options.config, overrides, host);
   if (path === undefined && overrides)
     errors = [{ rule: "usage", message: "`--set` and `--fault` need a model", hint: "pass the model's file" }];
+  if (path === undefined) context.warn(ignoredOptions("view", { ...options }, { input: "without a model" }));
   if (errors.length === 0) {
     const read = siteReader(host, path, options.config, overrides);
     errors =

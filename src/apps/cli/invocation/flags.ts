@@ -1,6 +1,6 @@
 /** The option table on the command line: declares its flags to commander. */
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { type OptionSpec, optionGroups, optionsOf } from "../../../base/options/index.ts";
+import { type GivenOptions, type OptionSpec, optionGroups, optionsOf } from "../../../base/options/index.ts";
 
 export function addFlags(command: Command, name: string): Command {
   const specs = Object.values(optionsOf(name));
@@ -8,6 +8,10 @@ export function addFlags(command: Command, name: string): Command {
     for (const spec of specs) if (spec.flag && spec.group === group) command.addOption(optionOf(spec.flag, spec));
   return command;
 }
+
+/** The options of a parsed command, without those that only have their default. */
+export const givenOptions = (command: Command): GivenOptions =>
+  Object.fromEntries(Object.entries(command.opts()).filter(([name]) => command.getOptionValueSource(name) === "cli"));
 
 function optionOf(
   flag: string,

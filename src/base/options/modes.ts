@@ -1,0 +1,125 @@
+/** The modes of each command, and the options that have no effect in them. Such an option gets a warning. */
+import type { Diagnostic } from "../source/index.ts";
+import { type OptionSyntax, optionNamer } from "./format.ts";
+import { type CommandName, type OptionName, optionsOf } from "./table.ts";
+
+/** The options that the user gave, without defaults. */
+export type GivenOptions = Readonly<Record<string, unknown>>;
+
+/** The modes that depend on the input. The command reports them once it has read that. */
+export type InputMode =
+  | "on the axiom table"
+  | "without an axiom table"
+  | "on theories without models"
+  | "on a script that calls `explore`"
+  | "on a system without `operations`"
+  | "without a model";
+
+/** A mode is selected by an option, with the given value or with any, or by the input. */
+type Mode<Name extends string> = ({ readonly option: Name; readonly value?: string } | { readonly input: InputMode }) &
+  ({ readonly ignores: readonly Name[] } | { readonly usesOnly: readonly Name[] }) & { readonly hint: string };
+
+const reports = ["json", "quiet", "junit", "sarif"] as const;
+const ofEveryCheck = [...reports, "strict", "watch", "maxTime"] as const;
+const ofTheories = [...ofEveryCheck, "all", "models", "format"] as const;
+const reductions = ["symmetry", "reduce"] as const;
+const inQueue = { option: "queue", ignores: ["workers"], hint: "give each `worker` a `--concurrency`" } as const;
+
+const modes: { readonly [Command in CommandName]?: readonly Mode<OptionName<Command>>[] } = {
+  check: [
+    {
+      option: "replay",
+      usesOnly: [...ofEveryCheck, "replay", "set", "fault", "trace", "asRun", "html", "mermaid"],
+      hint: "a replay follows the saved steps in the saved configuration, and does not search",
+    },
+    {
+      input: "on the axiom table",
+      usesOnly: [
+        ...ofTheories,
+        "config",
+        "set",
+        "fault",
+        "maxStates",
+        "maxDepth",
+        "maxMemory",
+        "workers",
+        "exact",
+        "engine",
+        "audit",
+        "seed",
+      ],
+      hint: "to use it, check the model's own file",
+    },
+    { input: "on theories without models", usesOnly: ofTheories, hint: "check a model that satisfies the theory" },
+    {
+      input: "without an axiom table",
+      ignores: ["models", "format"],
+      hint: "for the table, pass only theories that have models; for other results as JSON, use `--json`",
+    },
+    {
+      option: "simulate",
+      ignores: ["symmetry", "audit"],
+      hint: "it applies only to an exhaustive search",
+    },
+    {
+      option: "engine",
+      value: "interpreter",
+      ignores: [...reductions, "audit", "workers"],
+      hint: "it applies only to the compiled engine",
+    },
+    { option: "profile", ignores: reductions, hint: "a profile measures all states" },
+    { option: "coverage", ignores: reductions, hint: "coverage measures all states" },
+    { option: "dot", ignores: ["workers"], hint: "one thread builds the graph" },
+    { option: "json", ignores: ["asRun", "verbose"], hint: "choose one form of output" },
+  ],
+  prove: [{ option: "config", ignores: ["all"], hint: "repeat `--config` to select several proofs" }],
+  view: [
+    { option: "out", ignores: ["port"], hint: "an exported site is not served" },
+    { input: "without a model", ignores: ["config"], hint: "pass the model's file" },
+  ],
+  fmt: [{ option: "check", ignores: ["write"], hint: "`--check` changes no file; give only one of them" }],
+  explore: [
+    { input: "on a script that calls `explore`", ignores: ["only"], hint: "export the options of each system instead" },
+    { input: "on a system without `operations`", ignores: ["workers"], hint: "one process runs each search" },
+    { option: "coverage", ignores: ["workers"], hint: "coverage is measured in one process" },
+    {
+      option: "replay",
+      ignores: ["case", "workers"],
+      hint: "a replay follows the saved steps",
+    },
+  ],
+  compare: [
+    inQueue,
+    ...(["coverage", "html", "mermaid", "maxMemory"] as const).map(
+      (option): Mode<OptionName<"compare">> => ({
+        option,
+        ignores: ["workers"],
+        hint: "all searches then run in one process",
+      }),
+    ),
+  ],
+  simulate: [inQueue],
+  cluster: [{ option: "connect", ignores: ["wait"], hint: "pass it to the `node` command" }],
+};
+
+/** Returns a warning for each option that has no effect in the mode `input`, or else in a mode that the options select. */
+export function ignoredOptions(
+  command: CommandName,
+  given: GivenOptions,
+  { input, syntax = "flags" }: { readonly input?: InputMode; readonly syntax?: OptionSyntax } = {},
+): readonly Diagnostic[] {
+  const nameOf = optionNamer(command, syntax) as (name: string, value?: string) => string;
+  const isGiven = (name: string): boolean => given[name] !== undefined && given[name] !== false;
+  const all: readonly Mode<string>[] = modes[command] ?? [];
+  const active = all.filter((mode) =>
+    "input" in mode
+      ? mode.input === input
+      : !input && isGiven(mode.option) && (!mode.value || given[mode.option] === mode.value),
+  );
+  return Object.entries(optionsOf(command)).flatMap(([name, { neutral }]): readonly Diagnostic[] => {
+    const mode = active.find((one) => ("ignores" in one ? one.ignores.includes(name) : !one.usesOnly.includes(name)));
+    if (!mode || !isGiven(name) || given[name] === neutral) return [];
+    const where = "input" in mode ? mode.input : `with ${nameOf(mode.option, mode.value)}`;
+    return [{ rule: "ignored-option", message: `${nameOf(name)} has no effect ${where}`, hint: mode.hint }];
+  });
+}
