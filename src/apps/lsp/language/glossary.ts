@@ -115,7 +115,7 @@ export const builtIn = {
     of: P # The processes or messages that the fault can affect.
     restart: False # Whether crashed processes can restart.
     dropsReplies: True # Whether a crash drops the replies to earlier requests of the process; or a set of such replies.
-    who: {p} # Exactly these processes are Byzantine.
+    who: {p} # Exactly these processes are Byzantine; or only these can crash, restart, pause or drift.
     secrets: {T} # The types whose values the attacker cannot guess.
     hashes: {T} # The types that the attacker can compute from all their fields, but not take apart.
     knows: {v} # The secret values that the attacker knows from the start.
