@@ -134,7 +134,7 @@ function messageFaultSteps(world: World, fault: Fault, state: State): readonly S
           ? state
           : fault.kind === "loss"
             ? without(state, number, position)
-            : duplicated(network, state, number, position, fault.total ?? 0);
+            : duplicated(network, state, number, position, fault.total ?? 1);
       const name = fault.kind === "loss" ? "lose" : "duplicate";
       return to ? [step(name, fault.kind === "loss" ? "loss" : "duplication", to, { envelope })] : [];
     }),

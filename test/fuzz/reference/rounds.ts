@@ -4,6 +4,7 @@
  */
 
 import { type Act, endingsOf, isActive } from "./actions.ts";
+import { separated } from "./environment-predicates.ts";
 import { truth } from "./expressions.ts";
 import { recordOrderDependence } from "./loops.ts";
 import { contentsOf, emptied } from "./networks.ts";
@@ -154,7 +155,9 @@ function inboxesOf(world: World, message: Message, { at, networks }: State, to: 
   const found = (from: string): Value =>
     networks[message.network]!.find((one) => one.message === message.name && one.from === from && one.to === to)
       ?.fields ?? null;
+  const partition = world.faults.find(({ kind }) => kind === "partition");
+  const isApart = (from: string) => partition && separated(partition.of, at["!side"]!, from, to);
   return combined(
     senders.map((from) => (byzantine.includes(from) ? [null, ...contentsOf(message)] : [found(from)])),
-  ).map((row) => Object.fromEntries(senders.map((from, position) => [from, row[position]!])));
+  ).map((row) => Object.fromEntries(senders.map((from, position) => [from, isApart(from) ? null : row[position]!])));
 }
