@@ -209,6 +209,11 @@ export const semanticRules = {
     explanation:
       "Only a `network set` keeps every message that was ever sent. On any network, a property can test for messages that are currently in flight with `inFlight`, which takes the same patterns. To record what was sent earlier, use a ghost variable.\n\n    invariant Fresh: not inFlight(Invalidate to cache) => cache.value = db.value",
   },
+  "silence-not-checked": {
+    title: "The silence of a Byzantine process is not checked",
+    explanation:
+      "If a model can observe that a message was not sent, as with `not sent(Veto)`, each state records what the Byzantine processes have forged. That is limited to 16 distinct forgeries. Beyond the limit, `sent` is always true of a Byzantine sender, so a violation that needs its silence is missed. Use smaller types, receive the message in a handler, or state that this reading is intended:\n\n    invariant Backed: decided => forall r in Replica: byzantine(r) or sent(Ok from r)",
+  },
   "shadowed-name": {
     title: "A name shadows another declaration",
     explanation:

@@ -163,6 +163,8 @@ function shownValue(variable: Variable, value: Value, machine: Machine): ShownVa
       return undefined;
     case "incarnation":
       return value === 0 ? undefined : named(variable.name, " ", machine.show(value));
+    case "forged":
+      return members(variable.name.replace(".", " "), value);
     case "known":
       return members(variable.name.replace(".", " knows "), value);
     case "pending":

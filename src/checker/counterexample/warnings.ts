@@ -99,7 +99,7 @@ function neverEnabled(model: Model, seen: SeenMarks): readonly Diagnostic[] {
     );
   return model.actions
     .filter((action) => userWrittenKinds.includes(action.kind) && !seen.action(action) && !isClaimed(action))
-    .filter((action) => !action.dropsReply && !isRuledOut(action, seen))
+    .filter((action) => !action.dropsReply && !action.isForgery && !isRuledOut(action, seen))
     .filter(({ receives }) => !receives || seen.message(receives.message))
     .map(({ process, name, span }) => ({
       rule: "never-enabled",
@@ -116,7 +116,8 @@ function unusedFaults(model: Model, seen: SeenMarks): readonly Diagnostic[] {
       const forges = byzantine?.forges ?? [];
       const isAsked =
         forges.length > 0 && forges.every(({ network }) => networks[network]?.discipline !== "synchronous");
-      return !isAsked || seen.mark(coverageMarksOf(model).forged);
+      const isQueried = actions.some((action) => action.unaided && seen.action(action));
+      return !isAsked || isQueried || seen.mark(coverageMarksOf(model).forged);
     }
     const own = actions.filter((action) => action.kind === kind);
     return own.length === 0 || own.some((action) => seen.action(action));

@@ -41,7 +41,8 @@ export function stepLabelOf(machine: Machine, label: Label, images?: StepLabel):
       .map((at) => images?.[of][at] ?? at)
       .sort((one, other) => one - other);
   const fair = fairness.map(({ patterns }) => patterns);
-  return { fair: positions(fair, "fair"), events: positions(events, "events") };
+  const matched = { fair: positions(fair, "fair"), events: positions(events, "events") };
+  return label.isAided && matched.fair.length > 0 ? { ...matched, isAided: true } : matched;
 }
 
 /** Returns a function that gives the number of `stepLabelOf`. */

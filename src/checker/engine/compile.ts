@@ -164,6 +164,25 @@ function rulesOutDeadlock(action: Action, { forged }: Instance): boolean {
   return progressKinds.has(action.kind) && !forged;
 }
 
+/** Compiles `Action.unaided`. `isUnaided` is valid after `test`. Undefined if no verdict depends on it. */
+function aidOf(action: Action, routine: Routine): { readonly isUnaided: Code; test(scope: Scope): Code } | undefined {
+  const { unaided } = action;
+  const { model, runtime, live } = routine.unit;
+  const classes = runtime.labels?.classes.actions[model.actions.indexOf(action)];
+  const affectsLabel = classes?.aided.some((label, at) => label !== classes.table[at]);
+  const canDeadlock = !model.terminal.some((formula) => formula.kind === "literal" && formula.value);
+  if (!unaided || !(affectsLabel || canDeadlock)) return undefined;
+  const answer = routine.local();
+  return {
+    isUnaided: local.get(answer),
+    test(scope) {
+      const code = routine.trying(() => local.set(answer, holds(unaided, scope)), local.set(answer, i32.const(0)));
+      // One unaided step is enough to rule out a deadlock.
+      return affectsLabel ? code : when(i32.eqz(global.get(live)), code);
+    },
+  };
+}
+
 /** Generates a function () → () that runs all instances of an action in order. */
 function actionFunction(
   unit: Compilation,
@@ -181,8 +200,18 @@ function actionFunction(
   const [tail, parent] = [routine.local(), routine.local()];
   const scope: Scope = { routine, state: past, past, changes: false, names: new Map() };
   const number = i32.const(unit.model.actions.indexOf(action));
+  const aid = aidOf(action, routine);
   const markLive = (instance: Instance): Code =>
     rulesOutDeadlock(action, instance) ? global.set(unit.live, i32.const(1)) : [];
+  const markLiveIfUnaided = (instance: Instance): Code =>
+    aid ? when(aid.isUnaided, markLive(instance)) : markLive(instance);
+  const testAid = ({ forged }: Instance, inner: Scope): Code => (aid && !forged ? aid.test(inner) : []);
+  const label = ({ forged }: Instance, inner: Scope): Code => {
+    const { labels } = runtime;
+    if (!labels) return [];
+    const plain = setLabel(action, inner, labels, tables, forged ? "forged" : "table");
+    return aid && !forged ? when(aid.isUnaided, plain, setLabel(action, inner, labels, tables, "aided")) : plain;
+  };
   const seen = ({ forged }: Instance): Code => [
     setMark(unit, ({ actions }) => actions.get(action)),
     forged ? setMark(unit, (marks) => marks.forged) : [],
@@ -191,24 +220,29 @@ function actionFunction(
     global.set(unit.cut, i64.add(global.get(unit.cut), i64.const(1))),
     countCause(unit),
     seen(instance),
-    markLive(instance),
-    runtime.labels ? [setLabel(action, inner, runtime.labels, tables, instance.forged), call(runtime.labels.cut)] : [],
+    markLiveIfUnaided(instance),
+    runtime.labels ? [label(instance, inner), call(runtime.labels.cut)] : [],
   ];
   const failed = (instance: Instance): Code => [call(runtime.fail, number), markLive(instance)];
   const code = eachInstance(action, scope, {
     receivers,
-    cut: (instance, inner) => [recordFalseConjunct(action.bound!, inner), cut(instance, inner)],
+    cut: (instance, inner) => [
+      testAid(instance, inner),
+      recordFalseConjunct(action.bound!, inner),
+      cut(instance, inner),
+    ],
     failed,
     ready: (instance, inner) => {
+      const test = testAid(instance, inner);
       const working: Scope = { ...inner, state: next, changes: true };
       routine.touched = { cells: new Set(), own: new Set() };
-      return runInstance(action, instance, working, () => {
+      const run = runInstance(action, instance, working, () => {
         const removeDeadData = removal?.afterStep(action, working) ?? [];
         for (const cell of allCells(plan, routine.touched)) touchedByAll.add(cell);
         const moves =
           action.kind === "tick"
             ? when(i32.eqz(isSame(routine, plan, next, past)), markLive(instance))
-            : markLive(instance);
+            : markLiveIfUnaided(instance);
         return {
           start: [],
           completed: [
@@ -218,15 +252,16 @@ function actionFunction(
             repack(working, local.get(tail), local.get(parent)),
             moves,
             seen(instance),
-            runtime.labels ? setLabel(action, working, runtime.labels, tables, instance.forged) : [],
+            label(instance, working),
             runtime.actor === undefined ? [] : i32.store(i32.const(runtime.actor), inner.self ?? i32.const(-1)),
             call(runtime.emit, number),
           ],
           cut: cut(instance, working),
-          failed: failed(instance),
+          failed: [call(runtime.fail, number), markLiveIfUnaided(instance)],
           end: restore(routine, routine.touched, next, past, inner.self),
         };
       });
+      return [test, run];
     },
   });
   routine.finish(code);

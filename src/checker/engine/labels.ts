@@ -21,14 +21,14 @@ export function setLabel(
   scope: Scope,
   { classes, label }: StepLabels,
   tables: LabelTables,
-  isForged: boolean,
+  which: "table" | "forged" | "aided",
 ): Code {
   const { routine } = scope;
   const { unit } = routine;
   const own = classes.actions[unit.model.actions.indexOf(action)];
   assert(own, "every action has step classes");
   const { bySelf, dimensions } = own;
-  const table = isForged ? own.forged : own.table;
+  const table = own[which];
   const [first = 0] = table;
   if (table.every((number) => number === first)) return global.set(label, i32.const(first));
   const { process } = action;

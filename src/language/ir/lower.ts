@@ -5,6 +5,8 @@
 
 import { closest, type Diagnostic, didYouMean, type Phase, spanText, wordsOfText } from "../../base/source/index.ts";
 import type { Setting, Unit } from "../syntax/tree.ts";
+import { declareRecords, planRecords, type RecordPlan, withRecording } from "./byzantine/records.ts";
+import { withUnaidedConditions } from "./byzantine/unaided.ts";
 import { codeActions, roundAction } from "./code/actions.ts";
 import { attachToCode } from "./code/attachments.ts";
 import { elaborateProcedure } from "./code/procedures.ts";
@@ -68,15 +70,22 @@ interface Options {
   readonly listener?: LoweringListener;
   /** Lowers `fault disconnect` for a log that records what each node receives (see `observedDisconnect`). */
   readonly observesResets?: boolean;
+  /** Set for an instance of a proof, which records forged messages however many there can be, as the proof does. */
+  readonly recordsAllForgeries?: boolean;
   /** Set by `lowerForProof`. */
   readonly sizes?: SizeRecorder;
 }
 
 /** Lowers `unit` under `settings`. Returns either a complete model or diagnostics, never a partial model. */
 export function lower(program: Program, unit: Unit, settings: readonly Setting[], options: Options = {}): Phase<Model> {
-  const whole = lowerUnit(program, unit, settings, options, []);
-  const unread = whole.value ? unusedHistories(whole.value, options.looksAt ?? (() => true)) : [];
-  return unread.length === 0 ? whole : lowerUnit(program, unit, settings, options, unread);
+  const whole = lowerUnit(program, unit, settings, options, [], new Map());
+  if (!whole.value) return whole;
+  const unread = unusedHistories(whole.value, options.looksAt ?? (() => true));
+  const { plan, warnings } = planRecords(whole.value, !options.sizes && !options.recordsAllForgeries);
+  const final = unread.length + plan.size === 0 ? whole : lowerUnit(program, unit, settings, options, unread, plan);
+  if (!final.value || plan.size + warnings.length === 0) return final;
+  // Only the first lowering has the `sent` queries as they are written, so its warnings are kept.
+  return { ...final, value: { ...final.value, deprecations: [...whole.value.deprecations, ...warnings] } };
 }
 
 function lowerUnit(
@@ -85,6 +94,7 @@ function lowerUnit(
   settings: readonly Setting[],
   { largeSets = false, given, refining, skipsImportedAssumptions, listener, observesResets, sizes }: Options,
   unmonitored: readonly string[],
+  recorded: RecordPlan,
 ): Phase<Model> {
   const context = new Context(lowerExpression, largeSets, listener, sizes);
   if (refining && given?.values?.size) context.numberAfter(refining);
@@ -115,6 +125,7 @@ function lowerUnit(
     ...environment.hidden,
     ...declareHistories(context, program, unit, declared.names, firstId, unmonitored),
   ];
+  hidden.push(...declareRecords(context, declared.names, recorded, declared.variables.length + hidden.length));
   const order = initializers(context, unit.kind === "theory", declared, hidden);
   const variables = [...declared.variables.map(({ variable }) => variable), ...hidden];
   const actions = lowerActions(context, unit, declared, environment, order);
@@ -269,7 +280,10 @@ function lowerActions(
       hasUrgent,
     }),
   ];
-  names.actions.push(...drafts.map((draft, id) => ({ ...draft, id })));
+  const numbered = drafts.map((draft, id) => ({ ...draft, id }));
+  const forgers = context.diagnostics.length === 0 && byzantine(declared, environment);
+  const actions = forgers ? withUnaidedConditions(context, forgers, numbered, names.networks) : numbered;
+  names.actions.push(...withRecording(context, names, actions));
   checkEnvironmentStepNames(context, unit, names);
   checkReceivers(context, names.actions, code.sent, names.networks);
   checkHandshakeSends(context, names);

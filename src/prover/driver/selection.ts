@@ -147,7 +147,8 @@ function jobOf(
         },
         lemmas,
       ),
-    instantiate: (values, largeSets) => lower(program, unit, sized(values), { largeSets, looksAt }).value,
+    instantiate: (values, largeSets) =>
+      lower(program, unit, sized(values), { largeSets, looksAt, recordsAllForgeries: true }).value,
     checkOptions(values, instance) {
       const standard = defaultConfiguration(configurations(unit));
       const base = check ?? standard;

@@ -116,13 +116,16 @@ function tasks({ dice, world }: GenContext, scope: Scope, one: Known): Expr | un
 }
 
 /**
- * A `sent` or `inFlight` predicate. Any message that a Byzantine process can forge counts as sent, but not as in
- * flight.
+ * A `sent` or `inFlight` predicate. `sent` is not asked of messages that a Byzantine process can forge, which
+ * `byzantine-silence.suite.ts` covers.
  */
 function inNetwork(gen: GenContext, scope: Scope, word: "sent" | "inFlight"): Expr | undefined {
   const { dice, world } = gen;
+  const forgeable = world.faults.flatMap(({ kind, messages }) => (kind === "byzantine" ? messages : []));
   const kept = world.messages.filter(
-    (one) => word === "inFlight" || (world.networks[one.network]?.discipline === "set" && !isAttacked(world, one)),
+    (one) =>
+      word === "inFlight" ||
+      (world.networks[one.network]?.discipline === "set" && !isAttacked(world, one) && !forgeable.includes(one)),
   );
   if (kept.length === 0) return undefined;
   const message = dice.one(kept);
@@ -135,11 +138,6 @@ function inNetwork(gen: GenContext, scope: Scope, word: "sent" | "inFlight"): Ex
   const content = parts.length > 0 ? ` { ${parts.map(({ name, of }) => `${name}: ${of.text}`).join(", ")} }` : "";
   const ends = `${from ? ` from ${from.text}` : ""}${to ? ` to ${to.text}` : ""}`;
   return expr(`${word}(${message.name}${content}${ends})`, (env) => {
-    const byzantine = (env.state.at["!byzantine"] ?? []) as readonly string[];
-    const forges = world.faults.some(({ kind, messages }) => kind === "byzantine" && messages.includes(message));
-    const mayClaim = (member: string) => message.from.some(({ sort }) => sort.members.includes(member));
-    if (word === "sent" && forges && byzantine.some((one) => mayClaim(one) && (!from || from.of(env) === one)))
-      return true;
     return env.state.networks[message.network]!.some(
       (item) =>
         item.message === message.name &&

@@ -377,6 +377,20 @@ trap("a Byzantine threshold that is too low", {
   values: { F: 2 },
 });
 
+trap("a Byzantine process that withholds its veto", {
+  model: `param N = 1
+    message Veto from Witness to Judge
+    network set
+    process Witness as w[1..N] { }
+    process Judge as judge {
+      durable believes: Bool = False
+      action believe when N > 1 ∧ byzantine(Witness) ≠ {} ∧ «¬|»sent(Veto) { believes := True }
+    }
+    fault byzantine { of: Witness }
+    invariant Claim: judge.believes → sent(Veto)`,
+  values: { N: 2 },
+});
+
 describe("a solver that misbehaves", () => {
   const model = sideOf(`${counter}\ninvariant Claim: x ≤ 2`, "$1");
   /** The first query asks whether the assumptions are consistent, so `unsat` would end the proof for another reason. */

@@ -124,7 +124,7 @@ export function holdsOn(
 /** The steps that one state of a loop offers. Fairness counts only those that change the state. */
 interface LoopChoice {
   readonly taken?: Label;
-  /** Includes the steps that a bound cuts off. */
+  /** Includes the steps that a bound cuts off, but not those that need a Byzantine process to send. */
   readonly enabled: readonly Label[];
   readonly stuttering: readonly Label[];
 }
@@ -137,7 +137,8 @@ export function loopChoices(trace: Trace, machine: Machine): readonly LoopChoice
     const { steps, cuts } = machine.expand(state);
     const [enabled, stuttering]: [Label[], Label[]] = [[...cuts], []];
     for (const one of steps) (moves(one) ? enabled : stuttering).push(one.label);
-    return { taken: step && moves(step) ? step.label : undefined, enabled, stuttering };
+    const taken = step && moves(step) ? step.label : undefined;
+    return { taken, enabled: enabled.filter(({ isAided }) => !isAided), stuttering };
   });
 }
 

@@ -74,6 +74,7 @@ function variableChanges(
       return [`${prefix}at ${show(before)} → ${show(after)}`];
     case "field":
     case "byzantine":
+    case "forged":
     case "round":
     case "incarnation": {
       const change = [variable.type, before, after, `${prefix}${variable.name}`, show] as const;

@@ -152,13 +152,13 @@ export class GraphAudit {
     });
   }
 
-  #labelText({ fair, events }: StepLabel): string {
+  #labelText({ fair, events, isAided }: StepLabel): string {
     const { fairness } = this.#machine.model.behaviours;
     const names = [
       ...fair.map((at) => `the fairness of \`${fairness[at]!.name}\``),
       ...events.map((at) => `\`taken\` number ${at + 1}`),
     ];
-    return `counts for ${names.join(", ") || "no fairness condition"}`;
+    return `counts for ${names.join(", ") || "no fairness condition"}${isAided ? ", but needs a forged message" : ""}`;
   }
 
   /** Compares the conditions of a refined model that are enabled in a state, or else those that a step from it takes. */

@@ -95,8 +95,9 @@ function runParticipant(kind: ProcessKind, rounds: readonly RoundHandler[], scop
   ]);
   const inboxes = new Map<Message, Value>();
   const receiving: Code[] = [];
+  const isSilent = handlers.some(({ ignoresForgeries }) => ignoresForgeries);
   for (const message of new Set(handlers.flatMap(({ reads }) => reads))) {
-    const inbox = inboxOf(message, past, flow);
+    const inbox = inboxOf(message, past, flow, isSilent);
     inboxes.set(message, inbox.value);
     const wanted = active
       .filter(({ handler }) => handler.reads.includes(message))
@@ -127,7 +128,12 @@ function isRound({ index }: RoundHandler, past: Scope): Code {
  * Builds the inbox of `self` for a message: a map from each possible sender to an optional content. What a Byzantine
  * sender sent is a nondeterministic choice.
  */
-function inboxOf(message: Message, past: Scope, flow: Flow): { readonly before: Code; readonly value: Value } {
+function inboxOf(
+  message: Message,
+  past: Scope,
+  flow: Flow,
+  isSilent: boolean,
+): { readonly before: Code; readonly value: Value } {
   const { routine, self } = past;
   const { shapes } = routine.unit;
   assert(self, "an inbox belongs to a process");
@@ -141,6 +147,7 @@ function inboxOf(message: Message, past: Scope, flow: Flow): { readonly before: 
   const held = routine.local();
   const copied = [before, copyCells(buffer, at, cells)];
   const forged = eachForger(message, past, (from) => {
+    if (isSilent) return [];
     const { choices } = flow;
     assert(choices, "forging needs a choice stack");
     const [answer, row] = [routine.local(), routine.local()];

@@ -3,7 +3,8 @@
  * parameters and envelope.
  */
 import { type Action, isHandshake } from "../../../language/ir/index.ts";
-import { type Evaluator, type Memo, Scope } from "../expressions/scope.ts";
+import { type Evaluator, holds, type Memo, Scope } from "../expressions/scope.ts";
+import { attempt } from "../states/failure.ts";
 import { type Branch, keyOf, StoredState } from "../states/state.ts";
 import type {
   Blocked,
@@ -41,9 +42,11 @@ export function expand(
   for (const action of actions) {
     for (const self of actors(action)) {
       const scope = new Scope(evaluator, state, { self, locals, memo });
-      const visit: Visit = (instance, status) => {
-        const live = countsAgainstDeadlock(instance);
+      const visit: Visit = (found, status) => {
         if (status.kind === "refused") return;
+        const instance: Instance =
+          status.kind !== "failed" && isAided(found, scope) ? { ...found, isAided: true } : found;
+        const live = countsAgainstDeadlock(instance);
         if (status.kind !== "ready") {
           if (status.kind === "cut") {
             cuts.push(labelOf(instance));
@@ -73,8 +76,23 @@ export function expand(
   return draw?.isSampled ? { ...expansion, isSampled: true, deadlocked: deadlocked && !draw.mayMissSteps } : expansion;
 }
 
-export function labelOf({ action, self, parameters, envelope, forged }: Instance, branch?: Branch): Label {
-  return { action, self, parameters, picks: branch?.picks ?? [], envelope, forged, handshake: branch?.handshake };
+export function labelOf({ action, self, parameters, envelope, forged, isAided }: Instance, branch?: Branch): Label {
+  const label = {
+    action,
+    self,
+    parameters,
+    picks: branch?.picks ?? [],
+    envelope,
+    forged,
+    handshake: branch?.handshake,
+  };
+  return isAided ? { ...label, isAided } : label;
+}
+
+function isAided({ action: { unaided }, forged }: Instance, scope: Scope): boolean {
+  if (!unaided || forged) return false;
+  const result = attempt(() => holds(unaided, scope));
+  return "failure" in result || !result.value;
 }
 
 export function stepOf(universe: Universe, instance: Instance, branch: Branch): Step {
@@ -89,9 +107,9 @@ const progressActionKinds = new Set<Action["kind"]>(["action", "step", "handler"
  * Whether this instance, if enabled, means that the state is not a deadlock. Faults do not count, but a restart or heal
  * that is declared fair does.
  */
-function countsAgainstDeadlock({ action, forged }: Instance): boolean {
+function countsAgainstDeadlock({ action, forged, isAided }: Instance): boolean {
   if (action.kind === "restart" || action.kind === "heal") return action.fair;
-  return progressActionKinds.has(action.kind) && !forged;
+  return progressActionKinds.has(action.kind) && !forged && !isAided;
 }
 
 /** Whether a step makes progress. A tick that changes nothing does not. */
@@ -105,7 +123,8 @@ export function blockedIn(evaluator: Evaluator, state: StoredState, maxEntries: 
   const found: Blocked[] = [];
   for (const action of evaluator.universe.model.actions) {
     // A blocked handshake is reported for its sender.
-    if (action.dropsReply || isHandshake(evaluator.universe.model, action.receives?.message)) continue;
+    if (action.dropsReply || action.isForgery || isHandshake(evaluator.universe.model, action.receives?.message))
+      continue;
     for (const self of actors(action)) {
       if (found.length >= maxEntries) return found;
       const scope = new Scope(evaluator, state, { self });
@@ -132,7 +151,7 @@ function reasonOf(status: Exclude<Reasons, { kind: "ready" }>): Refusal {
 
 /**
  * Explains why an instance whose guard holds has no step, using the first branch that ends early. Undefined if some
- * branch completes.
+ * branch completes unaided.
  */
 function refusalOf(instance: Instance, scope: Scope): Refusal | undefined {
   let refusal: Refusal | undefined;
@@ -143,5 +162,7 @@ function refusalOf(instance: Instance, scope: Scope): Refusal | undefined {
     else if (ending.kind === "cut") refusal ??= { reason: "it is cut by a bound", span: instance.action.span };
     else refusal ??= { reason: ending.failure.message, span: ending.failure.span };
   });
-  return completes ? undefined : refusal;
+  if (!completes) return refusal;
+  const reason = "it needs a message from a Byzantine process, which may stay silent";
+  return isAided(instance, scope) ? { reason, span: instance.action.span } : undefined;
 }

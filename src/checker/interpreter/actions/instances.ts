@@ -25,6 +25,7 @@ export interface Instance {
   /** The index of the envelope in its network. Absent if it is forged. */
   readonly position?: number;
   readonly forged: boolean;
+  readonly isAided?: true;
 }
 
 export type InstanceStatus =

@@ -76,7 +76,10 @@ function runParticipant(
 ): Flow {
   const inboxes = new Map<Message, Value>();
   for (const message of new Set(handlers.flatMap(({ reads }) => reads))) {
-    inboxes.set(message, inboxOf(message, self, before, universe, branch));
+    const forgers = handlers.some(({ ignoresForgeries }) => ignoresForgeries)
+      ? []
+      : forgersOf(universe, before, message);
+    inboxes.set(message, inboxOf(message, self, forgers, before, universe, branch));
   }
   const past = new Scope(evaluator, before, { self, locals, inboxes });
   const scope = new Scope(evaluator, branch, { before, self, locals, inboxes });
@@ -89,8 +92,14 @@ function runParticipant(
 }
 
 /** Builds the inbox of `self` for `message`: a map from each possible sender to an option. */
-function inboxOf(message: Message, self: string, before: View, universe: Universe, branch: Branch): Value {
-  const forgers = forgersOf(universe, before, message);
+function inboxOf(
+  message: Message,
+  self: string,
+  forgers: readonly string[],
+  before: View,
+  universe: Universe,
+  branch: Branch,
+): Value {
   const received = membersOf(message.from).map((from): [Value, Value] => {
     if (forgers.includes(from)) return [from, forge(message, from, self, universe, branch)];
     const found = before.networks[message.network]!.find(

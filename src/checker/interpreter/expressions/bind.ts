@@ -17,7 +17,7 @@ import {
   showType,
 } from "../../../language/ir/index.ts";
 import { fail } from "../states/failure.ts";
-import { mayBeForged, sentLike } from "../states/network.ts";
+import { mayBeForged, networkOf, sentLike } from "../states/network.ts";
 import { findTypeMismatch, maxEnumeratedValues } from "../values/domains.ts";
 import { equal, mapValue, type Value } from "../values/values.ts";
 import { storedValue } from "./checked.ts";
@@ -128,7 +128,8 @@ const manyValues = 256;
  */
 function sentWitnesses({ quantifier, binders, body }: Extract<Expr, { kind: "quantifier" }>, scope: Scope) {
   const first = body.kind === "logic" && body.operator === "and" ? body.operands[0]! : body;
-  if (quantifier !== "exists" || binders.length !== 1 || first.kind !== "sent" || first.inFlight) return undefined;
+  if (quantifier !== "exists" || binders.length !== 1 || first.kind !== "sent") return undefined;
+  if (networkOf(scope.universe.model, first.message).discipline !== "set") return undefined;
   const { local, domain } = binders[0]!;
   const { message, fields, from, to } = first;
   const at = fields.findIndex((field) => field?.kind === "local" && field.local.id === local.id);
@@ -148,7 +149,7 @@ function sentWitnesses({ quantifier, binders, body }: Extract<Expr, { kind: "qua
     from: given(from) as string | undefined,
     to: given(to) as string | undefined,
   };
-  if (mayBeForged(scope.universe, scope.view, pattern)) return undefined;
+  if (!first.inFlight && mayBeForged(scope.universe, scope.view, pattern)) return undefined;
   const parcels = sentLike(scope.view, pattern);
   return scope.universe.order.items(ImmutableSet(parcels.map(({ envelope }) => envelope.fields.get(at)!)));
 }

@@ -50,6 +50,8 @@ export interface Label {
   readonly handshake?: { readonly handler: Action; readonly envelope: Envelope };
   /** Whether the envelope was forged by a Byzantine sender or by the attacker. */
   readonly forged: boolean;
+  /** Set by `expand` if the step is possible only if a Byzantine process sends something (see `Action.unaided`). */
+  readonly isAided?: true;
 }
 
 export interface Named {

@@ -103,7 +103,7 @@ class Labels {
   numberOf(label: number, { events, numbers }: Taken): number {
     const known = numbers[label];
     if (known !== undefined) return known;
-    const number = this.all.push({ fair: this.#from[label]?.fair ?? [], events }) - 1;
+    const number = this.all.push({ fair: [], ...this.#from[label], events }) - 1;
     this.#originals.push(label);
     assert(number < 2 ** 16, "labels fit into 16 bits");
     numbers[label] = number;

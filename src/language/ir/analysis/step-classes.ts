@@ -11,6 +11,8 @@ import { constantText } from "../model/type-values.ts";
 export interface StepLabel {
   readonly fair: readonly number[];
   readonly events: readonly number[];
+  /** Set if the step satisfies its fairness conditions when it is taken, but does not enable them. */
+  readonly isAided?: true;
 }
 
 interface ActionClasses {
@@ -25,6 +27,8 @@ interface ActionClasses {
   readonly table: readonly number[];
   /** The corresponding table for steps that receive a forged message. */
   readonly forged: readonly number[];
+  /** The corresponding table for aided steps (see `Action.unaided`). */
+  readonly aided: readonly number[];
 }
 
 export interface StepClasses {
@@ -79,13 +83,18 @@ export function stepClasses({ actions, behaviours }: Pick<Model, "actions" | "be
       );
     const table = tableOf(own);
     const forged = action.receives ? tableOf(own.filter(({ pattern }) => !pattern.honest)) : table;
-    return { bySelf, dimensions, table, forged };
+    const aided = action.unaided ? table.map((number) => numberOf(asAided(labels[number]!))) : table;
+    return { bySelf, dimensions, table, forged, aided };
   });
   return { labels, actions: classes };
 }
 
+/** The label of an aided step that otherwise has this label. */
+const asAided = (label: StepLabel): StepLabel => (label.fair.length > 0 ? { ...label, isAided: true } : label);
+
 /** A string that uniquely identifies a label. */
-export const labelKey = ({ fair, events }: StepLabel): string => `${fair.join()}|${events.join()}`;
+export const labelKey = ({ fair, events, isAided }: StepLabel): string =>
+  `${fair.join()}|${events.join()}${isAided ? "|aided" : ""}`;
 
 function dimensionsOf(named: readonly Named[]): ActionClasses["dimensions"] {
   const found = new Map<Local, Map<string, Expr>>();

@@ -28,6 +28,6 @@ const systemActionKinds = new Set<Action["kind"]>(["action", "step", "handler", 
  * Whether the action is part of the system's own behaviour. Faults, and recoveries that are not fair, may never happen,
  * so they do not end a timelock.
  */
-export function isSystemAction({ kind, fair }: Pick<Action, "kind" | "fair">): boolean {
-  return kind === "restart" || kind === "heal" ? fair : systemActionKinds.has(kind);
+export function isSystemAction({ kind, fair, isForgery }: Pick<Action, "kind" | "fair" | "isForgery">): boolean {
+  return kind === "restart" || kind === "heal" ? fair : systemActionKinds.has(kind) && !isForgery;
 }

@@ -1,6 +1,7 @@
 /** Lowers message values and the message queries `sent(…)`, `inFlight(…)`, `copies(…)` and `inbox(M)`. */
 import { closest, didYouMean, type Span, spanText } from "../../../base/source/index.ts";
 import type { Expression, MessageValue } from "../../syntax/tree.ts";
+import { recordedQuery } from "../byzantine/records.ts";
 import { inboxWithinSide } from "../environment/partitions.ts";
 import type { Expr, Message } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
@@ -123,7 +124,9 @@ export function sentExpression(context: Context, scope: Scope, node: Query): Exp
     return checkOrder(context, scope, node, message, later) ? { ...query, before, type: bool } : context.poison(span);
   }
   // The type has no upper bound, so that it holds for every capacity and number of processes.
-  return node.copies ? { ...query, copies: true, type: integer(0, Infinity) } : { ...query, type: bool };
+  return node.copies
+    ? { ...query, copies: true, type: integer(0, Infinity) }
+    : recordedQuery(context, scope.names, { ...query, type: bool });
 }
 
 /** Whether `first before later` has a meaning in this query. Reports it if not. */

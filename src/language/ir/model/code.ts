@@ -212,7 +212,8 @@ export type StateRead = Typed &
     | { readonly kind: "read"; readonly variable: Variable; readonly owner?: Expr }
     /**
      * On a `network set`: whether a matching message has been sent. Omitted fields, sender and receiver match anything.
-     * Always true for a Byzantine sender that may forge the message.
+     * Always true for a Byzantine sender that may forge the message. `byzantine/records.ts` replaces the query if
+     * that would hide a behaviour.
      */
     | {
         readonly kind: "sent";

@@ -22,6 +22,7 @@ export interface Variable {
    * - `up`, `paused`: per-process flags
    * - `incarnation`: the number that the requests of a process carry since its last crash, for `dropsReplies`
    * - `byzantine`: the set of Byzantine processes
+   * - `forged`: the messages of one type that they have sent
    * - `known`: the values of one type that the attacker knows
    * - `drawn`: the values of one type that `fresh` has drawn
    * - `side`: the set of processes on one side of a partition
@@ -39,6 +40,7 @@ export interface Variable {
     | "paused"
     | "incarnation"
     | "byzantine"
+    | "forged"
     | "known"
     | "drawn"
     | "side"
@@ -103,6 +105,8 @@ export interface Action {
   readonly receives?: { readonly message: Message; readonly sender: Local; readonly content: Local };
   /** Set for the generated handler that drops the replies to requests from before a crash. */
   readonly dropsReply?: true;
+  /** Set for a generated action that adds to a `forged` variable. */
+  readonly isForgery?: true;
   /**
    * For loss and duplication: the affected message types. There is one action instance per distinct message in flight.
    */
@@ -124,6 +128,12 @@ export interface Action {
   readonly guard?: Expr;
   /** If it is false, the step is cut off. That is counted, but is neither a deadlock nor an error. */
   readonly bound?: Expr;
+  /**
+   * Whether an enabled instance would also be enabled if Byzantine processes stayed silent. If this is false or fails, its
+   * steps are *aided*: fairness does not require them, and they do not prevent a deadlock. It does not affect which steps
+   * exist, so traversals omit it.
+   */
+  readonly unaided?: Expr;
   readonly body: readonly Stmt[];
   readonly span: Span;
 }
@@ -136,6 +146,8 @@ export interface RoundHandler {
   /** The round in which it runs. If absent, it runs in every round. */
   readonly index?: Expr;
   readonly reads: readonly Message[];
+  /** Set in the copy of a round that `Action.unaided` tries. Its inboxes hold no forged messages. */
+  readonly ignoresForgeries?: true;
   readonly body: readonly Stmt[];
   readonly span: Span;
 }

@@ -120,6 +120,8 @@ interface Hidden {
   reusesIncarnations?: boolean;
   readonly controls: Map<ProcessKind, Variable[]>;
   byzantine?: Variable;
+  /** The records of forged messages, each with the parts of the envelope that it keeps. */
+  readonly forged: Map<Message, { readonly variable: Variable; readonly columns: readonly number[] }>;
   attacker?: { readonly messages: readonly Message[]; readonly knowledge: Knowledge; readonly span: Span };
   /** The values that `fresh` has drawn, by type. */
   readonly drawn: Map<Type, Variable>;
@@ -193,6 +195,7 @@ export class Names implements ConstantNames {
     paused: new Map(),
     incarnations: new Map(),
     controls: new Map(),
+    forged: new Map(),
     drawn: new Map(),
     crashes: false,
   };

@@ -197,12 +197,11 @@ test("no message is forged for a Byzantine receiver", () => {
   expect(new Set(steps.filter(({ label }) => label.forged).map(({ label }) => label.self))).toEqual(new Set(["p3"]));
 });
 
-test("every message that a Byzantine process can forge counts as sent", async () => {
+test("a message that a Byzantine process can forge may or may not be sent", async () => {
   const faulty = (formula: string) =>
     generals("fault byzantine { who: {p1} }", "network set", `invariant I: ${formula}`);
-  expect(
-    await verdict(faulty("sent(Vote { n: 2 } from p1) and sent(Vote { n: 1 } from p1 to p2) and sent(Vote)")),
-  ).not.toMatch(/violated/);
+  const all = "sent(Vote { n: 2 } from p1) and sent(Vote { n: 1 } from p1 to p2) and sent(Vote)";
+  for (const formula of [all, `not (${all})`]) expect(await verdict(faulty(formula))).toMatch(/violated/);
   expect(await verdict(faulty("not sent(Vote { n: index(p3) } from p1)"))).not.toMatch(/violated/);
   expect(await verdict(faulty("not sent(Vote { n: 1 } from p2)"))).not.toMatch(/violated/);
   expect(await verdict(faulty("p2.voted <=> sent(Vote { n: 0 } from p2)"))).not.toMatch(/violated/);

@@ -8,7 +8,7 @@
 import { type Product, productOf } from "../automata/product.ts";
 import { trueFormula } from "../formulas/formula.ts";
 import type { BitSet } from "../graph/bit-set.ts";
-import { outside, type StateGraph } from "../graph/graph.ts";
+import { enablingLabels, outside, type StateGraph } from "../graph/graph.ts";
 import type { Pause } from "../graph/pause.ts";
 import { stepsFrom } from "../graph/steps-from.ts";
 import { acyclicStates } from "./acyclic.ts";
@@ -71,7 +71,7 @@ export class FairCore {
 /** A behaviour can stay in an acyclic state only by stuttering, which is fair if no fair step leaves the state. */
 function addRestingStates(graph: StateGraph, acyclic: BitSet, core: BitSet): void {
   const { offsets, size } = graph;
-  const isFair = Uint8Array.from(graph.labels, ({ fair }) => (fair.length > 0 ? 1 : 0));
+  const isFair = enablingLabels(graph.labels);
   states: for (let state = 1; state <= size; state++) {
     if (!acyclic.has(state)) continue;
     for (let step = offsets[state] as number, end = offsets[state + 1] as number; step < end; step++) {

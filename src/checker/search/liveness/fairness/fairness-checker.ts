@@ -80,6 +80,8 @@ export class FairnessChecker {
   readonly #weak: ConditionSet;
   /** The condition bitset of each label, concatenated. */
   readonly #ofLabels: Int32Array;
+  /** Like `#ofLabels`, but empty for aided steps. */
+  readonly #enabledByLabels: Int32Array;
   /** Strict enabledness counts cut-off steps; loose enabledness does not. */
   readonly #strictly: Enabledness;
   readonly #loosely: Enabledness;
@@ -107,6 +109,7 @@ export class FairnessChecker {
     this.#ofLabels = new Int32Array(words * labels.length);
     for (const [label, { fair }] of labels.entries())
       for (const at of fair) add(this.#ofLabels, 32 * words * label + at);
+    this.#enabledByLabels = this.#ofLabels.map((bits, at) => (labels[Math.floor(at / words)]!.isAided ? 0 : bits));
   }
 
   /** Evaluates a component. `inside` must contain exactly `members`. */
@@ -227,7 +230,7 @@ export class FairnessChecker {
       let loosely = 0;
       for (let step = graph.offsets[state] as number; step < end; step++) {
         if (!graph.changes(state, step)) continue;
-        const bits = this.#ofLabels[graph.label(step) * words + word] as number;
+        const bits = this.#enabledByLabels[graph.label(step) * words + word] as number;
         strictly |= bits;
         if (graph.target(step) !== 0) loosely |= bits;
       }

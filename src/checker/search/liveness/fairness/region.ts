@@ -6,6 +6,7 @@
 
 import type { Product } from "../automata/product.ts";
 import { BitSet } from "../graph/bit-set.ts";
+import { enablingLabels } from "../graph/graph.ts";
 import type { Pause } from "../graph/pause.ts";
 import { ComponentFinder, type Traversal } from "./components.ts";
 import { type Acceptance, type FairCondition, FairnessChecker } from "./fairness-checker.ts";
@@ -92,7 +93,7 @@ class RegionFinder {
     this.#reached = new BitSet(nodes);
     this.#good = new BitSet(nodes);
     this.#inside = new BitSet(nodes);
-    this.#isFair = Uint8Array.from(product.graph.labels, ({ fair }) => (fair.length > 0 ? 1 : 0));
+    this.#isFair = enablingLabels(product.graph.labels);
   }
 
   get region(): Region {

@@ -32,7 +32,13 @@ export interface StepLabel {
   readonly fair: readonly number[];
   /** Indices of events. */
   readonly events: readonly number[];
+  /** Set if the step satisfies its fairness conditions when it is taken, but does not enable them. */
+  readonly isAided?: true;
 }
+
+/** For each label, 1 if its steps enable some fairness condition. */
+export const enablingLabels = (labels: readonly StepLabel[]): Uint8Array =>
+  Uint8Array.from(labels, ({ fair, isAided }) => (fair.length > 0 && !isAided ? 1 : 0));
 
 export interface GraphSize {
   /** An upper bound on the number of states. */

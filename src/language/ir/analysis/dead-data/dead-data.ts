@@ -56,7 +56,7 @@ export function deadDataOf(model: Model, checksDeadlock: boolean): DeadData | un
     one.derivable,
   ]);
   const observed = accessesOf([formulas, model.constraints, terminal, forged]);
-  const code = accessesOf(model.actions);
+  const code = accessesOf([model.actions, model.actions.map(({ unaided }) => unaided)]);
   if (observed.runsActions || code.runsActions) return undefined;
   const canDeadlock = checksDeadlock && !terminal.some((formula) => formula.kind === "literal" && formula.value);
   const classes = classesOf(model, new Set([...observed.queried, ...code.queried]), canDeadlock);

@@ -1,0 +1,98 @@
+/**
+ * Finds the `sent` queries whose value a Byzantine process controls. Such a query is simply true wherever forging can
+ * only enable a step or violate an invariant. Any other use needs a record of what has been forged.
+ */
+import { isIn, localOf } from "../model/builders.ts";
+import { isHandshake } from "../model/handshakes.ts";
+import type { Action, Expr, Model, Property, Stmt } from "../model/model.ts";
+import { conjunctsOf, expressionsOf } from "../model/parts.ts";
+import { allCodeIn, type Code, codeOf, eachStatement, isExpr } from "../model/traversal.ts";
+import type { Type } from "../model/types.ts";
+import { type Direction, type Influence, Influences, type Query } from "./influence.ts";
+
+export type Byzantine = NonNullable<Model["byzantine"]>;
+
+/** The members of `type` that the fault can affect. */
+export function suspectsOf({ variable }: Byzantine, type: Type): readonly string[] {
+  const membersOf = (of: Type) => (of.kind === "process" ? of.kinds.flatMap(({ members }) => members) : []);
+  const { value } = variable.initial;
+  const listed = value.kind === "set" ? value.items : undefined;
+  const affected = listed?.every((item) => item.kind === "member")
+    ? listed.map(({ name }) => name)
+    : membersOf(variable.type.kind === "set" ? variable.type.item : type);
+  return membersOf(type).filter((member) => affected.includes(member));
+}
+
+export function isForgeable(byzantine: Byzantine, { inFlight, message, from }: Query): boolean {
+  if (inFlight || !byzantine.forges.includes(message)) return false;
+  const suspects = suspectsOf(byzantine, from?.type ?? message.from);
+  return from?.kind === "member" ? suspects.includes(from.name) : suspects.length > 0;
+}
+
+export const influencesOfForging = (byzantine: Byzantine): Influences =>
+  new Influences((query, isFromCorrect) => !isFromCorrect && isForgeable(byzantine, query));
+
+/** Splits an action into the conditions that enable an instance, and the rest of its body. */
+export function preconditionsOf({ parameters, guard, bound, body }: Action): {
+  readonly preconditions: readonly Expr[];
+  readonly rest: readonly Stmt[];
+} {
+  const preconditions = parameters.map(({ local, domain }) => isIn(localOf(local, domain.span), domain, domain.span));
+  preconditions.push(...conjunctsOf(guard));
+  const rest = [...body];
+  // A step that its bound cuts is enabled whatever its body requires.
+  for (let [first] = rest; !bound && first?.kind === "require" && !first.cuts; [first] = rest) {
+    preconditions.push(...conjunctsOf(first.condition));
+    rest.shift();
+  }
+  return { preconditions, rest };
+}
+
+const queriesExcept = (harmless: Direction | undefined, influences: readonly Influence[]): readonly Query[] =>
+  influences.filter(({ direction }) => direction !== harmless).map(({ query }) => query);
+
+/** The direction in which forging everything is the case that decides a property. */
+const decisive: Readonly<Record<Property["kind"], Direction | undefined>> = {
+  invariant: -1,
+  reachable: 1,
+  "step invariant": undefined,
+  refinement: undefined,
+};
+
+/** The formulas of a model apart from those of its `properties`. */
+const conditionsOf = ({ behaviours, terminal, constraints, initially, variables }: Model): readonly Expr[] => [
+  ...behaviours.atoms,
+  ...terminal,
+  ...constraints,
+  ...initially,
+  ...variables.map(({ initial }) => initial.value),
+];
+
+/** Every expression and statement that can affect a verdict. */
+export const allCodeOf = (model: Model): readonly Code[] =>
+  allCodeIn([model.actions, model.properties.map(({ formula }) => formula), conditionsOf(model)]);
+
+/** The queries for which it matters that a Byzantine process has not sent a message. */
+export function queriesOfSilence(model: Model, byzantine: Byzantine): readonly Query[] {
+  const influences = influencesOfForging(byzantine);
+  const tested = new Set(allCodeOf(model).flatMap((code) => (code.kind === "enabled" ? code.actions() : [])));
+  const inAction = (action: Action): readonly Query[] => {
+    const { preconditions, rest } = preconditionsOf(action);
+    const affectsOthers = action.urgent || tested.has(action) || isHandshake(model, action.receives?.message);
+    const found: Query[] = [];
+    const add = (exprs: readonly Expr[], harmless?: Direction) =>
+      found.push(...exprs.flatMap((expr) => queriesExcept(harmless, influences.onCode(expr))));
+    add(preconditions, affectsOthers ? undefined : 1);
+    for (const code of codeOf([action.bound, action.rounds, rest]))
+      if (isExpr(code)) add([code]);
+      else eachStatement([code], (one) => add(expressionsOf(one), one.kind === "assert" ? -1 : undefined));
+    return found;
+  };
+  // A lemma only serves a proof, which is valid if lemmas and guards read `sent` in the same way.
+  const claims = model.properties.filter(({ isLemma }) => !isLemma);
+  return [
+    ...model.actions.flatMap(inAction),
+    ...claims.flatMap(({ kind, formula }) => queriesExcept(decisive[kind], influences.onFormula(formula))),
+    ...conditionsOf(model).flatMap((formula) => queriesExcept(undefined, influences.onFormula(formula))),
+  ];
+}
