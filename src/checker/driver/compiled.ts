@@ -37,7 +37,7 @@ import {
 } from "../search/index.ts";
 import type { AuditedSearch } from "./audit/audited-search.ts";
 import { levelSampler } from "./audit/sample.ts";
-import { hasUnhashedCorrection, signaturePrefixOf } from "./corrected-constructs.ts";
+import { hasUnhashedCorrection } from "./corrected-constructs.ts";
 import { needsCutCounters, withCutCounters } from "./cut-bounds.ts";
 import { ReductionAbandoned, withoutDeadData } from "./dead-data/reduced-machine.ts";
 import { restoredResult } from "./dead-data/restore.ts";
@@ -182,13 +182,12 @@ async function attempt(
     ...(skipsItems && { skipsItems }),
   };
   const trustsShortSignature = resumed && !hasUnhashedCorrection(original.model);
-  const signaturePrefix = signaturePrefixOf(original.model);
   const counting = withCutCounters(searchable, machine);
   const found = await (disk && saved
     ? searchOnDisk(
         counting,
         engine,
-        { ...observed, storage: disk.storage, attempt: saved, trustsShortSignature, signaturePrefix },
+        { ...observed, storage: disk.storage, attempt: saved, trustsShortSignature },
         progress,
       )
     : searchCompiled(counting, engine, observed, progress));

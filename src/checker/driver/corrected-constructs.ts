@@ -21,7 +21,8 @@ import {
 } from "../../language/ir/index.ts";
 
 export function hasUnhashedCorrection(model: Model): boolean {
-  const abstractions = abstractionsOf(model);
+  const abstractions = model.properties.flatMap(({ abstraction }) => abstraction?.model ?? []);
+  if ([model, ...abstractions].some(hasIgnoredValue)) return true;
   const initial = [model, ...abstractions].flatMap(({ variables, initially }) =>
     allCodeIn([variables.map((variable) => variable.initial.value), initially]),
   );
@@ -35,19 +36,10 @@ export function hasUnhashedCorrection(model: Model): boolean {
   return [...initial, ...refined].filter(isExpr).some(isCorrected) || refined.filter(isExpr).some(wasMiscompiled);
 }
 
-/**
- * Marks the signature of a model whose initial states were still wrong after 0.4.0, because every timer started
- * stopped, or because `refines` passed no structured parameter. Empty for any other model.
- */
-export function signaturePrefixOf(model: Model): string {
-  const isCorrected = ({ variables, parameters }: Model): boolean =>
-    parameters.some(({ shown, replacedDefault = shown }) => replacedDefault !== shown) ||
-    variables.some(({ role, initial }) => role === "timer" && !isNone(initial.value));
-  return [model, ...abstractionsOf(model)].some(isCorrected) ? "2:" : "";
-}
-
-const abstractionsOf = ({ properties }: Model): readonly Model[] =>
-  properties.flatMap(({ abstraction }) => abstraction?.model ?? []);
+/** Whether it has a timer that does not start stopped, or a structured parameter that `refines` changes. */
+const hasIgnoredValue = ({ variables, parameters }: Model): boolean =>
+  variables.some(({ role, initial }) => role === "timer" && !isNone(initial.value)) ||
+  parameters.some(({ shown, replacedDefault = shown }) => replacedDefault !== shown);
 
 const isNone = (expr: Expr): boolean => expr.kind === "construct" && expr.caseIndex === 0;
 

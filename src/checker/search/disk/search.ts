@@ -35,8 +35,6 @@ export interface DiskSearchOptions extends Omit<CompiledSearchOptions, "startWor
   readonly attempt: Attempt;
   /** See `checkpointFor`. */
   readonly trustsShortSignature?: boolean;
-  /** Distinguishes the search from one of an earlier release that had the same code, but other initial states. */
-  readonly signaturePrefix?: string;
 }
 
 /** The engine must have been assembled with `wide`. Continues from the storage's checkpoint, if it is of this attempt. */
@@ -90,7 +88,7 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
     const options = this.#options;
     const { storage, attempt, seed, continueAfterViolation, cancellable = runToCompletion } = options;
     const { assembly } = this.#engine;
-    const identity = { attempt, signature: `${options.signaturePrefix ?? ""}${signatureOf(assembly, seed)}` };
+    const identity = { attempt, signature: signatureOf(assembly, seed) };
     const saved = checkpointFor(storage, identity, options.trustsShortSignature === true);
     const budget = budgetOf(options.memoryBytes);
     const exploration = new Exploration(storage, identity, assembly, budget, saved);
