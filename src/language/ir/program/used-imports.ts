@@ -56,7 +56,7 @@ export function collectImports(
       if (unit.kind !== "theory") continue;
       if (node.kind === "satisfies" && unit.name.text === node.target.text) {
         const mapped = node.mapping.map(({ name }) => name.text);
-        use(unit, ({ kind }) => kind === "property" || kind === "field", mapped);
+        use(unit, ({ kind }) => kind === "property" || kind === "field" || kind === "satisfies", mapped);
       } else if (node.kind === "history") {
         const isObject = (one: Declaration) => one.kind === "object" && one.name.text === node.object.text;
         if (unit.declarations.some(isObject)) use(unit, isObject, node.settings?.map(settingName));

@@ -8,7 +8,14 @@ import type { Names } from "../names/names.ts";
 import { ambiguousFairTargets, propertyCalledDeadlock } from "../program/legacy.ts";
 import type { Program } from "../program/program.ts";
 import { implicitTickFairness, lowerFairness } from "./fairness.ts";
-import { type Claims, lowerProperty, lowerSatisfies } from "./properties.ts";
+import {
+  type Claims,
+  lowerAxiom,
+  lowerInheritedAxiom,
+  lowerProperty,
+  type MappedAxiom,
+  mappedAxioms,
+} from "./properties.ts";
 import { type LowerModel, lowerRefinement } from "./refinement.ts";
 
 /** Lowers these declarations into `claims`, and checks that property names are unique. */
@@ -22,6 +29,7 @@ export function lowerClaims(
   lowerModel: LowerModel,
 ): void {
   const { names } = declared;
+  const inherited: MappedAxiom[] = [];
   for (const node of unit.declarations) {
     if (node.kind === "property") {
       if (node.form === "axiom" && unit.kind === "model")
@@ -30,19 +38,14 @@ export function lowerClaims(
         });
       lowerProperty(context, names, node, claims, unit.cites);
     } else if (node.kind === "satisfies") {
-      lowerSatisfies(context, program, names, node, claims);
-      exceptions.push(
-        ...node.except.map((one) => ({
-          theory: node.target.text,
-          axiom: one.axiom.text,
-          because: one.because.value,
-          span: node.span,
-        })),
-      );
+      for (const axiom of mappedAxioms(context, program, names, node, exceptions))
+        if (axiom.mapping === node) lowerAxiom(context, axiom, claims);
+        else inherited.push(axiom);
     } else if (node.kind === "refines") {
       lowerRefinement(context, program, names, node, claims, lowerModel);
     }
   }
+  for (const axiom of inherited) lowerInheritedAxiom(context, axiom, claims);
   claims.fairness.push(...lowerFairnessOf(context, unit, names));
   const seen = new Map<string, { readonly span: Span }>();
   const ofLoops = declared.code.flatMap(({ node }) =>

@@ -1,7 +1,7 @@
 /** Lowers a model's properties, including the axioms of the theories that it satisfies. */
 
 import { type Span, spanText } from "../../../base/source/index.ts";
-import type { Cites, Expression, MappingDeclaration, PropertyDeclaration, Unit } from "../../syntax/tree.ts";
+import type { Cites, Expression, MappingDeclaration, Name, PropertyDeclaration, Unit } from "../../syntax/tree.ts";
 import { declare } from "../declarations/declare.ts";
 import { importedTypesOf } from "../declarations/imports.ts";
 import { lowerStructured } from "../declarations/parameters.ts";
@@ -10,7 +10,7 @@ import { coerce, condition, typed } from "../expressions/expected.ts";
 import { checkFrozenNames } from "../expressions/frozen-names.ts";
 import type { Fairness, TemporalProperty } from "../model/behaviours.ts";
 import { literalOf } from "../model/builders.ts";
-import type { Binder, Citation, Define, Expr, Property } from "../model/model.ts";
+import type { Binder, Citation, Define, Exception, Expr, Property } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
 import { readsOld } from "../model/traversal.ts";
 import { bool, integer, type Type } from "../model/types.ts";
@@ -108,14 +108,27 @@ function addTemporalProperty(
 
 // Theory satisfaction
 
-/** Adds the axioms of a theory as properties of the model that satisfies it. */
-export function lowerSatisfies(
+/** An axiom, with the mapping under which a model must satisfy it. */
+export interface MappedAxiom {
+  readonly axiom: PropertyDeclaration;
+  readonly theory: Unit;
+  readonly names: Names;
+  readonly binders: readonly Binder[];
+  readonly mapping: MappingDeclaration;
+}
+
+/**
+ * The axioms that a `satisfies` selects, including those of the theories that its theory satisfies. `outer` describes
+ * the mappings that have led to a theory's own `satisfies`.
+ */
+export function mappedAxioms(
   context: Context,
   program: Program,
   names: Names,
   node: MappingDeclaration,
-  claims: Claims,
-): void {
+  exceptions: Exception[],
+  outer: { readonly binders: readonly Binder[]; readonly theories: readonly Unit[] } = { binders: [], theories: [] },
+): readonly MappedAxiom[] {
   const earlier = earlierTheory(program, node);
   if (earlier) context.deprecate(earlier.warning);
   const theory = earlier?.theory ?? program.theories.get(node.target.text);
@@ -124,36 +137,75 @@ export function lowerSatisfies(
       expected: [...program.theories.keys()].join(", ") || "a theory imported with `use`",
       hint: 'import a theory with `use`, such as `use "lockstep/consensus"`',
     });
-    return;
+    return [];
   }
-  const { binders, inner } = bindAll(context, propertyScope(names, "step"), node.binders);
-  const theoryNames = mapSymbols(context, theory, inner, node, binders);
-  const axioms = theory.declarations.filter((item): item is PropertyDeclaration => item.kind === "property");
-  for (const name of [...(node.only ?? []), ...node.except.map((exception) => exception.axiom)]) {
-    if (!axioms.some((axiom) => axiom.name.text === name.text)) {
-      context.report("unknown-name", name.span, `${theory.name.text} has no axiom \`${name.text}\``, {
-        expected: axioms.map((axiom) => axiom.name.text).join(", "),
+  if (outer.theories.includes(theory)) {
+    context.warn({
+      rule: "no-effect",
+      span: node.span,
+      message: `this has no effect, because it makes ${theory.name.text} satisfy itself`,
+      hint: "remove it",
+    });
+    return [];
+  }
+  const bound = bindAll(context, propertyScope(names, "step"), node.binders);
+  const binders = [...outer.binders, ...bound.binders];
+  const theoryNames = mapSymbols(context, theory, bound.inner, node, binders);
+  const all = theory.declarations.flatMap((item): readonly MappedAxiom[] => {
+    if (item.kind === "property") return [{ axiom: item, theory, names: theoryNames, binders, mapping: node }];
+    if (item.kind !== "satisfies") return [];
+    return mappedAxioms(context, program, theoryNames, item, exceptions, {
+      binders,
+      theories: [...outer.theories, theory],
+    });
+  });
+  const known = all.map(({ axiom }) => axiom.name.text);
+  const excepted = node.except.map(({ axiom }) => axiom);
+  for (const { text, span } of [...(node.only ?? []), ...excepted])
+    if (!known.includes(text))
+      context.report("unknown-name", span, `${theory.name.text} has no axiom \`${text}\``, {
+        expected: known.join(", "),
       });
-    }
+  for (const { axiom, because } of node.except) {
+    const { target } = all[known.indexOf(axiom.text)]?.mapping ?? node;
+    exceptions.push({ theory: target.text, axiom: axiom.text, because: because.value, span: node.span });
   }
+  return all.filter(({ axiom }) => {
+    const isNamed = ({ text }: Name): boolean => text === axiom.name.text;
+    return (node.only?.some(isNamed) ?? true) && !excepted.some(isNamed);
+  });
+}
+
+/** Adds an axiom as a property of the model. */
+export function lowerAxiom(
+  context: Context,
+  { axiom, theory, names, binders, mapping }: MappedAxiom,
+  claims: Claims,
+): void {
   const own: Claims = { properties: [], temporal: claims.temporal, fairness: [] };
-  const satisfied = {
-    name: theory.name.text,
-    span: node.span,
-    wrap: (formula: Expr) => quantified(binders, formula, formula.span),
-  };
-  for (const axiom of axioms) {
-    if (node.only && !node.only.some((name) => name.text === axiom.name.text)) continue;
-    if (node.except.some((exception) => exception.axiom.text === axiom.name.text)) continue;
-    lowerProperty(context, theoryNames, axiom, own, theory.cites, satisfied);
-  }
-  for (const property of own.properties) {
+  const name = theory.name.text;
+  const wrap = (formula: Expr): Expr => quantified(binders, formula, formula.span);
+  lowerProperty(context, names, axiom, own, theory.cites, { name, span: mapping.span, wrap });
+  for (const property of own.properties)
     claims.properties.push({
       ...property,
       formula: quantified(binders, property.formula, property.span),
-      theory: theory.name.text,
+      theory: name,
     });
-  }
+}
+
+/** Adds an axiom that the model gets through a theory's `satisfies`, unless its name is taken. */
+export function lowerInheritedAxiom(context: Context, mapped: MappedAxiom, claims: Claims): void {
+  const { text } = mapped.axiom.name;
+  if (![...claims.properties, ...claims.temporal.properties].some(({ name }) => name === text))
+    lowerAxiom(context, mapped, claims);
+  else
+    context.warn({
+      rule: "no-effect",
+      span: mapped.mapping.span,
+      message: `\`${text}\` is not checked under this mapping, because the model already has a property of that name`,
+      hint: "rename one of them, or leave one out with `only`",
+    });
 }
 
 /** ∀ binders: formula. */
