@@ -74,6 +74,14 @@ function list(context: Context, code: BlockContext, scope: Scope, nodes: readonl
   for (let at = from; at < nodes.length; at++) {
     const node = nodes[at];
     if (!node) break;
+    const previous = nodes[at - 1]?.kind;
+    if (previous === "return" || previous === "goto")
+      context.warn({
+        rule: "no-effect",
+        span: node.span,
+        message: `this statement never runs, because it follows \`${previous}\``,
+        hint: `move it before the \`${previous}\`, or remove it`,
+      });
     if (node.kind === "let" && node.isMutable && !inner.inference) {
       const span = cover(node.span, nodes.at(-1)!.span);
       return [

@@ -93,6 +93,13 @@ export function aggregateExpression(
         message: "`count` ignores this condition, and also counts the cases in which it is false",
         hint: "write `count(x in S where condition)`",
       });
+    else if (node.value && !isPlaceholder(node.value))
+      context.warn({
+        rule: "no-effect",
+        span: node.value.span,
+        message: "`count` ignores this value, and counts equal values separately",
+        hint: "write `count({ e for x in S })` for the distinct values, or `count(x in S)` for the elements",
+      });
     return { kind: "aggregate", operator: "count", binders, where, type: integer(0, times), span };
   }
   const written = node.value ?? onlyBoundName(node.comprehension);
@@ -112,6 +119,10 @@ export function aggregateExpression(
   const type = integer(Math.min(0, scaled(item.low, times)), Math.max(0, scaled(item.high, times)));
   return { kind: "aggregate", operator: "sum", value, binders, where, type, span };
 }
+
+/** Whether the `e` of `count(e for …)` computes nothing. */
+const isPlaceholder = (node: Expression): boolean =>
+  node.kind === "tuple" ? node.items.every(isPlaceholder) : ["name", "integer", "boolean"].includes(node.kind);
 
 /** Multiplies two bounds, either of which may be infinite. */
 const scaled = (value: number, times: number): number => (value === 0 || times === 0 ? 0 : value * times);

@@ -1,18 +1,41 @@
 /** Warns of text that has no effect where it is written. This needs only the syntax. */
-import type { Span } from "../../../base/source/index.ts";
-import type { Declaration, FieldDeclaration, Setting, Unit } from "../../syntax/tree.ts";
+import type { Diagnostic, Span } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
+import {
+  type Declaration,
+  type Expression,
+  type FieldDeclaration,
+  nodesIn,
+  type Setting,
+  type TypeNode,
+  type Unit,
+} from "../../syntax/tree.ts";
 import { importedParameters, ownParameters } from "./imported-parameters.ts";
 import type { Program } from "./program.ts";
-import type { Reporter } from "./reporter.ts";
+import { Reporter } from "./reporter.ts";
 import { settingName } from "./settings.ts";
+import { isSameTree } from "./variant-parts.ts";
+
+const known = new WeakMap<Unit, readonly Diagnostic[]>();
 
 export function warnOfIgnoredText(reporter: Reporter, program: Program, unit: Unit): void {
-  for (const { declarations } of program.theories.values())
-    for (const node of declarations) warnInTheory(reporter, node);
+  for (const one of [...program.theories.values(), unit])
+    for (const warning of cached(known, one, () => warningsOf(one))) reporter.warn(warning);
+}
+
+function warningsOf(unit: Unit): readonly Diagnostic[] {
+  const reporter = new Reporter();
   for (const node of unit.declarations) {
+    if (unit.kind === "theory") warnInTheory(reporter, node);
     if ("settings" in node) warnOfRepeatedSettings(reporter, unit, node.settings ?? []);
     if (node.kind === "object") for (const field of node.fields) warnOfModifiers(reporter, field, "an object");
   }
+  for (const node of nodesIn(unit.declarations) as readonly (Expression | TypeNode)[]) {
+    if (node.kind === "with") warnOfRepeatedUpdates(reporter, node.settings);
+    if (node.kind === "memberType" && node.symmetric && node.ordered)
+      warn(reporter, node.span, "`symmetric` has no effect on an `ordered` type", "remove one of the two words");
+  }
+  return reporter.deprecations;
 }
 
 const warn = (reporter: Reporter, span: Span, message: string, hint: string): void =>
@@ -57,14 +80,31 @@ function warnInTheory(reporter: Reporter, node: Declaration): void {
   const hint = hintsInTheory[node.kind];
   if (hint)
     warn(reporter, node.span, `\`${node.kind === "handler" ? "on" : node.kind}\` has no effect in a theory`, hint);
-  if (node.kind === "object") for (const field of node.fields) warnOfModifiers(reporter, field, "an object");
+  if (node.kind === "property" && node.uses && node.form !== "lemma")
+    warn(
+      reporter,
+      node.name.span,
+      "`using` is not meant for a theory",
+      `write \`proves ${node.name.text} using …\` in a proof of the model`,
+    );
   if (node.kind !== "field") return;
   warnOfModifiers(reporter, node, "a theory");
   if (node.initial) warn(reporter, node.initial.value.span, "an initial value has no effect in a theory", stateInModel);
 }
 
-function warnOfModifiers(reporter: Reporter, { timer, span }: FieldDeclaration, owner: string): void {
+function warnOfModifiers(reporter: Reporter, { storage, timer, span }: FieldDeclaration, owner: string): void {
   if (timer) warn(reporter, span, `time does not pass for a \`timer\` in ${owner}`, "declare an ordinary `state`");
+  if (storage === "ghost") warn(reporter, span, `\`ghost\` has no effect in ${owner}`, "write `state`");
+}
+
+function warnOfRepeatedUpdates(reporter: Reporter, updates: readonly Setting[]): void {
+  const replaces = (later: Setting, earlier: Setting): boolean =>
+    later.target.kind === "key"
+      ? isSameTree(later.target, earlier.target)
+      : `${settingName(earlier)}.`.startsWith(`${settingName(later)}.`);
+  for (const [at, update] of updates.entries())
+    if (updates.slice(at + 1).some((later) => replaces(later, update)))
+      warn(reporter, update.span, "this update has no effect, because a later one replaces it", "remove one of them");
 }
 
 function warnOfRepeatedSettings(reporter: Reporter, unit: Unit, settings: readonly Setting[]): void {
