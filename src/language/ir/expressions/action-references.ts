@@ -6,9 +6,9 @@
 import type { Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import { conjunctionOf, domainOf, isIn } from "../model/builders.ts";
-import { handshakeReceiversOf } from "../model/handshakes.ts";
+import { isTemporal } from "../model/mentions.ts";
 import type { Action, Expr } from "../model/model.ts";
-import { allCodeIn } from "../model/traversal.ts";
+import { codeTriedBy } from "../model/tried-code.ts";
 import { bool, type ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { rejectHandshakeDelivery } from "../names/handshake-rules.ts";
@@ -42,6 +42,10 @@ export function actionReference(
       process = undefined;
     } else {
       process = expression(context, scope, node.object);
+      if (isTemporal(process))
+        context.report("temporal", process.span, "a temporal formula cannot select the process of an action", {
+          hint: "move the condition outwards: `if … then taken(p.a) else taken(q.a)`",
+        });
       kinds = process.type.kind === "process" ? process.type.kinds : [];
     }
   }
@@ -69,8 +73,9 @@ export function actionReference(
 export function enabledExpression(context: Context, scope: Scope, node: Expression, span: Span): Expr {
   const { actions: all, process } = actionReference(context, scope, node);
   const enabled = (actions: () => readonly Action[]): Expr => {
-    context.postpone(() => rejectEnabledCycle(context, scope.names, actions, span));
-    return { kind: "enabled", actions, process, type: bool, span };
+    const expr = { kind: "enabled", actions, process, type: bool, span } as const;
+    context.postpone(() => rejectEnabledCycle(context, scope.names, expr));
+    return expr;
   };
   if (process?.type.kind !== "process" || process.type.kinds.length === 1) return enabled(all);
   const operands = process.type.kinds.map((kind) => {
@@ -80,21 +85,10 @@ export function enabledExpression(context: Context, scope: Scope, node: Expressi
   return { kind: "logic", operator: "or", operands, type: bool, span };
 }
 
-/**
- * Reports an `enabled(a)` that is evaluated again while evaluating `a`, either in its code or in a handler of a
- * handshake that it sends.
- */
-function rejectEnabledCycle(context: Context, names: Names, referenced: () => readonly Action[], span: Span): void {
-  const tried = new Set(referenced());
-  for (const action of tried) {
-    for (const { handlers } of handshakeReceiversOf(names, action)) for (const handler of handlers) tried.add(handler);
-    for (const code of allCodeIn(action)) {
-      if (code.kind !== "enabled") continue;
-      if (code.actions === referenced)
-        context.report("recursion", span, "whether this action is enabled depends on itself", {
-          hint: "name the intended condition with `define`, and use that instead",
-        });
-      for (const other of code.actions()) tried.add(other);
-    }
-  }
+/** Reports an `enabled(a)` that is evaluated again while evaluating `a`. */
+function rejectEnabledCycle(context: Context, names: Names, enabled: Extract<Expr, { kind: "enabled" }>): void {
+  if (codeTriedBy(names, [enabled]).some((code) => code.kind === "enabled" && code.actions === enabled.actions))
+    context.report("recursion", enabled.span, "whether this action is enabled depends on itself", {
+      hint: "name the intended condition with `define`, and use that instead",
+    });
 }
