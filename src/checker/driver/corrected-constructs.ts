@@ -36,8 +36,12 @@ export function hasUnhashedCorrection(model: Model): boolean {
   return [...initial, ...refined].filter(isExpr).some(isCorrected) || refined.filter(isExpr).some(wasMiscompiled);
 }
 
-/** Whether it has a timer that does not start stopped, or a structured parameter that `refines` changes. */
-const hasIgnoredValue = ({ variables, parameters }: Model): boolean =>
+/**
+ * Whether it has an initializer that waits for a later variable, a timer that does not start stopped, or a structured
+ * parameter that `refines` changes.
+ */
+const hasIgnoredValue = ({ variables, parameters, defersInitializer }: Model): boolean =>
+  defersInitializer ||
   variables.some(({ role, initial }) => role === "timer" && !isNone(initial.value)) ||
   parameters.some(({ shown, replacedDefault = shown }) => replacedDefault !== shown);
 

@@ -16,6 +16,7 @@ import { type Declared, declare, type TypeSubstitution } from "./declarations/de
 import { ImportedValues } from "./declarations/imported-values.ts";
 import { reportClashingMembers } from "./declarations/imports.ts";
 import { initializers } from "./declarations/initial-values.ts";
+import { initializationOrderOf } from "./declarations/initialization-order.ts";
 import { checkAssumptions, lowerStructured, namesUsedBy, shownParameters } from "./declarations/parameters.ts";
 import { attackerOf } from "./environment/attacker.ts";
 import { observeResets } from "./environment/disconnect.ts";
@@ -163,7 +164,7 @@ function lowerUnit(
     messages: [...declared.names.messages.values()],
     networks: networks(declared, environment),
     variables,
-    initializationOrder: order,
+    ...initializationOrderOf(context, declared.names, order),
     actions,
     byzantine: byzantine(declared, environment),
     attacker: attackerOf(context, declared.names),

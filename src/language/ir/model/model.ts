@@ -61,6 +61,8 @@ export interface Model {
   readonly variables: readonly Variable[];
   /** The same variables in initialization order. Each initializer reads only earlier variables. */
   readonly initializationOrder: readonly Variable[];
+  /** Whether an initializer comes later than usual, because it waits for a variable that it reads. */
+  readonly defersInitializer?: boolean;
   readonly actions: readonly Action[];
   /**
    * If there is a Byzantine fault: the variable that holds the set of Byzantine processes, and the messages that they
