@@ -117,7 +117,17 @@ export function inFlight(scope: Scope, { envelope, cells }: EncodedEnvelope, all
       local.get(sum),
     ];
   }
-  if (plan.kind === "channels") return i32.const(0);
+  if (plan.kind === "channels") {
+    const { shapes } = routine.unit;
+    // The first cell of a channel is 1 if it holds a message.
+    const flags = plan.messages.flatMap((message) =>
+      Array.from(
+        { length: shapes.space(message.from) * shapes.space(message.to) },
+        (_, channel) => plan.first.get(message)! + channel * (1 + shapes.cells(contentType(message))),
+      ),
+    );
+    return flags.reduce<Code>((count, cell) => i32.add(count, i32.load(scope.state, 4 * cell)), i32.const(0));
+  }
   const ends = network.discipline === "fifo" ? [plan.from, plan.to] : [plan.tag, plan.from, plan.to];
   const mask = i32.const(maskOfFields(ends));
   return [
