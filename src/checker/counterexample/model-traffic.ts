@@ -2,6 +2,7 @@
 
 import type { Model } from "../../language/ir/index.ts";
 import {
+  crossesPartition,
   type Envelope,
   type ImmutableMap,
   type Label,
@@ -42,7 +43,8 @@ export class ModelTraffic extends Traffic {
     const { envelope, action } = label;
     if (action.kind === "round") {
       this.endRound(before, step);
-      for (const forged of forgedInRound(label, model)) this.receive(forged, step, true);
+      for (const forged of forgedInRound(label, model))
+        if (!crossesPartition(model, before, forged)) this.receive(forged, step, true);
     } else if (envelope && action.kind === "handler") this.receive(envelope, step, label.forged);
     else if (envelope) {
       const skipped =
@@ -69,8 +71,10 @@ export class ModelTraffic extends Traffic {
   endRound(before: State, step: number): void {
     const { model } = this.#machine;
     const networks = model.networks.filter(({ discipline }) => discipline === "synchronous");
-    for (const { envelope } of networks.flatMap(({ id }) => before.envelopes(id)))
-      this.#remove(envelope, step, missesRound(envelope.to, before, model) ? "lost" : "received");
+    for (const { envelope } of networks.flatMap(({ id }) => before.envelopes(id))) {
+      const isLost = missesRound(envelope.to, before, model) || crossesPartition(model, before, envelope);
+      this.#remove(envelope, step, isLost ? "lost" : "received");
+    }
   }
 
   /** Ends a message. If the network stores only one copy, all sends of it end together. */

@@ -46,13 +46,13 @@ export function enabledFaultsOf(model: Model): EnabledFaults {
   const messages = model.messages.filter(({ isNotice }) => !isNotice);
   const declared = faults.filter(({ total, atOnce }) => total !== 0 && atOnce !== 0);
   const has = (kind: Fault["kind"]) => declared.some((fault) => fault.kind === kind);
-  const membersOf = (kinds: readonly (typeof actions)[number]["kind"][]) =>
-    new Set(
-      processes
-        .filter((process) => actions.some((action) => action.process === process && kinds.includes(action.kind)))
-        .flatMap(({ members }) => members),
-    );
-  const restart = membersOf(["restart"]);
+  const affectedBy = (kind: Fault["kind"]): readonly string[] => {
+    const { of = [], members } = declared.find((fault) => fault.kind === kind) ?? {};
+    return members ?? processes.filter(({ name }) => of.includes(name)).flatMap((process) => process.members);
+  };
+  const membersOf = (kinds: readonly Fault["kind"][]) =>
+    new Set(processes.flatMap(({ members }) => members).filter((name) => kinds.flatMap(affectedBy).includes(name)));
+  const restart = membersOf(actions.some(({ repairs }) => repairs) ? ["crash", "restart"] : ["restart"]);
   const crashes = declared.filter(({ kind }) => kind === "crash");
   // Without restarts, the total number of crashes also bounds the number of nodes that are down.
   const limits = crashes.map(({ atOnce, total }) => Math.min(atOnce ?? all, restart.size === 0 ? (total ?? all) : all));
@@ -82,8 +82,6 @@ export function enabledFaultsOf(model: Model): EnabledFaults {
     partition: has("partition"),
     connections: resettableConnections(model),
     notified: notifiedOfResets(model),
-    drift: processes
-      .filter(({ name }) => declared.some(({ kind, of }) => kind === "drift" && of.includes(name)))
-      .flatMap(({ members }) => members),
+    drift: affectedBy("drift"),
   };
 }

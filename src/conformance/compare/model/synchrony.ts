@@ -3,6 +3,7 @@
  * the previous round.
  */
 import {
+  crossesPartition,
   type Envelope,
   equal,
   ImmutableMap,
@@ -54,12 +55,13 @@ export class Synchrony {
    * messages.
    */
   inboxes(state: State, receivers: readonly string[]): readonly (readonly Envelope[])[] {
-    const { isSynchronous } = this.#messages;
-    const sent = this.#messages.sentTo(state, receivers).filter(isSynchronous);
+    const arrives = (envelope: Envelope): boolean =>
+      this.#messages.isSynchronous(envelope) && !crossesPartition(this.#machine.model, state, envelope);
+    const sent = this.#messages.sentTo(state, receivers).filter(arrives);
     // Nothing can have been sent before the first round.
     if (this.next(state) === 0) return [sent];
     const forgeries = new Map<string, Envelope[]>();
-    for (const forgery of this.#messages.forged(state, receivers).filter(isSynchronous))
+    for (const forgery of this.#messages.forged(state, receivers).filter(arrives))
       forgeries.set(channelOf(forgery), [...(forgeries.get(channelOf(forgery)) ?? []), forgery]);
     return [...forgeries.values()].reduce<readonly (readonly Envelope[])[]>(
       (rows, some) => rows.flatMap((row) => [row, ...some.map((forgery) => [...row, forgery])]),

@@ -20,6 +20,7 @@ const node = (last: number): Process => ({
 it.each<readonly [pairs: number, set: NonNullable<Options["set"]>]>([
   [4, {}],
   [16, { "byzantine.atOnce": 1, Nodes: 2 }],
+  [16, { "partition.total": 1, Nodes: 2 }],
 ])("has %i product states, one per model state, with %o", async (pairs, set) => {
   expect(await lockstep(model, { Node: node(2) }, { set })).toMatchObject({ pairs, cut: 0, unsent: 0 });
   expect((await check(model, { set })).states).toBe(pairs);
