@@ -195,9 +195,9 @@ export const semanticRules = {
       "`reply M { … }` sends a message to the sender of the message being handled, so it is allowed only inside a handler.",
   },
   "restart-guard": {
-    title: "`on restart` has a guard",
+    title: "`on restart` has a guard, or can block",
     explanation:
-      "`on restart` runs at every restart; use `if` in its body for conditional effects. Neither `on restart` nor `on round` can have a `bound`, because the fault budget and the network already limit how often they run.",
+      "`on restart` runs at every restart; use `if` in its body for conditional effects. A false `require` or a `pick` from an empty set would prevent the restart, which gets a warning. Neither `on restart` nor `on round` can have a `bound`, because the fault budget and the network already limit how often they run.",
   },
   "return-value": {
     title: "Invalid `return`",
@@ -333,7 +333,7 @@ export const semanticRules = {
   "unknown-parameter": {
     title: "Unknown parameter or fault setting",
     explanation:
-      "`--set N=5` sets a `param` of the model or one that it uses from a theory, and `--fault crash.total=1` changes a fault budget. The fault settings are of, atOnce, total, who, forges and restart; the attacker has of, secrets, hashes, knows, memory and active.",
+      "`--set N=5` sets a `param` of the model or one that it uses from a theory, and `--fault crash.total=1` changes a fault budget. Each fault has its own settings, which the error message lists.",
   },
   unordered: {
     title: "An expression breaks the symmetry of interchangeable members",

@@ -7,12 +7,12 @@ import type { ActionDeclaration, HandlerDeclaration, TaskDeclaration } from "../
 import type { Declared } from "../declarations/declare.ts";
 import { lastRoundOf } from "../environment/environment.ts";
 import { processConditions } from "../environment/fault-actions.ts";
-import { canCommunicate } from "../environment/partitions.ts";
 import { declaredContent, incarnationCheck } from "../environment/replies.ts";
 import { bindAll, withPlainNames } from "../expressions/binders.ts";
 import { Deduction } from "../expressions/deduction.ts";
 import { condition, typed } from "../expressions/expected.ts";
 import { receivedType } from "../expressions/messages.ts";
+import { canCommunicate } from "../expressions/partitions.ts";
 import { type ActionDraft, draft, literalOf, localOf, self } from "../model/builders.ts";
 import type { Action, Expr, Message, RoundHandler, Stmt, Variable } from "../model/model.ts";
 import { blocksOf } from "../model/parts.ts";

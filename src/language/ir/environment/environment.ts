@@ -14,6 +14,7 @@ import { bool, integer, type ProcessKind, type ProcessType, type Type } from "..
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { codeScope } from "../names/scope.ts";
+import { noUsage } from "../names/usage.ts";
 import { type Constant, evaluateConstant, evaluateUnpinned } from "../program/constants.ts";
 import { duplicationOnSet } from "../program/legacy.ts";
 import { type FaultKind, type FaultSettings, hasSetting, isCrash, type Settings } from "../program/settings.ts";
@@ -96,6 +97,11 @@ export function declareEnvironment(
     const plan = isCrash(kind) ? crashPlans.find((one) => one.kind === kind) : planFault(context, names, kind, given);
     if (plan && context.sizes) recordLimits(context.sizes, names, plan, given);
     if (!plan || plan.total === 0 || plan.atOnce === 0) continue;
+    // `disconnect` reports an error instead.
+    if ((plan.targets?.members ?? plan.of.kinds).length === 0 && kind !== "disconnect") {
+      warnOfEmptyFault(context, plan);
+      continue;
+    }
     const { span } = plan;
     // Every fault with a `total` needs a counter, except `byzantine`, which is chosen once at the start.
     const used =
@@ -143,6 +149,11 @@ export function declareEnvironment(
   const faults = plans.map((plan) => describe(plan, settings.faults.get(plan.kind)?.values.get("who")?.span));
   if (attacker) faults.push({ kind: "attacker", of: attacker.messages.map(({ name }) => name), span: attacker.span });
   return { plans, faults, hidden };
+}
+
+export function warnOfEmptyFault(context: Context, { kind, span }: Pick<Fault, "kind" | "span">): void {
+  const hint = "list the processes or messages that it affects, or turn it off with `total: 0`";
+  context.warn({ rule: "no-effect", span, message: `\`fault ${kind}\` has nothing to affect`, hint });
 }
 
 const describe = (plan: FaultPlan, who: Span | undefined): Fault => ({
@@ -316,7 +327,12 @@ function byzantineChoice(context: Context, names: Names, given: FaultSettings, p
 
 /** Lowers `who`, which is a set of processes or a single one. */
 function listedByzantine(context: Context, names: Names, who: Expression, type: Type): Expr {
-  const value = expression(context, codeScope(names, undefined), who, type);
+  const usage = noUsage();
+  const value = expression(context, { ...codeScope(names, undefined), usage }, who, type);
+  if (usage.variables.size > 0)
+    context.report("constant-expected", who.span, "`byzantine.who` cannot read a variable", {
+      hint: "use `atOnce`, and relate `byzantine(p)` to the variable with `initially`",
+    });
   const set: Expr =
     value.type.kind === "process"
       ? { kind: "set", items: [value], type: { kind: "set", item: value.type }, span: who.span }

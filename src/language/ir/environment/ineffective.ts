@@ -2,14 +2,14 @@
 import type { Span } from "../../../base/source/index.ts";
 import { unreachable } from "../../../base/support/index.ts";
 import type { Unit } from "../../syntax/tree.ts";
+import { canSeparate } from "../expressions/partitions.ts";
 import { isResettable } from "../model/connections.ts";
 import type { Expr, Message, Model } from "../model/model.ts";
 import { partsOf } from "../model/parts.ts";
 import { allCodeIn, type Code, type CodeHolder, calledBodyOf, childrenOf, codeOf, isExpr } from "../model/traversal.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
-import { type FaultPlan, lastRoundOf } from "./environment.ts";
-import { canSeparate } from "./partitions.ts";
+import { type FaultPlan, lastRoundOf, warnOfEmptyFault } from "./environment.ts";
 import { userActionKinds } from "./step-names.ts";
 
 type Warn = (span: Span, message: string, hint: string) => void;
@@ -17,15 +17,12 @@ type Warn = (span: Span, message: string, hint: string) => void;
 export function warnOfIneffective(context: Context, unit: Unit, model: Model, plans: readonly FaultPlan[]): void {
   const warn: Warn = (span, message, hint) => context.warn({ rule: "no-effect", span, message, hint });
   for (const plan of plans) checkFault(warn, model, plan);
-  for (const { kind, of, span } of model.faults)
-    if (of.length === 0)
-      warn(span, `\`fault ${kind}\` has nothing to affect`, "remove it, or declare and list what it affects in `of`");
+  for (const fault of model.faults) if (fault.of.length === 0) warnOfEmptyFault(context, fault);
   checkNetworks(warn, unit, model);
 }
 
 function checkFault(warn: Warn, model: Model, plan: FaultPlan): void {
   const { kind, span, of, messages, targets } = plan;
-  if (of.kinds.length === 0) return;
   const report = (reason: string, remedy: string, on = ""): void =>
     warn(span, `\`fault ${kind}\` has no effect${on}, because ${reason}`, `${remedy}, or remove it`);
   /** Unless the fault lists its messages, it is enough that it affects one. */
@@ -35,7 +32,6 @@ function checkFault(warn: Warn, model: Model, plan: FaultPlan): void {
       report(reason, remedy, ` on ${spared.map(({ name }) => name).join(", ")}`);
   };
   const networkOf = ({ network }: Message) => model.networks[network]!;
-  if (targets?.members.length === 0) report("`who` is empty", "list the processes that it affects");
   switch (kind) {
     case "loss":
       checkMessages((one) => !networkOf(one).handshake, "a handshake is never in flight", "raise the capacity above 0");
@@ -129,10 +125,13 @@ function withoutWaiting(guard: Expr): readonly Expr[] {
 function checkNetworks(warn: Warn, { declarations }: Unit, { networks, messages }: Model): void {
   const nodes = declarations.filter((node) => node.kind === "network");
   const last = lastRoundOf(networks);
-  for (const [id, { discipline, rounds, capacity, each, overflow, span }] of nodes.entries()) {
+  const listed = nodes.flatMap(({ carries }) => carries.map(({ text }) => text));
+  const hasUnlisted = messages.some(({ name }) => !listed.includes(name));
+  for (const [id, { discipline, rounds, capacity, each, overflow, carries, span }] of nodes.entries()) {
     const network = networks[id]!;
     const limit = capacity ? "capacity" : each ? "each" : overflow && "overflow";
-    if (!network.handshake && !messages.some((message) => message.network === id))
+    // A synchronous network also provides the rounds.
+    if (carries.length === 0 && !hasUnlisted && discipline !== "synchronous")
       warn(span, "this network carries no message", "list its messages in `carries`, or remove it");
     if (discipline !== "synchronous") {
       if (rounds)
@@ -141,7 +140,7 @@ function checkNetworks(warn: Warn, { declarations }: Unit, { networks, messages 
         warn(span, `\`${limit}\` has no effect without a capacity`, "add `capacity N`, or remove the clause");
       continue;
     }
-    if (limit)
+    if (limit && !(capacity && !each && overflow === "drop"))
       warn(
         span,
         `\`${limit}\` has no effect on a synchronous network`,

@@ -2,7 +2,6 @@
 import { closest, didYouMean, type Span, spanText } from "../../../base/source/index.ts";
 import type { Expression, MessageValue } from "../../syntax/tree.ts";
 import { recordedQuery } from "../byzantine/records.ts";
-import { inboxWithinSide } from "../environment/partitions.ts";
 import type { Expr, Message } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
 import { isTrackedReply } from "../model/replies.ts";
@@ -10,6 +9,7 @@ import { bool, integer, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
 import { coerce, expression, typed, wrongCount } from "./expected.ts";
+import { inboxWithinSide } from "./partitions.ts";
 
 export function findMessage(context: Context, scope: Scope, value: MessageValue): Message | undefined {
   const message = scope.names.messages.get(value.name.text);

@@ -23,20 +23,33 @@ export function canCommunicate(side: Side, sender: Expr, receiver: Expr, span: S
   return { kind: "logic", operator: "or", operands: [together, free(sender), free(receiver)], type: bool, span };
 }
 
-/** The inbox without the messages from the other side of a partition. */
+/** The inbox without the messages from the other side of a partition. It is empty in a process that is no receiver. */
 export function inboxWithinSide(context: Context, scope: Scope, inbox: Extract<Expr, { kind: "inbox" }>): Expr {
   const { side } = scope.names.hidden;
   const { message, type, span } = inbox;
-  if (!side || !scope.self || type.kind !== "map" || !canSeparate(side.of, message, scope.self)) return inbox;
-  const local = context.local("sender", message.from);
-  const key = localOf(local, span);
-  const value: Expr = {
+  if (!scope.self || type.kind !== "map") return inbox;
+  const none: Expr = { kind: "construct", caseIndex: 0, arguments: [], type: type.value, span };
+  const mapOf = (valueAt: (sender: Expr) => Expr): Expr => {
+    const local = context.local("sender", message.from);
+    const key = localOf(local, span);
+    return {
+      kind: "mapOf",
+      key,
+      value: valueAt(key),
+      binders: [{ local, domain: domainOf(message.from, span) }],
+      type,
+      span,
+    };
+  };
+  if (!message.to.kinds.includes(scope.self)) return mapOf(() => none);
+  if (!side || !canSeparate(side.of, message, scope.self)) return inbox;
+  const receiver = self(scope.self, span);
+  return mapOf((sender) => ({
     kind: "if",
-    condition: canCommunicate(side, key, self(scope.self, span), span),
-    then: { kind: "index", collection: inbox, index: key, type: type.value, span },
-    otherwise: { kind: "construct", caseIndex: 0, arguments: [], type: type.value, span },
+    condition: canCommunicate(side, sender, receiver, span),
+    then: { kind: "index", collection: inbox, index: sender, type: type.value, span },
+    otherwise: none,
     type: type.value,
     span,
-  };
-  return { kind: "mapOf", key, value, binders: [{ local, domain: domainOf(message.from, span) }], type, span };
+  }));
 }
