@@ -2,6 +2,7 @@
 import { describe } from "vitest";
 import { mutatedInputTests } from "../../integration/apps/cli/mutated-input.suite.ts";
 import { modelAnalysisTests } from "../../integration/apps/lsp/language/models.suite.ts";
+import { strongerFaultTests } from "../../integration/language/faults/stronger.suite.ts";
 import { monitorTests } from "../../integration/language/ir/histories/monitor.suite.ts";
 import { listLayoutTests } from "../../integration/language/syntax/lists.suite.ts";
 import { randomTextTests } from "../../integration/language/syntax/robustness.suite.ts";
@@ -13,6 +14,7 @@ describe("syntax/lists", () => listLayoutTests(extendedSample));
 describe("syntax/robustness", () => randomTextTests(extendedSample));
 describe("syntax/round-trip", () => roundTripTests(extendedSample));
 describe("ir/patterns", () => patternTests(extendedSample));
+describe("faults/stronger", () => strongerFaultTests(extendedSample));
 describe("histories/monitor", () => monitorTests(extendedSample));
 describe("cli/mutated-input", () => mutatedInputTests(extendedSample));
 describe("language/models", () => modelAnalysisTests(extendedSample));
