@@ -7,7 +7,7 @@ import type { Comment, Expression, File, Name, TypeNode } from "../tree/index.ts
 import { nodesIn } from "../tree/walk.ts";
 import { excerpt } from "./excerpt.ts";
 
-const integerFunctions = ["len", "count", "sum", "min", "max", "abs", "index", "copies", "old"];
+const integerFunctions = ["len", "count", "sum", "min", "max", "head", "index", "copies", "old"];
 const arithmeticOperator = /^(?:[-+*%]|div|mod)$/;
 const logicalOperator = /^(?:and|or|=>|<=>|leadsto|until|[∧∨→⇒≡⇔⇝])$/;
 const word = /^[\p{L}\p{N}_]/u;
@@ -26,11 +26,10 @@ function mayBeInteger(node: Expression, isInteger: (name: string) => boolean): b
   if (node.kind === "name") return isInteger(node.name);
   if (node.kind === "field") return /^(?:value|\d+)$/.test(node.field.text) || isInteger(node.field.text);
   if (node.kind === "paren") return mayBeInteger(node.inner, isInteger);
-  if (node.kind === "call") return mayBeInteger(node.callee, isInteger);
   if (node.kind === "binary") return arithmeticOperator.test(node.operator);
   if (node.kind === "unary") return node.operator === "negate";
   if (node.kind === "sent") return node.copies === true;
-  return ["integer", "index", "aggregate", "fold", "if", "match", "letIn", "choose"].includes(node.kind);
+  return ["integer", "call", "index", "aggregate", "fold", "if", "match", "letIn", "choose"].includes(node.kind);
 }
 
 /** The names in `files` that may stand for an integer. Scopes are ignored. */

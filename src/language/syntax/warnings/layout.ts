@@ -116,11 +116,26 @@ class LayoutChecker {
     return text.slice(text.lastIndexOf("\n", offset) + 1, offset);
   }
 
+  /** The offset of a construct's body, including a bullet that a deprecated grouping ignores. */
+  #bodyStart({ node, body }: OpenConstruct): number {
+    const before = this.#textBefore(body.span.start).trimStart();
+    const hasBullet = node.kind !== "junction" && /^(?:∧|∨|and|or)\s*$/.test(before);
+    return body.span.start - (hasBullet ? before.length : 0);
+  }
+
+  /** Whether a body that is normally indented starts the next line without indentation, so nothing shows its end. */
+  #isFlat({ node, body }: OpenConstruct): boolean {
+    const [head, start] = [node.span.start, body.span.start];
+    if (node.kind === "letIn" || node.kind === "junction") return false;
+    const isOnNextLine = /^[^\n]*\n\s*$/.test(this.#source.text.slice(head, start));
+    return isOnNextLine && startsLine(this.#source, head) && this.#column(start) === this.#column(head);
+  }
+
   /** Whether a new line is aligned with `offset`, or indented no further than its line. A bullet is indentation. */
-  #isLevelWith({ start }: LineBreak, offset: number): boolean {
+  #isLevelWith({ start, operator }: LineBreak, offset: number): boolean {
     const column = this.#column(start);
     const before = this.#textBefore(offset).trimStart();
-    if (endsInBullet.test(before)) return column <= this.#column(offset);
+    if (start === operator.start && endsInBullet.test(before)) return column <= this.#column(offset);
     return column === this.#column(offset) || column <= this.#column(offset - before.length);
   }
 
@@ -139,9 +154,10 @@ class LayoutChecker {
     const column = this.#column(start);
     let outermost: OpenConstruct | undefined;
     for (const construct of open) {
-      const [head, body] = [construct.node.span.start, construct.body.span.start];
+      const [head, body] = [construct.node.span.start, this.#bodyStart(construct)];
       if (!isLogical && construct.node.kind !== "if") break;
-      if (column >= this.#column(body) || column > this.#column(head)) break;
+      if (column > this.#column(head)) break;
+      if (column >= this.#column(body) && !this.#isFlat(construct)) break;
       // Any indentation continues a line that was merely wrapped.
       const isWrapped = !startsLine(this.#source, body) && (start !== operator.start || gainsParentheses);
       if (isWrapped && !this.#isLevelWith(lineBreak, head) && !this.#isLevelWith(lineBreak, construct.outerStart))
@@ -154,9 +170,11 @@ class LayoutChecker {
     const whole = { ...owner.span, end: body.span.end };
     this.#report(owner, operator, {
       problem: `the \`${keyword}\` extends over this \`${symbol}\``,
-      parsed: this.#grouped(whole, body.span.start, whole.end),
+      parsed: this.#grouped(whole, this.#bodyStart(outermost), whole.end),
       suggested: this.#grouped(whole, whole.start, lineBreak.before.span.end),
-      confirmation: `indent the line as far as \`${excerpt(this.#source, body.span.start, lineBreak.before.span.end)}\``,
+      confirmation: this.#isFlat(outermost)
+        ? `indent the lines below the \`${keyword}\``
+        : `indent the line as far as \`${excerpt(this.#source, body.span.start, lineBreak.before.span.end)}\``,
     });
   }
 

@@ -72,10 +72,23 @@ describe("a layout", () => {
     "a and b or\nc and d",
     "let v = 1 in\nv\nand b",
     "always\n  a\nand b",
+    "a\nand forall i in S: b and\n  c",
+    "a\n=>\nb\nand c",
     "∧ a ⇒ b\n∧ c",
     "∨ ∧ a\n  ∧ b\n∨ (b ⇒ c ⇔ d)",
   ])("is clear in %j", (formula) => {
     for (const place of places) expect(format(placed(place, formula)).diagnostics, place).toEqual([]);
+  });
+
+  it.each([
+    ["\n  forall i in S:\n  a\n  and b", 1],
+    [" forall i in S:\n    a\n  and b", 1],
+    [" a => b\n  and c", 1],
+    [" a => b and\n  c", 0],
+    [" forall i in S:\n  a\n  and b", 0],
+    [" forall i in S:\n  and a\n  and (b => c <=> d)", 0],
+  ])("of %j after a declaration's name has %i warnings", (formula, count) => {
+    expect(parseCleanly(`model M\ninvariant I:${formula}`).warnings ?? []).toHaveLength(count);
   });
 });
 
@@ -93,6 +106,7 @@ describe("a comment", () => {
     ["param Q = N // (K + 1)", "N div (K + 1)"],
     ["define q = len(S) // 2 + 1", "len(S) div 2 + 1"],
     ["define q = sum(i for i in S) // len(S)", "sum(i for i in S) div len(S)"],
+    ["define q = head(log) // 2", "head(log) div 2"],
     ["type Half = 0..N // 2", "N div 2"],
     ["invariant I: x > N // 2 => S != {}", "N div 2 => S != {}"],
     ["action a(i in T) {\n  x := x // i; S := {}\n}", "x div i; S := {}"],
