@@ -82,7 +82,7 @@ export function lower(program: Program, unit: Unit, settings: readonly Setting[]
   const whole = lowerUnit(program, unit, settings, options, [], new Map());
   if (!whole.value) return whole;
   const unread = unusedHistories(whole.value, options.looksAt ?? (() => true));
-  const { plan, warnings } = planRecords(whole.value, !options.sizes && !options.recordsAllForgeries);
+  const { plan, warnings } = planRecords(whole.value, Boolean(options.sizes || options.recordsAllForgeries));
   const final = unread.length + plan.size === 0 ? whole : lowerUnit(program, unit, settings, options, unread, plan);
   if (!final.value || plan.size + warnings.length === 0) return final;
   // Only the first lowering has the `sent` queries as they are written, so its warnings are kept.

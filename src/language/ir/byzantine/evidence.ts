@@ -3,8 +3,7 @@
  * which stays true once it is true, then a real `Commit { v }` shows that all the messages for `prepared(v)` exist. A
  * Byzantine process cannot take its own back, so another action that verifies `prepared(v)` needs no further help.
  */
-import { isStateRead } from "../model/mentions.ts";
-import type { Action, Define, Expr, Message, Network, Stmt } from "../model/model.ts";
+import type { Action, Define, Expr, Message, Network, StateRead, Stmt } from "../model/model.ts";
 import { partsOf } from "../model/parts.ts";
 import { includes } from "../model/relations.ts";
 import { allCodeIn, type Code } from "../model/traversal.ts";
@@ -41,11 +40,20 @@ export function evidenceIn(actions: readonly Action[], networks: readonly Networ
     });
 }
 
+const otherReads: Record<Exclude<StateRead["kind"], "read">, true> = {
+  sent: true,
+  inbox: true,
+  enabled: true,
+  urgent: true,
+};
+
+const readsBeyondVariables = ({ kind }: Code): boolean => Object.hasOwn(otherReads, kind);
+
 function staysTrue({ body }: Define, lost: readonly Message[]): boolean {
   const isLasting = (code: Code): boolean => {
     if (code.kind === "sent") return !lost.includes(code.message);
     if (code.kind === "read") return code.variable.role === "byzantine" || code.variable.role === "forged";
-    return code.kind !== "self" && !isStateRead(code);
+    return code.kind !== "self" && !readsBeyondVariables(code);
   };
   return (
     allCodeIn(body).every(isLasting) &&
@@ -57,7 +65,9 @@ function staysTrue({ body }: Define, lost: readonly Message[]): boolean {
 function patternFor(call: Call, { action, send }: Sender): readonly (Expr | undefined)[] | undefined {
   const assigned = allCodeIn(action).flatMap((code) => (code.kind === "assign" ? code.place.root.variable : []));
   const isUnchanged = (expr: Expr): boolean =>
-    allCodeIn(expr).every((code) => (code.kind === "read" ? !assigned.includes(code.variable) : !isStateRead(code)));
+    allCodeIn(expr).every((code) =>
+      code.kind === "read" ? !assigned.includes(code.variable) : !readsBeyondVariables(code),
+    );
   for (const tested of preconditionsOf(action).preconditions) {
     if (tested.kind !== "apply" || tested.define !== call.define) continue;
     const fields: (Expr | undefined)[] = send.fields.map(() => undefined);

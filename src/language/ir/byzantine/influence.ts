@@ -4,7 +4,7 @@
  */
 import { cached } from "../../../base/support/index.ts";
 import type { Binder, Define, Expr, Local } from "../model/model.ts";
-import { partsOf } from "../model/parts.ts";
+import { conjunctsOf, partsOf } from "../model/parts.ts";
 import { includes } from "../model/relations.ts";
 import { allCodeIn } from "../model/traversal.ts";
 
@@ -28,11 +28,16 @@ interface Known {
 
 export class Influences {
   readonly #counts: (query: Query, isFromCorrect: boolean) => boolean;
+  readonly #usesRanges: boolean;
   readonly #hasQuery = new Map<Define, boolean>();
 
-  /** `counts` selects the queries. It is told whether the sender is evidently not Byzantine. */
-  constructor(counts: (query: Query, isFromCorrect: boolean) => boolean) {
+  /**
+   * `counts` selects the queries. It is told whether the sender is evidently not Byzantine. `usesRanges` skips what the
+   * integer types of this configuration make constant, which is not valid for a proof.
+   */
+  constructor(counts: (query: Query, isFromCorrect: boolean) => boolean, usesRanges = false) {
     this.#counts = counts;
+    this.#usesRanges = usesRanges;
   }
 
   /** For the code of an action, which only a correct process runs. */
@@ -45,6 +50,7 @@ export class Influences {
   }
 
   #on(expr: Expr, known: Known): readonly Influence[] {
+    if (this.#usesRanges && isDecidedByRanges(expr)) return [];
     if (expr.kind === "local") return known.locals.get(expr.local) ?? [];
     if (expr.kind === "apply") return this.#onCall(expr, known);
     if (expr.kind === "letIn") {
@@ -135,6 +141,17 @@ function directionOfEquality({ type }: Expr, other: Expr): Direction {
 /** The value of a literal that is the same for all parameters of a proof, or NaN. */
 const constantOf = (expr: Expr): number =>
   expr.kind === "literal" && typeof expr.size !== "object" ? Number(expr.value) : Number.NaN;
+
+/** Recognizes a quantifier over a range that is always empty, and a conjunction with an `a ≤ b` that is always false. */
+function isDecidedByRanges(expr: Expr): boolean {
+  const exceeds = ({ type: one }: Expr, { type: other }: Expr): boolean =>
+    one.kind === "int" && other.kind === "int" && one.low > other.high;
+  if (expr.kind === "quantifier")
+    return expr.binders.some(({ domain }) => domain.kind === "range" && exceeds(domain.low, domain.high));
+  return conjunctsOf(expr).some(
+    (part) => part.kind === "compare" && part.operator === "<=" && exceeds(part.left, part.right),
+  );
+}
 
 // Correct processes
 

@@ -29,8 +29,8 @@ export function isForgeable(byzantine: Byzantine, { inFlight, message, from }: Q
   return from?.kind === "member" ? suspects.includes(from.name) : suspects.length > 0;
 }
 
-export const influencesOfForging = (byzantine: Byzantine): Influences =>
-  new Influences((query, isFromCorrect) => !isFromCorrect && isForgeable(byzantine, query));
+export const influencesOfForging = (byzantine: Byzantine, usesRanges = false): Influences =>
+  new Influences((query, isFromCorrect) => !isFromCorrect && isForgeable(byzantine, query), usesRanges);
 
 /** Splits an action into the conditions that enable an instance, and the rest of its body. */
 export function preconditionsOf({ parameters, guard, bound, body }: Action): {
@@ -73,8 +73,8 @@ export const allCodeOf = (model: Model): readonly Code[] =>
   allCodeIn([model.actions, model.properties.map(({ formula }) => formula), conditionsOf(model)]);
 
 /** The queries for which it matters that a Byzantine process has not sent a message. */
-export function queriesOfSilence(model: Model, byzantine: Byzantine): readonly Query[] {
-  const influences = influencesOfForging(byzantine);
+export function queriesOfSilence(model: Model, byzantine: Byzantine, isForProof: boolean): readonly Query[] {
+  const influences = influencesOfForging(byzantine, !isForProof);
   const tested = new Set(allCodeOf(model).flatMap((code) => (code.kind === "enabled" ? code.actions() : [])));
   const inAction = (action: Action): readonly Query[] => {
     const { preconditions, rest } = preconditionsOf(action);

@@ -38,11 +38,11 @@ const columnsOf = ({ from, to, fields }: Message): Message["fields"] => [
 const operandsOf = ({ from, to, fields }: Query): readonly (Expr | undefined)[] => [from, to, ...fields];
 
 /** Decides what to record for a model that was lowered without records. The warnings name what exceeds the limit. */
-export function planRecords(model: Model, isLimited: boolean): { plan: RecordPlan; warnings: readonly Diagnostic[] } {
+export function planRecords(model: Model, isForProof: boolean): { plan: RecordPlan; warnings: readonly Diagnostic[] } {
   const { byzantine } = model;
   const plan = new Map<number, readonly number[]>();
   if (!byzantine) return { plan, warnings: [] };
-  const needing = queriesOfSilence(model, byzantine);
+  const needing = queriesOfSilence(model, byzantine, isForProof);
   const queries = allCodeOf(model).flatMap((code) =>
     code.kind === "sent" && isForgeable(byzantine, code) ? code : [],
   );
@@ -60,7 +60,7 @@ export function planRecords(model: Model, isLimited: boolean): { plan: RecordPla
   let total = 0;
   for (const { message, columns, count } of records.sort((one, other) => one.count - other.count)) {
     total += count;
-    if (!isLimited || total <= maxForgeries) plan.set(message.id, columns);
+    if (isForProof || total <= maxForgeries) plan.set(message.id, columns);
     else warnings.push(notRecorded(needing.find((query) => query.message === message)!));
   }
   return { plan, warnings };
