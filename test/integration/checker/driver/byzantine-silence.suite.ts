@@ -1,6 +1,7 @@
 /** Compares `sent` under a Byzantine fault with a reference model that forges in explicit, unfair steps. */
-import { expect, it } from "vitest";
+
 import fc from "fast-check";
+import { expect, it } from "vitest";
 import { type Dice, madeWithDice } from "../../../fuzz/soundness/dice.ts";
 import { modelIn } from "../../../fuzz/soundness/examine.ts";
 import type { Sample } from "../../../sample.ts";
