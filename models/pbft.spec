@@ -4,7 +4,7 @@ use "../spec/consensus.spec"
 /// them are Byzantine. Phases, messages and predicates follow Castro and Liskov (OSDI 1999), §4.1 to §4.4.
 ///
 /// Messages are signed, so a replica can verify who sent a message and prove it to others. `sent(M from q)` means that
-/// q has signed M, and is always true if q is Byzantine. A replica's message log is the set of messages sent to it, and
+/// q has signed M. A Byzantine q may sign anything or nothing. A replica's log is the set of messages sent to it, and
 /// a request doubles as its own digest. The service state is omitted, so a checkpoint is just a sequence number. Timers
 /// are omitted too: a replica may suspect the primary at any time.
 model Pbft
@@ -129,7 +129,10 @@ process Replica as r[0..3*F] ordered {
     executed += 1
     match committed[executed].value {
       Do(m) {
-        if ¬∃ i ∈ 1..executed-1: committed[i] = Some(Do(m)) ∨ (i ≤ stable ∧ reported(m, i)) {
+        // A stable checkpoint holds the earlier replies, whatever the Byzantine replicas send.
+        if ¬∃ i ∈ 1..executed-1:
+          committed[i] = Some(Do(m))
+          ∨ (i ≤ stable ∧ count(q in Replica where byzantine(q) ∨ sent(Reply { request: m, result: i } from q)) > F) {
           send Reply { request: m, result: executed } to client
         }
       }
@@ -199,7 +202,8 @@ define hasCommitted(v: View, n: Sequence, x: Ordered) =
 
 /// Whether q's view-change message for v reports this certificate (or none) for n, with the prepares to prove it.
 define says(q: Replica, v: View, n: Sequence, certificate: Option<Certificate>) =
-  (byzantine(q) ∨ ∃ claim ∈ Prepared: sent(ViewChange { view: v, prepared: claim } from q) ∧ claim[n] = certificate)
+  sent(ViewChange { view: v } from q)
+  ∧ (byzantine(q) ∨ ∃ claim ∈ Prepared: sent(ViewChange { view: v, prepared: claim } from q) ∧ claim[n] = certificate)
   ∧ proven(v, n, certificate)
 define proven(v: View, n: Sequence, certificate: Option<Certificate>) = match certificate {
   None: True,
@@ -211,7 +215,7 @@ define proven(v: View, n: Sequence, certificate: Option<Certificate>) = match ce
 /// omit numbers up to their checkpoints, so the verifier's own stable checkpoint, `low`, must be at least as recent.
 define justified(v: View, low: Mark, order: Order) = ∃ voters ∈ subsets(Replica):
   len(voters) = 2 * F + 1
-  ∧ (∀ q ∈ voters: byzantine(q) ∨ ∃ s ∈ Mark: s ≤ low ∧ sent(ViewChange { view: v, stable: s } from q))
+  ∧ (∀ q ∈ voters: ∃ s ∈ Mark: s ≤ low ∧ sent(ViewChange { view: v, stable: s } from q))
   ∧ ∀ n ∈ Sequence:
       n ≤ low
       ∨ match order[n] {

@@ -69,7 +69,7 @@ mutants("models/pbft.spec", [
   },
   {
     what: "§4.1: a request that got two numbers is executed twice",
-    edits: [["if ¬∃ i ∈ 1..executed-1: committed[i] = Some(Do(m)) ∨ (i ≤ stable ∧ reported(m, i)) {", "if True {"]],
+    edits: [["∃ i ∈ 1..executed-1:", "∃ i ∈ 1..0:"]],
     breaks: "ExecutedOnce",
     config: "gap",
     only: ["ExecutedOnce"],
