@@ -24,6 +24,8 @@ it.each([
   ["initial-index", "M", 12],
   ["initial-setting", "M", 12],
   ["initial-sum", "M", 12],
+  ["initial-timer", "M", 12],
+  ["refined-set", "M", 12],
   ["refined", "Lock", 12],
 ])("starts %s again, once, and says why", async (name, model, code) => {
   const resume = resumer(name, model);
