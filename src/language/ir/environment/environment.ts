@@ -14,7 +14,6 @@ import { bool, integer, type ProcessKind, type ProcessType, type Type } from "..
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { codeScope } from "../names/scope.ts";
-import { noUsage } from "../names/usage.ts";
 import { type Constant, evaluateConstant, evaluateUnpinned } from "../program/constants.ts";
 import { duplicationOnSet } from "../program/legacy.ts";
 import { type FaultKind, type FaultSettings, hasSetting, isCrash, type Settings } from "../program/settings.ts";
@@ -327,12 +326,7 @@ function byzantineChoice(context: Context, names: Names, given: FaultSettings, p
 
 /** Lowers `who`, which is a set of processes or a single one. */
 function listedByzantine(context: Context, names: Names, who: Expression, type: Type): Expr {
-  const usage = noUsage();
-  const value = expression(context, { ...codeScope(names, undefined), usage }, who, type);
-  if (usage.variables.size > 0)
-    context.report("constant-expected", who.span, "`byzantine.who` cannot read a variable", {
-      hint: "use `atOnce`, and relate `byzantine(p)` to the variable with `initially`",
-    });
+  const value = expression(context, codeScope(names, undefined), who, type);
   const set: Expr =
     value.type.kind === "process"
       ? { kind: "set", items: [value], type: { kind: "set", item: value.type }, span: who.span }
