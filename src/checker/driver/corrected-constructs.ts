@@ -12,6 +12,7 @@ import {
   canFail,
   compatible,
   type Expr,
+  type Fault,
   haveSameKeys,
   includes,
   innerTypesOf,
@@ -22,7 +23,7 @@ import {
 
 export function hasUnhashedCorrection(model: Model): boolean {
   const abstractions = model.properties.flatMap(({ abstraction }) => abstraction?.model ?? []);
-  if ([model, ...abstractions].some(hasIgnoredValue)) return true;
+  if ([model, ...abstractions].some(hasIgnoredValue) || model.faults.some(hasIgnoredLimit)) return true;
   const initial = [model, ...abstractions].flatMap(({ variables, initially }) =>
     allCodeIn([variables.map((variable) => variable.initial.value), initially]),
   );
@@ -44,6 +45,10 @@ const hasIgnoredValue = ({ variables, parameters, defersInitializer }: Model): b
   defersInitializer ||
   variables.some(({ role, initial }) => role === "timer" && !isNone(initial.value)) ||
   parameters.some(({ shown, replacedDefault = shown }) => replacedDefault !== shown);
+
+/** Whether `total` chooses the Byzantine processes, or a limit replaces the declared `who`. */
+const hasIgnoredLimit = ({ kind, total, who, span }: Fault): boolean =>
+  kind === "byzantine" && !who && (total !== undefined || /\bwho\b/.test(spanText(span)));
 
 const isNone = (expr: Expr): boolean => expr.kind === "construct" && expr.caseIndex === 0;
 

@@ -1,5 +1,6 @@
 /** Tests that every setting of a fault and every clause of a network has an effect or a diagnostic. */
 import { describe, expect, it } from "vitest";
+import { hasUnhashedCorrection } from "../../../../src/checker/driver/corrected-constructs.ts";
 import {
   type FaultKind,
   type FaultSetting,
@@ -7,6 +8,7 @@ import {
   settingsOfFaults,
 } from "../../../../src/language/ir/program/settings.ts";
 import { parse } from "../../../../src/language/syntax/index.ts";
+import { modelIn } from "../../../fuzz/soundness/examine.ts";
 import { check, expectOutcome, holds, invalid, modelError, run, violated } from "./check.ts";
 
 /** The exit code and the size of the search. */
@@ -159,6 +161,17 @@ describe("the Byzantine processes", () => {
     invariant Few: len(byzantine(Node)) < 2
     terminal when True`;
 
+  it.each([
+    ["total: 2", "", true],
+    ["who: {n1}", "byzantine.atOnce = 2", true],
+    ["who: {n1}", "", false],
+    ["atOnce: 2", "", false],
+  ])("{ %s } with { %s } invalidates an old checkpoint: %s", (declared, setting, isCorrected) => {
+    expect(hasUnhashedCorrection(modelIn(`${model(declared)}\ncheck default { ${setting} } expect holds`))).toBe(
+      isCorrected,
+    );
+  });
+
   it.each<[declared: string, flags: string[], exit: number, diagnostic?: string]>([
     ["total: 1", [], holds],
     ["total: 2", [], violated],
@@ -177,7 +190,7 @@ describe("the Byzantine processes", () => {
     ["who: n1", [], holds],
     ["who: {}", [], holds],
     ["who: Node", [], violated],
-    ["who: chosen", [], invalid, "cannot read a variable"],
+    ["who: chosen", [], violated],
     ["who: 2", [], invalid, "wrong type"],
     ["who: {True}", [], invalid, "wrong type"],
     ["who: [n1]", [], invalid, "wrong type"],
