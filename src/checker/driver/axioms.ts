@@ -19,8 +19,15 @@ export type AxiomVerdict =
   | { readonly kind: "holds" }
   /** The axiom holds trivially: no state could make it false, so the check proves nothing. */
   | { readonly kind: "trivial" }
-  /** `expected` is true if the file expects this configuration to violate the axiom. */
-  | { readonly kind: "violated"; readonly steps?: number; readonly expected: boolean }
+  /**
+   * `expected` is true if the file expects this configuration to violate the axiom, or else the properties `alongWith`.
+   */
+  | {
+      readonly kind: "violated";
+      readonly steps?: number;
+      readonly expected: boolean;
+      readonly alongWith?: readonly string[];
+    }
   /** The model declares that it does not satisfy this axiom, and gives a reason. */
   | { readonly kind: "excepted"; readonly because: string }
   /** The model does not claim this axiom: it is not listed in `satisfies … only { … }`. */
@@ -63,7 +70,7 @@ export async function checkAxioms(
     for (const axiom of axiomsOf(theory)) {
       const { job, isTrivial } = pickConfiguration(axiom.name.text, theory.name.text, [first, ...others]);
       const verdict = await verdictOf(job);
-      const axiomVerdict = axiomVerdictOf(theory.name.text, axiom.name.text, job, verdict, isTrivial);
+      const axiomVerdict = axiomVerdictOf(theory.name.text, axiom.name.text, job, verdict, isTrivial, jobs);
       checked.push({ axiom, job, statistics: verdict.statistics, verdict: axiomVerdict });
     }
   }
@@ -90,19 +97,38 @@ function pickConfiguration(axiom: string, theory: string, jobs: readonly [Job, .
   return { job: candidates[0] ?? jobs[0], isTrivial };
 }
 
+/**
+ * Returns the expected violations of `job` that also excuse one of `axiom`. Any axiom of the same theory does. Another
+ * property does only if the model's claim is tested elsewhere: one of `jobs` must expect the axiom to hold.
+ */
+function excusesOf(theory: string, axiom: string, job: Job, verdict: Verdict, jobs: readonly Job[]): readonly string[] {
+  const { model, configuration } = job;
+  const isTestedElsewhere = jobs.some((one) => !expectedViolations(one.configuration) && checksProperty(axiom, one));
+  // An out-of-date expectation excuses nothing.
+  const holds = (name: string): boolean =>
+    verdict.properties.some((one) => one.name === name && one.verdict === "holds");
+  return [...model.properties, ...model.behaviours.properties]
+    .filter((one) => one.theory === theory || isTestedElsewhere)
+    .map(({ name }) => name)
+    .filter((name) => isListed(name, expectedViolations(configuration) ?? []) && !holds(name));
+}
+
 function axiomVerdictOf(
   theory: string,
   axiom: string,
-  { model, configuration }: Job,
+  job: Job,
   verdict: Verdict,
   isTrivial: boolean,
+  jobs: readonly Job[],
 ): AxiomVerdict {
+  const { model } = job;
   const exception = model.exceptions.find((item) => item.theory === theory && item.axiom === axiom);
   if (exception) return { kind: "excepted", because: exception.because };
   const properties = [...model.properties, ...model.behaviours.properties];
   if (!properties.some((item) => item.theory === theory && item.name === axiom)) return { kind: "unclaimed" };
   const found = verdict.properties.find(({ name }) => name === axiom)?.verdict;
-  const expected = isListed(`${theory}.${axiom}`, expectedViolations(configuration) ?? []);
+  const excuses = excusesOf(theory, axiom, job, verdict, jobs);
+  const expected = excuses.length > 0;
   const failure = verdict.findings.find((item) => item.kind === "error")?.failure;
   if (failure && (found !== "violated" || expected)) {
     const { source, start } = failure.span;
@@ -115,7 +141,12 @@ function axiomVerdictOf(
     case "violated": {
       const finding = verdict.findings.find((item) => "property" in item && item.property?.name === axiom);
       const steps = finding && "trace" in finding ? finding.trace?.steps.length : undefined;
-      return { kind: "violated", expected, ...(steps === undefined ? {} : { steps }) };
+      return {
+        kind: "violated",
+        expected,
+        ...(steps === undefined ? {} : { steps }),
+        ...(expected && !excuses.includes(axiom) && { alongWith: excuses }),
+      };
     }
     default:
       // An axiom that was not decided never counts as satisfied.

@@ -80,6 +80,7 @@ export function claimText({ verdict }: Claim): string {
       return "holds trivially: with this mapping of its symbols, no state can make it false";
     case "violated": {
       const steps = verdict.steps === undefined ? "" : ` in ${plural(verdict.steps, "step")}`;
+      if (verdict.alongWith) return `violated${steps}, where ${verdict.alongWith.join(" or ")} is expected to fail`;
       return `violated${steps}${verdict.expected ? ", as expected" : ""}`;
     }
     case "excepted":
