@@ -122,6 +122,7 @@ export const simulate = {
     },
     validate: {
       flag: "--validate <runs>",
+      neutral: "all",
       type: validation,
       library: validation,
       help: "which runs to validate against the model (default: a sample, or the whole run with --seed)",

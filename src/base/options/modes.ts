@@ -13,6 +13,9 @@ export type InputMode =
   | "on theories without models"
   | "on a script that calls `explore`"
   | "on a system without `operations`"
+  | "on a replay without `operations`"
+  | "on a single run"
+  | "on runs that the model drives"
   | "without a model";
 
 /** A mode is selected by an option, with the given value or with any, or by the input. */
@@ -64,12 +67,13 @@ const modes: { readonly [Command in CommandName]?: readonly Mode<OptionName<Comm
     {
       option: "engine",
       value: "interpreter",
-      ignores: [...reductions, "audit", "workers"],
+      ignores: [...reductions, "audit", "workers", "seed"],
       hint: "it applies only to the compiled engine",
     },
     { option: "profile", ignores: reductions, hint: "a profile measures all states" },
     { option: "coverage", ignores: reductions, hint: "coverage measures all states" },
     { option: "dot", ignores: ["workers"], hint: "one thread builds the graph" },
+    { option: "asRun", ignores: ["trace"], hint: "a scenario has all steps and no states" },
     { option: "json", ignores: ["asRun", "verbose"], hint: "choose one form of output" },
   ],
   prove: [{ option: "config", ignores: ["all"], hint: "repeat `--config` to select several proofs" }],
@@ -87,6 +91,11 @@ const modes: { readonly [Command in CommandName]?: readonly Mode<OptionName<Comm
       ignores: ["case", "workers"],
       hint: "a replay follows the saved steps",
     },
+    {
+      input: "on a replay without `operations`",
+      ignores: ["maxStates", "maxDepth"],
+      hint: "a replay follows the saved steps",
+    },
   ],
   compare: [
     inQueue,
@@ -98,16 +107,25 @@ const modes: { readonly [Command in CommandName]?: readonly Mode<OptionName<Comm
       }),
     ),
   ],
-  simulate: [inQueue],
+  simulate: [
+    inQueue,
+    { input: "on a single run", ignores: ["workers"], hint: "add `--seeds` for several runs" },
+    {
+      input: "on runs that the model drives",
+      ignores: ["validate"],
+      hint: "the model stands in for some processes, so every run is checked against it",
+    },
+  ],
   cluster: [{ option: "connect", ignores: ["wait"], hint: "pass it to the `node` command" }],
 };
 
 /** Returns a warning for each option that has no effect in the mode `input`, or else in a mode that the options select. */
 export function ignoredOptions(
   command: CommandName,
-  given: GivenOptions,
+  options: object,
   { input, syntax = "flags" }: { readonly input?: InputMode; readonly syntax?: OptionSyntax } = {},
 ): readonly Diagnostic[] {
+  const given = options as GivenOptions;
   const nameOf = optionNamer(command, syntax) as (name: string, value?: string) => string;
   const isGiven = (name: string): boolean => given[name] !== undefined && given[name] !== false;
   const all: readonly Mode<string>[] = modes[command] ?? [];

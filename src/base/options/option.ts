@@ -37,7 +37,7 @@ export interface OptionSpec {
   readonly again?: boolean;
   /** The value if the flag is not given. */
   readonly default?: unknown;
-  /** The value that asks for nothing, such as `off`. It gets no warning in a mode that ignores the option. */
+  /** The value that describes a mode which ignores the option, such as `off`. It gets no warning there. */
   readonly neutral?: unknown;
   readonly isRequired?: boolean;
   /** The options whose flags cannot be combined with this one. */

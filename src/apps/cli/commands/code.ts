@@ -3,9 +3,11 @@
  * sends. The analyzer is loaded only here, so that other commands do not pay for loading a compiler.
  */
 
+import { optionNamer } from "../../../base/options/index.ts";
 import { type Diagnostic, positionAt, type Span } from "../../../base/source/index.ts";
 import { parseSettings, selectJobs } from "../../../checker/driver/index.ts";
 import type { CodeReport } from "../../../conformance/static/check-code.ts";
+import type { CodeFile } from "../../../conformance/static/code.ts";
 import { type CodeNames, defaultNames } from "../../../conformance/static/names.ts";
 import { createLibrary } from "../../../host/files.ts";
 import type { Model } from "../../../language/ir/index.ts";
@@ -71,6 +73,7 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
   if (unknown.length > 0) return concludeWithErrors(request, context, unknown, exitCodes.usage);
   const { files, diagnostics } = readCodeFiles(host, request.paths);
   if (diagnostics.length > 0) return concludeWithErrors(request, context, diagnostics, exitCodes.usage);
+  context.warn(absentFunctions(request, files));
 
   const started = host.now();
   const reader = await loadCodeReader(host);
@@ -110,6 +113,22 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
     checks: checks.map((check, at) => (at === 0 ? { ...check, seconds } : check)),
     json: (conclusion) => jsonDocument([result], [], conclusion),
   });
+}
+
+/** Returns a warning for each function that an option names, and that the code does not mention. */
+function absentFunctions(request: CodeRequest, files: readonly CodeFile[]): readonly Diagnostic[] {
+  const words = new Set(files.flatMap(({ source }) => source.text.match(/[\p{L}\p{N}_$]+/gu) ?? []));
+  return (["tracePoint", "update", "persist", "restore", "send"] as const).flatMap((option) =>
+    request[option]
+      .filter((name) => name.split(/[.#]/).some((word) => word !== "" && !words.has(word)))
+      .map(
+        (name): Diagnostic => ({
+          rule: "ignored-option",
+          message: `${optionNamer("code", "flags")(option, name)} matches nothing in the code`,
+          hint: "check the spelling, or pass the files that use it",
+        }),
+      ),
+  );
 }
 
 function openModel(request: CodeRequest, context: CommandContext) {

@@ -112,8 +112,11 @@ class ExploreRun {
       return concludeWhileLoading("explore", path, { limit: loaded.ended, isForced: true }, request, context);
     if ("diagnostic" in loaded.value) this.#fail(loaded.value.diagnostic);
     else await this.#exploreAll(loaded.value.systems);
-    if (this.#explorations.length > 0 && this.#explorations.every(({ outcome }) => !outcome.operations))
-      context.warn(ignoredOptions("explore", { ...request }, { input: "on a system without `operations`" }));
+    if (this.#explorations.length > 0 && this.#explorations.every(({ outcome }) => !outcome.operations)) {
+      const input =
+        request.replay === undefined ? "on a system without `operations`" : "on a replay without `operations`";
+      context.warn(ignoredOptions("explore", request, { input }));
+    }
     if (!recorder || this.#explorations.length === 0) return this.#conclude(undefined);
     const verdicts = this.#explorations.map(({ outcome }) =>
       outcome.mode === "exhaustive" || outcome.verdict !== "holds" ? outcome.verdict : "sampled",
@@ -140,9 +143,7 @@ class ExploreRun {
 
   async #exploreAll(systems: readonly AsyncSystem[]): Promise<void> {
     if (systems.length === 0)
-      this.#context.warn(
-        ignoredOptions("explore", { ...this.#request }, { input: "on a script that calls `explore`" }),
-      );
+      this.#context.warn(ignoredOptions("explore", this.#request, { input: "on a script that calls `explore`" }));
     if (this.#request.replay !== undefined && systems.length > 1) {
       const hint = `select one with \`--only\`: ${systems.map(({ exportName }) => exportName).join(", ")}`;
       return this.#fail({ rule: "usage", message: "`--replay` requires a single system", hint });
@@ -262,6 +263,7 @@ class ExploreRun {
       ...this.#request,
       ...(!needsLimits && { maxStates: undefined, maxTime: undefined }),
       ...(saved !== undefined && { delays: undefined }),
+      ...(saved !== undefined && !operations && { maxDepth: undefined }),
       only: exportName,
       case: saved === undefined ? operations?.join(",") : undefined,
       seed: saved === undefined ? seed : undefined,

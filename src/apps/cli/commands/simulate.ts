@@ -7,7 +7,7 @@ import type { Definition } from "../../../api/internal/definition.ts";
 import type { RunOptions } from "../../../api/internal/protocol-runs.ts";
 import { commandRunner, type LimitedRunner } from "../../../api/internal/runner.ts";
 import { atSize, prepareCampaign } from "../../../api/internal/simulation.ts";
-import { againLine } from "../../../base/options/index.ts";
+import { againLine, ignoredOptions } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import {
   endPrograms,
@@ -104,6 +104,9 @@ async function simulate(
   if ("diagnostics" in prepared.value) return concludeWithErrors(request, context, prepared.value.diagnostics);
   const { simulator, model, sizes, validate } = prepared.value;
   if (!request.json && !request.quiet) context.printDiagnostics(model.deprecations, "warning");
+  if (isOneRun(request)) context.warn(ignoredOptions("simulate", request, { input: "on a single run" }));
+  if (simulator.isModelDriven)
+    context.warn(ignoredOptions("simulate", request, { input: "on runs that the model drives" }));
   if (traceOut !== undefined && simulator.isModelDriven)
     return usageError(
       request,

@@ -45,7 +45,7 @@ async function show(file: string | undefined, options: ViewOptions, context: Com
   let errors = path === undefined ? [] : validateInput(path, options.config, overrides, host);
   if (path === undefined && overrides)
     errors = [{ rule: "usage", message: "`--set` and `--fault` need a model", hint: "pass the model's file" }];
-  if (path === undefined) context.warn(ignoredOptions("view", { ...options }, { input: "without a model" }));
+  if (path === undefined) context.warn(ignoredOptions("view", options, { input: "without a model" }));
   if (errors.length === 0) {
     const read = siteReader(host, path, options.config, overrides);
     errors =
