@@ -95,7 +95,13 @@ export function printResult(
     for (const finding of verdict.findings)
       if ("trace" in finding && finding.trace)
         print(asRun(finding.trace, machine, runName(finding, job), failingStep(finding)).trimEnd());
-    if (verdict.findings.length > 0) return;
+    if (verdict.findings.length > 0) {
+      // The standard output has only the scenarios, so that it can be appended to the model.
+      context.printDiagnostics(runs.flatMap(({ failure }) => failure ?? []));
+      if (request.strict) context.printDiagnostics(result.warnings, "warning");
+      for (const text of measurementTexts(result, context)) context.host.errors.write(`${text}\n`);
+      return;
+    }
   } else if (!asExpected) {
     const kept = saves ? verdict.findings.find((finding) => "trace" in finding && finding.trace) : undefined;
     for (const finding of verdict.findings)
@@ -129,9 +135,16 @@ export function printResult(
     const word = missed.met === "unchecked" ? paint.warning("undecided") : paint.bad("mismatch");
     print(`  ${word}  expected ${missed.expected}; found ${missed.found}    ${paint.faint(locationOf(job))}`);
   }
-  if (result.profile) print(`\n${profileText(job.model, result.profile, paint, width)}`);
-  if (result.coverage) print(`\n${coverageText(result.coverage, paint, width)}`);
+  for (const text of measurementTexts(result, context)) print(`\n${text}`);
 }
+
+const measurementTexts = (
+  { job, profile, coverage }: JobResult,
+  { paint, width }: CommandContext,
+): readonly string[] => [
+  ...(profile ? [profileText(job.model, profile, paint, width)] : []),
+  ...(coverage ? [coverageText(coverage, paint, width)] : []),
+];
 
 const checksAll = ({ all, config }: CheckRequest): boolean => all && config === undefined;
 
