@@ -118,7 +118,7 @@ export const planted: readonly Planted[] = [
     name: "a partition also cuts off receivers that it does not cover",
     edits: [
       [
-        "src/language/ir/code/actions.ts",
+        "src/language/ir/expressions/partitions.ts",
         "operands: [together, free(sender), free(receiver)]",
         "operands: [together, free(sender)]",
       ],
