@@ -114,6 +114,7 @@ const foreignTypes: Readonly<Record<string, string>> = {
 };
 
 const foreignValues: Readonly<Record<string, string>> = {
+  initially: "in a property, write `initially(P)`, with parentheses",
   true: "write `True`",
   false: "write `False`",
   null: "for an optional value, use the type `Option<T>` with the values `None` and `Some(v)`",

@@ -28,7 +28,17 @@ export const vacuityRules = {
   "empty-implication": {
     title: "The premise of an implication is never true",
     explanation:
-      "`A => B` is true whenever A is false. A was false in every state, for all values of its variables, so the property would hold for any B.\n\n    invariant Safe: forall p in Node: p.role = Leader => p.log = committed      // and no node ever becomes leader",
+      "`A => B` is true whenever A is false. A was false in every state, for all values of its variables, so the property would hold for any B.\n\n    invariant Safe: forall p in Node: p.role = Leader => p.log = committed      // and no node ever becomes leader\n\nIn a temporal property, some fair behaviour must satisfy A where it is evaluated. Outside all temporal operators, that is at the start. `not A or B`, `if` and the domain of `forall` are tested likewise. If A is meant to be impossible with some parameters, guard the formula. If it is never meant to be true, claim `not A` instead.\n\n    property Recovers: Crashes > 0 => (failed leadsto not failed)",
+  },
+  "initial-only": {
+    title: "A part of a property tests only the initial state",
+    explanation:
+      "A temporal formula is evaluated at the start of a behaviour, so a condition outside all temporal operators says nothing about later states. Put it under `always`, or mark it with `initially(…)` if you mean the initial state.\n\n    property Served: waiting => eventually served                 // only if waiting at the start\n    property Served: always (waiting => eventually served)        // whenever waiting\n    property Served: initially(waiting) => eventually served      // the first, on purpose",
+  },
+  "always-scope": {
+    title: "`always` covers only the left side of an implication",
+    explanation:
+      "`always` binds as tightly as `not`, so `always A => B` says nothing about a behaviour in which A is ever false. Add parentheses for either meaning.\n\n    property Served: always (waiting => eventually served)      // whenever waiting\n    property Served: (always online) => eventually served       // if online throughout",
   },
   "held-up": {
     title: "A property holds only because a bound cuts off fair steps",

@@ -98,6 +98,7 @@ class TemporalDescent {
     const [left, right] = operands.map((expression): Term => ({ expression, scope: whole.scope }));
     if (operator === "canReach" || !left)
       return this.#timed(this.#quoted(whole, truth), this.#whenText(at, recurs), at);
+    if (operator === "initially") return this.blame(left, truth, at, recurs);
     const sometime = (term: Term, value: boolean): readonly Found[] =>
       this.#witness(this.#lasso.from(at), (later) => this.#lasso.value(term, later), value).flatMap((later) =>
         this.blame(term, value, later, recurs || later < at),

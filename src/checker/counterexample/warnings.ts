@@ -5,7 +5,15 @@
  */
 
 import type { Diagnostic, Span } from "../../base/source/index.ts";
-import { type Action, conjunctsOf, coverageMarksOf, type Expr, isFixed, type Model } from "../../language/ir/index.ts";
+import {
+  type Action,
+  conjunctsOf,
+  coverageMarksOf,
+  type Expr,
+  isFixed,
+  type Model,
+  type TemporalProperty,
+} from "../../language/ir/index.ts";
 import type { Machine, State } from "../interpreter/index.ts";
 import type { Verdict } from "./verdict.ts";
 
@@ -147,10 +155,10 @@ function withoutChoice(model: Model, seen: SeenMarks): readonly Diagnostic[] {
 /** Warns about each antecedent that is never true, in properties that were checked and hold. */
 function vacuousImplications(model: Model, { properties }: Verdict, seen: SeenMarks): readonly Diagnostic[] {
   const verdicts = new Map(properties.map((item) => [item.name, item]));
-  const antecedentSpans = new Map<string, { readonly span: Span; isSeen: boolean }>();
-  const note = (span: Span, isSeen: boolean): void => {
+  const antecedentSpans = new Map<string, { readonly span: Span; readonly text: Text; isSeen: boolean }>();
+  const note = (span: Span, isSeen: boolean, text: Text = { message: neverTrue }): void => {
     const name = `${span.source.path} ${span.start} ${span.end}`;
-    const entry = antecedentSpans.get(name) ?? { span, isSeen: false };
+    const entry = antecedentSpans.get(name) ?? { span, text, isSeen: false };
     entry.isSeen ||= isSeen;
     antecedentSpans.set(name, entry);
   };
@@ -162,15 +170,36 @@ function vacuousImplications(model: Model, { properties }: Verdict, seen: SeenMa
   for (const { name, antecedents } of model.behaviours.properties) {
     const verdict = verdicts.get(name);
     if (verdict?.verdict !== "holds") continue;
-    for (const { span, fixed } of antecedents) note(span, !verdict.empty?.includes(span) || !isPossible(fixed));
+    for (const one of antecedents) note(one.span, !verdict.empty?.includes(one.span), vacuityText(one));
   }
   return [...antecedentSpans.values()]
     .filter(({ isSeen }) => !isSeen)
-    .map(({ span }) => ({
-      rule: "empty-implication",
-      span,
-      message: "this condition is never true, so the implication holds vacuously",
-    }));
+    .map(({ span, text }) => ({ rule: "empty-implication", span, ...text }));
+}
+
+type Text = Pick<Diagnostic, "message" | "hint">;
+
+const neverTrue = "this condition is never true, so the implication holds vacuously";
+
+function vacuityText({ kind, isAtStart }: TemporalProperty["antecedents"][number]): Text {
+  const where = isAtStart ? " at the start of a behaviour" : "";
+  const messages = {
+    condition: isAtStart
+      ? "this condition is false in every initial state, so the implication holds vacuously"
+      : neverTrue,
+    assumption: "no fair behaviour satisfies this condition, so the implication holds vacuously",
+    alternative: `this condition is never false${where}, so the rest of the \`or\` is never tested`,
+    branch: `this branch is never chosen${where}, so it is never tested`,
+    domain: `this collection never has an element${where}, so \`forall\` holds vacuously`,
+  };
+  const otherwise = "if this is intended, guard the formula with the parameters for which it applies: `N > 2 => (…)`";
+  if (kind === "assumption") {
+    const causes =
+      "a temporal operator ends before `=>`, unless you write `always (A => B)`; fairness or a bound may also rule the condition out";
+    return { message: messages[kind], hint: `${causes}; ${otherwise}` };
+  }
+  const likely = isAtStart ? "to test it in every state, put `always (…)` around the formula; " : "";
+  return { message: messages[kind], hint: likely + otherwise };
 }
 
 function heldUp(model: Model, { properties }: Verdict): readonly Diagnostic[] {

@@ -31,7 +31,7 @@ import {
   findDecidingPrefix,
   firstPermanentState,
   type GraphStep,
-  isEverTrue,
+  isSatisfiedByStates,
   type Lasso,
   type ParallelCaseSearch,
   type Pause,
@@ -57,7 +57,7 @@ type Evidence =
   | Extract<Awaited<ReturnType<typeof findBehaviour>>, { readonly kind: "violated" }>
   | { readonly kind: "begun"; readonly beginning: FinitePrefix };
 
-/** In a graph with more steps than this, the vacuity check of temporal antecedents is skipped. */
+/** In a graph with more steps than this, the vacuity check does not search for behaviours. */
 const maxStepsForVacuityCheck = 5_000_000;
 
 /** The maximum number of states that the interpreter explores to validate a reachability result. */
@@ -110,9 +110,15 @@ export class TemporalChecker {
     planSearches(this.reach.graph, questions, this.#shared);
   }
 
-  decide(property: TemporalProperty): Promise<Decided> {
+  async decide(property: TemporalProperty): Promise<Decided> {
+    const decided = await this.#decide(property);
+    const empty = decided.verdict.verdict === "holds" ? await this.#vacuousAntecedents(property) : [];
+    return empty.length === 0 ? decided : { ...decided, verdict: { ...decided.verdict, empty } };
+  }
+
+  #decide(property: TemporalProperty): Promise<Decided> | Decided {
     if (property.kind === "possible") return this.#decidePossible(property);
-    if (property.kind === "invariant") return Promise.resolve(this.#cancellable(() => this.#decideInvariant(property)));
+    if (property.kind === "invariant") return this.#cancellable(() => this.#decideInvariant(property));
     return this.#decideForAll(property);
   }
 
@@ -145,9 +151,7 @@ export class TemporalChecker {
       if (doubtful.kind !== "none") return { verdict: unknown(property), open: "bounds" };
     }
     const { heldUp } = found;
-    const empty = await this.#vacuousAntecedents(property);
-    const more = { ...(heldUp.length === 0 ? {} : { heldUp }), ...(empty.length === 0 ? {} : { empty }) };
-    return { verdict: { name, verdict: "holds", ...more } };
+    return { verdict: { name, verdict: "holds", ...(heldUp.length > 0 && { heldUp }) } };
   }
 
   async #decidePossible(property: TemporalProperty): Promise<Decided> {
@@ -183,41 +187,27 @@ export class TemporalChecker {
       return { verdict: { name, verdict: "violated" }, finding: { kind: "liveness", property, trace } };
     }
     if (this.#isDoubtful && badWith(false) !== undefined) return { verdict: unknown(property), open: "bounds" };
-    const empty = property.antecedents.filter(({ formulas }) => !formulas.some((item) => this.#isEverTrue(item)));
-    const more = empty.length === 0 ? {} : { empty: empty.map(({ span }) => span) };
-    return { verdict: { name, verdict: "holds", ...more } };
+    return { verdict: { name, verdict: "holds" } };
   }
 
-  /** Returns the antecedents of the property's implications that are never true. */
+  /** Returns the antecedents that no fair behaviour meets, although some behaviour meets the conditions around them. */
   async #vacuousAntecedents({ antecedents }: TemporalProperty): Promise<readonly Span[]> {
     const empty: Span[] = [];
-    for (const { formulas, span } of antecedents) {
-      let isSeen = false;
-      for (const formula of formulas)
-        isSeen ||= this.#cancellable(() => this.#isEverTrue(formula)) ?? (await this.#isEventuallyTrue(formula));
-      if (!isSeen) empty.push(span);
-    }
+    for (const { formulas, contexts, span } of antecedents)
+      if (!(await this.#maySatisfy(formulas)) && (await this.#maySatisfy(contexts))) empty.push(span);
     return empty;
   }
 
-  /**
-   * Whether the formula is true in some state or step; an unknown value counts as true. Undefined if the formula spans
-   * more than one step.
-   */
-  #isEverTrue(formula: TemporalProperty["formula"]): boolean | undefined {
-    return isEverTrue(this.reach.graph, this.reach.formula(formula, true));
-  }
-
-  /**
-   * Whether the formula is true at some point of some fair behaviour. Assumes so if the graph is too large or has cut
-   * steps.
-   */
-  async #isEventuallyTrue(operand: TemporalProperty["formula"]): Promise<boolean> {
+  /** Whether some fair behaviour within the bounds satisfies one of the formulas. An unknown answer counts as true. */
+  async #maySatisfy(formulas: readonly TemporalProperty["formula"][]): Promise<boolean> {
     const { graph } = this.reach;
-    if (graph.steps.length > maxStepsForVacuityCheck || this.#isCut) return true;
-    const sometimes = { formula: { kind: "eventually", operand } } as const;
-    const found = await this.#find(sometimes, false, true);
-    return found.kind !== "none";
+    for (const formula of formulas) {
+      const isSatisfied =
+        this.#cancellable(() => isSatisfiedByStates(graph, this.reach.formula(formula, true))) ??
+        (graph.steps.length > maxStepsForVacuityCheck || (await this.#find({ formula }, false, true)).kind !== "none");
+      if (isSatisfied) return true;
+    }
+    return false;
   }
 
   #traceTo(state: number): Trace {

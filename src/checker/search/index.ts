@@ -41,7 +41,7 @@ export {
   type GraphStep,
   graphBuildBytes,
   holdsByCore,
-  isEverTrue,
+  isSatisfiedByStates,
   isTriviallyTrue,
   type Lasso,
   outside,

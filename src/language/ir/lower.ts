@@ -52,6 +52,7 @@ import { type Claims, citations } from "./properties/properties.ts";
 import { warnOfUnmappedParameters } from "./properties/refinement.ts";
 import { lowerRun } from "./properties/scenarios.ts";
 import { TemporalTranslator } from "./properties/temporal.ts";
+import { checkTemporalScopes } from "./properties/temporal-scope.ts";
 import { lowerQuery } from "./query.ts";
 
 interface Options {
@@ -182,6 +183,7 @@ function lowerUnit(
     namesUsedBy: (name) => namesUsedBy(unit, name),
     query: (node) => lowerQuery(context, declared.names, node),
   };
+  checkTemporalScopes(context, claims.temporal.properties, unit.kind === "theory" ? undefined : actions);
   elaborateUnused(context, declared);
   reportClashingMembers(context, declared.names);
   if (!given && !skipsImportedAssumptions) importedValues.checkAssumptions(context.imported);

@@ -17,7 +17,7 @@ describe("the TextMate grammar", () => {
 
   it("highlights every built-in function", () => {
     const unknown = [...builtinNames]
-      .filter((name) => !["count", "sum", "inFlight"].includes(name))
+      .filter((name) => !["count", "sum", "inFlight", "initially"].includes(name))
       .filter((name) => scopeOf(`${name}(x)`, name) !== "support.function.lockstep");
     expect(unknown).toEqual([]);
   });

@@ -48,6 +48,7 @@ export const builtIn = {
     taken(action) # Whether the current step is an instance of this action.
     enabled(action) # Whether some branch of the action can complete in this state.
     canReach(P) # Whether some path leads from this state to a state in which P holds.
+    initially(P) # In a property: P holds at the start of the behaviour.
     closure(pairs) # The transitive closure: the pairs (a, b) such that a path of one or more pairs leads from a to b.
     fresh(Type) # In \`pick n in fresh(Type)\`: the values that were never drawn. The step is cut if there are none.
     known(value) # Whether the attacker can derive the value. Allowed only in properties and ghosts.

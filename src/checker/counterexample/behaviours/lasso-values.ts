@@ -106,6 +106,7 @@ export class LassoValues {
     const [left = [], right = []] = operands.map((expression) =>
       this.from(0).map((at) => this.value({ expression, scope }, at)),
     );
+    if (operator === "initially") return left;
     if (operator === "always") return this.#fixedPoint(true, (at, later) => all([left[at], later]));
     if (operator === "eventually") return this.#fixedPoint(false, (at, later) => some([left[at], later]));
     // A behaviour may stutter before a step, so if a `taken` on the right ends the wait, the left side must hold at

@@ -5,7 +5,7 @@ export { findBehaviour, holdsByCore, planSearches } from "./decide.ts";
 export { FairCore } from "./fairness/fair-core.ts";
 export type { Lasso } from "./fairness/lasso.ts";
 export { type FinitePrefix, findDecidingPrefix } from "./finite-prefix.ts";
-export { isEverTrue } from "./formulas/ever-true.ts";
+export { isSatisfiedByStates } from "./formulas/ever-true.ts";
 export { type Formula, isTriviallyTrue } from "./formulas/formula.ts";
 export { Reachability, stateWhere } from "./formulas/reach.ts";
 export { Annotations, type Permutation } from "./graph/annotations.ts";

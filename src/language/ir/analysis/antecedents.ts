@@ -24,9 +24,9 @@ interface Candidate extends Antecedent {
   readonly varies: boolean;
 }
 
-/** The state-dependent antecedents of all implications in a property's formula. */
-export function antecedentsOf(formula: Expr): readonly Antecedent[] {
-  return collect(formula, true).filter(({ varies }) => varies);
+/** The state-dependent antecedents of all implications in a formula. `isClaimed` means that it holds in every state. */
+export function antecedentsOf(formula: Expr, isClaimed = true): readonly Antecedent[] {
+  return collect(formula, isClaimed).filter(({ varies }) => varies);
 }
 
 /**

@@ -75,6 +75,7 @@ export class TrackedMembers {
       antecedents: antecedents.map((one) => ({
         ...one,
         formulas: one.formulas.map((part) => this.#narrowed(part, false)),
+        contexts: one.contexts.map((part) => this.#narrowed(part, false)),
       })),
     };
   }
@@ -168,7 +169,9 @@ export class TrackedMembers {
 const formulasToCheck = ({ behaviours }: Model): readonly QuantifiedFormula[] =>
   behaviours.properties.flatMap(({ formula, kind, antecedents }): readonly QuantifiedFormula[] => [
     [formula, kind !== "possible"],
-    ...antecedents.map(({ formulas }): QuantifiedFormula => [{ kind: "or", operands: formulas }, false]),
+    ...antecedents.map(
+      ({ formulas, contexts }): QuantifiedFormula => [{ kind: "or", operands: [...formulas, ...contexts] }, false],
+    ),
   ]);
 
 /** □ (a ∧ b) is □ a ∧ □ b, and ◇ (a ∨ b) is ◇ a ∨ ◇ b. */

@@ -17,6 +17,7 @@ import { correct, isKnown, membership, partitioned, timerState } from "./environ
 import { coerce, condition, expression, mismatchKind, typed, wrongCount } from "./expected.ts";
 import { inboxExpression, inFlightCall } from "./messages.ts";
 import { findCase, qualifierOf } from "./name-expressions.ts";
+import { temporal } from "./operators.ts";
 import { isQuorum } from "./quorums.ts";
 import { valueInSnapshot } from "./snapshots.ts";
 
@@ -316,6 +317,11 @@ const canReach: BuiltIn = (context, scope, node) => {
   return { kind: "temporal", operator: "canReach", operands, type: bool, span: node.span };
 };
 
+const initially: BuiltIn = (context, scope, node) =>
+  node.arguments.length === 1
+    ? temporal(context, scope, node.span, "initially", "initially", node.arguments)
+    : wrongCount(context, node, "initially(P)");
+
 const toSet = one(
   "toSet",
   (type) => isSequence(type) || type.kind === "bag",
@@ -390,6 +396,7 @@ const builtins: Readonly<Record<string, BuiltIn>> = Object.assign(Object.create(
   taken,
   enabled,
   canReach,
+  initially,
   closure: one("closure", isRelation, "a set of pairs of one type, such as `{ (n, next[n]) for n in S }`", (type) => ({
     kind: "set",
     item: itemOf(type),

@@ -13,6 +13,13 @@ import type { Scope } from "../names/scope.ts";
 import { Deduction } from "./deduction.ts";
 import { expression, wrongCount } from "./expected.ts";
 
+/** The answer to a query about a fault that cannot occur. */
+function withoutFault(context: Context, value: boolean, span: Span): Expr {
+  const answer = literalOf(value, span);
+  context.absentFaults.add(answer);
+  return answer;
+}
+
 /** Whether `process` is up, paused or Byzantine. This is a constant if no fault can change it. */
 export function membership(
   context: Context,
@@ -23,11 +30,11 @@ export function membership(
 ): Expr {
   const { hidden } = scope.names;
   if (what === "byzantine") {
-    if (!hidden.byzantine) return afterEvaluating(context, [process], literalOf(false, span));
+    if (!hidden.byzantine) return afterEvaluating(context, [process], withoutFault(context, false, span));
     return isIn(process, readOf(hidden.byzantine, undefined, span), span);
   }
   const table = what === "up" ? hidden.up : hidden.paused;
-  const usual = literalOf(what === "up", span);
+  const usual = withoutFault(context, what === "up", span);
   const kinds = process.type.kind === "process" ? process.type.kinds : [];
   const answer = (kind: ProcessKind): Expr => {
     const variable = table.get(kind);
@@ -77,7 +84,7 @@ export function partitioned(context: Context, scope: Scope, node: Extract<Expres
   const [first, second] = node.arguments.map((argument) => expression(context, scope, argument));
   warnOfExtraArguments(context, node, 2);
   for (const argument of [first, second]) if (argument) warnOfNonProcess(context, argument);
-  if (!side) return afterEvaluating(context, [first, second], literalOf(false, span));
+  if (!side) return afterEvaluating(context, [first, second], withoutFault(context, false, span));
   const cutOff = readOf(side.variable, undefined, span);
   const none: Expr = { kind: "set", items: [], type: side.variable.type, span };
   const isPartitioned = comparison("!=", cutOff, none, span);

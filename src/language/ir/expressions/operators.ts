@@ -279,7 +279,7 @@ export function unaryExpression(context: Context, scope: Scope, node: Extract<Ex
 }
 
 /** Type-checks a temporal operator. It is translated to a temporal formula later, when properties are lowered. */
-function temporal(
+export function temporal(
   context: Context,
   scope: Scope,
   span: Span,

@@ -63,14 +63,25 @@ export interface TemporalProperty {
   readonly span: Span;
 }
 
-/** The left side of an implication. If none of its formulas is ever true, the implication is vacuous. */
+/**
+ * A condition on which a part of a property depends. That part is vacuous if some fair behaviour satisfies one of
+ * `contexts`, but none satisfies one of `formulas`.
+ */
 export interface Antecedent {
-  /** One formula for each value of its bound variables, and for each use of the enclosing definition. */
-  readonly formulas: readonly Formula[];
   /**
-   * The enclosing conditions that depend only on parameters. If one is false, the implication is intentionally unused.
+   * What `span` covers: the left side of an implication (an `assumption` if it is about later states), an operand of
+   * `or`, a branch of `if`, or the domain of `forall`.
    */
-  readonly fixed: readonly Expr[];
+  readonly kind: "condition" | "assumption" | "alternative" | "branch" | "domain";
+  /** Whether it is outside all temporal operators. */
+  readonly isAtStart: boolean;
+  /**
+   * Each says that a behaviour meets the condition where it is evaluated. There is one for each value of its bound
+   * variables, and for each use of the enclosing definition.
+   */
+  readonly formulas: readonly Formula[];
+  /** The same for only the conditions around it. If they fail, the cause is another antecedent or a parameter. */
+  readonly contexts: readonly Formula[];
   readonly span: Span;
 }
 

@@ -150,7 +150,7 @@ export type Size =
   | { readonly parameter: string }
   | { readonly operator: SizeOperator; readonly operands: readonly Size[] };
 
-export type TemporalOperator = "always" | "eventually" | "until" | "leadsto" | "canReach";
+export type TemporalOperator = "always" | "eventually" | "until" | "leadsto" | "canReach" | "initially";
 
 /** A reference to actions by name, resolved after all actions are lowered. `process` restricts it to one member. */
 export interface ActionReference {

@@ -102,7 +102,7 @@ export function usesInOtherStates(local: Local, scope: readonly Code[]): readonl
   const carriers = new Set([local.id]);
   const visit = (code: Code, around?: OtherStateUse): void => {
     if (code.kind === "local" && around && carriers.has(code.local.id)) uses.push(around);
-    if (code.kind === "old" || code.kind === "temporal") {
+    if (code.kind === "old" || (code.kind === "temporal" && code.operator !== "initially")) {
       for (const operand of partsOf(code)) visit(operand, { operator: code, operand });
       return;
     }

@@ -44,6 +44,8 @@ export class Context extends Reporter {
   readonly declaredTypes = new WeakMap<Expr, Type>();
   /** By id, where the locals get their values. Any other local has exactly its declared type. */
   readonly bindings = new Map<number, Binding>();
+  /** The constants that stand for a query, such as `up(p)`, about a fault that cannot occur. */
+  readonly absentFaults = new WeakSet<object>();
   readonly #postponed: (() => void)[] = [];
   #locals = 0;
   #numbers = 0;

@@ -6,18 +6,23 @@
 
 import type { Span } from "../../../base/source/index.ts";
 import { unreachable } from "../../../base/support/index.ts";
+import { antecedentsOf } from "../analysis/antecedents.ts";
 import { isSystemAction, timeIsBlocked } from "../environment/timelock.ts";
+import { variesWithState } from "../expressions/frozen-names.ts";
 import type { Antecedent, Behaviours, Formula, StepPattern, TemporalProperty } from "../model/behaviours.ts";
 import { isIn, localOf } from "../model/builders.ts";
-import { isFixed, isTemporal, readsState } from "../model/mentions.ts";
+import { canFail } from "../model/failing.ts";
+import { conjunction, constant, disjunction, negation } from "../model/formulas.ts";
+import { isFixed, isTemporal } from "../model/mentions.ts";
 import type { Action, ActionReference, Binder, Connective, Expr, Local, TemporalFormula } from "../model/model.ts";
 import { reaches } from "../model/other-states.ts";
-import { partsOf } from "../model/parts.ts";
+import { conjunctsOf, partsOf } from "../model/parts.ts";
 import type { Code } from "../model/traversal.ts";
 import { valuesOf } from "../model/type-values.ts";
 import { bool } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { Atoms, type Substitution } from "./atoms.ts";
+import { TemporalAntecedents } from "./temporal-antecedents.ts";
 
 /**
  * The position of a subformula, which determines whether `taken` is invariant under stuttering there. It is allowed
@@ -36,13 +41,7 @@ export class TemporalTranslator {
   readonly properties: TemporalProperty[] = [];
   readonly events: (readonly StepPattern[])[] = [];
   readonly #goals: Formula[] = [];
-  /** The antecedents of the current formula, keyed by source location. */
-  #antecedents = new Map<
-    string,
-    { readonly formulas: Formula[]; readonly fixed: readonly Expr[]; readonly span: Span }
-  >();
-  /** The parameter-only conditions that guard the current subformula. */
-  #fixed: readonly Expr[] = [];
+  readonly #antecedents = new TemporalAntecedents();
   readonly #context: Context;
   readonly #atoms: Atoms;
   readonly #eventNumbers = new Map<string, number>();
@@ -76,15 +75,14 @@ export class TemporalTranslator {
 
   /** Translates `expr`, and returns the formula with the antecedents of its implications. */
   formula(expr: Expr): { readonly formula: Formula; readonly antecedents: readonly Antecedent[] } {
-    this.#antecedents = new Map();
     const formula = this.#lower(expr, emptySubstitution, { under: "nothing", positive: true });
-    return { formula, antecedents: [...this.#antecedents.values()] };
+    return { formula, antecedents: this.#antecedents.take() };
   }
 
   #lower(expr: Expr, names: Substitution, position: Position): Formula {
-    if (!isTemporal(expr)) return this.#atoms.formula(expr, names);
+    if (!isTemporal(expr)) return this.#predicate(expr, names);
     const lower = (operand: Expr) => this.#lower(operand, names, position);
-    const negated = (operand: Expr) => negation(this.#lower(operand, names, flipped(position)));
+    const negated = (operand: Expr) => this.#negated(operand, names, position);
     switch (expr.kind) {
       case "not":
         return negated(expr.operand);
@@ -92,8 +90,13 @@ export class TemporalTranslator {
         return this.#logic(expr, lower, negated);
       case "if":
         return disjunction([
-          conjunction([lower(expr.condition), lower(expr.then)]),
-          conjunction([negated(expr.condition), lower(expr.otherwise)]),
+          this.#branch(
+            expr.condition,
+            this.#antecedents.without(() => lower(expr.condition)),
+            expr.then,
+            lower,
+          ),
+          this.#branch(expr.condition, negated(expr.condition), expr.otherwise, lower),
         ]);
       case "quantifier":
         return this.#quantifier(expr.quantifier, expr.binders, names, position, (inner, place) =>
@@ -101,8 +104,12 @@ export class TemporalTranslator {
         );
       case "apply":
         return this.#apply(expr, names, position);
-      case "temporal":
-        return this.#temporal(expr, names);
+      case "temporal": {
+        const from = this.#antecedents.count;
+        const formula = this.#temporal(expr, names, position);
+        if (expr.operator !== "initially") this.#antecedents.delay(from);
+        return formula;
+      }
       case "taken":
         return this.#taken(expr.references, names, position, expr.span);
       case "match":
@@ -113,6 +120,24 @@ export class TemporalTranslator {
         // A temporal formula inside any other expression is refused.
         return this.#misplaced((expr satisfies Exclude<Expr, Connective | TemporalFormula>).span);
     }
+  }
+
+  #negated(expr: Expr, names: Substitution, position: Position): Formula {
+    return negation(this.#antecedents.without(() => this.#lower(expr, names, flipped(position))));
+  }
+
+  /** Translates a state predicate. The antecedents inside it become further atoms. */
+  #predicate(expr: Expr, names: Substitution): Formula {
+    const atom = this.#atoms.formula(expr, names);
+    if (!this.#antecedents.isAsserted) return atom;
+    for (const { formula, fixed, span } of antecedentsOf(expr, false)) {
+      // They must add no model error. A quantifier may reach values that the predicate stops short of.
+      if (fixed.some(canFail) || (canFail(formula) && reaches(formula, ({ kind }) => kind === "quantifier"))) continue;
+      const from = this.#antecedents.count;
+      this.#antecedents.add("condition", span, this.#atoms.formula(formula, names), true);
+      for (const one of fixed) this.#antecedents.guard(from, this.#atoms.formula(one, names), false);
+    }
+    return atom;
   }
 
   #misplaced(span: Span): Formula {
@@ -132,18 +157,18 @@ export class TemporalTranslator {
       case "and":
         return conjunction(operands.map(lower));
       case "or":
-        return disjunction(operands.map(lower));
+        return this.#alternatives(operands, lower);
       case "implies":
-        return this.#implication(left, negated(left), () => lower(right));
+        return this.#implication(left, negated, () => lower(right));
       case "iff":
         return disjunction([conjunction([lower(left), lower(right)]), conjunction([negated(left), negated(right)])]);
     }
   }
 
-  #temporal(expr: Extract<Expr, { kind: "temporal" }>, names: Substitution): Formula {
+  #temporal(expr: Extract<Expr, { kind: "temporal" }>, names: Substitution, position: Position): Formula {
     const [left, right] = expr.operands;
-    const under = (part: Expr | undefined, place: "eventually" | "always", positive = true) =>
-      part ? this.#lower(part, names, { under: place, positive }) : constant(true);
+    const under = (part: Expr | undefined, place: "eventually" | "always") =>
+      part ? this.#lower(part, names, { under: place, positive: true }) : constant(true);
     switch (expr.operator) {
       case "always":
         return { kind: "always", operand: under(left, "always") };
@@ -159,10 +184,17 @@ export class TemporalTranslator {
       }
       case "leadsto": {
         if (!left) return constant(true);
-        const negatedLeft = negation(under(left, "always", false));
-        const later = (): Formula => ({ kind: "eventually", operand: under(right, "eventually") });
-        return { kind: "always", operand: this.#implication(left, negatedLeft, later) };
+        const negated = (part: Expr): Formula => this.#negated(part, names, { under: "always", positive: true });
+        const later = (): Formula =>
+          under({ ...expr, operator: "eventually", operands: expr.operands.slice(1) }, "always");
+        return { kind: "always", operand: this.#implication(left, negated, later) };
       }
+      case "initially":
+        if (position.under !== "nothing")
+          this.#context.report("temporal", expr.span, "`initially` cannot be used under a temporal operator", {
+            hint: "move it outside, as in `initially(P) => always Q`, or keep a value with `let first = x in always …`",
+          });
+        return left ? this.#lower(left, names, position) : constant(true);
       case "canReach":
         // A temporal formula can get here as the argument of a definition.
         if (left && reaches(left, dependsOnBehaviour)) return this.#misplaced(left.span);
@@ -170,20 +202,51 @@ export class TemporalTranslator {
     }
   }
 
-  /** Builds an implication and records its antecedent. `negated` is the negation of `left`, already translated. */
-  #implication(left: Expr, negated: Formula, right: () => Formula): Formula {
-    const { span } = left;
-    if (isTemporal(left) || readsState(left)) {
-      const place = `${span.source.path}:${span.start}-${span.end}`;
-      const known = this.#antecedents.get(place) ?? { formulas: [], fixed: this.#fixed, span };
-      known.formulas.push(negation(negated));
-      this.#antecedents.set(place, known);
-    }
-    const outer = this.#fixed;
-    if (isFixed(left)) this.#fixed = [...outer, left];
-    const implied = right();
-    this.#fixed = outer;
-    return disjunction([negated, implied]);
+  /** Builds an implication and records its antecedent. `negated` translates the negation of an expression. */
+  #implication(left: Expr, negated: (operand: Expr) => Formula, right: () => Formula): Formula {
+    const from = this.#antecedents.count;
+    const [unless, implied] = [negated(left), right()];
+    this.#guard(from, left, negation(unless), reaches(left, looksAhead) ? "assumption" : "condition");
+    if (isTemporal(left))
+      for (const part of conjunctsOf(left).filter((one) => this.#isSetByParameters(one)))
+        this.#antecedents.guard(from, negation(negated(part)), false);
+    return disjunction([unless, implied]);
+  }
+
+  /** Builds a disjunction. In `¬A ∨ ◇ B` and `idle ∨ ◇ B`, the first operand acts as an antecedent. */
+  #alternatives(operands: readonly Expr[], lower: (operand: Expr) => Formula): Formula {
+    const from = this.#antecedents.count;
+    const isClaim = (operand: Expr): boolean => operand.kind !== "not" && isTemporal(operand);
+    const conditions = operands.some(isClaim)
+      ? operands.filter((operand) => !isClaim(operand))
+      : operands.slice(0, 1).filter(({ kind }) => kind === "not");
+    const formulas = operands.map((operand) =>
+      conditions.includes(operand) ? this.#antecedents.without(() => lower(operand)) : lower(operand),
+    );
+    for (const one of conditions.toReversed())
+      this.#guard(from, one, negation(formulas[operands.indexOf(one)]!), "alternative");
+    return disjunction(formulas);
+  }
+
+  /** Builds one branch of an `if`, which applies where `isChosen` holds. */
+  #branch(condition: Expr, isChosen: Formula, body: Expr, lower: (operand: Expr) => Formula): Formula {
+    const from = this.#antecedents.count;
+    const formula = lower(body);
+    if (isTemporal(body)) this.#guard(from, condition, isChosen, "branch", body.span);
+    else this.#antecedents.guard(from, isChosen, variesWithState(condition));
+    return conjunction([isChosen, formula]);
+  }
+
+  /** Records that what was translated since `from` matters only where `formula` holds, which `condition` determines. */
+  #guard(from: number, condition: Expr, formula: Formula, kind: Antecedent["kind"], span = condition.span): void {
+    this.#antecedents.guard(from, formula, variesWithState(condition));
+    if (!isFixed(condition)) this.#antecedents.add(kind, span, formula, !this.#isSetByParameters(condition));
+  }
+
+  /** Whether a condition is constant on purpose. A temporal one is so only if it asks about a fault that is off. */
+  #isSetByParameters(condition: Expr): boolean {
+    if (variesWithState(condition)) return false;
+    return !isTemporal(condition) || reaches(condition, (part) => this.#context.absentFaults.has(part));
   }
 
   #reach(goal: Formula): Formula {
@@ -218,11 +281,15 @@ export class TemporalTranslator {
       return constant(true);
     }
     const all = quantifier === "forall";
+    const varies = variesWithState(domain);
     const parts = values.map((value): Formula => {
       const inner = bind(names, local, value);
+      const from = this.#antecedents.count;
       const formula = this.#quantifier(quantifier, rest, inner, position, body);
       if (domain.kind === "domain") return formula;
       const inside = this.#atoms.formula(isIn(localOf(local, domain.span), domain, domain.span), inner);
+      this.#antecedents.bind(from, inside, varies);
+      if (all && varies && domain.kind !== "set") this.#antecedents.add("domain", domain.span, inside, true);
       return all ? disjunction([negation(inside), formula]) : conjunction([inside, formula]);
     });
     return all ? conjunction(parts) : disjunction(parts);
@@ -265,9 +332,13 @@ export class TemporalTranslator {
         return constant(true);
       }
       return disjunction(
-        values.map((value) =>
-          conjunction([this.#same(guard.argument, value, names), over(at + 1, bind(scope, guard.local, value))]),
-        ),
+        values.map((value) => {
+          const from = this.#antecedents.count;
+          const isPassed = this.#same(guard.argument, value, names);
+          const formula = over(at + 1, bind(scope, guard.local, value));
+          this.#antecedents.bind(from, isPassed, variesWithState(guard.argument));
+          return conjunction([isPassed, formula]);
+        }),
       );
     };
     return over(0, inner);
@@ -335,26 +406,10 @@ const bind = (names: Substitution, local: Local, value: Expr): Substitution => (
 const dependsOnBehaviour = (code: Code): boolean =>
   code.kind === "taken" || (code.kind === "temporal" && code.operator !== "canReach");
 
+const looksAhead = (code: Code): boolean =>
+  code.kind === "temporal" && code.operator !== "canReach" && code.operator !== "initially";
+
 const flipped = ({ under, positive }: Position): Position => ({ under, positive: !positive });
-const constant = (value: boolean): Formula => ({ kind: "constant", value });
-
-function negation(operand: Formula): Formula {
-  if (operand.kind === "constant") return constant(!operand.value);
-  return operand.kind === "not" ? operand.operand : { kind: "not", operand };
-}
-
-function joined(kind: "and" | "or", operands: readonly Formula[]): Formula {
-  const neutral = kind === "and";
-  const flat = operands.flatMap((item) => (item.kind === kind ? item.operands : [item]));
-  const rest = flat.filter((item) => item.kind !== "constant");
-  if (flat.some((item) => item.kind === "constant" && item.value !== neutral)) return constant(!neutral);
-  const [only] = rest;
-  if (!only) return constant(neutral);
-  return rest.length === 1 ? only : { kind, operands: rest };
-}
-
-const conjunction = (operands: readonly Formula[]): Formula => joined("and", operands);
-const disjunction = (operands: readonly Formula[]): Formula => joined("or", operands);
 
 /**
  * Specializes a formula to a stuttering step, in which every `taken` is false. Returns the same object if nothing

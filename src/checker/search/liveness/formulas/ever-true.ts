@@ -1,13 +1,34 @@
-/** Tests whether a propositional formula holds anywhere in a graph, for some state and a step from it. */
+/** Tests whether a formula can hold in a graph, by looking only at single states and the steps from them. */
 
 import { InternalError } from "../../../../base/support/index.ts";
 import type { StateGraph } from "../graph/graph.ts";
-import type { Formula } from "./formula.ts";
+import { constantsIn } from "./constants.ts";
+import { type Formula, normalForm } from "./formula.ts";
 
-/** Returns undefined if the formula contains a temporal operator. */
-export function isEverTrue(graph: StateGraph, formula: Formula): boolean | undefined {
-  if (!isPropositional(formula)) return undefined;
-  const none: ReadonlySet<number> = new Set();
+/**
+ * Whether some fair behaviour satisfies the formula, if single states and steps show that. Undefined if it takes a search.
+ * Every path extends to a fair behaviour (see `findDecidingPrefix`).
+ */
+export function isSatisfiedByStates(graph: StateGraph, formula: Formula): boolean | undefined {
+  if (!mayHold(graph, formula, true)) return false;
+  if (isPropositional(formula.kind === "eventually" ? formula.operand : formula)) return true;
+  return normalForm(formula, false, constantsIn(graph)).kind === "true" ? true : undefined;
+}
+
+/** A necessary condition for the formula to hold at the start of a behaviour, or else at some point of one. */
+function mayHold(graph: StateGraph, formula: Formula, isAtStart: boolean): boolean {
+  if (isPropositional(formula))
+    return isAtStart && !mentionsSteps(formula)
+      ? graph.initial.some((state) => isTrue(graph, graph.valuation[state]!, none, formula))
+      : isEverTrue(graph, formula);
+  if (formula.kind === "and") return formula.operands.every((operand) => mayHold(graph, operand, isAtStart));
+  if (formula.kind === "always") return mayHold(graph, formula.operand, isAtStart);
+  return formula.kind !== "eventually" || mayHold(graph, formula.operand, false);
+}
+
+const none: ReadonlySet<number> = new Set();
+
+function isEverTrue(graph: StateGraph, formula: Formula): boolean {
   // Every state can stutter.
   if (graph.valuations.some((_row, valuation) => isTrue(graph, valuation, none, formula))) return true;
   if (!mentionsSteps(formula)) return false;

@@ -230,7 +230,7 @@ describe("an implication", () => {
     expect(await warningsIn(text)).toEqual([
       `empty-implication 6 ${never}`,
       `empty-implication 7 ${never}`,
-      `empty-implication 8 ${never}`,
+      "empty-implication 8 no fair behaviour satisfies this condition, so the implication holds vacuously",
       `empty-implication 12 ${never}`,
     ]);
   });
