@@ -43,7 +43,7 @@ const warn = (reporter: Reporter, span: Span, message: string, hint: string): vo
 
 const moveToModel =
   "move it to the model; a theory contributes only its parameters, assumptions, types, symbols, defines, objects and axioms";
-const stateInModel = "remove it; to require it of a model, write `property Starts: initially …` there";
+const stateInModel = "remove it; to require it of a model, write `axiom Starts: initially(…)`";
 
 /** For each kind of declaration, what to do if a theory has one. Undefined if it has an effect there. */
 const hintsInTheory: Readonly<Record<Declaration["kind"], string | undefined>> = {
@@ -84,7 +84,7 @@ function warnInTheory(reporter: Reporter, node: Declaration): void {
     warn(
       reporter,
       node.name.span,
-      "`using` is not meant for a theory",
+      "a theory cannot choose the hypotheses of a proof",
       `write \`proves ${node.name.text} using …\` in a proof of the model`,
     );
   if (node.kind !== "field") return;
