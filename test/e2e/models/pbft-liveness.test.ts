@@ -12,7 +12,7 @@ it.each<[string, readonly Edit[], string]>([
   ["unanimous commits", [["from q) }) ≥ 2 * F + 1", "from q) }) ≥ 3 * F + 1"]], "violated"],
   ["a unanimous view change", [["len(voters) = 2 * F", "len(voters) = 3 * F"]], "violated"],
 ])("StableViewExecutes with %s", async (_title, edits, expected) => {
-  const model = modelOf("models/pbft.spec", { edits, settings: "Requests = 1, byzantine.who = {r2}" });
+  const model = modelOf("models/pbft.spec", { edits, settings: "Requests = 1, Period = 1, byzantine.who = {r2}" });
   expect(model.variables.filter(({ role }) => role === "forged")).toEqual([]);
   const { verdict } = await examine({ ...model, properties: [] });
   expect(verdict.properties).toMatchObject([{ name: "StableViewExecutes", verdict: expected }]);

@@ -3,18 +3,19 @@
  * which stays true once it is true, then a real `Commit { v }` shows that all the messages for `prepared(v)` exist. A
  * Byzantine process cannot take its own back, so another action that verifies `prepared(v)` needs no further help.
  */
+
+import { comparison, conjunctionOf, domainOf, literalOf, localOf, readOf } from "../model/builders.ts";
 import type { Action, Define, Expr, Message, Network, StateRead, Stmt } from "../model/model.ts";
 import { partsOf } from "../model/parts.ts";
-import { includes } from "../model/relations.ts";
 import { allCodeIn, type Code } from "../model/traversal.ts";
-import { cardinality } from "../model/type-facts.ts";
-import { bool } from "../model/types.ts";
+import { bool, type ProcessType } from "../model/types.ts";
+import type { Context } from "../names/context.ts";
 import { Influences } from "./influence.ts";
 import { preconditionsOf } from "./queries.ts";
 
 type Call = Extract<Expr, { kind: "apply" }>;
 
-/** Returns `inFlight` queries, each of which implies that a call in the guard of `verifier` is true. */
+/** Returns conditions on real messages, each of which implies that a call in the guard of `verifier` is true. */
 export type Evidence = (call: Call, verifier: Action) => readonly Expr[];
 
 interface Sender {
@@ -22,7 +23,13 @@ interface Sender {
   readonly send: Extract<Stmt, { kind: "send" }>;
 }
 
-export function evidenceIn(actions: readonly Action[], networks: readonly Network[]): Evidence {
+interface Pattern {
+  readonly fields: readonly (Expr | undefined)[];
+  /** For the arguments that no field carries. */
+  readonly conditions: readonly Expr[];
+}
+
+export function evidenceIn(context: Context, actions: readonly Action[], networks: readonly Network[]): Evidence {
   const senders = actions.flatMap((action) =>
     allCodeIn(action).flatMap((send): Sender[] => (send.kind === "send" ? [{ action, send }] : [])),
   );
@@ -32,11 +39,13 @@ export function evidenceIn(actions: readonly Action[], networks: readonly Networ
   return (call, verifier) =>
     (staysTrue(call.define, lost) ? kept : []).flatMap((message): Expr[] => {
       // That one process has taken an action does not show that the Byzantine processes help the others to take it.
-      const [fields, ...others] = senders
+      const patterns = senders
         .filter(({ send }) => send.message === message)
-        .map((sender) => (sender.action === verifier ? undefined : patternFor(call, sender)));
-      if (!fields || !others.every((other) => other?.every((field, at) => field === fields[at]))) return [];
-      return [{ kind: "sent", inFlight: true, message, fields, type: bool, span: call.span }];
+        .map((sender) => (sender.action === verifier ? undefined : patternFor(context, call, sender, actions)));
+      const fields = patterns[0]?.fields;
+      if (!fields || !patterns.every((one) => one?.fields.every((field, at) => field === fields[at]))) return [];
+      const query: Expr = { kind: "sent", inFlight: true, message, fields, type: bool, span: call.span };
+      return [conjunctionOf([query, ...patterns.flatMap((one) => one!.conditions)], call.span)];
     });
 }
 
@@ -61,8 +70,13 @@ function staysTrue({ body }: Define, lost: readonly Message[]): boolean {
   );
 }
 
-/** The fields that a message of this sender has only if `call` was among its preconditions, with equal arguments. */
-function patternFor(call: Call, { action, send }: Sender): readonly (Expr | undefined)[] | undefined {
+/** A pattern that a message of this sender matches only if `call` was among its preconditions, with equal arguments. */
+function patternFor(
+  context: Context,
+  call: Call,
+  { action, send }: Sender,
+  actions: readonly Action[],
+): Pattern | undefined {
   const assigned = allCodeIn(action).flatMap((code) => (code.kind === "assign" ? code.place.root.variable : []));
   const isUnchanged = (expr: Expr): boolean =>
     allCodeIn(expr).every((code) =>
@@ -71,17 +85,47 @@ function patternFor(call: Call, { action, send }: Sender): readonly (Expr | unde
   for (const tested of preconditionsOf(action).preconditions) {
     if (tested.kind !== "apply" || tested.define !== call.define) continue;
     const fields: (Expr | undefined)[] = send.fields.map(() => undefined);
-    const isDetermined = tested.arguments.every((argument, position) => {
+    const conditions = tested.arguments.flatMap((argument, position) => {
       const wanted = call.arguments[position]!;
       const at = send.fields.findIndex((field, index) => !fields[index] && isSame(field, argument));
-      if (at < 0 || !isUnchanged(argument))
-        return cardinality(argument.type) === 1 && includes(argument.type, wanted.type);
+      if (at < 0 || !isUnchanged(argument)) return [hasAlwaysBeen(context, argument, wanted, actions)];
       fields[at] = wanted;
-      return true;
+      return [];
     });
-    if (isDetermined) return fields;
+    if (conditions.every((condition) => condition !== undefined)) return { fields, conditions };
   }
   return undefined;
+}
+
+/**
+ * A condition under which `argument` has always equalled `wanted`. There is one for an integer field that never returns
+ * to its least value: that every process still has this value.
+ */
+function hasAlwaysBeen(context: Context, argument: Expr, wanted: Expr, actions: readonly Action[]): Expr | undefined {
+  if (argument.kind !== "read") return undefined;
+  const { variable, span } = argument;
+  const { type, process } = variable;
+  if (type.kind !== "int" || !process) return undefined;
+  const raises = (action: Action, value: Expr): boolean =>
+    value.kind === "local" &&
+    preconditionsOf(action).preconditions.some((test) => isSame(test, comparison(">", value, argument, span)));
+  const onlyRaises = (action: Action): boolean =>
+    allCodeIn(action).every(
+      (code) => code.kind !== "assign" || code.place.root.variable !== variable || raises(action, code.value),
+    );
+  if (!actions.every(onlyRaises)) return undefined;
+  const isLeast = (value: Expr): Expr => comparison("=", value, literalOf(type.low, span), span);
+  const owners: ProcessType = { kind: "process", kinds: [process] };
+  const local = context.local("owner", owners);
+  const body = conjunctionOf([wanted, readOf(variable, localOf(local, span), span)].map(isLeast), span);
+  return {
+    kind: "quantifier",
+    quantifier: "forall",
+    binders: [{ local, domain: domainOf(owners, span) }],
+    body,
+    type: bool,
+    span,
+  };
 }
 
 /** Whether two expressions are evidently the same, apart from range checks. */
@@ -115,6 +159,7 @@ function headOf(expr: Expr): unknown {
     case "construct":
       return expr.caseIndex;
     case "arithmetic":
+    case "compare":
       return expr.operator;
     case "field":
     case "caseField":

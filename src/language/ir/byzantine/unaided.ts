@@ -16,7 +16,7 @@ export function withUnaidedConditions(
   networks: readonly Network[],
 ): readonly Action[] {
   const influences = influencesOfForging(byzantine);
-  const evidence = evidenceIn(actions, networks);
+  const evidence = evidenceIn(context, actions, networks);
   return actions.map((action) => {
     const { span } = action;
     const conditions = action.rounds
