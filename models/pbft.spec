@@ -131,8 +131,9 @@ process Replica as r[0..3*F] ordered {
       Do(m) {
         // A stable checkpoint holds the earlier replies, whatever the Byzantine replicas send.
         if ¬∃ i ∈ 1..executed-1:
-          committed[i] = Some(Do(m))
-          ∨ (i ≤ stable ∧ count(q in Replica where byzantine(q) ∨ sent(Reply { request: m, result: i } from q)) > F) {
+              committed[i] = Some(Do(m))
+              ∨ (i ≤ stable
+                 ∧ count(q in Replica where byzantine(q) ∨ sent(Reply { request: m, result: i } from q)) > F) {
           send Reply { request: m, result: executed } to client
         }
       }
@@ -202,8 +203,8 @@ define hasCommitted(v: View, n: Sequence, x: Ordered) =
 
 /// Whether q's view-change message for v reports this certificate (or none) for n, with the prepares to prove it.
 define says(q: Replica, v: View, n: Sequence, certificate: Option<Certificate>) =
-  sent(ViewChange { view: v } from q)
-  ∧ (byzantine(q) ∨ ∃ claim ∈ Prepared: sent(ViewChange { view: v, prepared: claim } from q) ∧ claim[n] = certificate)
+  ((byzantine(q) ∧ sent(ViewChange { view: v } from q))
+   ∨ ∃ claim ∈ Prepared: sent(ViewChange { view: v, prepared: claim } from q) ∧ claim[n] = certificate)
   ∧ proven(v, n, certificate)
 define proven(v: View, n: Sequence, certificate: Option<Certificate>) = match certificate {
   None: True,
