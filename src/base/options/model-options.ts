@@ -25,7 +25,12 @@ export const check = {
       conflicts: ["replay"],
       again: true,
     },
-    config: { ...shared.config, type: types.names, help: "check this configuration instead of `default`" },
+    config: {
+      ...shared.config,
+      type: types.names,
+      help: "check this configuration",
+      mcpHelp: "check this configuration instead of `default`",
+    },
     set: shared.set,
     fault: shared.fault,
     only: {
