@@ -14,6 +14,7 @@ import {
 import { type Outcome, search, type Violation } from "../../../src/checker/search/index.ts";
 import { configurations, type Library, link, lower, type Model } from "../../../src/language/ir/index.ts";
 import { parse, print } from "../../../src/language/syntax/index.ts";
+import { verified } from "../lowering/verifier.ts";
 
 /** The results of a search that must be equal for all evaluators. */
 export interface Findings {
@@ -46,6 +47,7 @@ export function jobIn(text: string, model: string): Job {
   const file = parse({ path, text });
   const { value, diagnostics } = selectJobs(path, libraryOf(file), { all: false, only: [], settings: [], model });
   if (!value?.jobs[0] || file.diagnostics.length > 0) throw invalidModel([...file.diagnostics, ...diagnostics]);
+  verified(value.jobs[0].model);
   return value.jobs[0];
 }
 
@@ -62,8 +64,16 @@ function invalidModel(diagnostics: readonly Diagnostic[]): NotAModel {
   return new NotAModel(lines.join("\n"));
 }
 
-/** Compiles the only model in `text`. */
-export function modelIn(text: string): Model {
+/** The front end, or a copy of it with a planted bug. */
+export interface Compiler {
+  readonly link: typeof link;
+  readonly lower: typeof lower;
+}
+
+/** Compiles and verifies the first model in `text`. */
+export const modelIn = (text: string): Model => compileWith({ link, lower }, text);
+
+export function compileWith({ link, lower }: Compiler, text: string): Model {
   const file = parse({ path, text });
   const program = link(path, libraryOf(file));
   const unit = program.value?.units.find(({ kind }) => kind === "model");
@@ -74,7 +84,7 @@ export function modelIn(text: string): Model {
       : undefined;
   const diagnostics = [...file.diagnostics, ...program.diagnostics, ...(model?.diagnostics ?? [])];
   if (!model?.value || diagnostics.length > 0) throw invalidModel(diagnostics);
-  return model.value;
+  return verified(model.value);
 }
 
 /** Formats `text` as `check fmt` would. */

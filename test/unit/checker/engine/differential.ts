@@ -21,6 +21,7 @@ import {
 import { configurations, type Library, link, lower, type Model } from "../../../../src/language/ir/index.ts";
 import { parse } from "../../../../src/language/syntax/index.ts";
 import { NothingCompared } from "../../../comparisons.ts";
+import { verified } from "../../../fuzz/lowering/verifier.ts";
 
 export interface Comparison {
   readonly states: number;
@@ -66,7 +67,7 @@ function lowered(path: string, read: (name: string) => string, wanted?: string):
     ...diagnostics.map(({ rule, message, span }) => `${rule}: ${message} at ${span ? spanText(span) : "?"}`),
   );
   if (!model?.value) throw new Error(`no model in ${path}:\n${problems.join("\n")}`);
-  return model.value;
+  return verified(model.value);
 }
 
 type Event =

@@ -6,6 +6,7 @@ import type { SearchOptions } from "../../../../src/checker/search/index.ts";
 import { search } from "../../../../src/checker/search/index.ts";
 import { configurations, type Library, link, lower } from "../../../../src/language/ir/index.ts";
 import { parse } from "../../../../src/language/syntax/index.ts";
+import { verified } from "../../../fuzz/lowering/verifier.ts";
 
 /** The machine of the first model in `text`, under its configuration `name`. */
 export function machineOf(text: string, name = "default"): Machine {
@@ -23,7 +24,7 @@ export function machineOf(text: string, name = "default"): Machine {
     const lines = diagnostics.map(({ rule, message, span }) => `${rule}: ${message} at ${span ? spanText(span) : "?"}`);
     throw new Error(`not a model:\n${lines.join("\n")}`);
   }
-  return createMachine(model.value);
+  return createMachine(verified(model.value));
 }
 
 export const explore = (text: string, options: Partial<SearchOptions> = {}) =>

@@ -3,6 +3,7 @@
 import { type Diagnostic, positionAt } from "../../../../src/base/source/index.ts";
 import { configurations, link, lower, type Model } from "../../../../src/language/ir/index.ts";
 import { parse, type Setting } from "../../../../src/language/syntax/index.ts";
+import { verified } from "../../../fuzz/lowering/verifier.ts";
 
 export interface LineDiagnostic extends Pick<Diagnostic, "rule" | "message" | "expected" | "found" | "hint"> {
   readonly line: number;
@@ -31,7 +32,7 @@ function lowerAll(
     if (!program) break;
     const phase = lower(program, unit, settings ?? configurations(unit)[0]?.settings ?? []);
     diagnostics.push(...phase.diagnostics.map(withLine));
-    if (phase.value) models.push(phase.value);
+    if (phase.value) models.push(verified(phase.value));
   }
   return { models, told: diagnostics };
 }
