@@ -1,5 +1,7 @@
 /** The extended samples of the tests of the language and its tools. */
 import { describe } from "vitest";
+import { plantedLoweringTests } from "../../fuzz/lowering/planted.suite.ts";
+import { transformationTests } from "../../fuzz/lowering/transformations.suite.ts";
 import { mutatedInputTests } from "../../integration/apps/cli/mutated-input.suite.ts";
 import { modelAnalysisTests } from "../../integration/apps/lsp/language/models.suite.ts";
 import { strongerFaultTests } from "../../integration/language/faults/stronger.suite.ts";
@@ -15,6 +17,8 @@ describe("syntax/robustness", () => randomTextTests(extendedSample));
 describe("syntax/round-trip", () => roundTripTests(extendedSample));
 describe("ir/patterns", () => patternTests(extendedSample));
 describe("faults/stronger", () => strongerFaultTests(extendedSample));
+describe("lowering/transformations", () => transformationTests(extendedSample));
+describe("lowering/planted", () => plantedLoweringTests(extendedSample));
 describe("histories/monitor", () => monitorTests(extendedSample));
 describe("cli/mutated-input", () => mutatedInputTests(extendedSample));
 describe("language/models", () => modelAnalysisTests(extendedSample));

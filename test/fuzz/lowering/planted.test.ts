@@ -1,0 +1,4 @@
+import { standardSample } from "../../sample.ts";
+import { plantedLoweringTests } from "./planted.suite.ts";
+
+plantedLoweringTests(standardSample);

@@ -1,0 +1,4 @@
+import { standardSample } from "../../sample.ts";
+import { transformationTests } from "./transformations.suite.ts";
+
+transformationTests(standardSample);
