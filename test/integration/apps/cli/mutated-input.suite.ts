@@ -1,5 +1,5 @@
 /**
- * Fuzzes the CLI with random files, and with models whose tokens are dropped, duplicated or swapped. Every input must
+ * Fuzzes the CLI with random files, and with models whose tokens or subtrees are changed. Every input must
  * produce a verdict or diagnostics, never an internal error (exit code 70).
  */
 import { readdirSync, readFileSync } from "node:fs";
@@ -7,6 +7,12 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
+import { examples } from "../../../fuzz/lowering/examples.ts";
+import { mutatorOf } from "../../../fuzz/lowering/mutations.ts";
+import { placedExpressions, validPositions } from "../../../fuzz/lowering/positions.ts";
+import { textOf, twinOf } from "../../../fuzz/reference/twin-model.ts";
+import { rolled } from "../../../fuzz/soundness/dice.ts";
+import { modelIn, NotAModel } from "../../../fuzz/soundness/examine.ts";
 import type { Sample } from "../../../sample.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 
@@ -38,6 +44,21 @@ async function answers(text: string | Uint8Array): Promise<void> {
   expect(errors).not.toMatch(/\n\s+at .*:\d+:\d+/);
 }
 
+/** Requires that each text is rejected, or else passes the verifier and gets an answer, and that both are common. */
+async function rejectsOrAnswers(texts: readonly string[]): Promise<void> {
+  let accepted = 0;
+  for (const text of texts) {
+    try {
+      const { code, errors } = await check(text, "--model", modelIn(text).name);
+      expect(fine, errors).toContain(code);
+      accepted += 1;
+    } catch (cause) {
+      if (!(cause instanceof NotAModel)) throw new Error(`failed on:\n${text}`, { cause });
+    }
+  }
+  expect(Math.min(accepted, texts.length - accepted)).toBeGreaterThan(texts.length / 10);
+}
+
 export function mutatedInputTests(sample: Sample): void {
   const runs = { numRuns: sample.isExtended ? 1500 : 60, seed: sample.seed(1121) };
 
@@ -47,6 +68,17 @@ export function mutatedInputTests(sample: Sample): void {
     });
     test("random bytes", async () => {
       await fc.assert(fc.asyncProperty(fc.uint8Array({ maxLength: 300 }), answers), runs);
+    });
+    test("models with a subtree changed", async () => {
+      const generated = sample.seeds(sample.isExtended ? 20 : 1).map((seed) => textOf(twinOf(seed, 0)));
+      const mutators = [...Object.values(examples), ...generated].map(mutatorOf);
+      await rejectsOrAnswers(
+        Array.from({ length: 2 * runs.numRuns }, (_, run) => rolled(mutators[run % mutators.length]!, runs.seed, run)),
+      );
+    });
+    test("unusual expressions in every position", async () => {
+      for (const text of validPositions) modelIn(text);
+      await rejectsOrAnswers(sample.cases(placedExpressions, 40, ({ name }) => name).map(({ text }) => text));
     });
     const folder = join(root, "test/fixtures/models");
     const sources = [
