@@ -3,7 +3,15 @@
  * type-checks expressions and turns code into actions. `lowerUnit` runs the passes in dependency order.
  */
 
-import { closest, type Diagnostic, didYouMean, type Phase, spanText, wordsOfText } from "../../base/source/index.ts";
+import {
+  closest,
+  type Diagnostic,
+  didYouMean,
+  encloses,
+  type Phase,
+  spanText,
+  wordsOfText,
+} from "../../base/source/index.ts";
 import type { Setting, Unit } from "../syntax/tree.ts";
 import { declareRecords, planRecords, type RecordPlan, withRecording } from "./byzantine/records.ts";
 import { withUnaidedConditions } from "./byzantine/unaided.ts";
@@ -81,13 +89,29 @@ interface Options {
 /** Lowers `unit` under `settings`. Returns either a complete model or diagnostics, never a partial model. */
 export function lower(program: Program, unit: Unit, settings: readonly Setting[], options: Options = {}): Phase<Model> {
   const whole = lowerUnit(program, unit, settings, options, [], new Map());
-  if (!whole.value) return whole;
-  const unread = unusedHistories(whole.value, options.looksAt ?? (() => true));
-  const { plan, warnings } = planRecords(whole.value, Boolean(options.sizes || options.recordsAllForgeries));
+  const first = whole.value ?? lowerWithoutInvalidRuns(program, unit, settings, options, whole.diagnostics);
+  if (!first) return whole;
+  const unread = whole.value ? unusedHistories(whole.value, options.looksAt ?? (() => true)) : [];
+  const { plan, warnings } = planRecords(first, Boolean(options.sizes || options.recordsAllForgeries));
   const final = unread.length + plan.size === 0 ? whole : lowerUnit(program, unit, settings, options, unread, plan);
   if (!final.value || plan.size + warnings.length === 0) return final;
   // Only the first lowering has the `sent` queries as they are written, so its warnings are kept.
-  return { ...final, value: { ...final.value, deprecations: [...whole.value.deprecations, ...warnings] } };
+  return { ...final, value: { ...final.value, deprecations: [...first.deprecations, ...warnings] } };
+}
+
+/** Omits the scenarios if all errors are in them, since they may name forging actions that do not exist yet. */
+function lowerWithoutInvalidRuns(
+  program: Program,
+  unit: Unit,
+  settings: readonly Setting[],
+  options: Options,
+  errors: readonly Diagnostic[],
+): Model | undefined {
+  const runs = unit.declarations.filter(({ kind }) => kind === "run");
+  if (!errors.every(({ span }) => span && runs.some((run) => encloses(run.span, span)))) return undefined;
+  const declarations = unit.declarations.filter((node) => !runs.includes(node));
+  return lowerUnit(program, { ...unit, declarations }, settings, { ...options, listener: undefined }, [], new Map())
+    .value;
 }
 
 function lowerUnit(

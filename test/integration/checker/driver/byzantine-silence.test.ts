@@ -109,6 +109,11 @@ it.each([
   expect(isRecorded(voting(decide("voters = Replica"), safe(formula)))).toBe(false);
 });
 
+it("lets a scenario name a forging step", () => {
+  const { runs } = modelIn(voting(decide("not sent(Veto)"), "run vetoed { forgeVeto(r1) }"));
+  expect(runs[0]!.steps).toMatchObject([{ target: { actions: [{ isForgery: true }] } }]);
+});
+
 it("warns only if there are too many forgeries to record", async () => {
   const text = (query: string) => voting(decide(`not sent(${query})`), "terminal when True");
   expect(modelIn(text("Note { n: 1 }")).deprecations).toMatchObject([{ rule: "silence-not-checked" }]);
