@@ -18,6 +18,7 @@ export interface Fair extends Switch {
 
 /** Fairness never covers forged messages. */
 const isOwn = (label: Label): boolean => isOfCode(label) && !label.forged;
+const isRound = ({ kind, forged }: Label): boolean => kind === "round" && !forged;
 
 function someFairness(gen: GenContext, acts: readonly Act[], strength: Condition["strength"]): Fair | undefined {
   const { dice, world } = gen;
@@ -137,9 +138,9 @@ function someFairness(gen: GenContext, acts: readonly Act[], strength: Condition
           );
         },
       ],
-      [4, () => fair("model", [(label) => isOwn(label) || label.kind === "tick" || label.kind === "round"])],
+      [4, () => fair("model", [(label) => isOwn(label) || label.kind === "tick" || isRound(label)])],
       [world.kinds.some(({ timers }) => timers.length > 0) ? 2 : 0, () => fair("tick", [fairTime.fits])],
-      [world.rounds !== undefined ? 6 : 0, () => fair("round", [({ kind }) => kind === "round"])],
+      [world.rounds !== undefined ? 6 : 0, () => fair("round", [isRound])],
     ],
     () => undefined,
   );

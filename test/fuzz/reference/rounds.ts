@@ -98,15 +98,17 @@ export function roundAct(gen: GenContext, handlers: readonly RoundHandler[]): Ac
       if (state.at["!over"]) return [];
       const round = state.at.round as number;
       const synchronous = world.networks.findIndex(({ discipline }) => discipline === "synchronous");
-      const rows = world.kinds
-        .flatMap(({ sort }) => sort.members)
-        .filter((member) => isActive(state, member))
-        .flatMap((member): Run[] => {
-          const own = handlers.filter(
-            ({ on, owner, index }) => on && owner.sort.members.includes(member) && (index ?? round) === round,
-          );
-          return own.length === 0 ? [] : [partOf(world, state, member, own)];
-        });
+      const rowsIn = (around: World) =>
+        world.kinds
+          .flatMap(({ sort }) => sort.members)
+          .filter((member) => isActive(state, member))
+          .flatMap((member): Run[] => {
+            const own = handlers.filter(
+              ({ on, owner, index }) => on && owner.sort.members.includes(member) && (index ?? round) === round,
+            );
+            return own.length === 0 ? [] : [partOf(around, state, member, own)];
+          });
+      const rows = rowsIn(world);
       const start = { ...envIn(emptied(state, synchronous), notes, undefined, state) };
       const isPlain = !handlers.some(({ lines }) => /\bfor\b/.test(lines().join()));
       recordOrderDependence(rows, start, isPlain);
@@ -116,7 +118,10 @@ export function roundAct(gen: GenContext, handlers: readonly RoundHandler[]): Ac
           state: round === world.rounds ? having(env.state, "!over", true) : having(env.state, "round", round + 1),
         },
       ];
-      return endingsOf(inOrder([...rows, next]), start, { name: "round", kind: "round", values: {} });
+      // A round that is blocked if the Byzantine processes stay silent depends on a forged message.
+      const faults = world.faults.filter(({ kind }) => kind !== "byzantine");
+      const forged = faults.length < world.faults.length && inOrder(rowsIn({ ...world, faults }))(start).length === 0;
+      return endingsOf(inOrder([...rows, next]), start, { name: "round", kind: "round", values: {}, forged });
     },
   };
 }
