@@ -7,8 +7,9 @@ import { NothingCompared } from "../../comparisons.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 import { usualRequest } from "../../unit/checker/search/liveness/check.ts";
 import type { Dice } from "../soundness/dice.ts";
-import { type Compiler, compileWith, NotAModel } from "../soundness/examine.ts";
+import { type Compiler, NotAModel, unverifiedModelIn } from "../soundness/examine.ts";
 import { type Transformation, transformations } from "./transformations.ts";
+import { verified } from "./verifier.ts";
 
 /** The checker, or a copy of it with a planted bug. */
 export interface Checker extends Compiler {
@@ -28,7 +29,7 @@ export interface Comparison {
 async function resultsOf(text: string, maxStates: number, checker: Checker): Promise<readonly string[]> {
   try {
     const request = { ...usualRequest, deadlock: true, maxStates, maxMemory: 2 ** 26, audit: "off" } as const;
-    const model = compileWith(checker, text);
+    const model = verified(unverifiedModelIn(text, checker));
     const clash = model.deprecations.find(({ rename }) => rename !== undefined);
     if (clash) return ["rejected", clash.message];
     const verdict = await checker.checkModel(checker.createMachine(model), request, createFakeHost(new Map()));

@@ -5,10 +5,11 @@ import { expect, it } from "vitest";
 import { type PlantedBug, plantIn } from "../../plant-bug.ts";
 import type { Sample } from "../../sample.ts";
 import { rolled } from "../soundness/dice.ts";
-import { type Compiler, compileWith } from "../soundness/examine.ts";
+import { type Compiler, unverifiedModelIn } from "../soundness/examine.ts";
 import { type Checker, compareTransformed } from "./compare.ts";
 import { examples } from "./examples.ts";
 import type { transformations } from "./transformations.ts";
+import { verified } from "./verifier.ts";
 
 const invalid: readonly (PlantedBug & { readonly errors: readonly string[] })[] = [
   {
@@ -117,7 +118,7 @@ export function plantedLoweringTests({ isExtended }: Sample): void {
     const compiler = await plantIn<Compiler>("language/ir", bug);
     const messages = Object.values(examples).flatMap((text) => {
       try {
-        compileWith(compiler, text);
+        verified(unverifiedModelIn(text, compiler));
         return [];
       } catch (problem) {
         return (problem as Error).message;

@@ -292,7 +292,9 @@ export class TypingRules {
         break;
       case "read":
         this.require(this.#model.variables[expr.variable.id] === expr.variable, expr, "unknown variable");
-        this.#owner(expr, expr.owner, expr.variable.process);
+        // These flags are read only after a test of the owner's type.
+        if (expr.variable.role !== "up" && expr.variable.role !== "paused")
+          this.#owner(expr, expr.owner, expr.variable.process);
         this.#yields(expr, expr.variable.type);
         break;
       case "checked":

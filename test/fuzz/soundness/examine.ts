@@ -71,20 +71,20 @@ export interface Compiler {
 }
 
 /** Compiles and verifies the first model in `text`. */
-export const modelIn = (text: string): Model => compileWith({ link, lower }, text);
+export const modelIn = (text: string): Model => verified(unverifiedModelIn(text));
 
-export function compileWith({ link, lower }: Compiler, text: string): Model {
+export function unverifiedModelIn(text: string, compiler: Compiler = { link, lower }): Model {
   const file = parse({ path, text });
-  const program = link(path, libraryOf(file));
+  const program = compiler.link(path, libraryOf(file));
   const unit = program.value?.units.find(({ kind }) => kind === "model");
   const configuration = unit && configurations(unit)[0];
   const model =
     file.diagnostics.length === 0 && program.value && unit
-      ? lower(program.value, unit, configuration?.settings ?? [])
+      ? compiler.lower(program.value, unit, configuration?.settings ?? [])
       : undefined;
   const diagnostics = [...file.diagnostics, ...program.diagnostics, ...(model?.diagnostics ?? [])];
   if (!model?.value || diagnostics.length > 0) throw invalidModel(diagnostics);
-  return verified(model.value);
+  return model.value;
 }
 
 /** Formats `text` as `check fmt` would. */

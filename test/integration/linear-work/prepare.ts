@@ -1,10 +1,14 @@
 /** Runs everything that precedes the search: parsing, lowering, compiling and preparing the properties. */
 import { checkModel } from "../../../src/checker/driver/check-model.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
-import { modelIn } from "../../fuzz/soundness/examine.ts";
+import { unverifiedModelIn } from "../../fuzz/soundness/examine.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 import { usualRequest } from "../../unit/checker/search/liveness/check.ts";
 
 export async function prepare(text: string): Promise<void> {
-  await checkModel(createMachine(modelIn(text)), { ...usualRequest, maxStates: 2 }, createFakeHost(new Map()));
+  await checkModel(
+    createMachine(unverifiedModelIn(text)),
+    { ...usualRequest, maxStates: 2 },
+    createFakeHost(new Map()),
+  );
 }
