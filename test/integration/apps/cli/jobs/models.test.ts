@@ -127,6 +127,7 @@ describe("a queued check equals a local one", () => {
     [`own/kinds.spec ${reports}`, 75],
     ["own/counter.spec --config overflow --coverage c.lcov --profile", 75],
     ["own/released.spec", 12],
+    ["own/counter.spec --config stale --config sizes --json", 11],
     ["own/counter.spec --config stale", 11],
     ["own/counter.spec --set Last=7 --set Limit=7 --as-run --engine interpreter", 12],
     ["own/counter.spec --config sizes --max-states 3", 3],
