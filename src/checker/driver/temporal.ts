@@ -57,9 +57,6 @@ type Evidence =
   | Extract<Awaited<ReturnType<typeof findBehaviour>>, { readonly kind: "violated" }>
   | { readonly kind: "begun"; readonly beginning: FinitePrefix };
 
-/** In a graph with more steps than this, the vacuity check does not search for behaviours. */
-const maxStepsForVacuityCheck = 5_000_000;
-
 /** The maximum number of states that the interpreter explores to validate a reachability result. */
 const maxValidationStates = 500;
 
@@ -204,7 +201,7 @@ export class TemporalChecker {
     for (const formula of formulas) {
       const isSatisfied =
         this.#cancellable(() => isSatisfiedByStates(graph, this.reach.formula(formula, true))) ??
-        (graph.steps.length > maxStepsForVacuityCheck || (await this.#find({ formula }, false, true)).kind !== "none");
+        (await this.#find({ formula }, false, true)).kind !== "none";
       if (isSatisfied) return true;
     }
     return false;
