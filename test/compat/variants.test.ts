@@ -91,3 +91,17 @@ describe("a variant that needs a released text", () => {
     expect(warningsIn(stderr)).toHaveLength(1);
   });
 });
+
+it("does not fall back to a text whose error hides the bug of a variant", async () => {
+  const text = `use "node_modules/lockstep/models/pn-counter.spec"
+model Late from PnCounter
+process Replica {
+  replace action send(peer in Replica) when owes(peer) ∧ added + removed > 1 { send State { P, N } to peer }
+}
+check default { MaxCount = 2, restart.total = 0 } checks Convergence expect holds
+`;
+  writeFileSync(join(project, "late.spec"), text);
+  const [result] = JSON.parse((await program.run(project, ["late.spec", "--json"])).output).results;
+  expect(result.properties).toMatchObject([{ name: "Convergence", verdict: "violated" }]);
+  expect(result.warnings.at(-1).message).toContain("misses this problem");
+});

@@ -1,7 +1,8 @@
 /**
  * Keeps the verdict of a variant that compiles with several texts of a bundled model. The current text comes first. If
  * the check fails with it, the `expect` clause is the only record of what its author saw, so a released text that meets
- * the clause is used instead, with a warning. Without such a clause, a counterexample always stands.
+ * the clause is used instead, with a warning. Without such a clause, a counterexample always stands. So does one that a
+ * released text misses because of an error that has since been corrected.
  */
 import { type ReleasedText, releasedTextWarning } from "../../language/ir/index.ts";
 import { type Finding, verdictKind } from "../counterexample/index.ts";
@@ -27,8 +28,10 @@ export async function withReleasedTexts(result: JobResult, run: (job: Job) => Pr
     }
     const other = await run(released);
     if (failureOf(other) !== undefined) continue;
-    return verdictKind(other.verdict) === "inconclusive"
-      ? withWarning(result, text, "was also tried, but is undecided")
+    if (verdictKind(other.verdict) === "inconclusive")
+      return withWarning(result, text, "was also tried, but is undecided");
+    return text.hasError && unexpectedFinding(result)
+      ? withWarning(result, text, "misses this problem, because of an error that has been corrected")
       : other;
   }
   return result;
@@ -37,15 +40,20 @@ export async function withReleasedTexts(result: JobResult, run: (job: Job) => Pr
 const hasExpectation = ({ configuration, isAsWritten, isNarrowedByUser }: Job): boolean =>
   configuration.outcomes.length > 0 && isAsWritten && !isNarrowedByUser;
 
-/** Says how a result contradicts its file, in which a check without an `expect` clause is meant to hold. */
-function failureOf({ job, verdict, runs, expectation, mismatch }: JobResult): string | undefined {
-  const failed = runs.find(({ failure }) => failure);
-  const [finding] = verdict.findings;
+function unexpectedFinding({ job, verdict }: JobResult): Finding | undefined {
   // Without `--all`, the search ends at the first of several expected violations.
   const isExpected = job.configuration.outcomes.some(
     (one) => (one.kind === "violates" || one.kind === "deadlocks") && checkExpectation([one], verdict).met !== false,
   );
-  if (finding && !isExpected) return findingText(finding);
+  return isExpected ? undefined : verdict.findings[0];
+}
+
+/** Says how a result contradicts its file, in which a check without an `expect` clause is meant to hold. */
+function failureOf(result: JobResult): string | undefined {
+  const { job, runs, expectation, mismatch } = result;
+  const failed = runs.find(({ failure }) => failure);
+  const finding = unexpectedFinding(result);
+  if (finding) return findingText(finding);
   if (expectation?.met === false || mismatch)
     return `the check \`${job.configuration.name}\` misses its \`expect\` clause`;
   return failed && `the scenario \`${failed.run.name}\` fails`;

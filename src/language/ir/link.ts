@@ -9,6 +9,7 @@ import { configurations, defaultConfiguration } from "./program/configurations.t
 import { linkFiles } from "./program/link-files.ts";
 import type { Library, Program, ReleasedText } from "./program/program.ts";
 import {
+  isFrozen,
   libraryOfRelease,
   parseBundledPath,
   pathInRelease,
@@ -152,7 +153,8 @@ function releasedTextsOf(path: string, library: Library, imports: readonly Impor
       outermost = outermost.parent;
     const { value: program, diagnostics } = linkFiles(path, libraryOfRelease(library, release));
     const files = fileNames(changed.map(({ target }) => target));
-    return program && diagnostics.length === 0 ? [{ release, program, files, use: outermost.use }] : [];
+    if (!program || diagnostics.length > 0) return [];
+    return [{ release, hasError: isFrozen(release), program, files, use: outermost.use }];
   });
 }
 

@@ -27,6 +27,8 @@ export interface Program {
 /** A program, linked with the bundled models of an earlier release. It may still have type errors. */
 export interface ReleasedText {
   readonly release: string;
+  /** Whether it was replaced because it has an error, and not because the model was extended. */
+  readonly hasError: boolean;
   readonly program: Program;
   /** The bundled files that changed after the release, as they appear in a message. */
   readonly files: string;

@@ -9,6 +9,10 @@ import type { Library } from "./program.ts";
 /** The releases that had variants, from oldest to newest. */
 export const releasesWithVariants: readonly string[] = ["7ab3765", "e7064343", "587ab68e", "39a60717", "fca27e01"];
 
+/** Whether the models of `release` are frozen, so that a later text differs only by the correction of an error. */
+export const isFrozen = (release: string): boolean =>
+  releasesWithVariants.indexOf(release) >= releasesWithVariants.indexOf("fca27e01");
+
 /** The parts of a path such as `node_modules/lockstep/released/e7064343/models/raft.spec`. */
 interface BundledPath {
   /** The package's folder, which is empty or ends with a separator. */
