@@ -12,7 +12,7 @@ import {
   spanText,
   wordsOfText,
 } from "../../base/source/index.ts";
-import type { Setting, Unit } from "../syntax/tree.ts";
+import { isSameTree, type Setting, type Unit } from "../syntax/tree.ts";
 import { declareRecords, planRecords, type RecordPlan, withRecording } from "./byzantine/records.ts";
 import { withUnaidedConditions } from "./byzantine/unaided.ts";
 import { codeActions, roundAction } from "./code/actions.ts";
@@ -52,7 +52,7 @@ import type { Program } from "./program/program.ts";
 import { type Adjustable, adjustable, applySettings } from "./program/settings.ts";
 import type { SizeRecorder } from "./program/size-recorder.ts";
 import { blameChanges } from "./program/variant-blame.ts";
-import { isSameTree, removals } from "./program/variant-parts.ts";
+import { removals } from "./program/variant-parts.ts";
 import { lowerClaims, lowerFairnessOf } from "./properties/claims.ts";
 import { fairnessApplies } from "./properties/fairness-condition.ts";
 import { checkProofs } from "./properties/proofs.ts";

@@ -2,22 +2,9 @@
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import { parse } from "./parse.ts";
 import { type PrintOptions, print } from "./print.ts";
+import { isSameTree } from "./tree/equality.ts";
 import type { File } from "./tree/index.ts";
 import { divisionWarningsOf } from "./warnings/division.ts";
-
-/** The properties of a node that do not affect its meaning. */
-const presentation = new Set(["span", "symbol", "doc"]);
-
-const isObject = (part: unknown): part is Record<string, unknown> => typeof part === "object" && part !== null;
-
-const withoutParentheses = (part: unknown): unknown =>
-  isObject(part) && part.kind === "paren" ? withoutParentheses(part.inner) : part;
-
-function isSameTree(first: unknown, second: unknown): boolean {
-  const [a, b] = [withoutParentheses(first), withoutParentheses(second)];
-  if (!isObject(a) || !isObject(b)) return a === b;
-  return Object.keys({ ...a, ...b }).every((key) => presentation.has(key) || isSameTree(a[key], b[key]));
-}
 
 /**
  * The canonical text of `file`, which must have no syntax errors. There is none if that text would parse to another

@@ -51,13 +51,7 @@ function format(paths: readonly string[], request: FormatRequest, context: Comma
     }
   }
   // Normalize the paths as `use` does, so that a rename reaches every file that shares the name.
-  const given = parsed.map(
-    ({
-      file: {
-        span: { source },
-      },
-    }) => ({ ...source, path: normalize(source.path) }),
-  );
+  const given = parsed.map(({ file }) => ({ ...file.span.source, path: normalize(file.span.source.path) }));
   const modernized = modernizeSources(given, createLibrary(host));
   const isBlocked = parsed.some(({ formatted }, at) => !formatted.value && modernized.sources[at] !== given[at]);
   // A rename must reach all of its files or none.

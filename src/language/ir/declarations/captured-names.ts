@@ -2,8 +2,7 @@
  * Warns if a variant changes the meaning of inherited text without `replace`, by hiding an imported or built-in name
  * that its base uses.
  */
-import type { Declaration, Unit } from "../../syntax/tree.ts";
-import { type Expression, nodesIn } from "../../syntax/tree.ts";
+import { type Declaration, type Expression, isSameTree, nodesIn, type Unit } from "../../syntax/tree.ts";
 import { builtinNames } from "../expressions/calls.ts";
 import { declares, exportersOf } from "../program/exports.ts";
 import { withBases } from "../program/gained-parameters.ts";
@@ -11,7 +10,6 @@ import { importedParameters } from "../program/imported-parameters.ts";
 import type { Program } from "../program/program.ts";
 import type { Reporter } from "../program/reporter.ts";
 import { namesUsedBy } from "../program/used-imports.ts";
-import { isSameTree } from "../program/variant-parts.ts";
 
 /** A declaration, and the process that contains it. */
 interface Part {

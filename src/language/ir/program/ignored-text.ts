@@ -5,6 +5,7 @@ import {
   type Declaration,
   type Expression,
   type FieldDeclaration,
+  isSameTree,
   nodesIn,
   type Setting,
   type TypeNode,
@@ -14,7 +15,6 @@ import { importedParameters, ownParameters } from "./imported-parameters.ts";
 import type { Program } from "./program.ts";
 import { Reporter } from "./reporter.ts";
 import { settingName } from "./settings.ts";
-import { isSameTree } from "./variant-parts.ts";
 
 const known = new WeakMap<Unit, readonly Diagnostic[]>();
 

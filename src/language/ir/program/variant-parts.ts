@@ -105,15 +105,6 @@ export function nameSpan(part: ModelPart | RemovalTarget, otherwise: Span): Span
   return part.kind === "handler" && part.event.kind === "message" ? part.event.message.span : otherwise;
 }
 
-/** The node properties that do not affect meaning: location, documentation and operator spelling. */
-const ignoredKeys = new Set(["span", "doc", "symbol", "leading"]);
-
-/** Whether two trees are equal, ignoring layout. */
-export function isSameTree(left: unknown, right: unknown): boolean {
-  const text = (tree: unknown) => JSON.stringify(tree, (key, value) => (ignoredKeys.has(key) ? undefined : value));
-  return text(left) === text(right);
-}
-
 /** The removed declarations (`apply`, `Server.apply`), with their reasons. */
 export function removals(slots: readonly DeclarationSlot[], owner = ""): readonly Removed[] {
   return slots.flatMap(({ now, before, within }) => [

@@ -4,13 +4,20 @@
  * the file where it was written.
  */
 import type { Diagnostic } from "../../../base/source/index.ts";
-import type { Cites, Declaration, Edit, OpenedProcess, OpenedTask, Unit } from "../../syntax/tree.ts";
+import {
+  type Cites,
+  type Declaration,
+  type Edit,
+  isSameTree,
+  type OpenedProcess,
+  type OpenedTask,
+  type Unit,
+} from "../../syntax/tree.ts";
 import type { Reporter } from "./reporter.ts";
 import { type Found, findNamed, VariantErrors } from "./variant-errors.ts";
 import {
   type DeclarationSlot,
   type Derivation,
-  isSameTree,
   kindOf,
   type ModelPart,
   partName,

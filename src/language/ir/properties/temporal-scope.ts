@@ -2,7 +2,7 @@
  * Warns if the temporal operators of a formula cover less of it than they appear to: if a part is outside all of them,
  * and so tests only the initial state, or if `always` covers only the left side of an implication.
  */
-import { type Span, spanText } from "../../../base/source/index.ts";
+import { encloses, type Span, spanText } from "../../../base/source/index.ts";
 import { shorten } from "../expressions/expected.ts";
 import type { TemporalProperty } from "../model/behaviours.ts";
 import { isStateRead, isTemporal } from "../model/mentions.ts";
@@ -64,7 +64,7 @@ function warnOfInitialPart(reporter: Reporter, { expr, parent }: InitialPart, ki
   const text = textOf(expr.span);
   const isBound = parent !== expr && (parent.kind === "quantifier" || parent.kind === "apply");
   // The quantifier of `satisfies … for (…)` has no text that an operator could be put around.
-  const isIndex = isBound && parent.kind === "quantifier" && !contains(parent.span, expr.span);
+  const isIndex = isBound && parent.kind === "quantifier" && !encloses(parent.span, expr.span);
   const [operator, states] = kind === "possible" ? ["eventually", "some state"] : ["always", "every state"];
   const isJunction = parent.kind === "logic" && (parent.operator === "and" || parent.operator === "or");
   const first = isJunction ? parent.operands[0] : undefined;
@@ -95,7 +95,7 @@ function narrowAlwaysIn(expr: Expr): Operation | undefined {
   if (!right || left?.kind !== "temporal" || left.operator !== "always") return undefined;
   const operand = left.operands[0]!;
   const isClosed =
-    left.span.start !== expr.span.start || (contains(left.span, operand.span) && operand.span.end < left.span.end);
+    left.span.start !== expr.span.start || (encloses(left.span, operand.span) && operand.span.end < left.span.end);
   if (isClosed || isTemporal(operand)) return undefined;
   const rightOperator = right.kind === "temporal" ? right.operator : undefined;
   // `leadsto` on the right has its own `always`, so the left side is an assumption.
@@ -125,9 +125,6 @@ function widened(first: Operation, whole: Expr): string {
   const [prefix = ""] = /^(?:(?:always\b|eventually\b|□|◇)\s*)+/.exec(spanText(first.span)) ?? [];
   return `${shorten(prefix.trim())} (${textOf({ ...whole.span, start: whole.span.start + prefix.length })})`;
 }
-
-const contains = (outer: Span, inner: Span): boolean =>
-  outer.source === inner.source && outer.start <= inner.start && inner.end <= outer.end;
 
 const textOf = (span: Span): string =>
   shorten(

@@ -1,0 +1,16 @@
+/** Compares syntax trees. */
+
+/** The properties of a node that do not affect its meaning: location, documentation, spelling and bullets. */
+const presentation = new Set(["span", "doc", "symbol", "leading"]);
+
+const isObject = (part: unknown): part is Record<string, unknown> => typeof part === "object" && part !== null;
+
+const withoutParentheses = (part: unknown): unknown =>
+  isObject(part) && part.kind === "paren" ? withoutParentheses(part.inner) : part;
+
+/** Whether two trees are equal, ignoring layout and redundant parentheses. */
+export function isSameTree(first: unknown, second: unknown): boolean {
+  const [a, b] = [withoutParentheses(first), withoutParentheses(second)];
+  if (!isObject(a) || !isObject(b)) return a === b;
+  return Object.keys({ ...a, ...b }).every((key) => presentation.has(key) || isSameTree(a[key], b[key]));
+}
