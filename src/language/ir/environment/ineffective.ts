@@ -2,10 +2,10 @@
 import type { Span } from "../../../base/source/index.ts";
 import { unreachable } from "../../../base/support/index.ts";
 import type { Unit } from "../../syntax/tree.ts";
+import { Influences } from "../byzantine/influence.ts";
 import { canSeparate } from "../expressions/partitions.ts";
 import { isResettable } from "../model/connections.ts";
 import type { Expr, Message, Model } from "../model/model.ts";
-import { partsOf } from "../model/parts.ts";
 import { allCodeIn, type Code, type CodeHolder, calledBodyOf, childrenOf, codeOf, isExpr } from "../model/traversal.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -114,13 +114,9 @@ const observesOnly = (code: Code): boolean =>
   !isExpr(code) &&
   (code.isGhost || code.kind === "assert" || (code.kind === "assign" && code.place.root.variable.storage === "ghost"));
 
-/** The parts of a guard, without the uses of `sent` that evidently can only enable it. */
-function withoutWaiting(guard: Expr): readonly Expr[] {
-  if (guard.kind === "sent") return [];
-  if (guard.kind === "logic" && ["and", "or"].includes(guard.operator)) return guard.operands.flatMap(withoutWaiting);
-  const body = guard.kind === "quantifier" ? guard.body : guard.kind === "apply" ? guard.define.body : undefined;
-  return body ? [...partsOf(guard).filter((part) => part !== body), ...withoutWaiting(body)] : [guard];
-}
+/** The `sent` queries of a guard, except those that can only enable it. */
+const withoutWaiting = (guard: Expr): readonly Expr[] =>
+  new Influences(() => true).onCode(guard).flatMap(({ query, direction }) => (direction === 1 ? [] : query));
 
 function checkNetworks(warn: Warn, { declarations }: Unit, { networks, messages }: Model): void {
   const nodes = declarations.filter((node) => node.kind === "network");
