@@ -73,7 +73,7 @@ class PointCollector {
     const handlers = rounds.map(({ guard, body, span: at }) =>
       point("statement", at, "code", [...this.#guard(guard), ...this.#statements(body)]),
     );
-    const isWritten = userWrittenKinds.has(action.kind) && !action.dropsReply;
+    const isWritten = userWrittenKinds.has(action.kind) && !action.dropsReply && !action.isForgery;
     const parameters = action.parameters.flatMap(({ domain }) => this.#expression(domain, false));
     const children = isWritten
       ? [...parameters, ...this.#guard(action.guard), ...this.#guard(action.bound), ...this.#statements(action.body)]

@@ -164,7 +164,8 @@ function shownValue(variable: Variable, value: Value, machine: Machine): ShownVa
     case "incarnation":
       return value === 0 ? undefined : named(variable.name, " ", machine.show(value));
     case "forged":
-      return members(variable.name.replace(".", " "), value);
+      if ((value as ImmutableSet<Value>).isEmpty()) return undefined;
+      return named(variable.name, " = ", valueFormatter(machine)(value, variable.type));
     case "known":
       return members(variable.name.replace(".", " knows "), value);
     case "pending":

@@ -35,7 +35,7 @@ function imagesUnder({ followed, names }: Naming, of: "events" | "fairness", ren
  */
 export function stepLabelOf(machine: Machine, label: Label, images?: StepLabel): StepLabel {
   const { fairness, events } = machine.model.behaviours;
-  const positions = (patterns: Model["behaviours"]["events"], of: keyof StepLabel) =>
+  const positions = (patterns: Model["behaviours"]["events"], of: "fair" | "events") =>
     [...patterns.keys()]
       .filter((at) => patterns[at]?.some((pattern) => machine.fits(pattern, label)))
       .map((at) => images?.[of][at] ?? at)

@@ -294,7 +294,9 @@ function checkNodeNames(
   const known = whole.processes.flatMap(({ members }) => members);
   const named = header.nodes.map((node) => mapping.nodes?.[node] ?? node);
   // A node that is no process can log top-level actions. One that logs the action of a process is probably misspelt.
-  const topLevel = whole.actions.filter(({ process, kind }) => !process && kind === "action").map(({ name }) => name);
+  const topLevel = whole.actions
+    .filter(({ process, kind, isForgery }) => !process && kind === "action" && !isForgery)
+    .map(({ name }) => name);
   const isOutside = (node: string) =>
     topLevel.length > 0 &&
     [...(nodes.get(node)?.lastOf.keys() ?? [])]

@@ -18,7 +18,8 @@ export interface Suspect {
   readonly role: string;
 }
 
-export const isUserAction = ({ kind }: Action): boolean => kind === "action" || kind === "step" || kind === "handler";
+export const isUserAction = ({ kind, isForgery }: Action): boolean =>
+  (kind === "action" && !isForgery) || kind === "step" || kind === "handler";
 
 export const failingRole = "fails here";
 export const blockingRole = "blocks";
