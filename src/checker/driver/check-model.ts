@@ -22,8 +22,9 @@ export async function checkModel(
     const auditor = request.audit === "off" ? undefined : new Auditor(request.familySize);
     const audited = { ...asked, auditor };
     const { verdict: safety, graph } = await checkSafety(machine, audited, environment, classes);
-    if (safety.statistics.states === 0 && safety.limit === undefined) return verdictWithoutStates(safety);
     const verdict = classes ? await checkLiveness(machine, safety, graph, classes, audited, environment) : safety;
+    const isComplete = verdict.limit === undefined || verdict.limit === "bounds";
+    if (isComplete && verdict.statistics.states === 0) return verdictWithoutStates(verdict);
     const audit = auditor ? auditor.counts : { states: 0, off: true };
     return { ...verdict, ...(audit && { audit }) };
   });
@@ -33,12 +34,12 @@ export async function checkModel(
 }
 
 /** A search of no states decides nothing, except that an initial state outside the constraints can violate a property. */
-function verdictWithoutStates(safety: Verdict): Verdict {
-  const findings = safety.findings.filter(({ kind }) => kind !== "unreached");
+function verdictWithoutStates(verdict: Verdict): Verdict {
+  const findings = verdict.findings.filter(({ kind }) => kind !== "unreached");
   return {
-    ...safety,
+    ...verdict,
     findings,
-    properties: safety.properties.map((one) => (one.verdict === "violated" ? one : { ...one, verdict: "unknown" })),
+    properties: verdict.properties.map((one) => (one.verdict === "violated" ? one : { ...one, verdict: "unknown" })),
     ...(findings.length === 0 && { limit: "constraints" }),
   };
 }

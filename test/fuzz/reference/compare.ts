@@ -104,7 +104,19 @@ function mustRefuse({ twin }: TwinModel): boolean {
 const mayRefuse = (model: TwinModel, { isEmpty }: Expected, refusal: string): boolean =>
   isEmpty || model.twin.gen.world.isAmbiguous || /^(taken-position|temporal-size)/.test(refusal);
 
-function differing(wanted: Expected, verdict: Verdict, mode: Mode): readonly string[] {
+/** If the constraints exclude every initial state, only a violation in one of those states is decided. */
+const withoutStates = (expected: Expected): Expected => ({
+  ...expected,
+  properties: new Map(
+    [...expected.properties].map(([name, allowed]) => [
+      name,
+      allowed.map((one) => (one === "violated" ? one : "unknown")),
+    ]),
+  ),
+});
+
+function differing(expected: Expected, verdict: Verdict, mode: Mode): readonly string[] {
+  const wanted = expected.graph.states === 0 ? withoutStates(expected) : expected;
   const { findings, statistics, properties } = verdict;
   const { graph } = wanted;
   const errors = findings.flatMap((finding) => ("failure" in finding ? [finding.failure.rule] : []));
