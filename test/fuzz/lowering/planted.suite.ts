@@ -114,7 +114,7 @@ export function plantedLoweringTests({ isExtended }: Sample): void {
       expect(readFileSync(`src/language/ir/${file}`, "utf8").split(replace).length, what).toBe(2);
   });
 
-  it.each(isExtended ? invalid.slice(2) : invalid.slice(0, 2))("the verifier finds $what", async (bug) => {
+  it.each(isExtended ? invalid.slice(1) : invalid.slice(0, 1))("the verifier finds $what", async (bug) => {
     const compiler = await plantIn<Compiler>("language/ir", bug);
     const messages = Object.values(examples).flatMap((text) => {
       try {
@@ -127,7 +127,7 @@ export function plantedLoweringTests({ isExtended }: Sample): void {
     for (const error of bug.errors) expect(messages.join("\n")).toContain(`\n${error}`);
   });
 
-  it.each(isExtended ? wrong.slice(0, 3) : wrong.slice(3))("$foundBy finds $what", async (bug) => {
+  it.each(isExtended ? wrong.slice(0, -1) : wrong.slice(-1))("$foundBy finds $what", async (bug) => {
     const checker = await plant(bug);
     for (let run = 0; run < 20; run++) {
       const comparisons = await rolled((dice) => compareTransformed(bug.text, dice, 400, checker), 1, run);
