@@ -32,7 +32,9 @@ const shuffled = <Item>(dice: Dice, items: readonly Item[]): Item[] =>
     .map(({ item }) => item);
 
 const declarationsOf = (units: readonly Unit[]): readonly Declaration[] =>
-  units.flatMap((unit) => unit.declarations).flatMap((node) => (node.kind === "process" ? [node, ...node.body] : node));
+  units
+    .flatMap((unit) => unit.declarations)
+    .flatMap<Declaration>((node) => (node.kind === "process" ? [node, ...node.body] : node));
 
 const declaredNames = (units: readonly Unit[], ...kinds: readonly Declaration["kind"][]): readonly string[] =>
   declarationsOf(units).flatMap((node) => (kinds.includes(node.kind) && "name" in node ? node.name.text : []));
