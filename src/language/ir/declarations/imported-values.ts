@@ -70,7 +70,7 @@ export class ImportedValues {
     for (const { node, name, qualifiedName, home, written, value } of entries) {
       const size = sizes.declare(written, value, this.#namesOf(home));
       // A namesake follows the parameter, although a setting could separate them.
-      const shownName = sizes.parameters.has(name) && sizes.values.has(name) ? qualifiedName : name;
+      const shownName = sizes.parameters.has(name) && sizes.values.has(name) ? qualifiedName || name : name;
       if (!sizes.parameters.has(shownName))
         sizes.parameters.set(shownName, { span: node.span, shown: shownValue(value, written), size });
     }
