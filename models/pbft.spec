@@ -202,8 +202,9 @@ define hasCommitted(v: View, n: Sequence, x: Ordered) =
   len({ q for q in Replica where sent(Commit { view: v, sequence: n, request: x } from q) }) ≥ 2 * F + 1
 
 /// Whether q's view-change message for v reports this certificate (or none) for n, with the prepares to prove it.
+/// A Byzantine q counts only if it sends one, which it can also enclose in a new-view message.
 define says(q: Replica, v: View, n: Sequence, certificate: Option<Certificate>) =
-  ((byzantine(q) ∧ sent(ViewChange { view: v } from q))
+  ((byzantine(q) ∧ (sent(NewView { view: v } from q) ∨ sent(ViewChange { view: v } from q)))
    ∨ ∃ claim ∈ Prepared: sent(ViewChange { view: v, prepared: claim } from q) ∧ claim[n] = certificate)
   ∧ proven(v, n, certificate)
 define proven(v: View, n: Sequence, certificate: Option<Certificate>) = match certificate {
@@ -216,7 +217,9 @@ define proven(v: View, n: Sequence, certificate: Option<Certificate>) = match ce
 /// omit numbers up to their checkpoints, so the verifier's own stable checkpoint, `low`, must be at least as recent.
 define justified(v: View, low: Mark, order: Order) = ∃ voters ∈ subsets(Replica):
   len(voters) = 2 * F + 1
-  ∧ (∀ q ∈ voters: ∃ s ∈ Mark: s ≤ low ∧ sent(ViewChange { view: v, stable: s } from q))
+  ∧ (∀ q ∈ voters:
+       (byzantine(q) ∧ sent(NewView { view: v } from q))
+       ∨ ∃ s ∈ Mark: s ≤ low ∧ sent(ViewChange { view: v, stable: s } from q))
   ∧ ∀ n ∈ Sequence:
       n ≤ low
       ∨ match order[n] {
