@@ -2,10 +2,12 @@
 import type { Diagnostic, Span } from "../../../base/source/index.ts";
 import { cached } from "../../../base/support/index.ts";
 import {
+  type CheckDeclaration,
   type Declaration,
   type Expression,
   type FieldDeclaration,
   isSameTree,
+  type Name,
   nodesIn,
   type Setting,
   type TypeNode,
@@ -28,6 +30,7 @@ function warningsOf(unit: Unit): readonly Diagnostic[] {
   for (const node of unit.declarations) {
     if (unit.kind === "theory") warnInTheory(reporter, node);
     if ("settings" in node) warnOfRepeatedSettings(reporter, unit, node.settings ?? []);
+    if (node.kind === "check") warnOfUncheckedNames(reporter, node);
     if (node.kind === "object") for (const field of node.fields) warnOfModifiers(reporter, field, "an object");
   }
   for (const node of nodesIn(unit.declarations) as readonly (Expression | TypeNode)[]) {
@@ -95,6 +98,23 @@ function warnInTheory(reporter: Reporter, node: Declaration): void {
 function warnOfModifiers(reporter: Reporter, { storage, timer, span }: FieldDeclaration, owner: string): void {
   if (timer) warn(reporter, span, `time does not pass for a \`timer\` in ${owner}`, "declare an ordinary `state`");
   if (storage === "ghost") warn(reporter, span, `\`ghost\` has no effect in ${owner}`, "write `state`");
+}
+
+/** A plain search looks at the names after `checks`, and `--all` at those after `violates`, so the two must agree. */
+function warnOfUncheckedNames(reporter: Reporter, { checks, outcomes }: CheckDeclaration): void {
+  const expected = outcomes.flatMap((one) => (one.kind === "violates" ? one.properties : []));
+  if (!checks || expected.length === 0) return;
+  const missing = (names: readonly Name[], from: readonly Name[]): readonly Name[] =>
+    names.filter(({ text }) => text !== "deadlock" && !from.some((other) => other.text === text));
+  for (const { text, span } of missing(expected, checks))
+    warn(reporter, span, `\`${text}\` is expected to fail, but \`checks\` leaves it out`, "add it to `checks`");
+  for (const { text, span } of missing(checks, expected))
+    warn(
+      reporter,
+      span,
+      `\`--all\` does not check \`${text}\`, because it looks only for the expected violation`,
+      `move it to a second check, with \`checks ${text} expect holds\``,
+    );
 }
 
 function warnOfRepeatedUpdates(reporter: Reporter, updates: readonly Setting[]): void {

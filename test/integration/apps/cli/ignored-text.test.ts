@@ -197,6 +197,14 @@ describe("text without an effect", () => {
     ["proof default { N = 3, N = 1 }", "`N` is set twice"],
     ["process P as p { } fault crash { total: 2, total: 1 }", "`total` is set twice"],
     ["check default { Spare = 2 } expect holds", "M does not use it"],
+    [
+      "invariant J: x = 0 check default { } checks I expect holds check c { } checks I expect violates J",
+      "leaves it out",
+    ],
+    [
+      "invariant J: x = 0 check default { } checks I expect holds check c { } checks I, J expect violates J",
+      "does not check `I`",
+    ],
     ["define r = { a: 0 } with { a: 1, a: 2 }", "a later one replaces it"],
     ["define q = [0] with { [1]: 1, [1]: 2 }", "a later one replaces it"],
     ["define kinds = count(n mod 2 for n in 0..x)", "ignores this value"],
