@@ -45,7 +45,7 @@ export function lowerClaims(
       lowerRefinement(context, program, names, node, claims, lowerModel);
     }
   }
-  for (const axiom of inherited) lowerInheritedAxiom(context, axiom, claims);
+  for (const axiom of inherited) if (!isExceptedBy(unit, axiom)) lowerInheritedAxiom(context, axiom, claims);
   claims.fairness.push(...lowerFairnessOf(context, unit, names));
   const seen = new Map<string, { readonly span: Span }>();
   const ofLoops = declared.code.flatMap(({ node }) =>
@@ -61,6 +61,15 @@ export function lowerClaims(
     seen.set(claim.name, claim);
   }
 }
+
+/** Whether `unit` also satisfies the axiom's theory directly, with an exception for that axiom. */
+const isExceptedBy = ({ declarations }: Unit, { theory, axiom }: MappedAxiom): boolean =>
+  declarations.some(
+    (node) =>
+      node.kind === "satisfies" &&
+      node.target.text === theory.name.text &&
+      node.except.some((one) => one.axiom.text === axiom.name.text),
+  );
 
 /** The unit's declared fairness conditions, plus the implicit fairness of time. */
 export function lowerFairnessOf(context: Context, unit: Unit, names: Names): readonly Fairness[] {

@@ -149,6 +149,13 @@ export function mappedAxioms(
     return [];
   }
   const bound = bindAll(context, propertyScope(names, "step"), node.binders);
+  for (const { domain } of bound.binders.filter(isEmpty))
+    context.warn({
+      rule: "no-effect",
+      span: domain.span,
+      message: `no axiom of ${theory.name.text} is checked, because this set is empty`,
+      hint: "choose parameters for which it has an element",
+    });
   const binders = [...outer.binders, ...bound.binders];
   const theoryNames = mapSymbols(context, theory, bound.inner, node, binders);
   const all = theory.declarations.flatMap((item): readonly MappedAxiom[] => {
@@ -174,6 +181,12 @@ export function mappedAxioms(
     const isNamed = ({ text }: Name): boolean => text === axiom.name.text;
     return (node.only?.some(isNamed) ?? true) && !excepted.some(isNamed);
   });
+}
+
+function isEmpty({ domain }: Binder): boolean {
+  if (domain.kind !== "range") return domain.kind === "set" && domain.items.length === 0;
+  const [first, last] = [domain.low.type, domain.high.type];
+  return first.kind === "int" && last.kind === "int" && first.low > last.high;
 }
 
 /** Adds an axiom as a property of the model. */
@@ -204,7 +217,7 @@ export function lowerInheritedAxiom(context: Context, mapped: MappedAxiom, claim
       rule: "no-effect",
       span: mapped.mapping.span,
       message: `\`${text}\` is not checked under this mapping, because the model already has a property of that name`,
-      hint: "rename one of them, or leave one out with `only`",
+      hint: `if the model has its own \`satisfies ${mapped.theory.name.text}\`, remove that; otherwise rename its property`,
     });
 }
 

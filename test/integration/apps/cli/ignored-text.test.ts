@@ -76,6 +76,8 @@ describe("a theory", () => {
     ["with { w = v }", "only { Low } with { v = x }", 12, "Low"],
     ["with { w = v }", 'with { v = x } except Low because "too strict"', 0, "too strict"],
     ['with { w = v } except Low because "too strict"', "with { v = x }", 0, "too strict"],
+    ["with { w = v }", 'with { v = x } satisfies Base with { w = x } except Low because "known"', 0, "known"],
+    ["with { w = v }", "for (j in 1..0) with { v = x }", 0, "this set is empty"],
     ["with { w = v }", "with { v = x } invariant Low: x < 4", 0, "already has a property"],
   ])("passes on `satisfies Base %s` to `satisfies T %s`", (inner, outer, code, output) =>
     check(model(`satisfies Base ${inner}`, outer), code, output),
