@@ -31,7 +31,7 @@ import {
   withFallbackWarning,
 } from "../../language/ir/index.ts";
 import type { Setting, Unit } from "../../language/syntax/tree.ts";
-import { type FamilyMember, inMember, membersOfFamily, settingsOfMember } from "./families/members.ts";
+import { type FamilyMember, inMember, locatedInFile, membersOfFamily, settingsOfMember } from "./families/members.ts";
 import { listOfNames, type NameMatches, NameSelector, type RequestedNames } from "./requested-names.ts";
 
 /** One configuration of one model, ready to be explored. */
@@ -329,7 +329,9 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
     warnings: [
       ...model.deprecations,
       ...(program.variants.get(unit.name.text)?.warnings ?? []),
-      ...unusedSettings(program, unit, override(settings, choice.settings)),
+      ...unusedSettings(program, unit, override(settings, choice.settings)).map((one) =>
+        locatedInFile(one, configuration.span),
+      ),
     ],
     withRuns: isStandard && isAsWritten,
     skippedRuns: isStandard && !isAsWritten ? unit.declarations.filter((node) => node.kind === "run").length : 0,

@@ -36,6 +36,7 @@ function runNamedScenarios(request: CheckRequest, flags: readonly string[], cont
     if ("diagnostics" in found) return refuse(...found.diagnostics);
     jobs.push(...found.jobs);
   }
+  context.warn(jobs.flatMap(({ warnings }) => warnings));
   const names = jobs.flatMap((job) => job.model.runs.map(({ name }) => name));
   const unknown = wanted.filter((name) => !names.includes(name));
   if (unknown.length > 0) return refuse(...unknown.map((name) => unknownScenario(name, names)));

@@ -31,14 +31,14 @@ export function settingsOfMember(member: FamilyMember): readonly Setting[] {
   return settings;
 }
 
-/**
- * Adds the member's values to the message of a diagnostic. An error in one of the values itself is reported at
- * `location`.
- */
+/** Moves a diagnostic about one of a member's values, which are in no file, to `location`. */
+export const locatedInFile = (diagnostic: Diagnostic, location: Span): Diagnostic =>
+  diagnostic.span?.source.path === memberPath ? { ...diagnostic, span: location } : diagnostic;
+
+/** Like `locatedInFile`, but also adds the member's values to the message. */
 export function inMember(diagnostic: Diagnostic, member: FamilyMember, location: Span): Diagnostic {
   if (member.length === 0) return diagnostic;
-  const span = diagnostic.span?.source.path === memberPath ? location : diagnostic.span;
-  return { ...diagnostic, span, message: `${diagnostic.message} (for ${member.join(", ")})` };
+  return { ...locatedInFile(diagnostic, location), message: `${diagnostic.message} (for ${member.join(", ")})` };
 }
 
 interface FamilyContext {

@@ -113,6 +113,13 @@ function messageTarget(context: Context, scope: Scope, node: Extract<TargetNode,
   const from = node.from && typed(context, scope, node.from, message.from, "the sender");
   const to = node.to && typed(context, scope, node.to, message.to, "the receiver");
   if (node.verb === "deliver") rejectHandshakeDelivery(context, scope.names, message, node.span);
+  if (node.verb === "forge" && !scope.names.faults.has("byzantine") && !scope.names.faults.has("attacker"))
+    context.warn({
+      rule: "no-effect",
+      span: node.span,
+      message: `the model has no fault that could forge ${message.name}`,
+      hint: "declare `fault byzantine` or `fault attacker`",
+    });
   const delivers = node.verb === "deliver" || node.verb === "forge";
   const actions = scope.names.actions.filter((action) =>
     delivers

@@ -130,6 +130,7 @@ describe("a scenario", () => {
   it("gets a warning only if the default check leaves it out", async () => {
     const text = `${model} run r { crash p2 } check small { N = 1 } expect holds`;
     await check(text, 15, "`r` never runs", "--strict");
+    expect((await run(text, "--scenario", "r")).text).toContain("`r` never runs");
     await check(`${text} check default { } expect holds`, 0, "", "--strict", "--all");
   });
 });
@@ -207,12 +208,19 @@ describe("text without an effect", () => {
       "invariant J: x = 0 check default { } checks I expect holds check c { } checks I, J expect violates J",
       "does not check `I`",
     ],
+    [
+      "message A from P to P network set process P as p { on A { } } run r { expect disabled forge A }",
+      "could forge A",
+    ],
     ["define r = { a: 0 } with { a: 1, a: 2 }", "a later one replaces it"],
     ["define q = [0] with { [1]: 1, [1]: 2 }", "a later one replaces it"],
     ["define kinds = count(n mod 2 for n in 0..x)", "ignores this value"],
     ["type V = symmetric v[1..2] ordered", "`symmetric` has no effect"],
     ["process P as p { task t { step a { goto a; x := 3 } } }", "never runs"],
   ])("`%s` gets a warning", (text, warning) => check(`${model} ${text}`, 15, warning, "--strict"));
+
+  it("includes a family over an unused parameter", () =>
+    check(`${model} check f for Spare in 1..2 { } expect holds`, 15, "m.spec:2:", "--strict", "--all"));
 
   it("includes `--set` of an unused parameter", () =>
     check(model, 15, "does not use it", "--strict", "--set", "Spare=2"));
