@@ -1,8 +1,10 @@
 /**
- * Verifies a lowered model: each value fits its destination or is checked, no placeholder for an error remains, and code
- * uses only what its position provides. All evaluators share the lowering, so comparing them cannot find such bugs.
+ * Verifies a lowered model: each value fits its destination or is checked, no placeholder for an error remains, code uses
+ * only what its position provides, and no two definitions share an id. All evaluators share the lowering, so comparing
+ * them cannot find such bugs.
  */
 import { positionAt, spanText } from "../../../src/base/source/index.ts";
+import { cached } from "../../../src/base/support/index.ts";
 import {
   type Action,
   allCodeIn,
@@ -13,6 +15,8 @@ import {
   calledBodyOf,
   childrenOf,
   codeOf,
+  coverageMarksOf,
+  type Define,
   type Expr,
   integer,
   type Local,
@@ -54,6 +58,7 @@ class Verifier {
   readonly #rules: TypingRules;
   /** For each verified node: its needs, each with a part that has it. */
   readonly #needs = new Map<Code, ReadonlyMap<Need, Code>>();
+  readonly #defines = new Map<number, Define>();
 
   constructor(model: Model) {
     this.#model = model;
@@ -75,6 +80,7 @@ class Verifier {
     }
     for (const action of model.actions) this.#action(action);
     for (const property of model.properties) this.#property(property);
+    for (const { formulas } of coverageMarksOf(model).implications) this.#predicates(formulas, "previous state");
     this.#predicates([...model.terminal, ...model.constraints, ...model.initially, ...atoms]);
     for (const { where } of [...events.flat(), ...fairness.flatMap(({ patterns }) => patterns)])
       for (const { local, value } of where) {
@@ -165,6 +171,10 @@ class Verifier {
   #visit(code: Code): ReadonlyMap<Need, Code> {
     if ("type" in code) this.#rules.expression(code);
     else this.#rules.statement(code);
+    for (const define of code.kind === "apply" ? [code.define] : code.kind === "recurse" ? code.group : []) {
+      const first = cached(this.#defines, define.id, () => define);
+      this.#rules.require(first === define, code, "two definitions with one id");
+    }
     const needs = new Map([
       ...ownNeeds(code).map((need) => [need, code] as const),
       ...this.#unmetNeeds(childrenOf(code), providedToChildren(code)),

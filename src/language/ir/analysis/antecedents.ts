@@ -4,9 +4,10 @@
  * also guard the extracted formula, so nothing is evaluated where it is undefined.
  */
 import type { Span } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { canFail } from "../model/failing.ts";
 import { isFixed, readsState } from "../model/mentions.ts";
-import type { Connective, Expr, MatchArm } from "../model/model.ts";
+import type { Connective, Define, Expr, MatchArm } from "../model/model.ts";
 import { bool } from "../model/types.ts";
 
 export interface Antecedent {
@@ -82,7 +83,11 @@ function collect(expr: Expr, isClaimed: boolean): readonly Candidate[] {
       );
     case "apply": {
       const reads = expr.arguments.some(readsState) || (expr.self !== undefined && readsState(expr.self));
-      return rebuilt(expr.define.body, reads, (body) => ({ ...expr, define: { ...expr.define, body } }));
+      return collectInDefine(expr.define, isClaimed).map(({ define, ...item }) => ({
+        ...item,
+        formula: { ...expr, define },
+        varies: item.varies || reads,
+      }));
     }
     case "letIn":
       return rebuilt(expr.body, readsState(expr.value), (body) => ({ ...expr, body }));
@@ -95,6 +100,26 @@ function collect(expr: Expr, isClaimed: boolean): readonly Candidate[] {
       expr satisfies Exclude<Expr, Connective>;
       return [];
   }
+}
+
+/** A candidate from the body of a definition, with a new definition that has its formula as the body. */
+interface DefinedCandidate extends Candidate {
+  readonly define: Define;
+}
+
+const definedCandidates = new WeakMap<Define, Map<boolean, readonly DefinedCandidate[]>>();
+/** Counts down, because the ids of a lowering count up. */
+let nextId = Number.MAX_SAFE_INTEGER;
+
+/** All calls share the new definitions, so that equal atoms and symmetric ones are recognized. */
+function collectInDefine(define: Define, isClaimed: boolean): readonly DefinedCandidate[] {
+  const known = cached(definedCandidates, define, () => new Map<boolean, readonly DefinedCandidate[]>());
+  return cached(known, isClaimed, () =>
+    collect(define.body, isClaimed).map((item) => ({
+      ...item,
+      define: { ...define, id: nextId--, body: item.formula },
+    })),
+  );
 }
 
 function collectInLogic(expr: Extract<Expr, { kind: "logic" }>, isClaimed: boolean): readonly Candidate[] {

@@ -176,6 +176,7 @@ export interface Local {
 
 /** A pure function. No chain of `apply` leads back to it (see `recurse`). If `process` is set, its body may use `self`. */
 export interface Define {
+  /** Atoms and memoized functions are keyed by it, so a copy with another body needs another id. */
   readonly id: number;
   readonly name: string;
   readonly process?: ProcessKind;

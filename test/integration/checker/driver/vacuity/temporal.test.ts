@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { type Diagnostic, spanText } from "../../../../../src/base/source/index.ts";
 import { warningsOf } from "../../../../../src/checker/counterexample/index.ts";
 import { createMachine } from "../../../../../src/checker/interpreter/index.ts";
+import { verified } from "../../../../fuzz/lowering/verifier.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { examine } from "../../../../unit/checker/driver/vacuity/examine.ts";
 
@@ -126,6 +127,8 @@ describe.each(["when", "bound"])("after a search that `%s` limits", (limit) => {
     ["always (x = 1 => (x = 2 => eventually x = 3))", "x = 2"],
     ["always (x = 2 => (x = 1 leadsto x = 3))", "x = 1"],
     ["always (x = 3 => mode)", "x = 3"],
+    ["define ok = x = 3 => mode  property P: always ok", "x = 3"],
+    ["define ok(i: 0..3) = i = 3 => mode  property P: always ok(x)", "i = 3"],
     ["always forall i in 3..3: x = i => mode", "x = i"],
     ["always forall i in passed: i = 3 => eventually mode", "i = 3"],
     ["always forall i in passed minus {1, 2}: eventually mode", "passed minus {1, 2}"],
@@ -152,4 +155,38 @@ describe.each(["when", "bound"])("after a search that `%s` limits", (limit) => {
     "eventually not mode or eventually mode or eventually (forall i in 0..1: (1 div (1 - i) = x => mode) and x = 3)",
     "process Node as n[1..2] { }  fault crash { total: 0 }  property P: forall p in Node: eventually not up(p) => always mode",
   ])("`%s` gets no warning", (claim) => expectResult(counter(claim, limit), "holds", []));
+});
+
+describe.each(["compiled", "interpreter"] as const)("an implication in a definition (%s)", (engine) => {
+  // The engine memoizes `costly`.
+  const defines = `fair weak inc
+define started(i: 0..3) = x < 3 => x > 0
+define early = x = 2 => x = 0
+define sound = x = 2 => x > 0
+define costly(n: 0..3) = forall i, j in 0..99: i + j = x => x < n
+`;
+
+  it.each([
+    [
+      "property A: eventually forall i in 0..3: started(i)",
+      "property B: always exists i in 0..3: started(i)",
+      "violated",
+    ],
+    ["property A: eventually (x > 0 => early)", "property B: eventually always (x > 0 and early)", "violated"],
+    ["property A: always (x > 0 => sound)", "property B: x = 1 leadsto always (x > 0 and sound)", "holds"],
+    ["property A: always costly(3)", "property B: always costly(2)", "violated"],
+    ["invariant A: costly(3)", "invariant B: costly(2)", "violated"],
+    ["invariant A: costly(3)", "property B: always costly(2)", "violated"],
+  ])("adding `%s` keeps the verdict of `%s`", async (added, claim, expected) => {
+    for (const claims of [[claim], [added, claim], [claim, added]]) {
+      const { verdict } = await examine(verified(modelIn(counter(defines + claims.join("\n")))), { engine });
+      expect(verdict.properties.find(({ name }) => name === "B")?.verdict).toBe(expected);
+    }
+  });
+
+  it("is tested for vacuity if the definition is memoized", async () => {
+    const model = modelIn(counter("define ok = forall i, j in 3..99: i + j = x => mode  invariant P: ok"));
+    const { verdict } = await examine(model, { engine });
+    expect(warningsOf(createMachine(model), verdict).map(shown)).toEqual(["empty-implication: i + j = x"]);
+  });
 });
