@@ -6,6 +6,7 @@ import { Influences } from "../byzantine/influence.ts";
 import { canSeparate } from "../expressions/partitions.ts";
 import { isResettable } from "../model/connections.ts";
 import type { Expr, Message, Model } from "../model/model.ts";
+import { expressionsOf } from "../model/parts.ts";
 import { allCodeIn, type Code, type CodeHolder, calledBodyOf, childrenOf, codeOf, isExpr } from "../model/traversal.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -92,20 +93,20 @@ function checkSent(warn: Warn, { actions }: Model, { of, total }: FaultPlan): vo
   const check = (roots: readonly Code[], receiver: ProcessKind): void => {
     const pending = new Set(roots);
     for (const code of pending) {
-      if (observesOnly(code)) continue;
+      if (observesOnly(code) || (!isExpr(code) && readsPartition(expressionsOf(code)))) continue;
       for (const part of [...childrenOf(code), ...calledBodyOf(code)]) pending.add(part);
       if (code.kind !== "sent" || code.inFlight || code.from?.kind === "self") continue;
       if (canSeparate(of, code.message, receiver))
         warn(
           code.span,
           "`fault partition` has no effect on `sent`, which also sees messages from the other side",
-          `receive the message with \`on ${code.message.name}\`, or test \`not partitioned(self, sender)\` in the same action`,
+          `receive the message with \`on ${code.message.name}\`, or test \`not partitioned(self, sender)\` in the same condition; if a guard only waits for it, a \`total\` and \`fair weak heal\` are enough`,
         );
     }
   };
   for (const { process, parameters, guard, body, urgent, rounds = [] } of actions) {
     for (const handler of rounds) check(codeOf(handler), handler.process);
-    if (!process || readsPartition([parameters, guard, body])) continue;
+    if (!process || readsPartition([parameters, guard, body.filter(({ kind }) => kind === "require")])) continue;
     check(codeOf([parameters, guard && isTemporary && !urgent ? withoutWaiting(guard) : guard, body]), process);
   }
 }
