@@ -28,6 +28,8 @@ export interface FairnessOnLoop {
   readonly at?: number;
   /** For `disabled` and `never`: its guard is true there, but a step that changes nothing does not count as enabled. */
   readonly changesNothing?: true;
+  /** For `disabled` and `never`: it is possible there, but only if a Byzantine process sends something. */
+  readonly needsForgery?: true;
 }
 
 /** The 0-based index of the first step of the loop, which is the length of the prefix. */
@@ -127,6 +129,7 @@ interface LoopChoice {
   /** Includes the steps that a bound cuts off, but not those that need a Byzantine process to send. */
   readonly enabled: readonly Label[];
   readonly stuttering: readonly Label[];
+  readonly aided: readonly Label[];
 }
 
 export function loopChoices(trace: Trace, machine: Machine): readonly LoopChoice[] {
@@ -138,7 +141,8 @@ export function loopChoices(trace: Trace, machine: Machine): readonly LoopChoice
     const [enabled, stuttering]: [Label[], Label[]] = [[...cuts], []];
     for (const one of steps) (moves(one) ? enabled : stuttering).push(one.label);
     const taken = step && moves(step) ? step.label : undefined;
-    return { taken, enabled: enabled.filter(({ isAided }) => !isAided), stuttering };
+    const aided = enabled.filter(({ isAided, action }) => isAided && !action.isForgery);
+    return { taken, enabled: enabled.filter(({ isAided }) => !isAided), stuttering, aided };
   });
 }
 
@@ -152,7 +156,9 @@ export function fairnessOn(trace: Trace, behaviours: Behaviours, machine: Machin
     if (taken >= 0) return { name, strength, how: "taken", at: start + taken + 1 };
     const enabled = choices.map((one) => one.enabled.some(isOf));
     const reasonIn = (some: readonly LoopChoice[]) =>
-      some.some(({ stuttering }) => stuttering.some(isOf)) && { changesNothing: true as const };
+      some.some(({ aided }) => aided.some(isOf))
+        ? { needsForgery: true as const }
+        : some.some(({ stuttering }) => stuttering.some(isOf)) && { changesNothing: true as const };
     if (!enabled.includes(true)) return { name, strength, how: "never", ...reasonIn(choices) };
     const off = enabled.indexOf(false);
     if (strength === "weak" && off >= 0)

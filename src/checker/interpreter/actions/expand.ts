@@ -129,7 +129,9 @@ export function blockedIn(evaluator: Evaluator, state: StoredState, maxEntries: 
       if (found.length >= maxEntries) return found;
       const scope = new Scope(evaluator, state, { self });
       eachInstance(action, self, scope, (instance, status) => {
-        const refusal = status.kind === "ready" ? refusalOf(instance, scope) : reasonOf(status);
+        const own = status.kind === "ready" ? refusalOf(instance, scope) : reasonOf(status);
+        const waits = (!own || status.kind === "cut") && isAided(instance, scope);
+        const refusal: Refusal | undefined = waits ? { reason: silenceReason, span: action.span } : own;
         if (!refusal || instance.forged || found.length >= maxEntries) return;
         const { parameters, envelope } = instance;
         const { reason, span, formula } = refusal;
@@ -139,6 +141,8 @@ export function blockedIn(evaluator: Evaluator, state: StoredState, maxEntries: 
   }
   return found;
 }
+
+const silenceReason = "it needs a message from a Byzantine process, which may stay silent";
 
 type Refusal = Pick<Blocked, "reason" | "span" | "formula">;
 type Reasons = Parameters<Parameters<typeof eachInstance>[3]>[1];
@@ -151,7 +155,7 @@ function reasonOf(status: Exclude<Reasons, { kind: "ready" }>): Refusal {
 
 /**
  * Explains why an instance whose guard holds has no step, using the first branch that ends early. Undefined if some
- * branch completes unaided.
+ * branch completes.
  */
 function refusalOf(instance: Instance, scope: Scope): Refusal | undefined {
   let refusal: Refusal | undefined;
@@ -162,7 +166,5 @@ function refusalOf(instance: Instance, scope: Scope): Refusal | undefined {
     else if (ending.kind === "cut") refusal ??= { reason: "it is cut by a bound", span: instance.action.span };
     else refusal ??= { reason: ending.failure.message, span: ending.failure.span };
   });
-  if (!completes) return refusal;
-  const reason = "it needs a message from a Byzantine process, which may stay silent";
-  return isAided(instance, scope) ? { reason, span: instance.action.span } : undefined;
+  return completes ? undefined : refusal;
 }

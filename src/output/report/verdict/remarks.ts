@@ -126,12 +126,11 @@ function missingFairnessRemarks({
 }
 
 function fairnessStatusText(
-  { how, at, changesNothing }: NonNullable<Explanation["lasso"]>["fairness"][number],
+  { how, at, changesNothing, needsForgery }: NonNullable<Explanation["lasso"]>["fairness"][number],
   length: number,
 ): string {
-  const [here, inLoop] = changesNothing
-    ? ["would change nothing", "would change nothing"]
-    : ["not enabled", "never enabled"];
+  const reason = needsForgery ? "waits for a silent Byzantine process" : changesNothing && "would change nothing";
+  const [here, inLoop] = reason ? [reason, reason] : ["not enabled", "never enabled"];
   switch (how) {
     case "taken":
       return `taken in step ${at}`;
