@@ -92,11 +92,18 @@ export function lower(program: Program, unit: Unit, settings: readonly Setting[]
   const first = whole.value ?? lowerWithoutInvalidRuns(program, unit, settings, options, whole.diagnostics);
   if (!first) return whole;
   const unread = whole.value ? unusedHistories(whole.value, options.looksAt ?? (() => true)) : [];
-  const { plan, warnings } = planRecords(first, Boolean(options.sizes || options.recordsAllForgeries));
+  const { plan, warnings, remarks } = planRecords(first, Boolean(options.sizes || options.recordsAllForgeries));
   const final = unread.length + plan.size === 0 ? whole : lowerUnit(program, unit, settings, options, unread, plan);
-  if (!final.value || plan.size + warnings.length === 0) return final;
+  if (!final.value?.byzantine || remarks.length + warnings.length === 0) return final;
   // Only the first lowering has the `sent` queries as they are written, so its warnings are kept.
-  return { ...final, value: { ...final.value, deprecations: [...first.deprecations, ...warnings] } };
+  return {
+    ...final,
+    value: {
+      ...final.value,
+      byzantine: { ...final.value.byzantine, remarks },
+      deprecations: [...first.deprecations, ...warnings],
+    },
+  };
 }
 
 /** Omits the scenarios if all errors are in them, since they may name forging actions that do not exist yet. */

@@ -9,6 +9,15 @@ const textOf = (folder: string): string => readFileSync(`${folder}/pbft.spec`, "
 it.each<[string, readonly Edit[], string]>([
   ["the model", [], "holds"],
   ["its released text", [[textOf("models"), textOf("released/fca27e01/models")]], "holds"],
+  [
+    "harmless edits",
+    [
+      ["stable := s", "stable := max(stable, s)"],
+      ["∧ justified(view, stable, order)", "∧ canStart(order)"],
+      ["  define primary =", "  define canStart(o: Order) = justified(view, stable, o)\n  define primary ="],
+    ],
+    "holds",
+  ],
   ["unanimous commits", [["from q) }) ≥ 2 * F + 1", "from q) }) ≥ 3 * F + 1"]], "violated"],
   ["a unanimous view change", [["len(voters) = 2 * F", "len(voters) = 3 * F"]], "violated"],
 ])("StableViewExecutes with %s", async (_title, edits, expected) => {

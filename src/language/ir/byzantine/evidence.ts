@@ -1,12 +1,12 @@
 /**
  * Recognizes messages that stand for a certificate. If `Commit { v }` is only ever sent under the guard `prepared(v)`,
  * which stays true once it is true, then a real `Commit { v }` shows that all the messages for `prepared(v)` exist. A
- * Byzantine process cannot take its own back, so another action that verifies `prepared(v)` needs no further help.
+ * Byzantine process cannot take its own back, so an action that is shown the certificate needs no further help.
  */
 
 import { comparison, conjunctionOf, domainOf, literalOf, localOf, readOf } from "../model/builders.ts";
-import type { Action, Define, Expr, Message, Network, StateRead, Stmt } from "../model/model.ts";
-import { partsOf } from "../model/parts.ts";
+import type { Action, Define, Expr, Message, Network, StateRead, Stmt, Variable } from "../model/model.ts";
+import { conjunctsOf, mapParts, partsOf } from "../model/parts.ts";
 import { allCodeIn, type Code } from "../model/traversal.ts";
 import { bool, type ProcessType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -38,16 +38,47 @@ export function evidenceIn(context: Context, actions: readonly Action[], network
   const kept = [...sent].filter(({ network }) => networks[network]?.discipline === "set");
   return (call, verifier) =>
     (staysTrue(call.define, lost) ? kept : []).flatMap((message): Expr[] => {
-      // That one process has taken an action does not show that the Byzantine processes help the others to take it.
       const patterns = senders
         .filter(({ send }) => send.message === message)
-        .map((sender) => (sender.action === verifier ? undefined : patternFor(context, call, sender, actions)));
+        .map((sender) => (informs(sender, verifier, senders) ? patternFor(context, call, sender, actions) : undefined));
       const fields = patterns[0]?.fields;
       if (!fields || !patterns.every((one) => one?.fields.every((field, at) => field === fields[at]))) return [];
       const query: Expr = { kind: "sent", inFlight: true, message, fields, type: bool, span: call.span };
       return [conjunctionOf([query, ...patterns.flatMap((one) => one!.conditions)], call.span)];
     });
 }
+
+const assignedBy = (action: Action): readonly Variable[] =>
+  allCodeIn(action).flatMap((code) => (code.kind === "assign" ? code.place.root.variable : []));
+
+/** Whether `verifier` waits for the sender's message, or for one that carries a variable which the sender sets. */
+function informs({ action, send }: Sender, verifier: Action, senders: readonly Sender[]): boolean {
+  // That one process has taken an action does not show that the Byzantine processes help the others to take it.
+  if (action === verifier) return false;
+  const ofOthers = new Influences(({ from }) => from?.kind !== "self");
+  const awaited = preconditionsOf(verifier)
+    .preconditions.flatMap((condition) => ofOthers.onCode(condition))
+    .flatMap(({ query, direction }) => (direction === 1 ? query.message : []));
+  const assigned = assignedBy(action);
+  const carriesResult = ({ fields }: Sender["send"]): boolean =>
+    allCodeIn(fields).some((code) => code.kind === "read" && assigned.includes(code.variable));
+  return senders.some(
+    ({ send: other }) =>
+      (other.message === verifier.receives?.message || awaited.includes(other.message)) &&
+      (other === send || carriesResult(other)),
+  );
+}
+
+/** A condition, and the conjuncts of the definitions that it calls, with the arguments in place of the parameters. */
+function impliedBy(condition: Expr): readonly Expr[] {
+  if (condition.kind !== "apply" || (condition.self && condition.self.kind !== "self")) return [condition];
+  const { define, arguments: values } = condition;
+  const substituted = (expr: Expr): Expr =>
+    expr.kind === "local" ? (values[define.parameters.indexOf(expr.local)] ?? expr) : mapParts(expr, substituted);
+  return [condition, ...conjunctsOf(substituted(define.body)).flatMap(impliedBy)];
+}
+
+const factsOf = (action: Action): readonly Expr[] => preconditionsOf(action).preconditions.flatMap(impliedBy);
 
 const otherReads: Record<Exclude<StateRead["kind"], "read">, true> = {
   sent: true,
@@ -77,12 +108,12 @@ function patternFor(
   { action, send }: Sender,
   actions: readonly Action[],
 ): Pattern | undefined {
-  const assigned = allCodeIn(action).flatMap((code) => (code.kind === "assign" ? code.place.root.variable : []));
+  const assigned = assignedBy(action);
   const isUnchanged = (expr: Expr): boolean =>
     allCodeIn(expr).every((code) =>
       code.kind === "read" ? !assigned.includes(code.variable) : !readsBeyondVariables(code),
     );
-  for (const tested of preconditionsOf(action).preconditions) {
+  for (const tested of factsOf(action)) {
     if (tested.kind !== "apply" || tested.define !== call.define) continue;
     const fields: (Expr | undefined)[] = send.fields.map(() => undefined);
     const conditions = tested.arguments.flatMap((argument, position) => {
@@ -106,14 +137,21 @@ function hasAlwaysBeen(context: Context, argument: Expr, wanted: Expr, actions: 
   const { variable, span } = argument;
   const { type, process } = variable;
   if (type.kind !== "int" || !process) return undefined;
-  const raises = (action: Action, value: Expr): boolean =>
-    value.kind === "local" &&
-    preconditionsOf(action).preconditions.some((test) => isSame(test, comparison(">", value, argument, span)));
+  const raises = (action: Action, value: Expr): boolean => {
+    if (value.kind === "checked") return raises(action, value.operand);
+    if (value.type.kind === "int" && value.type.low > type.low) return true;
+    if (value.kind === "builtin" && value.name === "max") return value.arguments.some((one) => isSame(one, argument));
+    const tests = [comparison(">", value, argument, span), comparison("<", argument, value, span)];
+    return value.kind === "local" && factsOf(action).some((fact) => tests.some((test) => isSame(fact, test)));
+  };
   const onlyRaises = (action: Action): boolean =>
     allCodeIn(action).every(
-      (code) => code.kind !== "assign" || code.place.root.variable !== variable || raises(action, code.value),
+      (code) =>
+        code.kind !== "assign" ||
+        code.place.root.variable !== variable ||
+        (code.place.root.owner?.kind === "self" && raises(action, code.value)),
     );
-  if (!actions.every(onlyRaises)) return undefined;
+  if (type.low < type.high && !actions.every(onlyRaises)) return undefined;
   const isLeast = (value: Expr): Expr => comparison("=", value, literalOf(type.low, span), span);
   const owners: ProcessType = { kind: "process", kinds: [process] };
   const local = context.local("owner", owners);

@@ -124,6 +124,7 @@ function directionOf(expr: Expr, part: Expr, at: number): Direction {
       return ({ "+": 1, "-": ofTwo(1, -1), "*": byFactor, div: ofTwo(byFactor, 0), mod: 0 } as const)[expr.operator];
     }
     case "builtin":
+      if (expr.name === "min" || expr.name === "max") return expr.arguments.length > 1 ? 1 : 0;
       return ["len", "subsets", "isQuorum"].includes(expr.name) ? ofTwo(1, 0) : 0;
     default:
       // 0 claims nothing.
@@ -163,11 +164,13 @@ const isCorrect = (expr: Expr | undefined, { correct }: Known): boolean =>
 
 const isByzantineSet = (expr: Expr): boolean => expr.kind === "read" && expr.variable.role === "byzantine";
 
-/** The processes that are correct whenever part number `at` of `expr` is evaluated. */
+/** The processes that are correct whenever part number `at` of `expr` affects its value. */
 function correctIn(expr: Expr, at: number): readonly Subject[] {
   if ("binders" in expr) return expr.binders.filter(rangesOverCorrect).map(({ local }) => local);
   if (expr.kind !== "logic" || expr.operator === "iff") return [];
-  return expr.operands.slice(0, at).flatMap((earlier) => correctIf(earlier, expr.operator !== "or"));
+  return expr.operands.flatMap((other, position) =>
+    position === at ? [] : correctIf(other, expr.operator === "implies" ? position === 0 : expr.operator === "and"),
+  );
 }
 
 /** The processes that are correct if `condition` has this value. */

@@ -4,9 +4,9 @@
  */
 import { isIn, localOf } from "../model/builders.ts";
 import { isHandshake } from "../model/handshakes.ts";
-import type { Action, Expr, Model, Property, Stmt } from "../model/model.ts";
+import type { Action, Expr, Local, Model, Property, Stmt } from "../model/model.ts";
 import { conjunctsOf, expressionsOf } from "../model/parts.ts";
-import { allCodeIn, type Code, codeOf, eachStatement, isExpr } from "../model/traversal.ts";
+import { allCodeIn, type Code, type CodeHolder, codeOf, eachStatement, isExpr } from "../model/traversal.ts";
 import type { Type } from "../model/types.ts";
 import { type Direction, type Influence, Influences, type Query } from "./influence.ts";
 
@@ -40,11 +40,24 @@ export function preconditionsOf({ parameters, guard, bound, body }: Action): {
   const preconditions = parameters.map(({ local, domain }) => isIn(localOf(local, domain.span), domain, domain.span));
   preconditions.push(...conjunctsOf(guard));
   const rest = [...body];
+  const lets: Extract<Stmt, { kind: "let" }>[] = [];
+  const uses = (code: CodeHolder, local: Local): boolean =>
+    allCodeIn(code).some((part) => part.kind === "local" && part.local.id === local.id);
+  const closed = (condition: Expr): Expr =>
+    lets.reduceRight<Expr>(
+      (inner, { local, value }) =>
+        uses(inner, local) ? { kind: "letIn", local, value, body: inner, type: inner.type, span: inner.span } : inner,
+      condition,
+    );
   // A step that its bound cuts is enabled whatever its body requires.
-  for (let [first] = rest; !bound && first?.kind === "require" && !first.cuts; [first] = rest) {
-    preconditions.push(...conjunctsOf(first.condition));
+  for (const statement of bound ? [] : body) {
+    if (statement.kind === "let") lets.push(statement);
+    else if (statement.kind === "require" && !statement.cuts)
+      preconditions.push(...conjunctsOf(statement.condition).map(closed));
+    else break;
     rest.shift();
   }
+  for (const statement of lets.toReversed()) if (uses(rest, statement.local)) rest.unshift(statement);
   return { preconditions, rest };
 }
 
@@ -73,7 +86,11 @@ export const allCodeOf = (model: Model): readonly Code[] =>
   allCodeIn([model.actions, model.properties.map(({ formula }) => formula), conditionsOf(model)]);
 
 /** The queries for which it matters that a Byzantine process has not sent a message. */
-export function queriesOfSilence(model: Model, byzantine: Byzantine, isForProof: boolean): readonly Query[] {
+export function queriesOfSilence(
+  model: Model,
+  byzantine: Byzantine,
+  isForProof: boolean,
+): Record<"inSystem" | "inSafetyClaims" | "inLemmas", readonly Query[]> {
   const influences = influencesOfForging(byzantine, !isForProof);
   const tested = new Set(allCodeOf(model).flatMap((code) => (code.kind === "enabled" ? code.actions() : [])));
   const inAction = (action: Action): readonly Query[] => {
@@ -88,11 +105,19 @@ export function queriesOfSilence(model: Model, byzantine: Byzantine, isForProof:
       else eachStatement([code], (one) => add(expressionsOf(one), one.kind === "assert" ? -1 : undefined));
     return found;
   };
-  // A lemma only serves a proof, which is valid if lemmas and guards read `sent` in the same way.
-  const claims = model.properties.filter(({ isLemma }) => !isLemma);
-  return [
-    ...model.actions.flatMap(inAction),
-    ...claims.flatMap(({ kind, formula }) => queriesExcept(decisive[kind], influences.onFormula(formula))),
-    ...conditionsOf(model).flatMap((formula) => queriesExcept(undefined, influences.onFormula(formula))),
-  ];
+  const inProperties = (isChosen: (property: Property) => boolean): readonly Query[] =>
+    model.properties
+      .filter(isChosen)
+      .flatMap(({ kind, formula }) => queriesExcept(decisive[kind], influences.onFormula(formula)));
+  // A proof of other claims is valid if its lemmas read `sent` as the guards do.
+  const hasClaims = model.properties.some(({ isLemma, kind }) => !isLemma && kind !== "reachable");
+  const isAuxiliary = ({ isLemma }: Property): boolean => hasClaims && isLemma === true;
+  return {
+    inSystem: [
+      ...model.actions.flatMap(inAction),
+      ...conditionsOf(model).flatMap((formula) => queriesExcept(undefined, influences.onFormula(formula))),
+    ],
+    inSafetyClaims: inProperties((property) => !isAuxiliary(property)),
+    inLemmas: inProperties(isAuxiliary),
+  };
 }

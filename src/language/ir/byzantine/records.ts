@@ -2,7 +2,7 @@
  * Records forged messages in the state, for the message types whose absence a model can observe. Each type gets a hidden
  * set, which `sent` reads, and an action that adds to it and never has to be taken.
  */
-import { type Diagnostic, type Span, spanText } from "../../../base/source/index.ts";
+import { type Diagnostic, positionAt, type Span, spanText } from "../../../base/source/index.ts";
 import {
   conjunctionOf,
   draft,
@@ -27,7 +27,9 @@ import { allCodeOf, isForgeable, queriesOfSilence, suspectsOf } from "./queries.
 export type RecordPlan = ReadonlyMap<number, readonly number[]>;
 
 /** The number of distinct forgeries that a search records. Each can double the number of states. */
-const maxForgeries = 16;
+const maxForgeries = 12;
+/** The limit if only safety claims need the record. They usually repeat a guard, so it rarely finds anything. */
+const maxForgeriesForClaims = 6;
 
 const columnsOf = ({ from, to, fields }: Message): Message["fields"] => [
   { name: "from", type: from },
@@ -38,11 +40,15 @@ const columnsOf = ({ from, to, fields }: Message): Message["fields"] => [
 const operandsOf = ({ from, to, fields }: Query): readonly (Expr | undefined)[] => [from, to, ...fields];
 
 /** Decides what to record for a model that was lowered without records. The warnings name what exceeds the limit. */
-export function planRecords(model: Model, isForProof: boolean): { plan: RecordPlan; warnings: readonly Diagnostic[] } {
+export function planRecords(
+  model: Model,
+  isForProof: boolean,
+): { plan: RecordPlan; warnings: readonly Diagnostic[]; remarks: readonly string[] } {
   const { byzantine } = model;
   const plan = new Map<number, readonly number[]>();
-  if (!byzantine) return { plan, warnings: [] };
-  const needing = queriesOfSilence(model, byzantine, isForProof);
+  if (!byzantine) return { plan, warnings: [], remarks: [] };
+  const { inSystem, inSafetyClaims, inLemmas } = queriesOfSilence(model, byzantine, isForProof);
+  const needing = [...inSystem, ...inSafetyClaims];
   const queries = allCodeOf(model).flatMap((code) =>
     code.kind === "sent" && isForgeable(byzantine, code) ? code : [],
   );
@@ -54,16 +60,26 @@ export function planRecords(model: Model, isForProof: boolean): { plan: RecordPl
     const forgers = Math.min(who ? Infinity : atOnce, suspectsOf(byzantine, message.from).length);
     const perSender = columns.slice(1).reduce((count, at) => count * cardinality(all[at]!.type), 1);
     const canBePacked = perSender * cardinality(message.from) <= maxBitSetValues;
-    return { message, columns, count: canBePacked ? perSender * forgers : Number.MAX_SAFE_INTEGER };
+    const cause = needing.find((query) => query.message === message)!;
+    const limit = inSystem.includes(cause) ? maxForgeries : maxForgeriesForClaims;
+    return { message, cause, limit, columns, count: canBePacked ? perSender * forgers : Number.MAX_SAFE_INTEGER };
   });
   const warnings: Diagnostic[] = [];
+  const remarks: string[] = [];
   let total = 0;
-  for (const { message, columns, count } of records.sort((one, other) => one.count - other.count)) {
+  records.sort((one, other) => other.limit - one.limit || one.count - other.count);
+  for (const { message, cause, limit, columns, count } of records) {
+    if (!isForProof && (count > limit || total + count > maxForgeries)) {
+      warnings.push(notRecorded(cause));
+      continue;
+    }
     total += count;
-    if (isForProof || total <= maxForgeries) plan.set(message.id, columns);
-    else warnings.push(notRecorded(needing.find((query) => query.message === message)!));
+    plan.set(message.id, columns);
+    const { line } = positionAt(cause.span.source, cause.span.start);
+    remarks.push(`states record forged ${message.name} for the \`sent\` on line ${line}`);
   }
-  return { plan, warnings };
+  if (inLemmas.some(({ message }) => !plan.has(message.id))) remarks.push("lemmas count forgeable messages as sent");
+  return { plan, warnings, remarks };
 }
 
 const notRecorded = ({ message, span }: Query): Diagnostic => ({

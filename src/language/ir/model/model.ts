@@ -66,9 +66,13 @@ export interface Model {
   readonly actions: readonly Action[];
   /**
    * If there is a Byzantine fault: the variable that holds the set of Byzantine processes, and the messages that they
-   * may forge.
+   * may forge. `remarks` say how `sent` is read, for the scope of a verdict.
    */
-  readonly byzantine?: { readonly variable: Variable; readonly forges: readonly Message[] };
+  readonly byzantine?: {
+    readonly variable: Variable;
+    readonly forges: readonly Message[];
+    readonly remarks?: readonly string[];
+  };
   readonly attacker?: Attacker;
   /** The enabled faults and their budgets, which verdicts report as their bounds. */
   readonly faults: readonly Fault[];

@@ -130,12 +130,13 @@ const faultNouns: Readonly<Record<Fault["kind"], readonly [string, string, strin
   attacker: ["forgery by an attacker", "forgeries by an attacker", "attacker"],
 };
 
-function faultText(fault: Fault, { sizes, processes, messages, actions }: Model): string {
+function faultText(fault: Fault, { sizes, processes, messages, actions, byzantine }: Model): string {
   const { kind, who, dropsReplies } = fault;
   const of = fault.members ?? fault.of;
   const { total, atOnce } = sizes!.ofFault(kind);
   const [one, many] = faultNouns[kind];
-  if (who) return `the ${many} ${who}`;
+  const remarks = (kind === "byzantine" && byzantine?.remarks) || [];
+  if (who) return [`the ${many} ${who}`, ...remarks.map((remark) => `(${remark})`)].join(" ");
   const atMost = (limit: Size | undefined) => {
     if (typeof limit === "number") return `at most ${plural(limit, one, many)}`;
     return limit === undefined ? `any number of ${many}` : `at most ${showSize(limit)} ${many}`;
@@ -146,6 +147,7 @@ function faultText(fault: Fault, { sizes, processes, messages, actions }: Model)
     ...(atOnce === undefined || kind === "byzantine" ? [] : [`at most ${showSize(atOnce)} at once`]),
     ...(isStop ? ["without restart"] : []),
     ...(dropsReplies ? ["drops replies"] : []),
+    ...remarks,
   ];
   return [
     atMost(kind === "byzantine" ? atOnce : total),

@@ -76,7 +76,12 @@ function faultText(fault: Fault, model: Model): string {
   const isStaggered = kind !== "byzantine" && total !== undefined && atOnce !== undefined && atOnce < total;
   const remarks = [
     ...(who ? [] : restriction("only", members ?? of, isOnMessages ? messages : model.processes)),
-    ...(kind === "byzantine" ? restriction("forging only", forged, messages) : []),
+    ...(kind === "byzantine"
+      ? [
+          ...restriction(forged.length > 0 ? "forging only" : "forging", forged, messages),
+          ...(model.byzantine?.remarks ?? []),
+        ]
+      : []),
     ...(isStaggered ? [`${count(atOnce)} at once`] : []),
     ...(kind === "duplication" && total === undefined ? ["at most 1 beyond the capacity"] : []),
     ...(isPermanent ? ["no restart"] : []),

@@ -36,6 +36,7 @@ describe.each([
   ["a count", decide("not (count(r in Replica where sent(Ok from r)) < NEEDED)"), false],
   ["a domain", "action decide(s in subsets(voters)) when len(s) = NEEDED { done := True }", false],
   ["a leading `require`", "action decide { require len(voters) >= NEEDED; done := True }", false],
+  ["a leading `let`", "action decide { let n = min(len(voters), 3); require n >= NEEDED; done := True }", false],
   ["a later `require`", "action decide { done := True; require len(voters) >= NEEDED }", true],
   ["a `pick`", "action decide { pick s in subsets(voters) where len(s) = NEEDED { done := True } }", true],
   ["a handler's guard", "on Ok when len(voters) >= NEEDED { done := True }", false],
@@ -80,6 +81,13 @@ it.each([
   ],
   ["an invariant claims a vote", decide("True"), safe("client.done => sent(Ok from r1)"), "violated"],
   ["an invariant repeats a guard", decide("sent(Ok from r1)"), safe("client.done => sent(Ok from r1)"), "holds"],
+  ["a lemma is the only claim", "", "terminal when True\nlemma P: sent(Ok from r1)", "violated"],
+  [
+    "silence exposes an error",
+    `durable x: Option<Bool> = None ${decide("(sent(Veto) or x.value)")}`,
+    safe("True"),
+    "error",
+  ],
   ["a property awaits a vote", "", live("eventually voters = Replica"), "violated"],
   ["`terminal` awaits a vote", "", "terminal when voters = Replica", "deadlock"],
   ["a constraint forbids a veto", decide("True"), `constraint not sent(Veto)\n${backed}`, "violated"],
@@ -105,8 +113,22 @@ it.each([
   "forall r in correct(Replica): r.voted <=> sent(Ok from r)",
   "forall r in Replica: client.done => byzantine(r) or sent(Ok from r)",
   "len(voters) < 4",
+  "client.done => exists r in Replica: sent(Ok from r) and correct(r)",
 ])("records nothing for the invariant `%s`", (formula) => {
   expect(isRecorded(voting(decide("voters = Replica"), safe(formula)))).toBe(false);
+});
+
+it("says how `sent` is read", () => {
+  const text = voting(decide("not sent(Veto)"), `${backed}\nlemma L: client.done => sent(Ok)`);
+  expect(modelIn(text).byzantine!.remarks).toEqual([
+    "states record forged Veto for the `sent` on line 13",
+    "lemmas count forgeable messages as sent",
+  ]);
+});
+
+it("warns of `sent` across a partition that the action only stores", () => {
+  const text = voting("action look when sent(Ok) { flag := partitioned() }", "fault partition");
+  expect(modelIn(text).deprecations).toMatchObject([{ rule: "no-effect" }]);
 });
 
 it("lets a scenario name a forging step", () => {
@@ -141,6 +163,8 @@ it.each([
     fair weak Node.on Go
     property P: sent(Go) ⇝ exists p in Node: p.done`;
   expect(await outcomeOf(text)).toBe(expected);
+  const uninformed = text.replace("on Go when certified(msg.n)", "action see(n in 0..1) when certified(n)");
+  expect(await outcomeOf(uninformed.replace("Node.on Go", "Node.see"))).toBe("violated");
 });
 
 it.each([

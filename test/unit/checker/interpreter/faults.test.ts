@@ -200,7 +200,7 @@ test("no message is forged for a Byzantine receiver", () => {
 test("a message that a Byzantine process can forge may or may not be sent", async () => {
   const faulty = (formula: string) =>
     generals("fault byzantine { who: {p1} }", "network set", `invariant I: ${formula}`);
-  const all = "sent(Vote { n: 2 } from p1) and sent(Vote { n: 1 } from p1 to p2) and sent(Vote)";
+  const all = "sent(Vote { n: 2 } from p1) and sent(Vote { n: 1 } from p1) and sent(Vote)";
   for (const formula of [all, `not (${all})`]) expect(await verdict(faulty(formula))).toMatch(/violated/);
   expect(await verdict(faulty("not sent(Vote { n: index(p3) } from p1)"))).not.toMatch(/violated/);
   expect(await verdict(faulty("not sent(Vote { n: 1 } from p2)"))).not.toMatch(/violated/);
