@@ -108,7 +108,8 @@ const plant = ({ file, ...edit }: PlantedBug): Promise<Checker> =>
     "checker/interpreter/index.ts",
   ]);
 
-export function plantedLoweringTests({ isExtended }: Sample): void {
+export function plantedLoweringTests(sample: Sample): void {
+  const { isExtended } = sample;
   it("every planted bug still applies to the sources", () => {
     for (const { what, file, replace } of [...invalid, ...wrong])
       expect(readFileSync(`src/language/ir/${file}`, "utf8").split(replace).length, what).toBe(2);

@@ -81,7 +81,11 @@ describe("--symmetry", () => {
     [["--engine", "interpreter"], "the interpreter explores all states"],
     [["--profile"], "profiling and coverage measure all states"],
   ])("is not used with %j", async (args, reason) => {
-    expect(await json("--symmetry", "auto", ...args)).toMatchObject({ symmetry: { types: [], refused: [{ reason }] } });
+    const { output } = await run("--json", "--symmetry", "auto", ...args);
+    expect(JSON.parse(output.slice(output.indexOf("{")))).toMatchObject({
+      results: [{ symmetry: { types: [], refused: [{ reason }] } }],
+      warnings: [{ rule: "ignored-option" }],
+    });
   });
 
   it("is abandoned if a result depends on the order of members", async () => {
