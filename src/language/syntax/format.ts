@@ -2,7 +2,7 @@
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import { parse } from "./parse.ts";
 import { type PrintOptions, print } from "./print.ts";
-import { isSameTree } from "./tree/equality.ts";
+import { isSameTree, withoutParentheses } from "./tree/equality.ts";
 import type { File } from "./tree/index.ts";
 import { divisionWarningsOf } from "./warnings/division.ts";
 
@@ -26,11 +26,15 @@ export function format(file: File, options: PrintOptions = {}): Phase<string> {
 
   const text = print(file, options);
   const { value: result, diagnostics } = parse({ path, text });
-  if (!result || diagnostics.length > 0 || !isSameTree([file.uses, file.units], [result.uses, result.units])) {
+  if (
+    !result ||
+    diagnostics.length > 0 ||
+    !isSameTree([file.uses, file.units], [result.uses, result.units], withoutParentheses)
+  ) {
     const after = result?.units.flatMap(({ declarations }) => declarations) ?? [];
     const changed = file.units
       .flatMap(({ declarations }) => declarations)
-      .find((one, at) => !isSameTree(one, after[at]));
+      .find((one, at) => !isSameTree(one, after[at], withoutParentheses));
     const hint = "add parentheses, rename what is named like a keyword, or replace any deprecated syntax by hand";
     return { diagnostics: [{ ...refusal("change its meaning"), span: changed?.span, hint }] };
   }

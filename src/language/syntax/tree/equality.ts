@@ -5,12 +5,12 @@ const presentation = new Set(["span", "doc", "symbol", "leading"]);
 
 const isObject = (part: unknown): part is Record<string, unknown> => typeof part === "object" && part !== null;
 
-const withoutParentheses = (part: unknown): unknown =>
+export const withoutParentheses = (part: unknown): unknown =>
   isObject(part) && part.kind === "paren" ? withoutParentheses(part.inner) : part;
 
-/** Whether two trees are equal, ignoring layout and redundant parentheses. */
-export function isSameTree(first: unknown, second: unknown): boolean {
-  const [a, b] = [withoutParentheses(first), withoutParentheses(second)];
+/** Whether two trees are equal, ignoring layout. `normalize` is applied to each part first. */
+export function isSameTree(first: unknown, second: unknown, normalize = (part: unknown): unknown => part): boolean {
+  const [a, b] = [normalize(first), normalize(second)];
   if (!isObject(a) || !isObject(b)) return a === b;
-  return Object.keys({ ...a, ...b }).every((key) => presentation.has(key) || isSameTree(a[key], b[key]));
+  return Object.keys({ ...a, ...b }).every((key) => presentation.has(key) || isSameTree(a[key], b[key], normalize));
 }
