@@ -98,6 +98,8 @@ export class TypingRules {
   readonly #model: Model;
   /** The `var`s and accumulators that have no declared type. */
   readonly #inferred = new Set<Local>();
+  /** Expressions whose value is never built: a set literal after `in`, and the read of a field that its case lacks. */
+  readonly #unbuilt = new Set<Expr>();
 
   constructor(model: Model) {
     this.#model = model;
@@ -321,7 +323,17 @@ export class TypingRules {
         break;
       case "match":
         this.#arms(expr.subject, expr.arms);
-        for (const { body } of expr.arms) this.fits(body, type, "branch");
+        for (const { body, caseIndex = -1 } of expr.arms) {
+          this.fits(body, type, "branch");
+          const fields = expr.subject.type.kind === "variant" ? expr.subject.type.cases[caseIndex]?.fields : undefined;
+          for (const read of fields ? allCodeIn(body) : [])
+            if (
+              read.kind === "caseField" &&
+              read.operand === expr.subject &&
+              !fields!.some(({ name }) => name === read.name)
+            )
+              this.#unbuilt.add(read);
+        }
         break;
       case "letIn":
         this.fits(expr.value, expr.local.type, "local");
@@ -375,7 +387,9 @@ export class TypingRules {
       case "sequence":
         if (expr.kind === "set") this.#hasKind(expr, "set", "bag");
         else this.#hasKind(expr, "seq");
-        for (const item of expr.items) this.fits(item, itemOf(type), "item");
+        for (const item of expr.items)
+          if (this.#unbuilt.has(expr)) this.comparable(item, itemOf(type), "item");
+          else this.fits(item, itemOf(type), "item");
         this.require(expr.items.length <= (("max" in type ? type.max : undefined) ?? Infinity), expr, "too many items");
         break;
       case "domain":
@@ -430,7 +444,7 @@ export class TypingRules {
         const cases = expr.operand.type.kind === "variant" ? expr.operand.type.cases : [];
         const fields = cases.flatMap((one) => one.fields).filter(({ name }) => name === expr.name);
         this.require(fields.length > 0, expr, "unknown field");
-        for (const field of fields) this.#yields(expr, field.type);
+        if (!this.#unbuilt.has(expr)) for (const field of fields) this.#yields(expr, field.type);
         break;
       }
       case "index": {
@@ -476,6 +490,7 @@ export class TypingRules {
       case "in":
       case "notin":
         this.#hasKind(right, "set", "bag", "seq");
+        if (right.kind === "set" && right.type.kind === "set") this.#unbuilt.add(right);
         this.comparable(left, itemOf(right.type), "item");
         break;
       case "subset":
