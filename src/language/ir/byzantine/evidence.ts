@@ -5,7 +5,7 @@
  */
 
 import { comparison, conjunctionOf, domainOf, literalOf, localOf, readOf } from "../model/builders.ts";
-import type { Action, Define, Expr, Message, Network, StateRead, Stmt, Variable } from "../model/model.ts";
+import type { Action, Define, Expr, Message, Network, Stmt, Variable } from "../model/model.ts";
 import { conjunctsOf, mapParts, partsOf } from "../model/parts.ts";
 import { allCodeIn, type Code } from "../model/traversal.ts";
 import { bool, type ProcessType } from "../model/types.ts";
@@ -80,20 +80,11 @@ function impliedBy(condition: Expr): readonly Expr[] {
 
 const factsOf = (action: Action): readonly Expr[] => preconditionsOf(action).preconditions.flatMap(impliedBy);
 
-const otherReads: Record<Exclude<StateRead["kind"], "read">, true> = {
-  sent: true,
-  inbox: true,
-  enabled: true,
-  urgent: true,
-};
-
-const readsBeyondVariables = ({ kind }: Code): boolean => Object.hasOwn(otherReads, kind);
-
 function staysTrue({ body }: Define, lost: readonly Message[]): boolean {
   const isLasting = (code: Code): boolean => {
     if (code.kind === "sent") return !lost.includes(code.message);
     if (code.kind === "read") return code.variable.role === "byzantine" || code.variable.role === "forged";
-    return code.kind !== "self" && !readsBeyondVariables(code);
+    return code.kind !== "self" && !isStateRead(code);
   };
   return (
     allCodeIn(body).every(isLasting) &&
@@ -110,9 +101,7 @@ function patternFor(
 ): Pattern | undefined {
   const assigned = assignedBy(action);
   const isUnchanged = (expr: Expr): boolean =>
-    allCodeIn(expr).every((code) =>
-      code.kind === "read" ? !assigned.includes(code.variable) : !readsBeyondVariables(code),
-    );
+    allCodeIn(expr).every((code) => (code.kind === "read" ? !assigned.includes(code.variable) : !isStateRead(code)));
   for (const tested of factsOf(action)) {
     if (tested.kind !== "apply" || tested.define !== call.define) continue;
     const fields: (Expr | undefined)[] = send.fields.map(() => undefined);

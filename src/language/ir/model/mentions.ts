@@ -32,7 +32,7 @@ const stateReads: Record<StateRead["kind"], true> = {
 };
 
 /** Whether a node reads the state itself, and not only through its parts. */
-export const isStateRead = ({ kind }: Expr | Stmt): boolean => kind in stateReads;
+export const isStateRead = ({ kind }: Expr | Stmt): boolean => Object.hasOwn(stateReads, kind);
 
 /** Whether `expr` reads the state. */
 export const readsState = (expr: Expr): boolean =>
