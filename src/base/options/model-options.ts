@@ -40,7 +40,7 @@ export const check = {
     },
     all: {
       flag: "-a, --all",
-      help: "check every configuration except `deep`, and compare each verdict with its `expect` clause",
+      help: "check every configuration except `deep` against its `expect` clause; for a theory, every model",
     },
     scenario: {
       flag: "--scenario <name>",

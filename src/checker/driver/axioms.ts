@@ -4,14 +4,15 @@
  * it is used instead.
  */
 
-import { positionAt } from "../../base/source/index.ts";
+import { type Diagnostic, positionAt } from "../../base/source/index.ts";
 import { expectedViolations } from "../../language/ir/index.ts";
 import type { PropertyDeclaration, Unit } from "../../language/syntax/tree.ts";
-import { couldFail, type Verdict } from "../counterexample/index.ts";
-import { createMachine } from "../interpreter/index.ts";
+import { couldFail, type Verdict, warningsOf } from "../counterexample/index.ts";
+import { createMachine, type Machine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
 import type { CheckerEnvironment } from "./environment.ts";
-import type { SearchRequest } from "./request.ts";
+import type { JobResult } from "./job-result.ts";
+import type { JobRequest, SearchRequest } from "./request.ts";
 import { checksProperty, isListed, type Job } from "./selection.ts";
 
 /** The verdict for one axiom in one model. */
@@ -32,6 +33,10 @@ export type AxiomVerdict =
   | { readonly kind: "excepted"; readonly because: string }
   /** The model does not claim this axiom: it is not listed in `satisfies … only { … }`. */
   | { readonly kind: "unclaimed" }
+  /** The model claims this axiom, but the `checks` clauses of the selected configurations leave it out. */
+  | { readonly kind: "unchecked" }
+  /** The axiom holds, although the configuration expects it to be violated. */
+  | { readonly kind: "stale" }
   /** A step of the model fails, so the states behind it were not explored. */
   | { readonly kind: "error"; readonly rule: "assertion" | "model-error"; readonly message: string }
   | { readonly kind: "undecided" };
@@ -42,40 +47,92 @@ export interface CheckedAxiom {
   readonly job: Job;
   readonly statistics: Verdict["statistics"];
   readonly verdict: AxiomVerdict;
+  /** The warnings about the text of the configuration, and about its vacuous axioms. */
+  readonly warnings: readonly Diagnostic[];
 }
+
+type Search = Pick<JobResult, "verdict" | "warnings">;
 
 /**
  * Checks the axioms of `theories`. `jobs` are configurations of one model, and `environmentOf` gives the environment in
  * which each is checked. After a violation, the remaining axioms are decided only with `continue`.
+ * `withAllProperties` returns a job with the properties that its selection has left out.
  */
 export async function checkAxioms(
   jobs: readonly Job[],
   theories: readonly Unit[],
-  request: Omit<SearchRequest, "deadlock">,
+  request: Omit<SearchRequest, "deadlock"> & Pick<JobRequest, "compares">,
   environmentOf: (job: Job) => CheckerEnvironment,
+  withAllProperties: (job: Job) => Job | undefined,
 ): Promise<readonly CheckedAxiom[]> {
   const [first, ...others] = [...jobs].sort((a, b) => Number(isDefault(b)) - Number(isDefault(a)));
   if (!first) return [];
-  const results = new Map<Job, Verdict>();
-  const verdictOf = async (job: Job): Promise<Verdict> => {
-    const known = results.get(job);
-    if (known) return known;
+  const unrestricted = oncePerJob((job) => (job.wanted && withAllProperties(job)) || job);
+  const search = oncePerJob(async (job): Promise<Search> => {
+    const machine = createMachine(job.model);
     const asked = { ...request, deadlock: checksProperty("deadlock", job) };
-    const verdict = await checkModel(createMachine(job.model), asked, environmentOf(job));
-    results.set(job, verdict);
-    return verdict;
-  };
+    const verdict = await checkModel(machine, asked, environmentOf(job));
+    // It is normal that one member of a family satisfies an axiom vacuously.
+    const found = job.member.length > 0 ? [] : vacuityWarnings(machine, verdict, theories);
+    return { verdict, warnings: [...job.warnings, ...found] };
+  });
   const checked: CheckedAxiom[] = [];
-  for (const theory of theories) {
-    for (const axiom of axiomsOf(theory)) {
-      const { job, isTrivial } = pickConfiguration(axiom.name.text, theory.name.text, [first, ...others]);
-      const verdict = await verdictOf(job);
-      const axiomVerdict = axiomVerdictOf(theory.name.text, axiom.name.text, job, verdict, isTrivial, jobs);
-      checked.push({ axiom, job, statistics: verdict.statistics, verdict: axiomVerdict });
+  for (const unit of theories) {
+    for (const axiom of axiomsOf(unit)) {
+      const [theory, name] = [unit.name.text, axiom.name.text];
+      const [sound, ...more] = jobs.filter(
+        (one) => !expectedViolations(one.configuration) && checksProperty(name, one),
+      );
+      const add = async (candidates: readonly [Job, ...Job[]]): Promise<CheckedAxiom> => {
+        const { job, isTrivial } = pickConfiguration(name, theory, candidates);
+        const { verdict: found, warnings } = await search(job);
+        let verdict = axiomVerdictOf(theory, name, job, found, isTrivial, sound !== undefined);
+        if (verdict.kind === "unclaimed" && hasAxiom(unrestricted(job), theory, name)) verdict = { kind: "unchecked" };
+        const holds = verdict.kind === "holds" || verdict.kind === "trivial";
+        if (holds && (job.isAsWritten || request.compares) && isStale(name, job, found)) verdict = { kind: "stale" };
+        const result = { axiom, job, statistics: found.statistics, verdict, warnings };
+        checked.push(result);
+        return result;
+      };
+      const { job, verdict } = await add([first, ...others]);
+      // A violation that only an unrelated property excuses leaves the claim to be tested in another configuration.
+      const excuses = verdict.kind === "violated" ? verdict.alongWith : undefined;
+      if (sound && excuses?.every((other) => !hasAxiom(job, theory, other))) await add([sound, ...more]);
     }
   }
   return checked;
 }
+
+/** Returns the search's warnings about axioms. Unused parts of the model may be meant for its other configurations. */
+function vacuityWarnings(machine: Machine, verdict: Verdict, theories: readonly Unit[]): readonly Diagnostic[] {
+  const properties = verdict.properties.filter(({ name }) =>
+    theories.some((one) => hasAxiom(machine, one.name.text, name)),
+  );
+  return warningsOf(machine, { ...verdict, properties }).filter(
+    ({ rule }) => rule === "empty-implication" || rule === "held-up",
+  );
+}
+
+function oncePerJob<T>(compute: (job: Job) => T): (job: Job) => T {
+  const known = new Map<Job, T>();
+  return (job) => {
+    if (!known.has(job)) known.set(job, compute(job));
+    return known.get(job)!;
+  };
+}
+
+const hasAxiom = ({ model }: Pick<Job, "model">, theory: string, axiom: string): boolean =>
+  [...model.properties, ...model.behaviours.properties].some((one) => one.theory === theory && one.name === axiom);
+
+const holdsIn = ({ properties }: Verdict, name: string): boolean =>
+  properties.some((one) => one.name === name && one.verdict === "holds");
+
+/** Whether an `expect violates` names the axiom, although every property that it names holds. */
+const isStale = (axiom: string, { configuration }: Job, verdict: Verdict): boolean =>
+  configuration.outcomes.some((one) => {
+    const names = one.kind === "violates" ? one.properties.map(({ text }) => text) : [];
+    return names.includes(axiom) && names.every((name) => holdsIn(verdict, name));
+  });
 
 export const axiomsOf = (theory: Unit): readonly PropertyDeclaration[] =>
   theory.declarations.filter((item): item is PropertyDeclaration => item.kind === "property");
@@ -98,19 +155,16 @@ function pickConfiguration(axiom: string, theory: string, jobs: readonly [Job, .
 }
 
 /**
- * Returns the expected violations of `job` that also excuse one of `axiom`. Any axiom of the same theory does. Another
- * property does only if the model's claim is tested elsewhere: one of `jobs` must expect the axiom to hold.
+ * Returns the expected violations of `job` that also excuse one of an axiom. Any axiom of its theory does. Another
+ * property does only if the model's claim is tested in a configuration that expects the axiom to hold.
  */
-function excusesOf(theory: string, axiom: string, job: Job, verdict: Verdict, jobs: readonly Job[]): readonly string[] {
+function excusesOf(theory: string, job: Job, verdict: Verdict, isTestedElsewhere: boolean): readonly string[] {
   const { model, configuration } = job;
-  const isTestedElsewhere = jobs.some((one) => !expectedViolations(one.configuration) && checksProperty(axiom, one));
   // An out-of-date expectation excuses nothing.
-  const holds = (name: string): boolean =>
-    verdict.properties.some((one) => one.name === name && one.verdict === "holds");
   return [...model.properties, ...model.behaviours.properties]
     .filter((one) => one.theory === theory || isTestedElsewhere)
     .map(({ name }) => name)
-    .filter((name) => isListed(name, expectedViolations(configuration) ?? []) && !holds(name));
+    .filter((name) => isListed(name, expectedViolations(configuration) ?? []) && !holdsIn(verdict, name));
 }
 
 function axiomVerdictOf(
@@ -119,15 +173,14 @@ function axiomVerdictOf(
   job: Job,
   verdict: Verdict,
   isTrivial: boolean,
-  jobs: readonly Job[],
+  isTestedElsewhere: boolean,
 ): AxiomVerdict {
   const { model } = job;
   const exception = model.exceptions.find((item) => item.theory === theory && item.axiom === axiom);
   if (exception) return { kind: "excepted", because: exception.because };
-  const properties = [...model.properties, ...model.behaviours.properties];
-  if (!properties.some((item) => item.theory === theory && item.name === axiom)) return { kind: "unclaimed" };
+  if (!hasAxiom(job, theory, axiom)) return { kind: "unclaimed" };
   const found = verdict.properties.find(({ name }) => name === axiom)?.verdict;
-  const excuses = excusesOf(theory, axiom, job, verdict, jobs);
+  const excuses = excusesOf(theory, job, verdict, isTestedElsewhere);
   const expected = excuses.length > 0;
   const failure = verdict.findings.find((item) => item.kind === "error")?.failure;
   if (failure && (found !== "violated" || expected)) {

@@ -3,7 +3,6 @@ import type { Citation } from "../../language/ir/index.ts";
 import { escapeMarkdown, escapeMarkup, linkTo } from "./text/escape.ts";
 import {
   byVerdict,
-  type Claim,
   citationText,
   claimText,
   exampleLines,
@@ -42,7 +41,7 @@ export function traceabilityHtml(theories: readonly TracedTheory[]): string {
       const models = byVerdict(axiom.claims)
         .map(
           ({ models, claim }) =>
-            `<span class="${claim.verdict.kind}"><b>${escapeMarkup(models.join(", "))}</b> ${escapeMarkup(groupVerdictText(models, claim))}</span>`,
+            `<span class="${claim.verdict.kind}"><b>${escapeMarkup(models.join(", "))}</b> ${escapeMarkup(claimText(claim, models.length))}</span>`,
         )
         .join("");
       return `<tr>${cell(ownCitations(theory, axiom))}<td>${escapeMarkup(axiom.name)}<small>${axiom.form}</small></td><td>${models || '<span class="unclaimed">no model yet</span>'}</td></tr>`;
@@ -66,12 +65,12 @@ small { display: block; opacity: .65; font-weight: normal }
 span { display: block; padding-left: 1.2em; text-indent: -1.2em }
 span::before { display: inline-block; width: 1.2em; text-indent: 0; content: "–" }
 .holds::before { content: "✓"; color: #1a7f37 }
-.violated::before, .error::before { content: "✗"; color: #cf222e }
+.violated::before, .error::before, .stale::before { content: "✗"; color: #cf222e }
 .undecided::before { content: "?" }
-.excepted, .trivial, .unclaimed { opacity: .75 }
+.excepted, .trivial, .unchecked, .unclaimed { opacity: .75 }
 @media (prefers-color-scheme: dark) {
   .holds::before { color: #4ac26b }
-  .violated::before, .error::before { color: #ff8182 }
+  .violated::before, .error::before, .stale::before { color: #ff8182 }
 }
 @media (max-width: 50rem) {
   table, tbody, tr, th, td { display: block }
@@ -95,9 +94,6 @@ ${rows.join("\n")}
 </html>
 `;
 }
-
-const groupVerdictText = (models: readonly string[], claim: Claim): string =>
-  models.length > 1 && claim.verdict.kind === "holds" ? "hold" : claimText(claim);
 
 /** Builds the `theories` field of the JSON document. */
 export function traceabilityJson(theories: readonly TracedTheory[]): readonly object[] {

@@ -43,6 +43,8 @@ export interface TracedTheory {
   readonly violatedBy?: Example;
   /** Other models that claim the theory but were not checked. */
   readonly skipped: readonly string[];
+  /** The configurations that the same options would check in the models' own files, but the table does not. */
+  readonly unchecked?: readonly { readonly model: string; readonly configs: readonly string[] }[];
   readonly axioms: readonly TracedAxiom[];
 }
 
@@ -50,10 +52,12 @@ const nameOf = ({ model, config }: Pick<Claim, "model" | "config">): string =>
   config === "default" ? model : `${model} (${config})`;
 
 /** Returns the lines that describe the theory as a whole. */
-export function exampleLines({ satisfiedBy, violatedBy, skipped }: TracedTheory): readonly string[] {
+export function exampleLines({ satisfiedBy, violatedBy, skipped, unchecked }: TracedTheory): readonly string[] {
   const text = (example: Example | undefined) =>
     !example ? "no model yet" : "because" in example ? `no model: ${example.because}` : nameOf(example);
   const others = skipped.length > 0 ? [`checked only with --all: ${skipped.join(", ")}`] : [];
+  const left = unchecked?.map(({ model, configs }) => `${model} (${configs.join(", ")})`);
+  if (left) others.push(`not checked here (use --all on the models): ${left.join(", ")}`);
   return [`satisfied by ${text(satisfiedBy)}`, `violated by ${text(violatedBy)}`, ...others];
 }
 
@@ -67,17 +71,23 @@ export function groupText({ models, claim }: ClaimGroup): string {
   const names = models.join(", ");
   if (claim.verdict.kind === "holds") return names;
   return claim.verdict.kind === "excepted" || claim.verdict.kind === "trivial"
-    ? `${names} ${claimText(claim)}`
+    ? `${names} ${claimText(claim, models.length)}`
     : `${names}: ${claimText(claim)}`;
 }
 
-/** Formats a verdict, for example `holds`, `violated in 7 steps, as expected` or `excepted: …`. */
-export function claimText({ verdict }: Claim): string {
+/** Formats the verdict of `count` models, for example `holds`, `violated in 7 steps, as expected` or `excepted: …`. */
+export function claimText({ verdict }: Claim, count = 1): string {
   switch (verdict.kind) {
     case "holds":
-      return "holds";
+      return count > 1 ? "hold" : "holds";
     case "trivial":
-      return "holds trivially: with this mapping of its symbols, no state can make it false";
+      return count > 1
+        ? "hold trivially: with these mappings of its symbols, no state can make it false"
+        : "holds trivially: with this mapping of its symbols, no state can make it false";
+    case "stale":
+      return "holds, but is expected to be violated";
+    case "unchecked":
+      return "not checked, because `checks` leaves it out";
     case "violated": {
       const steps = verdict.steps === undefined ? "" : ` in ${plural(verdict.steps, "step")}`;
       if (verdict.alongWith) return `violated${steps}, where ${verdict.alongWith.join(" or ")} is expected to fail`;
@@ -146,6 +156,7 @@ export function markOf({ verdict }: Claim): string {
       return "✓";
     case "violated":
     case "error":
+    case "stale":
       return "✗";
     case "undecided":
       return "?";
@@ -161,6 +172,7 @@ function colourOf({ verdict }: Claim, paint: Paint): (text: string) => string {
     case "violated":
       return verdict.expected ? paint.warning : paint.bad;
     case "error":
+    case "stale":
       return paint.bad;
     case "undecided":
       return paint.warning;

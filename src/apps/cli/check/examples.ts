@@ -15,6 +15,8 @@ export interface ClaimingModel {
   readonly path: string;
   readonly unit: Unit;
   readonly theories: readonly Unit[];
+  /** Those of `theories` that the model gets through another theory's `satisfies`. */
+  readonly inherited: readonly Unit[];
   /** Whether the model demonstrates a bug, i.e. its default configuration expects a violation or deadlock. */
   readonly isFlawed: boolean;
   readonly isVariant: boolean;

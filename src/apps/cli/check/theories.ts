@@ -14,7 +14,6 @@ import {
   type Claim,
   checkedWarning,
   type ExitCode,
-  exitCodes,
   isProblem,
   jsonDiagnostic,
   jsonDocument,
@@ -67,24 +66,29 @@ export async function checkTheories(
   const folders = modelFolders(paths, request, context);
   if (folders.length === 0) return undefined;
   const reports = { ...request, json: request.json || request.format === "json" };
-  const { value, diagnostics } = await traceTheories(paths, folders, library, request, context);
-  if (!value) return concludeWithErrors(reports, context, diagnostics);
+  const { value: table, diagnostics } = await traceTheories(paths, folders, library, request, context);
+  if (!table) return concludeWithErrors(reports, context, diagnostics);
+  const { rows } = table;
   context.printDiagnostics(diagnostics);
-  const hasModels = value.some(({ axioms }) => axioms.some(({ claims }) => claims.length > 0));
-  const input = hasModels || diagnostics.length > 0 ? "on the axiom table" : "on theories without models";
+  const hasModels = rows.some(({ axioms }) => axioms.some(({ claims }) => claims.length > 0));
+  const input =
+    hasModels || diagnostics.length + table.warnings.length > 0 ? "on the axiom table" : "on theories without models";
   context.warn(ignoredOptions("check", request.given, { input }));
   if (request.json && request.format && request.format !== "json")
     context.warn([replacedWarning(`--format ${request.format}`, "--json")]);
-  if (!reports.json) printTable(value, request, context);
-  const warned = reportWarnings(theories, request, context);
+  if (!reports.json) printTable(rows, request, context);
+  // A model repeats the warnings of its theories.
+  const ofTheories = uniqueDiagnostics(theories.flatMap(({ warnings }) => warnings));
+  const warnings = uniqueDiagnostics([...ofTheories, ...table.warnings]).slice(ofTheories.length);
+  const warned = reportWarnings([...theories, { name: "models", path: "", warnings }], request, context);
   return conclude(reports, context, {
     strict: request.strict,
     errors: diagnostics,
-    errorCode: exitCodes.input,
-    checks: [...theories.map(checkOfTypes), ...value.flatMap(checksOfTheory), ...warned.checks],
+    warnings: request.strict ? [] : warnings.map((warning) => checkedWarning(warning, { suite: "models", file: "" })),
+    checks: [...theories.map(checkOfTypes), ...rows.flatMap(checksOfTheory), ...warned.checks],
     json: (conclusion) =>
       jsonDocument([], diagnostics, conclusion, {
-        theories: traceabilityJson(value),
+        theories: traceabilityJson(rows),
         ...(request.audit === "off" && { audit: { states: 0, off: true } }),
         ...warned.json,
       }),
@@ -130,6 +134,10 @@ function outcomeOf(verdict: Claim["verdict"]): CheckOutcome {
         : { verdict: "violated", rule: "safety", reason: "the model violates the axiom" };
     case "error":
       return { verdict: "violated", rule: verdict.rule, reason: verdict.message };
+    case "stale":
+      return { verdict: "violated", rule: "expectation", reason: "expected a violation, but the axiom holds" };
+    case "unchecked":
+      return { verdict: "not requested", reason: "the configuration's `checks` clause leaves out the axiom" };
     case "undecided":
       return { verdict: "undecided", reason: "the search ended before the axiom was decided" };
     case "excepted":

@@ -2,7 +2,7 @@
 
 import { positionAt, type Span } from "../../../base/source/index.ts";
 import { axiomsOf, type CheckedAxiom, type Job } from "../../../checker/driver/index.ts";
-import { citations } from "../../../language/ir/index.ts";
+import { type Configuration, citations } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
 import { boundsText, type Claim, type Example, type TracedTheory } from "../../../output/report/index.ts";
 
@@ -13,6 +13,9 @@ export class TheoryRow {
   readonly #unit: Unit;
   #satisfying: Job | undefined;
   readonly #checked: CheckedAxiom[] = [];
+  readonly #requested = new Map<Unit, readonly Configuration[]>();
+  /** The spans of the configurations that were searched. An example covers only one member of a family. */
+  readonly #searched = new Set<Span>();
 
   /** `kept` and `broken` are the axiom verdicts in the satisfying and the violating example. */
   constructor(path: string, unit: Unit, kept: readonly CheckedAxiom[], broken: readonly CheckedAxiom[]) {
@@ -20,35 +23,54 @@ export class TheoryRow {
     this.#unit = unit;
     this.#satisfying = satisfyingJob(kept);
     // The search of the violating example stops at the violation, so it decides no other axioms.
-    this.add([...kept, ...(broken.some(isViolated) ? broken.filter(isViolated) : broken)]);
+    this.add([
+      ...kept,
+      ...(broken.some(isViolated) ? broken.filter((one) => isViolated(one) || one.verdict.kind === "stale") : broken),
+    ]);
   }
 
   get isSatisfied(): boolean {
     return this.#satisfying !== undefined;
   }
 
+  /** Registers the configurations that the command asks for. The row names those that get no verdict. */
+  expect(model: Unit, requested: readonly Configuration[]): void {
+    this.#requested.set(model, requested);
+  }
+
   /** Adds the verdicts that concern this theory, without duplicates for the same model. */
   add(all: readonly CheckedAxiom[]): void {
-    for (const one of all) {
+    for (const one of this.#receive(all)) {
       const isSame = ({ axiom, job, verdict }: CheckedAxiom) =>
         axiom === one.axiom &&
         job.path === one.job.path &&
         job.model.name === one.job.model.name &&
         JSON.stringify(verdict) === JSON.stringify(one.verdict);
-      if (this.#unit.declarations.includes(one.axiom) && !this.#checked.some(isSame)) this.#checked.push(one);
+      if (!this.#checked.some(isSame)) this.#checked.push(one);
     }
   }
 
   /** Adds the verdicts of a configuration that the user has selected or changed. It may become the example. */
   addRequested(all: readonly CheckedAxiom[]): void {
-    const own = all.filter(({ axiom }) => this.#unit.declarations.includes(axiom));
+    const own = this.#receive(all);
     if (own.some(({ verdict }) => verdict.kind === "holds")) this.#satisfying ??= satisfyingJob(own);
     this.#checked.push(...own);
+  }
+
+  /** Returns the verdicts that concern this theory, and records their configurations. */
+  #receive(all: readonly CheckedAxiom[]): readonly CheckedAxiom[] {
+    const own = all.filter(({ axiom }) => this.#unit.declarations.includes(axiom));
+    for (const { job } of own) if (job.member.length === 0) this.#searched.add(job.configuration.span);
+    return own;
   }
 
   traced(): TracedTheory {
     const unit = this.#unit;
     const cites = citations(unit.cites);
+    const unchecked = [...this.#requested].flatMap(([model, requested]) => {
+      const left = requested.filter(({ span, outcomes }) => outcomes.length > 0 && !this.#searched.has(span));
+      return left.length > 0 ? [{ model: model.name.text, configs: left.map(({ name }) => name) }] : [];
+    });
     return {
       name: unit.name.text,
       path: this.#path,
@@ -57,6 +79,7 @@ export class TheoryRow {
       satisfiedBy: this.#example(this.#satisfying, "satisfies"),
       violatedBy: this.#example(this.#checked.find(isViolated)?.job, "violates"),
       skipped: this.skipped.filter((name) => !this.#checked.some(({ job }) => job.model.name === name)),
+      ...(unchecked.length > 0 && { unchecked }),
       axioms: axiomsOf(unit).map((axiom) => ({
         name: axiom.name.text,
         form: axiom.modifier === "step" ? "step axiom" : "axiom",

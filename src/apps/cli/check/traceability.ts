@@ -6,8 +6,9 @@
  */
 
 import { dirname, join } from "node:path";
-import type { Phase } from "../../../base/source/index.ts";
+import type { Diagnostic, Phase, Span } from "../../../base/source/index.ts";
 import {
+  type CheckedAxiom,
   checkAxioms,
   type Job,
   type NameMatches,
@@ -19,21 +20,17 @@ import {
   unknownNames,
 } from "../../../checker/driver/index.ts";
 import { Cancelled } from "../../../checker/search/index.ts";
-import { expandPaths, readSource, type SpecLibrary } from "../../../host/files.ts";
-import { configurations, defaultConfiguration, link } from "../../../language/ir/index.ts";
+import { expandPaths, type SpecLibrary } from "../../../host/files.ts";
+import { type Configuration, configurations } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
 import type { TracedTheory } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
 import { withinLimit } from "../invocation/within-limit.ts";
-import { type ClaimingModel, Examples, expectsFailure } from "./examples.ts";
+import { claimantsIn, theoriesIn } from "./claimants.ts";
+import { Examples, expectsFailure } from "./examples.ts";
 import { type CheckRequest, hidesProgress } from "./requests.ts";
 import { TheoryRow } from "./theory-row.ts";
-
-interface Theory {
-  readonly path: string;
-  readonly unit: Unit;
-}
 
 /** Returns the folders to search for models of these theories. */
 export function modelFolders(
@@ -52,12 +49,9 @@ export async function traceTheories(
   library: SpecLibrary,
   request: CheckRequest,
   context: CommandContext,
-): Promise<Phase<readonly TracedTheory[]>> {
-  const theories = paths.flatMap((path) =>
-    (library.open(path)?.units ?? []).flatMap((unit) =>
-      unit.kind === "theory" && !isOnlyObject(unit) && unit.name.text !== "LegacyPaxosSafety" ? [{ path, unit }] : [],
-    ),
-  );
+): Promise<Phase<{ readonly rows: readonly TracedTheory[]; readonly warnings: readonly Diagnostic[] }>> {
+  const theories = theoriesIn(paths, library);
+  const warnings: Diagnostic[] = [];
   const expanded = expandPaths(context.host, folders);
   const diagnostics = [...expanded.diagnostics];
   const watch = new Supervisor(withProgressLine(context.host, "axiom table", hidesProgress(request, context.host)), {});
@@ -65,21 +59,25 @@ export async function traceTheories(
     watch.enter("theories");
     const claimants = expanded.files.flatMap((path, at) => {
       watch.show(`${at + 1} of ${expanded.files.length} files read`);
-      const before = library.diagnostics.length;
-      const found = claimingModelsIn(path, theories, library);
-      // An error may hide a model's claim, and the table must not pass without that model.
-      if (found.length > 0 || namesTheory(path, theories, context))
-        diagnostics.push(...library.diagnostics.slice(before), ...link(path, library).diagnostics);
-      return found;
+      const found = claimantsIn(path, theories, library, context.host);
+      diagnostics.push(...found.diagnostics);
+      return found.claimants;
     });
     const { config } = request;
     const settings = parseSettings(request.set, request.fault).value ?? [];
     const isAsWritten = config === undefined && settings.length === 0;
     const examples = new Examples(isAsWritten ? claimants : [], library);
+    const withAllProperties = ({ path, model, configuration }: Job): Job | undefined => {
+      const choice = { model: model.name, config: configuration.name, only: [], settings, all: false, every: true };
+      return withinLimit(context.host, request, () => selectJobs(path, library, choice)).value?.jobs[0];
+    };
     const check = async (jobs: readonly Job[], units: readonly Unit[], label: string, continues = true) => {
       watch.show(label);
       if (await watch.pause()) throw new Cancelled("interrupted");
-      return checkAxioms(jobs, units, { ...request, continue: continues }, () => watch.part(label));
+      const asked = { ...request, continue: continues, compares: request.all };
+      const checked = await checkAxioms(jobs, units, asked, () => watch.part(label), withAllProperties);
+      warnings.push(...checked.flatMap((one) => one.warnings));
+      return checked;
     };
     const rows = new Map<Unit, TheoryRow>();
     for (const [at, { path, unit }] of theories.entries()) {
@@ -90,22 +88,39 @@ export async function traceTheories(
     }
     const matches: NameMatches[] = [];
     let hasChecks = false;
-    for (const [at, { path, unit, theories: claimed, isFlawed, isVariant }] of claimants.entries()) {
-      // A buggy variant inherits the `satisfies` clauses of its base, but is not a model of the theory.
-      if (isFlawed && isVariant) continue;
-      const open = claimed.filter((theory) => request.all || !isAsWritten || !rows.get(theory)?.isSatisfied);
+    const checksEveryModel = request.all || !isAsWritten;
+    const isRequested = ({ name }: Configuration): boolean => config?.includes(name) ?? name !== "deep";
+    const hint = "check the model's own file with `--all`";
+    for (const [at, { path, unit, theories: claimed, inherited, isFlawed, isVariant }] of claimants.entries()) {
+      const requested = configurations(unit).filter(isRequested);
+      if (checksEveryModel) for (const theory of claimed) rows.get(theory)?.expect(unit, requested);
+      let selection = config;
+      // A buggy variant inherits the `satisfies` clauses of its base, but claims them only where it expects no failure.
+      if (isFlawed && isVariant) {
+        for (const { name, span } of config ? requested.filter(expectsFailure) : [])
+          warnings.push(notChecked(span, `${unit.name.text} (${name})`, "it is a variant with a known bug", hint));
+        selection = requested.filter((one) => !expectsFailure(one)).map(({ name }) => name);
+        if (!checksEveryModel || selection.length === 0) continue;
+      }
+      const open = claimed.filter(
+        (theory) => checksEveryModel || inherited.includes(theory) || !rows.get(theory)?.isSatisfied,
+      );
       for (const theory of claimed) if (!open.includes(theory)) rows.get(theory)?.skipped.push(unit.name.text);
       if (open.length === 0) continue;
-      const names = { model: unit.name.text, config, only: [], settings, skips: !isAsWritten };
+      const names = { model: unit.name.text, config: selection, only: [], settings, skips: !isAsWritten };
       const choice = { ...names, all: true, continue: true, families: config === undefined };
       const selected = withinLimit(context.host, request, () => selectJobs(path, library, choice));
       diagnostics.push(...selected.diagnostics);
       if (!selected.value) continue;
-      const { jobs } = selected.value;
+      const { jobs, checks } = selected.value;
+      for (const { name, configuration } of jobs.length === 0 ? checks : [])
+        warnings.push(notChecked(configuration.span, `every member of ${name}`, "it is a family", hint));
       matches.push(selected.value);
-      hasChecks ||= jobs.length > 0;
+      hasChecks ||= checks.length > 0;
       for (const candidates of config ? jobs.map((job) => [job]) : [jobs]) {
         const checked = await check(candidates, open, `${at + 1} of ${claimants.length}, ${unit.name.text}`);
+        // A variant may leave the claims that it inherits to its base.
+        if (!isVariant) warnings.push(...unlistedWarnings(unit, open, checked));
         for (const theory of open)
           if (isAsWritten) rows.get(theory)?.add(checked);
           else rows.get(theory)?.addRequested(checked);
@@ -115,7 +130,7 @@ export async function traceTheories(
     if (unknown.length > 0) return { diagnostics: [...diagnostics, ...unknown] };
     context.warn(matches.flatMap(({ skipped }) => skipped.map(skippedWarning)));
     return {
-      value: [...rows.values()].map((row) => row.traced()),
+      value: { rows: [...rows.values()].map((row) => row.traced()), warnings: uniqueDiagnostics(warnings) },
       diagnostics: uniqueDiagnostics([...diagnostics, ...examples.diagnostics]),
     };
   } finally {
@@ -123,35 +138,25 @@ export async function traceTheories(
   }
 }
 
-/** Whether a file's text has a `satisfies` clause for one of these theories. Works on files with errors. */
-function namesTheory(path: string, theories: readonly Theory[], { host }: CommandContext): boolean {
-  const read = readSource(host, path);
-  const claims = "source" in read ? [...read.source.text.matchAll(/^\s*satisfies\s+([\p{L}\p{N}_]+)/gmu)] : [];
-  return claims.some(([, name]) => theories.some(({ unit }) => unit.name.text === name));
-}
+const notChecked = (span: Span, what: string, reason: string, hint: string): Diagnostic => ({
+  rule: "no-effect",
+  span,
+  message: `the axiom table does not check ${what}, because ${reason}`,
+  hint,
+});
 
-function claimingModelsIn(path: string, all: readonly Theory[], library: SpecLibrary): readonly ClaimingModel[] {
-  const { value: program } = link(path, library);
-  return (program?.units ?? []).flatMap((unit) => {
-    const theories = satisfied(unit, all, program?.theories);
-    if (unit.kind !== "model" || theories.length === 0) return [];
-    const isFlawed = expectsFailure(defaultConfiguration(configurations(unit)));
-    return [{ path, unit, theories, isFlawed, isVariant: program?.variants.has(unit.name.text) === true }];
+/** Warns of each theory of which the model claims axioms, but checks none. */
+const unlistedWarnings = (
+  { name }: Unit,
+  theories: readonly Unit[],
+  checked: readonly CheckedAxiom[],
+): readonly Diagnostic[] =>
+  theories.flatMap((theory) => {
+    const claimed = checked.filter(
+      ({ axiom, verdict: { kind } }) =>
+        theory.declarations.includes(axiom) && kind !== "unclaimed" && kind !== "excepted",
+    );
+    if (claimed.length === 0 || claimed.some(({ verdict }) => verdict.kind !== "unchecked")) return [];
+    const hint = "add them to a `checks` clause, or select a configuration that has them with `--config`";
+    return [notChecked(name.span, `${theory.name.text} in ${name.text}`, "`checks` leaves out its axioms", hint)];
   });
-}
-
-/** Returns the subset of `theories` that the model claims to satisfy. */
-function satisfied(
-  unit: Unit,
-  theories: readonly Theory[],
-  known: ReadonlyMap<string, Unit> | undefined,
-): readonly Unit[] {
-  const names = unit.declarations.flatMap((item) => (item.kind === "satisfies" ? [item.target.text] : []));
-  return theories.flatMap(({ unit: theory }) =>
-    names.some((name) => known?.get(name)?.span === theory.span) ? [theory] : [],
-  );
-}
-
-/** Whether a theory declares only objects and no axioms for a model to satisfy. */
-const isOnlyObject = ({ declarations }: Unit): boolean =>
-  declarations.some(({ kind }) => kind === "object") && declarations.every(({ kind }) => kind !== "property");
