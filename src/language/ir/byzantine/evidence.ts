@@ -5,6 +5,7 @@
  */
 
 import { comparison, conjunctionOf, domainOf, literalOf, localOf, readOf } from "../model/builders.ts";
+import { isStateRead } from "../model/mentions.ts";
 import type { Action, Define, Expr, Message, Network, Stmt, Variable } from "../model/model.ts";
 import { conjunctsOf, mapParts, partsOf } from "../model/parts.ts";
 import { allCodeIn, type Code } from "../model/traversal.ts";
