@@ -14,6 +14,7 @@ import {
   type Claim,
   checkedWarning,
   type ExitCode,
+  exitCodes,
   isProblem,
   jsonDiagnostic,
   jsonDocument,
@@ -84,6 +85,7 @@ export async function checkTheories(
   return conclude(reports, context, {
     strict: request.strict,
     errors: diagnostics,
+    errorCode: diagnostics.some(({ rule }) => rule === "usage") ? exitCodes.usage : exitCodes.input,
     warnings: request.strict ? [] : warnings.map((warning) => checkedWarning(warning, { suite: "models", file: "" })),
     checks: [...theories.map(checkOfTypes), ...rows.flatMap(checksOfTheory), ...warned.checks],
     json: (conclusion) =>
