@@ -181,21 +181,26 @@ type Text = Pick<Diagnostic, "message" | "hint">;
 
 const neverTrue = "this condition is never true, so the implication holds vacuously";
 
-function vacuityText({ kind, isAtStart }: TemporalProperty["antecedents"][number]): Text {
-  const where = isAtStart ? " at the start of a behaviour" : "";
+function vacuityText({ kind, isAtStart, isTemporal }: TemporalProperty["antecedents"][number]): Text {
+  const where = isTemporal ? " in a fair behaviour" : isAtStart ? " at the start of a behaviour" : "";
   const messages = {
-    condition: isAtStart
-      ? "this condition is false in every initial state, so the implication holds vacuously"
-      : neverTrue,
-    assumption: "no fair behaviour satisfies this condition, so the implication holds vacuously",
-    alternative: `this condition is never false${where}, so the rest of the \`or\` is never tested`,
+    condition: isTemporal
+      ? "no fair behaviour satisfies this condition, so the implication holds vacuously"
+      : isAtStart
+        ? "this condition is false in every initial state, so the implication holds vacuously"
+        : neverTrue,
+    alternative: isTemporal
+      ? "every fair behaviour satisfies this condition, so the rest of the `or` is never tested"
+      : `this condition is never false${where}, so the rest of the \`or\` is never tested`,
     branch: `this branch is never chosen${where}, so it is never tested`,
     domain: `this collection never has an element${where}, so \`forall\` holds vacuously`,
   };
   const otherwise = "if this is intended, guard the formula with the parameters for which it applies: `N > 2 => (…)`";
-  if (kind === "assumption") {
+  if (isTemporal) {
     const causes =
-      "a temporal operator ends before `=>`, unless you write `always (A => B)`; fairness or a bound may also rule the condition out";
+      kind === "condition"
+        ? "a temporal operator ends before `=>`, unless you write `always (A => B)`; fairness or a bound may also rule the condition out"
+        : "a guard, fairness or a bound may rule out the other behaviours";
     return { message: messages[kind], hint: `${causes}; ${otherwise}` };
   }
   const likely = isAtStart ? "to test it in every state, put `always (…)` around the formula; " : "";

@@ -25,42 +25,47 @@ interface Candidate extends Antecedent {
   readonly varies: boolean;
 }
 
-/** The state-dependent antecedents of all implications in a formula. `isClaimed` means that it holds in every state. */
-export function antecedentsOf(formula: Expr, isClaimed = true): readonly Antecedent[] {
-  return collect(formula, isClaimed).filter(({ varies }) => varies);
+/**
+ * What an expression is part of:
+ * - `claim`: an invariant that implies it, for all values of the enclosing bound variables
+ * - `condition`: an invariant that may not imply it
+ * - `atom`: a temporal formula. An error in an atom ends the search, so antecedents may fail only if the expression does
+ */
+type Use = "claim" | "condition" | "atom";
+
+const unclaimed = (use: Use): Use => (use === "claim" ? "condition" : use);
+
+/** The state-dependent antecedents of all implications in a formula. */
+export function antecedentsOf(formula: Expr, use: Use = "claim"): readonly Antecedent[] {
+  return collect(formula, use).filter(({ varies }) => varies);
 }
 
-/**
- * `isClaimed` means that `expr` holds, for all values of the enclosing bound variables, whenever the whole formula
- * holds.
- */
-function collect(expr: Expr, isClaimed: boolean): readonly Candidate[] {
+function collect(expr: Expr, use: Use): readonly Candidate[] {
   const rebuilt = (part: Expr, reads: boolean, build: (formula: Expr) => Expr): readonly Candidate[] =>
-    collect(part, isClaimed && !(expr.kind === "quantifier" && expr.quantifier === "exists")).map((item) => ({
+    collect(part, expr.kind === "quantifier" && expr.quantifier === "exists" ? unclaimed(use) : use).map((item) => ({
       ...item,
       formula: build(item.formula),
       varies: item.varies || reads,
     }));
   switch (expr.kind) {
     case "logic":
-      return collectInLogic(expr, isClaimed);
+      return collectInLogic(expr, use);
     case "quantifier": {
       const { binders, span } = expr;
       const reads = binders.some(({ domain }) => readsState(domain));
-      return rebuilt(expr.body, reads, (body) => ({
-        kind: "quantifier",
-        quantifier: "exists",
-        binders,
-        body,
-        type: bool,
-        span,
-      }));
+      return rebuilt(expr.body, reads, (body) => {
+        const some: Expr = { kind: "quantifier", quantifier: "exists", binders, body, type: bool, span };
+        if (use !== "atom" || !canFail(some)) return some;
+        // If the quantifier stops early, the remaining values may cause an error, so the antecedent counts as true.
+        const stopsEarly = expr.quantifier === "forall" ? negation(expr) : expr;
+        return { kind: "logic", operator: "or", operands: [stopsEarly, some], type: bool, span };
+      });
     }
     case "if": {
       const { condition, then, otherwise } = expr;
       const reads = readsState(condition);
       return [
-        ...collect(condition, false),
+        ...collect(condition, unclaimed(use)),
         ...guardedBy(
           condition,
           rebuilt(then, reads, (part) => both(condition, part)),
@@ -83,7 +88,7 @@ function collect(expr: Expr, isClaimed: boolean): readonly Candidate[] {
       );
     case "apply": {
       const reads = expr.arguments.some(readsState) || (expr.self !== undefined && readsState(expr.self));
-      return collectInDefine(expr.define, isClaimed).map(({ define, ...item }) => ({
+      return collectInDefine(expr.define, use).map(({ define, ...item }) => ({
         ...item,
         formula: { ...expr, define },
         varies: item.varies || reads,
@@ -107,41 +112,41 @@ interface DefinedCandidate extends Candidate {
   readonly define: Define;
 }
 
-const definedCandidates = new WeakMap<Define, Map<boolean, readonly DefinedCandidate[]>>();
+const definedCandidates = new WeakMap<Define, Map<Use, readonly DefinedCandidate[]>>();
 /** Counts down, because the ids of a lowering count up. */
 let nextId = Number.MAX_SAFE_INTEGER;
 
 /** All calls share the new definitions, so that equal atoms and symmetric ones are recognized. */
-function collectInDefine(define: Define, isClaimed: boolean): readonly DefinedCandidate[] {
-  const known = cached(definedCandidates, define, () => new Map<boolean, readonly DefinedCandidate[]>());
-  return cached(known, isClaimed, () =>
-    collect(define.body, isClaimed).map((item) => ({
+function collectInDefine(define: Define, use: Use): readonly DefinedCandidate[] {
+  const known = cached(definedCandidates, define, () => new Map<Use, readonly DefinedCandidate[]>());
+  return cached(known, use, () =>
+    collect(define.body, use).map((item) => ({
       ...item,
       define: { ...define, id: nextId--, body: item.formula },
     })),
   );
 }
 
-function collectInLogic(expr: Extract<Expr, { kind: "logic" }>, isClaimed: boolean): readonly Candidate[] {
+function collectInLogic(expr: Extract<Expr, { kind: "logic" }>, use: Use): readonly Candidate[] {
   const { operands, operator } = expr;
   switch (operator) {
     case "iff":
-      return operands.flatMap((operand) => collect(operand, false));
+      return operands.flatMap((operand) => collect(operand, unclaimed(use)));
     case "implies": {
       const [left, right] = operands as readonly [Expr, Expr];
       const own: Candidate = { span: left.span, formula: left, fixed: [], varies: readsState(left) };
-      const inside = collect(right, isClaimed).map((item) => ({ ...item, formula: both(left, item.formula) }));
+      const inside = collect(right, use).map((item) => ({ ...item, formula: both(left, item.formula) }));
       return [own, ...guardedBy(left, inside)];
     }
     case "and":
     case "or":
       return operands.flatMap((operand, at) => {
-        const inside = collect(operand, isClaimed);
+        const inside = collect(operand, use);
         // Most operands contain no implication, so skip building their guards.
         if (inside.length === 0) return [];
         // In an asserted conjunction the earlier operands are known to hold. They are needed only to guard against an
         // evaluation error.
-        if (isClaimed && operator === "and" && !inside.some(({ formula }) => canFail(formula))) return inside;
+        if (use === "claim" && operator === "and" && !inside.some(({ formula }) => canFail(formula))) return inside;
         const before = operands.slice(0, at).map((item) => (operator === "or" ? negation(item) : item));
         const own: readonly Candidate[] = inside.map((item) => ({
           ...item,

@@ -68,11 +68,10 @@ export interface TemporalProperty {
  * `contexts`, but none satisfies one of `formulas`.
  */
 export interface Antecedent {
-  /**
-   * What `span` covers: the left side of an implication (an `assumption` if it is about later states), an operand of
-   * `or`, a branch of `if`, or the domain of `forall`.
-   */
-  readonly kind: "condition" | "assumption" | "alternative" | "branch" | "domain";
+  /** What `span` covers: the left side of an implication, an operand of `or`, a branch of `if`, or a `forall` domain. */
+  readonly kind: "condition" | "alternative" | "branch" | "domain";
+  /** Whether the condition is about later states. */
+  readonly isTemporal: boolean;
   /** Whether it is outside all temporal operators. */
   readonly isAtStart: boolean;
   /**

@@ -11,6 +11,7 @@ import { conjunction, constant } from "../model/formulas.ts";
 interface Instance {
   readonly kind: Antecedent["kind"];
   readonly span: Span;
+  readonly isTemporal: boolean;
   formula: Formula;
   context: Formula;
   isAtStart: boolean;
@@ -32,9 +33,9 @@ export class TemporalAntecedents {
     return this.#instances.length;
   }
 
-  add(kind: Antecedent["kind"], span: Span, formula: Formula, varies: boolean): void {
+  add(kind: Antecedent["kind"], span: Span, formula: Formula, varies: boolean, isTemporal = false): void {
     if (this.#isAsserted)
-      this.#instances.push({ kind, span, formula, context: constant(true), isAtStart: true, varies });
+      this.#instances.push({ kind, span, isTemporal, formula, context: constant(true), isAtStart: true, varies });
   }
 
   /** The instances matter only where `condition` holds. `varies` is false if it has the same value in every state. */
@@ -84,6 +85,7 @@ export class TemporalAntecedents {
     return [...groups.values()].map((group) => ({
       kind: group[0]!.kind,
       span: group[0]!.span,
+      isTemporal: group.some(({ isTemporal }) => isTemporal),
       isAtStart: group.every(({ isAtStart }) => isAtStart),
       formulas: group.map(({ formula }) => formula),
       contexts: group.map(({ context }) => context),

@@ -130,9 +130,9 @@ export class TemporalTranslator {
   #predicate(expr: Expr, names: Substitution): Formula {
     const atom = this.#atoms.formula(expr, names);
     if (!this.#antecedents.isAsserted) return atom;
-    for (const { formula, fixed, span } of antecedentsOf(expr, false)) {
-      // They must add no model error. A quantifier may reach values that the predicate stops short of.
-      if (fixed.some(canFail) || (canFail(formula) && reaches(formula, ({ kind }) => kind === "quantifier"))) continue;
+    for (const { formula, fixed, span } of antecedentsOf(expr, "atom")) {
+      // These conditions are evaluated without their guards, which must add no model error.
+      if (fixed.some(canFail)) continue;
       const from = this.#antecedents.count;
       this.#antecedents.add("condition", span, this.#atoms.formula(formula, names), true);
       for (const one of fixed) this.#antecedents.guard(from, this.#atoms.formula(one, names), false);
@@ -206,7 +206,7 @@ export class TemporalTranslator {
   #implication(left: Expr, negated: (operand: Expr) => Formula, right: () => Formula): Formula {
     const from = this.#antecedents.count;
     const [unless, implied] = [negated(left), right()];
-    this.#guard(from, left, negation(unless), reaches(left, looksAhead) ? "assumption" : "condition");
+    this.#guard(from, left, negation(unless), "condition");
     if (isTemporal(left))
       for (const part of conjunctsOf(left).filter((one) => this.#isSetByParameters(one)))
         this.#antecedents.guard(from, negation(negated(part)), false);
@@ -240,7 +240,8 @@ export class TemporalTranslator {
   /** Records that what was translated since `from` matters only where `formula` holds, which `condition` determines. */
   #guard(from: number, condition: Expr, formula: Formula, kind: Antecedent["kind"], span = condition.span): void {
     this.#antecedents.guard(from, formula, variesWithState(condition));
-    if (!isFixed(condition)) this.#antecedents.add(kind, span, formula, !this.#isSetByParameters(condition));
+    if (isFixed(condition)) return;
+    this.#antecedents.add(kind, span, formula, !this.#isSetByParameters(condition), reaches(condition, looksAhead));
   }
 
   /** Whether a condition is constant on purpose. A temporal one is so only if it asks about a fault that is off. */
