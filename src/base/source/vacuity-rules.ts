@@ -40,6 +40,11 @@ export const vacuityRules = {
     explanation:
       "`always` binds as tightly as `not`, so `always A => B` says nothing about a behaviour in which A is ever false. Add parentheses for either meaning.\n\n    property Served: always (waiting => eventually served)      // whenever waiting\n    property Served: (always online) => eventually served       // if online throughout",
   },
+  "implication-as-goal": {
+    title: "A goal is an implication, which a false premise satisfies",
+    explanation:
+      "`reachable` and `eventually` need only one state, and `A => B` is true in every state in which A is false. That often includes the initial state.\n\n    reachable Served: waiting and served                     // both in one state\n    property Served: waiting leadsto served                  // whenever waiting\n    property Served: eventually (not waiting or served)      // the implication, on purpose",
+  },
   "held-up": {
     title: "A property holds only because a bound cuts off fair steps",
     explanation:

@@ -214,7 +214,7 @@ function lowerUnit(
     namesUsedBy: (name) => namesUsedBy(unit, name),
     query: (node) => lowerQuery(context, declared.names, node),
   };
-  checkTemporalScopes(context, claims.temporal.properties, unit.kind === "theory" ? undefined : actions);
+  checkTemporalScopes(context, model, unit.kind === "theory" ? undefined : actions);
   elaborateUnused(context, declared);
   reportClashingMembers(context, declared.names);
   if (!given && !skipsImportedAssumptions) importedValues.checkAssumptions(context.imported);

@@ -1,21 +1,23 @@
 /**
  * Warns if the temporal operators of a formula cover less of it than they appear to: if a part is outside all of them,
- * and so tests only the initial state, or if `always` covers only the left side of an implication.
+ * and so tests only the initial state, or if `always` covers only the left side of an implication. Also warns
+ * about an implication that needs to hold in only one state.
  */
 import { encloses, type Span, spanText } from "../../../base/source/index.ts";
 import { shorten } from "../expressions/expected.ts";
 import type { TemporalProperty } from "../model/behaviours.ts";
 import { isStateRead, isTemporal } from "../model/mentions.ts";
-import type { Action, Expr, Local, Variable } from "../model/model.ts";
+import type { Action, Expr, Local, Model, Variable } from "../model/model.ts";
 import { bindingsOf, calledCode, reaches } from "../model/other-states.ts";
-import { partsOf } from "../model/parts.ts";
+import { conjunctsOf, partsOf } from "../model/parts.ts";
 import { allCodeIn, type Code, isExpr } from "../model/traversal.ts";
+import type { Context } from "../names/context.ts";
 import type { Reporter } from "../program/reporter.ts";
 
 /** `actions` is undefined for a theory, in which every variable may change. */
 export function checkTemporalScopes(
-  reporter: Reporter,
-  properties: readonly TemporalProperty[],
+  context: Context,
+  { properties, behaviours }: Model,
   actions: readonly Action[] | undefined,
 ): void {
   let assigned: ReadonlySet<Variable> | undefined;
@@ -24,12 +26,19 @@ export function checkTemporalScopes(
     assigned ??= new Set(allCodeIn(actions).flatMap((one) => (one.kind === "assign" ? one.place.root.variable : [])));
     return assigned.has(code.variable);
   };
-  for (const { kind, written } of properties) {
+  for (const { kind, written } of behaviours.properties) {
     const formula = written?.();
     if (!formula) continue;
-    for (const part of allCodeIn(formula)) if (isExpr(part)) warnOfNarrowAlways(reporter, part);
-    for (const part of initialParts(formula, formula, canChange)) warnOfInitialPart(reporter, part, kind);
+    const parts = allCodeIn(formula).filter(isExpr);
+    const misread = parts.filter((part) => hasNarrowAlways(context, part));
+    const reported = new Set(misread.map(({ span }) => span));
+    for (const part of misread) warnOfNarrowAlways(context, part);
+    for (const part of initialParts(formula, formula, canChange, reported))
+      warnOfInitialPart(context, part, kind, parts);
+    for (const goal of goalsOf(formula)) warnOfImplicationAsGoal(context, goal, kind !== "possible", canChange);
   }
+  for (const { kind, formula } of properties)
+    if (kind === "reachable") warnOfImplicationAsGoal(context, formula, false, canChange);
 }
 
 /** A condition, argument or domain that is evaluated only in the initial state. */
@@ -39,29 +48,46 @@ interface InitialPart {
   readonly parent: Expr;
 }
 
-/** The parts of `expr`, outside its temporal operators, that read something for which `canChange` holds. */
-function initialParts(expr: Expr, parent: Expr, canChange: (code: Code) => boolean): readonly InitialPart[] {
+/**
+ * The parts of `expr`, outside its temporal operators, that read something for which `canChange` holds. The formulas in
+ * `reported` are skipped, because another warning explains them.
+ */
+function initialParts(
+  expr: Expr,
+  parent: Expr,
+  canChange: (code: Code) => boolean,
+  reported: ReadonlySet<Span>,
+): readonly InitialPart[] {
   if (!isTemporal(expr)) return reaches(expr, canChange) ? [{ expr, parent }] : [];
   if (expr.kind === "temporal") return expr.operator === "canReach" ? [{ expr, parent }] : [];
-  // That warning explains the whole formula.
-  if (narrowAlwaysIn(expr)) return [];
+  if (reported.has(expr.span)) return [];
   if (expr.kind !== "apply" && expr.kind !== "quantifier")
-    return partsOf(expr).flatMap((part) => initialParts(part, expr, canChange));
+    return partsOf(expr).flatMap((part) => initialParts(part, expr, canChange, reported));
   const body = expr.kind === "apply" ? calledCode(expr)!.find(isExpr)! : expr.body;
   const isTested = ({ id }: Local): boolean =>
-    initialParts(body, body, (code) => code.kind === "local" && code.local.id === id).length > 0;
+    initialParts(body, body, (code) => code.kind === "local" && code.local.id === id, reported).length > 0;
   // An argument, a `let` and `∀ v ∈ {x}` may keep an initial value on purpose, to compare it with later ones.
   const bindings = bindingsOf(expr).filter(
     ({ kind, local, value }) =>
       reaches(value, canChange) && ((kind === "element" && !isSingleton(value)) || isTested(local)),
   );
-  return [...bindings.map(({ value }) => ({ expr: value, parent: expr })), ...initialParts(body, body, canChange)];
+  return [
+    ...bindings.map(({ value }) => ({ expr: value, parent: expr })),
+    ...initialParts(body, body, canChange, reported),
+  ];
 }
 
 const isSingleton = (expr: Expr): boolean => expr.kind === "set" && expr.items.length === 1;
 
-function warnOfInitialPart(reporter: Reporter, { expr, parent }: InitialPart, kind: TemporalProperty["kind"]): void {
-  const text = textOf(expr.span);
+/** `parts` has all parts of the property. */
+function warnOfInitialPart(
+  reporter: Reporter,
+  { expr, parent }: InitialPart,
+  kind: TemporalProperty["kind"],
+  parts: readonly Expr[],
+): void {
+  // The domain that replaces an `assuming` clause has no text.
+  const text = textOf(expr.span) || "assuming";
   const isBound = parent !== expr && (parent.kind === "quantifier" || parent.kind === "apply");
   // The quantifier of `satisfies … for (…)` has no text that an operator could be put around.
   const isIndex = isBound && parent.kind === "quantifier" && !encloses(parent.span, expr.span);
@@ -71,7 +97,7 @@ function warnOfInitialPart(reporter: Reporter, { expr, parent }: InitialPart, ki
   const claim = isJunction && parent.operator === "and" && kind !== "possible" ? expr : parent;
   const intended =
     first?.kind === "temporal" && isPrefix(first) && first.span.start === parent.span.start
-      ? `to include it in \`${first.operator}\`, write \`${widened(first, parent)}\``
+      ? `to include it in \`${first.operator}\`, write \`${widened(first, intendedScope(first, parent, parts))}\``
       : `for ${states}, write \`${operator} (${textOf(claim.span)})\``;
   reporter.warn({
     rule: "initial-only",
@@ -85,30 +111,43 @@ function warnOfInitialPart(reporter: Reporter, { expr, parent }: InitialPart, ki
 
 type Operation = Extract<Expr, { kind: "temporal" }>;
 
-/**
- * The `always P` of `always P => Q`, `always P <=> Q`, `always P leadsto Q` and `always not P or eventually Q`, where P
- * is a state predicate. Undefined if parentheses, around P or around `always P`, show where the operator ends.
- */
-function narrowAlwaysIn(expr: Expr): Operation | undefined {
-  if (expr.kind !== "logic" && expr.kind !== "temporal") return undefined;
-  const [left, right] = expr.operands;
-  if (!right || left?.kind !== "temporal" || left.operator !== "always") return undefined;
-  const operand = left.operands[0]!;
-  const isClosed =
-    left.span.start !== expr.span.start || (encloses(left.span, operand.span) && operand.span.end < left.span.end);
-  if (isClosed || isTemporal(operand)) return undefined;
-  const rightOperator = right.kind === "temporal" ? right.operator : undefined;
-  // `leadsto` on the right has its own `always`, so the left side is an assumption.
-  const isImplication =
-    expr.operator === "or"
-      ? operand.kind === "not" && rightOperator === "eventually"
-      : ["implies", "iff", "leadsto"].includes(expr.operator) && rightOperator !== "leadsto";
-  return isImplication ? left : undefined;
+const isAlwaysOfPredicate = (expr: Expr): boolean =>
+  expr.kind === "temporal" && expr.operator === "always" && !isTemporal(expr.operands[0]!);
+
+/** What the operator at the start of `junction` should cover. In `always A and B => C`, that is the implication. */
+function intendedScope(first: Expr, junction: Expr, parts: readonly Expr[]): Expr {
+  if (!isAlwaysOfPredicate(first)) return junction;
+  return parts
+    .filter(({ span }) => span.start === junction.span.start)
+    .reduce((widest, part) => (encloses(part.span, widest.span) ? part : widest), junction);
 }
 
+/**
+ * Whether `expr` is `always P => Q`, `always P <=> Q`, `always P leadsto Q` or `always not P or eventually Q`, where P is
+ * a state predicate and `always P` is not in parentheses.
+ */
+function hasNarrowAlways(context: Context, expr: Expr): boolean {
+  if (expr.kind !== "logic" && expr.kind !== "temporal") return false;
+  const [left, right] = expr.operands;
+  if (!left || !right || !isAlwaysOfPredicate(left) || left.span.start !== expr.span.start) return false;
+  const operand = partsOf(left)[0]!;
+  const rightOperator = right.kind === "temporal" ? right.operator : undefined;
+  if (expr.operator === "or") return operand.kind === "not" && rightOperator === "eventually";
+  if (expr.operator !== "implies") return expr.operator === "iff" || expr.operator === "leadsto";
+  // `leadsto` on the right has its own `always`, so the left side is an assumption.
+  if (rightOperator === "leadsto") return false;
+  // A process can promise progress only if it stays up, so that is an assumption about the whole behaviour.
+  return !(rightOperator === "eventually" && conjunctsOf(operand).some((part) => isUpQuery(context, part)));
+}
+
+/** Whether `expr` is `up(p)`, which is the constant True without crashes. */
+const isUpQuery = ({ absentFaults }: Context, expr: Expr): boolean =>
+  expr.kind === "read"
+    ? expr.variable.role === "up"
+    : expr.kind === "literal" && expr.value === true && absentFaults.has(expr);
+
 function warnOfNarrowAlways(reporter: Reporter, expr: Expr): void {
-  const always = narrowAlwaysIn(expr);
-  if (!always) return;
+  const always = partsOf(expr)[0]!;
   const closed = `(${textOf(always.span)})`;
   reporter.warn({
     rule: "always-scope",
@@ -118,10 +157,54 @@ function warnOfNarrowAlways(reporter: Reporter, expr: Expr): void {
   });
 }
 
+/** The operands of each `eventually` that `expr` asserts outside all other temporal operators. */
+function goalsOf(expr: Expr): readonly Expr[] {
+  if (!isTemporal(expr)) return [];
+  if (expr.kind === "temporal") return expr.operator === "eventually" ? expr.operands : [];
+  if (expr.kind === "quantifier") return goalsOf(expr.body);
+  if (expr.kind === "apply") return goalsOf(expr.define.body);
+  if (expr.kind === "if") return [expr.then, expr.otherwise].flatMap(goalsOf);
+  if (expr.kind !== "logic" || expr.operator === "iff") return [];
+  return expr.operands.slice(expr.operator === "implies" ? 1 : 0).flatMap(goalsOf);
+}
+
+const isFaultRead = (code: Code): boolean =>
+  code.kind === "read" && ["up", "paused", "byzantine", "side"].includes(code.variable.role);
+
+/** `isLiveness` says that every behaviour must reach the goal, and not only some. */
+function warnOfImplicationAsGoal(
+  reporter: Reporter,
+  goal: Expr,
+  isLiveness: boolean,
+  canChange: (code: Code) => boolean,
+): void {
+  let body = goal;
+  while (body.kind === "quantifier" && body.quantifier === "exists") body = body.body;
+  if (body.kind !== "logic" || body.operator !== "implies") return;
+  const [left, right] = body.operands as readonly [Expr, Expr];
+  // `eventually (up(p) => p.done)` excuses a faulty process on purpose.
+  if (isTemporal(left) || !reaches(left, (code) => canChange(code) && !(isLiveness && isFaultRead(code)))) return;
+  const [condition, result] = [operandText(left), operandText(right)];
+  const response =
+    isLiveness && body === goal
+      ? `for a response, replace the \`eventually\` with \`${condition} leadsto ${result}\`; `
+      : "";
+  reporter.warn({
+    rule: "implication-as-goal",
+    span: body.span,
+    message: `any state in which \`${textOf(left.span)}\` is false reaches this goal, even an initial state`,
+    hint: `to require both sides, write \`${condition} and ${result}\`; ${response}to keep this meaning, write \`not ${condition} or ${result}\``,
+  });
+}
+
+/** The text of `expr`, in parentheses if it may bind less tightly than `not`. */
+const operandText = ({ kind, span }: Expr): string =>
+  ["logic", "temporal", "quantifier", "if", "letIn"].includes(kind) ? `(${textOf(span)})` : textOf(span);
+
 const isPrefix = ({ operator }: Operation): boolean => operator === "always" || operator === "eventually";
 
 /** The text of `whole`, which starts with the prefix operator of `first`, with all the rest as its operand. */
-function widened(first: Operation, whole: Expr): string {
+function widened(first: Expr, whole: Expr): string {
   const [prefix = ""] = /^(?:(?:always\b|eventually\b|□|◇)\s*)+/.exec(spanText(first.span)) ?? [];
   return `${shorten(prefix.trim())} (${textOf({ ...whole.span, start: whole.span.start + prefix.length })})`;
 }

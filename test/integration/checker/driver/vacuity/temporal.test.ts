@@ -16,7 +16,10 @@ action inc ${limit} x < 2 { x += 1 }
 define passed = { i for i in 1..3 where i <= x }
 define answers(p: Bool, q: Bool) = p => eventually q
 terminal when True
-${/^(property|possible|invariant|satisfies|process|define|fair)/.test(claim) ? "" : "property P: "}${claim}`;
+${/^(property|possible|reachable|invariant|satisfies|process|define|fair)/.test(claim) ? "" : "property P: "}${claim}`;
+
+const crashing = (total: number): string =>
+  `process Node as n[1..2] { }  fault crash { total: ${total} }  property P: forall p in Node: `;
 
 const shown = ({ rule, span }: Diagnostic): string => `${rule}: ${spanText(span!)}`;
 
@@ -49,6 +52,8 @@ describe("before the search", () => {
     ["define served = x = 1 => eventually x = 3  property P: served", "initial-only: x = 1"],
     ["always x = 1 => eventually x = 3", "always-scope: always x = 1"],
     ["always x = 0 => always x < 1", "always-scope: always x = 0"],
+    ["always (x = 0) => always (x < 1)", "always-scope: always (x = 0)"],
+    ["always (x = 1 and mode) => eventually x = 3", "always-scope: always (x = 1 and mode)"],
     ["□ x = 1 ⇔ ◇ x = 3", "always-scope: □ x = 1"],
     ["always x = 1 leadsto x = 3\nfair weak inc", "always-scope: always x = 1"],
     ["always not x = 1 or eventually x = 0", "always-scope: always not x = 1"],
@@ -79,6 +84,20 @@ describe("before the search", () => {
   });
 
   it.each([
+    ["always x < 1 and x < 2 => always x < 1", "initial-only", "always (x < 1 and x < 2 => always x < 1)"],
+    [`${crashing(1)}always (not up(p)) => eventually up(p)`, "always-scope", "(always (not up(p)))"],
+    ["eventually (x = 2 => mode)", "implication-as-goal", "x = 2 leadsto mode"],
+    ["forall i in 1..2: eventually (x = i or mode => x = 3)", "implication-as-goal", "not (x = i or mode) or x = 3"],
+    ["possible P: eventually (x = 2 => mode)", "implication-as-goal", "x = 2 and mode"],
+    ["reachable P: x = 2 => mode", "implication-as-goal", "x = 2 and mode"],
+    ["reachable P: exists i in 1..2: x = i => mode", "implication-as-goal", "x = i and mode"],
+  ])("`%s` gets %s, which suggests `%s`", (claim, rule, code) => {
+    expect(modelIn(counter(claim)).deprecations).toMatchObject([
+      { rule, hint: expect.stringContaining(`\`${code}\``) },
+    ]);
+  });
+
+  it.each([
     "mode => always x < 3",
     "N = 2 => always x < 3",
     "let first = x in always x >= first",
@@ -86,7 +105,15 @@ describe("before the search", () => {
     "x = 0 until x = 1",
     "always answers(x = 1, x = 2)",
     "initially(answers(x = 1, x = 2))",
-    "always (x < 2) => eventually x = 0",
+    `${crashing(0)}always (up(p) and x < 2) => eventually x = 0`,
+    `${crashing(1)}always (up(p) and x < 2) => eventually x = 0`,
+    `${crashing(1)}eventually (up(p) => x = 2)`,
+    "eventually (mode and N = 2 => x = 2)",
+    "eventually (not x = 1 or x = 2)",
+    "always eventually (x = 1 => x = 2)",
+    "eventually always (x = 1 => x = 2)",
+    "not eventually (x < 3 => x = 3)",
+    "reachable P: x = 2 and (x > 1 => mode)",
     "always x < 2 => (x = 1 leadsto x > 0)",
     "always eventually x = 1 => eventually x = 0",
     "always x = 0 or eventually x = 1",
@@ -132,6 +159,11 @@ describe.each(["when", "bound"])("after a search that `%s` limits", (limit) => {
     ["always forall i in 3..3: x = i => mode", "x = i"],
     ["always forall i in passed: i = 3 => eventually mode", "i = 3"],
     ["always forall i in passed minus {1, 2}: eventually mode", "passed minus {1, 2}"],
+    [
+      "always forall i in 0..3: o != None and o.value = i => mode\nstate o: Option<0..3> = None",
+      "o != None and o.value = i",
+    ],
+    ["always forall i in 0..3: s != [] and head(s) = i => mode\nstate s: Seq<0..3, 2> = []", "s != [] and head(s) = i"],
     ["always answers(x = 3, mode)", "p"],
     ["always (not x = 3 or eventually mode)", "not x = 3"],
     ["not always x = 1 or eventually mode", "not always x = 1"],
@@ -151,10 +183,19 @@ describe.each(["when", "bound"])("after a search that `%s` limits", (limit) => {
     "forall i, j in 1..1: i != j => (x = 3 leadsto mode)",
     "forall i in 0..3: eventually always x = i => eventually x >= i",
     "always (not taken(inc) or x < 3)",
+    "always exists i in 0..1: 3 div (1 - i) = x => mode",
     "(x = 3 => mode) leadsto x < 3",
     "eventually not mode or eventually mode or eventually (forall i in 0..1: (1 div (1 - i) = x => mode) and x = 3)",
     "process Node as n[1..2] { }  fault crash { total: 0 }  property P: forall p in Node: eventually not up(p) => always mode",
   ])("`%s` gets no warning", (claim) => expectResult(counter(claim, limit), "holds", []));
+});
+
+it("describes a temporal operand of `or` in terms of behaviours", async () => {
+  const model = modelIn(counter("not eventually x = 3 or always mode"));
+  const { verdict } = await examine(model, {});
+  expect(warningsOf(createMachine(model), verdict)).toMatchObject([
+    { message: expect.stringContaining("every fair behaviour satisfies"), hint: expect.not.stringContaining("always") },
+  ]);
 });
 
 describe.each(["compiled", "interpreter"] as const)("an implication in a definition (%s)", (engine) => {
