@@ -3,12 +3,12 @@ import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import { parse } from "./parse.ts";
 import { type PrintOptions, print } from "./print.ts";
 import { isSameTree, withoutParentheses } from "./tree/equality.ts";
-import type { File } from "./tree/index.ts";
+import type { Comment, File } from "./tree/index.ts";
 import { divisionWarningsOf } from "./warnings/division.ts";
 
 /**
  * The canonical text of `file`, which must have no syntax errors. There is none if that text would parse to another
- * tree or lose a warning. The diagnostics then say why.
+ * tree, or lose or gain a warning. The diagnostics then say why.
  */
 export function format(file: File, options: PrintOptions = {}): Phase<string> {
   const { path } = file.span.source;
@@ -38,7 +38,14 @@ export function format(file: File, options: PrintOptions = {}): Phase<string> {
     const hint = "add parentheses, rename what is named like a keyword, or replace any deprecated syntax by hand";
     return { diagnostics: [{ ...refusal("change its meaning"), span: changed?.span, hint }] };
   }
-  const divisions = divisionWarningsOf(file);
-  if (divisionWarningsOf(result).length < divisions.length) return hiding(divisions);
+  const [divisions, divisionsAfter] = [divisionWarningsOf(file), divisionWarningsOf(result)];
+  if (divisionsAfter.length < divisions.length) return hiding(divisions);
+  if (divisionsAfter.length > divisions.length) {
+    const isIn = (warnings: readonly Diagnostic[], comment: Comment | undefined): boolean =>
+      warnings.some(({ span }) => span?.start === comment?.span.start);
+    const moved = file.comments.find((one, at) => isIn(divisionsAfter, result.comments[at]) && !isIn(divisions, one));
+    const hint = "add a word to the comment, or put it on a line of its own";
+    return { diagnostics: [{ ...refusal("make a comment look like a division"), span: moved?.span, hint }] };
+  }
   return { value: text, diagnostics: [] };
 }

@@ -41,6 +41,11 @@ export class Comments {
     return [trailing(at)];
   }
 
+  /** Whether the text between two offsets starts with a comma and a comment on the same line. */
+  followsComma(start: number, end: number): boolean {
+    return /^[ \t]*,[ \t]*\/\//.test(this.#source.slice(start, end));
+  }
+
   /** Whether `comment` is on a line of its own. */
   ownsLine(comment: Comment): boolean {
     return startsLine(comment.span.source, comment.span.start);

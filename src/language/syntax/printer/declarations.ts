@@ -268,7 +268,7 @@ export class DeclarationPrinter extends StatementPrinter {
     const only = d.only ? ` only { ${names(d.only)} }` : "";
     const binders = d.binders.length > 0 ? [" for (", this.binders(d.binders), ")"] : "";
     const elements = d.mapping.map(({ name, part, value }) => ({
-      span: name.span,
+      span: { ...name.span, end: value.span.end },
       print: () => [name.text, part ? `.${part.text}` : "", " = ", this.expression(value)],
     }));
     const start = d.binders.at(-1)?.domain?.span.end ?? d.only?.at(-1)?.span.end ?? d.target.span.end;

@@ -76,7 +76,7 @@ export abstract class ExpressionPrinter extends ListPrinter {
       case "match": {
         const subject = this.expression(e.subject);
         const arms = e.arms.map(({ pattern, value }) => ({
-          span: pattern.span,
+          span: { ...pattern.span, end: value.span.end },
           print: () => [this.pattern(pattern), ": ", this.expression(value)],
         }));
         const around = { ...e.span, start: e.subject.span.end };
@@ -114,7 +114,7 @@ export abstract class ExpressionPrinter extends ListPrinter {
         return this.#comprehensionList("[", e.value, e.comprehension, "]", e.span, false);
       case "map": {
         const entries = e.entries.map(({ key, value }) => ({
-          span: key.span,
+          span: { ...key.span, end: value.span.end },
           print: () => ["[", this.#inBrackets(key), "]: ", this.expression(value)],
         }));
         return this.list("{", entries, "}", e.span, { pad: true });
@@ -130,7 +130,7 @@ export abstract class ExpressionPrinter extends ListPrinter {
         return this.list(
           "{",
           e.fields.map(({ name, value, isShorthand }) => ({
-            span: name.span,
+            span: { ...name.span, end: value.span.end },
             print: () => (isShorthand ? name.text : [name.text, ": ", this.expression(value)]),
           })),
           "}",
@@ -315,7 +315,7 @@ export abstract class ExpressionPrinter extends ListPrinter {
   message({ name, fields, span }: MessageValue): Doc {
     if (fields.length === 0) return name.text;
     const elements = fields.map((field) => ({
-      span: field.name.span,
+      span: { ...field.name.span, end: (field.value ?? field.name).span.end },
       print: () => (field.value ? [field.name.text, ": ", this.expression(field.value)] : field.name.text),
     }));
     return [name.text, " ", this.list("{", elements, "}", { ...span, start: name.span.end }, { pad: true })];

@@ -62,6 +62,8 @@ export class ListPrinter {
       parts.push(element.print());
     });
     if (options.tail) parts.push(options.tail());
+    // Without its comma, `N, // 2` would look like a division.
+    else if (this.comments?.followsComma(elements.at(-1)!.span.end, around.end)) parts.push(",");
     for (const { layout, own } of this.commentsBefore(around.end)) {
       hasComments = true;
       parts.push(own ? [hardLine, layout] : layout);

@@ -65,6 +65,9 @@ export class TypePrinter extends ExpressionPrinter {
   }
 
   #typed(fields: readonly TypedName[]): Element[] {
-    return fields.map(({ name, type }) => ({ span: name.span, print: () => [name.text, ": ", this.type(type)] }));
+    return fields.map(({ name, type }) => ({
+      span: { ...name.span, end: type.span.end },
+      print: () => [name.text, ": ", this.type(type)],
+    }));
   }
 }

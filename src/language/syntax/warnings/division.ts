@@ -56,7 +56,7 @@ function integerNames(files: readonly File[]): ReadonlySet<string> {
 
 /** A comment that starts with arithmetic. */
 interface Divisor {
-  /** The comment without any second comment in it. */
+  /** The comment without any second comment or `suffix`. */
   readonly text: string;
   /** The numbers and names that must be integers. */
   readonly operands: readonly string[];
@@ -64,11 +64,19 @@ interface Divisor {
   readonly continuesFormula: boolean;
 }
 
+/** What may follow a divisor without being valid code: a remark in parentheses, or Python's `if … else …`. */
+const suffix =
+  /(?<=[\p{L}\p{N}_)\]])(?<!\b(?:div|mod|and|or|not|in|then|else|leadsto|until))\s+(?:\([^()]*\)|if\b.*\belse\b.*)$/u;
+
 function divisorIn(comment: Comment): Divisor | undefined {
-  const text = comment.text.replace(/(?:\/\/|#).*/, "").trim();
-  // Reduce `f(x)` to `f`, `a.b` to `b`, and an element such as `a[i]` to a number.
+  const text = comment.text
+    .replace(/(?:\/\/|#).*/, "")
+    .trim()
+    .replace(suffix, "");
+  // Reduce `f(x)` to `f`, `a.b` to `b`, and an `if` or an element such as `a[i]` to a number.
   const reduced = text
     .slice(0, 200)
+    .replace(/(?<=.)\bif\b.*\bthen\b.*\belse\b.*/, "2")
     .replace(/(?<=[\p{L}\p{N}_])\((?:[^()]|\([^()]*\))*\)/gu, "")
     .replace(/[\p{L}_][\p{L}\p{N}_]*(?:\[[^\]]*\])*\.(?=\p{L})/gu, "")
     .replace(/[\p{L}_][\p{L}\p{N}_]*(?:\[[^\]]*\])+/gu, "2");
@@ -134,7 +142,7 @@ export function divisionWarningsOf(file: File, files?: readonly File[]): readonl
         span: slashes,
         message: `\`//\` starts a comment, so \`${left} // ${divisor.text}\` means \`${left}\``,
         hint: `to divide, write \`${left} div ${divisor.text}\`. If this is a comment, reword it, as in \`// that is, ${divisor.text}\``,
-        fix: replace(slashes, "div"),
+        fix: suffix.test(comment.text.trim()) ? undefined : replace(slashes, "div"),
       },
     ];
   });

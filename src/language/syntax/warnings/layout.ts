@@ -2,7 +2,7 @@
  * Warns where the lines of a valid expression suggest another grouping than the parsed one. Each warning shows both
  * groupings. The printer never produces such a layout.
  */
-import { type Diagnostic, encloses, type Source, type Span } from "../../../base/source/index.ts";
+import { type Diagnostic, encloses, type Source, type Span, spanText } from "../../../base/source/index.ts";
 import type { LegacyForm } from "../grammar/legacy.ts";
 import { Columns, startsLine } from "../lexer/columns.ts";
 import { level, operatorForSpelling } from "../lexer/operators.ts";
@@ -95,16 +95,21 @@ class LayoutChecker {
     const source = this.#source;
     return operandsOf(node).flatMap((after, at, operands) => {
       const before = operands[at - 1];
-      const between = before ? source.text.slice(before.span.end, after.span.start) : "";
-      if (!before || !between.includes("\n")) return [];
-      const found = /\S+/.exec(between.replace(/\/\/.*/g, (comment) => " ".repeat(comment.length)))!;
-      const [symbol, offset] = [found[0], before.span.end + found.index];
-      const operator = { source, start: offset, end: offset + symbol.length };
+      if (!before || !source.text.slice(before.span.end, after.span.start).includes("\n")) return [];
+      const operator = this.#operatorBetween(before, after);
+      const [symbol, offset] = [spanText(operator), operator.start];
       // A line that ends in `=>` or `+` is plainly unfinished.
       const starts = node.kind === "junction" ? [offset, after.span.start] : [offset];
       const start = starts.find((one) => startsLine(source, one));
       return start === undefined ? [] : [{ operator, symbol, start, before, after }];
     });
+  }
+
+  #operatorBetween(before: Expression, after: Expression): Span {
+    const between = this.#source.text.slice(before.span.end, after.span.start);
+    const found = /\S+/.exec(between.replace(/\/\/.*/g, (comment) => " ".repeat(comment.length)))!;
+    const start = before.span.end + found.index;
+    return { source: this.#source, start, end: start + found[0].length };
   }
 
   #column(offset: number): number {
@@ -158,8 +163,10 @@ class LayoutChecker {
       if (!isLogical && construct.node.kind !== "if") break;
       if (column > this.#column(head)) break;
       if (column >= this.#column(body) && !this.#isFlat(construct)) break;
-      // Any indentation continues a line that was merely wrapped.
-      const isWrapped = !startsLine(this.#source, body) && (start !== operator.start || gainsParentheses);
+      // Any indentation continues a line that was merely wrapped, unless a quantifier's variable shows where it ends.
+      const isQuantified = construct.node.kind === "quantifier" && usesBoundName(construct.node, body);
+      const isWrapped =
+        !startsLine(this.#source, body) && (gainsParentheses || (start !== operator.start && !isQuantified));
       if (isWrapped && !this.#isLevelWith(lineBreak, head) && !this.#isLevelWith(lineBreak, construct.outerStart))
         break;
       if (usesBoundName(construct.node, start)) break;
@@ -184,8 +191,14 @@ class LayoutChecker {
     const [left, right] = operandsOf(node).map(asWritten);
     if (!symbol || left?.kind !== "junction" || !right) return;
     const lineBreak = this.#lineBreaks(left).at(-1);
-    if (!lineBreak || this.#source.text.slice(lineBreak.start, right.span.start).includes("\n")) return;
-    if (!this.#isLevelWith(lineBreak, left.span.start)) return;
+    if (!lineBreak) return;
+    // A line that starts with its operator looks like an item of a list, however it is indented and continued.
+    const isItem = lineBreak.start === lineBreak.operator.start;
+    const isOnOneLine = (end: number): boolean => !this.#source.text.slice(lineBreak.start, end).includes("\n");
+    const isMisleading = isItem
+      ? isOnOneLine(node.kind === "binary" ? this.#operatorBetween(left, right).start : right.span.start)
+      : isOnOneLine(right.span.start) && this.#isLevelWith(lineBreak, left.span.start);
+    if (!isMisleading) return;
     const end = this.#lineBreaks(right)[0]?.before.span.end ?? node.span.end;
     this.#report(node, lineBreak.operator, {
       problem: `the following \`${symbol}\` applies to both sides of this \`${lineBreak.symbol}\``,

@@ -41,6 +41,8 @@ describe("a layout", () => {
     ["let v = 1 in\n  v\nand b", "let v = 1 in (v and b)", "(let v = 1 in v) and b"],
     ["a = choose i in S where\n  i\nand b", "choose i in S where (i and b)", "(choose i in S where i) and b"],
     ["a\nand b => c", "(a and b) => c", "a and (b => c)"],
+    ["a\nand b =>\n  c", "(a and b) => c", "a and (b => c)"],
+    ["a\n  and b => c", "(a and b) => c", "a and (b => c)"],
     ["a and\nb or c", "(a and b) or c", "a and (b or c)"],
     ["always eventually\n  a\n  and b", "(always eventually a) and b", "always eventually (a and b)"],
     ["∧ ∀ i ∈ S: a\n∧ (b ⇒ c ⇔ d)", "(a ∧ (b ⇒ c ⇔ d))", "(∀ i ∈ S: a)"],
@@ -85,6 +87,10 @@ describe("a layout", () => {
     [" forall i in S:\n    a\n  and b", 1],
     [" a => b\n  and c", 1],
     [" a => b and\n  c", 0],
+    [" a\n  and b => c", 1],
+    [" a\n  and b // =>\n  => c", 0],
+    [" forall i in S: f(i) and\n  b", 1],
+    [" forall i in S: f(i) and\n  g(i)", 0],
     [" forall i in S:\n  a\n  and b", 0],
     [" forall i in S:\n  and a\n  and (b => c <=> d)", 0],
   ])("of %j after a declaration's name has %i warnings", (formula, count) => {
@@ -107,6 +113,10 @@ describe("a comment", () => {
     ["define q = len(S) // 2 + 1", "len(S) div 2 + 1"],
     ["define q = sum(i for i in S) // len(S)", "sum(i for i in S) div len(S)"],
     ["define q = head(log) // 2", "head(log) div 2"],
+    ["define q = N // 2 + 1 (majority)", "N div 2 + 1"],
+    ["define q = N // 2 if x > 0 else 0", "N div 2"],
+    ["define q = N // 2 + (if x > 0 then 1 else 0)", "N div 2 + (if x > 0 then 1 else 0)"],
+    ["define q = N // 2 mod (K + 1)", "N div 2 mod (K + 1)"],
     ["type Half = 0..N // 2", "N div 2"],
     ["invariant I: x > N // 2 => S != {}", "N div 2 => S != {}"],
     ["action a(i in T) {\n  x := x // i; S := {}\n}", "x div i; S := {}"],
@@ -132,6 +142,9 @@ describe("a comment", () => {
     "param Q = N // that is, 2",
     "param Q = N // (2)",
     "param Q = N // 2a",
+    "param Q = N // 2 if possible",
+    "param Q = N // servers (at most)",
+    "param Q = N // if in doubt then more, else fewer",
     "param Q = N div 2 + 1 // 3",
     "param Q = N\n// 2",
     "define q = S // 2",
@@ -150,6 +163,21 @@ describe("formatting", () => {
       expect(format(parseCleanly(text)).value).toBe(text);
     },
   );
+
+  it.each(["[\n  N,  // 2\n  N * 2,  // 8\n]", "max(\n  1,\n  N,  // 4\n)", "{\n  a: N,  // 4\n}"])(
+    "keeps the comma before the last comment of %j",
+    (list) => {
+      const text = `model M\nparam N = 4\ndefine d = ${list}\n`;
+      expect(format(parseCleanly(text)).value).toMatch(/, +\/\/ \d\n *[\])}]/);
+    },
+  );
+
+  it("is refused if a comment would look like a division", () => {
+    const text = "model M\nparam N = 4\naction a {\n  x := N; // 4\n}\n";
+    expect(format(parseCleanly(text)).diagnostics).toMatchObject([
+      { message: expect.stringContaining("look like a division"), span: { start: text.indexOf("//") } },
+    ]);
+  });
 
   it("is refused if the text would have another tree", () => {
     // Without the semicolon, the two steps are the single step `expect disabled go`.
