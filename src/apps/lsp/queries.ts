@@ -7,10 +7,12 @@ import {
   CompletionItemKind,
   type DocumentSymbol,
   type MarkupContent,
+  MessageType,
   type Position,
   type SemanticTokens,
   SemanticTokensBuilder,
   type ServerCapabilities,
+  ShowMessageNotification,
   type SymbolInformation,
 } from "vscode-languageserver";
 import { protocolKinds, tokenLegend, tokenNumber } from "./kinds.ts";
@@ -68,6 +70,14 @@ export function registerQueries(session: EditorSession): ServerCapabilities {
   connection.onDocumentFormatting(
     atOnce(({ spec, text }) => {
       const [before, newText = before] = [text.getText(), spec.format()];
+      if (typeof newText !== "string") {
+        // Editors may not show the error of a request that they send on saving.
+        connection.sendNotification(ShowMessageNotification.type, {
+          type: MessageType.Warning,
+          message: newText.refused,
+        });
+        return [];
+      }
       return newText === before ? [] : [{ range: rangeIn(text, { start: 0, end: before.length }), newText }];
     }),
   );

@@ -21,6 +21,28 @@ import { counter, large, program, project, variant } from "./project.ts";
 const files = { "counter.spec": counter, "variant.spec": variant };
 const context = { diagnostics: [] };
 
+it("shows the warnings about formulas, and says why it does not format", async () => {
+  const editor = await startEditor(project(files));
+  const file = editor.open(
+    "counter.spec",
+    `model M
+state x: 0..2 = 0
+action inc when x < 2 { x += 1 }
+property A: x = 0
+property B: always (x = 1) => eventually x = 2
+reachable C: x > 0 => x > 1
+`,
+  );
+  expect(await file.shows("only in the initial state", "only the left side", "reaches this goal")).toMatchObject([
+    { code: "initial-only", severity: 2, range: file.range("x = 0") },
+    { code: "always-scope", severity: 2, range: file.range("always (x = 1)") },
+    { code: "implication-as-goal", severity: 2, range: file.range("x > 0 => x > 1") },
+  ]);
+  file.replace("x > 1", "x > 1\n  and x < 2");
+  expect(await file.ask("formatting")).toEqual([]);
+  await editor.hears("window/showMessage", "hide a likely mistake on line 7: the `=>` extends over this `and`");
+});
+
 it("answers requests while a document is edited, and exits on request", async () => {
   const editor = await startEditor(project(files));
   const file = editor.open("counter.spec", counter.replaceAll("\n", "\r\n"));

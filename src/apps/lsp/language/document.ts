@@ -3,7 +3,14 @@
  * resolves names in code that the parser now skips. Offsets are mapped between their texts and the current text.
  */
 
-import { type Phase, type Source, type Span, spanText, withLineEndingsOf } from "../../../base/source/index.ts";
+import {
+  type Phase,
+  positionAt,
+  type Source,
+  type Span,
+  spanText,
+  withLineEndingsOf,
+} from "../../../base/source/index.ts";
 import { errorMessage } from "../../../base/support/index.ts";
 import type { Library } from "../../../language/ir/index.ts";
 import {
@@ -112,8 +119,13 @@ export class EditedFile implements SpecDocument {
 
   format() {
     const { value, diagnostics } = this.#parsed();
-    const text = value && diagnostics.length === 0 ? format(value).value : undefined;
-    return text && withLineEndingsOf(this.#source, text);
+    if (!value || diagnostics.length > 0) return undefined;
+    const { value: text, diagnostics: reasons } = format(value);
+    if (text !== undefined) return withLineEndingsOf(this.#source, text);
+    // The refusal comes last, after any warnings that cause it.
+    const [cause, refusal] = [reasons.at(-2) ?? reasons[0]!, reasons.at(-1)!];
+    const line = cause.span ? ` on line ${positionAt(cause.span.source, cause.span.start).line}` : "";
+    return { refused: `${refusal.message}${line}: ${cause === refusal ? cause.hint : cause.message}` };
   }
 
   references(offset: number, others: readonly Source[] = []) {

@@ -116,8 +116,8 @@ export interface SpecDocument {
 
   outline(): readonly OutlineItem[];
   lenses(): readonly Lens[];
-  /** Returns the text as `fmt` would format it, or undefined if it has syntax errors or `fmt` refuses it. */
-  format(): string | undefined;
+  /** Returns the text as `fmt` would format it, or why `fmt` refuses it. Undefined if it has syntax errors. */
+  format(): string | Declined | undefined;
 
   /** `others` are the workspace's other files, which may use this one. Only the relevant ones are analyzed. */
   references(offset: number, others?: readonly Source[]): readonly (FileRange & { readonly declares: boolean })[];

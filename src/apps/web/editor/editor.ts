@@ -43,7 +43,7 @@ export function createEditor({ language, file, edit, showFile, leave }: EditorOp
   function format(): boolean {
     language
       .aboutSyntax((service, sources) => service.format(sources))
-      .then((text) => (text === undefined ? nextDiagnostic(view) : replaceText(text)));
+      .then((text) => (typeof text === "string" ? replaceText(text) : nextDiagnostic(view)));
     return true;
   }
 

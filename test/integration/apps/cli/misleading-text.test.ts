@@ -22,6 +22,7 @@ invariant Safe:
 `;
 const variant = 'use "m.spec"\nmodel Variant from Seats\n';
 const list = "and forall g in guests: seats > 0\nand seats >= 0\nand (guests = {} or seats = 1";
+const refusal = { refused: expect.stringContaining("hide a likely mistake on line") };
 const implication = "(guests != {} => seats > 0) and\nseats >= 0";
 
 describe.each([
@@ -53,7 +54,7 @@ describe.each([
   it("is shown in the editor", () => {
     for (const { file } of [opened(text), opened(variant, [{ path: "m.spec", text }])])
       expect(file.diagnostics()).toContainEqual(expect.objectContaining({ rule, severity: "warning" }));
-    expect(opened(text).file.format() === undefined).toBe(isLayout);
+    expect(opened(text).file.format()).toEqual(isLayout ? refusal : expect.any(String));
   });
 });
 
@@ -63,7 +64,7 @@ it("a division of imported names is reported", () => {
 });
 
 it("`fmt` does not move such a division to where it is no longer reported", () => {
-  expect(opened(`${variant}define share = (Rows // 2\n, 1)`).file.format()).toBeUndefined();
+  expect(opened(`${variant}define share = (Rows // 2\n, 1)`).file.format()).toEqual(refusal);
 });
 
 it("`fmt` reports a grouping that it rewrites", async () => {
