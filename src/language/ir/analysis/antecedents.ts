@@ -145,8 +145,8 @@ function collectInLogic(expr: Extract<Expr, { kind: "logic" }>, use: Use): reado
         // Most operands contain no implication, so skip building their guards.
         if (inside.length === 0) return [];
         // In an asserted conjunction the earlier operands are known to hold. They are needed only to guard against an
-        // evaluation error.
-        if (use === "claim" && operator === "and" && !inside.some(({ formula }) => canFail(formula))) return inside;
+        // evaluation error. An atom omits them too, because repeating them for each operand takes quadratic time.
+        if (use !== "condition" && operator === "and" && !inside.some(({ formula }) => canFail(formula))) return inside;
         const before = operands.slice(0, at).map((item) => (operator === "or" ? negation(item) : item));
         const own: readonly Candidate[] = inside.map((item) => ({
           ...item,
