@@ -171,6 +171,16 @@ function goalsOf(expr: Expr): readonly Expr[] {
 const isFaultRead = (code: Code): boolean =>
   code.kind === "read" && ["up", "paused", "byzantine", "side"].includes(code.variable.role);
 
+/** The implications of a goal that consists of nothing else, apart from quantifiers, definitions and `and`. */
+function implicationsOf(goal: Expr): readonly Extract<Expr, { kind: "logic" }>[] {
+  if (goal.kind === "quantifier") return implicationsOf(goal.body);
+  if (goal.kind === "apply") return implicationsOf(goal.define.body);
+  if (goal.kind !== "logic") return [];
+  if (goal.operator === "implies") return [goal];
+  const parts = goal.operator === "and" ? goal.operands.map(implicationsOf) : [];
+  return parts.every(({ length }) => length > 0) ? parts.flat() : [];
+}
+
 /** `isLiveness` says that every behaviour must reach the goal, and not only some. */
 function warnOfImplicationAsGoal(
   reporter: Reporter,
@@ -178,9 +188,8 @@ function warnOfImplicationAsGoal(
   isLiveness: boolean,
   canChange: (code: Code) => boolean,
 ): void {
-  let body = goal;
-  while (body.kind === "quantifier" && body.quantifier === "exists") body = body.body;
-  if (body.kind !== "logic" || body.operator !== "implies") return;
+  const [body] = implicationsOf(goal);
+  if (!body) return;
   const [left, right] = body.operands as readonly [Expr, Expr];
   // `eventually (up(p) => p.done)` excuses a faulty process on purpose.
   if (isTemporal(left) || !reaches(left, (code) => canChange(code) && !(isLiveness && isFaultRead(code)))) return;

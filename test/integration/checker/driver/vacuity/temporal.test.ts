@@ -88,6 +88,8 @@ describe("before the search", () => {
     [`${crashing(1)}always (not up(p)) => eventually up(p)`, "always-scope", "(always (not up(p)))"],
     ["eventually (x = 2 => mode)", "implication-as-goal", "x = 2 leadsto mode"],
     ["forall i in 1..2: eventually (x = i or mode => x = 3)", "implication-as-goal", "not (x = i or mode) or x = 3"],
+    ["eventually (forall i in 1..2: x = i => mode)", "implication-as-goal", "x = i and mode"],
+    ["eventually ((x = 1 => mode) and (x = 2 => mode))", "implication-as-goal", "x = 1 and mode"],
     ["possible P: eventually (x = 2 => mode)", "implication-as-goal", "x = 2 and mode"],
     ["reachable P: x = 2 => mode", "implication-as-goal", "x = 2 and mode"],
     ["reachable P: exists i in 1..2: x = i => mode", "implication-as-goal", "x = i and mode"],
