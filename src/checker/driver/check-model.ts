@@ -39,7 +39,9 @@ function verdictWithoutStates(verdict: Verdict): Verdict {
   return {
     ...verdict,
     findings,
-    properties: verdict.properties.map((one) => (one.verdict === "violated" ? one : { ...one, verdict: "unknown" })),
+    properties: verdict.properties.map((one) =>
+      one.verdict === "violated" ? one : { name: one.name, verdict: "unknown" },
+    ),
     ...(findings.length === 0 && { limit: "constraints" }),
   };
 }
