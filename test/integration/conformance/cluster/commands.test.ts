@@ -67,7 +67,7 @@ describe("an error is reported before anything runs:", () => {
     [["node", "raft", "--peers", ":1", "--data", "d"], "error[usage] required option `--node <name>` not specified"],
     [nodeWith("here"), "error[usage] `here` is not a valid address"],
     [nodeWith("10.0.0.1:7001"), "error[usage] `10.0.0.1:7001` is not a loopback address"],
-    [nodeWith(":1,:2", undefined, ["--node", "s7"]), "error[usage] `--node s7` is not one of the peers"],
+    [nodeWith(":1,:2").with(3, "s7"), "error[usage] `--node s7` is not one of the peers"],
     [nodeWith(":1", undefined, ["--wait", "election=x"]), "error[usage] invalid value `election=x` for `--wait`"],
     [nodeWith(":1,:2", undefined, ["--wait", "patience=5"]), "error[usage] unknown timer `patience`"],
     [
