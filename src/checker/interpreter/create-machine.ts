@@ -104,9 +104,10 @@ export function createMachine(model: Model, observer?: Observer): Machine {
       return isOfStep ? stepHolds(property.formula, state, old) : evaluateIn(property.formula, state, old);
     },
     image: (property) => refinementOf(property),
-    fits: ({ action, self, honest, where }, label) =>
+    fits: ({ action, self, honest, needsForgery, where }, label) =>
       action === label.action &&
       !(honest && label.forged) &&
+      !(needsForgery && !label.forged && !label.isAided) &&
       (self === undefined || self === label.self) &&
       where.every(({ local, value }) => {
         // The value is a constant, so an empty state will do.

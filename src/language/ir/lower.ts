@@ -186,6 +186,7 @@ function lowerUnit(
   const conditions = (kind: "terminal" | "constraint" | "initially") =>
     unit.declarations.flatMap((node) => (node.kind === kind ? [condition(context, state, node.condition)] : []));
   const constraints = conditions("constraint");
+  const hasForger = Boolean(declared.names.hidden.byzantine ?? declared.names.hidden.attacker);
   const model: Model = {
     name: unit.name.text,
     path: program.path,
@@ -202,7 +203,7 @@ function lowerUnit(
     attacker: attackerOf(context, declared.names),
     faults: environment.faults,
     properties: claims.properties,
-    behaviours: claims.temporal.behaviours(claims.fairness, actions, constraints),
+    behaviours: claims.temporal.behaviours(claims.fairness, actions, constraints, hasForger),
     terminal: conditions("terminal"),
     constraints,
     initially: conditions("initially"),

@@ -163,8 +163,7 @@ function hasTimelock(
   for (let size = -1; size !== stuck.size; ) {
     size = stuck.size;
     for (const number of stuck)
-      if (nodes[number]!.edges.some(({ label, to }) => (isProgress(label) || label.forged) && !stuck.has(to)))
-        stuck.delete(number);
+      if (nodes[number]!.edges.some(({ label, to }) => isProgress(label) && !stuck.has(to))) stuck.delete(number);
   }
   return stuck.size > 0;
 }

@@ -5,7 +5,7 @@
  */
 
 import { isSystemAction } from "../../../language/ir/index.ts";
-import type { Failure, Machine, State } from "../../interpreter/index.ts";
+import type { Failure, Label, Machine, State } from "../../interpreter/index.ts";
 
 /**
  * Returns the failure if `start` is a timelock. Returns "unknown" after `maxStates` states, or if a bound or constraint
@@ -23,9 +23,9 @@ export function timelockIn(machine: Machine, start: State, maxStates: number): F
   for (const state of queue) {
     if (!isTrue(atoms[timelock.blocked], state)) return undefined;
     const { steps, cuts } = machine.expand(state);
-    if (cuts.some(({ action }) => isSystemAction(action))) return "unknown";
+    if (cuts.some(isSystemStep)) return "unknown";
     for (const { label, target } of steps) {
-      if (!isSystemAction(label.action)) continue;
+      if (!isSystemStep(label)) continue;
       if (!machine.model.constraints.every((formula) => isTrue(formula, target))) return "unknown";
       const key = machine.key(target);
       if (known.has(key)) continue;
@@ -36,6 +36,8 @@ export function timelockIn(machine: Machine, start: State, maxStates: number): F
   }
   return timelockFailure(machine, start);
 }
+
+const isSystemStep = ({ action, forged, isAided }: Label): boolean => isSystemAction(action) && !forged && !isAided;
 
 /** Builds the model error for a timelock in `state`. */
 export function timelockFailure(machine: Machine, state: State): Failure {

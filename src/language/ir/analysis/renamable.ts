@@ -75,8 +75,9 @@ function atomText(atom: Expr, renaming: Renaming, at: number): string {
 }
 
 function patternsText(patterns: readonly StepPattern[], renaming: Renaming): string {
-  const texts = patterns.map(({ action, self, where }) => {
+  const texts = patterns.map(({ action, self, needsForgery, where }) => {
     const values = where.map(({ local, value }) => `${local.id}=${constantText(value, renaming)}`);
+    if (needsForgery) values.push("forged");
     return `${action.id} ${self === undefined ? "" : renaming(self)} ${values.join(" ")}`;
   });
   return texts.join(";");

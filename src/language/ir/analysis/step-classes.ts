@@ -81,9 +81,9 @@ export function stepClasses({ actions, behaviours }: Pick<Model, "actions" | "be
           return numberOf({ fair: positions("fair"), events: positions("events") });
         }),
       );
-    const table = tableOf(own);
+    const table = tableOf(own.filter(({ pattern }) => !pattern.needsForgery));
     const forged = action.receives ? tableOf(own.filter(({ pattern }) => !pattern.honest)) : table;
-    const aided = action.unaided ? table.map((number) => numberOf(asAided(labels[number]!))) : table;
+    const aided = action.unaided ? tableOf(own).map((number) => numberOf(asAided(labels[number]!))) : table;
     return { bySelf, dimensions, table, forged, aided };
   });
   return { labels, actions: classes };

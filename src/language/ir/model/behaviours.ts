@@ -29,6 +29,8 @@ export interface StepPattern {
   readonly self?: string;
   /** Excludes the receipt of forged messages, since a Byzantine process is never required to act. */
   readonly honest?: true;
+  /** Matches only the receipt of forged messages, and aided steps (see `Action.unaided`). */
+  readonly needsForgery?: true;
   readonly where: readonly { readonly local: Local; readonly value: Expr }[];
 }
 
@@ -95,7 +97,7 @@ export interface Behaviours {
   readonly fairness: readonly Fairness[];
   /**
    * Present if there are urgent actions. `blocked` is the atom for states where they prevent time from advancing, and
-   * `except` is the event for environment steps that may never happen.
+   * `except` is the event for the steps that may never happen: faults, and those that need a forged message.
    */
   readonly timelock?: { readonly blocked: number; readonly except: number };
 }

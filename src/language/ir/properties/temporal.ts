@@ -51,8 +51,13 @@ export class TemporalTranslator {
     this.#atoms = new Atoms(() => context.number());
   }
 
-  behaviours(fairness: Behaviours["fairness"], actions: readonly Action[], constraints: readonly Expr[]): Behaviours {
-    const timelock = this.#timelock(actions, constraints);
+  behaviours(
+    fairness: Behaviours["fairness"],
+    actions: readonly Action[],
+    constraints: readonly Expr[],
+    hasForger: boolean,
+  ): Behaviours {
+    const timelock = this.#timelock(actions, constraints, hasForger);
     return {
       properties: this.properties,
       atoms: this.#atoms.all,
@@ -63,12 +68,20 @@ export class TemporalTranslator {
     };
   }
 
-  #timelock(actions: readonly Action[], constraints: readonly Expr[]): Pick<Behaviours, "timelock"> {
+  #timelock(
+    actions: readonly Action[],
+    constraints: readonly Expr[],
+    hasForger: boolean,
+  ): Pick<Behaviours, "timelock"> {
     const blocked = timeIsBlocked(actions, constraints);
     if (!blocked) return {};
     const atom = this.#atoms.formula(blocked, emptySubstitution);
     const others = actions.filter((action) => !isSystemAction(action));
-    const event = this.#event(others.map((action) => ({ action, where: [] })));
+    const helped = actions.filter(({ receives, unaided }) => unaided || (receives && hasForger));
+    const event = this.#event([
+      ...others.map((action) => ({ action, where: [] })),
+      ...helped.map((action): StepPattern => ({ action, needsForgery: true, where: [] })),
+    ]);
     if (atom.kind !== "state" || event.kind !== "taken") return {};
     return { timelock: { blocked: atom.atom, except: event.event } };
   }
@@ -388,7 +401,9 @@ export class TemporalTranslator {
   }
 
   #event(patterns: readonly StepPattern[]): Formula {
-    const name = patterns.map(({ action, self = "" }) => `${action.id} ${self}`).join(";");
+    const name = patterns
+      .map(({ action, self = "", needsForgery }) => `${action.id} ${self} ${needsForgery}`)
+      .join(";");
     let event = this.#eventNumbers.get(name);
     if (event === undefined) {
       event = this.events.push(patterns) - 1;

@@ -186,4 +186,13 @@ it.each([
   expect(await outcomeOf(text)).toBe(expected);
 });
 
+it.each([
+  decide("len(voters) >= NEEDED"),
+  "durable got: Set<Replica> = {}\non Ok from r { insert r into got; done := len(got) >= NEEDED }",
+])("only correct votes end a timelock: %s", async (client) => {
+  const polling = `durable timer t: 0..1 = 1\nurgent action poll when not done { flag := not flag }\n${client}`;
+  const text = (needed: string) => voting(polling.replace("NEEDED", needed), ends);
+  expect([await outcomeOf(text("3")), await outcomeOf(text("2"))]).toEqual(["error", "holds"]);
+});
+
 silenceTests(standardSample);
