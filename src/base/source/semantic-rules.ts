@@ -212,7 +212,7 @@ export const semanticRules = {
   "silence-not-checked": {
     title: "The silence of a Byzantine process is not checked",
     explanation:
-      "If a model can observe that a message was not sent, as with `not sent(Veto)`, each state records what the Byzantine processes have forged. That is limited to 12 distinct forgeries, and to 6 of a type that only safety claims need. Beyond the limit, `sent` is always true of a Byzantine sender, so a violation that needs its silence is missed. Use smaller types, receive the message in a handler, or state that this reading is intended:\n\n    invariant Backed: decided => forall r in Replica: byzantine(r) or sent(Ok from r)",
+      "If a model can observe that a message was not sent, as with `not sent(Veto)`, each state records what the Byzantine processes have forged. That is limited to 12 distinct forgeries, and to 6 of a type that only safety claims need. Beyond the limit, `sent` is always true of a Byzantine sender, so a violation that needs its silence is missed. Use smaller types, receive the message in a handler, or state that this reading is intended:\n\n    invariant Backed: decided => forall r in Replica: byzantine(r) or sent(Ok from r)\n\n`enabled` of a handler or a round gets this warning too, because it counts every message that could be forged. Write out the condition with `sent` instead.",
   },
   "shadowed-name": {
     title: "A name shadows another declaration",

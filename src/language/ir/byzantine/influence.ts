@@ -174,7 +174,7 @@ function correctIn(expr: Expr, at: number): readonly Subject[] {
 }
 
 /** The processes that are correct if `condition` has this value. */
-function correctIf(condition: Expr, value: boolean): readonly Subject[] {
+export function correctIf(condition: Expr, value: boolean): readonly Subject[] {
   if (condition.kind === "not") return correctIf(condition.operand, !value);
   if (condition.kind === "logic" && condition.operator === (value ? "and" : "or"))
     return condition.operands.flatMap((operand) => correctIf(operand, value));

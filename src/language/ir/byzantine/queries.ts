@@ -8,7 +8,7 @@ import type { Action, Expr, Local, Model, Property, Stmt } from "../model/model.
 import { conjunctsOf, expressionsOf } from "../model/parts.ts";
 import { allCodeIn, type Code, type CodeHolder, codeOf, eachStatement, isExpr } from "../model/traversal.ts";
 import type { Type } from "../model/types.ts";
-import { type Direction, type Influence, Influences, type Query } from "./influence.ts";
+import { correctIf, type Direction, type Influence, Influences, type Query } from "./influence.ts";
 
 export type Byzantine = NonNullable<Model["byzantine"]>;
 
@@ -85,6 +85,20 @@ const conditionsOf = ({ behaviours, terminal, constraints, initially, variables 
 export const allCodeOf = (model: Model): readonly Code[] =>
   allCodeIn([model.actions, model.properties.map(({ formula }) => formula), conditionsOf(model)]);
 
+/** The actions that some `enabled` asks about. */
+export const testedActionsOf = (model: Model): ReadonlySet<Action> =>
+  new Set(allCodeOf(model).flatMap((code) => (code.kind === "enabled" ? code.actions() : [])));
+
+/** The uses of `enabled` that the mere possibility of a forged delivery can make true. */
+export function testsOfForgedDelivery(model: Model, byzantine: Byzantine): readonly Code[] {
+  const acceptsForgery = ({ receives, guard, rounds, unaided }: Action): boolean => {
+    if (rounds) return unaided !== undefined;
+    if (!receives || (guard && correctIf(guard, true).includes(receives.sender))) return false;
+    return byzantine.forges.includes(receives.message) && suspectsOf(byzantine, receives.message.from).length > 0;
+  };
+  return allCodeOf(model).filter((code) => code.kind === "enabled" && code.actions().some(acceptsForgery));
+}
+
 /** The queries for which it matters that a Byzantine process has not sent a message. */
 export function queriesOfSilence(
   model: Model,
@@ -92,7 +106,7 @@ export function queriesOfSilence(
   isForProof: boolean,
 ): Record<"inSystem" | "inSafetyClaims" | "inLemmas", readonly Query[]> {
   const influences = influencesOfForging(byzantine, !isForProof);
-  const tested = new Set(allCodeOf(model).flatMap((code) => (code.kind === "enabled" ? code.actions() : [])));
+  const tested = testedActionsOf(model);
   const inAction = (action: Action): readonly Query[] => {
     const { preconditions, rest } = preconditionsOf(action);
     const affectsOthers = action.urgent || tested.has(action) || isHandshake(model, action.receives?.message);

@@ -21,7 +21,7 @@ import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { maxBitSetValues } from "../names/type-nodes.ts";
 import type { Query } from "./influence.ts";
-import { allCodeOf, isForgeable, queriesOfSilence, suspectsOf } from "./queries.ts";
+import { allCodeOf, isForgeable, queriesOfSilence, suspectsOf, testsOfForgedDelivery } from "./queries.ts";
 
 /** By message id, the positions in `columnsOf` that are recorded. The first is always the sender. */
 export type RecordPlan = ReadonlyMap<number, readonly number[]>;
@@ -39,7 +39,7 @@ const columnsOf = ({ from, to, fields }: Message): Message["fields"] => [
 
 const operandsOf = ({ from, to, fields }: Query): readonly (Expr | undefined)[] => [from, to, ...fields];
 
-/** Decides what to record for a model that was lowered without records. The warnings name what exceeds the limit. */
+/** Decides what to record for a model that was lowered without records. The warnings name what no record covers. */
 export function planRecords(
   model: Model,
   isForProof: boolean,
@@ -64,7 +64,7 @@ export function planRecords(
     const limit = inSystem.includes(cause) ? maxForgeries : maxForgeriesForClaims;
     return { message, cause, limit, columns, count: canBePacked ? perSender * forgers : Number.MAX_SAFE_INTEGER };
   });
-  const warnings: Diagnostic[] = [];
+  const warnings = [...new Set(testsOfForgedDelivery(model, byzantine).map(({ span }) => span))].map(assumesDelivery);
   const remarks: string[] = [];
   let total = 0;
   records.sort((one, other) => other.limit - one.limit || one.count - other.count);
@@ -87,6 +87,13 @@ const notRecorded = ({ message, span }: Query): Diagnostic => ({
   span,
   message: `\`${spanText(span).replace(/\s+/g, " ")}\` is taken to be always true of a Byzantine sender, so its silence is not checked`,
   hint: `there are too many possible forgeries to record; use smaller types, receive ${message.name} in a handler, or write \`byzantine(p) or sent(… from p)\` if this reading is intended`,
+});
+
+const assumesDelivery = (span: Span): Diagnostic => ({
+  rule: "silence-not-checked",
+  span,
+  message: "`enabled` counts every message that a Byzantine process could send, so its silence is not checked",
+  hint: "write out the condition with `sent(… from p)`, or with `byzantine(p) or sent(… from p)` if this reading is intended",
 });
 
 /** Declares the hidden sets. Each starts empty, or full, so that a scenario or a log need not list the forgeries. */

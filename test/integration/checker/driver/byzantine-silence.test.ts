@@ -195,4 +195,15 @@ it.each([
   expect([await outcomeOf(text("3")), await outcomeOf(text("2"))]).toEqual(["error", "holds"]);
 });
 
+it.each([
+  ["on Ok { }", safe("enabled(Client.on Ok)"), "atOnce: 1", true],
+  [`on Ok { } ${decide("not enabled(Client.on Ok)")}`, ends, "atOnce: 1", true],
+  ["on Ok { }", live("eventually enabled(Client.on Ok)"), "atOnce: 1", true],
+  ["on Ok { }", safe("enabled(Client.on Ok)"), "forges: {Veto}", false],
+  ["on Ok from r when not byzantine(r) { }", safe("enabled(Client.on Ok)"), "atOnce: 1", false],
+])("warns if `enabled` counts a forged delivery: %s, %j, %s", (client, claims, fault, warns) => {
+  const rules = modelIn(voting(client, claims, fault)).deprecations.map(({ rule }) => rule);
+  expect(rules).toEqual(warns ? ["silence-not-checked"] : []);
+});
+
 silenceTests(standardSample);
