@@ -157,7 +157,7 @@ function hasAlwaysBeen(context: Context, argument: Expr, wanted: Expr, actions: 
 }
 
 /** Whether two expressions are evidently the same, apart from range checks. */
-function isSame(one: Expr, other: Expr): boolean {
+export function isSame(one: Expr, other: Expr): boolean {
   if (one.kind === "checked") return isSame(one.operand, other);
   if (other.kind === "checked") return isSame(one, other.operand);
   const [parts, otherParts] = [partsOf(one), partsOf(other)];

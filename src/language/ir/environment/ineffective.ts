@@ -3,6 +3,7 @@ import type { Span } from "../../../base/source/index.ts";
 import { unreachable } from "../../../base/support/index.ts";
 import type { Unit } from "../../syntax/tree.ts";
 import { Influences } from "../byzantine/influence.ts";
+import { testedActionsOf } from "../byzantine/queries.ts";
 import { canSeparate } from "../expressions/partitions.ts";
 import { isResettable } from "../model/connections.ts";
 import type { Expr, Message, Model } from "../model/model.ts";
@@ -11,6 +12,7 @@ import { allCodeIn, type Code, type CodeHolder, calledBodyOf, childrenOf, codeOf
 import type { ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { type FaultPlan, lastRoundOf, warnOfEmptyFault } from "./environment.ts";
+import { isSide, testsSender } from "./partition-tests.ts";
 import { userActionKinds } from "./step-names.ts";
 
 type Warn = (span: Span, message: string, hint: string) => void;
@@ -81,33 +83,38 @@ function canAffectCode({ messages, actions }: Model, { of }: FaultPlan): boolean
   return readsPartition(written.map(({ parameters, guard, body, rounds }) => [parameters, guard, body, rounds]));
 }
 
-const readsPartition = (holder: CodeHolder): boolean =>
-  allCodeIn(holder).some((code) => code.kind === "read" && code.variable.role === "side");
+const readsPartition = (holder: CodeHolder): boolean => allCodeIn(holder).some(isSide);
 
 /**
  * Warns where a process uses `sent` to see across a partition. That is harmless if a step only waits for the message and
- * all partitions end, because they would merely delay the step, which is possible anyway unless it is urgent.
+ * all partitions end, because they would merely delay the step, which is possible anyway unless it is urgent or
+ * `enabled` asks about it.
  */
-function checkSent(warn: Warn, { actions }: Model, { of, total }: FaultPlan): void {
+function checkSent(warn: Warn, model: Model, { of, total }: FaultPlan): void {
+  const { actions } = model;
   const isTemporary = total !== undefined && actions.some(({ kind, fair }) => kind === "heal" && fair);
-  const check = (roots: readonly Code[], receiver: ProcessKind): void => {
-    const pending = new Set(roots);
-    for (const code of pending) {
-      if (observesOnly(code) || (!isExpr(code) && readsPartition(expressionsOf(code)))) continue;
-      for (const part of [...childrenOf(code), ...calledBodyOf(code)]) pending.add(part);
+  const tested = testedActionsOf(model);
+  const check = (roots: readonly Code[], receiver: ProcessKind, conditions: CodeHolder): void => {
+    for (const statement of roots)
+      if (!isExpr(statement) && !observesOnly(statement))
+        check([...childrenOf(statement), ...calledBodyOf(statement)], receiver, [conditions, expressionsOf(statement)]);
+    for (const code of allCodeIn(roots.filter(isExpr))) {
       if (code.kind !== "sent" || code.inFlight || code.from?.kind === "self") continue;
-      if (canSeparate(of, code.message, receiver))
+      if (canSeparate(of, code.message, receiver) && !testsSender(conditions, code))
         warn(
           code.span,
           "`fault partition` has no effect on `sent`, which also sees messages from the other side",
-          `receive the message with \`on ${code.message.name}\`, or test \`not partitioned(self, sender)\` in the same condition; if a guard only waits for it, a \`total\` and \`fair weak heal\` are enough`,
+          `receive the message with \`on ${code.message.name}\`, or test \`not partitioned(self, sender)\` in the same condition; if a guard only waits for it, and is not urgent or under \`enabled\`, a \`total\` and \`fair weak heal\` are enough`,
         );
     }
   };
-  for (const { process, parameters, guard, body, urgent, rounds = [] } of actions) {
-    for (const handler of rounds) check(codeOf(handler), handler.process);
-    if (!process || readsPartition([parameters, guard, body.filter(({ kind }) => kind === "require")])) continue;
-    check(codeOf([parameters, guard && isTemporary && !urgent ? withoutWaiting(guard) : guard, body]), process);
+  for (const action of actions) {
+    const { process, parameters, guard, body, urgent, rounds = [] } = action;
+    for (const handler of rounds) check(codeOf(handler), handler.process, handler.guard);
+    if (!process) continue;
+    const mayWait = guard && isTemporary && !urgent && !tested.has(action);
+    const conditions = [parameters, guard, body.filter(({ kind }) => kind === "require")];
+    check(codeOf([parameters, mayWait ? withoutWaiting(guard) : guard, body]), process, conditions);
   }
 }
 

@@ -113,6 +113,17 @@ it.each<[code: string, warns: boolean]>([
   ["action see when not sent(Ping) { }", true],
   ["define isQuiet = not sent(Ping)\n action see when isQuiet { }", true],
   ["urgent action see when sent(Ping) { }", true],
+  ["action see when sent(Ping) { }\n action other when not enabled(Node.see) { }", true],
+  ["action see(p in Node, q in Node) when partitioned(self, q) or not sent(Ping from p) { }", true],
+  ["action see(p in Node, q in Node) when partitioned(q, p) or not sent(Ping from p) { }", true],
+  ["action see(p in Node) { if not partitioned(self, p) { require sent(Ping) } }", true],
+  ["action see(p in Node) { if not partitioned(p, self) { require sent(Ping from p) } }", false],
+  ["action see when partitioned() or not sent(Ping) { }", false],
+  ["action see when partitioned(self, Node) or not sent(Ping) { }", false],
+  [
+    "define far(q: Node) = partitioned(self, q)\n action see(p in Node) when far(p) or not sent(Ping from p) { }",
+    false,
+  ],
   ["action see { if sent(Ping) { broadcast Ping } }", true],
 ])("`sent` under a partition that heals: %s", async (code, warns) => {
   const model = `model M
