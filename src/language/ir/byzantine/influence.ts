@@ -1,12 +1,14 @@
 /**
  * Determines how the value of an expression changes when more of its `sent` queries become true. Booleans are ordered
- * with False below True, and sets by inclusion.
+ * with False below True, and sets by inclusion. A query that can avert a model error has no direction.
  */
 import { cached } from "../../../base/support/index.ts";
+import { isFixed } from "../model/mentions.ts";
 import type { Binder, Define, Expr, Local } from "../model/model.ts";
 import { conjunctsOf, partsOf } from "../model/parts.ts";
 import { includes } from "../model/relations.ts";
-import { allCodeIn } from "../model/traversal.ts";
+import { allCodeIn, type Code } from "../model/traversal.ts";
+import type { Type } from "../model/types.ts";
 
 export type Query = Extract<Expr, { kind: "sent" }>;
 
@@ -59,7 +61,9 @@ export class Influences {
     }
     const ofParts = partsOf(expr).flatMap((part, at) => {
       const correct = [...known.correct, ...correctIn(expr, at)];
-      return scaled(this.#on(part, { ...known, correct }), directionOf(expr, part, at));
+      return this.#on(part, { ...known, correct }).flatMap((one) =>
+        scaled([one], skippedBy(expr, part, at, one.direction).some(isPartial) ? 0 : directionOf(expr, part, at)),
+      );
     });
     const counts = expr.kind === "sent" && this.#counts(expr, isCorrect(expr.from, known));
     return counts ? [{ query: expr, direction: 1 }, ...ofParts] : ofParts;
@@ -85,7 +89,7 @@ function directionOf(expr: Expr, part: Expr, at: number): Direction {
   const other = partsOf(expr)[1 - at];
   switch (expr.kind) {
     case "checked":
-      return 1;
+      return includes(expr.type, part.type) ? 1 : 0;
     case "not":
     case "negate":
       return -1;
@@ -131,6 +135,35 @@ function directionOf(expr: Expr, part: Expr, at: number): Direction {
       return 0;
   }
 }
+
+/** The code that `expr` may no longer evaluate when `part`, its part number `at`, moves in this direction. */
+function skippedBy(expr: Expr, part: Expr, at: number, direction: Direction): readonly Code[] {
+  if (expr.kind === "logic")
+    return direction === (expr.operator === "or" ? 1 : -1) ? allCodeIn(expr.operands.slice(at + 1)) : [];
+  if (!("binders" in expr)) return [];
+  const mayStop = expr.kind === "quantifier" && part === expr.body;
+  if (!mayStop) return direction === -1 ? allCodeIn(partsOf(expr).filter((other) => other !== part)) : [];
+  if (direction !== (expr.quantifier === "exists" ? 1 : -1)) return [];
+  // The first iteration has evaluated those operands of a leading query or call that are the same in all.
+  const isBound = (code: Code) => code.kind === "local" && expr.binders.some(({ local }) => local === code.local);
+  const [first = part] = conjunctsOf(part);
+  const operands = first.kind === "sent" || first.kind === "apply" ? partsOf(first) : [];
+  const evaluated = allCodeIn(operands.filter((operand) => !allCodeIn(operand).some(isBound)));
+  return allCodeIn(part).filter((code) => !evaluated.includes(code));
+}
+
+/** Whether the operation is undefined for some operands. */
+const isPartial = (code: Code): boolean =>
+  (code.kind === "checked" && !fits(code.operand, code.type)) ||
+  ["valueOf", "caseField", "choose", "slice"].includes(code.kind) ||
+  (code.kind === "index" && !(code.collection.type.kind === "map" && fits(code.index, code.collection.type.key))) ||
+  (code.kind === "builtin" && ["head", "last", "tail", "indexOf"].includes(code.name)) ||
+  (code.kind === "builtin" && ["min", "max"].includes(code.name) && code.arguments.length === 1) ||
+  (code.kind === "arithmetic" && ["div", "mod"].includes(code.operator) && !isFixed(code.right));
+
+/** An integer local is taken to fit, because the type of a parameter, or of `i in n+1..N`, overstates its range. */
+const fits = ({ kind, type }: Expr, wanted: Type): boolean =>
+  includes(wanted, type) || (kind === "local" && type.kind === "int");
 
 /** An equality is monotone if `other` is the least or the greatest value of `part`. */
 function directionOfEquality({ type }: Expr, other: Expr): Direction {

@@ -1,7 +1,6 @@
 /** Derives `Action.unaided`: the condition under which a step is possible although Byzantine processes stay silent. */
 import { cached } from "../../../base/support/index.ts";
-import { comparison, conjunctionOf, literalOf, readOf } from "../model/builders.ts";
-import { isFixed } from "../model/mentions.ts";
+import { comparison, conjunctionOf, readOf } from "../model/builders.ts";
 import type { Action, Define, Expr, Network } from "../model/model.ts";
 import { mapParts, partsOf } from "../model/parts.ts";
 import { allCodeIn, type Code } from "../model/traversal.ts";
@@ -29,26 +28,9 @@ export function withUnaidedConditions(
     const nobody: Expr = { kind: "set", items: [], type: variable.type, span };
     const allAreCorrect = comparison("=", readOf(variable, undefined, span), nobody, span);
     const unaided = anyOf([allAreCorrect, conjunctionOf(conditions, span)]);
-    if (!allCodeIn(affected).some(maySkipError)) return { ...action, unaided };
-    // This is always true. It raises the model errors that only the silence of Byzantine processes exposes.
-    const condition = anyOf([allAreCorrect, conjunctionOf(preconditions.map(silenced), span), literalOf(true, span)]);
-    return { ...action, unaided, conditions: [...action.conditions, { condition, blocked: "" }] };
+    return { ...action, unaided };
   });
 }
-
-/** Whether the outcome of a `sent` can decide if an operation that is undefined for some operands is evaluated. */
-function maySkipError(code: Code): boolean {
-  if (code.kind !== "logic" && code.kind !== "quantifier") return false;
-  const operands = code.kind === "logic" ? code.operands : [code.body, code.body];
-  const first = operands.findIndex((operand) => allCodeIn(operand).some(({ kind }) => kind === "sent"));
-  return first >= 0 && allCodeIn(operands.slice(first + 1)).some(isPartial);
-}
-
-const isPartial = (code: Code): boolean =>
-  ["valueOf", "caseField", "choose"].includes(code.kind) ||
-  (code.kind === "index" && code.collection.type.kind === "seq") ||
-  (code.kind === "builtin" && ["head", "last", "tail", "indexOf", "min", "max"].includes(code.name)) ||
-  (code.kind === "arithmetic" && ["div", "mod"].includes(code.operator) && !isFixed(code.right));
 
 const anyOf = (operands: readonly Expr[]): Expr => ({
   kind: "logic",

@@ -206,4 +206,21 @@ it.each([
   expect(rules).toEqual(warns ? ["silence-not-checked"] : []);
 });
 
+it.each([
+  ["action decide { let n: 1..3 = len(voters); require n >= 2; done := True }", "True"],
+  ["", "not (sent(Veto) or client.x.value) or not client.done"],
+  [decide("(flag or (sent(Note) and (sent(Veto) or x.value)))"), "True"],
+  [decide("(exists r in Replica: sent(Veto from r) or x.value)"), "True"],
+])("finds the error that silence exposes in `%s` or `%s`", async (client, formula) => {
+  expect(await outcomeOf(voting(`durable x: Option<Bool> = None\n${client}`, safe(formula), "who: {r1}"))).toBe(
+    "error",
+  );
+});
+
+it("records nothing for an operation that forging cannot skip", () => {
+  const guard = "x != None and exists r in Replica: sent(Note { n: x.value } from r)";
+  const { byzantine, deprecations } = modelIn(voting(`durable x: Option<0..20> = None\n${decide(guard)}`, ends));
+  expect([byzantine!.remarks ?? [], deprecations]).toEqual([[], []]);
+});
+
 silenceTests(standardSample);
