@@ -24,9 +24,17 @@ import {
 import type { Binder, Expr, Stmt, Variable } from "../model/model.ts";
 import { bool, integer, type ProcessType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
+import type { Names } from "../names/names.ts";
 import type { FaultPlan } from "./environment.ts";
 
+interface Timer {
+  readonly variable: Variable;
+  /** The set of Byzantine processes, whose timers never run. Absent if theirs are stopped anyway. */
+  readonly frozen: Variable | undefined;
+}
+
 interface TimedParts {
+  readonly names: Names;
   readonly variables: readonly Variable[];
   readonly plans: readonly FaultPlan[];
   readonly hasUrgent: boolean;
@@ -34,10 +42,12 @@ interface TimedParts {
 
 /** The `tick` action, and `drift` if that fault is enabled. Undefined if the model has no timers. */
 export function ticks(context: Context, parts: TimedParts): ActionDraft[] | undefined {
-  const timers = parts.variables.filter((variable) => variable.role === "timer");
+  const timers = parts.variables
+    .filter((variable) => variable.role === "timer")
+    .map((variable) => timerOf(variable, parts.names));
   const [first] = timers;
   if (!first) return undefined;
-  const { span } = first;
+  const { span } = first.variable;
   const waits: Condition[] = parts.hasUrgent
     ? [{ condition: negation({ kind: "urgent", type: bool, span }, span), blocked: "an urgent action must run first" }]
     : [];
@@ -50,13 +60,26 @@ export function ticks(context: Context, parts: TimedParts): ActionDraft[] | unde
   return plan ? [tick, drift(context, timers, plan, waits)] : [tick];
 }
 
+function timerOf(variable: Variable, { hidden: { byzantine } }: Names): Timer {
+  const { value } = variable.initial;
+  const startsStopped = value.kind === "construct" && value.caseIndex === 0;
+  return { variable, frozen: startsStopped ? undefined : byzantine };
+}
+
+function isCounting(timer: Variable, frozen: Timer["frozen"], owner: Expr, span: Span): Expr {
+  const runs = timerIs(readOf(timer, owner, span), "running", span);
+  return frozen
+    ? conjunctionOf([runs, negation(isIn(owner, readOf(frozen, undefined, span), span), span)], span)
+    : runs;
+}
+
 /** ∃ p: p has a running timer. If `among` is given, p ranges only over that set. */
-function anyTimerRunning(context: Context, timers: readonly Variable[], among: Expr | undefined, span: Span): Expr {
-  const operands = timers.flatMap((timer): Expr[] => {
+function anyTimerRunning(context: Context, timers: readonly Timer[], among: Expr | undefined, span: Span): Expr {
+  const operands = timers.flatMap(({ variable: timer, frozen }): Expr[] => {
     if (!timer.process) return [];
     const of: ProcessType = { kind: "process", kinds: [timer.process] };
     const local = context.local("p", of);
-    const runs = timerIs(readOf(timer, localOf(local, span), span), "running", span);
+    const runs = isCounting(timer, frozen, localOf(local, span), span);
     const inside = among && isIn(localOf(local, span), among, span);
     const body: Expr = inside ? { kind: "logic", operator: "and", operands: [inside, runs], type: bool, span } : runs;
     return [
@@ -73,8 +96,8 @@ function anyTimerRunning(context: Context, timers: readonly Variable[], among: E
   return { kind: "logic", operator: "or", operands, type: bool, span };
 }
 
-function countDown(context: Context, timers: readonly Variable[], except: Expr | undefined, span: Span): Stmt[] {
-  return timers.flatMap((timer): Stmt[] => {
+function countDown(context: Context, timers: readonly Timer[], except: Expr | undefined, span: Span): Stmt[] {
+  return timers.flatMap(({ variable: timer, frozen }): Stmt[] => {
     if (!timer.process) return [];
     const of: ProcessType = { kind: "process", kinds: [timer.process] };
     const local = context.local("p", of);
@@ -95,7 +118,7 @@ function countDown(context: Context, timers: readonly Variable[], except: Expr |
     const body: Stmt[] = [
       {
         kind: "if",
-        condition: timerIs(read, "running", span),
+        condition: isCounting(timer, frozen, owner, span),
         then: [assignment(timer, owner, next, span)],
         otherwise: [],
         span,
@@ -108,12 +131,7 @@ function countDown(context: Context, timers: readonly Variable[], except: Expr |
 /**
  * A tick that the processes in `who` miss, so that their clocks fall behind. Each of them must have a running timer.
  */
-function drift(
-  context: Context,
-  timers: readonly Variable[],
-  plan: FaultPlan,
-  waits: readonly Condition[],
-): ActionDraft {
+function drift(context: Context, timers: readonly Timer[], plan: FaultPlan, waits: readonly Condition[]): ActionDraft {
   const { span, used, total } = plan;
   const sizes = context.sizes?.faults.get(plan.kind);
   const type = setType(plan.of);

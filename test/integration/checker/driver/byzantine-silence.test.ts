@@ -223,4 +223,13 @@ it("records nothing for an operation that forging cannot skip", () => {
   expect([byzantine!.remarks ?? [], deprecations]).toEqual([[], []]);
 });
 
+it.each([
+  ["", safe("forall r in byzantine(Replica): r.t = Some(1)"), "holds"],
+  ["", safe("forall r in correct(Replica): r.t = Some(1)"), "violated"],
+  ["urgent action poll { flag := not flag }", safe("True"), "holds"],
+])("only the timers of correct processes run: `%s`, %j", async (client, claims, expected) => {
+  const text = voting(client, claims).replace("action vote", "durable timer t: 0..1 = 1\naction halt { stop t }\n$&");
+  expect(await outcomeOf(text)).toBe(expected);
+});
+
 silenceTests(standardSample);
