@@ -92,7 +92,11 @@ export function lower(program: Program, unit: Unit, settings: readonly Setting[]
   const first = whole.value ?? lowerWithoutInvalidRuns(program, unit, settings, options, whole.diagnostics);
   if (!first) return whole;
   const unread = whole.value ? unusedHistories(whole.value, options.looksAt ?? (() => true)) : [];
-  const { plan, warnings, remarks } = planRecords(first, Boolean(options.sizes || options.recordsAllForgeries));
+  const { plan, warnings, remarks } = planRecords(
+    first,
+    Boolean(options.sizes || options.recordsAllForgeries),
+    options.looksAt,
+  );
   const final = unread.length + plan.size === 0 ? whole : lowerUnit(program, unit, settings, options, unread, plan);
   if (!final.value?.byzantine || remarks.length + warnings.length === 0) return final;
   // Only the first lowering has the `sent` queries as they are written, so its warnings are kept.

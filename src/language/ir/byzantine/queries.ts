@@ -4,9 +4,10 @@
  */
 import { isIn, localOf } from "../model/builders.ts";
 import { isHandshake } from "../model/handshakes.ts";
-import type { Action, Expr, Local, Model, Property, Stmt } from "../model/model.ts";
+import type { Action, Expr, Local, Message, Model, Property, Stmt } from "../model/model.ts";
 import { conjunctsOf, expressionsOf } from "../model/parts.ts";
 import { allCodeIn, type Code, type CodeHolder, codeOf, eachStatement, isExpr } from "../model/traversal.ts";
+import { codeTriedBy } from "../model/tried-code.ts";
 import type { Type } from "../model/types.ts";
 import { correctIf, type Direction, type Influence, Influences, type Query } from "./influence.ts";
 
@@ -84,6 +85,15 @@ const conditionsOf = ({ behaviours, terminal, constraints, initially, variables 
 /** Every expression and statement that can affect a verdict. */
 export const allCodeOf = (model: Model): readonly Code[] =>
   allCodeIn([model.actions, model.properties.map(({ formula }) => formula), conditionsOf(model)]);
+
+/** The message types that are read by something that distinguishes the initial state from later ones. */
+export function messagesReadFromStart(model: Model, looksAt: (property: string) => boolean): readonly Message[] {
+  const { properties, behaviours } = model;
+  const mappings = properties.filter(({ kind, name }) => kind === "refinement" && looksAt(name));
+  const seesStart = behaviours.properties.some(({ formula, name }) => formula.kind !== "always" && looksAt(name));
+  const code = allCodeIn([mappings.map(({ formula }) => formula), seesStart ? behaviours.atoms : []]);
+  return [...code, ...codeTriedBy(model, code)].flatMap((part) => (part.kind === "sent" ? part.message : []));
+}
 
 /** The actions that some `enabled` asks about. */
 export const testedActionsOf = (model: Model): ReadonlySet<Action> =>

@@ -21,10 +21,24 @@ import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { maxBitSetValues } from "../names/type-nodes.ts";
 import type { Query } from "./influence.ts";
-import { allCodeOf, isForgeable, queriesOfSilence, suspectsOf, testsOfForgedDelivery } from "./queries.ts";
+import {
+  allCodeOf,
+  isForgeable,
+  messagesReadFromStart,
+  queriesOfSilence,
+  suspectsOf,
+  testsOfForgedDelivery,
+} from "./queries.ts";
 
-/** By message id, the positions in `columnsOf` that are recorded. The first is always the sender. */
-export type RecordPlan = ReadonlyMap<number, readonly number[]>;
+interface PlannedRecord {
+  /** The positions in `columnsOf` that are recorded. The first is always the sender. */
+  readonly columns: readonly number[];
+  /** Starting full saves a scenario or a log from listing the forgeries. It is allowed if no claim can tell. */
+  readonly mayStartFull: boolean;
+}
+
+/** By message id. */
+export type RecordPlan = ReadonlyMap<number, PlannedRecord>;
 
 /** The number of distinct forgeries that a search records. Each can double the number of states. */
 const maxForgeries = 12;
@@ -43,9 +57,10 @@ const operandsOf = ({ from, to, fields }: Query): readonly (Expr | undefined)[] 
 export function planRecords(
   model: Model,
   isForProof: boolean,
+  looksAt: (property: string) => boolean = () => true,
 ): { plan: RecordPlan; warnings: readonly Diagnostic[]; remarks: readonly string[] } {
   const { byzantine } = model;
-  const plan = new Map<number, readonly number[]>();
+  const plan = new Map<number, PlannedRecord>();
   if (!byzantine) return { plan, warnings: [], remarks: [] };
   const { inSystem, inSafetyClaims, inLemmas } = queriesOfSilence(model, byzantine, isForProof);
   const needing = [...inSystem, ...inSafetyClaims];
@@ -66,6 +81,7 @@ export function planRecords(
   });
   const warnings = [...new Set(testsOfForgedDelivery(model, byzantine).map(({ span }) => span))].map(assumesDelivery);
   const remarks: string[] = [];
+  const observed = messagesReadFromStart(model, looksAt);
   let total = 0;
   records.sort((one, other) => other.limit - one.limit || one.count - other.count);
   for (const { message, cause, limit, columns, count } of records) {
@@ -74,7 +90,7 @@ export function planRecords(
       continue;
     }
     total += count;
-    plan.set(message.id, columns);
+    plan.set(message.id, { columns, mayStartFull: !observed.includes(message) });
     const { line } = positionAt(cause.span.source, cause.span.start);
     remarks.push(`states record forged ${message.name} for the \`sent\` on line ${line}`);
   }
@@ -96,12 +112,12 @@ const assumesDelivery = (span: Span): Diagnostic => ({
   hint: "write out the condition with `sent(… from p)`, or with `byzantine(p) or sent(… from p)` if this reading is intended",
 });
 
-/** Declares the hidden sets. Each starts empty, or full, so that a scenario or a log need not list the forgeries. */
+/** Declares the hidden sets. */
 export function declareRecords(context: Context, names: Names, plan: RecordPlan, firstId: number): Variable[] {
   const recorded = [...names.messages.values()].filter(({ id }) => plan.has(id));
   return recorded.map((message, at) => {
     const { span } = names.hidden.byzantine!;
-    const columns = plan.get(message.id)!;
+    const { columns, mayStartFull } = plan.get(message.id)!;
     const { binders, entry, isOfForger } = entryFor(context, names, message, columns, [], span);
     if (!context.largeSets && cardinality(entry.type) > maxBitSetValues)
       context.report(
@@ -110,10 +126,8 @@ export function declareRecords(context: Context, names: Names, plan: RecordPlan,
         `there are too many ${message.name} messages to record the forged ones`,
       );
     const type: Type = { kind: "set", item: entry.type };
-    const items: Expr[] = [
-      { kind: "set", items: [], type, span },
-      { kind: "setOf", value: entry, binders, where: isOfForger, type, span },
-    ];
+    const items: Expr[] = [{ kind: "set", items: [], type, span }];
+    if (mayStartFull) items.push({ kind: "setOf", value: entry, binders, where: isOfForger, type, span });
     const variable: Variable = {
       id: firstId + at,
       name: `forged.${message.name}`,

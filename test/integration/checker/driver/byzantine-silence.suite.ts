@@ -84,7 +84,7 @@ function modelsOf(dice: Dice): { readonly text: string; readonly reference: stri
   const text = `${system}
     fault byzantine { of: R, ${who} }
     ${kind === "deadlock" ? `terminal when ${goal}` : `terminal when True\n${claim}`}`;
-  const forging = (name: string) => `state lied${name}: Set<R> in { {}, byzantine(R) }
+  const forging = (name: string) => `state lied${name}: Set<R> = {}
     action lie${name.toLowerCase()}(q in byzantine(R)) { insert q into lied${name} }`;
   const reference = `${system}
     fault byzantine { of: R, ${who}, forges: {} }

@@ -232,4 +232,12 @@ it.each([
   expect(await outcomeOf(text)).toBe(expected);
 });
 
+it.each([
+  "property P: initially(not sent(Ok))",
+  "property P: initially(not enabled(client.decide))",
+  "refines Count with { n = len(voters) }\nmodel Count\nstate n: 0..3 = 0\naction add when n < 3 { n += 1 }",
+])("nothing is forged at the start for %j", async (claim) => {
+  expect(await outcomeOf(voting(decide("sent(Ok)"), `terminal when True\n${claim}`))).toBe("holds");
+});
+
 silenceTests(standardSample);
