@@ -139,7 +139,8 @@ const events: Group = {
 const steps: Group = {
   places: {
     run: `${system("volatile timer t: 0..1 volatile y: 0..3 in 0..3 action c { pick k in 0..3 start t }")}
-      fault crash fault pause fault drift fault partition fault disconnect fault loss fault duplication { total: 1 } run r {\nHERE\n}`,
+      fault crash fault pause fault drift fault partition fault disconnect fault loss fault duplication { total: 1 }
+      fault byzantine run r {\nHERE\n}`,
     "run with rounds": `model M ${messages} network synchronous rounds 1 process P as p { on round { pick k in 0..3 } } run r {\nHERE\n}`,
   },
   samples: [
