@@ -42,7 +42,7 @@ export function createEditor({ language, file, edit, showFile, leave }: EditorOp
 
   function format(): boolean {
     language
-      .aboutSyntax((service, sources) => service.format(sources))
+      .aboutSyntax(async (service, sources) => service.format(sources))
       .then((text) => (typeof text === "string" ? replaceText(text) : nextDiagnostic(view)));
     return true;
   }
