@@ -278,7 +278,7 @@ function rejectOnSetNetworks(
     `\`${kind}\` cannot apply to ${list(kept)}, because a \`network set\` keeps every message and never has to deliver it`,
     {
       ...(others.length === 0 ? {} : { expected: `\`of: {${list(others)}}\`, the messages on other networks` }),
-      hint: `remove \`fault ${kind}\`, since a \`network set\` already allows non-delivery, or carry ${list(kept)} on a \`network unordered\``,
+      hint: `carry ${list(kept)} on a \`network unordered\`; for safety alone, you can remove \`fault ${kind}\`, but fairness then forces delivery`,
     },
   );
 }
