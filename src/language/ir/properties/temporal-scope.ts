@@ -35,7 +35,8 @@ export function checkTemporalScopes(
     for (const part of misread) warnOfNarrowAlways(context, part);
     for (const part of initialParts(formula, formula, canChange, reported))
       warnOfInitialPart(context, part, kind, parts);
-    for (const goal of goalsOf(formula)) warnOfImplicationAsGoal(context, goal, kind !== "possible", canChange);
+    for (const goal of [...goalsOf(formula), ...parts.flatMap(existentialGoalOf)])
+      warnOfImplicationAsGoal(context, goal, kind !== "possible", canChange);
   }
   for (const { kind, formula } of properties)
     if (kind === "reachable") warnOfImplicationAsGoal(context, formula, false, canChange);
@@ -166,6 +167,14 @@ function goalsOf(expr: Expr): readonly Expr[] {
   if (expr.kind === "if") return [expr.then, expr.otherwise].flatMap(goalsOf);
   if (expr.kind !== "logic" || expr.operator === "iff") return [];
   return expr.operands.slice(expr.operator === "implies" ? 1 : 0).flatMap(goalsOf);
+}
+
+/** The goal of `eventually` or `leadsto`, if it starts with `exists`. An implication there is a mistake at any depth. */
+function existentialGoalOf(expr: Expr): readonly Expr[] {
+  if (expr.kind !== "temporal" || (expr.operator !== "eventually" && expr.operator !== "leadsto")) return [];
+  return expr.operands
+    .slice(-1)
+    .filter((goal) => goal.kind === "quantifier" && goal.quantifier === "exists" && goal.body.kind === "logic");
 }
 
 const isFaultRead = (code: Code): boolean =>

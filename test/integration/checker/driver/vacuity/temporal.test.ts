@@ -90,6 +90,7 @@ describe("before the search", () => {
     ["forall i in 1..2: eventually (x = i or mode => x = 3)", "implication-as-goal", "not (x = i or mode) or x = 3"],
     ["eventually (forall i in 1..2: x = i => mode)", "implication-as-goal", "x = i and mode"],
     ["eventually ((x = 1 => mode) and (x = 2 => mode))", "implication-as-goal", "x = 1 and mode"],
+    ["x = 1 leadsto (exists i in 1..2: x = i => mode)", "implication-as-goal", "x = i and mode"],
     ["possible P: eventually (x = 2 => mode)", "implication-as-goal", "x = 2 and mode"],
     ["reachable P: x = 2 => mode", "implication-as-goal", "x = 2 and mode"],
     ["reachable P: exists i in 1..2: x = i => mode", "implication-as-goal", "x = i and mode"],
