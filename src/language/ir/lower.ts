@@ -61,6 +61,7 @@ import { warnOfUnmappedParameters } from "./properties/refinement.ts";
 import { lowerRun } from "./properties/scenarios.ts";
 import { TemporalTranslator } from "./properties/temporal.ts";
 import { checkTemporalScopes } from "./properties/temporal-scope.ts";
+import { warnOfUndeclaredFaults } from "./properties/undeclared-faults.ts";
 import { lowerQuery } from "./query.ts";
 
 interface Options {
@@ -220,6 +221,7 @@ function lowerUnit(
     query: (node) => lowerQuery(context, declared.names, node),
   };
   checkTemporalScopes(context, model, unit.kind === "theory" ? undefined : actions);
+  if (unit.kind === "model") warnOfUndeclaredFaults(context, whole, declared.names, model);
   elaborateUnused(context, declared);
   reportClashingMembers(context, declared.names);
   if (!given && !skipsImportedAssumptions) importedValues.checkAssumptions(context.imported);

@@ -10,13 +10,14 @@ import type { Expr } from "../model/model.ts";
 import { bool, type ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
+import type { FaultKind } from "../program/settings.ts";
 import { Deduction } from "./deduction.ts";
 import { expression, wrongCount } from "./expected.ts";
 
 /** The answer to a query about a fault that cannot occur. */
-function withoutFault(context: Context, value: boolean, span: Span): Expr {
+function withoutFault(context: Context, fault: FaultKind, value: boolean, span: Span): Expr {
   const answer = literalOf(value, span);
-  context.absentFaults.add(answer);
+  context.absentFaults.set(answer, fault);
   return answer;
 }
 
@@ -30,11 +31,11 @@ export function membership(
 ): Expr {
   const { hidden } = scope.names;
   if (what === "byzantine") {
-    if (!hidden.byzantine) return afterEvaluating(context, [process], withoutFault(context, false, span));
+    if (!hidden.byzantine) return afterEvaluating(context, [process], withoutFault(context, what, false, span));
     return isIn(process, readOf(hidden.byzantine, undefined, span), span);
   }
   const table = what === "up" ? hidden.up : hidden.paused;
-  const usual = withoutFault(context, what === "up", span);
+  const usual = withoutFault(context, what === "up" ? "crash" : "pause", what === "up", span);
   const kinds = process.type.kind === "process" ? process.type.kinds : [];
   const answer = (kind: ProcessKind): Expr => {
     const variable = table.get(kind);
@@ -84,7 +85,7 @@ export function partitioned(context: Context, scope: Scope, node: Extract<Expres
   const [first, second] = node.arguments.map((argument) => expression(context, scope, argument));
   warnOfExtraArguments(context, node, 2);
   for (const argument of [first, second]) if (argument) warnOfNonProcess(context, argument);
-  if (!side) return afterEvaluating(context, [first, second], withoutFault(context, false, span));
+  if (!side) return afterEvaluating(context, [first, second], withoutFault(context, "partition", false, span));
   const cutOff = readOf(side.variable, undefined, span);
   const none: Expr = { kind: "set", items: [], type: side.variable.type, span };
   const isPartitioned = comparison("!=", cutOff, none, span);

@@ -10,7 +10,7 @@ import { compatible, widen } from "../model/relations.ts";
 import { boundedPartsOf } from "../model/type-facts.ts";
 import { never, type Type } from "../model/types.ts";
 import { Reporter } from "../program/reporter.ts";
-import type { Settings } from "../program/settings.ts";
+import type { FaultKind, Settings } from "../program/settings.ts";
 import type { SizeRecorder } from "../program/size-recorder.ts";
 import type { LoweringListener } from "./listener.ts";
 import type { Names, OpenDefine } from "./names.ts";
@@ -45,7 +45,7 @@ export class Context extends Reporter {
   /** By id, where the locals get their values. Any other local has exactly its declared type. */
   readonly bindings = new Map<number, Binding>();
   /** The constants that stand for a query, such as `up(p)`, about a fault that cannot occur. */
-  readonly absentFaults = new WeakSet<object>();
+  readonly absentFaults = new WeakMap<object, FaultKind>();
   readonly #postponed: (() => void)[] = [];
   #locals = 0;
   #numbers = 0;

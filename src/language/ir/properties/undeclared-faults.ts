@@ -1,0 +1,38 @@
+/**
+ * Warns if a property is conditional on a fault that the model never has, as `not up(p) leadsto up(p)` is without
+ * `fault crash`. Such a condition is a constant, so the search takes it for one that a parameter disables on purpose.
+ */
+import type { Unit } from "../../syntax/tree.ts";
+import type { Model } from "../model/model.ts";
+import { conjunctsOf } from "../model/parts.ts";
+import { allCodeIn } from "../model/traversal.ts";
+import type { Context } from "../names/context.ts";
+import type { Names } from "../names/names.ts";
+import { type FaultKind, settingName } from "../program/settings.ts";
+
+export function warnOfUndeclaredFaults(context: Context, unit: Unit, names: Names, model: Model): void {
+  const settings = unit.declarations.flatMap((node) => ("settings" in node ? (node.settings ?? []) : []));
+  const isDeclared = (fault: FaultKind): boolean =>
+    names.faults.has(fault) || settings.some((setting) => settingName(setting).startsWith(`${fault}.`));
+  // A theory may cover faults that this model does not have.
+  const formulas = [
+    ...model.properties.flatMap(({ theory, formula }) => (theory ? [] : formula)),
+    ...model.behaviours.properties.flatMap(({ theory, written }) => (theory ? [] : (written?.() ?? []))),
+  ];
+  for (const code of allCodeIn(formulas)) {
+    if (code.kind !== "logic" && code.kind !== "temporal") continue;
+    if (code.operator !== "implies" && code.operator !== "leadsto") continue;
+    for (const condition of conjunctsOf(code.operands[0])) {
+      const isNegated = condition.kind === "not";
+      const query = isNegated ? condition.operand : condition;
+      const fault = context.absentFaults.get(query);
+      if (!fault || isDeclared(fault) || query.kind !== "literal" || query.value !== isNegated) continue;
+      context.warn({
+        rule: "empty-implication",
+        span: condition.span,
+        message: `this condition is never true, because the model has no \`fault ${fault}\``,
+        hint: `declare the fault; to leave it off by default, write \`fault ${fault} { total: 0 }\``,
+      });
+    }
+  }
+}
