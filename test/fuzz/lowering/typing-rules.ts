@@ -428,7 +428,12 @@ export class TypingRules {
         this.#yields(expr, expr.binder.local.type);
         break;
       case "is":
-        this.require(casesOf(expr.operand.type)[expr.caseIndex], expr, "unknown case");
+        // An operand without values, such as `head([])`, fails before its case is tested.
+        this.require(
+          expr.operand.type.kind === "never" || casesOf(expr.operand.type)[expr.caseIndex],
+          expr,
+          "unknown case",
+        );
         this.conditions(expr);
         break;
       case "field":
