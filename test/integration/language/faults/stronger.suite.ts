@@ -89,8 +89,11 @@ export function strongerFaultTests(sample: Sample): void {
       const text = texts[run]!;
       // `known` is false without an attacker, so a property that uses it would change too.
       if (!text.includes(`\nfault ${kind}`) || (kind === "attacker" && text.includes("known("))) continue;
-      const pair = limits[compared++ % limits.length]!;
+      const pair = limits[compared % limits.length]!;
       const [weak, strong] = pair.map((limit) => modelIn(withLimit(text, kind, limit))) as [Model, Model];
+      // More Byzantine processes can exceed the limit on recorded forgeries. The warning then says what is not checked.
+      if (strong.deprecations.some(({ rule }) => rule === "silence-not-checked")) continue;
+      compared++;
       const about = `${pair.join(" against ")}\n${text}`;
       expectToFollow(createMachine(weak), createMachine(strong), about);
       const { verdict } = await interpret(weak, { maxStates: 60 });
