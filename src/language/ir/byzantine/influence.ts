@@ -62,7 +62,7 @@ export class Influences {
     const ofParts = partsOf(expr).flatMap((part, at) => {
       const correct = [...known.correct, ...correctIn(expr, at)];
       return this.#on(part, { ...known, correct }).flatMap((one) =>
-        scaled([one], skippedBy(expr, part, at, one.direction).some(isPartial) ? 0 : directionOf(expr, part, at)),
+        scaled([one], canAvertError(expr, part, at, one.direction) ? 0 : directionOf(expr, part, at)),
       );
     });
     const counts = expr.kind === "sent" && this.#counts(expr, isCorrect(expr.from, known));
@@ -134,6 +134,14 @@ function directionOf(expr: Expr, part: Expr, at: number): Direction {
       // 0 claims nothing.
       return 0;
   }
+}
+
+const avertedErrors = new WeakMap<Expr, Map<string, boolean>>();
+
+/** Whether `skippedBy` has code that can fail. Cached, since it is asked for each query and each call of a definition. */
+function canAvertError(expr: Expr, part: Expr, at: number, direction: Direction): boolean {
+  const known = cached(avertedErrors, expr, () => new Map<string, boolean>());
+  return cached(known, `${at} ${direction}`, () => skippedBy(expr, part, at, direction).some(isPartial));
 }
 
 /** The code that `expr` may no longer evaluate when `part`, its part number `at`, moves in this direction. */
