@@ -34,7 +34,7 @@ export class Influences {
   readonly #hasQuery = new Map<Define, boolean>();
 
   /**
-   * `counts` selects the queries. It is told whether the sender is evidently not Byzantine. `usesRanges` skips what the
+   * `counts` selects the queries. `isFromCorrect` means an evidently correct sender. `usesRanges` skips what the
    * integer types of this configuration make constant, which is not valid for a proof.
    */
   constructor(counts: (query: Query, isFromCorrect: boolean) => boolean, usesRanges = false) {

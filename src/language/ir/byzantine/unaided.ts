@@ -25,8 +25,8 @@ export function withUnaidedConditions(
     const conditions = action.rounds ? silentRound(byzantine, action, networks) : affected.map(silenced);
     if (conditions.length === 0) return action;
     const { variable } = byzantine;
-    const nobody: Expr = { kind: "set", items: [], type: variable.type, span };
-    const allAreCorrect = comparison("=", readOf(variable, undefined, span), nobody, span);
+    const emptySet: Expr = { kind: "set", items: [], type: variable.type, span };
+    const allAreCorrect = comparison("=", readOf(variable, undefined, span), emptySet, span);
     const unaided = anyOf([allAreCorrect, conjunctionOf(conditions, span)]);
     return { ...action, unaided };
   });
