@@ -8,6 +8,7 @@ import {
   type KeyFailures,
   type KeyTotals,
   type LogReport,
+  type LogWarningItem,
   logSummary,
 } from "../output/report/conformance/index.ts";
 import {
@@ -47,9 +48,7 @@ export interface ConformOptions extends Pick<ModelOptions, "set"> {
   readonly maxTime?: number;
   /** The maximum number of missing events to guess in one gap (default 8). */
   readonly gap?: number;
-  /**
-   * Whether a log that needs an unlogged fault, a reordering, or a lost or copied line is `unknown`, not `accepted`.
-   */
+  /** Whether a log with `warnings`, such as an unlogged fault or a reordering, is `unknown`, not `accepted`. */
   readonly strict?: boolean;
   /** Cancels the check until its search begins. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
@@ -60,7 +59,7 @@ export interface ConformResult {
   readonly model: string;
   /**
    * `rejected`: the model cannot explain an event, or a key does not finish. `violated`: it can, but an invariant or
-   * assertion fails. `unknown`: a limit was reached, there was nothing to check, or `strict` forbids an assumption.
+   * assertion fails. `unknown`: a limit was reached, there was nothing to check, or `strict` forbids a warning.
    * `damaged`: a log in Lockstep's format is partly unreadable.
    */
   readonly verdict: "accepted" | "rejected" | "violated" | "unknown" | "damaged";
@@ -84,6 +83,8 @@ export interface ConformResult {
   readonly sharedVersions: readonly string[];
   /** The actions of the model that the log never exercised. */
   readonly neverTaken: readonly string[];
+  /** The warnings, each of which fails a `strict` check. Absent if there are none. */
+  readonly warnings?: readonly LogWarningItem[];
   /** Every requested check, with its verdict. */
   readonly checks: readonly CheckItem[];
   /** The report as the command line prints it. It is empty if and only if the command line would exit with 0. */
@@ -152,7 +153,7 @@ function resultOf(report: LogReport): ConformResult {
   const json = summary.json() as Pick<ConformResult, "model" | "verdict"> & Partial<ConformResult>;
   const { model, verdict, events = 0, keys, failures = [], undecided = [], unchecked = [] } = json;
   const { unfinished = [], assumedCopies = [], sharedVersions = [], neverTaken = [] } = json;
-  const { assumedFaults = [], reorderedKeys = [] } = json;
+  const { assumedFaults = [], reorderedKeys = [], warnings } = json;
   return {
     model,
     verdict,
@@ -167,6 +168,7 @@ function resultOf(report: LogReport): ConformResult {
     assumedCopies,
     sharedVersions,
     neverTaken,
+    ...(warnings && { warnings }),
     checks: checkItems(checks),
     report: allHold(checks) ? "" : printableLines(text().join("\n")),
   };

@@ -54,6 +54,7 @@ export { loggedNameLines, reasonLines } from "./conform/reasons.ts";
 export { conformanceContent, conformanceText } from "./conform/trace.ts";
 export { logChecks, logVerdict } from "./conform/trace-checks.ts";
 export { type ConformanceReport, itemName } from "./conform/trace-lines.ts";
+export type { LogWarningItem } from "./conform/warnings.ts";
 export {
   type Exploration,
   explorationContent,

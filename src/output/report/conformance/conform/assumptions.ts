@@ -1,17 +1,7 @@
-/** What a log had to assume in order to conform, in either format, and the checks that `--strict` makes of it. */
+/** Describes the faults that a log of either format had to assume in order to conform. */
 
 import { type AssumedFault, loggedNameOf, type Mapping } from "../../../../traces/logs/index.ts";
-import type { Checked, CheckSubject } from "../../checks/checked.ts";
 import { plural } from "../../text/numbers.ts";
-
-export interface Assumption {
-  /** The claim that fails with `--strict`: `no reordering`. */
-  readonly name: string;
-  readonly text: string;
-  /** Where the assumption was needed. */
-  readonly lines?: readonly string[];
-  readonly place?: CheckSubject["place"];
-}
 
 /** A fault that the search had to assume, although no line shows it. */
 export interface AssumedFaultItem {
@@ -62,27 +52,3 @@ export function faultCountsText(faults: readonly AssumedFaultItem[]): string {
   const countOf = (kind: string) => faults.filter(({ fault }) => fault === kind).length;
   return kinds.map((kind) => plural(countOf(kind), ...(faultNouns[kind] ?? [kind]))).join(" and ");
 }
-
-export const assumptionLines = ({ text, lines = [] }: Assumption): readonly string[] => [
-  text,
-  ...lines.map((line) => `  ${line}`),
-];
-
-export const strictChecks = (
-  assumptions: readonly Assumption[],
-  subject: Pick<CheckSubject, "suite" | "file">,
-): readonly Checked[] =>
-  assumptions.map(({ name, text, lines = [], place }) => ({
-    ...subject,
-    name,
-    place,
-    verdict: "violated",
-    rule: "assumed",
-    reason: [text, ...lines].join("; "),
-  }));
-
-/** What a verdict line says about a log that conforms, if not every check holds. */
-export const reservationText = (checks: readonly Checked[]): string =>
-  checks.some((check) => check.verdict === "violated" && check.rule === "assumed")
-    ? "but only with assumptions that --strict forbids"
-    : "but not every check was decided";

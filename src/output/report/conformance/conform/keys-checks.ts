@@ -8,10 +8,10 @@ import type { Checked, CheckOutcome } from "../../checks/checked.ts";
 import { conclusionOf } from "../../checks/conclusion.ts";
 import { plural } from "../../text/numbers.ts";
 import { createPaint } from "../../text/paint.ts";
-import { strictChecks } from "./assumptions.ts";
-import { keysAssumptions } from "./keys-assumptions.ts";
 import { exampleLines, groupTitle, type KeysReport, keyTotals, logsName, someKeys } from "./keys-examples.ts";
+import { keysWarnings } from "./keys-warnings.ts";
 import { assertionsName, stoppedOutcome, unevaluatedOutcome } from "./trace-checks.ts";
+import { strictChecks } from "./warnings.ts";
 
 const rules = { rejected: "rejected-trace", invariant: "safety", assertion: "assertion" } as const;
 
@@ -61,7 +61,7 @@ export function keysChecks(report: KeysReport): readonly Checked[] {
       ...unevaluatedOutcome(isAboutHistory),
     })),
     ...gaps,
-    ...(report.strict ? strictChecks(keysAssumptions(report), subjectOf(report, "")) : []),
+    ...(report.strict ? strictChecks(keysWarnings(report), subjectOf(report, "")) : []),
   ];
 }
 

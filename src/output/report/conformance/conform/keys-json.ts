@@ -2,7 +2,6 @@
 
 import type { FailureGroup } from "../../../../traces/logs/keys/index.ts";
 import type { JsonResult } from "../../verdict/json.ts";
-import { assumedFaultsOf } from "./keys-assumptions.ts";
 import { keysVerdict } from "./keys-checks.ts";
 import {
   type ExampleStep,
@@ -13,8 +12,10 @@ import {
   keyTotals,
 } from "./keys-examples.ts";
 import { skippedMessages } from "./keys-text.ts";
+import { assumedFaultsOf, keysWarnings } from "./keys-warnings.ts";
 import { formatLocation, parametersJson } from "./trace-json.ts";
 import { neverTaken, takenByName } from "./trace-lines.ts";
+import { warningsJson } from "./warnings.ts";
 
 /** The keys that fail for one cause. */
 export interface KeyFailures {
@@ -82,6 +83,7 @@ export function keysJson(report: KeysReport) {
     furthestFailures: results.furthestFailures.map((group) => failuresJson(report, group)),
     unchecked: byReason(results.unchecked),
     unfinished: results.unfinished,
+    ...warningsJson(keysWarnings(report)),
     assumedFaults: assumedFaultsOf(report),
     excusedWithFaults: results.excusedWithFaults,
     reordered: { keys: results.reordered.size, lag: results.neededLag },

@@ -5,8 +5,6 @@ import { printable } from "../../text/escape.ts";
 import { count, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { crop, wrap } from "../../text/width.ts";
-import { assumptionLines, reservationText } from "./assumptions.ts";
-import { keysAssumptions } from "./keys-assumptions.ts";
 import { coverageChecks, keysChecks, keysVerdict } from "./keys-checks.ts";
 import {
   exampleLines,
@@ -18,7 +16,9 @@ import {
   logsName,
   someKeys,
 } from "./keys-examples.ts";
+import { keysWarnings } from "./keys-warnings.ts";
 import { fittingNotes, mappingNotes, neverTaken } from "./trace-lines.ts";
+import { reservationText, warningLines } from "./warnings.ts";
 
 /** Causes get an example until the examples fill this many lines. The next few get two lines each. */
 const maxExampleLines = 30;
@@ -144,7 +144,7 @@ function skippedNotes(report: KeysReport): readonly string[] {
 /** Signs of a bug in keys that conform. */
 function warningsOf(report: KeysReport): readonly string[] {
   const { sharedVersions } = report.conformance.results;
-  const warnings = keysAssumptions(report).flatMap(assumptionLines);
+  const warnings = keysWarnings(report).flatMap(warningLines);
   if (sharedVersions.length > 0)
     warnings.push(`different lines have the same version, as after a lost update: ${someKeys(report, sharedVersions)}`);
   return warnings;

@@ -14,9 +14,9 @@ import type { Checked, CheckOutcome, CheckSubject } from "../../checks/checked.t
 import { conclusionOf } from "../../checks/conclusion.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
 import { count, plural } from "../../text/numbers.ts";
-import { strictChecks } from "./assumptions.ts";
-import { logAssumptions } from "./trace-assumptions.ts";
 import { type ConformanceReport, positionName, stopText, violationText } from "./trace-lines.ts";
+import { logWarnings } from "./trace-warnings.ts";
+import { strictChecks } from "./warnings.ts";
 
 const holds: CheckOutcome = { verdict: "holds" };
 
@@ -50,10 +50,7 @@ export function logChecks(report: ConformanceReport): readonly Checked[] {
       verdict: "not requested",
       reason: "the log does not contain them",
     });
-  if (report.strict) {
-    const gaps = path.gaps > 0 ? [{ name: "no lost line", text: `the log has ${plural(path.gaps, "gap")}` }] : [];
-    checks.push(...strictChecks([...logAssumptions(report), ...gaps], subject("")));
-  }
+  if (report.strict) checks.push(...strictChecks(logWarnings(report), subject("")));
   if (stop?.limit === "interrupted" && conclusionOf(checks).exit !== exitCodes.interrupted)
     checks.push({ ...subject("the rest of the check"), ...stoppedOutcome(stop, report.maxTime) });
   return checks;

@@ -4,9 +4,10 @@ import { positionAt, type Span } from "../../../../base/source/index.ts";
 import { type BlockedEvent, type Conformance, verdictOf } from "../../../../traces/logs/index.ts";
 import type { JsonResult } from "../../verdict/json.ts";
 import { skippedLinesJson } from "./skipped-lines.ts";
-import { assumedFaultsOfLog } from "./trace-assumptions.ts";
 import { invariantOutcome, logVerdict, searchLimits } from "./trace-checks.ts";
 import { type ConformanceReport, itemName, neverTaken, takenByName, unmapped } from "./trace-lines.ts";
+import { assumedFaultsOfLog, logWarnings } from "./trace-warnings.ts";
+import { warningsJson } from "./warnings.ts";
 
 export function conformanceJson(report: ConformanceReport): JsonResult {
   const { path, conformance } = report;
@@ -35,6 +36,7 @@ export function conformanceJson(report: ConformanceReport): JsonResult {
     operations: survey.operations,
     faults: Object.fromEntries(survey.faults),
     assumedFaults: assumedFaultsOfLog(report),
+    ...warningsJson(logWarnings(report)),
     places: result.places,
     choices: result.choices,
     lifted: fitted.lifted,

@@ -19,10 +19,8 @@ import { excerpt, formatLocation as placeText } from "../../text/diagnostics.ts"
 import { count, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
-import { assumptionLines, reservationText } from "./assumptions.ts";
 import { loggedNameLines, reasonLines } from "./reasons.ts";
 import { skippedLinesText } from "./skipped-lines.ts";
-import { logAssumptions } from "./trace-assumptions.ts";
 import { logChecks, searchLimits, vacuityReason } from "./trace-checks.ts";
 import {
   type ConformanceReport,
@@ -35,6 +33,8 @@ import {
   violationText,
 } from "./trace-lines.ts";
 import { pathNotes, undecidedNotes } from "./trace-path-notes.ts";
+import { logWarnings } from "./trace-warnings.ts";
+import { reservationText, warningLines } from "./warnings.ts";
 
 export function conformanceText(report: ConformanceReport, paint: Paint, width: number): string {
   const { conformance } = report;
@@ -43,7 +43,7 @@ export function conformanceText(report: ConformanceReport, paint: Paint, width: 
     ...violationLines(report, paint, width),
     ...(conformance.rejection ? rejectionLines(report, conformance.rejection, paint, width) : []),
     ...noteLines(report).flatMap((note) => wrap(note, width - 2).map((line) => paint.faint(`  ${line}`))),
-    ...[...undecidedNotes(report), ...warningLines(report)].flatMap((note) =>
+    ...[...undecidedNotes(report), ...cautionLines(report)].flatMap((note) =>
       wrap(note, width - 2).map((line) => paint.warning(`  ${line}`)),
     ),
     ...(conformance.advice ? adviceLines(conformance, width) : []),
@@ -60,7 +60,7 @@ export function conformanceContent(report: ConformanceReport) {
     tone: verdictTone(logChecks(report)),
     undecided: undecidedNotes(report),
     notes: [...noteLines(report), ...adviceLines(conformance, Number.POSITIVE_INFINITY).map((line) => line.trim())],
-    warnings: warningLines(report),
+    warnings: cautionLines(report),
     broken: violationsOf(conformance),
     unfinished: rejection && unfinishedText(rejection),
     explained: prefix && [extentOf(prefix, conformance), ...waitingLines(prefix)],
@@ -232,7 +232,7 @@ function loggingSuggestions({ survey }: Conformance): readonly string[] {
   return missing.length === 0 ? [] : [`the search would be smaller if the log included ${missing.join("; or ")}`];
 }
 
-function warningLines(report: ConformanceReport): readonly string[] {
+function cautionLines(report: ConformanceReport): readonly string[] {
   const { conformance } = report;
   const warnings = unmapped(conformance).map(
     ({ action, count: times, line }) =>
@@ -248,7 +248,7 @@ function warningLines(report: ConformanceReport): readonly string[] {
     warnings.push(
       `the log records ${plural(copies, "duplication")}, but the model declares none; use --fault duplication.total=${copies}`,
     );
-  return [...logAssumptions(report).flatMap(assumptionLines), ...warnings];
+  return [...logWarnings(report).flatMap(warningLines), ...warnings];
 }
 
 function adviceLines({ advice, survey }: Conformance, width: number): readonly string[] {

@@ -1,16 +1,11 @@
-/** Describes what the conforming keys had to assume. Each assumption is a warning, and a failure with `--strict`. */
+/** Lists the warnings about logs that were checked key by key. Each is a failure with `--strict`. */
 
 import type { KeyEvent } from "../../../../traces/logs/keys/index.ts";
 import { plural } from "../../text/numbers.ts";
 import { crop } from "../../text/width.ts";
-import {
-  type AssumedFaultItem,
-  type Assumption,
-  faultCountsText,
-  faultItemOf,
-  faultPlacesText,
-} from "./assumptions.ts";
+import { type AssumedFaultItem, faultCountsText, faultItemOf, faultPlacesText } from "./assumptions.ts";
 import { type KeysReport, someKeys } from "./keys-examples.ts";
+import type { LogWarning } from "./warnings.ts";
 
 const maxKeysShown = 5;
 
@@ -24,12 +19,12 @@ export function assumedFaultsOf({ conformance, mapping }: KeysReport): readonly 
 }
 
 /** Without `--strict`, lost lines are only named as not checked. */
-export function keysAssumptions(report: KeysReport): readonly Assumption[] {
+export function keysWarnings(report: KeysReport): readonly LogWarning[] {
   const kinds = [faultAssumption, excuseAssumption, orderAssumption, copyAssumption];
   return (report.strict ? [...kinds, lostLinesAssumption] : kinds).flatMap((assumption) => assumption(report) ?? []);
 }
 
-function faultAssumption(report: KeysReport): Assumption | undefined {
+function faultAssumption(report: KeysReport): LogWarning | undefined {
   const { log, results } = report.conformance;
   const all = assumedFaultsOf(report);
   if (all.length === 0) return undefined;
@@ -49,7 +44,7 @@ function faultAssumption(report: KeysReport): Assumption | undefined {
   };
 }
 
-function excuseAssumption(report: KeysReport): Assumption | undefined {
+function excuseAssumption(report: KeysReport): LogWarning | undefined {
   const { excusedWithFaults } = report.conformance.results;
   if (excusedWithFaults.length === 0) return undefined;
   return {
@@ -58,7 +53,7 @@ function excuseAssumption(report: KeysReport): Assumption | undefined {
   };
 }
 
-function orderAssumption(report: KeysReport): Assumption | undefined {
+function orderAssumption(report: KeysReport): LogWarning | undefined {
   const { log, results } = report.conformance;
   const { lag, ordered } = report.mapping;
   const [first] = results.reordered;
@@ -79,7 +74,7 @@ function orderAssumption(report: KeysReport): Assumption | undefined {
   };
 }
 
-function copyAssumption(report: KeysReport): Assumption | undefined {
+function copyAssumption(report: KeysReport): LogWarning | undefined {
   const { assumedCopies } = report.conformance.results;
   if (assumedCopies.length === 0) return undefined;
   return {
@@ -89,7 +84,7 @@ function copyAssumption(report: KeysReport): Assumption | undefined {
 }
 
 /** The lines that the logs lack, or that cannot be read. The verdict names them as not checked. */
-function lostLinesAssumption(report: KeysReport): Assumption | undefined {
+function lostLinesAssumption(report: KeysReport): LogWarning | undefined {
   const { log, results } = report.conformance;
   const excused = results.unchecked.get("lost lines");
   const parts = [

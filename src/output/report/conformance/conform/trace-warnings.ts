@@ -1,14 +1,10 @@
-/** Describes the faults that a log in Lockstep's format had to assume. */
+/** Lists the warnings about a log in Lockstep's format. Each is a failure with `--strict`. */
 
 import { type AssumedFault, byzantineNodes, type Item, isAlwaysLogged } from "../../../../traces/logs/index.ts";
-import {
-  type AssumedFaultItem,
-  type Assumption,
-  faultCountsText,
-  faultItemOf,
-  faultPlacesText,
-} from "./assumptions.ts";
+import { plural } from "../../text/numbers.ts";
+import { type AssumedFaultItem, faultCountsText, faultItemOf, faultPlacesText } from "./assumptions.ts";
 import type { ConformanceReport } from "./trace-lines.ts";
+import type { LogWarning } from "./warnings.ts";
 
 /** The losses that a log records are silent steps too, because their lines do not say when they happened. */
 function unloggedFaults({ conformance }: ConformanceReport): readonly AssumedFault<Item>[] {
@@ -25,7 +21,14 @@ function unloggedFaults({ conformance }: ConformanceReport): readonly AssumedFau
 export const assumedFaultsOfLog = (report: ConformanceReport): readonly AssumedFaultItem[] =>
   unloggedFaults(report).map((fault) => faultItemOf(fault, report.mapping, ({ line }) => `${report.path}:${line}`));
 
-export function logAssumptions(report: ConformanceReport): readonly Assumption[] {
+export const logWarnings = (report: ConformanceReport): readonly LogWarning[] =>
+  [faultWarnings, gapWarnings].flatMap((warningsOf) => warningsOf(report));
+
+/** Without `--strict`, gaps are only named as not checked. */
+const gapWarnings = ({ strict, conformance: { path } }: ConformanceReport): readonly LogWarning[] =>
+  strict && path.gaps > 0 ? [{ name: "no lost line", text: `the log has ${plural(path.gaps, "gap")}` }] : [];
+
+function faultWarnings(report: ConformanceReport): readonly LogWarning[] {
   const faults = assumedFaultsOfLog(report);
   if (faults.length === 0) return [];
   const { before } = unloggedFaults(report)[0]!;
