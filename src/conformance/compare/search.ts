@@ -72,7 +72,7 @@ export interface Compared extends Report, CutSummary {
    * state limit.
    */
   readonly isSearched: boolean;
-  /** Whether the code has done anything but start, restart and set timers. */
+  /** Whether a step of the code has matched an action of the model. */
   readonly isActive: boolean;
   /** Which `reachable` claims the code reaches. Absent for a replay, or if the search or this check was stopped. */
   readonly claims?: ClaimResults;
@@ -166,7 +166,7 @@ class ProductSearch {
     const { protocol, model } = search;
     const sides = { ...search, calls: new Calls(protocol.contract), waits: protocol.waits };
     const successors = new Successors(sides);
-    const tally = new Tally(search.nodes, search.onCalls !== undefined);
+    const tally = new Tally(search.onCalls !== undefined);
     const legacy = new LegacyStatistics(model.machine, search.legacy);
     const timerEffects = new TimerEffects(search.nodes);
     const explorer = this.#usesTables()

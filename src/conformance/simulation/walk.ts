@@ -59,7 +59,7 @@ export interface WalkOutcome {
   readonly matchLimit?: string;
   /** The number of implementation steps. */
   readonly steps: number;
-  /** Whether the code has done anything but start, restart and set timers. */
+  /** Whether a step of the code has matched an action of the model. */
   readonly isActive: boolean;
   /** The steps taken, as labels from which the walk can be replayed. */
   readonly path: readonly string[];
@@ -143,7 +143,7 @@ export class ModelWalk {
         if (!next) break;
         this.#path.push(this.#textOf(next));
         for (const { steps } of next.ways) for (const { label } of steps) this.#taken.add(label.action);
-        this.#isActive ||= isActiveStep(next, this.#setup.sides.nodes);
+        this.#isActive ||= isActiveStep(next);
         this.#checkStep(pair, next, random);
         const { violation } = this.#checker;
         if (violation) {

@@ -4,7 +4,7 @@
  */
 import { cached } from "../../../base/support/index.ts";
 import type { Action } from "../../../language/ir/index.ts";
-import type { CodeNode, NodeCall } from "../code/node.ts";
+import type { NodeCall } from "../code/node.ts";
 import type { Bound } from "../model/bound.ts";
 import { isActiveStep } from "./activity.ts";
 import { callsOf, type StepCalls } from "./explored-calls.ts";
@@ -45,13 +45,11 @@ export interface Totals extends Pick<StepSummary, "steps" | "cut" | "unsent" | "
 }
 
 export class Tally {
-  readonly #nodes: readonly CodeNode[];
   readonly #counters = new Map<string, Counter>();
   readonly #callIds: Map<NodeCall, number> | undefined;
 
   /** With `recordsCalls`, successors share a counter only if they come from the same calls of the code. */
-  constructor(nodes: readonly CodeNode[], recordsCalls = false) {
-    this.#nodes = nodes;
+  constructor(recordsCalls = false) {
     this.#callIds = recordsCalls ? new Map() : undefined;
   }
 
@@ -95,7 +93,7 @@ export class Tally {
       cut: kind === "cut" ? successor.count : 0,
       bound: kind === "cut" ? successor.bound : undefined,
       unsent: Number(kind === "unsent"),
-      isActive: kind === "pair" && isActiveStep(successor, this.#nodes),
+      isActive: kind === "pair" && isActiveStep(successor),
       isStutter: isCodeStep && actions.length === 0,
       isInterrupted: isCodeStep && event.effects?.interrupted !== undefined,
       actions,

@@ -106,10 +106,10 @@ function searchOutcome({ statistics, explanation, empty, asked: requested }: Com
   if (stop && !claims && isComplete && cut > 0) return undecidedByStop(stop, "while checking the `reachable` claims");
   if (isActive) return { verdict: "holds" };
   const reason = !isComplete
-    ? `the code takes no step in the first ${plural(statistics.pairs, "product state")}`
+    ? `the code takes no step that matches an action in the first ${plural(statistics.pairs, "product state")}`
     : cut > 0
       ? "every step of the code exceeds the model's bounds; raise the bounds"
-      : "the code does not react to any event";
+      : "the code does not react to any event with a step that matches an action of the model";
   return { verdict: "undecided", reason };
 }
 

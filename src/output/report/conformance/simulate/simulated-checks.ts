@@ -51,7 +51,8 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
   const violation = (claim: Claim) => (failure && claimOf(failure) === claim ? violationOf(failure) : undefined);
   const unfinished = unfinishedOutcome(facts);
   const unanswered = unansweredOutcome(result);
-  const idle = result.isActive ? undefined : undecided("the code never changes its state or sends a message");
+  const matched = isModelDriven ? " in a step that matches an action of the model" : "";
+  const idle = result.isActive ? undefined : undecided(`the code never changes its state or sends a message${matched}`);
 
   const checks = [item("satisfies its rules in simulated runs", violation("rules") ?? unfinished ?? idle ?? holds)];
   if (scope.object) {
