@@ -14,6 +14,7 @@ export const modelNamesOf = (
 ): ModelNames => ({
   parts: Object.entries<string>(names).map(([kind, process]) => ({
     process,
+    kind,
     variables: comparedVariables(model, kind, uncomparedOf(model, processes, kind)).map(({ name, type }) => ({
       name,
       isSequence: type.kind === "seq",

@@ -21,6 +21,8 @@ export interface ModelNames {
 
 interface Part {
   readonly process: string;
+  /** The process type, which may qualify the keys of `shows`. */
+  readonly kind?: string;
   readonly variables: readonly { readonly name: string; readonly isSequence: boolean; readonly isMap?: boolean }[];
 }
 
@@ -66,13 +68,15 @@ export function notesOfStep(names: ModelNames, happened: AppliedStep): readonly 
 
 function noteOfPart(names: ModelNames, part: Part, happened: AppliedStep): TraceNote | undefined {
   const { shows, cause, step, before, after, outgoing } = happened;
-  const { process: node, variables } = part;
+  const { process: node, kind, variables } = part;
   const hasSeveralRoles = names.parts.length > 1;
   const isOwn = ({ to, message }: Outgoing) =>
     names.messages.has(message.type) && names.processes.has(to) && (!hasSeveralRoles || message.from === node);
   const sent = outgoing.filter(isOwn).map((one) => viewOf(one, names.views));
   if (cause?.isAfterWipe || (cause?.input.type === "restart" && !cause.isMessage)) {
-    const set = Object.fromEntries(variables.map(({ name }) => [name, traceValue(modelValueOf(shows, name, after))]));
+    const set = Object.fromEntries(
+      variables.map(({ name }) => [name, traceValue(modelValueOf(shows, name, after, kind))]),
+    );
     const effects = { set, ...(sent.length > 0 ? { msg: { sent } } : {}) };
     return cause.isAfterWipe
       ? { node, action: null, input: "wipe", ...effects }
@@ -109,11 +113,11 @@ function receivedBy({ process }: Part, hasSeveralRoles: boolean, { input }: Caus
 
 const fieldsOf = ({ type: _, from: __, ...fields }: TypedData): object => fields;
 
-function changesOf({ variables }: Part, shows: AppliedStep["shows"], before: unknown, after: unknown): Variables {
+function changesOf({ kind, variables }: Part, shows: AppliedStep["shows"], before: unknown, after: unknown): Variables {
   if (before === after) return {};
   const changes: { [variable: string]: Json } = {};
   for (const { name, isSequence, isMap } of variables) {
-    const [old, now] = [modelValueOf(shows, name, before), modelValueOf(shows, name, after)];
+    const [old, now] = [modelValueOf(shows, name, before, kind), modelValueOf(shows, name, after, kind)];
     if (hasSameEncoding(old, now)) continue;
     changes[name] = isSequence ? traceChange(old, now) : isMap ? traceEntries(old, now) : traceValue(now);
   }
