@@ -21,7 +21,6 @@ interface FaultTarget extends Pick<FaultInjector, "driver" | "isFaultPhase"> {
 
 export function createFaultInjector(run: FaultTarget): FaultInjector {
   const { environment, nodes, nodesByName, network, eventLog, downFor, nodeOf, isByzantine } = run;
-  const { log } = environment;
   /** A node that is scheduled to crash in its next step counts as down. */
   const mayCrash = (name: string): boolean => {
     const { crash, atOnce } = run.enabledFaults;
@@ -69,7 +68,7 @@ export function createFaultInjector(run: FaultTarget): FaultInjector {
     partition: (names) => {
       const side = names.flatMap((name) => nodeOf(name).processes);
       network.partition(side);
-      log?.fault({ fault: "partition", side });
+      environment.log?.fault({ fault: "partition", side });
     },
     disconnect: (one, other) => {
       const ends = [one, other].map((name) => nodesByName.get(name));
@@ -77,7 +76,7 @@ export function createFaultInjector(run: FaultTarget): FaultInjector {
     },
     heal: () => {
       network.partition([]);
-      log?.fault({ fault: "heal" });
+      environment.log?.fault({ fault: "heal" });
     },
   };
 }

@@ -204,7 +204,10 @@ class Surveyor {
     }
     const { line, ignored } = entry.value;
     if (this.#ended !== undefined) {
-      this.#reportError("trace-order", `unexpected line after the \`end\` at line ${this.#ended}`);
+      // In traces from earlier releases of `simulate`, a partition can outlast the last event.
+      const isOfPartition = "fault" in line && (line.fault === "heal" || line.fault === "partition");
+      if (!(isOfPartition && this.#header?.source === "a simulated run"))
+        this.#reportError("trace-order", `unexpected line after the \`end\` at line ${this.#ended}`);
       this.#skipped.add(this.#index);
       return true;
     }
