@@ -3,7 +3,14 @@
 import type { Stop } from "../base/row-search/index.ts";
 import type { CodeWarning } from "../instrumentation/interception/index.ts";
 import { stoppedWhileLoading } from "../output/report/conformance/index.ts";
-import { type Checked, type CheckItem, checkItems, printableLines } from "../output/report/index.ts";
+import {
+  type Checked,
+  type CheckItem,
+  checkItems,
+  printableLines,
+  type UncheckedItem,
+  uncheckedItems,
+} from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { libraryEnvironment } from "./environment.ts";
 import { LimitedRunner } from "./internal/runner.ts";
@@ -14,10 +21,15 @@ export interface WithChecks {
    * Every requested check, with its verdict. The property is not enumerable, so `toEqual` and `JSON.stringify` skip it.
    */
   readonly checks: readonly CheckItem[];
+  /** What a pass does not include, such as the model's temporal properties. It is not enumerable either. */
+  readonly notChecked?: readonly UncheckedItem[];
 }
 
 export const withChecks = <T extends object>(result: T, checks: readonly Checked[]): T & WithChecks =>
-  Object.defineProperty(result, "checks", { value: checkItems(checks) }) as T & WithChecks;
+  Object.defineProperties(result, {
+    checks: { value: checkItems(checks) },
+    notChecked: { value: uncheckedItems(checks) },
+  }) as T & WithChecks;
 
 /** The `warnings` of a result. They are also emitted, so that a test run which ignores the result shows them. */
 export function emittedWarnings(warnings: readonly CodeWarning[] = []): { readonly warnings?: readonly CodeWarning[] } {

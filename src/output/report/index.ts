@@ -8,6 +8,8 @@ export {
   checkItems,
   conclusionOf,
   isProblem,
+  type UncheckedItem,
+  uncheckedItems,
   undecidedCheckLines,
   verdictMark,
   verdictTone,

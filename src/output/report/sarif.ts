@@ -5,7 +5,13 @@
  */
 import { commandLinePath, positionAt } from "../../base/source/index.ts";
 import { type Checked, type CheckRule, describeRule, fileOf, type Location } from "./checks/checked.ts";
-import { type Conclusion, type FailedCheck, isProblem, ruleOfProblem as ruleOf } from "./checks/conclusion.ts";
+import {
+  type Conclusion,
+  type FailedCheck,
+  isOmitted,
+  isProblem,
+  ruleOfProblem as ruleOf,
+} from "./checks/conclusion.ts";
 import { type ExitCode, exitCodes } from "./checks/exit-codes.ts";
 import { jsonText } from "./text/escape.ts";
 
@@ -35,9 +41,7 @@ export function sarifText({ checks, exit }: Conclusion, run: SarifRun): string {
   const levelOf = (check: Checked) => (check.verdict === "undecided" || warnings.has(check) ? "warning" : "error");
   const located = problems.filter(hasLocation);
   const ids = [...new Set(problems.map(ruleOf))].sort();
-  const omitted = checks.flatMap((check) =>
-    check.verdict === "not requested" ? `${check.suite}: ${check.name}: ${check.reason}` : [],
-  );
+  const omitted = checks.flatMap((check) => (isOmitted(check) ? `${check.suite}: ${check.name}: ${check.reason}` : []));
   const document = {
     $schema: "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json",
     version: "2.1.0",

@@ -38,6 +38,8 @@ export type CheckOutcome =
     }
   /** The user left it out, with an option or in the file. It does not affect the exit code. */
   | { readonly verdict: "not requested"; readonly reason: string }
+  /** It is outside the scope of the command, which names it so that a pass is not taken to include it. */
+  | { readonly verdict: "not checked"; readonly reason: string }
   /** The input or the command line is wrong, or an output could not be written. */
   | { readonly verdict: "error"; readonly rule: CheckRule; readonly reason: string; readonly exit: FailureCode };
 
@@ -224,6 +226,7 @@ export function exitCodeOf(check: CheckOutcome): ExitCode {
   switch (check.verdict) {
     case "holds":
     case "not requested":
+    case "not checked":
       return exitCodes.holds;
     case "undecided":
       return check.cause === "interrupt" ? exitCodes.interrupted : exitCodes.inconclusive;

@@ -20,11 +20,15 @@ export interface Conclusion {
  * not pass.
  */
 export function conclusionOf(given: readonly Checked[]): Conclusion {
-  const checks = given.some(({ verdict }) => verdict !== "not requested") ? given : [...given, nothingChecked];
+  const checks = given.every(isOmitted) ? [...given, nothingChecked] : given;
   const has = (wanted: Checked["verdict"]): boolean => checks.some(({ verdict }) => verdict === wanted);
   const verdict = (["violated", "error", "undecided"] as const).find(has) ?? "holds";
   return { checks, verdict, exit: worstExitCode(checks.map(exitCodeOf)) };
 }
+
+/** Whether the user or the command left the item out. */
+export const isOmitted = (check: Checked): check is Checked & { readonly verdict: "not requested" | "not checked" } =>
+  check.verdict === "not requested" || check.verdict === "not checked";
 
 const nothingChecked: Checked = {
   suite: "input",
@@ -48,10 +52,10 @@ export function verdictMark(checks: readonly Checked[], paint: Paint): string {
 export const verdictTone = (checks: readonly Checked[]): "good" | "bad" | "open" =>
   (({ holds: "good", violated: "bad", undecided: "open", error: "open" }) as const)[conclusionOf(checks).verdict];
 
-/** One indented note for each item that is undecided or was not requested, to print under a verdict line. */
+/** One indented note for each item that is undecided or omitted, to print under a verdict line. */
 export function undecidedCheckLines(checks: readonly Checked[], paint: Paint, width: number): readonly string[] {
   return checks.flatMap((check) => {
-    if (check.verdict !== "not requested" && (check.verdict !== "undecided" || check.cause === "violation")) return [];
+    if (!isOmitted(check) && (check.verdict !== "undecided" || check.cause === "violation")) return [];
     const style = check.verdict === "undecided" ? paint.warning : paint.faint;
     return wrap(`${check.verdict}: ${check.name}: ${check.reason}`, width - 4, "  ").map((line) => `  ${style(line)}`);
   });
@@ -73,10 +77,21 @@ export interface CheckItem {
   readonly line?: number;
 }
 
-/** The list as plain data, for JSON, MCP and the library. */
+/** Something that a pass does not include, because it is outside the scope of the command. */
+export interface UncheckedItem extends Pick<CheckItem, "suite" | "name"> {
+  readonly reason: string;
+}
+
+export const uncheckedItems = (checks: readonly Checked[]): readonly UncheckedItem[] =>
+  checks.flatMap((check) =>
+    check.verdict === "not checked" ? { suite: check.suite, name: check.name, reason: check.reason } : [],
+  );
+
+/** The list without its `uncheckedItems`, as plain data for JSON, MCP and the library. */
 export const checkItems = (checks: readonly Checked[]): readonly CheckItem[] =>
-  checks.map((check) => {
+  checks.flatMap((check) => {
     const { suite, name, verdict, place } = check;
+    if (verdict === "not checked") return [];
     const file = place ? fileOf(place) : check.file;
     return {
       suite,

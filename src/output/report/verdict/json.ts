@@ -22,7 +22,7 @@ import {
 } from "../../../checker/counterexample/index.ts";
 import type { Failure } from "../../../checker/interpreter/index.ts";
 import { type Model, namedOrders } from "../../../language/ir/index.ts";
-import { type Conclusion, checkItems } from "../checks/conclusion.ts";
+import { type Conclusion, checkItems, uncheckedItems } from "../checks/conclusion.ts";
 import { jsonText } from "../text/escape.ts";
 import type { ExpectationText } from "./expectation.ts";
 import { boundsText } from "./verdict-line.ts";
@@ -213,5 +213,7 @@ export function jsonDocument(
   { exit, checks }: Conclusion,
   more: Readonly<Record<string, unknown>> = {},
 ): string {
-  return `${jsonText({ schema, exit, results, diagnostics: diagnostics.map(jsonDiagnostic), ...more, checks: checkItems(checks) }, 2)}\n`;
+  const notChecked = uncheckedItems(checks);
+  const lists = { checks: checkItems(checks), ...(notChecked.length > 0 && { notChecked }) };
+  return `${jsonText({ schema, exit, results, diagnostics: diagnostics.map(jsonDiagnostic), ...more, ...lists }, 2)}\n`;
 }
