@@ -1,19 +1,30 @@
 /** Shared by `lockstep` and `simulate`: time limits, warnings, and the `checks` on their results and errors. */
 
 import type { Stop } from "../base/row-search/index.ts";
+import type { Diagnostic } from "../base/source/index.ts";
+import type { ProtocolWarning } from "../conformance/compare/index.ts";
 import type { CodeWarning } from "../instrumentation/interception/index.ts";
-import { stoppedWhileLoading } from "../output/report/conformance/index.ts";
+import {
+  codeWarningChecks,
+  codeWarningLines,
+  stoppedWhileLoading,
+  warningDetailLines,
+} from "../output/report/conformance/index.ts";
 import {
   type Checked,
   type CheckItem,
+  checkedWarning,
   checkItems,
+  diagnosticText,
   printableLines,
+  strictFailureLine,
   type UncheckedItem,
   uncheckedItems,
 } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { libraryEnvironment } from "./environment.ts";
 import { LimitedRunner } from "./internal/runner.ts";
+import { paint, width } from "./model-file.ts";
 
 /** The `checks` property of the results and errors of `lockstep` and `simulate`. */
 export interface WithChecks {
@@ -32,9 +43,32 @@ export const withChecks = <T extends object>(result: T, checks: readonly Checked
   }) as T & WithChecks;
 
 /** The `warnings` of a result. They are also emitted, so that a test run which ignores the result shows them. */
-export function emittedWarnings(warnings: readonly CodeWarning[] = []): { readonly warnings?: readonly CodeWarning[] } {
-  for (const { message } of warnings) process.emitWarning(printableLines(message), "LockstepWarning");
+export function emittedWarnings(warnings: readonly ProtocolWarning[]): { readonly warnings?: readonly CodeWarning[] } {
+  for (const warning of warnings) {
+    const text = [warning.message, ...warningDetailLines(warning, paint, width)].join("\n");
+    process.emitWarning(printableLines(text), "LockstepWarning");
+  }
   return warnings.length > 0 ? { warnings } : {};
+}
+
+/** Fails a strict call whose `checks` hold, if there are warnings about its input or its code. */
+export function rejectWarnings(
+  caller: Caller,
+  checks: readonly Checked[],
+  ofInput: readonly Diagnostic[],
+  ofCode: readonly ProtocolWarning[],
+): void {
+  const failed = [
+    ...codeWarningChecks(ofCode, checks[0]!),
+    ...ofInput.map((warning) => checkedWarning(warning, { suite: "input", file: "" })),
+  ];
+  if (failed.length === 0) return;
+  const lines = [
+    strictFailureLine(failed, paint),
+    ...codeWarningLines(ofCode, paint, width),
+    ...ofInput.map((warning) => diagnosticText(warning, paint, width, "warning")),
+  ];
+  throw withChecks(errorAt(caller, printableLines(lines.join("\n"))), [...checks, ...failed]);
 }
 
 export function errorWhileLoading(caller: Caller, suite: string, file: string, stop: Stop): Error {

@@ -1,6 +1,7 @@
 /** The `lockstep` function: checks an implementation against its model in every reachable state. */
 
-import { memoryFor } from "../checker/driver/index.ts";
+import type { Diagnostic } from "../base/source/index.ts";
+import { memoryFor, uniqueDiagnostics } from "../checker/driver/index.ts";
 import { validateReplayFormat, withReplacedCode } from "../conformance/compare/index.ts";
 import {
   type Model,
@@ -25,9 +26,16 @@ import {
 } from "../output/report/conformance/index.ts";
 import { printableLines } from "../output/report/index.ts";
 import { type Caller, callerOf, errorAt } from "./caller.ts";
-import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";
+import {
+  emittedWarnings,
+  errorWhileLoading,
+  libraryRunner,
+  rejectWarnings,
+  type WithChecks,
+  withChecks,
+} from "./code-checks.ts";
 import { libraryEnvironment } from "./environment.ts";
-import { suitedSearches } from "./internal/inherited-settings.ts";
+import { isStrict, suitedSearches } from "./internal/inherited-settings.ts";
 import { compareSearches } from "./internal/searches.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
@@ -82,6 +90,7 @@ async function compare(
   // This comes first, because a newer format may bring options that this version does not know.
   const unreadable = validateReplayFormat(unvalidated?.replayFormat);
   if (unreadable !== undefined) throw fail(unreadable);
+  const warnings: Diagnostic[] = [];
   const {
     replay,
     replayFormat: _format,
@@ -91,7 +100,7 @@ async function compare(
     engine,
     maxMemory,
     ...options
-  } = readOptions("compare", unvalidated, caller);
+  } = readOptions("compare", unvalidated, caller, warnings);
   signal?.throwIfAborted();
   const path = resolveProtocolModel(given, caller);
   const named = [search ?? []].flat();
@@ -101,6 +110,7 @@ async function compare(
   if (replay && selected.names.length > 1)
     throw fail("`replay` is a trace of one search; name only that one in `search`");
   const { config, set, maxStates, partial, ...others } = options;
+  const strict = options.strict ?? isStrict(given, path, { ...options, processes, replay, warnings }, files);
   const runner = libraryRunner(signal, maxTime);
   const searched = await compareSearches({
     protocol: {
@@ -108,6 +118,7 @@ async function compare(
       maxStates: given.maxStates ?? given.pairs,
       pairs: undefined,
       ...(search === undefined ? options : others),
+      strict,
       processes: withReplacedCode(given.processes, processes),
     },
     overrides: search === undefined ? {} : { config, set, maxStates, partial },
@@ -132,6 +143,8 @@ async function compare(
     });
     throw withChecks(withExtent(error, total.extent), total.checks);
   }
+  warnings.push(...uniqueDiagnostics(searched.compared.flatMap(({ deprecations }) => deprecations)));
+  if (strict) rejectWarnings(caller, total.checks, warnings, total.totals.warnings);
   for (const one of inapplicable) process.emitWarning(inapplicableText(one), "LockstepWarning");
   const each = results.flatMap(({ search, statistics }) =>
     search ? [[search.name, withExtent(countsOf(statistics), extentOf([statistics]))]] : [],

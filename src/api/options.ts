@@ -1,15 +1,26 @@
 /** Applies the option table to the options of a library call. */
+
 import { type CommandName, validateOptions } from "../base/options/index.ts";
+import type { Diagnostic } from "../base/source/index.ts";
 import { jsonDiagnostic, printableLines } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 
-/** Returns the options under their main names. Throws if one is invalid, or warns if a release accepted its value. */
-export function readOptions<Options>(command: CommandName, given: Options, caller: Caller): Options {
+/**
+ * Returns the options under their main names. Throws if one is invalid, or warns if a release accepted its value. Such a
+ * warning is also added to `warnings`.
+ */
+export function readOptions<Options>(
+  command: CommandName,
+  given: Options,
+  caller: Caller,
+  warnings: Diagnostic[] = [],
+): Options {
   const result = validateOptions(command, given);
   if ("problem" in result) {
     const diagnostics = [jsonDiagnostic({ rule: "usage", message: result.problem })];
     throw Object.assign(errorAt(caller, printableLines(result.problem)), { diagnostics });
   }
   for (const warning of result.warnings) process.emitWarning(printableLines(warning), "LockstepWarning");
+  for (const message of result.warnings) warnings.push({ rule: "usage", message });
   return result.options as Options;
 }

@@ -1,6 +1,7 @@
 /** The `simulate` function: seeded simulation of a protocol as a test. */
 
 import { againValues, valueText } from "../base/options/index.ts";
+import type { Diagnostic } from "../base/source/index.ts";
 import type { Options, Protocol } from "../conformance/protocol/definition/index.ts";
 import { endPrograms, runSeeds, unstartedPrograms } from "../conformance/simulation/index.ts";
 import type { CodeWarning } from "../instrumentation/interception/index.ts";
@@ -13,14 +14,22 @@ import {
 } from "../output/report/conformance/index.ts";
 import { allHold, printableLines } from "../output/report/index.ts";
 import { callerOf, errorAt } from "./caller.ts";
-import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";
+import {
+  emittedWarnings,
+  errorWhileLoading,
+  libraryRunner,
+  rejectWarnings,
+  type WithChecks,
+  withChecks,
+} from "./code-checks.ts";
+import { isStrict } from "./internal/inherited-settings.ts";
 import { prepareCampaign } from "./internal/simulation.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
 import { resolveProtocolModel } from "./protocol-model.ts";
 
 /** Options of {@link simulate}. */
-export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal" | "maxTime"> {
+export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal" | "maxTime" | "strict"> {
   /** The number of runs at the protocol's own size, one per seed (default 100). Other cluster sizes get fewer. */
   readonly seeds?: number;
   /** The seed of the first run (default 1). Later runs use the following integers. With `seeds: 1`, no other size is run. */
@@ -60,7 +69,7 @@ export interface SimulateResult extends Assumptions {
   readonly neverTaken?: readonly string[];
   /** @deprecated Never set: if a history is undecided, the promise rejects. */
   readonly undecided?: number;
-  /** Calls that the code made to real clocks, random sources and timers. Absent if there were none. */
+  /** The warnings, any of which would fail a strict check. Absent if there were none. */
   readonly warnings?: readonly CodeWarning[];
 }
 
@@ -80,16 +89,18 @@ export async function simulate(
   options: SimulateOptions = {},
 ): Promise<SimulateResult & WithChecks> {
   const caller = callerOf(simulate);
-  const given = readOptions("simulate", options, caller);
+  const warnings: Diagnostic[] = [];
+  const given = readOptions("simulate", options, caller, warnings);
   const { config, set, signal, maxTime, seeds = 100, seed = 1, sizes, validate } = given;
   const sized = sizes === undefined ? protocol : { ...protocol, sizes };
   const path = resolveProtocolModel(sized, caller);
   signal?.throwIfAborted();
   const definition = { model: path, protocol: { ...sized, runs: { ...protocol.runs, ...set } }, file: caller.file };
+  const strict = given.strict ?? isStrict(protocol, path, { ...given, warnings }, files);
   const runner = libraryRunner(signal, maxTime);
   try {
     const wanted = {
-      ...{ config, set: [], fault: [], validate, pinned: Object.keys(set ?? {}) },
+      ...{ config, set: [], fault: [], validate, strict, pinned: Object.keys(set ?? {}) },
       isOneRun: given.seed !== undefined && seeds === 1,
       isTimeUp: () => runner.isTimeUp,
     };
@@ -115,6 +126,7 @@ export async function simulate(
     };
     const checks = simulatedChecks(facts);
     if (allHold(checks)) {
+      if (strict) rejectWarnings(caller, checks, [...warnings, ...model.deprecations], result.warnings);
       const statistics = {
         runs,
         steps,

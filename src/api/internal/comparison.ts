@@ -10,6 +10,7 @@ import {
   compareWithModel,
   type DivergenceContext,
   type RaisedSettings,
+  StrictRules,
   validateComparison,
   validateMessages,
 } from "../../conformance/compare/index.ts";
@@ -21,8 +22,11 @@ import { type ComparisonResult, comparisonResult, type NamedSearch } from "../..
 import { emptySearchOf, mayModelReach } from "./empty-search.ts";
 import { withSuitedSettings } from "./inherited-settings.ts";
 import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";
+import { compareRelaxed } from "./relaxed-comparison.ts";
+import type { LimitedRunner } from "./runner.ts";
 
-export interface ComparisonRequest extends Pick<ComparisonInput, "runner" | "legacy" | "onCalls"> {
+export interface ComparisonRequest extends Pick<ComparisonInput, "legacy" | "onCalls"> {
+  readonly runner: ComparisonInput["runner"] & Partial<Pick<LimitedRunner, "secondsLeft">>;
   readonly protocol: Protocol;
   /** The named search to run, instead of one with the definition's own settings. */
   readonly search?: NamedSearch | undefined;
@@ -92,11 +96,13 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
   const { model } = job;
   const problem = validateComparison(model, processes, goal) ?? validateMessages(model, protocol);
   if (problem !== undefined) return { problem };
-  return { job, run: () => compare({ ...request, protocol }, job, selection) };
+  const run = (rules: StrictRules, isOverBudget?: () => boolean) =>
+    compare({ ...request, protocol, rules, isOverBudget }, job, selection);
+  return { job, run: () => (protocol.strict ? run(new StrictRules()) : compareRelaxed(run, () => runner.secondsLeft)) };
 }
 
 async function compare(
-  request: ComparisonRequest,
+  request: ComparisonRequest & Pick<ComparisonInput, "rules" | "isOverBudget">,
   job: Job,
   selection: ModelChoice,
 ): ReturnType<PreparedComparison["run"]> {
@@ -111,6 +117,8 @@ async function compare(
     replay,
     runner,
     legacy,
+    rules: request.rules,
+    isOverBudget: request.isOverBudget,
     engine: request.engine,
     onCalls: request.onCalls,
     mayModelReach: (claims) => mayModelReach(model, claims, runner),

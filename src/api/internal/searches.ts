@@ -37,12 +37,13 @@ export interface CommandOptions extends LegacyOptions, Pick<ComparisonRequest, "
   readonly set: readonly string[];
   readonly fault: readonly string[];
   readonly maxStates?: number;
+  readonly strict?: boolean;
 }
 
 /** The part of a request that follows from the protocol and the options of `compare`. */
 export const commandComparison = ({ name, protocol, model }: Definition, options: CommandOptions) => ({
   name,
-  protocol,
+  protocol: { ...protocol, strict: options.strict },
   overrides: { maxStates: options.maxStates },
   path: model,
   choice: {

@@ -46,6 +46,7 @@ export const compare = {
   config: shared.config,
   set: shared.set,
   fault: shared.fault,
+  strict: { ...shared.strict, again: true },
   values: {
     library: types.lenient(valueFunctions, (value) =>
       types.isOptionsObject(value) ? { value } : types.ignoredIfEmpty(value),
@@ -142,6 +143,7 @@ export const simulate = {
   config: shared.config,
   set: shared.set,
   fault: shared.fault,
+  strict: { ...shared.strict, again: true },
   sizes: {
     library: types.valueType("a list of objects of parameters, such as `[{ Servers: 4 }, { Servers: 5 }]`", (value) =>
       types.isListOf(value, types.isOptionsObject),

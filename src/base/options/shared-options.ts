@@ -24,6 +24,13 @@ export const { config, set, fault } = group("What to check", {
   },
 });
 
+export const strict: OptionSpec = {
+  flag: "--strict",
+  library: types.boolean,
+  help: "fail on any warning (exit 15)",
+  group: "What to check",
+};
+
 export const { maxStates, maxDepth, maxTime, maxMemory } = group("Limits", {
   maxStates: {
     flag: "--max-states <n>",

@@ -43,8 +43,8 @@ const commonOptions: { readonly [Command in CommandName]?: readonly OptionName<C
   check: ["config", "set", "all", "traceOut", "json"],
   prove: ["config", "set", "only", "all", "effort", "maxTime", "search", "save", "json"],
   explore: ["only", "case", "fault", "delays", "maxTime", "seeds", "traceOut", "replay", "html", "json", "junit"],
-  compare: ["run", "search", "config", "set", "fault", "maxTime", "testOut", "json", "quiet"],
-  simulate: ["run", "nodes", "set", "fault", "maxTime", "seed", "seeds", "json", "traceOut"],
+  compare: ["run", "search", "config", "set", "fault", "strict", "maxTime", "testOut", "json", "quiet"],
+  simulate: ["run", "nodes", "set", "fault", "strict", "maxTime", "seed", "seeds", "json", "traceOut"],
   conform: ["map", "set", "fault", "strict", "maxTime", "html", "json", "junit"],
   history: ["object", "isolation", "initial", "maxTime", "html", "json"],
 };

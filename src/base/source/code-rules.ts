@@ -7,6 +7,41 @@ export const codeRules = {
     explanation:
       "A protocol is the default export of `index.ts` or `index.js` in its folder. It needs a model file next to it, and implementations of the model's processes.\n\n    export default { model: \"lock.spec\", processes: { Server: server } };\n\n`check new protocol NAME` creates a starting point. A protocol is a program that runs with your privileges, so never use one that you don't trust.",
   },
+  "side-effect": {
+    title: "The code has a side effect",
+    explanation:
+      "The code uses a clock, a random source, a timer, I/O or a variable outside its state. No result was seen to depend on that, but the check cannot rule it out. Declare `readings` for the time and for random choices, keep data in the state, and move I/O out of `step`.",
+  },
+  "worker-assumption": {
+    title: "A result from a queue rests on an assumption about the worker",
+    explanation:
+      "The code reads something that cannot be compared between machines. Remove that read, or omit `--queue`.",
+  },
+  "own-action": {
+    title: "A request is not matched with its own action",
+    explanation:
+      "The model can follow the step only with other actions than the one that was requested. This is a violation in a strict check, and a warning otherwise.",
+  },
+  "excluded-request": {
+    title: "The code mishandles a request that the model excludes",
+    explanation:
+      "In `action refund(id in paid)`, the domain acts as a guard. A client can send any id, so the code must make the same test. This is a violation in a strict check, and a warning otherwise.",
+  },
+  "sent-message": {
+    title: "The receiver mishandles a message as it was sent",
+    explanation:
+      "Different data, such as `undefined` and `null`, can stand for one value of the model. The receiver must handle the form that the sender uses. This is a violation in a strict check, and a warning otherwise.",
+  },
+  "timer-restart": {
+    title: "The code restarts a timer that the model leaves running",
+    explanation:
+      "Restarting a timer postpones its expiry, so the model must do it too. This is a violation in a strict check, and a warning otherwise.",
+  },
+  "timer-duration": {
+    title: "A timer's duration does not fit the model",
+    explanation:
+      "Every duration that the timer can have must fit the model's. This is a violation in a strict check, and a warning otherwise.",
+  },
   "explore-module": {
     title: "A module has no valid options for `explore`",
     explanation:

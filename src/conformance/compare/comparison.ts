@@ -33,11 +33,14 @@ import { guardProtocol } from "./purity/guard.ts";
 import type { HiddenState } from "./purity/hidden-state.ts";
 import { pathTo } from "./replay.ts";
 import { type Compared, type Exploration, exploreProductStates } from "./search.ts";
+import type { StrictRules } from "./strict-rules.ts";
+import { definitionWarnings } from "./warning.ts";
 
 export interface ComparisonInput
-  extends Pick<Exploration, "runner" | "legacy" | "engine" | "onCalls" | "mayModelReach"> {
+  extends Pick<Exploration, "runner" | "legacy" | "engine" | "onCalls" | "mayModelReach" | "isOverBudget"> {
   readonly protocol: Omit<Protocol, "model">;
   readonly model: Model;
+  readonly rules: StrictRules;
   /** If set, only this path is replayed. */
   readonly replay?: readonly string[] | undefined;
   /** Returns the model with larger values for everything that only bounds exploration. */
@@ -79,7 +82,13 @@ export async function compareWithModel(
     if (diagnostics.length > 0) return { diagnostics };
     // A promise from the code may only now have used a turn; if so, a second search fails at its first call.
     if (!("limit" in outcome || outcome.stop) && (await guard.hasFailedLate())) outcome = await run();
-    return "limit" in outcome ? outcome : { ...outcome, warnings: guard.warnings() };
+    if ("limit" in outcome) return outcome;
+    const warnings = [
+      ...definitionWarnings(request.model, request.protocol),
+      ...guard.warnings(),
+      ...(outcome.warnings ?? []),
+    ];
+    return { ...outcome, warnings };
   } finally {
     guard.close();
     abandonPrograms(processes);
@@ -109,7 +118,19 @@ async function compareWithIds(
 }
 
 async function compare(
-  { protocol, model, larger, replay, runner, legacy, engine, onCalls, mayModelReach }: ComparisonInput,
+  {
+    protocol,
+    model,
+    larger,
+    replay,
+    runner,
+    legacy,
+    engine,
+    onCalls,
+    mayModelReach,
+    rules,
+    isOverBudget,
+  }: ComparisonInput,
   hiddenState: HiddenState | undefined,
   ids: GeneratedIds,
 ): Promise<ComparisonOutcome | Stop> {
@@ -122,7 +143,7 @@ async function compare(
   const { maxMatchStates } = protocol;
   let largerSide: ModelSide | undefined;
   const unbounded = (nodes: readonly CodeNode[]) => {
-    const options = { isOneEnough: true, isCaching, maxMatchStates };
+    const options = { isOneEnough: true, isCaching, maxMatchStates, rules };
     largerSide ??= new ModelSide(
       recorder.observe(
         createMachine(withWidenedTypes(withWidenedChoices(withoutGhosts(withoutBounds(larger())), model))),
@@ -133,12 +154,13 @@ async function compare(
     return largerSide;
   };
   const prepared = runner.runBriefly(() => {
-    const nodes = members.map((one) => new CodeNode(processes[one.code]!, one, model, values, hiddenState));
+    const nodes = members.map((one) => new CodeNode(processes[one.code]!, one, model, values, rules, hiddenState));
     return {
       nodes,
       side: new ModelSide(recorder.observe(createMachine(lean)), nodes, {
         isCaching,
         maxMatchStates,
+        rules,
         larger: () => unbounded(nodes),
       }),
     };
@@ -173,6 +195,7 @@ async function compare(
     engine,
     onCalls,
     mayModelReach,
+    isOverBudget,
   });
   const compared = {
     ...searched,

@@ -47,5 +47,7 @@ export {
 export type { ProgramConnection, Reply } from "./program/program-channel.ts";
 export { guardProtocol, restoreGlobals } from "./purity/guard.ts";
 export { savedTestText, validateReplayFormat } from "./saved-test.ts";
+export { type StrictRule, StrictRules, strictRuleWarning } from "./strict-rules.ts";
 export { traceHeaderOf } from "./trace-header.ts";
 export { kindTypes } from "./type-writer.ts";
+export { definitionWarnings, distinctWarnings, type ProtocolWarning, traceOf } from "./warning.ts";

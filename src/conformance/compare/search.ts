@@ -33,6 +33,7 @@ import { Tally } from "./product/tally.ts";
 import { runPurityPrecheck } from "./purity-precheck.ts";
 import { replayPath } from "./replay.ts";
 import { TableExplorer } from "./tables/table-explorer.ts";
+import type { ProtocolWarning } from "./warning.ts";
 
 export interface Exploration extends Omit<Sides, "calls"> {
   readonly recorder: ReadRecorder;
@@ -41,6 +42,8 @@ export interface Exploration extends Omit<Sides, "calls"> {
   readonly wholeModel: Model;
   /** The limit on product states. By default, `defaultLimits` apply. */
   readonly maxPairs: number | undefined;
+  /** Whether to end the search as if it had reached that limit. */
+  readonly isOverBudget?: (() => boolean) | undefined;
   /** If set, only this path is replayed. */
   readonly replay?: readonly string[] | undefined;
   /** `interpreter` selects the plain reference search. The default is `tables`. */
@@ -78,6 +81,7 @@ export interface Compared extends Report, CutSummary {
   readonly claims?: ClaimResults;
   readonly goal: GoalProgress;
   readonly legacy: LegacyCounts;
+  readonly warnings?: readonly ProtocolWarning[];
   readonly divergence?: Divergence;
   readonly stop?: Stop;
 }
@@ -189,6 +193,7 @@ class ProductSearch {
   #isAtLimit(): boolean {
     const { maxPairs, nodes } = this.#search;
     const { explorer } = this.#pass;
+    if (this.#search.isOverBudget?.()) return true;
     if (maxPairs !== undefined) return explorer.size >= maxPairs;
     let nodeStates = 0;
     for (const { stateCount } of nodes) nodeStates += stateCount;

@@ -5,8 +5,7 @@
  */
 
 import type { Pausable, Runner, Stop } from "../../base/row-search/index.ts";
-import type { CodeWarning } from "../../instrumentation/interception/index.ts";
-import { sumOfMergedStates } from "../compare/index.ts";
+import { distinctWarnings, type ProtocolWarning, sumOfMergedStates } from "../compare/index.ts";
 import type { MergedStates, Protocol } from "../protocol/definition/index.ts";
 import { evidenceOfFixedSize } from "./fixed-size.ts";
 import type { Attempt, SimulatedFailure, SimulationScope, Simulator, TraceWriter } from "./simulator.ts";
@@ -54,7 +53,7 @@ export interface CampaignResult extends Readonly<RunTotals> {
   readonly neverTaken: readonly string[] | undefined;
   /** Whether a promise from the code has used a turn after its rule returned. The runs did not see that effect. */
   readonly hasFailedLate: boolean;
-  readonly warnings: readonly CodeWarning[];
+  readonly warnings: readonly ProtocolWarning[];
   readonly merged: readonly MergedStates[];
   /** Why the campaign ended before all seeds had run, or before the failure was shrunk. */
   readonly stop?: Stop;
@@ -106,7 +105,7 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
       skipped,
     })),
     neverTaken: isMatched ? simulator.neverTaken(new Set(started().flatMap(({ taken }) => [...taken]))) : undefined,
-    warnings: warnings.filter((one, at) => warnings.findIndex(({ message }) => message === one.message) === at),
+    warnings: distinctWarnings(warnings),
     merged: sumOfMergedStates(simulators.flatMap((one) => one.merged?.() ?? [])),
     hasFailedLate: (await Promise.all(simulators.map((one) => one.hasFailedLate()))).includes(true),
   };

@@ -24,6 +24,7 @@ import {
   nodesOf,
   parametersOf,
   processesOf,
+  type StrictRules,
   sendersOf,
   traceHeaderOf,
   Values,
@@ -90,19 +91,19 @@ export function isModelDriven(protocol: Protocol, { model, isTraced }: Models): 
 }
 
 /** Sets up runs in which the implementation executes alongside its model. */
-export function setUpModelWalk(protocol: Protocol, { model, larger, bounding }: Models): WalkSetup {
+export function setUpModelWalk(protocol: Protocol, { model, larger, bounding }: Models, rules: StrictRules): WalkSetup {
   const values = new Values(protocol.values, protocol.messages);
   // Messages and actions are compared by identity, so the nodes must use the model that follows their steps.
   const ample = larger(ampleBounds);
   allowOmittingAddedKeys(ample, model);
   const nodes = nodesOf(model, protocol.processes).map(
-    (one) => new CodeNode(protocol.processes[one.code]!, one, ample, values),
+    (one) => new CodeNode(protocol.processes[one.code]!, one, ample, values, rules),
   );
   for (const node of nodes) node.keepExactStates();
   let huge: ModelSide | undefined;
   const { maxMatchStates } = protocol;
   const sideOf = (sized: Model, isOneEnough = false) =>
-    new ModelSide(createMachine(withoutGhosts(withoutBounds(sized))), nodes, { isOneEnough, maxMatchStates });
+    new ModelSide(createMachine(withoutGhosts(withoutBounds(sized))), nodes, { isOneEnough, maxMatchStates, rules });
   const unbounded = () => {
     huge ??= sideOf(withWidenedTypes(withWidenedChoices(larger(hugeBounds), model)), true);
     return huge;

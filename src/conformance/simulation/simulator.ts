@@ -1,16 +1,17 @@
 /** Runs one seed of a protocol, either standalone or alongside its model, and shrinks the run if it violates a rule. */
 
 import { type Pausable, runToEnd } from "../../base/row-search/index.ts";
-import type { CodeWarning } from "../../instrumentation/interception/index.ts";
 import type { Conformance } from "../../traces/logs/index.ts";
 import {
   abandonPrograms,
   type DivergenceExplanation,
+  definitionWarnings,
   explainDivergence,
   explainDivergenceBriefly,
   guardProtocol,
   hasSilentProgram,
   mergedStatesOf,
+  type ProtocolWarning,
   parametersOf,
   processesOf,
   startFailuresOf,
@@ -26,10 +27,10 @@ import {
   type Models,
   planForSeed,
   plansForSeed,
-  setUpModelWalk,
 } from "./config.ts";
 import { explainRun, type RunExplanation } from "./explanation.ts";
 import { evaluateRule, type RuleViolation } from "./invariant-checker.ts";
+import { RelaxedWalks } from "./relaxed-walks.ts";
 import { startRun } from "./run.ts";
 import { type RunPlan, withoutFaults } from "./run-plan.ts";
 import type { RunSettings, SimulatedRun, SimulationConfig } from "./run-types.ts";
@@ -109,8 +110,8 @@ export interface Simulator {
   readonly scope: SimulationScope;
   /** Names the model's actions that runs can take, but whose keys are not in `taken`. */
   neverTaken(taken: ReadonlySet<string>): readonly string[];
-  /** Calls of clocks, random sources and timers in the runs so far. */
-  warnings(): readonly CodeWarning[];
+  /** The warnings of the runs so far. */
+  warnings(): readonly ProtocolWarning[];
   /** The states that the runs so far have merged. Only model-driven runs do. */
   merged?(): readonly MergedStates[];
   /** Whether a promise from the code has used a turn after its rule returned. */
@@ -129,14 +130,12 @@ export interface Simulator {
 
 /** Creates a simulator. Throws `ImplementationError` if a function of the definition fails before the first step. */
 export function simulatorOf(definition: Protocol, models: Models): Simulator {
-  const { protocol, warnings, hasFailedLate } = guardProtocol(definition);
+  const { protocol, warnings: sideEffects, hasFailedLate } = guardProtocol(definition);
   const { specification } = models;
   const parameters = parametersOf(models.model);
   const isPromised =
     !protocol.linearizable || evaluateRule("linearizable", protocol.linearizable, parameters) !== false;
-  const runs = isModelDriven(protocol, models)
-    ? modelDrivenRuns(setUpModelWalk(protocol, models), models)
-    : standaloneRuns(protocol, models);
+  const runs = isModelDriven(protocol, models) ? modelDrivenRuns(protocol, models) : standaloneRuns(protocol, models);
   const scope = {
     hasGoal: protocol.goal !== undefined,
     hasWorkload: protocol.workload !== undefined,
@@ -145,6 +144,8 @@ export function simulatorOf(definition: Protocol, models: Models): Simulator {
     uncompared: uncomparedNames(models.model, protocol.processes),
     object: specification && { name: specification.name, isPromised },
   };
+  const ofDefinition = definitionWarnings(models.model, definition);
+  const warnings = () => [...ofDefinition, ...sideEffects(), ...(runs.warnings?.() ?? [])];
   return { ...runs, scope, warnings, hasFailedLate, run: (seed, write) => runToEnd(runs.start(seed, write)) };
 }
 
@@ -156,7 +157,7 @@ export const endPrograms = (protocol: Protocol): void => abandonPrograms(codeOf(
 /** The errors of the external programs that did not start. Call it before `endPrograms`. */
 export const unstartedPrograms = (protocol: Protocol) => startFailuresOf(codeOf(protocol));
 
-type Runs = Omit<Simulator, "scope" | "warnings" | "hasFailedLate" | "run">;
+type Runs = Omit<Simulator, "scope" | "warnings" | "hasFailedLate" | "run"> & Partial<Pick<Simulator, "warnings">>;
 
 function standaloneRuns(protocol: Protocol, models: Models): Runs {
   const config = createSimulationConfig(protocol, models);
@@ -307,18 +308,22 @@ function summaryOf(config: SimulationConfig, plan: RunPlan, { eventLog }: Simula
   return { events: eventLog.last, kinds: stepKindsOf(eventLog, end) };
 }
 
-function modelDrivenRuns(play: WalkSetup, { model }: Models): Runs {
+function modelDrivenRuns(protocol: Protocol, models: Models): Runs {
+  const { model } = models;
+  const walks = new RelaxedWalks(protocol, models);
   function* start(seed: number): Pausable<Attempt> {
-    return attemptOfWalk(play, seed, yield* new ModelWalk(play).walkRandomly(seed));
+    const { setup, outcome } = yield* walks.walk(seed);
+    return attemptOfWalk(setup, seed, outcome);
   }
   // The goal is not checked, because there is no way to tell when the processes that the model simulates have finished.
   return {
     isModelDriven: true,
-    missing: play.protocol.goal ? ["goal"] : [],
+    missing: protocol.goal ? ["goal"] : [],
     neverTaken: (taken) => neverTakenIn(model, taken),
     start,
     startWithoutFaults: start,
-    merged: () => mergedStatesOf(play.sides.nodes),
+    merged: () => mergedStatesOf(walks.strict.sides.nodes),
+    warnings: () => walks.warnings(),
   };
 }
 

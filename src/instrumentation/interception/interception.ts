@@ -14,14 +14,18 @@ import { currentSources, type Readings, type Source } from "./sources.ts";
 
 export type AnyFunction = (...given: never[]) => unknown;
 
-/** A side effect of the code under test that a pure function would not have. */
+/** A warning about the code under test, such as a side effect that a pure function would not have. */
 export interface CodeWarning {
   /** A whole sentence, which includes the location. */
   readonly message: string;
-  /** The function that was called, such as `Math.random`, or the variable that was changed. */
+  /** What it is about: a function that was called, such as `Math.random`, a variable, a property or a rule. */
   readonly call: string;
   readonly file?: string;
   readonly line?: number;
+  /** The id to pass to `lockstep explain`. */
+  readonly rule?: string;
+  /** How to resolve it. */
+  readonly hint?: string;
 }
 
 /** The interception settings and findings for one definition. */

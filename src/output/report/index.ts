@@ -8,6 +8,7 @@ export {
   checkItems,
   conclusionOf,
   isProblem,
+  strictFailureLine,
   type UncheckedItem,
   uncheckedItems,
   undecidedCheckLines,

@@ -16,6 +16,7 @@ import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
 import { saveText } from "../../../host/files.ts";
 import {
   type ComparisonResult,
+  codeWarningChecks,
   comparisonText,
   hasSeveralSearches,
   searchesJson,
@@ -25,7 +26,7 @@ import {
 import { type Checked, createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
+import { concludeWhileLoading, isStrictCommand, loadCode } from "../invocation/load-code.ts";
 import { compareOnAllCores } from "../jobs/local-searches.ts";
 import { measureCoverage, reportCoverage, startCoverage, validateCoverage } from "./code-coverage.ts";
 import { type LockstepRequest, wantedSearches } from "./compare-request.ts";
@@ -46,8 +47,7 @@ export async function compareDefinition(
 ): Promise<ExitCode> {
   const { host } = context;
   const began = host.now();
-  const warnings = legacyWarnings(request);
-  if (warnings.length > 0) context.printDiagnostics(warnings, "warning");
+  context.warn(legacyWarnings(request));
   if (request.run.length > 0 && request.testOut !== undefined && dirname(request.testOut) !== ".")
     return concludeWithErrors(request, context, [testOutsideWorkingFolder], exitCodes.usage);
   const recorder = request.coverage === undefined || request.queue !== undefined ? undefined : await startCoverage();
@@ -81,6 +81,7 @@ async function compare(
     return concludeWithErrors(request, context, [{ rule: "usage", message: selected.problem }], exitCodes.usage);
   const searchNames = { selected: selected.names, named: request.search };
   const { names, inapplicable } = suitedSearches(protocol, found.model, searchNames, host);
+  const strict = isStrictCommand(found, request, context);
   const isNameNeeded = request.search.length > 0 || selected.names.length > 1;
   const show = (isNotable: boolean, text: () => string) => {
     if (!request.json && (!request.quiet || isNotable)) print(text());
@@ -90,15 +91,14 @@ async function compare(
   host.tuneForConformance?.();
   const runner = commandRunner(host, name, request, began);
   const searches: SearchesRequest = {
-    ...commandComparison(found, request),
+    ...commandComparison(found, { ...request, strict }),
     names,
     files: host,
     runner,
     onCalls: recorder?.add,
     maxMemory: memoryFor(request, host),
     onResult(compared, question) {
-      if (results.length === 0 && !request.json && !request.quiet)
-        context.printDiagnostics(compared.deprecations, "warning");
+      context.warn(compared.deprecations, strict || !(request.json || request.quiet));
       const search = isNameNeeded ? question.search?.name : undefined;
       const again = againLine(host.command, "compare", [wanted], { ...request, search });
       const result: ComparisonResult = { seconds: (host.now() - started) / 1000, ...compared.result, again };
@@ -111,7 +111,7 @@ async function compare(
       started = host.now();
     },
   };
-  const outcome = await runSearches(found, searches, request, context).finally(() => runner.end());
+  const outcome = await runSearches(found, searches, { ...request, strict }, context).finally(() => runner.end());
   if ("diagnostic" in outcome) {
     context.printDiagnostics([outcome.diagnostic]);
     return conclude(request, context, { checks: results.flatMap(checksWithDetails), errors: [outcome.diagnostic] });
@@ -135,6 +135,8 @@ async function compare(
   const measured = request.coverage === undefined ? undefined : reportCoverage(covered, found, total, request, context);
   return conclude(request, context, {
     checks: [...results.flatMap(checksWithDetails), ...total.ownChecks],
+    strict,
+    warnings: codeWarningChecks(total.totals.warnings, { suite: `lockstep ${name}`, file: found.file }),
     errors: [...unsaved, ...(measured?.errors ?? [])],
     errorCode: exitCodes.usage,
     json: (conclusion) => searchesJson(total, conclusion, measured?.coverage),

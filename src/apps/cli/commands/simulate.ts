@@ -18,6 +18,7 @@ import {
 } from "../../../conformance/simulation/index.ts";
 import { saveText } from "../../../host/files.ts";
 import {
+  codeWarningChecks,
   type SimulatedRuns,
   simulatedChecks,
   simulatedRunsJson,
@@ -26,7 +27,7 @@ import {
 import { allHold, type Conclusion, createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type CodeRequest, concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
+import { type CodeRequest, concludeWhileLoading, isStrictCommand, loadCode } from "../invocation/load-code.ts";
 import { type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
@@ -98,13 +99,14 @@ async function simulate(
 ): Promise<ExitCode> {
   const { host } = context;
   const { seed: from = 1, seeds, maxTime, traceOut } = request;
-  const options = { ...request, isOneRun: isOneRun(request), isTimeUp: () => runner.isTimeUp };
+  if (isOneRun(request)) context.warn(ignoredOptions("simulate", request, { input: "on a single run" }));
+  const strict = isStrictCommand(definition, request, context);
+  const options = { ...request, strict, isOneRun: isOneRun(request), isTimeUp: () => runner.isTimeUp };
   const prepared = runner.runBriefly(() => prepareCampaign(definition, options, host));
   if ("stop" in prepared) return concludeWhileLoading("simulate", wanted, prepared.stop, request, context);
   if ("diagnostics" in prepared.value) return concludeWithErrors(request, context, prepared.value.diagnostics);
   const { simulator, model, sizes, validate } = prepared.value;
-  if (!request.json && !request.quiet) context.printDiagnostics(model.deprecations, "warning");
-  if (isOneRun(request)) context.warn(ignoredOptions("simulate", request, { input: "on a single run" }));
+  context.warn(model.deprecations, strict || !(request.json || request.quiet));
   if (simulator.isModelDriven)
     context.warn(ignoredOptions("simulate", request, { input: "on runs that the model drives" }));
   if (traceOut !== undefined && simulator.isModelDriven)
@@ -162,7 +164,7 @@ async function simulate(
   const failed =
     traceOut === undefined || trace.length === 0 ? undefined : saveText(`${trace.join("\n")}\n`, traceOut, host);
   if (failed) context.printDiagnostics([failed]);
-  return reportRuns(runs, failed ? [failed] : [], request, context);
+  return reportRuns(runs, failed ? [failed] : [], options, context);
 }
 
 function reportRuns(
@@ -179,5 +181,13 @@ function reportRuns(
   const isNotable = !allHold(checks) || runs.result.warnings.length > 0;
   if (!request.json && (!request.quiet || isNotable)) print(simulatedRunsText(runs, paint, width));
   const json = (conclusion: Conclusion) => simulatedRunsJson(runs, [], conclusion);
-  return conclude(request, context, { checks, errors, errorCode: exitCodes.usage, json });
+  const warnings = codeWarningChecks(runs.result.warnings, checks[0]!);
+  return conclude(request, context, {
+    checks,
+    warnings,
+    strict: request.strict,
+    errors,
+    errorCode: exitCodes.usage,
+    json,
+  });
 }

@@ -13,6 +13,7 @@ import {
   type ExitCode,
   exitCodes,
   jsonDocument,
+  strictFailureLine,
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "./context.ts";
 import { exitCodeOfError } from "./error-codes.ts";
@@ -20,9 +21,9 @@ import { type ReportRequest, saveReports } from "./reports.ts";
 
 interface CommandResult {
   readonly checks?: readonly Checked[];
-  /** Warnings, built with `checkedWarning`. They appear in SARIF and do not affect the verdict. */
+  /** Warnings, built with `checkedWarning`. The caller has printed them. They appear in SARIF. */
   readonly warnings?: readonly Checked[];
-  /** Whether the warnings of the context count as violations. */
+  /** Whether `warnings` and those of the context count as violations. */
   readonly strict?: boolean;
   /** Errors in the input, and outputs that could not be written. The caller has printed them. */
   readonly errors?: readonly Diagnostic[];
@@ -35,14 +36,17 @@ interface CommandResult {
 export function conclude(request: ReportRequest, context: CommandContext, result: CommandResult): ExitCode {
   const { checks = [], errors = [], errorCode, json = (conclusion) => jsonDocument([], errors, conclusion) } = result;
   const all = [...errors.map((error) => checkedDiagnostic(error, errorCode ?? exitCodeOfError(error))), ...checks];
-  const warnings = [...(result.warnings ?? [])];
-  for (const warning of context.warnings)
-    (result.strict ? all : warnings).push(checkedWarning(warning, { suite: "input", file: "" }));
+  const warnings: Checked[] = [];
+  (result.strict ? all : warnings).push(
+    ...(result.warnings ?? []),
+    ...context.warnings.map((warning) => checkedWarning(warning, { suite: "input", file: "" })),
+  );
   const unwritten = saveReports(request, conclusionOf(all), warnings, context.host);
   context.printDiagnostics(unwritten);
   const conclusion = conclusionOf([...all, ...unwritten.map((error) => checkedDiagnostic(error, exitCodes.usage))]);
   context.listener?.({ kind: "conclusion", conclusion });
   if (request.json) context.host.output.write(json(conclusion));
+  else if (result.strict && conclusion.exit === exitCodes.warning) context.print(strictFailureLine(all, context.paint));
   return conclusion.exit;
 }
 

@@ -33,8 +33,8 @@ export interface CommandContext {
   printDiagnostics(diagnostics: readonly Diagnostic[], severity?: Severity): void;
   /** The warnings about the invocation as a whole, which `conclude` adds to the reports. */
   readonly warnings: readonly Diagnostic[];
-  /** Prints warnings and adds them to `warnings`, unless they are there already. */
-  warn(warnings: readonly Diagnostic[]): void;
+  /** Adds warnings to `warnings`, unless they are there already, and prints them if `isShown` (the default). */
+  warn(warnings: readonly Diagnostic[], isShown?: boolean): void;
 }
 
 /** The maximum number of diagnostics to print at once. */
@@ -47,7 +47,7 @@ export function createContext(given: Host, listener?: CommandListener): CommandC
     const key = `${span?.source.path} ${message}`;
     return rule !== "released-text" || (!fallbacks.has(key) && Boolean(fallbacks.add(key)));
   };
-  const onFallback = (warning: Diagnostic) => context.printDiagnostics([warning], "warning");
+  const onFallback = (warning: Diagnostic) => context.warn([warning]);
   const host = { ...given, onFallback, output: guardOutput(given.output), errors: guardOutput(given.errors) };
   const paint = createPaint(wantsColor(host.environment, host.output.isTerminal));
   const errorPaint = createPaint(wantsColor(host.environment, host.errors.isTerminal));
@@ -59,12 +59,16 @@ export function createContext(given: Host, listener?: CommandListener): CommandC
     width,
     listener,
     warnings,
-    warn(all) {
+    warn(all, isShown = true) {
       const added = all.filter(
-        (one) => !warnings.some(({ message, span }) => message === one.message && span === one.span),
+        (one) =>
+          !warnings.some(
+            ({ message, span }) =>
+              message === one.message && span?.source.path === one.span?.source.path && span?.start === one.span?.start,
+          ),
       );
       warnings.push(...added);
-      if (added.length > 0) context.printDiagnostics(added, "warning");
+      if (isShown && added.length > 0) context.printDiagnostics(added, "warning");
     },
     printLine: (line) => host.output.write(`${printable(line)}\n`),
     printVerbatim: (text) => (given.output.isTerminal ? host : given).output.write(text),

@@ -1,6 +1,7 @@
 /** Loads the code that `compare` and `simulate` check: a protocol definition, programs given with `--run`, or both. */
 
 import { type Definition, loadDefinition } from "../../../api/internal/definition.ts";
+import { isStrict } from "../../../api/internal/inherited-settings.ts";
 import type { Stop } from "../../../base/row-search/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { withReplacedCode } from "../../../conformance/compare/index.ts";
@@ -17,6 +18,7 @@ import type { ReportRequest } from "./reports.ts";
 
 export interface CodeRequest {
   readonly model?: string;
+  readonly strict?: boolean;
   /** The values of `--run`, such as `Server=python3 server.py`. */
   readonly run: readonly string[];
   /** The values of `--uncompared`, such as `votesGranted,Server.nextIndex`. */
@@ -50,6 +52,15 @@ export async function loadCode(wanted: string, request: CodeRequest, host: Host)
   if (!host.withDeadline) return load();
   const loaded = await host.withDeadline(load, (request.maxTime ?? Infinity) * 1000);
   return "value" in loaded ? loaded.value : { limit: loaded.ended, isForced: true };
+}
+
+/** Whether `--strict` or the definition makes the check strict. Call it after any warnings about the command line. */
+export function isStrictCommand(
+  { protocol, model }: Definition,
+  request: CodeRequest,
+  context: CommandContext,
+): boolean {
+  return request.strict || isStrict(protocol, model, { ...request, warnings: context.warnings }, context.host);
 }
 
 /** Ends a command that was stopped before its first check. */
@@ -125,6 +136,9 @@ async function codeOf(wanted: string, request: CodeRequest, host: Host): Promise
   }
   const found = await loadDefinition(host, wanted);
   if ("diagnostic" in found) return found;
-  const protocol: Protocol = { ...found.protocol, processes: withReplacedCode(found.protocol.processes, programs) };
+  const protocol: Protocol =
+    request.run.length === 0
+      ? found.protocol
+      : { ...found.protocol, processes: withReplacedCode(found.protocol.processes, programs) };
   return { ...found, protocol, model: request.model ?? found.model };
 }

@@ -1,11 +1,19 @@
 /** The jobs of `compare` and `simulate`, and their results: one named search, or a range of seeds. */
+
 import * as z from "zod/v4";
+import { type RuleId, rules } from "../../../base/source/index.ts";
+import type { ProtocolWarning } from "../../../conformance/compare/index.ts";
 import { validationModes } from "../../../conformance/simulation/index.ts";
 import { objectGraphSchema } from "./object-graph.ts";
 import { protocolReferenceSchema, workerInputsSchema } from "./protocol-reference.ts";
 
 const whole = z.int().nonnegative();
-const settings = { config: z.string().optional(), set: z.array(z.string()), fault: z.array(z.string()) };
+const settings = {
+  config: z.string().optional(),
+  set: z.array(z.string()),
+  fault: z.array(z.string()),
+  strict: z.boolean().optional(),
+};
 
 export const searchBatchSchema = z.strictObject({
   kind: z.literal("searches"),
@@ -83,7 +91,15 @@ const seedRunSchema = z.object({
     .optional(),
   /** The warnings of all runs so far at this size, in the worker's process. */
   warnings: z.array(
-    z.object({ message: z.string(), call: z.string(), file: z.string().optional(), line: whole.optional() }),
+    z.object({
+      message: z.string(),
+      call: z.string(),
+      file: z.string().optional(),
+      line: whole.optional(),
+      rule: z.enum(Object.keys(rules) as RuleId[]),
+      hint: z.string().optional(),
+      trace: z.custom<ProtocolWarning["trace"]>((trace) => Array.isArray(Object(trace).rows)).optional(),
+    }),
   ),
 });
 export type SeedRun = z.infer<typeof seedRunSchema>;

@@ -9,13 +9,13 @@ import * as z from "zod/v4";
 import { type Definition, importProtocol, protocolName, usesPrograms } from "../../../api/internal/definition.ts";
 import { pathOfObject } from "../../../api/internal/objects.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
+import type { ProtocolWarning } from "../../../conformance/compare/index.ts";
 import { digestOf, digestOfModule } from "../../../host/code-inputs/file-inputs.ts";
 import { InputRecorder } from "../../../host/code-inputs/input-recorder.ts";
 import { InputExchange, inputReportSchema } from "../../../host/code-inputs/input-report.ts";
 import { createLibrary, type Files } from "../../../host/files.ts";
 import { disk, type Host } from "../../../host/host.ts";
 import { ownProtocol } from "../../../host/own-modules.ts";
-import type { CodeWarning } from "../../../instrumentation/interception/index.ts";
 import { shortPath } from "../../../instrumentation/interception/index.ts";
 import type { JobAnswer, JobContext } from "../../../queue/job-queue.ts";
 import { type LoadedCode, withUncompared } from "../invocation/load-code.ts";
@@ -50,7 +50,7 @@ export interface ClientProtocol {
   /** Returns why the worker that produced a result cannot stand in for this machine, if so. */
   refusalOf(result: unknown): string | undefined;
   /** Returns a result with this machine's paths, and a warning for each assumption about the worker. */
-  localize(result: { readonly graph: ObjectGraph } & WorkerInputs): { graph: ObjectGraph; warnings: CodeWarning[] };
+  localize(result: { readonly graph: ObjectGraph } & WorkerInputs): { graph: ObjectGraph; warnings: ProtocolWarning[] };
 }
 
 /** The part of a result that describes the worker. `spellings` has each module's path, and its form in messages. */
@@ -68,10 +68,11 @@ function differenceText(names: readonly string[]): string {
   return `it differs from the client in ${names.slice(0, 5).join(", ")}${more}, which the code reads`;
 }
 
-const assumptionsOf = (assumed: readonly string[]): CodeWarning[] =>
+const assumptionsOf = (assumed: readonly string[]): ProtocolWarning[] =>
   [...new Set(assumed)].map((what) => ({
     message: `assumption: the result does not depend on ${what}, which may differ on the worker`,
     call: "--queue",
+    rule: "worker-assumption",
   }));
 
 /** Returns the usage error for a protocol that workers cannot run. */

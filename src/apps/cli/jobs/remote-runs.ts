@@ -1,8 +1,8 @@
 /** Simulators that return the runs that other processes have made, for `--queue` and for local workers. */
 
 import type { Pausable } from "../../../base/row-search/index.ts";
+import type { ProtocolWarning } from "../../../conformance/compare/index.ts";
 import type { Attempt, Campaign, Simulator } from "../../../conformance/simulation/index.ts";
-import type { CodeWarning } from "../../../instrumentation/interception/index.ts";
 import { queueError } from "../../../queue/job-queue.ts";
 import type { SeedRun } from "./protocol-jobs.ts";
 
@@ -35,8 +35,8 @@ const notReproduced = (seed: number) =>
 
 /** Returns a simulator that takes the consecutive seeds that begin with `from` from `remote`, and leaves all else to `local`. */
 export function withRemoteRuns(local: Simulator, from: number, remote: RemoteRuns): Simulator {
-  const warnings = new Map<string, CodeWarning>();
-  const addWarnings = (found: readonly CodeWarning[]) => {
+  const warnings = new Map<string, ProtocolWarning>();
+  const addWarnings = (found: readonly ProtocolWarning[]) => {
     for (const one of found) if (!warnings.has(one.message)) warnings.set(one.message, one);
   };
   let next = from;

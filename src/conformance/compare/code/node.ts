@@ -18,6 +18,7 @@ import type { Writes } from "../model/shared-variables.ts";
 import { allowBranching, isProgram } from "../program/program.ts";
 import type { StateGraph } from "../program/state-graph.ts";
 import type { HiddenState } from "../purity/hidden-state.ts";
+import { StrictRules } from "../strict-rules.ts";
 import { uncomparedBy } from "./compared-fields.ts";
 import { defaultMaxHeld, type HeldInput } from "./held-inputs.ts";
 import { Implementation } from "./implementation.ts";
@@ -80,6 +81,7 @@ export class CodeNode {
   readonly parts: readonly Part[];
   readonly uncompared: readonly string[];
   readonly readings: NodeReadings;
+  readonly rules: StrictRules;
   readonly #implementation: Implementation;
   readonly #model: Model;
   readonly #values: Values;
@@ -96,7 +98,15 @@ export class CodeNode {
   readonly #stateGraph: () => StateGraph | undefined;
   #isWalked = false;
 
-  constructor(process: Processes[string], { me }: Membership, model: Model, values: Values, hiddenState?: HiddenState) {
+  constructor(
+    process: Processes[string],
+    { me }: Membership,
+    model: Model,
+    values: Values,
+    rules = new StrictRules(),
+    hiddenState?: HiddenState,
+  ) {
+    this.rules = rules;
     this.#implementation = new Implementation(
       process,
       me,

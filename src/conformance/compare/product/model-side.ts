@@ -27,6 +27,7 @@ import { InFlightMessages, onlyIn } from "../model/in-flight-messages.ts";
 import { ObservableProjection } from "../model/observable-projection.ts";
 import { SharedVariables, type Writes } from "../model/shared-variables.ts";
 import { Synchrony } from "../model/synchrony.ts";
+import { StrictRules } from "../strict-rules.ts";
 import { EvaluatorLimitReached } from "./match-limit.ts";
 import { type CodeStep, StepMatcher } from "./step-matcher.ts";
 
@@ -80,6 +81,7 @@ export interface ModelSideOptions {
   /** Whether to stop at the shortest match, for callers that only need to know whether the model can follow. */
   readonly isOneEnough?: boolean;
   readonly isCaching?: boolean;
+  readonly rules?: StrictRules;
   /** The maximum number of model states to visit in matching one step of the code. */
   readonly maxMatchStates?: number | undefined;
   /** Returns the model with larger bounds, which helps to explain a divergence. */
@@ -88,6 +90,7 @@ export interface ModelSideOptions {
 
 export class ModelSide {
   readonly machine: Machine;
+  readonly rules: StrictRules;
   /** Whether results are reused for states with the same view. The reference search reuses none. */
   readonly isCaching: boolean;
   readonly memory: SharedVariables;
@@ -108,6 +111,7 @@ export class ModelSide {
     const machine = withObservedChoices(plain);
     const { isOneEnough = false, isCaching = true, maxMatchStates = defaultMaxMatchStates } = options;
     this.machine = machine;
+    this.rules = options.rules ?? new StrictRules();
     this.isCaching = isCaching;
     this.inFlightMessages = new InFlightMessages(machine);
     this.heldMessages = new HeldMessages(this.inFlightMessages);

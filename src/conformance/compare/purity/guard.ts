@@ -4,7 +4,6 @@
  */
 
 import {
-  type CodeWarning,
   hookCaptured,
   hookPrivateFields,
   hookVariables,
@@ -17,6 +16,7 @@ import {
 } from "../../../instrumentation/interception/index.ts";
 import { isLateUse, type Processes, type Protocol, protocolFunctions } from "../../protocol/definition/index.ts";
 import { assertSynchronous, ImpureCodeError } from "../../protocol/runtime/index.ts";
+import type { ProtocolWarning } from "../warning.ts";
 import { exactText } from "./exact-text.ts";
 import { HiddenState, restoreHiddenState } from "./hidden-state.ts";
 import { Prober } from "./probes.ts";
@@ -28,7 +28,7 @@ export interface Guarded<Definition> {
    * inspector.
    */
   readonly hiddenState: HiddenState | undefined;
-  warnings(): readonly CodeWarning[];
+  warnings(): readonly ProtocolWarning[];
   /**
    * Lets promises that the code has created settle. True if one of them has used a turn after its rule returned: from then on,
    * every call of the definition fails with that error.
@@ -73,7 +73,7 @@ export function guardProtocol<Definition extends Omit<Protocol, "model">>(
   return {
     protocol: wrapped(protocol, observer),
     hiddenState,
-    warnings: () => [...observer.warnings.values()],
+    warnings: () => [...observer.warnings.values()].map((one) => ({ ...one, rule: "side-effect" })),
     async hasFailedLate() {
       if (![...observer.warnings.values()].some(({ call }) => call === "Promise")) return false;
       // Wait on microtasks, since timers may be fake ones that never fire.

@@ -140,6 +140,11 @@ export interface Options {
   /** Accept a search that reaches the `maxStates` limit without finding a violation (default `false`). */
   readonly partial?: boolean;
   /**
+   * Fail if there is any warning (default `false`). A definition that spreads a bundled protocol does not inherit this
+   * setting.
+   */
+  readonly strict?: boolean;
+  /**
    * Maximum number of model states to visit in finding the model actions of one step of the code (default 10,000). If
    * the limit is reached, the result is inconclusive and the promise rejects.
    */
@@ -184,7 +189,7 @@ export interface Report {
   readonly unsent: number;
   /** The actions of the model that the code never took. */
   readonly never: readonly string[];
-  /** Calls of clocks, random sources and timers that did not affect any result. Absent if there were none. */
+  /** The warnings, any of which would fail a strict check. Absent if there were none. */
   readonly warnings?: readonly CodeWarning[];
   /** The variables that were left uncompared, such as `Server.nextIndex`. Absent if there are none. */
   readonly uncompared?: readonly string[];

@@ -3,6 +3,7 @@
  * UI, MCP and the library) takes them from here, so that none of them can report success while an item is undecided.
  */
 
+import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
 import { type Checked, type CheckRule, exitCodeOf, fileOf, lineOf } from "./checked.ts";
@@ -46,6 +47,13 @@ export function verdictMark(checks: readonly Checked[], paint: Paint): string {
   const { verdict } = conclusionOf(checks);
   if (verdict === "holds") return paint.good("✓");
   return verdict === "violated" ? paint.bad("✗") : paint.warning("?");
+}
+
+/** The last line of a strict check that fails only because of its warnings. */
+export function strictFailureLine(checks: readonly Checked[], paint: Paint): string {
+  const warnings = checks.filter((check) => exitCodeOf(check) === exitCodes.warning);
+  const distinct = new Set(warnings.map(({ name, place }) => `${name} ${place && [fileOf(place), lineOf(place)]}`));
+  return `${paint.bad("✗")} the check is strict, and fails because of ${plural(distinct.size, "warning")}`;
 }
 
 /** The colour of a verdict in the web UI. */

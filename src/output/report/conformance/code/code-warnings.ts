@@ -1,9 +1,39 @@
-/** Formats the warnings of `compare` and `simulate` about code that uses a clock, a random source or a timer. */
-import type { CodeWarning } from "../../../../instrumentation/interception/index.ts";
-import type { Paint } from "../../text/paint.ts";
+/** Formats the warnings of `compare` and `simulate`, as text and as checks. */
+import type { ProtocolWarning } from "../../../../conformance/compare/index.ts";
+import { type Checked, checkedWarning } from "../../checks/checked.ts";
+import { createPaint, type Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
+import { formatDivergence } from "./divergence.ts";
 
-export const codeWarningLines = (warnings: readonly CodeWarning[], paint: Paint, width: number): readonly string[] =>
-  warnings.flatMap(({ message }) =>
-    wrap(`warning: ${message}`, width - 4, "  ").map((line) => `  ${paint.warning(line)}`),
+export const codeWarningLines = (
+  warnings: readonly ProtocolWarning[],
+  paint: Paint,
+  width: number,
+): readonly string[] =>
+  warnings.flatMap((warning) =>
+    [
+      ...wrap(`warning: ${warning.message}`, width - 4, "  ").map((line) => paint.warning(line)),
+      ...warningDetailLines(warning, paint, width - 4).map((line) => `  ${line}`),
+    ].map((line) => `  ${line}`),
   );
+
+/** The trace and the hint of a warning. */
+export const warningDetailLines = (
+  { rule, trace, hint }: ProtocolWarning,
+  paint: Paint,
+  width: number,
+): readonly string[] => [
+  ...(trace ? formatDivergence(trace, { origin: `rule ${rule}` }, paint, width) : []),
+  ...(hint ? wrap(`hint: ${hint}`, width, "  ") : []),
+];
+
+/** The items that warnings become in a strict check, and in SARIF. */
+export const codeWarningChecks = (
+  warnings: readonly ProtocolWarning[],
+  about: Pick<Checked, "suite" | "file">,
+): readonly Checked[] =>
+  warnings.map((warning) => ({
+    ...checkedWarning(warning, { suite: about.suite, file: about.file }),
+    place: warning.file && warning.line ? { file: warning.file, line: warning.line } : undefined,
+    details: () => codeWarningLines([warning], createPaint(false), 100).join("\n"),
+  }));

@@ -1,7 +1,7 @@
 /** Combines the results of a protocol's named lock-step searches into one verdict, as text and JSON. */
 
 import type { Stop } from "../../../../base/row-search/index.ts";
-import { sumOfMergedStates } from "../../../../conformance/compare/index.ts";
+import { distinctWarnings, type ProtocolWarning, sumOfMergedStates } from "../../../../conformance/compare/index.ts";
 import type { Report } from "../../../../conformance/protocol/definition/index.ts";
 import type { Checked, CheckOutcome } from "../../checks/checked.ts";
 import { type Conclusion, conclusionOf } from "../../checks/conclusion.ts";
@@ -54,7 +54,7 @@ export interface SearchesResult {
   /** What stopped a search before everything was compared. */
   readonly limit?: string | undefined;
   /** The counts are sums. `never` lists the actions that no search took. */
-  readonly totals: Report;
+  readonly totals: Report & { readonly warnings: readonly ProtocolWarning[] };
   /** The cut steps of all searches, and the claims that any of them reached. */
   readonly extent: SearchExtent;
   readonly seconds?: number | undefined;
@@ -100,19 +100,16 @@ const checkOfSearch = (name: string, outcome: CheckOutcome, { code, file }: Comp
 const sum = <T>(items: readonly T[], numberOf: (item: T) => number): number =>
   items.reduce((total, item) => total + numberOf(item), 0);
 
-function totalsOf(results: readonly ComparisonResult[]): Report {
+function totalsOf(results: readonly ComparisonResult[]): SearchesResult["totals"] {
   const total = (field: "pairs" | "steps" | "cut" | "unsent") => sum(results, ({ statistics }) => statistics[field]);
   const candidates = new Set(results.flatMap(({ statistics }) => statistics.never));
-  const warnings = new Map(
-    results.flatMap(({ statistics }) => statistics.warnings ?? []).map((warning) => [warning.message, warning]),
-  );
   return {
     pairs: total("pairs"),
     steps: total("steps"),
     cut: total("cut"),
     unsent: total("unsent"),
     never: [...candidates].filter((action) => !results.some((result) => hasTaken(result, action))),
-    warnings: [...warnings.values()],
+    warnings: distinctWarnings(results.flatMap(({ statistics }) => statistics.warnings ?? [])),
     ...assumptionFields({
       merged: sumOfMergedStates(results.flatMap(({ statistics }) => statistics.merged ?? [])),
       uncompared: [...new Set(results.flatMap(({ statistics }) => statistics.uncompared ?? []))],
@@ -136,6 +133,7 @@ export function searchesContent(total: SearchesResult) {
     verdict: verdictOf(total),
     notes: [
       sizeText(totals, seconds),
+      ...(totals.warnings.length > 0 ? [`${plural(totals.warnings.length, "warning")} in these searches`] : []),
       ...(why ? [`not run (${why}): ${skipped.map(({ name }) => name).join(", ")}`] : []),
       ...total.inapplicable.map(inapplicableText),
       ...(kind !== "violated" && isSearched

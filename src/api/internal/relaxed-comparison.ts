@@ -1,0 +1,75 @@
+/**
+ * Runs a search that is not strict. If it passes only without the strict rules, the result is that of the search without
+ * them, with a warning for each rule that is responsible.
+ */
+import {
+  distinctWarnings,
+  type ProtocolWarning,
+  type StrictRule,
+  StrictRules,
+  strictRuleWarning,
+} from "../../conformance/compare/index.ts";
+import { ImpureCodeError } from "../../conformance/protocol/runtime/index.ts";
+import type { ComparedFile, NotCompared } from "./comparison.ts";
+
+type Outcome = ComparedFile | NotCompared;
+type Search = (rules: StrictRules, isOverBudget?: () => boolean) => Promise<Outcome>;
+
+/** The rules that add product states. */
+const enlargingRules: readonly StrictRule[] = ["excluded-request", "sent-message", "timer-restart"];
+/** The share of the remaining time after which a search that they enlarge is abandoned. */
+const timeShare = 0.25;
+
+const passes = (outcome: Outcome): boolean => "result" in outcome && outcome.result.kind === "holds";
+
+export async function compareRelaxed(search: Search, secondsLeft: () => number | undefined): Promise<Outcome> {
+  const attempt = async (applied?: readonly StrictRule[]) => {
+    const rules = new StrictRules(applied);
+    const reserve = (secondsLeft() ?? 0) * (1 - timeShare);
+    let isAbandoned = false;
+    const isOverBudget = (): boolean => {
+      isAbandoned ||= enlargingRules.some((rule) => rules.relevant.has(rule)) && secondsLeft()! < reserve;
+      return isAbandoned;
+    };
+    const outcome = await search(rules, reserve > 0 ? isOverBudget : undefined);
+    return { outcome, relevant: rules.relevant, finding: findingOf(outcome, isAbandoned) };
+  };
+
+  const first = await attempt();
+  if (!first.finding || first.relevant.size === 0 || isFinal(first.outcome)) return first.outcome;
+  const none = new StrictRules([]);
+  const relaxed = await search(none);
+  if (!("result" in relaxed) || relaxed.result.explanation) return relaxed;
+  if (typeof first.finding === "string")
+    return passes(relaxed) ? withWarnings(relaxed, [strictRuleWarning([...first.relevant], first.finding)]) : relaxed;
+
+  const suspects = new Set([...first.relevant, ...none.relevant]);
+  const warnings: ProtocolWarning[] = [];
+  for (const rule of suspects.size > 1 ? suspects : []) {
+    const { finding } = await attempt([rule]);
+    if (typeof finding === "object") warnings.push(strictRuleWarning([rule], finding));
+  }
+  return withWarnings(
+    relaxed,
+    warnings.length > 0 ? warnings : [strictRuleWarning([...first.relevant], first.finding)],
+  );
+}
+
+/** The violation of a search, or why it is undecided. Undefined if it passes or could not begin. */
+function findingOf(outcome: Outcome, isAbandoned: boolean): Parameters<typeof strictRuleWarning>[1] | undefined {
+  if (!("result" in outcome)) return undefined;
+  const { explanation, limit } = outcome.result;
+  return explanation ?? (isAbandoned ? "the time limit is too short" : passes(outcome) ? undefined : limit);
+}
+
+/** Whether another search is pointless: there is no time for it, or the code is impure and might pass by chance. */
+function isFinal(outcome: Outcome): boolean {
+  if (!("result" in outcome)) return true;
+  const { stop, divergence } = outcome.result.statistics;
+  return (stop !== undefined && stop.limit !== "memory") || divergence?.implementationError instanceof ImpureCodeError;
+}
+
+function withWarnings({ result, ...compared }: ComparedFile, added: readonly ProtocolWarning[]): ComparedFile {
+  const warnings = distinctWarnings([...added, ...(result.statistics.warnings ?? [])]);
+  return { ...compared, result: { ...result, statistics: { ...result.statistics, warnings } } };
+}

@@ -1,0 +1,68 @@
+/**
+ * The rules of comparison that a correct definition for an earlier release may break. Breaking one is a violation in a
+ * strict check, and a warning otherwise.
+ */
+import type { DivergenceExplanation } from "./divergence-explanation.ts";
+import { type ProtocolWarning, traceOf } from "./warning.ts";
+
+/** Each `condition` completes "the code fails if …". */
+const descriptions = {
+  "own-action": {
+    condition: "each request must match its own action",
+    hint: "fix the code, or declare the sequence of actions that the request may take",
+  },
+
+  "excluded-request": {
+    condition: "it gets requests outside the current domain of an action's parameter",
+    hint: "make the code refuse such a request, or list the requests that it can get in `inputs`",
+  },
+
+  "sent-message": {
+    condition: "messages are delivered as they were sent",
+    hint: "make the sender and the receiver agree on the form of the message",
+  },
+
+  "timer-restart": {
+    condition: "restarting a timer counts as a step",
+    hint: "leave the timer running, or restart it in the model too",
+  },
+
+  "timer-duration": {
+    condition: "every possible duration of a timer must fit the model",
+    hint: "give the timer a duration whose whole range fits the model's",
+  },
+} as const;
+
+export type StrictRule = keyof typeof descriptions;
+
+export const allStrictRules = Object.keys(descriptions) as readonly StrictRule[];
+
+/** The rules that one search or walk applies. */
+export class StrictRules {
+  /** The rules that have made a difference so far, or would have if they were applied. */
+  readonly relevant = new Set<StrictRule>();
+  readonly #applied: readonly StrictRule[];
+
+  constructor(applied: readonly StrictRule[] = allStrictRules) {
+    this.#applied = applied;
+  }
+
+  /** Whether to apply a rule. This marks it as relevant, so ask only where the answer makes a difference. */
+  applies(rule: StrictRule): boolean {
+    this.relevant.add(rule);
+    return this.#applied.includes(rule);
+  }
+}
+
+/** The warning for a check that passes only without `rules`. `finding` is its violation, or why it is undecided. */
+export function strictRuleWarning(
+  rules: readonly StrictRule[],
+  finding: DivergenceExplanation | string,
+): ProtocolWarning {
+  const rule = rules[0]!;
+  const condition = rules.map((one) => descriptions[one].condition).join(", and ");
+  const hint = rules.map((one) => descriptions[one].hint).join("; ");
+  return typeof finding === "string"
+    ? { rule, call: rule, message: `it is undecided whether the code passes if ${condition}: ${finding}` }
+    : { rule, call: rule, message: `the code fails if ${condition}`, hint, trace: traceOf(finding) };
+}

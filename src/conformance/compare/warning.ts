@@ -1,0 +1,23 @@
+/** The warnings of `compare` and `simulate`. A strict check fails if it has any. */
+import type { RuleId } from "../../base/source/index.ts";
+import type { CodeWarning } from "../../instrumentation/interception/index.ts";
+import type { Model } from "../../language/ir/index.ts";
+import type { Protocol } from "../protocol/definition/index.ts";
+import type { DivergenceExplanation } from "./divergence-explanation.ts";
+
+/** A warning is plain data, so that a worker can send it. Its message identifies it. */
+export interface ProtocolWarning extends CodeWarning {
+  readonly rule: RuleId;
+  readonly trace?: Omit<DivergenceExplanation, "course">;
+}
+
+export const traceOf = ({ course: _course, ...trace }: DivergenceExplanation): ProtocolWarning["trace"] => trace;
+
+/** Keeps the first warning with each message. */
+export const distinctWarnings = (warnings: readonly ProtocolWarning[]): readonly ProtocolWarning[] =>
+  warnings.filter((one, at) => warnings.findIndex(({ message }) => message === one.message) === at);
+
+/** The warnings about a definition that need no run of its code. */
+export function definitionWarnings(_model: Model, _protocol: Omit<Protocol, "model">): readonly ProtocolWarning[] {
+  return [];
+}
