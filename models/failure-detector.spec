@@ -104,6 +104,7 @@ check default { InFlight = 2 }
 /// A heartbeat sent before a crash arrives after one sent later.
 check overtaken { InFlight = 2, Longest = 1, duplication.total = 1 } checks EpochsGrow expect holds
 check inaccurate { Crashes = 0 } checks EventualWeakAccuracy expect violates EventualWeakAccuracy
+check mistaken { Crashes = 0 } checks EventualAccuracy expect violates EventualAccuracy
 check unfair { Crashes = 0, FairLinks = False } checks ArrivesAtLast expect violates ArrivesAtLast
 /// Like `default`, but with one message in flight per link, for a quick search.
 check small { } checks StrongCompleteness, ArrivesAtLast, OnlyMistakesCount, Adapted, SeenBack, deadlock expect holds
