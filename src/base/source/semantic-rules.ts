@@ -243,6 +243,11 @@ export const semanticRules = {
     explanation:
       "The text is accepted, but the verdict is the same without it, so it may claim less than the file suggests. Remove it, or rewrite it as the hint says. The warning affects the exit code only under `--strict`.\n\n    check small { N = 5, N = 2 } expect holds   // only N = 2 is checked",
   },
+  "unclaimed-property": {
+    title: "No check or proof claims a property",
+    explanation:
+      "Every `check` and `proof` leaves the property out, so even `--all` passes if it is false. Add it to a `checks` or `proves` list, or add a check without a list. A check with `expect violates` claims only that violation. The warning affects the exit code only under `--strict`.\n\n    check rest { } checks Forgotten expect holds",
+  },
   "quorum-whole": {
     title: "It is not evident of what `isQuorum` needs a majority",
     explanation:

@@ -27,6 +27,7 @@ import {
   type ReleasedText,
   settingName,
   sourcesOf,
+  unclaimedProperties,
   unusedSettings,
   withFallbackWarning,
 } from "../../language/ir/index.ts";
@@ -217,6 +218,7 @@ function selectModel(
       choice,
       otherConfigurations,
       isStandard: configuration === standard,
+      isFirst: configuration === chosen[0],
     };
     return configuration.family ? selectFamily(context) : selectJob(context);
   });
@@ -251,6 +253,8 @@ interface SelectionContext {
   readonly unit: Unit;
   readonly configuration: Configuration;
   readonly isStandard: boolean;
+  /** Whether this is the first selected configuration, which has the warnings about all of them. */
+  readonly isFirst: boolean;
   readonly otherConfigurations: Job["otherConfigurations"];
   readonly choice: SelectionOptions;
   readonly fallback?: Job["fallback"];
@@ -332,6 +336,9 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
       ...unusedSettings(program, unit, override(settings, choice.settings)).map((one) =>
         locatedInFile(one, configuration.span),
       ),
+      ...(context.isFirst && wanted && choice.only.length === 0
+        ? unclaimedProperties(program, unit, model, (name) => !isListed(name, wanted))
+        : []),
     ],
     withRuns: isStandard && isAsWritten,
     skippedRuns: isStandard && !isAsWritten ? unit.declarations.filter((node) => node.kind === "run").length : 0,

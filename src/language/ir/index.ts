@@ -111,6 +111,7 @@ export {
 } from "./program/program.ts";
 export { settingName } from "./program/settings.ts";
 export { evaluateSize, parametersIn, showSize } from "./program/size-expressions.ts";
+export { unclaimedProperties } from "./program/unclaimed-properties.ts";
 export { unusedSettings } from "./program/unused-settings.ts";
 export { collectImports, usedImports } from "./program/used-imports.ts";
 export type { DeclarationSlot, Derivation, ModelPart } from "./program/variant-parts.ts";

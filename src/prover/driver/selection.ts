@@ -23,6 +23,7 @@ import {
   type ProofConfiguration,
   proofsOf,
   settingName,
+  unclaimedProperties,
   unusedSettings,
 } from "../../language/ir/index.ts";
 import type { Setting, Unit } from "../../language/syntax/tree.ts";
@@ -119,6 +120,7 @@ function jobOf(
         [],
       ).value!,
     );
+  const isOmitted = (name: string): boolean => claims.notRequested.some((one) => one.name === name && !one.unprovable);
   const value: ProofJob = {
     ...claims,
     path,
@@ -133,6 +135,7 @@ function jobOf(
       ...model.deprecations,
       ...(program.variants.get(model.name)?.warnings ?? []),
       ...unusedSettings(program, unit, settings),
+      ...(options.only.length === 0 ? unclaimedProperties(program, unit, whole, isOmitted) : []),
     ],
     unit,
     settings,
