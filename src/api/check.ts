@@ -140,6 +140,8 @@ export interface CheckResult {
   }[];
   /** The names of the model's other configurations, which this call did not check. Absent if there are none. */
   readonly otherConfigurations?: readonly string[];
+  /** The names of the model's proofs, which only `prove` runs. Absent if there are none. */
+  readonly proofsNotRun?: readonly string[];
   readonly states: number;
   /** Present if the counts are of states without dead data: the variables and messages to which that applies. */
   readonly reduced?: { readonly variables: readonly string[]; readonly messages: readonly string[] };
@@ -284,6 +286,7 @@ function resultData(result: JobResult, options: CheckOptions): CheckResult {
     ...(result.disk && { disk: diskJson(result.disk) }),
     within: boundsText(model, statistics),
     ...(statistics.cutBy?.length ? { cutBy: statistics.cutBy } : {}),
+    ...(job.proofsNotRun && { proofsNotRun: job.proofsNotRun }),
     ...(job.otherConfigurations.length > 0 && { otherConfigurations: job.otherConfigurations.map(({ name }) => name) }),
     states,
     ...(verdict.reduced && { reduced: verdict.reduced }),

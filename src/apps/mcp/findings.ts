@@ -95,6 +95,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
             ? undefined
             : statistics.cutBy.map(({ bound, steps }) => ({ bound, steps })),
         otherConfigurations: finding || others.length === 0 ? undefined : others,
+        proofsNotRun: job.proofsNotRun,
         asExpected: expectation?.met,
         states: statistics.states,
         partialOrder: verdict.partialOrder,

@@ -23,6 +23,7 @@ import {
   lower,
   type Model,
   type Program,
+  proofsOf,
   propertyUsesHistory,
   type ReleasedText,
   settingName,
@@ -77,6 +78,8 @@ export interface Job {
   readonly skippedRuns: number;
   /** The model's configurations that the selection leaves out. `--all` checks those that are not deep. */
   readonly otherConfigurations: readonly { readonly name: string; readonly isDeep: boolean }[];
+  /** The names of the model's proofs, which only `prove` runs. */
+  readonly proofsNotRun?: readonly string[];
 }
 
 /**
@@ -307,6 +310,7 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
   const unknown = choice.only.flatMap((name) => unknownProperty(name, model));
   if (unknown.length > 0) return { diagnostics: unknown };
   const isAsWritten = choice.settings.length === 0;
+  const proofs = proofsOf(unit).map(({ name }) => name);
   const job = {
     path,
     configuration,
@@ -328,6 +332,7 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
     withReleasedText,
     fallback: context.fallback,
     otherConfigurations: context.otherConfigurations,
+    ...(proofs.length > 0 && { proofsNotRun: proofs }),
     name: configuration.name === "default" ? unit.name.text : `${unit.name.text} (${configuration.name})`,
     isAsWritten,
     warnings: [

@@ -8,7 +8,15 @@ import { verdictKind } from "../../checker/counterexample/index.ts";
 import type { Expectation, Family, JobResult } from "../../checker/driver/index.ts";
 import { type Checked, checkedWarning } from "./checks/checked.ts";
 import { fallbackNotes, restartReason } from "./disk.ts";
-import { auditNotes, type Footnote, footnoteLines, listNote, modelNotes, selectedPropertiesNotes } from "./notes.ts";
+import {
+  auditNotes,
+  type Footnote,
+  footnoteLines,
+  listNote,
+  modelNotes,
+  proofNotes,
+  selectedPropertiesNotes,
+} from "./notes.ts";
 import { count, duration, plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { displayWidth, pad, wrap } from "./text/width.ts";
@@ -162,6 +170,7 @@ export class FamilySummary {
           ...(allViolated ? [] : [...selectedPropertiesNotes(job), ...this.#scopeNotes]),
           ...this.#searchNotes,
           ...modelNotes(job.model),
+          ...proofNotes(job),
         ]
       : [];
     const left = this.#left > 0 ? this.#leftText : undefined;

@@ -68,6 +68,7 @@ export function footnotesOf(result: JobResult, options: NoteOptions, isUnderPass
     ...(isUnderPass ? orderNotes(job.model) : modelNotes(job.model)),
     ...(expectation || job.wanted ? [] : noPropertiesNotes(job.model, verdict)),
     ...scenarioNotes(result, isUnderPass),
+    ...(verdict.findings.length === 0 || expectation?.met === true ? proofNotes(job) : []),
     // Last, because its command follows.
     ...(smaller ? [warning(smallerViolationText(smaller))] : []),
   ];
@@ -92,6 +93,19 @@ export const selectedPropertiesNotes = ({ wanted }: Job): readonly Footnote[] =>
   wanted
     ? [faint(`checked only: ${wanted.join(", ")}${wanted.includes("deadlock") ? "" : " (no deadlock check)"}`)]
     : [];
+
+/** Keeps a search of a model that has a `proof` from being mistaken for that proof. */
+export function proofNotes({ proofsNotRun }: Job): readonly Footnote[] {
+  if (!proofsNotRun) return [];
+  const { length } = proofsNotRun;
+  return [
+    warning(
+      length === 1
+        ? "the model's proof was not run; use the command `prove`"
+        : `the model's ${length} proofs were not run; use the command \`prove --all\``,
+    ),
+  ];
+}
 
 /**
  * Lists the properties that are undecided although all states were explored: they depend on steps cut by bounds, or

@@ -60,6 +60,7 @@ export function jsonOfResult(result: JobResult, request: CheckRequest, command: 
     config: job.configuration.name,
     member: job.member,
     otherConfigurations: job.otherConfigurations.map(({ name }) => name),
+    proofsNotRun: job.proofsNotRun,
     trace: traces[0],
     again: traces.slice(1),
     witnesses: documents(witnessesOf(result)),

@@ -49,6 +49,7 @@ interface JsonExtras {
   readonly member?: readonly string[];
   /** The names of the configurations that the command did not check. */
   readonly otherConfigurations?: readonly string[];
+  readonly proofsNotRun?: readonly string[] | undefined;
   readonly trace?: ItfDocument;
   readonly again?: readonly ItfDocument[];
   /** Witness behaviours for the `possible` properties, in property order. */
@@ -125,6 +126,7 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     within: boundsText(model, statistics),
     ...legacyResultFields,
     ...(extras.otherConfigurations?.length ? { otherConfigurations: extras.otherConfigurations } : {}),
+    ...(extras.proofsNotRun && { proofsNotRun: extras.proofsNotRun }),
     ...(model.exceptions.length === 0
       ? {}
       : { exceptions: model.exceptions.map(({ theory, axiom, because }) => ({ theory, axiom, because })) }),

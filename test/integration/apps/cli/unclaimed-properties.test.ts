@@ -61,3 +61,13 @@ it("is in the JSON output, and fails only a strict check", async () => {
 it("does not apply to `--only`", async () => {
   expect((await run(small, "--only", "Small", "--strict")).code).toBe(0);
 });
+
+it("says that a proof was not run", async () => {
+  const proof = "proof default { }\n";
+  for (const args of [[], ["--all"], ["--only", "Small"]])
+    expect((await run(proof, ...args)).output).toContain("proof was not run");
+  const family = "proof two { N = 2 }\ncheck sizes for N in 1..2 { } expect holds";
+  expect((await run(proof + family, "--all")).output).toContain("2 proofs were not run");
+  expect(JSON.parse((await run(proof, "--json")).output).results[0].proofsNotRun).toEqual(["default"]);
+  expect((await run("")).output).not.toContain("proof");
+});
