@@ -39,3 +39,7 @@ export function fittingLines(
     if (lines.length <= maxLines || shown <= 1) return lines;
   }
 }
+
+/** Fills lines with facts that are separated by dots. */
+export const factLines = (facts: readonly string[], width: number): readonly string[] =>
+  packLines(separated(facts, " ·"), width).map((line) => line.replace(/ ·$/, ""));

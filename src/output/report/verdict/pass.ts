@@ -6,7 +6,7 @@
 import { checksProperty, type Job, type JobResult } from "../../../checker/driver/index.ts";
 import type { Checked } from "../checks/checked.ts";
 import { verdictMark } from "../checks/conclusion.ts";
-import { firstItems, fittingLines, packLines, separated } from "../text/lists.ts";
+import { factLines, firstItems, fittingLines, packLines, separated } from "../text/lists.ts";
 import { duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { crop, pad } from "../text/width.ts";
@@ -91,9 +91,6 @@ function rows(result: JobResult, { paint, width, detail }: PassOptions): readonl
     ...row("visited", factLines(searchTexts(result, isFull), room), paint.faint),
   ];
 }
-
-const factLines = (facts: readonly string[], width: number) =>
-  packLines(separated(facts, " ·"), width).map((line) => line.replace(/ ·$/, ""));
 
 function briefLines(result: JobResult, { paint, width }: PassOptions): readonly string[] {
   const { model } = result.job;

@@ -7,6 +7,7 @@ import type { Statistics, Verdict } from "../../../checker/counterexample/index.
 import type { Model } from "../../../language/ir/index.ts";
 import type { Checked } from "../checks/checked.ts";
 import { conclusionOf, verdictMark } from "../checks/conclusion.ts";
+import { factLines } from "../text/lists.ts";
 import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { displayWidth, wrap } from "../text/width.ts";
@@ -51,17 +52,17 @@ export function collisionText({ collision = 0 }: Pick<Statistics, "collision">):
   return `≤ ${(Math.ceil(collision / unit) * unit).toExponential(1)}`;
 }
 
-/** Formats that probability as the last item of the statistics: ` · P(missed) ≤ 2.9e-6`. */
+/** Formats that probability as the last item of the statistics: ` · hash collision risk ≤ 2.9e-6`. */
 export function missedText(statistics: Pick<Statistics, "collision">): string {
   const risk = collisionText(statistics);
-  return risk === undefined ? "" : ` · P(missed) ${risk}`;
+  return risk === undefined ? "" : ` · hash collision risk ${risk}`;
 }
 
 export const partialOrderNote = "(partial-order reduction)";
 
 /**
  * Formats statistics: `288 states · 1,146 transitions · depth 11 · 0.2 s`. With symmetry reduction the count is
- * `80 orbits`, or `≥ 80 states` if the reduction is not exact. `(reduced)` follows if dead data was removed, and
+ * `80 representative states`, or `≥ 80 states` if the reduction is not exact. `(reduced)` follows if dead data was removed, and
  * `(partial-order reduction)` if that was used.
  */
 export function statisticsText(
@@ -69,7 +70,7 @@ export function statisticsText(
   { symmetry, reduced, partialOrder }: Pick<Verdict, "symmetry" | "reduced" | "partialOrder"> = {},
 ): string {
   const isReduced = symmetry !== undefined && symmetry.types.length > 0;
-  const one = isReduced && symmetry.exact ? "orbit" : "state";
+  const one = isReduced && symmetry.exact ? "representative state" : "state";
   const note = partialOrder ? ` ${partialOrderNote}` : reduced ? " (reduced)" : "";
   return [
     `${isReduced && !symmetry.exact ? "≥ " : ""}${plural(statistics.states, one)}${note}`,
@@ -145,6 +146,6 @@ export function verdictLine(
   if (displayWidth(line) + 2 <= width) return `${mark} ${text}  ${paint.faint(size)}`;
   return [
     ...wrap(text, width - 2).map((part, index) => `${index === 0 ? `${mark} ` : "  "}${part}`),
-    `  ${paint.faint(size)}`,
+    ...factLines(size.split(" · "), width - 2).map((part) => `  ${paint.faint(part)}`),
   ].join("\n");
 }

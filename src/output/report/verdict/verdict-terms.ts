@@ -5,7 +5,7 @@ export const verdictTerms: Readonly<Record<string, Rule>> = {
   states: {
     title: "The number of distinct states reached",
     explanation:
-      "Two states are the same if all variables, all in-flight messages and the position of every task are the same. With symmetry reduction, orbits are counted instead.",
+      "Two states are the same if all variables, all in-flight messages and the position of every task are the same. With symmetry reduction, representative states are counted instead.",
   },
   orbits: {
     title: "The number of states, counting states that differ only by a renaming of members as one",
@@ -15,7 +15,7 @@ export const verdictTerms: Readonly<Record<string, Rule>> = {
   representative: {
     title: "A state that was explored on behalf of equivalent states",
     explanation:
-      "States are equivalent if they differ only by a renaming of members, or only in dead data. The verdict covers all of them. `--verbose` shows which applies: see `orbits` and `reduced`.\n\n    check FILE --symmetry off --reduce off      // count every state",
+      "States are equivalent if they differ only by a renaming of members, or only in dead data. The verdict covers all of them. See `orbits` and `reduced`.\n\n    check FILE --symmetry off --reduce off      // count every state",
   },
   reduced: {
     title: "The counts are of states from which dead data was removed",
@@ -37,9 +37,13 @@ export const verdictTerms: Readonly<Record<string, Rule>> = {
     explanation: "An initial state has depth 1, as in TLC.",
   },
   "P(missed)": {
+    title: "Another name for the hash collision risk",
+    explanation: "An upper bound on the probability that a state was missed. See `collision`.",
+  },
+  collision: {
     title: "An upper bound on the probability that a state was missed",
     explanation:
-      "A pass calls this the hash collision risk. Visited states are stored as fingerprints. If two states have the same fingerprint, the second is mistaken for the first, and states reachable only through it are never explored. Below 1e-9, this is less likely than a hardware fault. A different seed gives independent fingerprints. Storing whole states removes the risk, but takes more memory.\n\n    check FILE --seed 7\n    check FILE --exact",
+      "Visited states are stored as fingerprints. If two states have the same fingerprint, the second is mistaken for the first, and states reachable only through it are never explored. Below 1e-9, this is less likely than a hardware fault. A different seed gives independent fingerprints. Storing whole states removes the risk, but takes more memory.\n\n    check FILE --seed 7\n    check FILE --exact",
   },
   cut: {
     title: "The number of steps not followed because of a `bound`, a `constraint` or a full network",

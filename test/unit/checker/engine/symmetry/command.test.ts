@@ -37,7 +37,7 @@ describe("--symmetry", () => {
     const { code, output } = await run("--symmetry", "auto");
     expect(code).toBe(0);
     expect(output).toContain("5 representative states");
-    expect((await run("--symmetry", "auto", "--verbose")).output).toContain("5 orbits");
+    expect((await run("--symmetry", "auto", "--verbose")).output).toContain("5 representative states");
     expect(output).toContain("symmetry not used for Colour: the initial value of line builds a sequence");
     expect(await json("--symmetry", "auto")).toMatchObject({
       states: 5,
