@@ -17,7 +17,7 @@ import type { Paint } from "../text/paint.ts";
 import { againLines, type Cell, columnWidths, type Line, labelled, rowLines, table } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
 import type { CounterexampleOptions } from "./counterexample-options.ts";
-import { packedSteps, type StepLayout } from "./packed-steps.ts";
+import { packedSteps, prefersParagraphs, type StepLayout, screenLines } from "./packed-steps.ts";
 import { extentText, lineName, type Remark, remarksOf } from "./remarks.ts";
 
 export function formatCounterexample(explanation: Explanation, options: CounterexampleOptions): string {
@@ -56,10 +56,7 @@ function heading(explanation: Explanation, { paint, width, shortest, path }: Cou
 
 const shortLocation = (span: Span) => formatLocation(span).replace(/:\d+$/, "");
 
-/** A table of steps or a report of up to this many lines is never shortened. */
-const screenLines = 24;
-
-/** Renders the selected steps: as a table, or packed if the table is long and that saves a quarter of its lines. */
+/** Renders the selected steps, as a table or as paragraphs. */
 function stepLines(story: FormattedTrace, options: CounterexampleOptions): readonly string[] {
   const { paint, trace } = options;
   if (story.rows.length === 0) return [`  ${paint.faint("the initial state")}`];
@@ -68,8 +65,8 @@ function stepLines(story: FormattedTrace, options: CounterexampleOptions): reado
   );
   const height = ({ steps }: StepLayout) => steps.flat().length;
   const inColumns = tabulatedSteps(story, shown, options);
-  const packed = trace.full || height(inColumns) <= screenLines ? undefined : packedSteps(shown, options);
-  const { header, steps } = packed && height(packed) <= 0.75 * height(inColumns) ? packed : inColumns;
+  const packed = trace.full ? undefined : packedSteps(shown, options);
+  const { header, steps } = packed && prefersParagraphs(height(inColumns), height(packed)) ? packed : inColumns;
   const skipped = (rows: number) => (rows > 0 ? [`  ${paint.faint(`… ${plural(rows, "step")} not shown`)}`] : []);
   const before = story.rows.filter((row) => row.number < (trace.first ?? 0)).length;
   return [

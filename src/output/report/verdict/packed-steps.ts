@@ -17,6 +17,13 @@ interface Piece {
   readonly paint?: (text: string) => string;
 }
 
+/** A table of steps or a report of up to this many lines is never shortened. */
+export const screenLines = 24;
+
+/** Whether paragraphs replace a table, given the heights of both: if it is long, and they save a quarter of its lines. */
+export const prefersParagraphs = (table: number, paragraphs: number): boolean =>
+  table > screenLines && paragraphs <= 0.75 * table;
+
 export function packedSteps(rows: readonly Row[], { width, paint }: CounterexampleOptions): StepLayout {
   const widest = (texts: readonly string[]) => texts.reduce((most, text) => Math.max(most, displayWidth(text)), 0);
   const numberWidth = widest(rows.map(({ number }) => String(number)));
@@ -51,7 +58,7 @@ export function packedSteps(rows: readonly Row[], { width, paint }: Counterexamp
  * Fills lines with the title and then the pieces. Only a piece that is longer than a line is split, and it starts on
  * the current line if that saves one.
  */
-function paragraph(title: Piece, pieces: readonly Piece[], width: number): readonly string[] {
+export function paragraph(title: Piece, pieces: readonly Piece[], width: number): readonly string[] {
   const lines: string[] = [];
   let used = width;
   for (const [at, { text, paint = (plain: string) => plain }] of [title, ...pieces].entries()) {

@@ -46,3 +46,11 @@ test.each([60, 72, 80, 100, 120])("every word stays whole in %i columns", (width
 test("a list without spaces breaks after a comma", () => {
   expect(wrap("id,customer,captured_cents,status", 20)).toEqual(["id,customer,", "captured_cents,", "status"]);
 });
+
+test("a long table becomes paragraphs", () => {
+  const rows = Array.from({ length: 9 }, (_none, at) => row(at + 1, "pay", "a: 0 → 1", "b: 0 → 1", "c: 0 → 1"));
+  expect(linesOf(rows, 80, undefined).at(-1)).toBe(
+    "  9  shop/1  pay  source: orders.ts:120 · a: 0 → 1 · b: 0 → 1 · c: 0 → 1",
+  );
+  expect(linesOf(rows.slice(1), 80, undefined)).toHaveLength(25);
+});

@@ -6,7 +6,8 @@ import type { DivergenceExplanation } from "../../../../conformance/compare/inde
 import { plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { againLines, breaksIn, columnWidths, fill, type Line, labelled, rowLines, table } from "../../text/table.ts";
-import { wrap } from "../../text/width.ts";
+import { displayWidth, pad, wrap } from "../../text/width.ts";
+import { paragraph, prefersParagraphs } from "../../verdict/packed-steps.ts";
 
 type Row = DivergenceExplanation["rows"][number];
 
@@ -27,7 +28,7 @@ interface DivergenceOptions {
   readonly actionsHeading?: string;
   /** The maximum width of the column that says what happens. */
   readonly eventWidth?: number | undefined;
-  /** Moves each step's changes below it, instead of breaking text in the columns at such a place. By default, they stay. */
+  /** Moves each step's changes below it, instead of breaking text in the columns at such a place. By default, a long table becomes paragraphs. */
   readonly avoidsBreaks?: "between words" | "within words" | undefined;
 }
 
@@ -80,8 +81,50 @@ interface StepTableOptions extends Pick<DivergenceOptions, "eventWidth" | "avoid
   readonly isLastBad?: boolean;
 }
 
+type StepRow = Pick<Row, "who" | "what" | "actions" | "changes" | "sent"> & { readonly number: number | string };
+
 export function stepTable(
-  rows: readonly (Pick<Row, "who" | "what" | "actions" | "changes" | "sent"> & { readonly number: number | string })[],
+  rows: readonly StepRow[],
+  options: StepTableOptions,
+  paint: Paint,
+  width: number,
+): readonly string[] {
+  const columns = stepColumns(rows, options, paint, width);
+  if (options.avoidsBreaks) return columns;
+  const paragraphs = stepParagraphs(rows, options, paint, width);
+  return prefersParagraphs(columns.length - 1, paragraphs.length - 1) ? paragraphs : columns;
+}
+
+function stepParagraphs(
+  rows: readonly StepRow[],
+  { numberHeading = "#", actionsHeading, isLastBad }: StepTableOptions,
+  paint: Paint,
+  width: number,
+): readonly string[] {
+  const numberWidth = rows.reduce((most, { number }) => Math.max(most, String(number).length), numberHeading.length);
+  const whoWidth = rows.reduce((most, { who }) => Math.max(most, displayWidth(who)), 0);
+  const indent = numberWidth + whoWidth + 6;
+  const steps = rows.flatMap(({ number, who, what, actions, changes, sent }, at) => {
+    const isBad = isLastBad && at === rows.length - 1;
+    const matched = { text: `${actionsHeading}: ${actions.join(", ")}`, paint: isBad ? paint.bad : paint.faint };
+    const pieces = [
+      ...(actionsHeading && actions.length > 0 ? [matched] : []),
+      ...changes.map((text) => ({ text })),
+      ...sent.map((text) => ({ text, paint: paint.message })),
+    ];
+    const start = `  ${paint.faint(pad(String(number), numberWidth))}  ${pad(who, whoWidth)}  `;
+    return paragraph({ text: what, paint: paint.strong }, pieces, Math.max(20, width - indent)).map(
+      (line, index) => (index === 0 ? start : " ".repeat(indent)) + line,
+    );
+  });
+  return [
+    `  ${paint.faint(`${pad(numberHeading, numberWidth)}  who, what happens, what changed, messages`)}`,
+    ...steps,
+  ];
+}
+
+function stepColumns(
+  rows: readonly StepRow[],
   { numberHeading = "#", actionsHeading, isLastBad, eventWidth, avoidsBreaks }: StepTableOptions,
   paint: Paint,
   width: number,
