@@ -65,7 +65,12 @@ export async function importProtocol(
   const value = defaultExportOf(loaded.exports);
   const problem = value === undefined ? "it has no default export" : validateDefinition(value);
   if (problem !== undefined) {
-    const hint = 'a protocol is `export default { model: "lock.spec", processes: { Server: server } }`';
+    const isForExplore = [value, ...Object.values(loaded.exports)].some(
+      (one) => !("processes" in Object(one)) && ("nodes" in Object(one) || "operations" in Object(one)),
+    );
+    const hint = isForExplore
+      ? "to check a system with `nodes` or `operations`, use the command `explore`"
+      : 'a protocol is `export default { model: "lock.spec", processes: { Server: server } }`';
     return {
       diagnostic: { rule: "protocol", message: `\`${file}\` does not define a valid protocol: ${problem}`, hint },
     };

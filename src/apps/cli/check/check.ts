@@ -45,6 +45,7 @@ import { type CheckRequest, hidesProgress, jobRequest, validateOptions } from ".
 import { Results } from "./results.ts";
 import { runScenarios } from "./run-scenarios.ts";
 import { checkOfTypes, checkTheories, printWellTyped, reportWarnings, type WellTyped } from "./theories.ts";
+import { wrongInputError } from "./wrong-input.ts";
 
 export async function runCheck(request: CheckRequest, context: CommandContext): Promise<ExitCode> {
   const watch = new Supervisor(context.host, request);
@@ -91,7 +92,9 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
     const choice = { ...request, settings: settings.value, skips: true, families: true, isStored };
     const selected = watch.cancellable(() => selectJobs(path, library, choice));
     const syntax = library.diagnostics.slice(before);
-    const found = reportableDiagnostics(syntax, selected.diagnostics);
+    const wrongInput =
+      syntax.some(({ span }) => span?.source.path === path) && wrongInputError(path, context.host.command);
+    const found = wrongInput ? [wrongInput] : reportableDiagnostics(syntax, selected.diagnostics);
     const reported = new Set(errors);
     errors.push(...found.filter((item) => !reported.has(item)));
     if (selected.value) files.push({ ...selected.value, ...(syntax.length > 0 && { skipped: [] }) });

@@ -189,6 +189,7 @@ function notes({ actions, points, durability }: CodeReport, files: number): read
   const { changed, sends, persists } = durability;
   return [
     `${plural(files, "file")} · ${plural(actions, "action")} · ${plural(points, "trace point")} · ${plural(sends, "send")} · ${plural(persists, "write")}`,
+    ...(actions > 0 && points === 0 ? ["pure `step` functions need no trace points: check them with `compare`"] : []),
     ...(changed.length > 0 ? [`persistence checked for: ${changed.join(", ")}`] : []),
   ];
 }

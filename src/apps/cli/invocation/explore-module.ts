@@ -10,6 +10,7 @@ import { createdStores } from "../../../explore/databases/index.ts";
 import type { ExploreOutcome, ScenarioSource } from "../../../explore/index.ts";
 import { readSource } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
+import { ownProtocol } from "../../../host/own-modules.ts";
 import { loadModule } from "../../../host/user-module.ts";
 
 export interface AsyncSystem {
@@ -43,6 +44,7 @@ type Found = { readonly systems: readonly AsyncSystem[] } | { readonly diagnosti
 const serversByFile = new Map<string, ScenarioSource["servers"]>();
 
 const testRunnerImport = /\b(?:from|require\(|import\()\s*["'](vitest|node:test|@jest\/globals|mocha|ava|bun:test)["']/;
+const protocolHint = "to check a protocol, use the command `compare` or `simulate`";
 const exampleExport = "`export default { stores, nodes, always }`; see docs/code/explore.md";
 
 /**
@@ -124,12 +126,15 @@ async function unrefIntervalsOf<Result>(work: () => Promise<Result>): Promise<Re
 }
 
 function refusalOf(path: string, host: Host): Diagnostic | undefined {
-  if (host.kind(path) === undefined) return { rule: "missing-file", message: `no such file: \`${path}\`` };
+  if (host.kind(path) === undefined)
+    return { rule: "missing-file", message: `no such file: \`${path}\``, hint: ownProtocol(path) && protocolHint };
   if (host.kind(path) === "folder" || !/\.[cm]?[jt]sx?$/.test(path))
     return {
       rule: "usage",
       message: `\`${path}\` is not a JavaScript or TypeScript file`,
-      hint: path.endsWith(".spec") ? `to check a model, run \`check ${path}\`` : `pass a module with ${exampleExport}`,
+      hint: path.endsWith(".spec")
+        ? `to check a model, run \`check ${path}\``
+        : `pass a module with ${exampleExport}${host.kind(path) === "folder" ? `; ${protocolHint}` : ""}`,
     };
   const read = readSource(host, path);
   if ("diagnostic" in read) return read.diagnostic;
@@ -156,6 +161,10 @@ function exportedSystems(
   const all =
     isSystem(exports) && !isSystem(exports.default) ? { default: exports } : { ...Object(exports.default), ...exports };
   const names = Object.keys(all).filter((name) => isSystem(all[name]) && name !== "module.exports");
+  if (names.length === 0 && "processes" in all && "model" in all) {
+    const message = `\`${path}\` exports a protocol definition, not options for \`explore\``;
+    return { diagnostic: { rule: "explore-module", message, hint: protocolHint } };
+  }
   // Options without `nodes` get the same message as in a test.
   if (names.length === 0 && typeof exports.default === "object" && exports.default !== null) names.push("default");
   if (names.length === 0) {

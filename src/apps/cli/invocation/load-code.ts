@@ -2,6 +2,7 @@
 
 import { type Definition, loadDefinition } from "../../../api/internal/definition.ts";
 import { isStrict } from "../../../api/internal/inherited-settings.ts";
+import { shellQuote } from "../../../base/options/index.ts";
 import type { Stop } from "../../../base/row-search/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { withReplacedCode } from "../../../conformance/compare/index.ts";
@@ -125,7 +126,8 @@ async function codeOf(wanted: string, request: CodeRequest, host: Host): Promise
     if (request.run.length === 0)
       return usage(
         `no code to check against \`${wanted}\``,
-        'pass a program that implements a process: `--run Server="python3 server.py"`',
+        'pass a protocol definition instead, or a program that implements a process: `--run Server="python3 server.py"`. ' +
+          `For random walks of the model alone, run \`${host.command} ${shellQuote(wanted)} --simulate\``,
       );
     return {
       name: request.run.join(", "),

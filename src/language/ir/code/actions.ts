@@ -174,6 +174,9 @@ function lowerHandler(
   if (!message) {
     context.report("unknown-name", span, `unknown message \`${text}\``, {
       expected: [...names.messages.keys()].join(", "),
+      ...(/^(?:start(?:up)?|init(?:ial|ialize)?|boot)$/.test(text) && {
+        hint: "no handler runs at the start, and the network starts empty. Send initial messages from an action with a flag: `action begin when not started { started := True; send … }`",
+      }),
     });
     return [];
   }

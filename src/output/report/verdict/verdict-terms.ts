@@ -1,6 +1,12 @@
 /** Explanations of the statistics in a verdict line, as printed by `explain orbits`, for example. */
 import type { Rule } from "../../../base/source/index.ts";
 
+const collision: Rule = {
+  title: "An upper bound on the probability that a state was missed",
+  explanation:
+    "Visited states are stored as fingerprints. If two states have the same fingerprint, the second is mistaken for the first, and states reachable only through it are never explored. Below 1e-9, this is less likely than a hardware fault. A different seed gives independent fingerprints. Storing whole states removes the risk, but takes more memory.\n\n    check FILE --seed 7\n    check FILE --exact",
+};
+
 export const verdictTerms: Readonly<Record<string, Rule>> = {
   states: {
     title: "The number of distinct states reached",
@@ -36,15 +42,8 @@ export const verdictTerms: Readonly<Record<string, Rule>> = {
     title: "The number of states on the shortest path to the most distant state",
     explanation: "An initial state has depth 1, as in TLC.",
   },
-  "P(missed)": {
-    title: "Another name for the hash collision risk",
-    explanation: "An upper bound on the probability that a state was missed. See `collision`.",
-  },
-  collision: {
-    title: "An upper bound on the probability that a state was missed",
-    explanation:
-      "Visited states are stored as fingerprints. If two states have the same fingerprint, the second is mistaken for the first, and states reachable only through it are never explored. Below 1e-9, this is less likely than a hardware fault. A different seed gives independent fingerprints. Storing whole states removes the risk, but takes more memory.\n\n    check FILE --seed 7\n    check FILE --exact",
-  },
+  collision,
+  "P(missed)": collision,
   cut: {
     title: "The number of steps not followed because of a `bound`, a `constraint` or a full network",
     explanation:

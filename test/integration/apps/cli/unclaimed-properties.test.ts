@@ -4,7 +4,7 @@ import { main } from "../../../../src/apps/cli/main.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 
 const base = `theory Limit
-state level: Nat
+state level: 0..3
 axiom Low: level < 3
 
 model Counter
