@@ -40,11 +40,14 @@ import type { ModelOptions } from "./internal/jobs.ts";
 import { diagnosticsError, jobOf, type ModelText, paint, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
 import { type ModelTrace, traceData } from "./state-data.ts";
+import { rejectWarnings } from "./strict.ts";
 
 /** Options of {@link check}. They mirror the command line: `maxStates` is `--max-states`. */
 export interface CheckOptions extends ModelOptions {
   /** The names of the properties to check (default: all). `deadlock` names the deadlock check. */
   readonly only?: readonly string[];
+  /** Whether the promise rejects if the result is a pass with any warning (default `false`). */
+  readonly strict?: boolean;
   /** Maximum number of states to explore (default: no limit). If it is reached, the result is inconclusive. */
   readonly maxStates?: number;
   /** Maximum search depth, where initial states have depth 1 (default: no limit). */
@@ -209,13 +212,14 @@ export interface CheckResult {
  */
 export async function check(model: string | URL | ModelText, options: CheckOptions = {}): Promise<CheckResult> {
   const caller = callerOf(check);
-  const { signal, ...requested } = readOptions("check", options, caller);
+  const warnings: SourceDiagnostic[] = [];
+  const { signal, ...requested } = readOptions("check", options, caller, warnings);
   signal?.throwIfAborted();
   const job = jobOf(model, requested, caller, { isSearched: true, isStored: resumedSources(requested) });
   const invalid = diskOptionError(requested) ?? walkOptionError(requested);
   if (invalid) throw diagnosticsError(caller, [invalid]);
-  for (const { message } of ignoredOptions("check", requested, { syntax: "options" }))
-    process.emitWarning(message, "LockstepWarning");
+  const ignored = ignoredOptions("check", requested, { syntax: "options" });
+  for (const { message } of ignored) process.emitWarning(message, "LockstepWarning");
   try {
     const [request, environment] = [{ ...defaultRequest, ...requested }, libraryEnvironment(signal)];
     const { disk } = requested;
@@ -225,7 +229,10 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
         : await checkJobOnDisk(job, { ...request, disk }, environment);
     if (!result) throw diagnosticsError(caller, diagnostics);
     signal?.throwIfAborted();
-    return resultData(result, requested);
+    const checks = checksOfResult(result);
+    if (requested.strict && allHold(checks))
+      rejectWarnings(caller, checks, [...warnings, ...ignored, ...result.warnings]);
+    return resultData(result, checks, requested);
   } catch (error) {
     signal?.throwIfAborted();
     if (error instanceof DisagreementError) throw new DisagreementError(error.disagreement, "options");
@@ -254,12 +261,11 @@ function walkOptionError(options: CheckOptions): SourceDiagnostic | undefined {
   return name && { rule: "usage", message: `\`${name}\` ${problem} \`simulate: true\`` };
 }
 
-function resultData(result: JobResult, options: CheckOptions): CheckResult {
+function resultData(result: JobResult, checks: readonly Checked[], options: CheckOptions): CheckResult {
   const { job, verdict, machine, runs, warnings } = result;
   const { model, configuration } = job;
   const { findings, limit, statistics } = verdict;
   const [first] = findings;
-  const checks = checksOfResult(result);
   const report = printableLines(failureReport(result, checks, options));
   const smaller = smallerViolationOf(result);
   const { states, transitions, depth, seconds } = statistics;

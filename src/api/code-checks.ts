@@ -1,23 +1,14 @@
 /** Shared by `lockstep` and `simulate`: time limits, warnings, and the `checks` on their results and errors. */
 
 import type { Stop } from "../base/row-search/index.ts";
-import type { Diagnostic } from "../base/source/index.ts";
 import type { ProtocolWarning } from "../conformance/compare/index.ts";
 import type { CodeWarning } from "../instrumentation/interception/index.ts";
-import {
-  codeWarningChecks,
-  codeWarningLines,
-  stoppedWhileLoading,
-  warningDetailLines,
-} from "../output/report/conformance/index.ts";
+import { stoppedWhileLoading, warningDetailLines } from "../output/report/conformance/index.ts";
 import {
   type Checked,
   type CheckItem,
-  checkedWarning,
   checkItems,
-  diagnosticText,
   printableLines,
-  strictFailureLine,
   type UncheckedItem,
   uncheckedItems,
 } from "../output/report/index.ts";
@@ -49,26 +40,6 @@ export function emittedWarnings(warnings: readonly ProtocolWarning[]): { readonl
     process.emitWarning(printableLines(text), "LockstepWarning");
   }
   return warnings.length > 0 ? { warnings } : {};
-}
-
-/** Fails a strict call whose `checks` hold, if there are warnings about its input or its code. */
-export function rejectWarnings(
-  caller: Caller,
-  checks: readonly Checked[],
-  ofInput: readonly Diagnostic[],
-  ofCode: readonly ProtocolWarning[],
-): void {
-  const failed = [
-    ...codeWarningChecks(ofCode, checks[0]!),
-    ...ofInput.map((warning) => checkedWarning(warning, { suite: "input", file: "" })),
-  ];
-  if (failed.length === 0) return;
-  const lines = [
-    strictFailureLine(failed, paint),
-    ...codeWarningLines(ofCode, paint, width),
-    ...ofInput.map((warning) => diagnosticText(warning, paint, width, "warning")),
-  ];
-  throw withChecks(errorAt(caller, printableLines(lines.join("\n"))), [...checks, ...failed]);
 }
 
 export function errorWhileLoading(caller: Caller, suite: string, file: string, stop: Stop): Error {

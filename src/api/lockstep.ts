@@ -15,6 +15,7 @@ import {
 import type { ReadingDomain } from "../conformance/protocol/runtime/index.ts";
 import {
   assumptionFields,
+  codeWarningChecks,
   comparisonText,
   extentOf,
   hasSeveralSearches,
@@ -26,20 +27,14 @@ import {
 } from "../output/report/conformance/index.ts";
 import { printableLines } from "../output/report/index.ts";
 import { type Caller, callerOf, errorAt } from "./caller.ts";
-import {
-  emittedWarnings,
-  errorWhileLoading,
-  libraryRunner,
-  rejectWarnings,
-  type WithChecks,
-  withChecks,
-} from "./code-checks.ts";
+import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";
 import { libraryEnvironment } from "./environment.ts";
 import { isStrict, suitedSearches } from "./internal/inherited-settings.ts";
 import { compareSearches } from "./internal/searches.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
 import { resolveProtocolModel } from "./protocol-model.ts";
+import { rejectWarnings } from "./strict.ts";
 
 export type { SearchExtent };
 
@@ -144,7 +139,8 @@ async function compare(
     throw withChecks(withExtent(error, total.extent), total.checks);
   }
   warnings.push(...uniqueDiagnostics(searched.compared.flatMap(({ deprecations }) => deprecations)));
-  if (strict) rejectWarnings(caller, total.checks, warnings, total.totals.warnings);
+  if (strict)
+    rejectWarnings(caller, total.checks, warnings, codeWarningChecks(total.totals.warnings, total.checks[0]!));
   for (const one of inapplicable) process.emitWarning(inapplicableText(one), "LockstepWarning");
   const each = results.flatMap(({ search, statistics }) =>
     search ? [[search.name, withExtent(countsOf(statistics), extentOf([statistics]))]] : [],

@@ -1,6 +1,6 @@
 /** The `prove` function: proofs by induction from programs and tests. */
 
-import { reportableDiagnostics } from "../base/source/index.ts";
+import { type Diagnostic, reportableDiagnostics } from "../base/source/index.ts";
 import { parseSettings, settingTexts } from "../checker/driver/index.ts";
 import { createLibrary } from "../host/files.ts";
 import { disk } from "../host/host.ts";
@@ -13,6 +13,7 @@ import type { ModelOptions } from "./internal/jobs.ts";
 import { diagnosticsError, files, locateModel, type ModelText, paint, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
 import { type ModelTrace, traceData } from "./state-data.ts";
+import { rejectWarnings } from "./strict.ts";
 
 /** Options of {@link prove}. They mirror the command line. */
 export interface ProveOptions extends ModelOptions {
@@ -22,6 +23,8 @@ export interface ProveOptions extends ModelOptions {
   readonly set?: ModelOptions["set"];
   /** The names of the properties, lemmas and loop invariants to prove, or `noModelError` (default: all claims). */
   readonly only?: readonly string[];
+  /** Whether the promise rejects if the result is a pass with any warning (default `false`). */
+  readonly strict?: boolean;
   /** Tries only the steps of these actions, so that no claim is proved. */
   readonly action?: readonly string[];
   /** Multiplies the solver's resource limit for each query, and the budget for finding lemmas (default: 1). */
@@ -62,7 +65,8 @@ export interface ProveResult extends ProofSummary {
  */
 export async function prove(model: string | URL | ModelText, options: ProveOptions = {}): Promise<ProveResult> {
   const caller = callerOf(prove);
-  const { signal, ...request } = readOptions("prove", options, caller);
+  const warnings: Diagnostic[] = [];
+  const { signal, ...request } = readOptions("prove", options, caller, warnings);
   signal?.throwIfAborted();
   const job = await proofJobOf(model, request, caller);
   const [{ proveJob }, { findLemmas, queryWriter, solverFor }] = await Promise.all([
@@ -82,6 +86,7 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
   signal?.throwIfAborted();
   const summary = summaryOf(result);
   const checks = checksOfProof(result, summary);
+  if (request.strict && allHold(checks)) rejectWarnings(caller, checks, [...warnings, ...job.warnings]);
   const { finding, machine } = result.violation ?? {};
   return {
     ...summary,

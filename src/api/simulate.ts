@@ -8,25 +8,20 @@ import type { CodeWarning } from "../instrumentation/interception/index.ts";
 import {
   type Assumptions,
   assumptionFields,
+  codeWarningChecks,
   simulatedChecks,
   simulatedRunsText,
   sizeStatistics,
 } from "../output/report/conformance/index.ts";
 import { allHold, printableLines } from "../output/report/index.ts";
 import { callerOf, errorAt } from "./caller.ts";
-import {
-  emittedWarnings,
-  errorWhileLoading,
-  libraryRunner,
-  rejectWarnings,
-  type WithChecks,
-  withChecks,
-} from "./code-checks.ts";
+import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";
 import { isStrict } from "./internal/inherited-settings.ts";
 import { prepareCampaign } from "./internal/simulation.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
 import { resolveProtocolModel } from "./protocol-model.ts";
+import { rejectWarnings } from "./strict.ts";
 
 /** Options of {@link simulate}. */
 export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal" | "maxTime" | "strict"> {
@@ -126,7 +121,13 @@ export async function simulate(
     };
     const checks = simulatedChecks(facts);
     if (allHold(checks)) {
-      if (strict) rejectWarnings(caller, checks, [...warnings, ...model.deprecations], result.warnings);
+      if (strict)
+        rejectWarnings(
+          caller,
+          checks,
+          [...warnings, ...model.deprecations],
+          codeWarningChecks(result.warnings, checks[0]!),
+        );
       const statistics = {
         runs,
         steps,

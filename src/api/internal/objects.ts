@@ -49,6 +49,10 @@ export function loadObject(wanted: string, files: Files, path = fileOfObject(wan
   return { diagnostics: [{ rule: "usage", message: `\`${path}\` declares no object`, hint }] };
 }
 
+/** The warnings about the text of a user's object. */
+export const objectWarnings = (wanted: string | undefined, files: Files): readonly Diagnostic[] =>
+  wanted === undefined || bundledFileOf(wanted) ? [] : (link(wanted, createLibrary(files)).value?.deprecations ?? []);
+
 interface DefinedProtocol {
   readonly protocol: Protocol;
   /** The file that defines it. */

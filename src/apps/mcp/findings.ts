@@ -2,7 +2,7 @@
 
 import type { CommandEvent } from "../../api/internal/listener.ts";
 import { type Finding, fullNetworkHint, fullNetworkOf, verdictKind } from "../../checker/counterexample/index.ts";
-import type { DivergenceExplanation } from "../../conformance/compare/index.ts";
+import type { DivergenceExplanation, ProtocolWarning } from "../../conformance/compare/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { historyVerdict, verdictName } from "../../output/report/conformance/history/history-outcome.ts";
 import {
@@ -60,6 +60,9 @@ function adviceOn(finding: Finding, model: Model): string {
 
 const differencesOf = (account: DivergenceExplanation | undefined) =>
   account?.differences.map(({ what, code, model }) => ({ field: what, code, model }));
+
+/** The report has the trace. */
+const withoutTrace = ({ trace: _trace, ...warning }: ProtocolWarning): object => warning;
 
 export function answerPartOf(event: CommandEvent): AnswerPart {
   switch (event.kind) {
@@ -136,6 +139,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
             limit,
           },
         ],
+        warnings: statistics.warnings?.map(withoutTrace),
         differences: differencesOf(explanation),
         places: event.divergenceContext?.places.map(answerLocation),
         next: repairs
@@ -179,6 +183,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
             limit: firstUndecidedReason(simulatedChecks(event.runs)),
           },
         ],
+        warnings: result.warnings.map(withoutTrace),
         differences: differencesOf(failure?.explanation.kind === "walk" ? failure.explanation.walk : undefined),
         next: failure
           ? `Fix the code at the last step of \`report\`, and rerun ${runName(failure.seed, failure.size)}. The \`lockstep\` tool may find a shorter trace and suggest edits.`

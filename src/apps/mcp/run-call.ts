@@ -90,7 +90,8 @@ async function runCommand({ args, seconds, warnings }: ToolCall, main: Main, hos
     } else parts.push({ ...part, places: [] });
   });
   parts.push({ warnings });
-  const code = exit === exitCodes.interrupted ? worstExitCode(codes) : exit;
+  const ofArguments = warnings?.length && args.includes("--strict") ? [exitCodes.warning] : [];
+  const code = worstExitCode(exit === exitCodes.interrupted ? codes : [exit, ...ofArguments]);
   const lists: AnswerPart = Object.fromEntries(
     listFields.map((field) => [field, parts.flatMap<unknown>((part) => part[field] ?? [])]),
   );
@@ -101,9 +102,13 @@ async function runCommand({ args, seconds, warnings }: ToolCall, main: Main, hos
   const text = written.output + (verdict === "failed" ? written.errors : "");
   // Remove underlines, which would be misaligned once the padding is collapsed.
   const report = reportLines(text.replace(/^ *│ *\^+$/gm, "").replace(/ {3,}/g, "  "));
-  const answer: ToolAnswer = { verdict, next: first?.next ?? nextAfter(verdict, lists), ...lists, report };
+  const next = code === exitCodes.warning ? afterStrictFailure : (first?.next ?? nextAfter(verdict, lists));
+  const answer: ToolAnswer = { verdict, next, ...lists, report };
   return { answer, wrong: failure };
 }
+
+const afterStrictFailure =
+  "The check is strict, so resolve each warning or assumption in `checks` and `warnings`, and call again.";
 
 const verdicts: Readonly<Partial<Record<ExitCode, ToolAnswer["verdict"]>>> = {
   [exitCodes.holds]: "holds",

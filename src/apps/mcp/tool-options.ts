@@ -27,7 +27,7 @@ function schemaOf({ flag = "", type }: OptionSpec): z.ZodType {
   return "min" in json ? z.int(error).min(json.min, error) : z.enum(json.choices, error);
 }
 
-/** The input of a tool: its `own` arguments, the options of `command` in `names`, and `maxTime`. */
+/** The input of a tool: its `own` arguments, the options of `command` in `names`, `strict` and `maxTime`. */
 export function toolInput<Command extends CommandName, Own extends z.ZodRawShape>(
   command: Command,
   names: readonly OptionName<Command>[],
@@ -35,7 +35,7 @@ export function toolInput<Command extends CommandName, Own extends z.ZodRawShape
 ) {
   const shape: Record<string, z.ZodType> = {};
   const aliases = new Map<string, string>();
-  for (const name of [...names, "maxTime"]) {
+  for (const name of [...names, "strict", "maxTime"]) {
     const spec = optionsOf(command)[name]!;
     const schema =
       name === "maxTime"

@@ -174,6 +174,7 @@ export const code = {
   ...group("What to check", {
     model: { flag: "-m, --model <file>", help: "the model that the code implements", isRequired: true },
     set: shared.set,
+    strict: { ...shared.strict, library: undefined },
     untraced: shared.repeatable("--untraced <action>", "an action that needs no trace point"),
     unchecked: shared.repeatable("--unchecked <variable>", "a durable variable that this code does not have"),
   }),

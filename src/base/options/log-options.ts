@@ -55,6 +55,7 @@ export const history = {
       flag: "-o, --object <name>",
       help: "sequential specification of the object: a .spec file, or one of register, store, queue, lock, counter, registers, leased-lock, set, lists, mutex",
     },
+    strict: { ...shared.strict, library: undefined },
     isolation: {
       flag: "--isolation <level>",
       type: types.oneOf(

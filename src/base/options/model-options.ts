@@ -52,7 +52,7 @@ export const check = {
       "folder of the models that claim the theories being checked (default: models/ next to their folder)",
     ),
     strict: {
-      flag: "--strict",
+      ...shared.strict,
       help: "exit 15 on warnings, such as actions that are never enabled or vacuous implications",
     },
     watch: { flag: "--watch", help: "check again whenever an input file changes" },
@@ -226,6 +226,7 @@ export const prove = {
       flag: "--only <claim>",
       help: "prove only this property, lemma or loop invariant, or `noModelError`",
     },
+    strict: shared.strict,
     action: {
       ...shared.repeatable("--action <name>", "try only the steps of this action, which proves no claim"),
       library: { ...types.texts, expected: 'a list of action names, such as `["Server.timeout"]`' },

@@ -41,12 +41,12 @@ export type OptionValues<Command extends CommandName> = { readonly [Name in Opti
  */
 const commonOptions: { readonly [Command in CommandName]?: readonly OptionName<Command>[] } = {
   check: ["config", "set", "all", "traceOut", "json"],
-  prove: ["config", "set", "only", "all", "effort", "maxTime", "search", "save", "json"],
+  prove: ["config", "set", "only", "all", "strict", "effort", "maxTime", "search", "save", "json"],
   explore: ["only", "case", "fault", "delays", "maxTime", "seeds", "traceOut", "replay", "html", "json", "junit"],
   compare: ["run", "search", "config", "set", "fault", "strict", "maxTime", "testOut", "json", "quiet"],
   simulate: ["run", "nodes", "set", "fault", "strict", "maxTime", "seed", "seeds", "json", "traceOut"],
   conform: ["map", "set", "fault", "strict", "maxTime", "html", "json", "junit"],
-  history: ["object", "isolation", "initial", "maxTime", "html", "json"],
+  history: ["object", "isolation", "initial", "strict", "maxTime", "html", "json"],
 };
 
 export const optionsOf = (command: string): OptionSpecs => optionTable[command as CommandName] ?? {};

@@ -180,6 +180,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
   return conclude(request, context, {
     errors,
     strict: request.strict,
+    isOutputData: request.asRun,
     warnings: results.warnings,
     checks: [
       ...scenarios,

@@ -115,19 +115,21 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
   };
   const outcome = result.kind === "stale" ? { verdict: "stale", reason: result.reason } : { verdict: "confirmed" };
   const replayed = { file, model: origin.model, config: origin.configuration, property: origin.property, ...outcome };
-  const code = conclude(request, context, {
-    checks: [check],
-    strict: request.strict,
-    json: (conclusion) => jsonDocument([], [], conclusion, { replay: replayed, ...warningsField(context.warnings) }),
-  });
-  if (request.json) return code;
+  const end = (): ExitCode =>
+    conclude(request, context, {
+      checks: [check],
+      strict: request.strict,
+      isOutputData: request.asRun,
+      json: (conclusion) => jsonDocument([], [], conclusion, { replay: replayed, ...warningsField(context.warnings) }),
+    });
+  if (request.json) return end();
   if (result.kind === "stale") {
     printLine(`${paint.bad("✗")} ${file} is stale: ${result.reason}`);
-    return code;
+    return end();
   }
   if (request.asRun && "trace" in result.finding && result.finding.trace) {
     print(asRun(result.finding.trace, machine, "replayed", failingStep(result.finding)).trimEnd());
-    return code;
+    return end();
   }
   if (!request.quiet) {
     print(
@@ -135,5 +137,5 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
     );
     printLine(`${paint.good("✓")} ${file} is still a counterexample for ${job.name}`);
   }
-  return code;
+  return end();
 }

@@ -11,7 +11,17 @@ import { withinLimit } from "../invocation/within-limit.ts";
 import type { CheckRequest } from "./requests.ts";
 import { runScenarios } from "./run-scenarios.ts";
 
-const supportedFlags = ["scenario", "model", "max-time", "html", "mermaid", "json", "quiet", ...reportFormatNames];
+const supportedFlags = [
+  "scenario",
+  "model",
+  "max-time",
+  "html",
+  "mermaid",
+  "json",
+  "quiet",
+  "strict",
+  ...reportFormatNames,
+];
 
 /** `flags` lists the names of the options given on the command line. */
 export function checkScenario(request: CheckRequest, flags: readonly string[], context: CommandContext): ExitCode {
@@ -40,7 +50,10 @@ function runNamedScenarios(request: CheckRequest, flags: readonly string[], cont
   const names = jobs.flatMap((job) => job.model.runs.map(({ name }) => name));
   const unknown = wanted.filter((name) => !names.includes(name));
   if (unknown.length > 0) return refuse(...unknown.map((name) => unknownScenario(name, names)));
-  return conclude(request, context, { checks: jobs.flatMap((job) => runScenarios(job, request, context)) });
+  return conclude(request, context, {
+    strict: request.strict,
+    checks: jobs.flatMap((job) => runScenarios(job, request, context)),
+  });
 }
 
 function unknownScenario(name: string, names: readonly string[]): Diagnostic {

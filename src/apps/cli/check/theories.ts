@@ -84,6 +84,7 @@ export async function checkTheories(
   const warned = reportWarnings([...theories, { name: "models", path: "", warnings }], request, context);
   return conclude(reports, context, {
     strict: request.strict,
+    isOutputData: (request.format ?? "text") !== "text",
     errors: diagnostics,
     errorCode: diagnostics.some(({ rule }) => rule === "usage") ? exitCodes.usage : exitCodes.input,
     warnings: request.strict ? [] : warnings.map((warning) => checkedWarning(warning, { suite: "models", file: "" })),

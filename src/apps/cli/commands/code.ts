@@ -46,6 +46,7 @@ interface CodeRequest extends ReportRequest {
   readonly untraced: readonly string[];
   readonly unchecked: readonly string[];
   readonly set: readonly string[];
+  readonly strict?: boolean;
   readonly json?: boolean;
   readonly quiet?: boolean;
 }
@@ -73,6 +74,7 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
   if (unknown.length > 0) return concludeWithErrors(request, context, unknown, exitCodes.usage);
   const { files, diagnostics } = readCodeFiles(host, request.paths);
   if (diagnostics.length > 0) return concludeWithErrors(request, context, diagnostics, exitCodes.usage);
+  context.warn(model.deprecations, request.strict || !(request.json || request.quiet));
   context.warn(absentFunctions(request, files));
 
   const started = host.now();
@@ -110,6 +112,7 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
   }
   const result = jsonResult(request, report, model, seconds, verdict);
   return conclude(request, context, {
+    strict: request.strict,
     checks: checks.map((check, at) => (at === 0 ? { ...check, seconds } : check)),
     json: (conclusion) => jsonDocument([result], [], conclusion),
   });

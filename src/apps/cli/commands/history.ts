@@ -3,6 +3,7 @@
  * output; `history-phases.ts` does the work.
  */
 
+import { objectWarnings } from "../../../api/internal/objects.ts";
 import { saveText } from "../../../host/files.ts";
 import { historyChecks, historyJson, historyText, historyTimeline } from "../../../output/report/conformance/index.ts";
 import {
@@ -21,6 +22,7 @@ import type { Subcommand } from "../invocation/subcommand.ts";
 import { decideHistory, type HistorySettings } from "./history-phases.ts";
 
 interface HistoryRequest extends HistorySettings, ReportRequest, PictureRequest {
+  readonly strict?: boolean;
   readonly svg?: string;
 }
 
@@ -59,6 +61,7 @@ async function checkFile(path: string, request: HistoryRequest, context: Command
     if (!request.json) printLine(`${verdictMark(checks, createPaint(false))} ${path} is undecided: ${reason}`);
   }
   if (explanation) {
+    context.warn(objectWarnings(request.object, host), request.strict || !(request.json || request.quiet));
     context.listener?.({ kind: "history", explanation });
     if (!request.json && !(request.quiet && allHold(checks))) print(historyText(explanation, paint, width));
     if (request.svg !== undefined) {
@@ -70,6 +73,7 @@ async function checkFile(path: string, request: HistoryRequest, context: Command
     }
   }
   return conclude(request, context, {
+    strict: request.strict,
     checks,
     errors,
     errorCode: exitCodes.usage,

@@ -52,6 +52,7 @@ interface ProveRequest extends ProofRequest, ReportRequest {
   readonly all?: boolean;
   readonly z3?: string;
   readonly smt2?: string;
+  readonly strict?: boolean;
   readonly save?: boolean;
   readonly quiet?: boolean;
 }
@@ -62,6 +63,7 @@ Exit codes:
     3  not proved: not inductive, unknown, unsupported, or a limit was reached
    10  an assumption is false
    12  a run from an initial state violates a claim or a lemma
+   15  there are warnings, and \`--strict\` was given
    75  a run from an initial state has a model error
   130  interrupted
   150  error in an input file
@@ -124,6 +126,7 @@ async function proveAll(request: ProveRequest, context: CommandContext): Promise
     }),
   );
   return conclude(request, context, {
+    strict: request.strict,
     errors,
     errorCode: opened && !solver ? exitCodes.usage : undefined,
     checks: [...results.checks, ...notRequested],

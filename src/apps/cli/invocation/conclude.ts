@@ -25,6 +25,8 @@ interface CommandResult {
   readonly warnings?: readonly Checked[];
   /** Whether `warnings` and those of the context count as violations. */
   readonly strict?: boolean;
+  /** Whether the standard output is for programs, such as a scenario or a table, and must have no verdict line. */
+  readonly isOutputData?: boolean;
   /** Errors in the input, and outputs that could not be written. The caller has printed them. */
   readonly errors?: readonly Diagnostic[];
   /** The exit code for `errors`. By default, each has the code of its rule. */
@@ -46,7 +48,11 @@ export function conclude(request: ReportRequest, context: CommandContext, result
   const conclusion = conclusionOf([...all, ...unwritten.map((error) => checkedDiagnostic(error, exitCodes.usage))]);
   context.listener?.({ kind: "conclusion", conclusion });
   if (request.json) context.host.output.write(json(conclusion));
-  else if (result.strict && conclusion.exit === exitCodes.warning) context.print(strictFailureLine(all, context.paint));
+  else if (result.strict && conclusion.exit === exitCodes.warning) {
+    const line = strictFailureLine(all, context.paint);
+    if (result.isOutputData) context.host.errors.write(`${line}\n`);
+    else context.print(line);
+  }
   return conclusion.exit;
 }
 

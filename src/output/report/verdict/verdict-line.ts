@@ -5,8 +5,9 @@
 
 import type { Statistics, Verdict } from "../../../checker/counterexample/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
-import type { Checked } from "../checks/checked.ts";
+import { type Checked, exitCodeOf } from "../checks/checked.ts";
 import { conclusionOf, verdictMark } from "../checks/conclusion.ts";
+import { exitCodes } from "../checks/exit-codes.ts";
 import { factLines } from "../text/lists.ts";
 import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
@@ -104,11 +105,19 @@ function foundSoFar({ found = [] }: Verdict): string {
  * violation.
  */
 export function otherChecksSuffix(checks: readonly Checked[]): string {
-  const { verdict } = conclusionOf(checks);
-  const others = checks.filter((check) => check.verdict === verdict).length;
-  if (verdict === "holds") return "";
+  if (conclusionOf(checks).verdict === "holds") return "";
+  const rest = checks.filter((check) => exitCodeOf(check) !== exitCodes.warning);
+  const warnings = checks.length - rest.length;
+  const { verdict } = conclusionOf(rest);
+  const others = verdict === "holds" ? 0 : rest.filter((check) => check.verdict === verdict).length;
   const state = verdict === "undecided" ? "undecided" : "violated";
-  return `, but ${plural(others, "other check")} ${others === 1 ? "is" : "are"} ${state}`;
+  const parts = [
+    ...(warnings > 0 ? [`has ${plural(warnings, "warning")}`] : []),
+    ...(others > 0 || warnings === 0
+      ? [`${plural(others, "other check")} ${others === 1 ? "is" : "are"} ${state}`]
+      : []),
+  ];
+  return `, but ${parts.join(", and ")}`;
 }
 
 /** Returns the verdict sentence and its statistics. `name` is the name of the model and configuration. */

@@ -54,7 +54,7 @@ export const codeVerdict = (
   ...emptyResult,
   verdict,
   tone: verdictTone(checks),
-  warnings: warnings.map(({ message }) => ({ message })),
+  warnings: warnings.map(({ message, hint }) => ({ message, hint })),
   asked: checks.map((check) => ({
     name: check.name,
     tone: verdictTone([check]),
