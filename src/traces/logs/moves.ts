@@ -18,7 +18,7 @@ import { byzantineNodes } from "./byzantine.ts";
 import type { IgnoredVariables } from "./comparison.ts";
 import { isSameEnvelope } from "./implementation-steps.ts";
 import { TooManyInstances } from "./limited-machine.ts";
-import { type Item, isTimedBefore, isWrittenBefore, type LogItems } from "./log/items.ts";
+import { eventCountOf, firstNumberOf, type Item, isWrittenBefore, type LogItems } from "./log/items.ts";
 import type { Matcher, Matches } from "./matcher.ts";
 import type { MessageTracker } from "./message-tracker.ts";
 import type { Guessing } from "./model/guesses.ts";
@@ -138,13 +138,14 @@ export class Moves {
       );
       if (late !== undefined) return late;
     }
-    const times = item.kind === "event" && item.time !== undefined;
+    const start = item.kind === "event" ? item.time?.[0] : undefined;
     const lines = order.includes("lines");
-    if (!times && !lines) return undefined;
+    if (start === undefined && !lines) return undefined;
     return this.#nodes.find((_name, other) => {
       const theirs = other !== node && this.next(searchNode, other);
       if (!theirs) return false;
-      return (lines && isWrittenBefore(theirs, item)) || isTimedBefore(theirs, item);
+      if (lines && isWrittenBefore(theirs, item)) return true;
+      return start !== undefined && this.context.items.hasEventBefore(other, searchNode.positions[other] ?? 0, start);
     });
   }
 
@@ -304,13 +305,16 @@ export class Moves {
     const self = this.context.matcher.member(this.#nodes[node] ?? "");
     const actions = this.context.matcher.actionsOf(this.#nodes[node] ?? "", null);
     const steps = actions.flatMap((action) => this.take(searchNode, action, self));
+    // An open-ended gap may hold more events than numbers. A clock that knows of the item after it knows of them all.
+    const following = this.context.items.at(node, (searchNode.positions[node] ?? 0) + 1);
+    const number = Math.min(gap.from + done, following ? firstNumberOf(following) : Infinity);
     const inside = steps.map((step) => {
       const move: Move = { kind: "gap", node, item: gap, steps: [step] };
-      const after = this.#after(searchNode, move, step.target, gap.from + done, false);
+      const after = this.#after(searchNode, move, step.target, number, false);
       return {
         ...after,
         within: searchNode.within.with(node, done + 1),
-        reached: searchNode.reached.with(node, gap.from + done),
+        reached: searchNode.reached.with(node, Math.max(searchNode.reached[node] ?? 0, gap.from + done)),
       };
     });
     return [...leave, ...inside];
@@ -330,10 +334,9 @@ export class Moves {
       true,
     );
     const following = this.context.items.at(node, (searchNode.positions[node] ?? 0) + 1);
-    const number = following?.kind === "event" ? following.event.i - 1 : (gap.to ?? gap.from);
+    const number = following ? firstNumberOf(following) - Number(following.kind !== "fault") : (gap.to ?? gap.from);
     return {
       ...after,
-      explained: searchNode.explained,
       within: searchNode.within.with(node, 0),
       reached: searchNode.reached.with(node, Math.max(searchNode.reached[node] ?? 0, number)),
     };
@@ -463,7 +466,7 @@ export class Moves {
 
   #after(searchNode: SearchNode, move: Move, target: State, number: number, passes: boolean): SearchNode {
     const { item } = move;
-    const first = (item?.kind !== "gap" && item?.first) || number;
+    const first = item && item.kind !== "gap" ? firstNumberOf(item) : number;
     const followed = this.context.messages.follow(move.steps, target, searchNode.sends, first);
     const { node } = move;
     const steps = followed.copied.length > 0 ? [...move.steps, ...followed.copied] : move.steps;
@@ -480,7 +483,7 @@ export class Moves {
       sends: followed.sends,
       resets: searchNode.resets,
       depth: searchNode.depth + 1,
-      explained: searchNode.explained + (passes && item?.kind === "event" ? 1 : 0),
+      explained: searchNode.explained + (passes && item ? eventCountOf(item) : 0),
       via: { ...move, steps },
       before: searchNode,
     };

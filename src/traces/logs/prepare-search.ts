@@ -1,5 +1,6 @@
 /** Sets up one search through a log. Any assumptions beyond the log's contents are passed in as parameters. */
 
+import { assert } from "../../base/support/index.ts";
 import { ImmutableMap, type List, type Machine } from "../../checker/interpreter/index.ts";
 import type { Cancellable } from "../../checker/search/index.ts";
 import type { Program } from "../../language/ir/index.ts";
@@ -133,7 +134,10 @@ export function prepareSearch(
       const last = places.at(-1);
       if (!from && last) for (const [node, position] of last.positions.entries()) items.discard(node, position);
     },
-    finish: (searchNode) => validateLosses(matcher, survey, searchNode),
+    finish: (searchNode) => {
+      assert(searchNode.explained === survey.events, "a path to the end of the log has consumed each of its events");
+      return validateLosses(matcher, survey, searchNode);
+    },
   });
   const none = header.nodes.map(() => 0);
   const byzantine = header.byzantine?.map((node) => matcher.member(node));

@@ -24,7 +24,7 @@ export class SendLookahead {
     actionsOf: (node: string, name: string | null) => readonly Action[],
   ) {
     const known = nodes.map((node) => survey.nodes.get(node));
-    const hasGaps = known.some((node) => !node || node.openGap || node.events.size < node.known.last);
+    const hasGaps = known.some((node) => !node || node.parts.some(({ kind }) => kind === "gap"));
     const others = actions.some((action) => !nodeActionKinds.has(action.kind) && messagesOf(action).size > 0);
     this.#hasUnloggedSends = hasGaps || others;
     this.#last = nodes.map((node, at) => {

@@ -4,8 +4,9 @@
  * the rest can still be checked; the survey has already reported them.
  */
 import type { EventLine, FaultLine, HeaderLine } from "../../../base/log/index.ts";
-import { type ByteSource, Ledger } from "../../input/index.ts";
+import { type ByteSource, InputError, Ledger } from "../../input/index.ts";
 import { joinEvents } from "./joined-events.ts";
+import type { Gap, Origin, Part } from "./layout.ts";
 import { readLog } from "./parse-line.ts";
 import type { Survey } from "./survey.ts";
 import { type Interval, intervalOf } from "./times.ts";
@@ -16,14 +17,7 @@ type NodeFault = Extract<FaultLine, { readonly node: string }>;
 export type Item =
   | ({ readonly kind: "event"; readonly event: EventLine; readonly time?: Interval } & Origin & JoinedStep)
   | ({ readonly kind: "fault"; readonly fault: NodeFault } & Origin & JoinedStep)
-  /** Events `from` through `to` happened but were not logged. Without `to`, their number is unknown. */
-  | ({ readonly kind: "gap"; readonly from: number; readonly to?: number } & Origin);
-
-interface Origin {
-  readonly line: number;
-  /** The entry's index in the file. It orders items that share a line, as in a compact array. */
-  readonly index?: number;
-}
+  | Gap;
 
 /** Whether `one` is written before `other`. */
 export const isWrittenBefore = (one: Item, other: Item): boolean =>
@@ -44,11 +38,24 @@ interface JoinedStep {
    * The sequence number of the first event. A clock that includes it can have received any message that the step sent.
    */
   readonly first?: number;
-  /**
-   * The node crashed during the step. The logged sends and durable writes happened; the rest of the step is unknown.
-   */
+  /** The log lacks the rest of the step. The logged sends and durable writes happened. */
   readonly isCut?: boolean;
 }
+
+/** The number of the log's events that an item consists of. */
+export function eventCountOf(item: Item): number {
+  if (item.kind === "gap") return 0;
+  const { i } = item.kind === "event" ? item.event : item.fault;
+  return item.first === undefined ? Number(item.kind === "event") : i - item.first + 1;
+}
+
+/** The least entry for the item's node in a vector clock that knows of the item's messages. */
+export const firstNumberOf = (item: Item): number =>
+  item.kind === "gap"
+    ? item.from
+    : item.kind === "event"
+      ? (item.first ?? item.event.i)
+      : item.fault.i - eventCountOf(item);
 
 /** The maximum number of buffered items. It is exceeded if some node's lines appear much too late in the file. */
 const maxBuffered = 4_000_000;
@@ -61,35 +68,50 @@ type Step = Extract<Item, { readonly kind: "event" | "fault" }>;
 
 interface Queue {
   readonly items: Item[];
+  /** For each item, the earliest end of its own interval and of those behind it in `items`. */
+  readonly deadlines: (bigint | undefined)[];
   /** The number of items discarded from the front. */
   discarded: number;
-  /** The sequence number of the next expected event. */
-  next: number;
-  readonly early: Map<number, Item[]>;
+  readonly parts: readonly Part[];
+  /** The index of the first part that is not completely in `items`. */
+  part: number;
+  /** The sequence number of the last event in `items` or `open`. */
+  last: number;
+  /** The sequence number of the node's last event with a time. */
+  readonly lastTimed: number;
+  /** The latest start of an interval in `items`. The survey has checked that no further event ends before it. */
+  latestStart: bigint | undefined;
+  /** The events that have been read but are not yet in `items`, by sequence number. */
+  readonly unplaced: Map<number, Step>;
   /** A step whose continuation has not been read yet. */
   open: Step | undefined;
-  /** Ranges of sequence numbers that no line covers. */
-  readonly missing: readonly (readonly [number, number])[];
 }
 
 export class LogItems {
   readonly #queues: readonly Queue[];
+  readonly #queuesByName: ReadonlyMap<string, Queue>;
   readonly #lines: Iterator<Entry, undefined>;
-  readonly #nodeIndexes: ReadonlyMap<string, number>;
   readonly #skipped: ReadonlySet<number>;
+  /** The faults that have been read but are not yet in a queue, by their index in the file. */
+  readonly #unplacedFaults = new Map<number, Step>();
   #buffered = 0;
-  #isAtEnd = false;
 
   /** Nodes are identified by their index in the header's list. */
   constructor(open: ByteSource, survey: Survey) {
-    const names = [...survey.nodes.keys()];
-    this.#nodeIndexes = new Map(names.map((name, nodeIndex) => [name, nodeIndex]));
     this.#skipped = survey.skipped;
-    this.#queues = names.map((name) => {
-      const node = survey.nodes.get(name);
-      const missing = node && !node.openGap ? node.known.missing() : [];
-      return { items: [], discarded: 0, next: 1, early: new Map(), open: undefined, missing };
-    });
+    this.#queues = [...survey.nodes.values()].map(({ parts, lastTimed }) => ({
+      items: [],
+      deadlines: [],
+      discarded: 0,
+      parts,
+      part: 0,
+      last: 0,
+      lastTimed,
+      latestStart: undefined,
+      unplaced: new Map(),
+      open: undefined,
+    }));
+    this.#queuesByName = new Map([...survey.nodes.keys()].map((name, node) => [name, this.#queues[node]!]));
     this.#lines = entries(open, survey.header);
   }
 
@@ -97,8 +119,18 @@ export class LogItems {
   at(node: number, position: number): Item | undefined {
     const queue = this.#queues[node];
     if (!queue) return undefined;
-    while (!this.#isAtEnd && position - queue.discarded >= queue.items.length) this.#readNext();
+    while (position - queue.discarded >= queue.items.length && queue.part < queue.parts.length) this.#extend(queue);
     return queue.items[position - queue.discarded];
+  }
+
+  /** Whether an event of `node`, at `position` or after it, ended before `time`. */
+  hasEventBefore(node: number, position: number, time: bigint): boolean {
+    const queue = this.#queues[node]!;
+    for (;;) {
+      if ((queue.deadlines[position - queue.discarded] ?? time) < time) return true;
+      if (queue.last >= queue.lastTimed || (queue.latestStart !== undefined && queue.latestStart >= time)) return false;
+      this.at(node, queue.discarded + queue.items.length);
+    }
   }
 
   /** Allows the items of `node` before `position` to be discarded. */
@@ -107,76 +139,71 @@ export class LogItems {
     // Discard in batches, because each removal shifts the remaining items.
     if (!queue || position - queue.discarded < 1000) return;
     const count = position - queue.discarded;
-    queue.items.splice(0, count);
+    for (const item of queue.items.splice(0, count)) this.#buffered -= eventCountOf(item);
+    queue.deadlines.splice(0, count);
     queue.discarded = position;
-    this.#buffered -= count;
+  }
+
+  /** Takes the node's next event, fault or gap. */
+  #extend(queue: Queue): void {
+    const part = queue.parts[queue.part]!;
+    const item = part.kind === "gap" ? this.#placed(queue, part) : this.#nextOf(queue, part);
+    if (item.kind === "event") {
+      queue.last = item.event.i;
+      queue.unplaced.delete(queue.last);
+    } else if (part.kind === "fault") this.#unplacedFaults.delete(part.index);
+    if (part.kind !== "events" || part.to === queue.last) queue.part += 1;
+    this.#put(queue, item);
+  }
+
+  /** Reads up to the first line of a part that the queue has not taken. */
+  #nextOf(queue: Queue, part: Exclude<Part, Gap>): Step {
+    for (;;) {
+      const found =
+        part.kind === "fault"
+          ? this.#unplacedFaults.get(part.index)
+          : queue.unplaced.get(Math.max(part.from, queue.last + 1));
+      if (found) return found;
+      this.#readNext();
+    }
+  }
+
+  /** In the order of lines, a gap comes no later than the node's items after it. */
+  #placed(queue: Queue, gap: Gap): Gap {
+    let placed = gap;
+    for (let at = queue.part + 1; at < queue.parts.length; at++) {
+      const part = queue.parts[at]!;
+      const later = part.kind === "gap" ? part : this.#nextOf(queue, part);
+      if (isWrittenBefore(later, placed)) placed = { ...gap, line: later.line, index: later.index };
+      if (part.kind !== "gap") break;
+    }
+    return placed;
   }
 
   #readNext(): void {
-    const { value, done } = this.#lines.next();
-    if (done || !value) {
-      this.#isAtEnd = true;
-      for (const queue of this.#queues) this.#interruptOpenStep(queue);
-      return;
-    }
+    const { value } = this.#lines.next();
+    if (!value) throw new InputError("trace-order", "it changed while it was being checked", "check a copy of the log");
     if (this.#skipped.has(value.index)) return;
-    const name = value.kind === "event" ? value.event.node : value.kind === "fault" ? value.fault.node : value.node;
-    const queue = this.#queues[this.#nodeIndexes.get(name) ?? -1];
-    if (!queue) return;
-    if (value.kind === "event") this.#enqueueAt(queue, value.event.i, value);
-    else if (value.kind === "fault") this.#put(queue, value);
-    else {
-      const { line, index, from, to } = value;
-      this.#enqueueAt(queue, from, { kind: "gap", line, index, from, ...(to === undefined ? {} : { to }) });
-    }
+    if (value.kind === "fault") this.#unplacedFaults.set(value.index, value);
+    else this.#queuesByName.get(value.event.node)?.unplaced.set(value.event.i, value);
+    this.#buffered += eventCountOf(value);
     if (this.#buffered > maxBuffered)
       throw new LogTooWide(`more than ${maxBuffered} events are waiting for events of other nodes`);
   }
 
-  /** Enqueues an event or a gap that starts at sequence number `i`. */
-  #enqueueAt(queue: Queue, i: number, item: Item): void {
-    const missing = queue.missing.find(([from, to]) => from <= queue.next && queue.next <= to);
-    if (i > queue.next && !missing && !this.#endsOpenGap(queue)) {
-      queue.early.set(i, [...(queue.early.get(i) ?? []), item]);
-      return;
-    }
-    if (i > queue.next && missing) {
-      const to = Math.min(i - 1, missing[1]);
-      this.#put(queue, { kind: "gap", line: item.line, index: item.index, from: queue.next, to });
-      queue.next = to + 1;
-      this.#enqueueAt(queue, i, item);
-      return;
-    }
-    this.#put(queue, item);
-    queue.next = item.kind === "gap" ? (item.to ?? item.from) + 1 : i + 1;
-    for (const waiting of queue.early.get(queue.next) ?? []) {
-      queue.early.delete(queue.next);
-      this.#enqueueAt(queue, queue.next, waiting);
-    }
-  }
-
-  #endsOpenGap(queue: Queue): boolean {
-    const last = queue.items.at(-1);
-    return last?.kind === "gap" && last.to === undefined;
-  }
-
   #put(queue: Queue, next: Item): void {
-    const { open } = queue;
-    if (next.kind !== "event") this.#interruptOpenStep(queue);
-    queue.open = undefined;
-    const item = open && next.kind === "event" ? joinEvents(open, next) : next;
-    if (isContinued(item)) queue.open = item;
-    else this.#push(queue, item);
-  }
-
-  #interruptOpenStep(queue: Queue): void {
-    if (queue.open) this.#push(queue, { ...queue.open, isCut: true });
-    queue.open = undefined;
-  }
-
-  #push(queue: Queue, item: Item): void {
-    queue.items.push(item);
-    this.#buffered += 1;
+    const item = queue.open && next.kind === "event" ? joinEvents(queue.open, next) : next;
+    queue.open = isContinued(item) && queue.parts[queue.part]?.kind === "events" ? item : undefined;
+    if (queue.open) return;
+    queue.items.push(isContinued(item) ? { ...item, isCut: true } : item);
+    const { deadlines } = queue;
+    deadlines.push(undefined);
+    const time = (next.kind === "event" && next.time) || (item.kind === "event" && item.time);
+    if (!time) return;
+    const [start, end] = time;
+    if (queue.latestStart === undefined || start > queue.latestStart) queue.latestStart = start;
+    for (let at = deadlines.length - 1; at >= 0 && (deadlines[at] === undefined || deadlines[at]! > end); at--)
+      deadlines[at] = end;
   }
 }
 
@@ -184,10 +211,7 @@ const isContinued = (item: Item): item is Step =>
   (item.kind === "event" && item.event.continues === true) ||
   (item.kind === "fault" && item.fault.fault === "restart" && item.fault.continues === true);
 
-type Entry = { readonly index: number } & (
-  | Step
-  | (Extract<Item, { readonly kind: "gap" }> & { readonly node: string })
-);
+type Entry = Step & { readonly index: number };
 
 function* entries(open: ByteSource, { order }: HeaderLine): Generator<Entry, undefined> {
   const isTimed = order.includes("ts");
@@ -200,7 +224,6 @@ function* entries(open: ByteSource, { order }: HeaderLine): Generator<Entry, und
     if ("action" in read)
       yield { kind: "event", line, index, event: read, time: isTimed ? intervalOf(value.ts, text) : undefined };
     else if ("fault" in read && "node" in read) yield { kind: "fault", line, index, fault: read };
-    else if ("gap" in read) yield { kind: "gap", line, index, node: read.gap, from: read.from, to: read.to };
   }
   return undefined;
 }

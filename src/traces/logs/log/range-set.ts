@@ -12,6 +12,10 @@ export class RangeSet {
     return this.#ranges.at(-1)?.[1] ?? 0;
   }
 
+  get ranges(): readonly (readonly [number, number])[] {
+    return this.#ranges;
+  }
+
   has(number: number): boolean {
     return this.#find(number) !== undefined;
   }
@@ -31,24 +35,6 @@ export class RangeSet {
     } else if (joinsBefore) before[1] = number;
     else if (joinsAfter) after[0] = number;
     else ranges.splice(index, 0, [number, number]);
-  }
-
-  /** Adds all integers from `from` through `to`. */
-  addRange(from: number, to: number): void {
-    const touching = this.#ranges.filter(([low, high]) => low <= to + 1 && high >= from - 1);
-    const low = Math.min(from, ...touching.map(([start]) => start));
-    const high = Math.max(to, ...touching.map(([, end]) => end));
-    const index = this.#ranges.findIndex(([, end]) => end >= from - 1);
-    this.#ranges.splice(index < 0 ? this.#ranges.length : index, touching.length, [low, high]);
-    this.size += high - low + 1 - touching.reduce((sum, [start, end]) => sum + end - start + 1, 0);
-  }
-
-  /** Returns the ranges between 1 and the largest member that are not in the set. */
-  missing(): readonly (readonly [number, number])[] {
-    return this.#ranges.flatMap(([from], at) => {
-      const before = this.#ranges[at - 1]?.[1] ?? 0;
-      return from > before + 1 ? [[before + 1, from - 1] as const] : [];
-    });
   }
 
   #find(number: number): [number, number] | undefined {

@@ -6,6 +6,7 @@
 import type { EventLine, FaultLine, HeaderLine, Json, MessageView } from "../../../base/log/index.ts";
 import { type ByteSource, type InputSummary, Ledger, skipReasons } from "../../input/index.ts";
 import { extentOf } from "./extents.ts";
+import { layoutOf, type Marker, type Part } from "./layout.ts";
 import type { LogErrors } from "./log-errors.ts";
 import { type LogEntry, type ParsedLine, readLog } from "./parse-line.ts";
 import { RangeSet } from "./range-set.ts";
@@ -14,13 +15,18 @@ import { TimeCheck } from "./time-check.ts";
 interface NodeSurvey {
   /** The sequence numbers of the events that were read. */
   readonly events: RangeSet;
-  /** `events` plus the numbers covered by `gap` lines. */
-  readonly known: RangeSet;
+  /** The node's faults and gaps, in the order of the file. */
+  readonly markers: Marker[];
+  /** Its events, faults and gaps, in the order in which they happened. */
+  parts: readonly Part[];
+  /** The greatest sequence number of an event or a gap. */
+  last: number;
+  /** The greatest sequence number of an event that is ordered by time. */
+  lastTimed: number;
   /** For each action name, the sequence number of the node's last such event. The key `null` is for unnamed events. */
   readonly lastOf: Map<string | null, number>;
   /** Whether the node has an open-ended gap. */
   openGap: boolean;
-  crashes: number;
 }
 
 export interface Survey {
@@ -36,7 +42,7 @@ export interface Survey {
   readonly losses: readonly MessageView[];
   readonly duplications: readonly MessageView[];
   readonly faults: ReadonlyMap<FaultLine["fault"], number>;
-  /** The indexes of entries that the search must skip because they are duplicate events or are damaged. */
+  /** The indexes of entries that the search must skip because they are duplicate events or follow `end`. */
   readonly skipped: ReadonlySet<number>;
   /** How every line was classified. */
   readonly input: InputSummary;
@@ -244,7 +250,7 @@ class Surveyor {
       return false;
     }
     if ("action" in line) {
-      this.#enterEvent(line, this.#header);
+      this.#enterEvent(line, this.#header, parsed.ts !== undefined);
       this.#times?.enter(line, parsed, this.#number, this.#text, loggedAt);
     } else if ("fault" in line) this.#enterFault(line);
     else if ("gap" in line) this.#enterGap(line.gap, line.from, line.to);
@@ -257,7 +263,7 @@ class Surveyor {
     return true;
   }
 
-  #enterEvent(event: EventLine, header: HeaderLine): void {
+  #enterEvent(event: EventLine, header: HeaderLine, hasTime: boolean): void {
     const node = this.#known(event.node);
     if (!node) return;
     if (node.events.has(event.i)) {
@@ -272,7 +278,8 @@ class Surveyor {
         `event ${event.i} of ${event.node} appears after event ${before}; it is checked in numerical order`,
       );
     node.events.add(event.i);
-    node.known.add(event.i);
+    node.last = Math.max(node.last, event.i);
+    if (hasTime && header.order.includes("ts")) node.lastTimed = Math.max(node.lastTimed, event.i);
     this.#events += 1;
     for (const name in event.pre) if (!this.#extents.has(name)) this.#extents.set(name, 0);
     for (const name in event.set) {
@@ -320,7 +327,7 @@ class Surveyor {
     else if ("node" in fault) {
       const node = this.#known(fault.node);
       if (!node) return;
-      if (fault.fault === "crash") node.crashes += 1;
+      node.markers.push({ kind: "fault", index: this.#index, after: fault.i });
       if (node.events.last > fault.i)
         this.#reportContradiction(`this ${fault.fault} belongs before event ${fault.i + 1} of ${fault.node}`);
     }
@@ -331,23 +338,21 @@ class Surveyor {
     if (!node) return;
     if (to !== undefined && to < from) {
       this.#reportError("trace-line", `invalid gap: \`from\` (${from}) is greater than \`to\` (${to})`);
-      this.#skipped.add(this.#index);
       return;
     }
     if (to === undefined) node.openGap = true;
-    node.known.addRange(from, to ?? from);
+    node.last = Math.max(node.last, to ?? from);
+    node.markers.push({ kind: "gap", line: this.#number, index: this.#index, from, to });
   }
 
   #known(name: string): NodeSurvey | undefined {
     const node = this.#nodes.get(name);
-    if (!node) {
+    if (!node)
       this.#reportError(
         "trace-line",
         `the node \`${name}\` is not listed in the header`,
         `the header lists ${[...this.#nodes.keys()].join(", ")}`,
       );
-      this.#skipped.add(this.#index);
-    }
     return node;
   }
 
@@ -356,10 +361,12 @@ class Surveyor {
     else
       this.#nodes.set(name, {
         events: new RangeSet(),
-        known: new RangeSet(),
+        markers: [],
+        parts: [],
+        last: 0,
+        lastTimed: 0,
         lastOf: new Map(),
         openGap: false,
-        crashes: 0,
       });
   }
 
@@ -370,7 +377,7 @@ class Surveyor {
       const claim = `\`end\` says that ${name} logged ${declared} ${declared === 1 ? "event" : "events"}`;
       if (declared !== read && this.#damage.count === 0)
         this.#reportMissing(this.#number, `${claim}, but the log contains ${read}`);
-      else if (declared > node.known.last && !node.openGap)
+      else if (declared > node.last && !node.openGap)
         this.#reportMissing(this.#number, `${claim}, but its last event in the log is number ${node.events.last}`);
     }
   }
@@ -381,14 +388,16 @@ class Surveyor {
    */
   #checkCompleteness(): void {
     for (const [name, node] of this.#nodes) {
-      for (const [from, to] of node.openGap ? [] : node.known.missing())
+      const { parts, missing } = layoutOf(node.events, node.markers);
+      node.parts = parts;
+      for (const [from, to] of missing)
         this.#reportMissing(
           undefined,
           from === to ? `event ${from} of ${name} is missing` : `events ${from} to ${to} of ${name} are missing`,
           "if events were dropped deliberately, declare them with a `gap` line",
         );
       const clock = this.#clocks.get(name);
-      const { last } = node.known;
+      const { last } = node;
       if (clock && clock.count > last && !node.openGap && this.#ended !== undefined)
         this.#damage.reportContradiction(
           clock.line,

@@ -10,6 +10,7 @@ export class TimeCheck {
   readonly #isOrdered: boolean;
   readonly #followsLines: boolean;
   #first: { readonly notation: string; readonly line: number } | undefined;
+  /** For each node, the event whose interval starts last. */
   readonly #latest = new Map<string, { readonly from: bigint; readonly i: number }>();
   #latestOfAll: bigint | undefined;
   /** The first event whose timestamp is earlier than that of a preceding line. */
@@ -53,7 +54,7 @@ export class TimeCheck {
         `according to \`ts\`, event ${event.i} of ${event.node} happened before event ${before.i}`,
         "widen the intervals by the clock's uncertainty, or remove \"ts\" from the header's `order`",
       );
-    else this.#latest.set(event.node, { from: interval[0], i: event.i });
+    else if (!before || interval[0] >= before.from) this.#latest.set(event.node, { from: interval[0], i: event.i });
   }
 
   /** Reports errors that need the whole log, and returns notes for the result. */
