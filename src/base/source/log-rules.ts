@@ -17,6 +17,16 @@ export const logRules = {
     explanation:
       "Each node's events must be numbered 1, 2, 3, …, in order and without repeats. Vector clocks must never decrease or refer to an event that is not in the log. The last line must be `end`, with the number of events that each node logged. Use a `gap` line to mark events that were dropped on purpose. A log that is readable up to its `end` line but contradicts itself is rejected, because no execution could have produced it.",
   },
+  "no-events": {
+    title: "No line of a log file is an event",
+    explanation:
+      "The mapping's `read` returned nothing for every line of one file, so that file was not checked. Its format may have changed. If it is right that the file has no events, leave it out, or return an event for one of its lines and `ignore` that in `events`.",
+  },
+  "unevaluated-property": {
+    title: "A property that a log could violate was not evaluated",
+    explanation:
+      'On a log, `conform` evaluates invariants, step invariants, `always P`, and a refinement whose abstract model is small and fits the log. Restate the property in one of these forms, or exclude it in the mapping.\n\n    properties: { Name: { ignore: "checked on the model" } }',
+  },
   "input-limit": {
     title: "A log or history exceeds an input limit",
     explanation:

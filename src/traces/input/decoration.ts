@@ -19,3 +19,8 @@ export const stripDecoration = (text: string): string => stripColours(text).repl
 
 /** The prefix that `stripDecoration` removes, such as `web-1  | `. */
 export const decorationOf = (text: string): string => prefix.exec(stripColours(text))![0];
+
+const container = new RegExp(`^(?:${compose}|${kubectl})`);
+
+/** The container that a prefix names, without padding, or `""`. */
+export const containerOf = (decoration: string): string => container.exec(decoration)?.[0].split(" ")[0] ?? "";

@@ -3,7 +3,7 @@
  * ledger of both.
  */
 export { decodeText } from "./decode.ts";
-export { decorationOf, stripColours, stripDecoration } from "./decoration.ts";
+export { containerOf, decorationOf, stripColours, stripDecoration } from "./decoration.ts";
 export { envelopeFields, type Interpretation, type JsonFormat, type JsonRecord } from "./json-format.ts";
 export { type JsonEntry, readJson } from "./json-records.ts";
 export { type InputSummary, Ledger, type SkipCount, skipReasons } from "./ledger.ts";

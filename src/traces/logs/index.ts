@@ -21,6 +21,7 @@ export {
 } from "./model/enumerated-limits.ts";
 export { extendedMembers } from "./model/further-members.ts";
 export { withoutBounds, withoutGhosts } from "./model/lean-model.ts";
+export type { UnevaluatedProperty } from "./model/log-properties.ts";
 export { isIgnored, type LogEvent, loggedNameOf, type Mapping, readMapping, requiresFinish } from "./model/mapping.ts";
 export { mappingTypes } from "./model/type-writer.ts";
 export { withWidenedChoices } from "./model/widened-choices.ts";
@@ -38,4 +39,5 @@ export { type ConformanceRequest, defaultLimits } from "./prepare-search.ts";
 export { type BlockedEvent, type Prefix, type Rejection, selectReasons } from "./rejection.ts";
 export type { Remedy } from "./remedies.ts";
 export { mismatchedParameters, type RequestedAction } from "./requested-action.ts";
+export { missingActions } from "./required-actions.ts";
 export type { SearchNode } from "./search-node.ts";

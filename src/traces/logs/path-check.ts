@@ -1,6 +1,7 @@
 /**
  * Replays the path that explains a log in the full model, including the ghosts and assertions that the search omits,
- * and evaluates every invariant and step invariant in every state. If the work is limited, some states are skipped.
+ * and evaluates every invariant, step invariant and refinement in every state. If the work is limited, some states are
+ * skipped, and refinements are not evaluated.
  */
 
 import { assert } from "../../base/support/index.ts";
@@ -25,12 +26,15 @@ import type { FittedModel } from "./model/fitted-model.ts";
 import { unchangedActions } from "./model/lean-model.ts";
 import { checkBoundsOfProperty, initialStatesInBounds, isBoundsError, OutOfBounds } from "./model/out-of-bounds.ts";
 import type { ConformanceRequest, Limits } from "./prepare-search.ts";
+import { RefinementCheck } from "./refinement-check.ts";
 import type { SearchNode } from "./search-node.ts";
 
 /** Why an invariant is not evaluated in later states. */
 interface InvariantEnd {
   /** `assumption ended`: the invariant only constrains faults, and the log has more faults than the model declares. */
-  readonly kind: "violated" | "assumption ended" | "given up";
+  readonly kind: "violated" | "assumption ended" | "given up" | "infeasible";
+  /** For `infeasible`, why a refinement cannot be checked. */
+  readonly reason?: string;
   /** The search node at which this happened, or undefined for the initial state. */
   readonly place: SearchNode | undefined;
   /** The model error raised by evaluating the invariant, if any. For `given up`, it is a limit of the evaluator. */
@@ -65,10 +69,13 @@ export interface PathReport {
   readonly cost: number;
   /** How often each action was taken, by action id. Handlers of one message with different guards count separately. */
   readonly taken: ReadonlyMap<number, number>;
+  /** The names of the actions that explain a line, as opposed to silent steps and guesses. */
+  readonly logged: ReadonlySet<string>;
 }
 
 interface TrackedInvariant {
   readonly property: Property;
+  readonly refinement: RefinementCheck | undefined;
   states: number;
   ending?: InvariantEnd;
   /** The total work spent on it, in evaluations. */
@@ -98,6 +105,7 @@ export class PathCheck {
   readonly #unchanged: ReadonlySet<Action>;
   readonly #slots: readonly { variable: Variable; owner: string | undefined; isSearched: boolean }[];
   readonly #taken = new Map<number, number>();
+  readonly #logged = new Set<string>();
   readonly #limits: Limits;
   readonly #expected: number;
   readonly #genuineErrors: ReadonlySet<string>;
@@ -130,7 +138,13 @@ export class PathCheck {
     this.#machine = limitedMachine(whole, checkpoint);
     this.#evaluator = new IncrementalEvaluator(whole, { checkpoint });
     this.#budgets = new FaultBudgets(whole, fitted.declaredFaults);
-    this.#tracked = whole.properties.map((property) => ({ property, states: 0, work: 0, isCurrent: false }));
+    this.#tracked = whole.properties.map((property) => ({
+      property,
+      refinement: property.abstraction && new RefinementCheck(property, whole, fitted),
+      states: 0,
+      work: 0,
+      isCurrent: false,
+    }));
   }
 
   get hasViolation(): boolean {
@@ -158,7 +172,8 @@ export class PathCheck {
   finish(): void {
     if (!this.#state) return;
     const maxWork = Math.max(this.#limits.work ?? 0, minWorkPerState);
-    for (const one of this.#tracked) if (!one.ending && !one.isCurrent) this.#evaluateOrGiveUp(one, maxWork);
+    for (const one of this.#tracked)
+      if (!one.ending && !one.isCurrent && !one.refinement) this.#evaluateOrGiveUp(one, maxWork);
     this.#isComplete = true;
   }
 
@@ -182,6 +197,7 @@ export class PathCheck {
       })),
       cost: this.#evaluator.work,
       taken,
+      logged: this.#logged,
       ...(broken ? { broken } : {}),
       ...(failed ? { failed } : {}),
     };
@@ -198,6 +214,7 @@ export class PathCheck {
   #take(step: Step, searchNode: SearchNode): void {
     const { action, self, parameters, picks, envelope } = step.label;
     this.#taken.set(action.id, (this.#taken.get(action.id) ?? 0) + 1);
+    if (searchNode.via?.kind === "event" || searchNode.via?.kind === "fault") this.#logged.add(action.name);
     if (!this.#state) return;
     if (this.#unchanged.has(action)) {
       this.#complete(step, this.#state, searchNode);
@@ -243,6 +260,7 @@ export class PathCheck {
   }
 
   #enter(state: State, searchNode: SearchNode | undefined): void {
+    const before = this.#state;
     this.#state = state;
     this.#searchNode = searchNode;
     this.states += 1;
@@ -251,7 +269,9 @@ export class PathCheck {
     for (const one of this.#tracked) {
       one.isCurrent = false;
       if (one.ending) continue;
-      if (work === undefined) this.#evaluateOrGiveUp(one, workPerState);
+      if (one.refinement) {
+        if (work === undefined) this.#recordRefinement(one, one.refinement.allows(state, before));
+      } else if (work === undefined) this.#evaluateOrGiveUp(one, workPerState);
       else this.#evaluate(one, this.#allowance(one, work));
     }
   }
@@ -291,6 +311,13 @@ export class PathCheck {
     else if (!result.value) this.#violate(one, { kind: "violated", place: searchNode });
     one.isCurrent = true;
     one.states += 1;
+  }
+
+  #recordRefinement(one: TrackedInvariant, result: boolean | string): void {
+    const place = this.#searchNode;
+    if (typeof result === "string") one.ending = { kind: "infeasible", place, reason: result };
+    else one.states += 1;
+    if (result === false) this.#violate(one, { kind: "violated", place });
   }
 
   #violate(one: TrackedInvariant, ending: InvariantEnd): void {

@@ -4,6 +4,7 @@
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { type Cancellable, Cancelled } from "../../../checker/search/index.ts";
 import { InputError } from "../../input/index.ts";
 import { fixedLimitText } from "../model/enumerated-limits.ts";
@@ -35,6 +36,8 @@ export interface KeyedConformance {
   readonly results: KeyResults;
   /** The original lines of the examples. */
   readonly texts: ReadonlyMap<KeyEvent, string>;
+  /** The refinements that could not be checked for every step, by name, with the reason. */
+  readonly infeasible: ReadonlyMap<string, string>;
   readonly stop: Stop | undefined;
 }
 
@@ -49,11 +52,11 @@ export const movesBefore = ({ search, from }: KeyFailure): readonly KeyMove[] =>
     .slice(1)
     .flatMap(({ via }) => (via?.steps.length ? via : []));
 
-export function conformKeys(request: KeysRequest): KeysOutcome {
+export function conformKeys(request: Omit<KeysRequest, "infeasible">): KeysOutcome {
   const cancellable: Cancellable = request.cancellable ?? ((work) => work());
   // The report uses the machines in the outcome, so their checkpoints must stop throwing once the check is over.
   let active = request.checkpoint;
-  const check = new KeysCheck({ ...request, checkpoint: active && (() => active?.()) });
+  const check = new KeysCheck({ ...request, infeasible: new Map(), checkpoint: active && (() => active?.()) });
   let limit: Stop["limit"] | undefined;
   try {
     cancellable(() => check.run());
@@ -130,6 +133,7 @@ class KeysCheck {
     if (stop?.phase === "reading") return { kind: "stopped", stop, diagnostics: [], isContradictory: false };
     const [log, results] = [this.#log, this.#results];
     results.finish();
+    assert(stop || results.size === log.keys.size, "every key has exactly one verdict");
     const shown = [...results.failures, ...results.furthestFailures].flatMap(({ example: { failure } }) =>
       [...movesBefore(failure), failure].flatMap(({ event }) => event ?? []),
     );
@@ -140,7 +144,8 @@ class KeysCheck {
       // A log that was rotated in the meantime costs the examples their text, but not the verdict.
       if (!(problem instanceof InputError)) throw problem;
     }
-    return { kind: "keys", conformance: { fitted: this.#model.fitted, log, results, texts, stop } };
+    const { infeasible } = this.#request;
+    return { kind: "keys", conformance: { fitted: this.#model.fitted, log, results, texts, infeasible, stop } };
   }
 
   #build(): KeyModel {
@@ -227,6 +232,8 @@ class KeysCheck {
       if (isShareable && isPlain && !mayBeOverdue && this.#shared.size < maxSharedSequences)
         this.#shared.set(sequence, conforming);
     }
+    const delayed = order.firstDelayed(slackOf(this.#model, order));
+    if (delayed) results.delayed.set(key, delayed);
     if (order.invertsLines) results.sortedByTime.push(key);
     results.addConforming(key, conforming);
     if (order.hasSharedVersion) results.sharedVersions.push(key);

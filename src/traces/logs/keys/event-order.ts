@@ -134,6 +134,25 @@ export class EventOrder {
     });
   }
 
+  /**
+   * Returns the first event whose time goes backwards within its sequence so far that it may follow an event of another
+   * sequence, although their times forbid that.
+   */
+  firstDelayed(lag: number): KeyEvent | undefined {
+    const { events } = this;
+    if (!this.#raised?.size) return undefined;
+    const latest = new Map<KeyEvent["sequence"], number>();
+    let end = 0;
+    return events.find((event) => {
+      for (; end < events.length && this.rankOf(events[end]!) <= this.rankOf(event) + lag; end++)
+        latest.set(events[end]!.sequence, this.rankOf(events[end]!));
+      const limit = event.time! + lag;
+      return (
+        this.rankOf(event) > limit && [...latest].some(([other, time]) => other !== event.sequence && time > limit)
+      );
+    });
+  }
+
   /** Whether no order at all respects the versions, the sequences and the slack together. */
   isContradictory(slack: number): boolean {
     if (this.isSortedValid) return false;

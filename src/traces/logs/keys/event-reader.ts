@@ -50,6 +50,8 @@ const renamedHint = "check that the line has the field that `read` takes it from
 
 export class EventReader {
   readonly timeUnits: TimeUnits;
+  /** The names of the model's actions that the events so far stand for. */
+  readonly actions = new Set<string>();
   readonly #model: Model;
   readonly #mapping: Mapping;
   readonly #signatures = new Map<string, Signature>();
@@ -116,6 +118,7 @@ export class EventReader {
 
   #signatureOf(logged: string): Signature {
     const actions = this.#actionsNamed(logged);
+    for (const { name } of actions) this.actions.add(name);
     const locals = actions.flatMap((one) => one.parameters.map(({ local }) => local));
     const parameters = locals.map(({ name }) => name);
     const handlers = actionNamesOf(this.#mapping, logged).flatMap(

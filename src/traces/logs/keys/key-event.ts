@@ -11,6 +11,8 @@ export interface KeyEvent extends Position, Pick<ValidEvent, "content" | "time" 
   readonly sequence: number | undefined;
   /** A hash that is equal for the copies of an event. Undefined if copies cannot be recognised. */
   readonly identity: number | undefined;
+  /** The container that wrote the line, if its prefix names one and the event has no `id`. */
+  readonly container?: string;
   /** Whether an equal `identity` proves a copy. Two real events can have identical lines if only a time differs. */
   readonly isUnique: boolean;
 }

@@ -43,6 +43,8 @@ export class KeyResults {
   readonly reordered = new Map<string, KeyEvent>();
   /** The lag that those keys need. */
   neededLag = 0;
+  /** The conforming keys that were not checked in the order of their times: see `EventOrder.firstDelayed`. */
+  readonly delayed = new Map<string, KeyEvent>();
   /** The keys that conform only in some of the orders that the logs leave open. */
   readonly interleaved: string[] = [];
   /** The conforming keys whose times put the lines of a file in another order. */
@@ -70,6 +72,12 @@ export class KeyResults {
   constructor(lost: number, damaged: number) {
     this.#lost = lost;
     this.#damaged = damaged;
+  }
+
+  /** The number of keys that have a verdict. */
+  get size(): number {
+    const open = [...this.unchecked.values(), ...this.undecided.values()].reduce((sum, { length }) => sum + length, 0);
+    return this.failures.reduce((sum, { keys }) => sum + keys.size, this.conforming + open);
   }
 
   /** The groups of failing keys, largest first. */

@@ -1,5 +1,6 @@
 /** Runs the log search on the events of one key, and summarizes the path that it finds. */
 
+import { assert } from "../../../base/support/index.ts";
 import { type AssumedFault, AssumedFaults } from "../assumed-faults.ts";
 import { Search, type SearchResult } from "../search.ts";
 import { movesTo, type SearchNode } from "../search-node.ts";
@@ -30,6 +31,7 @@ export class KeySearch {
   /** The greatest difference in rank by which an event overtook another. */
   overtaking = 0;
   readonly #assumed = new AssumedFaults<KeyEvent>({ listsForgeries: true });
+  #consumed = 0;
   #highestRank = -Infinity;
   readonly #recent: SearchNode[] = [];
 
@@ -47,6 +49,11 @@ export class KeySearch {
       },
     }).run(startsOf(model, allowance));
     const { last } = this.result;
+    const { length } = order.events;
+    assert(
+      !this.isAccepted || (this.#consumed === length && last?.within[0] === length),
+      "the path of an accepted key takes each of its events once",
+    );
     for (const member of last && allowance.faults ? model.assumedByzantine(last.state) : [])
       this.#assumed.all.push({ kind: "byzantine", member, before: undefined });
     this.doubt = moves.doubt;
@@ -85,6 +92,7 @@ export class KeySearch {
     }
     this.#assumed.follow(searchNode, event);
     if (!event) return;
+    this.#consumed += 1;
     if (searchNode.within.length > 1) this.firstMoved ??= event;
     if (steps.length === 0) this.copies += 1;
     const rank = this.order.rankOf(event);

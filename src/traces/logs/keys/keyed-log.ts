@@ -4,13 +4,14 @@
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { cached } from "../../../base/support/index.ts";
+import { assert, cached } from "../../../base/support/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
-import { decorationOf, InputError, type JsonEntry, Ledger } from "../../input/index.ts";
+import { containerOf, decorationOf, InputError, type JsonEntry, Ledger } from "../../input/index.ts";
 import { withCheckpoints } from "../checkpoints.ts";
 import { hash } from "../fingerprint.ts";
 import { spanOfLine } from "../log/log-errors.ts";
 import type { LogEvent, Mapping } from "../model/mapping.ts";
+import { separateContainers } from "./containers.ts";
 import { EventReader } from "./event-reader.ts";
 import type { KeyEvent } from "./key-event.ts";
 import { type LogFile, type LogLine, messageOf, readLogLines, textsAt } from "./log-lines.ts";
@@ -47,6 +48,12 @@ export class KeyedLog {
   readonly keys = new Map<string, KeyEvent[]>();
   /** The lines without events, by message. */
   readonly skipped = new Map<string, LineCount>();
+  /** The files that have no records or text. */
+  readonly emptyFiles: string[] = [];
+  /** The other files for whose readable lines `read` returned no event, not even one that the mapping ignores. */
+  readonly filesWithoutEvents: string[] = [];
+  /** The number of crashes and restarts without a key that happened during no key. */
+  unusedFaults = 0;
   /** Undefined if there are no events. */
   hasKeys: boolean | undefined;
   lines = 0;
@@ -68,6 +75,9 @@ export class KeyedLog {
   readonly #reader: EventReader;
   /** The events without a key. If others have keys, these are the crashes and restarts that affect all keys. */
   readonly #keyless: KeyEvent[] = [];
+  readonly #containers = new Map<string, string>();
+  /** For each file with a readable line, whether `read` has returned an event. */
+  readonly #hasEvents = new Map<LogFile, boolean>();
   readonly #contents = new Map<string, string>();
   /** The number of each sequence, by file and node. */
   readonly #sequenceIds = new Map<LogFile, Map<string, number>>();
@@ -107,9 +117,16 @@ export class KeyedLog {
       return { rule: "mapping", message, span: spanOfLine(path, line, text), ...(hint && { hint }) };
     }
     this.lines += ledger.lines;
+    if (entry === 0) this.emptyFiles.push(path);
+    if (this.#hasEvents.get(file) === false) this.filesWithoutEvents.push(path);
     for (const { reason, lines, firstLine } of ledger.summary().reasons)
       if (lines > 0) this.#skip(`(${reason})`, path, firstLine, lines);
     return undefined;
+  }
+
+  /** The names of the model's actions that the events stand for. */
+  get actions(): ReadonlySet<string> {
+    return this.#reader.actions;
   }
 
   /** The units, other than milliseconds, in which the logs have their times. */
@@ -119,11 +136,19 @@ export class KeyedLog {
 
   /** Call it once, after the last file. Returns an error if a key cannot be ordered with the faults of all keys. */
   finish(files: readonly LogFile[]): Diagnostic | undefined {
+    const lists = [this.#keyless, ...this.keys.values()];
+    assert(lists.reduce((sum, { length }) => sum + length, 0) === this.events, "every event that was read is kept");
+    if (this.#containers.size > 1) for (const events of lists) separateContainers(events);
     this.#convertTimes();
     if (this.#keyless.length === 0) return undefined;
-    if (this.hasKeys) return addSharedFaults(this.keys, this.#keyless, files, this.#mapping.lag ?? 0);
-    this.hasKeys = false;
-    this.keys.set("", this.#keyless);
+    if (this.hasKeys) {
+      const unused = addSharedFaults(this.keys, this.#keyless, files, this.#mapping.lag ?? 0);
+      if (typeof unused !== "number") return unused;
+      this.unusedFaults = unused;
+    } else {
+      this.hasKeys = false;
+      this.keys.set("", this.#keyless);
+    }
     return undefined;
   }
 
@@ -154,9 +179,14 @@ export class KeyedLog {
   }
 
   #addLine(found: ReadLine, file: LogFile, entry: number, lines: number): void {
-    const { value, text, line } = found;
+    const { value, text, line, raw } = found;
+    const prefix = raw[0] === "{" ? "" : decorationOf(raw);
+    const name = prefix && containerOf(prefix);
+    const container = name && cached(this.#containers, name, () => name);
+    const results = this.#apply(found, file.path, prefix);
+    if (!this.#hasEvents.get(file)) this.#hasEvents.set(file, results.some(Boolean));
     let part = 0;
-    for (const given of this.#apply(found, file.path)) {
+    for (const given of results) {
       const event = given ? this.#reader.read(given) : undefined;
       if (!event) continue;
       const { time, version, id } = event;
@@ -169,7 +199,7 @@ export class KeyedLog {
         throw new MappingError("this event has no `time`, which the mapping's `deadline` needs");
       const added = { content, time, version, file, line, entry, part, sequence, identity, isUnique };
       if (event.key !== undefined || !event.isProcessFault) this.#checkKeyed(event.key);
-      this.#addEvent(event.key, added);
+      this.#addEvent(event.key, container && id === undefined ? { ...added, container } : added);
       part += 1;
     }
     if (part > 0) this.used += lines;
@@ -188,9 +218,9 @@ export class KeyedLog {
     return cached(inFile, ordered === "node" ? (nodes?.[node!] ?? String(node)) : "", () => this.sequences++);
   }
 
-  #apply({ value, text, line, raw }: ReadLine, file: string): readonly unknown[] {
+  #apply({ value, text, line }: ReadLine, file: string, prefix: string): readonly unknown[] {
     try {
-      const result = this.#mapping.read?.(value, { file, line, text, prefix: raw[0] === "{" ? "" : decorationOf(raw) });
+      const result = this.#mapping.read?.(value, { file, line, text, prefix });
       return Array.isArray(result) ? result : [result];
     } catch (error) {
       const kind = typeof value === "string" ? "a string, because it is not a JSON object" : "a parsed JSON object";

@@ -18,14 +18,14 @@ function mayPrecede(one: KeyEvent, other: KeyEvent, lag: number): boolean {
 
 /**
  * Adds the faults to the lists of `keys`, which stay in the order of `files` and their lines. If all events of a key
- * have versions, a fault gets one in between: 2.5 after version 2.
+ * have versions, a fault gets one in between: 2.5 after version 2. Returns the number of faults that belong to no key.
  */
 export function addSharedFaults(
   keys: Map<string, KeyEvent[]>,
   faults: readonly KeyEvent[],
   files: readonly LogFile[],
   lag: number,
-): Diagnostic | undefined {
+): Diagnostic | number {
   const sample = faults[0]!;
   const isComparable = ({ time, file }: KeyEvent) =>
     sample.time === undefined ? time === undefined && file === sample.file : time !== undefined;
@@ -40,16 +40,18 @@ export function addSharedFaults(
         hint: "give every event a `time`, or give the fault a `key`",
       };
   }
+  const unused = new Set(faults);
   for (const [key, events] of keys) {
     const hasVersions = events.every(({ version }) => version !== undefined);
     const during = faults.flatMap((fault) => {
       if (!events.some((event) => mayPrecede(fault, event, lag))) return [];
       const before = events.filter((event) => mayPrecede(event, fault, 0));
       if (before.length === 0) return [];
+      unused.delete(fault);
       if (!hasVersions) return fault;
       return { ...fault, version: before.reduce((most, { version }) => Math.max(most, version!), -Infinity) + 0.5 };
     });
     if (during.length > 0) keys.set(key, [...events, ...during].sort(inFileOrder));
   }
-  return undefined;
+  return unused.size;
 }

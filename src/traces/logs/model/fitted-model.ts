@@ -11,12 +11,9 @@ import {
   lower,
   type Model,
   type Program,
-  type Property,
   parameterNamesOf,
-  propertyUsesHistory,
   type SymmetricType,
   settingName,
-  type TemporalProperty,
 } from "../../../language/ir/index.ts";
 import { type Declaration, nodesIn, readSettings, type Setting, type Unit } from "../../../language/syntax/index.ts";
 import { isAlwaysLogged, observesResets } from "../log/logged.ts";
@@ -24,18 +21,16 @@ import type { Survey } from "../log/survey.ts";
 import { fittedParameters } from "./bounds.ts";
 import { allowOmittingAddedKeys } from "./default-entries.ts";
 import { leanModel } from "./lean-model.ts";
+import { logProperties, type UnevaluatedProperty } from "./log-properties.ts";
 import type { Mapping } from "./mapping.ts";
 import { doubled, largestBound, type RaisedBound, RaisedBounds } from "./raised-bounds.ts";
 
 export interface FittedModel {
-  /** The full model. Its properties are the invariants and step invariants that are evaluated along the path. */
+  /** The full model. Its properties are those that are evaluated along the path. */
   readonly whole: Model;
   readonly lean: Model;
   /** The model's other properties. */
-  readonly unevaluated: readonly {
-    readonly property: Pick<Property | TemporalProperty, "kind" | "name" | "span">;
-    readonly isAboutHistory: boolean;
-  }[];
+  readonly unevaluated: readonly UnevaluatedProperty[];
   /** The faults as declared by the model and the command line, before their budgets were adjusted to the log. */
   readonly declaredFaults: Model["faults"];
   /** The declared budget of each fault kind; undefined means unlimited. */
@@ -65,6 +60,7 @@ export class ModelFitter {
   readonly #logged = new Set<string>();
   /** For each bound that has been outgrown, how often it may still double along with another. */
   readonly #sharedRaisesLeft = new Map<string, number>();
+  #ignoredProperties: readonly string[] = [];
   /** Mismatches between the header and the model. */
   readonly diagnostics: readonly Diagnostic[];
 
@@ -135,8 +131,9 @@ export class ModelFitter {
     }
   }
 
-  /** Uses the mapping's bounds as the initial values. */
-  startWith({ bounds = {} }: Mapping): void {
+  /** Uses the mapping's bounds as the initial values, and leaves out the properties that it ignores. */
+  startWith({ bounds = {}, properties = {} }: Mapping): void {
+    this.#ignoredProperties = Object.keys(properties);
     for (const [name, bound] of Object.entries(bounds)) this.bounds.set(name, bound);
   }
 
@@ -164,17 +161,13 @@ export class ModelFitter {
     const dropping = droppedRepliesError(value);
     if (dropping) return { diagnostics: [dropping] };
     if (this.#original) allowOmittingAddedKeys(value, this.#original);
-    // History monitors scale only to a few clients and values; use `check history` for the operations in a log.
-    const needsMonitor = (one: Property | TemporalProperty) =>
-      value.histories.some((history) => propertyUsesHistory(one, history, value));
-    // Skip refinements: they are claims about the model, and a log would exceed the bounds of the abstract model.
-    const properties = value.properties.filter(
-      (one) => (one.kind === "invariant" || one.kind === "step invariant") && !needsMonitor(one),
-    );
-    const unevaluated = [...value.properties, ...value.behaviours.properties]
-      .filter(({ name }) => !properties.some((one) => one.name === name))
-      .map((property) => ({ property, isAboutHistory: needsMonitor(property) }));
-    const whole = this.bounds.applyTo({ ...value, properties });
+    const { evaluated, unevaluated } = logProperties(value, this.#ignoredProperties);
+    // The abstract model of a refinement has no say in which bounds may be raised.
+    const unbounded = this.bounds.applyTo({ ...value, properties: evaluated.filter((one) => !one.abstraction) });
+    const whole = {
+      ...unbounded,
+      properties: [...unbounded.properties, ...evaluated.filter((one) => one.abstraction)],
+    };
     const declaredFaults = this.#declaredFaults;
     const budgets = new Map(declaredFaults.map(({ kind, total }) => [kind, total]));
     return {

@@ -5,6 +5,7 @@
  */
 
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
+import { isRecord } from "../../../base/support/index.ts";
 import type { Expr, Model } from "../../../language/ir/index.ts";
 import { readsBeyondVariables, variablesOf } from "../../matching/index.ts";
 
@@ -86,6 +87,13 @@ export interface Mapping {
   readonly nodes?: Readonly<Record<string, string>>;
   /** Actions that may happen without being logged, each with a reason. */
   readonly silent?: Readonly<Record<string, string>>;
+  /**
+   * The actions that must occur in the log, or else the check is undecided. `true` stands for all actions and handlers
+   * that are not `silent`.
+   */
+  readonly required?: boolean | readonly string[];
+  /** The properties that are not to be checked on the log, each with a reason. */
+  readonly properties?: Readonly<Record<string, Ignored>>;
   /** The maximum number of silent steps between two events of a node. */
   readonly silentAtMost?: number;
   /** The maximum number of model states to visit in finding the actions of one event (default 10,000). */
@@ -107,6 +115,8 @@ const parts = [
   "messages",
   "nodes",
   "silent",
+  "required",
+  "properties",
   "silentAtMost",
   "maxMatchStates",
   "bounds",
@@ -144,6 +154,13 @@ export function readMapping(
       `write \`silent: { ${[silent].flat()[0]}: "why it is not logged" }\``,
     );
   else check("action", actions, Object.keys(silent ?? {}));
+  const { required = false, properties = {} } = mapping;
+  if (Array.isArray(required)) check("action", actions, required);
+  else if (typeof required !== "boolean") report("`required` must be true, false or a list of actions");
+  const claims = new Set([...model.properties, ...model.behaviours.properties].map(({ name }) => name));
+  if (isRecord(properties) && Object.values(properties).every(isIgnored))
+    check("property", claims, Object.keys(properties));
+  else report("`properties` must give a reason for each property", 'write `properties: { Name: { ignore: "why" } }`');
   check("variable", new Set(model.variables.map(({ name }) => name)), targetsOf(mapping.variables));
   check("message", new Set(model.messages.map(({ name }) => name)), targetsOf(mapping.messages));
   check("process", new Set(model.processes.flatMap(({ members }) => members)), targetsOf(mapping.nodes));

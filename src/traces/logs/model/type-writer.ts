@@ -83,6 +83,10 @@ export interface Mapping {
   readonly nodes?: Readonly<Record<string, Process>>;
   /** Actions that may happen without being logged, each with a reason. */
   readonly silent?: Readonly<Partial<Record<Action, string>>>;
+  /** The actions that must occur in the log, or \`true\` for all that are not silent. */
+  readonly required?: boolean | readonly Action[];
+  /** The properties that are not to be checked on the log. */
+  readonly properties?: Readonly<Record<string, Ignored>>;
   /** The maximum number of silent steps between two events. */
   readonly silentAtMost?: number;
   /** The maximum number of model states to visit in finding the actions of one event. */

@@ -82,7 +82,7 @@ describe("the checks that a log cannot decide", () => {
     const { code, checks, text } = await runConform(model, ups(2));
     expect(code).toBe(0);
     expect(checks).toMatchObject({ "reachable Full": "not requested", "property Ends": "not requested" });
-    expect(text).toContain("not requested, because a single finite run cannot decide them: Full, Ends");
+    expect(text).toContain("not checked, because no finite log can violate them: Full, Ends");
   });
 
   it("include conformance, if the event that would explain the rest is damaged", async () => {

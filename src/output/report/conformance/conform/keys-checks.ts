@@ -10,7 +10,9 @@ import { plural } from "../../text/numbers.ts";
 import { createPaint } from "../../text/paint.ts";
 import { exampleLines, groupTitle, type KeysReport, keyTotals, logsName, someKeys } from "./keys-examples.ts";
 import { keysWarnings } from "./keys-warnings.ts";
-import { assertionsName, stoppedOutcome, unevaluatedOutcome } from "./trace-checks.ts";
+import { missingActionsText, requiredName } from "./required-actions.ts";
+import { assertionsName, stoppedOutcome } from "./trace-checks.ts";
+import { unevaluatedChecks } from "./unevaluated.ts";
 import { strictChecks } from "./warnings.ts";
 
 const rules = { rejected: "rejected-trace", invariant: "safety", assertion: "assertion" } as const;
@@ -26,7 +28,7 @@ const isOverdue = ({ example }: FailureGroup): boolean => example.failure.overdu
 const subjectOf = ({ paths }: KeysReport, name: string) => ({ suite: logsName(paths), file: paths[0] ?? "", name });
 
 export function keysChecks(report: KeysReport): readonly Checked[] {
-  const { fitted, results } = report.conformance;
+  const { fitted, results, infeasible } = report.conformance;
   const { failures } = results;
   const gaps = coverageChecks(report);
   const open = gaps.find((check) => check.verdict === "undecided");
@@ -36,8 +38,10 @@ export function keysChecks(report: KeysReport): readonly Checked[] {
       : open
         ? { verdict: "undecided", reason: open.reason }
         : { verdict: "holds" };
-  const checksOf = (name: string, isCause: (group: FailureGroup) => boolean): readonly Checked[] => {
+  const checksOf = (name: string, isCause: (group: FailureGroup) => boolean, skipped?: string): readonly Checked[] => {
     const groups = failures.filter(isCause);
+    if (groups.length === 0 && skipped)
+      return [{ ...subjectOf(report, name), verdict: "not requested", reason: skipped }];
     if (groups.length === 0) return [{ ...subjectOf(report, name), ...otherwise }];
     return groups.map((group) => ({
       ...subjectOf(report, groups.length === 1 ? name : `${name}: ${group.cause.text}`),
@@ -51,15 +55,15 @@ export function keysChecks(report: KeysReport): readonly Checked[] {
   return [
     ...checksOf(`conforms to ${fitted.whole.name}`, (group) => group.cause.kind === "rejected" && !isOverdue(group)),
     ...fitted.whole.properties.flatMap(({ kind, name }) =>
-      checksOf(`${kind} ${name}`, ({ example }) => example.failure.violation?.property.name === name),
+      checksOf(
+        `${kind} ${name}`,
+        ({ example }) => example.failure.violation?.property.name === name,
+        infeasible.get(name),
+      ),
     ),
     ...checksOf(assertionsName, ({ cause }) => cause.kind === "assertion"),
     ...(requiresFinish(report.mapping) ? checksOf("keys finish", isOverdue) : []),
-    ...fitted.unevaluated.map(({ property: { kind, name, span }, isAboutHistory }) => ({
-      ...subjectOf(report, `${kind} ${name}`),
-      place: span,
-      ...unevaluatedOutcome(isAboutHistory),
-    })),
+    ...unevaluatedChecks(fitted, subjectOf(report, "")),
     ...gaps,
     ...(report.strict ? strictChecks(keysWarnings(report), subjectOf(report, "")) : []),
   ];
@@ -80,6 +84,8 @@ export function coverageChecks(report: KeysReport): readonly (Checked & { readon
       "undecided",
       log.events === 0 ? "`read` found no events in it" : "none of its keys could be checked",
     );
+  const missing = missingActionsText(conformance.fitted.whole, mapping, log.actions);
+  if (missing) add(requiredName, "undecided", missing);
   for (const [reason, keys] of results.undecided) {
     const stuck = results.furthestFailures.find((group) => group.keys.has(keys[0]!))?.keys.get(keys[0]!);
     const place = stuck && { file: stuck.file.path, line: stuck.line };

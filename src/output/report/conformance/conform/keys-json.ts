@@ -74,6 +74,8 @@ export function keysJson(report: KeysReport) {
       skipped: skipped.reduce((sum, { lines }) => sum + lines, 0),
       damaged: log.damaged,
       skippedMessages: skipped,
+      ...(log.emptyFiles.length > 0 && { emptyFiles: log.emptyFiles }),
+      ...(log.unusedFaults > 0 && { unusedFaults: log.unusedFaults }),
     },
     ...(log.timeUnits.length > 0 && { timeUnits: log.timeUnits }),
     events: log.events,

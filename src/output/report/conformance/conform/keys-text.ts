@@ -18,6 +18,7 @@ import {
 } from "./keys-examples.ts";
 import { keysWarnings } from "./keys-warnings.ts";
 import { fittingNotes, mappingNotes, neverTaken } from "./trace-lines.ts";
+import { unevaluatedNotes } from "./unevaluated.ts";
 import { reservationText, warningLines } from "./warnings.ts";
 
 /** Causes get an example until the examples fill this many lines. The next few get two lines each. */
@@ -152,9 +153,14 @@ function warningsOf(report: KeysReport): readonly string[] {
 
 function inputNotes(report: KeysReport): readonly string[] {
   const { repeated, missingVersions, neededLines, sortedByTime, interleaved } = report.conformance.results;
-  const { timeUnits } = report.conformance.log;
+  const { timeUnits, emptyFiles, unusedFaults } = report.conformance.log;
   const { lost = 0 } = report.mapping;
   const notes: string[] = [];
+  if (emptyFiles.length > 0) notes.push(`empty: ${emptyFiles.join(", ")}`);
+  if (unusedFaults > 0)
+    notes.push(
+      `skipped ${plural(unusedFaults, "crash or restart", "crashes or restarts")} during which no key was active`,
+    );
   if (timeUnits.length > 0)
     notes.push(`read times as ${timeUnits.join(" and ")} since 1970; \`lag\` is in milliseconds`);
   if (repeated > 0) notes.push(`ignored ${plural(repeated, "repeated event")}`);
@@ -173,7 +179,7 @@ function inputNotes(report: KeysReport): readonly string[] {
 }
 
 function modelNotes(report: KeysReport): readonly string[] {
-  const { log, results, fitted } = report.conformance;
+  const { log, results, fitted, infeasible } = report.conformance;
   if (log.events === 0) return [];
   const notes = [...fittingNotes(fitted), ...mappingNotes(report.mapping)];
   const { deadline } = report.mapping;
@@ -186,10 +192,9 @@ function modelNotes(report: KeysReport): readonly string[] {
   if (results.failures.length > 0 || results.conforming === 0) return notes;
   const never = neverTaken({ fitted, path: results });
   if (never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
-  const { length } = fitted.whole.properties;
+  const length = fitted.whole.properties.length - infeasible.size;
   if (length > 0) notes.push(`${plural(length, "property holds", "properties hold")} after every checked event`);
-  const names = fitted.unevaluated.map(({ property }) => property.name);
-  if (names.length > 0) notes.push(`not requested, because a log cannot decide them: ${crop(names.join(", "), 200)}`);
+  notes.push(...unevaluatedNotes(fitted));
   if (log.hasKeys) notes.push("each key was checked by itself, so properties across keys were not");
   return notes;
 }

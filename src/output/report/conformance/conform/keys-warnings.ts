@@ -5,6 +5,7 @@ import { plural } from "../../text/numbers.ts";
 import { crop } from "../../text/width.ts";
 import { type AssumedFaultItem, faultCountsText, faultItemOf, faultPlacesText } from "./assumptions.ts";
 import { type KeysReport, someKeys } from "./keys-examples.ts";
+import { unevaluatedWarnings } from "./unevaluated.ts";
 import type { LogWarning } from "./warnings.ts";
 
 const maxKeysShown = 5;
@@ -20,8 +21,40 @@ export function assumedFaultsOf({ conformance, mapping }: KeysReport): readonly 
 
 /** Without `--strict`, lost lines are only named as not checked. */
 export function keysWarnings(report: KeysReport): readonly LogWarning[] {
-  const kinds = [faultAssumption, excuseAssumption, orderAssumption, copyAssumption];
-  return (report.strict ? [...kinds, lostLinesAssumption] : kinds).flatMap((assumption) => assumption(report) ?? []);
+  const kinds = [
+    fileWarnings,
+    faultAssumption,
+    excuseAssumption,
+    orderAssumption,
+    delayAssumption,
+    copyAssumption,
+    propertyWarnings,
+  ];
+  return (report.strict ? [...kinds, lostLinesAssumption] : kinds).flatMap((warningsOf) => warningsOf(report) ?? []);
+}
+
+/** If no file has an event, the check is undecided instead. */
+const fileWarnings = ({ conformance: { log } }: KeysReport): readonly LogWarning[] =>
+  (log.events === 0 ? [] : log.filesWithoutEvents).map((file) => ({
+    rule: "no-events",
+    name: `events in ${file}`,
+    text: `\`read\` found no event in the lines of ${file}; adapt it to their format, or leave the file out`,
+    place: { file, line: 1 },
+  }));
+
+const propertyWarnings = ({ conformance: { fitted, infeasible, results } }: KeysReport): readonly LogWarning[] =>
+  results.conforming === 0 ? [] : unevaluatedWarnings(fitted, infeasible);
+
+function delayAssumption(report: KeysReport): LogWarning | undefined {
+  const { delayed } = report.conformance.results;
+  const [first] = delayed.values();
+  if (!first) return undefined;
+  return {
+    name: "no time that goes backwards",
+    text: `times contradict \`ordered\` by more than \`lag\`, so the order between files or nodes is not fully checked: ${someKeys(report, [...delayed.keys()])}; correct the times, or raise \`lag\``,
+    lines: [`${first.file.path}:${first.line} has an earlier time than a line before it`],
+    place: placeOf(first),
+  };
 }
 
 function faultAssumption(report: KeysReport): LogWarning | undefined {

@@ -14,8 +14,10 @@ import type { Checked, CheckOutcome, CheckSubject } from "../../checks/checked.t
 import { conclusionOf } from "../../checks/conclusion.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
 import { count, plural } from "../../text/numbers.ts";
-import { type ConformanceReport, positionName, stopText, violationText } from "./trace-lines.ts";
+import { missingActionsText, requiredName } from "./required-actions.ts";
+import { type ConformanceReport, infeasibleText, positionName, stopText, violationText } from "./trace-lines.ts";
 import { logWarnings } from "./trace-warnings.ts";
+import { unevaluatedChecks } from "./unevaluated.ts";
 import { strictChecks } from "./warnings.ts";
 
 const holds: CheckOutcome = { verdict: "holds" };
@@ -37,13 +39,10 @@ export function logChecks(report: ConformanceReport): readonly Checked[] {
       return { ...subject(name, lineOf(line) ?? property.span), ...invariantOutcome(report, invariant) };
     }),
     { ...subject(assertionsName, lineOf(path.failed?.place.via?.item?.line)), ...assertionsOutcome(report) },
-    ...fitted.unevaluated.map(
-      ({ property: { kind, name, span }, isAboutHistory }): Checked => ({
-        ...subject(`${kind} ${name}`, span),
-        ...unevaluatedOutcome(isAboutHistory),
-      }),
-    ),
+    ...unevaluatedChecks(fitted, subject("")),
   ];
+  const missing = missingActionsOf(report);
+  if (missing) checks.push({ ...subject(requiredName), verdict: "undecided", reason: missing });
   if (path.gaps > 0)
     checks.push({
       ...subject(`the events in ${plural(path.gaps, "gap")}`),
@@ -56,13 +55,12 @@ export function logChecks(report: ConformanceReport): readonly Checked[] {
   return checks;
 }
 
-/** The outcome of a property that `conform` does not evaluate. */
-export const unevaluatedOutcome = (isAboutHistory: boolean): CheckOutcome => ({
-  verdict: "not requested",
-  reason: isAboutHistory
-    ? "use `check history` to check the operations of a log"
-    : "a single finite run cannot decide it",
-});
+/** The actions of a log are known only if all of it was matched. */
+export const missingActionsOf = ({
+  conformance: { fitted, path, result },
+  mapping,
+}: ConformanceReport): string | undefined =>
+  result.verdict === "accepted" ? missingActionsText(fitted.whole, mapping, path.logged) : undefined;
 
 export const assertionsName = "no failed assertion";
 
@@ -150,6 +148,8 @@ export function invariantOutcome(
           ? `abandoned after ${positionName(ending.place)}, where ${ending.failure.message}`
           : `abandoned after ${positionName(ending.place)}, where a single state takes more than ${count(ending.maxWork ?? 0)} evaluations; raise --work to continue`,
       };
+    case "infeasible":
+      return { verdict: "not requested", reason: infeasibleText(ending) };
     case "assumption ended":
       return {
         verdict: "not requested",

@@ -43,6 +43,10 @@ export const stopText = ({ limit, phase }: Stop, maxTime: number | undefined): s
 export const violationText = ({ failure, place }: NonNullable<InvariantReport["ending"]>): string =>
   `${failure ? `cannot be evaluated: ${failure.message}` : "does not hold"} after ${positionName(place)}`;
 
+/** Says where and why the check of a refinement ended. */
+export const infeasibleText = ({ reason, place }: NonNullable<InvariantReport["ending"]>): string =>
+  `abandoned at ${positionName(place)}: ${reason}`;
+
 /** Names an entry of the log: `event 30 of s1, on Vote`. */
 export function itemName(item: Item, node: string): string {
   switch (item.kind) {
@@ -109,7 +113,7 @@ export function fittingNotes(fitted: Conformance["fitted"]): readonly string[] {
 /** Notes on what the mapping leaves out of the check. */
 export function mappingNotes(mapping: Mapping): readonly string[] {
   const notes: string[] = [];
-  for (const [name, meaning] of Object.entries({ ...mapping.events, ...mapping.variables }))
+  for (const [name, meaning] of Object.entries({ ...mapping.events, ...mapping.variables, ...mapping.properties }))
     if (isIgnored(meaning)) notes.push(`\`${name}\` is ignored: ${meaning.ignore}`);
   for (const [name, reason] of Object.entries(mapping.silent ?? {}))
     notes.push(`\`${name}\` may happen silently: ${reason}`);

@@ -3,13 +3,13 @@
  * evaluated.
  */
 import { count, plural } from "../../text/numbers.ts";
-import { assertionsName, invariantOutcome, logChecks } from "./trace-checks.ts";
+import { requiredName } from "./required-actions.ts";
+import { assertionsName, invariantOutcome, logChecks, missingActionsOf } from "./trace-checks.ts";
 import { type ConformanceReport, positionName, stopText } from "./trace-lines.ts";
+import { unevaluatedNotes } from "./unevaluated.ts";
 
 /** A number of evaluations that takes several seconds. Above it, a note suggests `--work`. */
 const expensiveEvaluationCount = 50_000_000;
-/** The maximum number of unevaluated properties that are listed by name. */
-const maxNamed = 8;
 
 /** Notes on what holds along the path, and on what was not requested. */
 export function pathNotes(report: ConformanceReport): readonly string[] {
@@ -35,15 +35,7 @@ export function pathNotes(report: ConformanceReport): readonly string[] {
         `${property.name} is an assumption about faults that no longer holds after ${positionName(ending.place)}, so properties that rely on it may not hold from there on`,
       );
   if (result.verdict !== "accepted") return notes;
-  const names = (isAboutHistory: boolean) =>
-    fitted.unevaluated.filter((one) => one.isAboutHistory === isAboutHistory).map(({ property }) => property.name);
-  const listed = (all: readonly string[]) =>
-    all.length > maxNamed
-      ? `${all.slice(0, maxNamed - 1).join(", ")} and ${all.length - maxNamed + 1} more`
-      : all.join(", ");
-  if (names(false).length > 0)
-    notes.push(`not requested, because a single finite run cannot decide them: ${listed(names(false))}`);
-  if (names(true).length > 0) notes.push(`not requested, but \`check history\` decides them: ${listed(names(true))}`);
+  notes.push(...unevaluatedNotes(fitted));
   if (path.gaps > 0)
     notes.push(`not requested: the events in ${plural(path.gaps, "gap")} of the log; the path uses a guess for them`);
   return notes;
@@ -54,6 +46,8 @@ export function undecidedNotes(report: ConformanceReport): readonly string[] {
   const { conformance, maxTime } = report;
   const { path, result, survey, stop } = conformance;
   const notes: string[] = [];
+  const missing = missingActionsOf(report);
+  if (missing) notes.push(`undecided: ${requiredName}: ${missing}`);
   if (stop && result.verdict !== "unknown") notes.push(stopText(stop, maxTime));
   if (stop && result.verdict === "unknown" && !conformance.rejection) {
     const { explained = 0, reached = [] } = result.furthest ?? {};

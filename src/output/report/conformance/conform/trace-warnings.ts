@@ -3,7 +3,8 @@
 import { type AssumedFault, byzantineNodes, type Item, isAlwaysLogged } from "../../../../traces/logs/index.ts";
 import { plural } from "../../text/numbers.ts";
 import { type AssumedFaultItem, faultCountsText, faultItemOf, faultPlacesText } from "./assumptions.ts";
-import type { ConformanceReport } from "./trace-lines.ts";
+import { type ConformanceReport, infeasibleText } from "./trace-lines.ts";
+import { unevaluatedWarnings } from "./unevaluated.ts";
 import type { LogWarning } from "./warnings.ts";
 
 /** The losses that a log records are silent steps too, because their lines do not say when they happened. */
@@ -22,11 +23,19 @@ export const assumedFaultsOfLog = (report: ConformanceReport): readonly AssumedF
   unloggedFaults(report).map((fault) => faultItemOf(fault, report.mapping, ({ line }) => `${report.path}:${line}`));
 
 export const logWarnings = (report: ConformanceReport): readonly LogWarning[] =>
-  [faultWarnings, gapWarnings].flatMap((warningsOf) => warningsOf(report));
+  [faultWarnings, gapWarnings, propertyWarnings].flatMap((warningsOf) => warningsOf(report));
 
 /** Without `--strict`, gaps are only named as not checked. */
 const gapWarnings = ({ strict, conformance: { path } }: ConformanceReport): readonly LogWarning[] =>
   strict && path.gaps > 0 ? [{ name: "no lost line", text: `the log has ${plural(path.gaps, "gap")}` }] : [];
+
+function propertyWarnings({ conformance: { fitted, path, result } }: ConformanceReport): readonly LogWarning[] {
+  if (result.verdict !== "accepted") return [];
+  const infeasible = path.invariants.flatMap(({ property, ending }) =>
+    ending?.kind === "infeasible" ? [[property.name, infeasibleText(ending)] as const] : [],
+  );
+  return unevaluatedWarnings(fitted, new Map(infeasible));
+}
 
 function faultWarnings(report: ConformanceReport): readonly LogWarning[] {
   const faults = assumedFaultsOfLog(report);

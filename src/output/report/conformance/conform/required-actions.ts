@@ -1,0 +1,13 @@
+/** The check that a log of either format has the actions that its mapping requires. */
+
+import type { Model } from "../../../../language/ir/index.ts";
+import { type Mapping, missingActions } from "../../../../traces/logs/index.ts";
+
+export const requiredName = "required actions";
+
+/** Says which of them the log lacks. Undefined if it has all. */
+export function missingActionsText(model: Model, mapping: Mapping, logged: ReadonlySet<string>): string | undefined {
+  const missing = missingActions(model, mapping, logged).map((name) => `\`${name}\``);
+  if (missing.length === 0) return undefined;
+  return `the log has no ${missing.join(", ")}; look for a renamed message among the skipped lines, or change the mapping's \`required\``;
+}

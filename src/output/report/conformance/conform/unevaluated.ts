@@ -1,0 +1,59 @@
+/** Reports the properties that were not evaluated on a log of either format: as checks, notes and warnings. */
+
+import type { Conformance, UnevaluatedProperty } from "../../../../traces/logs/index.ts";
+import type { Checked, CheckSubject } from "../../checks/checked.ts";
+import type { LogWarning } from "./warnings.ts";
+
+type FittedModel = Conformance["fitted"];
+
+const reasons: Readonly<Record<UnevaluatedProperty["cause"], string>> = {
+  ignored: "the mapping ignores it",
+  history: "use `check history` to check the operations of a log",
+  irrefutable: "no finite log can violate it",
+  unsupported: "of temporal formulas, only `always P` is evaluated on a log",
+};
+
+/** The maximum number of properties that a note lists by name. */
+const maxNamed = 8;
+
+export const unevaluatedChecks = (
+  { unevaluated }: FittedModel,
+  subject: Pick<CheckSubject, "suite" | "file">,
+): readonly Checked[] =>
+  unevaluated.map(({ property: { kind, name, span }, cause }) => ({
+    ...subject,
+    name: `${kind} ${name}`,
+    place: span,
+    verdict: "not requested",
+    reason: reasons[cause],
+  }));
+
+export function unevaluatedNotes({ unevaluated, whole }: FittedModel): readonly string[] {
+  const note = (wanted: UnevaluatedProperty["cause"], label: string) => {
+    const names = unevaluated
+      .filter(({ cause }) => cause === wanted)
+      .map(({ property: { name } }) =>
+        whole.properties.some((one) => one.name === name) ? `the rest of ${name}` : name,
+      );
+    const more = names.length > maxNamed ? ` and ${names.splice(maxNamed - 1).length} more` : "";
+    return names.length === 0 ? [] : [`${label}: ${names.join(", ")}${more}`];
+  };
+  return [
+    ...note("irrefutable", "not checked, because no finite log can violate them"),
+    ...note("history", "not checked, but `check history` decides them"),
+  ];
+}
+
+/** `infeasible` has the reason for each refinement that could not be checked, by name. */
+export function unevaluatedWarnings(
+  { unevaluated }: FittedModel,
+  infeasible: ReadonlyMap<string, string>,
+): readonly LogWarning[] {
+  const unsupported = unevaluated.flatMap(({ property, cause }) => (cause === "unsupported" ? property.name : []));
+  const [first] = [...infeasible.keys(), ...unsupported];
+  if (first === undefined) return [];
+  const lines = [...infeasible].map(([name, reason]) => `refinement ${name}: ${reason}`);
+  if (unsupported.length > 0) lines.push(`${unsupported.join(", ")}: ${reasons.unsupported}`);
+  const text = `the log could violate properties that were not fully checked; to accept that, add \`properties: { ${first.includes(".") ? JSON.stringify(first) : first}: { ignore: "why" } }\` to the mapping`;
+  return [{ rule: "unevaluated-property", name: "no unevaluated property", text, lines }];
+}

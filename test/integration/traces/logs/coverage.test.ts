@@ -1,0 +1,150 @@
+/** Tests that `conform` accounts for every file, line, required action and property, in both log formats. */
+import { describe, expect, it } from "vitest";
+import { type ConformResult, conform, type Mapping } from "../../../../src/index.ts";
+import { read } from "../../../unit/traces/logs/keys/order-logs.ts";
+
+const counter = `param Max = 3
+  state n: 0..Max = 0
+  action up { n += 1 }
+  action reset when n > 0 { n := 0 }`;
+
+const useGrowth = 'use "./test/fixtures/order-service/growth.spec"\n';
+const modelOf = (more = "") => ({
+  file: "m.spec",
+  text: `${more.startsWith("refines") ? useGrowth : ""}model M\n${counter}\n${more}`,
+});
+
+/** The verdict, followed by the rules of the warnings. */
+const outcomeOf = ({ verdict, warnings = [] }: ConformResult) =>
+  [verdict, ...warnings.map(({ rule }) => rule)].join(" ");
+
+const header = {
+  trace: "lockstep/1",
+  model: "M",
+  constants: {},
+  nodes: ["app"],
+  logged: { variables: [], args: true, msg: false, pre: false, faults: true },
+  order: [],
+};
+
+describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
+  function check(more: string, actions: string, mapping: Mapping = {}, strict = true) {
+    const events = actions.split(" ").map((action) => ({ action }));
+    if (format === "a service's log")
+      return conform(modelOf(more), { lines: events }, { mapping: { read, ...mapping }, strict });
+    const numbered = events.map((event, at) => ({ node: "app", i: at + 1, ...event }));
+    return conform(
+      modelOf(more),
+      { lines: [header, ...numbered, { end: { app: events.length } }] },
+      { mapping, strict },
+    );
+  }
+
+  it("only names an action that never occurs, unless it is required", async () => {
+    expect(await check("", "up")).toMatchObject({ report: "", neverTaken: ["reset"] });
+    for (const required of [true, ["reset"]]) {
+      const { verdict, report } = await check("", "up", { required }, false);
+      expect([verdict, report]).toEqual(["unknown", expect.stringContaining("the log has no `reset`")]);
+      expect((await check("", "up clear", { required, events: { clear: "reset" } })).report).toBe("");
+    }
+  });
+
+  it("does not take a silent step for a required action", async () => {
+    const silent = { up: "not logged" };
+    expect((await check("", "reset", { silent, required: true })).verdict).toBe("accepted");
+    expect((await check("", "reset", { silent, required: ["up"] })).verdict).toBe("unknown");
+  });
+
+  it.each([
+    [{ required: ["rest"] }, "no action `rest`"],
+    [{ required: "up" }, "`required` must be"],
+    [{ requierd: true }, "unknown mapping key"],
+    [{ properties: { Nope: { ignore: "why" } } }, "no property `Nope`"],
+    [{ properties: ["P"] }, "must give a reason"],
+  ])("refuses the mapping %j", async (mapping, message) => {
+    await expect(check("", "up", mapping as Mapping)).rejects.toThrow(message);
+  });
+
+  it.each([
+    "always n != 2",
+    "not eventually n = 2",
+    "(always n != 3) and (always n != 2)",
+    "(eventually n = 3) and (always n != 2)",
+    "always (n != 2 and eventually n = 3)",
+    "forall k in 2..3: always n != k",
+    "forall k in {2, 5}: always n != k",
+    "Max > 1 => always n != 2",
+  ])("evaluates `%s`", async (formula) => {
+    expect((await check(`property P: ${formula}`, "up reset")).report).toBe("");
+    expect(outcomeOf(await check(`property P: ${formula}`, "up up reset"))).toBe("violated");
+  });
+
+  it.each(["eventually n = 3", "n = 1 leadsto n = 3", "eventually always n = 3", "Max > 9 => always n = 0"])(
+    "accepts any log for `%s`",
+    async (formula) => expect((await check(`property P: ${formula}`, "up")).report).toBe(""),
+  );
+
+  it.each(["always (n = 1 => always n > 0)", "n = 1 => always n = 1", "n < 2 until n = 3"])(
+    "warns that `%s` is not evaluated",
+    async (formula) => {
+      const more = `property P: ${formula}`;
+      expect(outcomeOf(await check(more, "up", {}, false))).toBe("accepted unevaluated-property");
+      expect(outcomeOf(await check(more, "up"))).toBe("unknown unevaluated-property");
+      expect((await check(more, "up", { properties: { P: { ignore: "checked on the model" } } })).report).toBe("");
+    },
+  );
+
+  it.each([
+    ["n", "up up", "accepted"],
+    ["n", "up reset", "violated"],
+    ["n div 2", "up reset up up up up up", "accepted"],
+    ["n", "up up up up reset", "violated"],
+    ["n, Max = 3", "up up up up", "unknown unevaluated-property"],
+    ["n, Max = 1000000", "up", "unknown unevaluated-property"],
+  ])("checks the refinement `total = %s` on %s", async (image, actions, outcome) => {
+    const more = `refines Growth with { total = ${image} }`;
+    expect(outcomeOf(await check(more, actions))).toBe(outcome);
+  });
+});
+
+describe("several files and containers", () => {
+  const line = (action: string, time: number, more = {}) => JSON.stringify({ key: "a", action, time, ...more });
+  const check = (files: readonly (readonly string[])[], mapping: Mapping = {}, strict = true) =>
+    conform(
+      modelOf(),
+      files.map((lines) => ({ lines })),
+      { mapping: { read, lag: 0, ...mapping }, strict },
+    );
+
+  it("warns of a file whose lines yield no event", async () => {
+    const files = [[line("up", 1)], ['{"event":"reset"}']];
+    expect(outcomeOf(await check(files, {}, false))).toBe("accepted no-events");
+    expect(await check(files)).toMatchObject({ verdict: "unknown", warnings: [{ file: "log 2" }] });
+    const events = { boot: { ignore: "an idle replica" } };
+    expect((await check([[line("up", 1)], [line("boot", 0)]], { events })).report).toBe("");
+  });
+
+  it("only names an empty file", async () => {
+    expect((await check([[line("up", 1)], [], ["", " "]])).report).toBe("");
+    expect((await check([[line("reset", 1)], []])).report).toContain("empty: log 2");
+  });
+
+  it.each([
+    ["web-2  | ", {}, "rejected"],
+    ["[pod/web-2/app] ", {}, "rejected"],
+    ["web-2  | ", { version: 2 }, "rejected"],
+    ["web-2  | ", { id: 7 }, "accepted"],
+    ["web-1     | ", {}, "accepted assumed"],
+    ["", {}, "accepted assumed"],
+  ])("judges a line of web-1 that is repeated after %j, with %j", async (prefix, more, outcome) => {
+    const reset = line("reset", 2, more);
+    const lines = [`web-3  | ${line("up", 1)}`, `web-1  | ${reset}`, prefix + reset];
+    expect(outcomeOf(await check([lines], {}, false))).toBe(outcome);
+  });
+
+  it("warns if one late time postpones the rest of an ordered file", async () => {
+    const files = (time: number) => [[line("up", 1), line("reset", time), line("reset", 3)], [line("up", 900)]];
+    expect(outcomeOf(await check(files(2), { ordered: "file" }))).toBe("rejected");
+    expect(outcomeOf(await check(files(900), { ordered: "file" }))).toBe("unknown assumed");
+  });
+});
