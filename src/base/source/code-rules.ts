@@ -35,12 +35,12 @@ export const codeRules = {
   "timer-restart": {
     title: "The code restarts a timer that the model leaves running",
     explanation:
-      "Restarting a timer postpones its expiry, so the model must do it too. This is a violation in a strict check, and a warning otherwise.",
+      "Restarting a timer postpones its expiry, so the model must do it too. A timer with the same name but other fields does not replace the earlier one, which may then fire at any time. This is a violation in a strict check, and a warning otherwise.",
   },
   "timer-duration": {
     title: "A timer's duration does not fit the model",
     explanation:
-      "Every duration that the timer can have must fit the model's. This is a violation in a strict check, and a warning otherwise.",
+      "Every duration that the timer can have must fit the model's, with ticks of one length for all timers. `after` must be a number of milliseconds, a range, or a name in `waits`. An urgent action must not wait for a further timer that has a delay. This is a violation in a strict check, and a warning otherwise.",
   },
   "explore-module": {
     title: "A module has no valid options for `explore`",

@@ -78,7 +78,8 @@ export function repairsOf(context: HintContext, model: Model): Repairs {
         (sender ? `${sender.name} must send the same messages as the code (${line(sender.span)})` : missing(kind)),
     };
   if (variable.role === "timer") {
-    const does = difference.model === "starts" ? `start ${variable.name}` : `keep ${variable.name} running`;
+    const keeps = difference.code === "restarts" ? `not restart ${variable.name}` : `keep ${variable.name} running`;
+    const does = difference.model === "starts" ? `start ${variable.name}` : keeps;
     return {
       code: `${step} must ${does} on ${input} (\`later\`)`,
       model: `${action?.name ?? kind} must treat ${variable.name} as the code does (${line((action ?? variable).span)})`,

@@ -23,13 +23,13 @@ const descriptions = {
   },
 
   "timer-restart": {
-    condition: "restarting a timer counts as a step",
-    hint: "leave the timer running, or restart it in the model too",
+    condition: "every restart of a timer is compared with the model",
+    hint: "restart a timer only when the model does, and cancel an earlier one that has other fields",
   },
 
   "timer-duration": {
     condition: "every possible duration of a timer must fit the model",
-    hint: "give the timer a duration whose whole range fits the model's",
+    hint: "give each timer a duration whose whole range fits the model's, and take urgent actions without a delay",
   },
 } as const;
 

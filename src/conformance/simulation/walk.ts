@@ -45,7 +45,7 @@ export function createWalkSetup(
   sides: Omit<Sides, "calls">,
   bounding: ReadonlySet<string>,
 ): WalkSetup {
-  const successors = new Successors({ ...sides, calls: new Calls(protocol.contract) });
+  const successors = new Successors({ ...sides, calls: new Calls(protocol.contract), waits: protocol.waits });
   // Each walk creates its own rules. Create them once here so that a failure surfaces before the first walk.
   new InvariantChecker(protocol, parametersOf(sides.model.machine.model), () => 0);
   return { protocol, sides, bounding, successors, first: successors.first() };

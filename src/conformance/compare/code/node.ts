@@ -8,6 +8,7 @@ import type { NodeContext, Processes, Step } from "../../protocol/definition/ind
 import {
   areListed,
   canonicalText,
+  isDiskCompletion,
   type ReadingValues,
   type StepPart,
   type TypedData,
@@ -88,6 +89,7 @@ export class CodeNode {
   readonly #abstraction: NodeAbstraction;
   readonly #actions: readonly Action[];
   readonly #redundantTimers: RedundantTimers;
+  readonly #delayedTimers = new Set<string>();
   readonly #sender: Sender;
   /** Interns the node's states. */
   readonly #known = new Map<string, NodeState>();
@@ -463,9 +465,23 @@ export class CodeNode {
     if (this.#redundantTimers.has(input)) return timers;
     const text = canonicalText(input, "a timer");
     const others = timers.filter((timer) => canonicalText(timer, "a timer") !== text);
-    return after === null
-      ? others
-      : [...others, input].sort((a, b) => (canonicalText(a, "") < canonicalText(b, "") ? -1 : 1));
+    if (after === null) return others;
+    if (after !== 0 && !isDiskCompletion(input)) this.#delayedTimers.add(text);
+    // Timers that share the name of a model's timer stay in the order in which they were started.
+    const keyOf = (timer: TypedData) => canonicalText(this.#isModelTimer(timer) ? { type: timer.type } : timer, "");
+    return [...(others as TypedData[]), input]
+      .map((timer) => ({ timer, key: keyOf(timer) }))
+      .sort((a, b) => (a.key < b.key ? -1 : Number(a.key > b.key)))
+      .map(({ timer }) => timer);
+  }
+
+  #isModelTimer({ type }: TypedData): boolean {
+    return this.#model.variables.some(({ role, name }) => role === "timer" && name === type);
+  }
+
+  /** Whether the code has ever set this timer to fire only after some time. */
+  isDelayed({ from: _itself, ...timer }: Input): boolean {
+    return this.#delayedTimers.has(canonicalText(timer, "a timer"));
   }
 }
 

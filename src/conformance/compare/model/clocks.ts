@@ -3,6 +3,7 @@
  * they expire, so both must be started in the same step; otherwise the real timer would expire at a different time than
  * the search assumes.
  */
+import { cached } from "../../../base/support/index.ts";
 import {
   equal,
   type Machine,
@@ -13,7 +14,8 @@ import {
   type Variant,
 } from "../../../checker/interpreter/index.ts";
 import { type Action, maxTicks, type Variable } from "../../../language/ir/index.ts";
-import { ImplementationError, type Wait, waitOf } from "../../protocol/runtime/index.ts";
+import { ImplementationError, invalidDelay, isDelay, type Wait, waitOf } from "../../protocol/runtime/index.ts";
+import type { StrictRules } from "../strict-rules.ts";
 import type { Actor, Explained } from "./adversary.ts";
 
 /** Named timer durations. */
@@ -47,8 +49,11 @@ interface Duration {
 export class Clocks {
   readonly #machine: Machine;
   readonly #durations = new Map<string, Duration>();
+  readonly #timers = new Map<Actor["parts"], readonly Timer[]>();
+  readonly #rules: StrictRules;
 
-  constructor(machine: Machine) {
+  constructor(machine: Machine, rules: StrictRules) {
+    this.#rules = rules;
     this.#machine = machine;
   }
 
@@ -75,6 +80,32 @@ export class Clocks {
     );
   }
 
+  /** Whether starting these timers delays an expiry that the model has fixed. Such a step is not idle. */
+  postpones(states: readonly State[], actor: Actor, started: CodeTimers["started"]): boolean {
+    if (started.size === 0) return false;
+    const isPostponed = (timer: Timer, state: State) => {
+      const left = ticksLeft(state, timer);
+      return left === 0 ? this.#delaysUrgent(state, actor, timer, started) : left < maxTicks(timer.variable.type);
+    };
+    return (
+      this.#timersOf(actor).some(
+        (timer) => started.has(timer.variable.name) && states.some((state) => isPostponed(timer, state)),
+      ) && this.#rules.applies("timer-restart")
+    );
+  }
+
+  /**
+   * Checks that each timer has a delay with which a node can run. A caller may have no `waits`, so without them only
+   * the timers that the model has must resolve their names.
+   */
+  checkDelays(actor: Actor, started: CodeTimers["started"], waits: Waits): void {
+    for (const [name, after] of started) {
+      if (isDelay(after, waits) || (typeof after === "string" && !waits && !this.has(actor, name))) continue;
+      if (this.#rules.applies("timer-duration"))
+        throw invalidDelay(`the timer \`${name}\` of ${actor.name}`, after, waits);
+    }
+  }
+
   /**
    * Checks that a tick corresponds to the same real time for every timer that both sides start, because the search
    * takes the order of expiries from the model.
@@ -83,19 +114,26 @@ export class Clocks {
     for (const timer of this.#timersOf(actor)) {
       const after = started.get(timer.variable.name);
       const ticks = found.map(({ state }) => ticksLeft(state, timer)).filter((left) => left > 0);
+      // A missing or unknown delay is left to `checkDelays`.
       if (ticks.length === 0 || after === undefined || (typeof after === "string" && !waits?.[after])) continue;
       const name = `${timer.owner}.${timer.variable.name}`;
       const duration: Duration = { name, ticks: [Math.min(...ticks), Math.max(...ticks)], wait: waitOf(after, waits) };
       const key = `${name} ${duration.ticks.join()} ${duration.wait.join()}`;
       if (this.#durations.has(key)) continue;
-      const other = [...this.#durations.values()].find((one) => isShorter(one, duration) || isShorter(duration, one));
+      const conflicts = (one: Duration, other: Duration) =>
+        isShorter(one, other) || (mayBeShorter(one, other) && this.#rules.applies("timer-duration"));
+      if (conflicts(duration, duration))
+        throw new ImplementationError(`the duration of the timer ${name} varies more than in the model`, [
+          lineOf(duration),
+          "why  the search would not cover the earliest and the latest expiry",
+          `fix  narrow the range, or let the model choose too: \`pick ticks in …; start ${timer.variable.name} at ticks\``,
+        ]);
+      const other = [...this.#durations.values()].find((one) => conflicts(one, duration) || conflicts(duration, one));
       if (other)
         throw new ImplementationError(
           `the durations of the timers ${other.name} and ${name} are not in the same ratio as in the model`,
           [
-            ...[other, duration].map(
-              (one) => `${one.name}  ${textOf(one.ticks)} ticks in the model, ${textOf(one.wait)} ms in the code`,
-            ),
+            ...[other, duration].map(lineOf),
             "why  unless a tick is equally long for both, the model cannot determine which one expires first",
           ],
         );
@@ -112,9 +150,11 @@ export class Clocks {
     for (const timer of this.#timersOf(actor)) {
       const { variable, owner } = timer;
       const left = ticksLeft(state, timer);
-      // A timer that has expired or is not running in the model is private to the code.
-      if (left === 0 || (!origin && variable.storage === "durable")) continue;
       const subject = { what: `timer ${owner}.${variable.name}`, variable };
+      if (left === 0 && this.#delaysUrgent(state, actor, timer, code.started) && this.#rules.applies("timer-restart"))
+        yield { ...subject, code: "restarts", model: "has expired" };
+      // Otherwise, a timer that has expired or is not running in the model is private to the code.
+      if (left === 0 || (!origin && variable.storage === "durable")) continue;
       const isChanged = !origin || !equal(origin.get(variable, owner), state.get(variable, owner));
       if (code.started.has(variable.name)) {
         if (!isChanged && !this.#wasRestarted(explained, timer))
@@ -128,6 +168,13 @@ export class Clocks {
       else if (!code.running.has(variable.name))
         yield { ...subject, code: "stops", model: `keeps running, ${left} left` };
     }
+  }
+
+  /** For a timer without ticks left: whether the code sets it again, although its expiry enables an urgent action. */
+  #delaysUrgent(state: State, actor: Actor, timer: Timer, started: CodeTimers["started"]): boolean {
+    if (!started.get(timer.variable.name) || equal(state.get(timer.variable, timer.owner), none)) return false;
+    const action = this.urgent(state, actor);
+    return action !== undefined && action !== this.urgent(this.#with(state, timer, some(1)), actor);
   }
 
   /**
@@ -168,10 +215,12 @@ export class Clocks {
   }
 
   #timersOf({ parts }: Actor): readonly Timer[] {
-    return parts.flatMap(({ name: owner, kind }) =>
-      this.#machine.model.variables
-        .filter(({ role, process }) => role === "timer" && process?.name === kind.name)
-        .map((variable) => ({ variable, owner })),
+    return cached(this.#timers, parts, () =>
+      parts.flatMap(({ name: owner, kind }) =>
+        this.#machine.model.variables
+          .filter(({ role, process }) => role === "timer" && process?.name === kind.name)
+          .map((variable) => ({ variable, owner })),
+      ),
     );
   }
 }
@@ -179,6 +228,13 @@ export class Clocks {
 /** Whether a tick of `one` is always shorter than a tick of `other`. */
 const isShorter = (one: Duration, other: Duration): boolean =>
   one.wait[1] * other.ticks[1] < other.wait[0] * one.ticks[0];
+
+/** Whether no length of a tick allows both the shortest wait of `one` and the longest wait of `other`. */
+const mayBeShorter = (one: Duration, other: Duration): boolean =>
+  one.wait[0] * other.ticks[1] < other.wait[1] * one.ticks[0];
+
+const lineOf = ({ name, ticks, wait }: Duration): string =>
+  `${name}  ${textOf(ticks)} ticks in the model, ${textOf(wait)} ms in the code`;
 
 const textOf = ([from, to]: Wait): string => (from === to ? `${from}` : `${from} to ${to}`);
 

@@ -115,7 +115,7 @@ export class ModelSide {
     this.isCaching = isCaching;
     this.inFlightMessages = new InFlightMessages(machine);
     this.heldMessages = new HeldMessages(this.inFlightMessages);
-    this.clocks = new Clocks(machine);
+    this.clocks = new Clocks(machine, this.rules);
     this.cutCauses = new CutCauses(machine);
     this.synchrony = new Synchrony(machine, this.inFlightMessages, this.cutCauses);
     this.#adversary = new Adversary(machine, nodes, this.cutCauses);

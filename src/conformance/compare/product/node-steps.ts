@@ -62,6 +62,7 @@ export class NodeSteps {
       const before = node.withHeld(pair.nodes[at]!, []);
       const taken = this.#sides.calls.take(node, before, input, sharedIn(this.#sides, pair), readings);
       if (taken.exceeded) return [unfollowedSuccessor(pair, { ...event, effects: taken.whole }, taken.exceeded)];
+      this.#sides.model.clocks.checkDelays(node, taken.whole.started, this.#sides.waits);
       const held = heldDuring(pair.nodes[at]!, event, taken.whole);
       const whole = held
         ? this.#wholeWithHeld(pair, at, event, taken.whole, held)
@@ -113,7 +114,7 @@ export class NodeSteps {
     const { kind, node, input, readings, opening, received } = plain;
     // Avoid spreading: this runs for every message in every product state.
     const event = { effects: whole, kind, node, input, readings, opening, received };
-    const isIdle = isSame && opening !== "restart";
+    const isIdle = isSame && opening !== "restart" && !model.clocks.postpones(pair.states, node, whole.started);
     if (isIdle && (!received || model.leavesNetworkUnchanged(pair.states[0]!, received)))
       return [{ kind: "nothing", event }];
     const standing = this.#within(pair, at, whole.after);

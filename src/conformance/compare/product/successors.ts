@@ -30,7 +30,9 @@ import { roundsOf } from "./rounds.ts";
 export type Trigger =
   | { readonly kind: "crash" | "restart" | "start" }
   | { readonly kind: "message"; readonly envelope: Envelope }
-  | { readonly kind: "input" | "timer"; readonly input: Input };
+  | { readonly kind: "input"; readonly input: Input }
+  /** A timer `isSuperseded` if the model's timer of its name stands for a later one, which has other fields. */
+  | { readonly kind: "timer"; readonly input: Input; readonly isSuperseded: boolean };
 
 /** The triggers of a node, in search order: `first`, the deliverable messages if it `isReceiving`, then `last`. */
 export interface Triggers {
@@ -189,7 +191,7 @@ export class Successors {
       case "input":
         return this.steps.take(pair, at, trigger.input, undefined);
       case "timer": {
-        const states = model.clocks.due(pair.states, node, trigger.input.type);
+        const states = trigger.isSuperseded ? pair.states : model.clocks.due(pair.states, node, trigger.input.type);
         return states.length === 0 ? [] : this.steps.take({ ...pair, states }, at, trigger.input, undefined);
       }
       case "message": {
@@ -218,16 +220,20 @@ export class Successors {
 
   /**
    * Whether the node takes an urgent action, or makes progress because a model timer has expired. Any other input could
-   * equally arrive after time has passed. Merely restarting the same timer is not progress.
+   * equally arrive after time has passed, and so could a timer of the code's own that has a delay. Merely restarting
+   * the same timer is not progress.
    */
   preventsDelay(pair: ProductState, at: number, trigger: Trigger, successor: Successor): boolean {
     if (!this.hasUrgent || (successor.kind !== "pair" && successor.kind !== "cut")) return false;
     if (trigger.kind !== "start" && trigger.kind !== "input" && trigger.kind !== "timer") return false;
+    const { nodes, model } = this.#sides;
+    const isOfModel =
+      trigger.kind === "timer" && !trigger.isSuperseded && model.clocks.has(nodes[at]!, trigger.input.type);
+    const isLate = trigger.kind === "timer" && !isOfModel && nodes[at]!.isDelayed(trigger.input);
+    if (isLate && model.rules.applies("timer-duration")) return false;
     const isUrgent = successor.ways?.some(({ steps }) => steps.some(({ label }) => label.action.urgent));
     if (isUrgent || successor.kind === "cut") return isUrgent ?? true;
-    const { nodes, model } = this.#sides;
-    const isForced =
-      trigger.kind === "start" || (trigger.kind === "timer" && model.clocks.has(nodes[at]!, trigger.input.type));
+    const isForced = trigger.kind === "start" || isOfModel;
     return isForced && successor.pair.nodes[at] !== pair.nodes[at];
   }
 
@@ -295,9 +301,18 @@ export class Successors {
   }
 
   /** Returns a node's running timers, cached so that each state always yields the same inputs. */
-  #timersOf(state: NodeState, { name }: CodeNode): readonly Trigger[] {
+  #timersOf(state: NodeState, node: CodeNode): readonly Trigger[] {
+    const { clocks, rules } = this.#sides.model;
+    const timers = state.timers as readonly Input[];
     return cached(this.#timers, state, () =>
-      state.timers.map((timer): Trigger => ({ kind: "timer", input: { ...timer, from: name } as Input })),
+      timers.map(
+        (timer, at): Trigger => ({
+          kind: "timer",
+          input: { ...timer, from: node.name },
+          isSuperseded:
+            timers[at + 1]?.type === timer.type && clocks.has(node, timer.type) && rules.applies("timer-restart"),
+        }),
+      ),
     );
   }
 }

@@ -17,6 +17,10 @@ export const withoutAdapterFields = <Data>(data: Data): Data =>
 /** The type of the inputs that complete a disk call or fire a timer. */
 export const serviceEventType = "#event";
 
+/** Whether such an input completes a disk call. Its latency is the adapter's choice, and not a delay of the code. */
+export const isDiskCompletion = (input: { readonly type: string }): boolean =>
+  input.type === serviceEventType && "call" in input;
+
 /**
  * Describes such an input, and returns undefined for any other. `withLine` adds the line that made the call or set the
  * timer.

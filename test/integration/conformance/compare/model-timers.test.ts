@@ -1,0 +1,119 @@
+/** Tests that the code's timers cannot expire at other times than the model's: restarts, ranges and invalid delays. */
+import { describe, expect, it, vi } from "vitest";
+import { lockstep, type Process, type Protocol, simulate } from "../../../../src/index.ts";
+
+vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+
+const Desk: Process = {
+  recover: () => ({ room: "Free" }),
+  step({ room }, { type, from }) {
+    if (type === "Book" && room === "Free")
+      return { state: { room: "Booked" }, later: { type: "term", after: 3000 }, send: { type: "Confirm", to: from } };
+    return type === "term" ? { state: { room: "Closed" } } : undefined;
+  },
+};
+
+const timer = (after: unknown, type = "stay", fields = {}) => ({ type, after, ...fields }) as never;
+const gone = { state: { phase: "Gone" } };
+
+/** The guest sets its timer for `after`. If `first` returns a step, it replaces the guest's own. */
+function booking(after: unknown, first?: Process["step"], more: Partial<Protocol> = {}): Protocol {
+  const usual: Process["step"] = ({ phase }, { type }) => {
+    if (type === "book" && phase === "Idle")
+      return { state: { phase: "Waiting" }, later: timer(after), send: { type: "Book", to: "desk" } };
+    if (type === "Confirm" && phase === "Waiting") return { state: { phase: "Staying" } };
+    return type === "stay" ? gone : undefined;
+  };
+  const Guest: Process = { recover: () => ({ phase: "Idle" }), step: (...call) => first?.(...call) ?? usual(...call) };
+  return { model: "booking.spec", processes: { Desk, Guest }, ...more };
+}
+
+const onRepeat =
+  (later: never): Process["step"] =>
+  ({ phase }, { type }) =>
+    type === "Confirm" && phase === "Staying" ? { later } : undefined;
+
+/** At the expiry, the guest sets one more timer before it leaves. */
+const lingers =
+  (after: number, name: string): Process["step"] =>
+  (state, { type }) => {
+    if (state.isLate) return type === name ? gone : [];
+    return type === "stay" && state.phase !== "Gone"
+      ? { state: { ...state, isLate: true }, later: timer(after, name) }
+      : undefined;
+  };
+
+/** The guest extends its stay with a second timer, and leaves the first one running. */
+const setsSecond =
+  (ignoresFirst: boolean): Process["step"] =>
+  (state, { type, isSecond }) => {
+    if (type === "Confirm" && state.phase === "Staying")
+      return { state: { ...state, hasSecond: true }, later: timer(2000, "stay", { isSecond: true }) };
+    return type === "stay" && state.hasSecond && !isSecond && ignoresFirst ? [] : undefined;
+  };
+
+const extending = { set: { Extends: true } };
+const ranged = { set: { Shortest: 1 } };
+const waits = { short: [2000, 2000], wide: [2000, 9000] } as const;
+
+describe.each<[string, Protocol, string, RegExp]>([
+  ["restarts on a duplicate", booking(2000, onRepeat(timer(2000))), "timer-restart", /restarts +keeps running, 1 left/],
+  [
+    "restarts a timer of one tick",
+    booking(1000, onRepeat(timer(1000)), { set: { Shortest: 1, Longest: 1 } }),
+    "timer-restart",
+    /guest.phase +\w+ +Gone/,
+  ],
+  ["restarts at the expiry", booking(2000, lingers(2000, "stay")), "timer-restart", /guest.phase +\w+ +Gone/],
+  ["acts on a superseded timer", booking(2000, setsSecond(false), extending), "timer-restart", /does not allow/],
+  ["extends for too long", booking(2000, onRepeat(timer(9000)), extending), "timer-restart", /same ratio/],
+  ["adds a grace period", booking(2000, lingers(5000, "grace")), "timer-duration", /lets time pass/],
+  ["may wait too long", booking([2000, 9000]), "timer-duration", /varies more than in the model/],
+  ["may wait too briefly", booking([500, 2000]), "timer-duration", /varies more than in the model/],
+  ["names a wide range", booking("wide", undefined, { waits }), "timer-duration", /2000 to 9000 ms/],
+  ["only overlaps the model's range", booking([1500, 2500], undefined, ranged), "timer-duration", /same ratio/],
+  ["has no duration", booking(undefined), "timer-duration", /`stay` of guest has `after: undefined`/],
+  ["names an unknown duration", booking("shrt"), "timer-duration", /`shrt`, which `waits` does not define/],
+])("code that %s", (_name, protocol, rule, report) => {
+  it("fails a strict check", async () => {
+    const strict = { ...protocol, strict: true };
+    await expect(lockstep(strict)).rejects.toThrow(report);
+    await expect(lockstep(strict, {}, { engine: "interpreter" })).rejects.toThrow(report);
+    await expect(simulate(strict, { seeds: 20 })).rejects.toThrow(report);
+  });
+
+  it("gets a warning otherwise", async () => {
+    expect((await lockstep(protocol)).warnings).toMatchObject([{ rule }]);
+  });
+});
+
+it.each([undefined, Number.NaN, -1, [2, 1], "shrt"].map((after) => [after]))(
+  "rejects the delay %s for a timer that the model lacks",
+  async (after) => {
+    const protocol = booking(2000, onRepeat(timer(after, "remind")), { waits, strict: true });
+    await expect(lockstep(protocol)).rejects.toThrow("the timer `remind` of guest");
+  },
+);
+
+it.each<[string, Protocol, RegExp]>([
+  ["waits too long", booking(9000), /same ratio/],
+  ["waits for NaN", booking(Number.NaN), /not a duration/],
+  ["waits for a negative time", booking(-1), /not a duration/],
+  ["cancels the timer", booking(2000, onRepeat(timer(null))), /stops +keeps running/],
+  ["restarts with a change of state", booking(2000, setsSecond(true)), /restarts +keeps running/],
+])("rejects code that %s, also without `strict`", async (_name, protocol, report) => {
+  await expect(lockstep(protocol)).rejects.toThrow(report);
+});
+
+it.each<[string, Protocol]>([
+  ["has the model's duration", booking(2000)],
+  ["names it", booking("short", undefined, { waits })],
+  ["stays within the model's range", booking([1000, 2000], undefined, ranged)],
+  ["restarts when the model does", booking(2000, onRepeat(timer(2000)), extending)],
+  ["ignores a superseded timer", booking(2000, setsSecond(true), extending)],
+  ["restarts a timer of its own", booking(2000, onRepeat(timer([1, 9000], "remind")))],
+  ["acts on a further timer without a delay", booking(2000, lingers(0, "grace"))],
+])("accepts code that %s", async (_name, protocol) => {
+  expect((await lockstep({ ...protocol, strict: true })).never).toEqual([]);
+  await simulate({ ...protocol, strict: true }, { seeds: 2 });
+});
