@@ -1,6 +1,8 @@
 /** Tests the warning about a property that no `check` or `proof` claims, and the note about proofs that were not run. */
 import { expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
+import { createLibrary } from "../../../../src/host/files.ts";
+import { selectProofs } from "../../../../src/prover/driver/index.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 
 const base = `theory Limit
@@ -70,4 +72,17 @@ it("says that a proof was not run", async () => {
   expect((await run(proof + family, "--all")).output).toContain("2 proofs were not run");
   expect(JSON.parse((await run(proof, "--json")).output).results[0].proofsNotRun).toEqual(["default"]);
   expect((await run("")).output).not.toContain("proof");
+});
+
+it.each([
+  ["proof default { } proves Small", [], ["Other"]],
+  ["proof default { } proves Small", ["Small"], []],
+  ["proof default { } proves Small\nproof rest { } proves Other", [], []],
+  [`${both}proof default { } proves Small`, [], []],
+  [small, [], ["Other"]],
+  ["reachable R: x = 1", [], []],
+])("a proof of %j with only %j warns of %j", (text, only, names) => {
+  const library = createLibrary(createFakeHost(new Map([["m.spec", base + text]])));
+  const [job] = selectProofs("m.spec", library, { only, action: [], settings: [] }).value!.jobs;
+  expect(job!.warnings.map(({ message }) => /`(\w+)`$/.exec(message)![1])).toEqual(names);
 });

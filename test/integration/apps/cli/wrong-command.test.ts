@@ -6,7 +6,7 @@ it.each([
   ["simulate examples/lock/lock.spec", 151, "`check examples/lock/lock.spec --simulate`"],
   ["explore examples/lock/index.mjs", 150, "`compare` or `simulate`"],
   ["explore examples/lock", 151, "`compare` or `simulate`"],
-  ["compare examples/async/payment.mjs", 150, "use the command `explore`"],
+  ["compare examples/async/payment.mjs", 151, "use the command `explore`"],
   ["examples/lock/index.mjs", 150, "`check compare examples/lock/index.mjs`"],
   ["examples/raft-names-only.jsonl", 150, "`check conform MODEL examples/raft-names-only.jsonl`"],
   ["code examples/lock --model examples/lock/lock.spec", 12, "check them with `compare`"],
