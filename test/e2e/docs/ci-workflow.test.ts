@@ -1,18 +1,12 @@
-/**
- * Runs the commands of the example workflow in `docs/tools/ci.md` verbatim, in a project that has the files they name,
- * and checks that they write the reports that the last steps upload.
- */
+/** Runs the commands of each workflow in `docs/tools/ci.md`, in a project that has the files they name. */
 import { readFileSync } from "node:fs";
-import path from "node:path";
-import { expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it } from "vitest";
 import { readSarif } from "../../unit/output/report/sarif-essentials.ts";
 import { readXml } from "../../unit/output/report/xml.ts";
-import { createReader } from "./reader.ts";
+import { createReader, type Reader, type Session, wordsOf } from "./reader.ts";
 
-const root = path.resolve(import.meta.dirname, "../../..");
-const page = readFileSync(path.join(root, "docs/tools/ci.md"), "utf8");
-const workflow = /^```yaml\n([\s\S]*?)^```$/m.exec(page)?.[1] ?? "";
-const commands = [...workflow.matchAll(/^ +run: npx lockstep (.+)$/gm)].map((match) => (match[1] ?? "").split(" "));
+const read = (path: string): string => readFileSync(path, "utf8");
+const commands = [...new Set(read("docs/tools/ci.md").match(/(?<=- run: )npx lockstep .+/g))];
 
 const model = `/// A register that one process writes.
 model Vote
@@ -40,17 +34,6 @@ interface Log {
   send(message: string): void;
 }
 `;
-const protocol = `export default {
-  model: "models/vote.spec",
-  processes: {
-    Voter: {
-      recover: (disk) => ({ vote: disk.vote ?? 0 }),
-      step: (state, input) =>
-        input.type === "give" && state.vote === 0 ? { state: { vote: 1 }, store: { vote: 1 } } : undefined,
-    },
-  },
-};
-`;
 const bad = `model TwoLeaders
 state leaders: 0..2 = 0
 action elect when leaders < 2 { leaders += 1 }
@@ -69,50 +52,58 @@ const history = [
 
 const text = (lines: readonly string[]) => `${lines.join("\n")}\n`;
 
-it("runs every step and writes the reports that it uploads", async () => {
-  const reader = await createReader();
-  try {
-    // The example project has its own models.
-    const session = reader.open("ci", []);
-    session.write("models/vote.spec", model);
-    session.write("src/vote.ts", code);
-    session.write("src/vote-protocol.ts", protocol);
-    session.write("logs/run.jsonl", text(run));
-    session.write("logs/history.jsonl", text(history));
-    session.write("bad.spec", bad);
-    const saved = await session.run(["check", "bad.spec", "-q", "--trace-out", "counterexamples/two-leaders.itf.json"]);
-    expect(saved.code).toBe(12);
+const proof = `model Flag
 
-    expect(commands.map(([name]) => name)).toEqual([
-      "fmt",
-      "models",
-      "code",
-      "compare",
-      "conform",
-      "history",
-      "--replay",
-    ]);
-    for (const command of commands) {
-      const called = await session.run(["lockstep", ...command]);
-      expect(called.code, `${command.join(" ")}\n${called.text}`).toBe(0);
-      const written = (name: string) => session.read(command[command.indexOf(name) + 1] ?? "");
-      if (!command.includes("--junit")) continue;
-      expect(Number(readXml(written("--junit")).attributes.tests), command.join(" ")).toBeGreaterThan(0);
-      const { document, schemaErrors } = readSarif(written("--sarif"));
-      expect(schemaErrors).toEqual([]);
-      expect(document.runs[0]?.results).toEqual([]);
-    }
-  } finally {
-    reader.end();
-  }
+state taken: 0..2 = 0
+
+action toggle { taken := 1 - taken }
+
+invariant Once: taken < 2
+
+proof default { }
+`;
+
+let reader: Reader;
+let session: Session;
+beforeAll(async () => {
+  reader = await createReader();
+  // The example project has its own models.
+  session = reader.open("ci", ["adapters"]);
+  const files = {
+    "models/vote.spec": model,
+    "models/lock.spec": read("examples/lock/lock.spec"),
+    "models/lock-proof.spec": proof,
+    "src/protocol.mjs": read("examples/lock/index.mjs").replace("lock.spec", "models/lock.spec"),
+    "server.py": /^```python file=server.py\n(.*?)^```/ms.exec(read("docs/tutorials/other-languages.md"))![1]!,
+    "mutex.mjs": read("examples/async/mutex.mjs"),
+    "races.mjs": 'export { mutex } from "./mutex.mjs";',
+    "src/voter/vote.ts": code,
+    "logs/run.jsonl": text(run),
+    "logs/history.jsonl": text(history),
+    "bad.spec": bad,
+  };
+  for (const [name, content] of Object.entries(files)) session.write(name, content);
+  expect((await session.run(wordsOf("check bad.spec --trace-out counterexamples/bug.itf.json"))).code).toBe(12);
+});
+afterAll(() => reader.end());
+
+it("has a workflow for every checking command", () => {
+  const names = new Set(commands.map((command) => wordsOf(command)[1]));
+  expect([...names].join(" ")).toBe("fmt models prove --replay compare simulate explore conform history code");
 });
 
-it("writes a separate report for each step", () => {
-  const reports = commands.flatMap((command) =>
-    ["--junit", "--sarif"].flatMap((option) =>
-      command.includes(option) ? [command[command.indexOf(option) + 1]] : [],
-    ),
+it.each(commands)("%s passes, and can write reports", async (command) => {
+  const isCheck = !command.includes(" fmt ");
+  const name = `reports/${commands.indexOf(command)}`;
+  const words = wordsOf(
+    isCheck && !command.includes("--junit") ? `${command} --junit ${name}.xml --sarif ${name}.sarif` : command,
   );
-  expect(new Set(reports).size).toBe(reports.length);
-  expect(reports.every((name) => name?.startsWith("reports/"))).toBe(true);
+  const called = await session.run(words);
+  expect(called.code, called.text).toBe(0);
+  if (!isCheck) return;
+  const written = (option: string): string => session.read(words[words.indexOf(option) + 1]!);
+  expect(Number(readXml(written("--junit")).attributes.tests)).toBeGreaterThan(0);
+  const { document, schemaErrors } = readSarif(written("--sarif"));
+  expect(schemaErrors).toEqual([]);
+  expect(document.runs[0]?.results).toEqual([]);
 });
