@@ -75,7 +75,7 @@ jobs:
         with:
           node-version: 22
       - run: npm ci
-      - run: npx check models/raft.spec
+      - run: npx check models/raft.spec --strict
       - run: npm test -- test/smoke
       - name: Use the package in an empty project
         run: |
@@ -85,4 +85,4 @@ jobs:
           npm init --yes
           npm install --save-dev ./lockstep-*.tgz
           npx lockstep new lock
-          npx lockstep lock.spec
+          npx lockstep lock.spec --strict

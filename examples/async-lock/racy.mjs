@@ -2,4 +2,8 @@
 import { asyncProcess } from "lockstep";
 
 /** @type {import("lockstep").Protocol} */
-export default { model: "../lock/lock.spec", processes: { Server: asyncProcess("./server.mjs", { export: "racy" }) } };
+export default {
+  model: "../lock/lock.spec",
+  processes: { Server: asyncProcess("./server.mjs", { export: "racy" }) },
+  strict: true,
+};

@@ -37,4 +37,6 @@ export const mapping = {
   ordered: "file",
   lag: 50,
   loggedFaults: true,
+  // Every election logs these, so a log without one has a format that the patterns miss.
+  required: actions.map(([action]) => action),
 };

@@ -21,6 +21,7 @@ export default {
   model: import.meta.resolve("lockstep/models/raft-permissive.spec"),
   // The library does not expose the votes that a candidate has received.
   processes: { Server: { ...program("./etcd-node"), inputs, uncompared: ["votesGranted"] } },
+  strict: true,
   values: { Value: command },
   // A server sends to both of its peers in one step.
   set: { InFlight: 2, Heartbeats: false },

@@ -23,6 +23,8 @@ export default {
   model: "lock.spec",
   /** The code for each process type. The model runs the types without code, here the clients. */
   processes: { Server: server },
+  /** A warning fails the check. */
+  strict: true,
 
   // The remaining fields are optional. Uncomment an example to use it, along with any that its comment names.
 

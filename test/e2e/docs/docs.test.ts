@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { largeIf } from "../../tiers.ts";
 import type { CommandBlock } from "./commands.ts";
-import { documentation } from "./documentation.ts";
+import { documentation, isStartingPoint } from "./documentation.ts";
 import { type ConsoleBlock, completed, type Page, readPage, type SpecBlock } from "./page.ts";
 import { createReader, type Reader, type Session, wordsOf } from "./reader.ts";
 
@@ -37,7 +37,7 @@ for (const path of pages) {
         if (block.kind === "file") session.write(block.file, block.text);
         else if (block.kind === "spec") await checkSpec(block, page, session);
         else if (block.kind === "command") await checkCommand(block, session);
-        else await checkConsole(block, session, updates);
+        else await checkConsole(block, path, session, updates);
       });
     }
     afterAll(() => {
@@ -117,7 +117,7 @@ async function checkCommand({ command, exit }: CommandBlock, session: Session): 
   expect(code, `${command}\n${text}`).toBe(exit);
 }
 
-async function checkConsole(block: ConsoleBlock, session: Session, updates: Update[]): Promise<void> {
+async function checkConsole(block: ConsoleBlock, path: string, session: Session, updates: Update[]): Promise<void> {
   const shown: string[] = [];
   let last = 0;
   for (const { command, output } of block.commands) {
@@ -126,6 +126,8 @@ async function checkConsole(block: ConsoleBlock, session: Session, updates: Upda
     if (command !== "echo $?") {
       const result = await session.run(wordsOf(command));
       last = result.code;
+      // An elided line could hide a warning.
+      if (isStartingPoint(path)) expect(last, `${command}\n${result.text}`).not.toBe(15);
       text = result.text.replace(progress, "");
     }
     const lines = text

@@ -17,3 +17,7 @@ export function documentation(): readonly string[] {
     .filter((name) => name.endsWith(".md") && name !== "README.md");
   return ["README.md", ...pages.sort()];
 }
+
+/** Whether new users copy from the page, so that its checks must be strict. */
+export const isStartingPoint = (page: string): boolean =>
+  /^(?:README\.md|docs\/tutorials\/|docs\/tools\/ci\.md|examples\/|skills\/)/.test(page);

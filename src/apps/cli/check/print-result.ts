@@ -160,7 +160,8 @@ const passOptions = (request: CheckRequest, { paint, width }: CommandContext): P
  */
 export function printOtherConfigurations(check: Job | Family, request: CheckRequest, context: CommandContext): void {
   if (checksAll(request)) return;
-  const command = againLine(context.host.command, "check", [check.path], { model: modelOf(check, request) });
+  const plain = againLine(context.host.command, "check", [check.path], { model: modelOf(check, request) });
+  const command = request.strict ? `${plain} --strict` : plain;
   for (const line of otherConfigurationLines(check.otherConfigurations, command, passOptions(request, context)))
     context.print(line);
 }

@@ -41,7 +41,7 @@ function createModel(wanted: string, context: CommandContext): ExitCode {
   if (host.kind(path) !== undefined) return failWith(context, alreadyExists(path));
   const failure = saveText(template(name), path, host);
   if (failure) return failWith(context, failure);
-  printLine(`Created ${path}. Next: ${host.command} ${shellQuote(path)}`);
+  printLine(`Created ${path}. Next: ${host.command} ${shellQuote(path)} --strict`);
   return exitCodes.holds;
 }
 
@@ -173,7 +173,7 @@ run handover {
   deliver Request from c2 to server
 }
 
-// \`check FILE\` explores the configuration \`default\`; \`check FILE --all\` checks every configuration against its \`expect\` clause.
+// \`check FILE --strict\` explores the configuration \`default\`. Add \`--all\` to check each one against its \`expect\` clause.
 check default { } expect holds
 check three { Clients = 3 } expect holds
 `;
