@@ -63,6 +63,11 @@ invariant Once: taken < 2
 proof default { }
 `;
 
+/** The tutorial's server, corrected to store the holder before it sends the grant. */
+const server = /^```python file=server.py\n(.*?)^```/ms
+  .exec(read("docs/tutorials/other-languages.md"))![1]!
+  .replace(/(.*"Grant".*\n)(.*\n)/, "$2$1");
+
 let reader: Reader;
 let session: Session;
 beforeAll(async () => {
@@ -74,7 +79,7 @@ beforeAll(async () => {
     "models/lock.spec": read("examples/lock/lock.spec"),
     "models/lock-proof.spec": proof,
     "src/protocol.mjs": read("examples/lock/index.mjs").replace("lock.spec", "models/lock.spec"),
-    "server.py": /^```python file=server.py\n(.*?)^```/ms.exec(read("docs/tutorials/other-languages.md"))![1]!,
+    "server.py": server,
     "mutex.mjs": read("examples/async/mutex.mjs"),
     "races.mjs": 'export { mutex } from "./mutex.mjs";',
     "src/voter/vote.ts": code,
