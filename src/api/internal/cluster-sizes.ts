@@ -58,7 +58,8 @@ function listedSizes(system: SizedSystem, listed: readonly Overrides[]): readonl
     if ("diagnostics" in model && !model.diagnostics.some(isAboutSize))
       return { diagnostics: model.diagnostics.map((diagnostic) => inEntry(diagnostic, at)) };
     const settings = "diagnostics" in model ? JSON.stringify(set) : settingsOf(model);
-    if (!seen.has(settings)) found.push({ set, isDerived: false });
+    if (!seen.has(settings))
+      found.push({ set, isDerived: false, ...("diagnostics" in model && { unsuited: model.diagnostics[0]!.message }) });
     seen.add(settings);
   }
   return found;

@@ -42,6 +42,21 @@ export const codeRules = {
     explanation:
       "Every duration that the timer can have must fit the model's, with ticks of one length for all timers. `after` must be a number of milliseconds, a range, or a name in `waits`. An urgent action must not wait for a further timer that has a delay. This is a violation in a strict check, and a warning otherwise.",
   },
+  "broken-design": {
+    title: "The code conforms to a model that violates its own properties",
+    explanation:
+      "With the settings of the comparison, the model violates an invariant, fails an assertion or has a model error. Conformance then guarantees nothing, so fix the model first. If a property is not meant to hold, say so in a `check`, and select that with `config`.\n\n    check weak expect violates OneHolder",
+  },
+  "unchecked-design": {
+    title: "A limit stopped the check of the model's invariants",
+    explanation:
+      "After a comparison, the model is searched for violations of its invariants and assertions. It can have far more states than the code reaches. Bound the model, or raise the limit that the hint names. `partial: true` accepts an incomplete search.",
+  },
+  "incomplete-simulation": {
+    title: "A simulation left out something that was not excluded",
+    explanation:
+      "The runs lack a fault of the model, a larger size was skipped, or a run of the sample could not be compared with the model. The hint says how to include it or to exclude it.",
+  },
   "explore-module": {
     title: "A module has no valid options for `explore`",
     explanation:

@@ -8,6 +8,7 @@ import type { Pausable, Runner, Stop } from "../../base/row-search/index.ts";
 import { distinctWarnings, type ProtocolWarning, sumOfMergedStates } from "../compare/index.ts";
 import type { MergedStates, Protocol } from "../protocol/definition/index.ts";
 import { evidenceOfFixedSize } from "./fixed-size.ts";
+import { omissionWarnings } from "./omission-warnings.ts";
 import type { Attempt, SimulatedFailure, SimulationScope, Simulator, TraceWriter } from "./simulator.ts";
 import { emptyTotals, type RunTotals, SizeRuns, type ValidationMode } from "./size-runs.ts";
 
@@ -41,6 +42,8 @@ export interface Campaign {
 interface SizeResult extends ClusterSize, Readonly<RunTotals> {
   /** Why the size was dropped from the campaign. Its totals are then zero. */
   readonly skipped?: string | undefined;
+  /** Whether it was dropped because the model excludes it. */
+  readonly isUnsuited: boolean;
 }
 
 /** The totals are those of the definition's own size. */
@@ -95,7 +98,7 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
   const simulators = started().map((runs) => runs.simulator);
   const warnings = simulators.flatMap((one) => one.warnings());
   const isMatched = simulator.isModelDriven || started().some(({ totals }) => totals.validated.events > 0);
-  const result: CampaignResult = {
+  const totals: CampaignResult = {
     ...own.totals,
     scope: simulator.scope,
     validation: simulator.isModelDriven ? undefined : validate,
@@ -103,12 +106,14 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
       ...describe(size),
       ...(runs?.totals ?? emptyTotals()),
       skipped,
+      isUnsuited: size.unsuited !== undefined,
     })),
     neverTaken: isMatched ? simulator.neverTaken(new Set(started().flatMap(({ taken }) => [...taken]))) : undefined,
     warnings: distinctWarnings(warnings),
     merged: sumOfMergedStates(simulators.flatMap((one) => one.merged?.() ?? [])),
     hasFailedLate: (await Promise.all(simulators.map((one) => one.hasFailedLate()))).includes(true),
   };
+  const result = { ...totals, warnings: [...totals.warnings, ...omissionWarnings(totals, simulator.missing)] };
   if ("stop" in ran) {
     const { stop } = ran;
     // Without a seed count, reaching the time limit is the normal end, unless a step had to be terminated: it might

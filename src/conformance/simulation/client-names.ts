@@ -8,12 +8,12 @@ import type { Model } from "../../language/ir/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import { headerOf, type Models } from "./config.ts";
 
-/** Returns the lines unchanged if the model cannot have that many clients; the header then lists only the nodes. */
+/** Returns undefined if the model cannot have that many clients. */
 export function mapClientsToProcesses(
   lines: readonly string[],
   { model, sized, bounding }: Models,
   protocol: Protocol,
-): readonly string[] {
+): readonly string[] | undefined {
   const parsed = lines.map((line) => JSON.parse(line) as TraceLine);
   const [header] = parsed;
   if (!header || !("trace" in header)) return lines;
@@ -24,12 +24,12 @@ export function mapClientsToProcesses(
   const counts = new Map<string, number>();
   for (const kind of kinds.values()) counts.set(kind, (counts.get(kind) ?? 0) + 1);
   const large = [...counts].every(([kind, count]) => count <= membersOf(model, kind).length) ? model : sized(counts);
-  if (!large) return lines;
+  if (!large) return undefined;
 
   const names = new Map<string, string>();
   for (const [name, kind] of kinds) {
     const free = membersOf(large, kind).find((member) => ![...names.values()].includes(member));
-    if (free === undefined) return lines;
+    if (free === undefined) return undefined;
     names.set(name, free);
   }
   const whole = { ...header, ...headerOf(protocol, large, bounding) };

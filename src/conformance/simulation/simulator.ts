@@ -173,7 +173,7 @@ function standaloneRuns(protocol: Protocol, models: Models): Runs {
     *start(seed, write) {
       const { attempt, lines } = yield* runPlans(config, seed, plansForSeed(config, seed), write !== undefined);
       const trace = config.tracesClients && write ? mapClientsToProcesses(lines, models, protocol) : lines;
-      for (const line of trace) write?.(line);
+      for (const line of trace ?? lines) write?.(line);
       return attempt;
     },
     *startWithoutFaults(seed) {
@@ -258,6 +258,10 @@ function* validateRun(
       work: 0,
     };
   const trace = config.tracesClients ? mapClientsToProcesses(lines, models, config.protocol) : lines;
+  if (!trace) {
+    const reason = `the \`workload\` has clients that ${models.model.name} lacks; declare them with a parameter, as in \`c[1..Clients]\``;
+    return { verdict: { kind: "inapplicable", reason }, work: 0 };
+  }
   const workBefore = validator.work;
   const verdict = validator.validate(trace, Number.isFinite(maxEvents));
   const work = validator.work - workBefore;

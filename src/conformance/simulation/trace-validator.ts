@@ -3,12 +3,16 @@
  * out: if one fails along steps that the model allows, the code is not at fault, and it often fails by design, since
  * runs exceed the model's fault budgets and may use a weaker variant of it.
  */
+import type { MessageView } from "../../base/log/index.ts";
+import { assert } from "../../base/support/index.ts";
 import {
+  type BlockedEvent,
   type Conformance,
   type ConformanceOutcome,
   type ConformanceRequest,
   conform,
   defaultLimits,
+  refusalLines,
   verdictOf,
 } from "../../traces/logs/index.ts";
 import { actionKey } from "./taken-actions.ts";
@@ -82,15 +86,34 @@ export class TraceValidator {
         path.failed.place.via?.item?.line,
       );
     if (stop) return { kind: "stopped" };
+    // The contents of a line come from the code, but the order and numbering of the lines are the simulator's own.
+    const disorder = damage.find(({ rule }) => rule === "trace-order");
+    assert(!disorder, `the trace of a simulated run is damaged: ${disorder?.message}`);
     if (damage[0]) return { kind: "inapplicable", reason: damage[0].message };
     if (verdictOf(conformance) === "rejected") {
       const blocked = rejection?.prefixes[0]?.blocked[0];
       if (blocked && !this.#implemented.has(blocked.node))
-        return { kind: "inapplicable", reason: `the \`workload\` does something that ${name}'s clients cannot do` };
+        return {
+          kind: "inapplicable",
+          reason: `the \`workload\` does something that ${name}'s clients cannot do: ${clientStepText(blocked, conformance)}`,
+        };
       return violated(`the code takes a step that ${name} does not allow`, blocked?.item.line);
     }
     if (result.verdict === "unknown") return { kind: "undecided", reason: result.limits.join("; ") };
     const taken = whole.actions.filter(({ id }) => path.taken.has(id)).map((action) => actionKey(whole, action));
     return { kind: "accepted", events: survey.events, taken };
   }
+}
+
+/** For example, `c1 sends Put {"value":3} to s1`, with the reason why the model cannot follow. */
+function clientStepText({ node, item, problem, refusals }: BlockedEvent, { attempt }: Conformance): string {
+  const textOf = ({ message, fields }: MessageView) =>
+    Object.keys(fields).length > 0 ? `${message} ${JSON.stringify(fields)}` : message;
+  const { received, sent = [] } = (item.kind === "event" && item.event.msg) || {};
+  const step = received
+    ? `receives ${textOf(received)} from ${received.from}`
+    : `sends ${sent.map((one) => `${textOf(one)} to ${one.to}`).join(", ")}`;
+  const lines = refusals.flatMap((refusal) => refusalLines(refusal, (value) => attempt.machine.show(value)));
+  const why = problem ?? lines.map((line) => line.trim()).join(", ");
+  return `${node} ${step}${why && ` (${why})`}`;
 }

@@ -10,11 +10,12 @@ import {
   type RunTotals,
   type SimulatedFailure,
 } from "../../../../conformance/simulation/index.ts";
-import type { Model } from "../../../../language/ir/index.ts";
+import { hasAssertions, type Model } from "../../../../language/ir/index.ts";
 import type { Checked, CheckOutcome } from "../../checks/checked.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { assumptionChecks } from "../code/assumptions.ts";
+import { assertionsName, declaredProperties } from "../code/model-properties.ts";
 import { outputCheckName } from "../code/output-checks.ts";
 import { afterViolation, undecidedByStop } from "../code/stopped-checks.ts";
 import { failureTitle } from "./simulated-failure.ts";
@@ -38,6 +39,7 @@ export interface SimulationReportInput {
 const holds: CheckOutcome = { verdict: "holds" };
 const undecided = (reason: string): CheckOutcome => ({ verdict: "undecided", reason });
 const notRequested = (reason: string): CheckOutcome => ({ verdict: "not requested", reason });
+const notChecked = (reason: string): CheckOutcome => ({ verdict: "not checked", reason });
 
 export function simulatedChecks(facts: SimulationReportInput): readonly Checked[] {
   const { code, file, result, missing, isModelDriven } = facts;
@@ -62,7 +64,7 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
     checks.push(item(`is linearizable as ${scope.object.name}`, outcome));
   }
   const endless = isModelDriven
-    ? notRequested("not checked when the model stands in for some processes; use `compare`")
+    ? notChecked("runs in which the model takes part have no end; use `compare`")
     : undefined;
   if (scope.hasGoal) checks.push(item("reaches its goal", endless ?? violation("goal") ?? unfinished ?? holds));
   for (const name of scope.outputChecks) {
@@ -71,37 +73,68 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
   }
   if (scope.hasWorkload) checks.push(item("responds to its clients", unfinished ?? unanswered ?? holds));
   if (missing.includes("fault drift"))
-    checks.push(item("satisfies its rules under `fault drift`", notRequested("the definition has no `clockDrift`")));
+    checks.push(item("satisfies its rules under `fault drift`", notChecked("the definition has no `clockDrift`")));
   if (result.validation !== undefined) {
     const outcome =
       result.validation === "none"
         ? notRequested("validation is turned off")
         : (violation("model") ?? unfinished ?? validationOutcome(facts));
     checks.push(item(`conforms to ${facts.model.name} in validated runs`, outcome));
-    const inapplicable = runsWith(result, "inapplicable");
-    if (outcome.verdict === "holds" && inapplicable)
-      checks.push(item(`conforms to ${facts.model.name} in the rest of the sample`, notRequested(inapplicable)));
+    const rest = outcome.verdict === "holds" && unvalidatedOutcome(result);
+    if (rest) checks.push(item(`conforms to ${facts.model.name} in the remaining runs`, rest));
   }
-  for (const size of result.sizes) {
-    const skipped = size.skipped ?? (size.runs === 0 && !unfinished ? "the time limit left no time for it" : undefined);
-    const outcome =
-      skipped === undefined
-        ? (unfinished ?? cutShortOutcome(size) ?? searchLimitOutcome(size) ?? holds)
-        : notRequested(skipped);
-    checks.push(item(`passes with ${sizeText(size)}`, outcome));
-  }
-  return failure ? checks : [...checks, ...assumptionChecks({ ...scope, merged: result.merged }, item)];
+  for (const size of result.sizes)
+    checks.push(item(`passes with ${sizeText(size)}`, skippedOutcome(size) ?? unfinished ?? sizeOutcome(size)));
+  if (failure) return checks;
+  const design = uncheckedDesign(facts);
+  return [
+    ...checks,
+    ...assumptionChecks({ ...scope, merged: result.merged }, item),
+    ...(design.length > 0 ? [item(design.join(", "), notChecked("check the model itself"))] : []),
+  ];
+}
+
+/** Names the model's properties, and its assertions unless runs are validated. */
+function uncheckedDesign({ model, result }: SimulationReportInput): readonly string[] {
+  const names = declaredProperties(model).map(({ name }) => name);
+  const own = names.length > 0 ? [`the model's ${names.join(", ")}`] : [];
+  return validatedRuns(result) === 0 && hasAssertions(model) ? [...own, assertionsName] : own;
+}
+
+type SizeResult = CampaignResult["sizes"][number];
+
+const noTime = "the time limit left no time for it";
+
+function skippedOutcome({ skipped, isUnsuited, isDerived }: SizeResult): CheckOutcome | undefined {
+  if (skipped === undefined) return undefined;
+  return isUnsuited ? notRequested(skipped) : isDerived ? notChecked(skipped) : undecided(skipped);
+}
+
+function sizeOutcome(size: SizeResult): CheckOutcome {
+  if (size.runs === 0) return size.isDerived ? notChecked(noTime) : undecided(noTime);
+  return cutShortOutcome(size) ?? searchLimitOutcome(size) ?? holds;
 }
 
 function validationOutcome({ result, syntax }: SimulationReportInput): CheckOutcome {
-  const limited = runsWith(result, "undecided");
-  if (limited) return undecided(`${limited}; ${optionNamer("simulate", syntax)("validate", "none")} skips this check`);
-  const inapplicable = runsWith(result, "inapplicable");
-  if (validatedRuns(result) > 0) {
-    const isEmpty = sumOverSizes(result, ({ validated }) => validated.events) === 0;
-    return isEmpty ? notRequested("the runs have no events that the model can see") : holds;
-  }
-  return notRequested(inapplicable ?? "the time limit left no time for it");
+  const isEmpty = sumOverSizes(result, ({ validated }) => validated.events) === 0;
+  const dropped = isEmpty || result.validation === "all" ? runsWith(result, "inapplicable") : undefined;
+  const empty =
+    validatedRuns(result) > 0
+      ? "the runs have no events that the model can see"
+      : "the time limit left no time to validate a run";
+  const reason = runsWith(result, "undecided") ?? dropped ?? (isEmpty ? empty : undefined);
+  if (reason === undefined) return holds;
+  return undecided(`${reason}; ${optionNamer("simulate", syntax)("validate", "none")} skips this check`);
+}
+
+/** The outcome of the runs that a passing validation was meant to cover, but does not. */
+function unvalidatedOutcome(result: CampaignResult): CheckOutcome | undefined {
+  const dropped = runsWith(result, "inapplicable");
+  if (dropped) return notChecked(dropped);
+  const left = sumOverSizes(result, ({ runs }) => runs) - validatedRuns(result);
+  return result.validation === "all" && left > 0
+    ? notChecked(`the time limit left no time for ${plural(left, "run")}`)
+    : undefined;
 }
 
 /** Describes the first run whose validation had this result, if there is one. */
