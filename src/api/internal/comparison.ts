@@ -19,6 +19,7 @@ import { ImplementationError } from "../../conformance/protocol/runtime/index.ts
 import type { Files } from "../../host/files.ts";
 import { configOf } from "../../host/model-path.ts";
 import { type ComparisonResult, comparisonResult, type NamedSearch } from "../../output/report/conformance/index.ts";
+import { withDesignCheck } from "./design-check.ts";
 import { emptySearchOf, mayModelReach } from "./empty-search.ts";
 import { withSuitedSettings } from "./inherited-settings.ts";
 import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";
@@ -98,7 +99,14 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
   if (problem !== undefined) return { problem };
   const run = (rules: StrictRules, isOverBudget?: () => boolean) =>
     compare({ ...request, protocol, rules, isOverBudget }, job, selection);
-  return { job, run: () => (protocol.strict ? run(new StrictRules()) : compareRelaxed(run, () => runner.secondsLeft)) };
+  return {
+    job,
+    async run() {
+      const compared = await (protocol.strict ? run(new StrictRules()) : compareRelaxed(run, () => runner.secondsLeft));
+      if (!("result" in compared) || compared.result.kind !== "holds") return compared;
+      return { ...compared, result: await withDesignCheck(compared.result, job, protocol, runner) };
+    },
+  };
 }
 
 async function compare(

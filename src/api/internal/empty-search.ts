@@ -1,10 +1,11 @@
 /** Decides whether the bounds of a lock-step search stopped the code so early that a pass would mean nothing. */
 
 import type { Runner } from "../../base/row-search/index.ts";
-import { type CheckerEnvironment, reachesAny } from "../../checker/driver/index.ts";
+import { reachesAny } from "../../checker/driver/index.ts";
 import { type ComparisonOutcome, type RaisedSettings, settingsThatAllow } from "../../conformance/compare/index.ts";
 import type { Model, Property } from "../../language/ir/index.ts";
 import type { EmptySearch } from "../../output/report/conformance/index.ts";
+import { nestedEnvironment } from "./nested-environment.ts";
 
 /** `modelWith` loads the model with other values of its parameters and fault budgets. */
 export function emptySearchOf(
@@ -26,25 +27,4 @@ export const mayModelReach = async (
   [first, ...others]: readonly Property[],
   runner: Runner,
 ): Promise<boolean> =>
-  first !== undefined && (await reachesAny(model, [first, ...others], environmentOf(runner))) !== false;
-
-/** Runs the checker on the current thread, under the runner's limits. */
-function environmentOf(runner: Runner): CheckerEnvironment {
-  const handlers = new Set<() => void>();
-  return {
-    now: () => performance.now(),
-    onInterrupt(handler) {
-      handlers.add(handler);
-      return () => handlers.delete(handler);
-    },
-    async yieldToEventLoop() {
-      if ("stop" in (await runner.run(nothing()))) for (const handler of handlers) handler();
-    },
-    cancellable(work) {
-      const result = runner.runBriefly(work);
-      return "value" in result ? result : { ended: result.stop.limit === "time" ? "time" : "interrupted" };
-    },
-  };
-}
-
-function* nothing(): Generator<void> {}
+  first !== undefined && (await reachesAny(model, [first, ...others], nestedEnvironment(runner))) !== false;

@@ -6,6 +6,7 @@ export { checkJob, hasShortestTraces, unsupportedFeaturesOfJobs, witnessesOf } f
 export { checkMembers } from "./check-members.ts";
 export type { CancellableResult, CheckerEnvironment, ProgressDisplay, ProgressStatistics } from "./environment.ts";
 export type { Expectation } from "./expectation.ts";
+export { checkInvariants } from "./invariants.ts";
 export type { JobResult } from "./job-result.ts";
 export { fromPlain, toPlain } from "./plain-states.ts";
 export { profile } from "./profile.ts";

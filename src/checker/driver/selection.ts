@@ -51,6 +51,8 @@ export interface Job {
   readonly member: FamilyMember;
   /** The properties to check, which may include `deadlock`. If absent, all are checked. */
   readonly wanted?: readonly string[];
+  /** The properties that `wanted` leaves out, except `reachable` claims. */
+  readonly excluded: readonly string[];
   /** Whether `wanted` is the user's choice (`--only`), to which the file's expectation does not apply. */
   readonly isNarrowedByUser: boolean;
   /**
@@ -319,6 +321,9 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
     sources: sourcesOf(program),
     settings: override(settings, choice.settings),
     wanted,
+    excluded: [...model.properties, ...model.behaviours.properties].flatMap(({ name, kind }) =>
+      wanted && kind !== "reachable" && !isListed(name, wanted) ? name : [],
+    ),
     isNarrowedByUser: choice.only.length > 0,
     withAllProperties:
       wanted && choice.only.length === 0 && !configuration.checks

@@ -4,6 +4,7 @@
  */
 import { cached } from "../../base/support/index.ts";
 import type { Machine, State, Step } from "../../checker/interpreter/index.ts";
+import { leanStateOf } from "./model/lean-state.ts";
 import { retake } from "./model/retake.ts";
 import type { ModelSide } from "./product/model-side.ts";
 
@@ -65,19 +66,10 @@ export class GhostReplay {
   }
 
   #interned(state: State): GhostState {
-    return cached(this.#states, this.#machine.key(state), () => {
-      const { variables, networks } = this.#lean.machine.model;
-      const values = variables.map((variable) =>
-        (variable.process?.members ?? [undefined]).map((member) => state.get(variable, member)),
-      );
-      const envelopes = networks.map(({ id }) =>
-        state.envelopes(id).flatMap(({ envelope, count }) => Array.from({ length: count }, () => envelope)),
-      );
-      return {
-        id: this.#states.size,
-        state,
-        leanKey: this.#lean.projection.key(this.#lean.machine.stateWith(values, envelopes)),
-      };
-    });
+    return cached(this.#states, this.#machine.key(state), () => ({
+      id: this.#states.size,
+      state,
+      leanKey: this.#lean.projection.key(leanStateOf(this.#lean.machine, state)),
+    }));
   }
 }

@@ -27,6 +27,7 @@ export type { LegacyOptions } from "./legacy-statistics.ts";
 export { mergedStatesOf, refutationOf, sumOfMergedStates } from "./merged-states.ts";
 export type { Bound } from "./model/bound.ts";
 export { stateBound } from "./model/bound.ts";
+export { isCutStep } from "./model/lean-state.ts";
 export { modelNamesOf, sendersOf } from "./model-names.ts";
 export { clientTypesOf, OutsideInputs } from "./outside-input.ts";
 export { isActiveStep } from "./product/activity.ts";

@@ -91,7 +91,7 @@ export function repairsOf(context: HintContext, model: Model): Repairs {
       code: `the state of ${kind} must have a field ${variable.name} of the model's type, or compute it in \`shows\``,
       model: `change the type of ${declared}, or remove it if the code has no such variable`,
     };
-  const forgotten = `${variable.name} need not survive a crash, so declare it \`volatile\` instead of ${declared}`;
+  const forgotten = `${variable.name} need not survive a crash, so declare it \`volatile\` instead of ${declared}, if the invariants still hold then`;
   const begins = `start as ${difference.code}: ${declared}`;
   const recovered: Repairs = {
     code: `\`recover\` of ${kind} must set ${variable.name} to ${difference.model} given the disk's contents`,

@@ -1,7 +1,7 @@
 /** Step matching: finds the model steps that explain one step of an implementation. */
 
 export { summaryOf } from "./action-summary.ts";
-export { bindersOf, choicesOf, integerTypesIn, largePicksOf } from "./choice-domains.ts";
+export { bindersOf, choicesOf, integerTypesIn, isLarge, largePicksOf } from "./choice-domains.ts";
 export { type NodeAction, NodeActions, nodeAction } from "./node-actions.ts";
 export {
   ChoiceHints,

@@ -34,7 +34,7 @@ it("finds a missing write", async () => {
   code   if the model is right: \`step\` of Server must \`store\` holder on Request, before sending
          anything
   model  if the code is right: holder need not survive a crash, so declare it \`volatile\` instead of
-         \`durable holder\` (line 13)
+         \`durable holder\` (line 13), if the invariants still hold then
 ✗ Server does not conform to Lock for Clients=2, crash ≤ 1, network ≤ 4
   6 product states · 0 steps of the code`);
 });
@@ -56,7 +56,7 @@ it("finds a reply that is sent before the write", async () => {
   code   if the model is right: \`step\` of Server must \`store\` holder on Request, before sending
          anything
   model  if the code is right: holder need not survive a crash, so declare it \`volatile\` instead of
-         \`durable holder\` (line 13)
+         \`durable holder\` (line 13), if the invariants still hold then
 ✗ Server does not conform to Lock for Clients=2, crash ≤ 1, network ≤ 4
   7 product states · 1 step of the code`);
 });

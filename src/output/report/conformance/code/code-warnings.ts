@@ -23,7 +23,14 @@ export const warningDetailLines = (
   paint: Paint,
   width: number,
 ): readonly string[] => [
-  ...(trace ? formatDivergence(trace, { origin: `rule ${rule}` }, paint, width) : []),
+  ...(trace
+    ? formatDivergence(
+        trace,
+        { origin: `rule ${rule}`, ...(rule === "broken-design" && { actionsHeading: "" }) },
+        paint,
+        width,
+      )
+    : []),
   ...(hint ? wrap(`hint: ${hint}`, width, "  ") : []),
 ];
 

@@ -22,12 +22,15 @@ import { formatDivergence } from "../code/divergence.ts";
 import { outputNotes } from "../code/output-checks.ts";
 import { firstUndecidedReason } from "../code/stopped-checks.ts";
 import { type ComparisonReportInput, comparisonChecks, stateLimitHint } from "./comparison-checks.ts";
+import { type DesignResult, designChecks, designNotes } from "./design.ts";
 import { legacyFields, legacyNotes, legacyViolationFields } from "./legacy-comparison.ts";
 import { claimNotes, cutNotes, extentOf, raiseFieldOf } from "./search-extent.ts";
 
 export interface ComparisonResult extends ComparisonReportInput {
   readonly model: Model;
   readonly configuration: string;
+  /** Absent unless the comparison passes. */
+  readonly design?: DesignResult;
   readonly checks: readonly Checked[];
   /** `kind` and `limit` summarize `checks`. `limit` says what stopped the search before everything was compared. */
   readonly kind: "holds" | "violated" | "inconclusive";
@@ -38,9 +41,9 @@ export interface ComparisonResult extends ComparisonReportInput {
 }
 
 export function comparisonResult(
-  facts: ComparisonReportInput & Pick<ComparisonResult, "model" | "configuration">,
+  facts: ComparisonReportInput & Pick<ComparisonResult, "model" | "configuration" | "design">,
 ): ComparisonResult {
-  const checks = comparisonChecks(facts);
+  const checks = [...comparisonChecks(facts), ...designChecks(facts)];
   const { verdict } = conclusionOf(checks);
   const kind = verdict === "holds" || verdict === "violated" ? verdict : "inconclusive";
   const unexplored = facts.statistics.isComplete ? undefined : stateLimitHint(facts.asked.syntax);
@@ -55,7 +58,10 @@ export function comparisonContent(result: ComparisonResult) {
   const { model, statistics, search } = result;
   const bounds = boundsText(model, { cut: statistics.cut });
   const verdict = verdictOf(result, bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`);
-  return { verdict: search?.isOneOfSeveral ? `${search.name}: ${verdict}` : verdict, notes: notesOf(result) };
+  return {
+    verdict: search?.isOneOfSeveral ? `${search.name}: ${verdict}` : verdict,
+    notes: [...notesOf(result), ...designNotes(result)],
+  };
 }
 
 /** Returns the trace to a step or a goal that a limit left undecided. The verdict names the limit. */

@@ -1,0 +1,131 @@
+/** Reports the check of the model's own invariants and assertions, which follows a comparison that passes. */
+import { optionNamer } from "../../../../base/options/index.ts";
+import type { Stop } from "../../../../base/row-search/index.ts";
+import { conditionsOf, type Explanation } from "../../../../checker/counterexample/index.ts";
+import type { ProtocolWarning } from "../../../../conformance/compare/index.ts";
+import { hasAssertions, type Model } from "../../../../language/ir/index.ts";
+import { type Checked, type CheckOutcome, fileOf, lineOf } from "../../checks/checked.ts";
+import { remarksOf } from "../../verdict/remarks.ts";
+import { boundsText } from "../../verdict/verdict-line.ts";
+import { assertionsName, declaredProperties } from "../code/model-properties.ts";
+import { stopText, undecidedByStop } from "../code/stopped-checks.ts";
+import { type ComparisonReportInput, suiteOf } from "./comparison-checks.ts";
+
+/** It is plain data, so that a worker can send it. */
+export interface DesignResult {
+  /** The names of the properties that were evaluated. */
+  readonly properties: readonly string[];
+  /** Those that the configuration expects to be violated, and those that its `checks` clause omits. */
+  readonly expected: readonly string[];
+  readonly excluded: readonly string[];
+  /** Whether the user has asked for only a part of the states, so that an unfinished search needs no warning. */
+  readonly isNarrowed: boolean;
+  /** The title of a violation, and the limit that ended the search. Without both, the design holds. */
+  readonly violation?: string | undefined;
+  readonly limit?: "size" | Stop["limit"] | undefined;
+}
+
+type Facts = ComparisonReportInput & { readonly model: Model; readonly design?: DesignResult };
+
+const evaluatedNames = (model: Model, { properties }: DesignResult): readonly string[] =>
+  hasAssertions(model) ? [...properties, assertionsName] : properties;
+
+export function designChecks({ code, search, file, model, design }: Facts): readonly Checked[] {
+  if (!design) return [];
+  const item = (names: readonly string[], outcome: CheckOutcome): readonly Checked[] =>
+    names.length === 0 ? [] : [{ suite: suiteOf(code, search), name: names.join(", "), file, ...outcome }];
+  const { properties, expected, excluded, violation, limit } = design;
+  const declared = declaredProperties(model);
+  const evaluated = [
+    ...declared.flatMap(({ kind, name }) => (properties.includes(name) ? `${kind} ${name}` : [])),
+    ...(hasAssertions(model) ? [assertionsName] : []),
+  ];
+  const temporal = [
+    ...declared.flatMap(({ name }) => (properties.includes(name) || expected.includes(name) ? [] : name)),
+    ...model.properties.flatMap((one) =>
+      one.kind === "refinement" && conditionsOf(one).length > 0 ? `the fairness of ${one.name}` : [],
+    ),
+  ];
+  return [
+    ...(violation && limit !== "interrupted"
+      ? item(["the rest of the design"], { verdict: "not checked", reason: `its search ended with ${violation}` })
+      : limit
+        ? item(evaluatedNames(model, design), unfinishedOutcome(limit))
+        : evaluated.flatMap((name) => item([name], { verdict: "holds" }))),
+    ...item(expected, { verdict: "not requested", reason: "the configuration expects a violation" }),
+    ...item(excluded, { verdict: "not requested", reason: "not in the configuration's `checks`" }),
+    ...item(temporal, { verdict: "not checked", reason: "temporal, so check the model itself" }),
+  ];
+}
+
+const unfinishedOutcome = (limit: "size" | Stop["limit"]): CheckOutcome =>
+  limit === "interrupted"
+    ? undecidedByStop({ limit }, "while checking the model")
+    : { verdict: "not checked", reason: `${limitText(limit)}; no violation found so far` };
+
+const limitText = (limit: "size" | Stop["limit"]): string =>
+  limit === "size" ? "the model is too large to search in full" : `${stopText({ limit })} while checking the model`;
+
+export function designNotes({ model, design }: Facts): readonly string[] {
+  const names = design && !design.violation && !design.limit ? evaluatedNames(model, design) : [];
+  return names.length === 0 ? [] : [`the design satisfies ${names.join(", ")}`];
+}
+
+export function designWarnings(
+  { name, model, file, asked }: Facts,
+  { violation, limit, isNarrowed }: DesignResult,
+  explanation: Explanation | undefined,
+): readonly ProtocolWarning[] {
+  const bounds = boundsText(model, { cut: 0 });
+  const subject = bounds === "" ? name : `${name} for ${bounds}`;
+  if (violation) {
+    const span = explanation?.span;
+    return [
+      {
+        rule: "broken-design",
+        call: model.name,
+        message: `the design is broken: ${violation} in ${subject}${span ? ` (${fileOf(span)}:${lineOf(span)})` : ""}`,
+        hint: "these are steps of the model, so code that conforms may take them too; fix the model, or, if a property is not meant to hold, select a `check` that expects its violation or omits it from `checks`",
+        ...(span && { file: fileOf(span), line: lineOf(span) }),
+        trace: explanation && traceOfViolation(explanation, file),
+      },
+    ];
+  }
+  if (limit === undefined || limit === "interrupted" || isNarrowed) return [];
+  const option = optionNamer("compare", asked.syntax);
+  const setting = ({ size: "maxStates", time: "maxTime", memory: "maxMemory" } as const)[limit];
+  return [
+    {
+      rule: "unchecked-design",
+      call: model.name,
+      message: `the invariants and assertions of ${subject} are not decided: ${limitText(limit)}`,
+      hint: `make the model smaller, raise ${option(setting)}, or accept an incomplete search with \`partial: true\``,
+    },
+  ];
+}
+
+function traceOfViolation(violation: Explanation, file: string): ProtocolWarning["trace"] {
+  const rows = violation.formattedTrace?.rows ?? [];
+  return {
+    kind: "model",
+    title: violation.title,
+    rows: rows
+      .filter(({ number }) => number > 0)
+      .map(({ number, process, action, changes, history = [], messages }) => ({
+        number,
+        who: process,
+        what: action,
+        actions: [],
+        changes: [...history, ...changes],
+        sent: messages.map(({ text }) => text),
+      })),
+    notes: [
+      ...(rows[0]?.number === 0 ? [{ label: "start", text: rows[0].changes.join(" · ") }] : []),
+      ...remarksOf(violation, file).map(({ label, text, aside = "", values = [] }) => ({
+        label,
+        text: [`${text} ${aside}`.trim(), ...values].join(" · "),
+      })),
+    ],
+    differences: [],
+  };
+}
