@@ -1,7 +1,6 @@
 /** Explores ordinary async code: the orders of calls, answers, timers, failures and crashes. */
 
 export type { ExploredModel } from "./model/results.ts";
-export { sequencesProblem } from "./model/rules.ts";
 export type { ModuleTools, ScenarioSource } from "./modules/index.ts";
 export type * from "./outcome/outcome.ts";
 export { headlineOf } from "./outcome/violations.ts";

@@ -21,7 +21,7 @@ import { configOf } from "../../host/model-path.ts";
 import { type ComparisonResult, comparisonResult, type NamedSearch } from "../../output/report/conformance/index.ts";
 import { withDesignCheck } from "./design-check.ts";
 import { emptySearchOf, mayModelReach } from "./empty-search.ts";
-import { withSuitedSettings } from "./inherited-settings.ts";
+import { validateSequences, withSuitedSettings } from "./inherited-settings.ts";
 import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";
 import { compareRelaxed } from "./relaxed-comparison.ts";
 import type { LimitedRunner } from "./runner.ts";
@@ -95,7 +95,10 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
   if ("diagnostics" in selected.value) return selected.value;
   const [job] = selected.value.jobs;
   const { model } = job;
-  const problem = validateComparison(model, processes, goal) ?? validateMessages(model, protocol);
+  const problem =
+    validateComparison(model, processes, goal) ??
+    validateMessages(model, protocol) ??
+    validateSequences(model, protocol);
   if (problem !== undefined) return { problem };
   const run = (rules: StrictRules, isOverBudget?: () => boolean) =>
     compare({ ...request, protocol, rules, isOverBudget }, job, selection);

@@ -1,4 +1,5 @@
 /** Validates the options of `explore`, loads the files that they name, and runs the search. */
+
 import { resolve } from "node:path";
 import type { OptionSyntax } from "../../base/options/index.ts";
 import type { Diagnostic } from "../../base/source/index.ts";
@@ -11,7 +12,6 @@ import {
   type SavedFailure,
   type ScenarioSource,
   type Settings,
-  sequencesProblem,
   settingsOf,
 } from "../../explore/index.ts";
 import type { CaseSubject, FinishedCase, OperationSuite, SystemOutcome } from "../../explore/operations/index.ts";
@@ -19,6 +19,7 @@ import { type Files, readSource, withTexts } from "../../host/files.ts";
 import { pathOfModel } from "../../host/model-path.ts";
 import { roughDuration } from "../../output/report/index.ts";
 import type { FittedMachine } from "../../traces/logs/index.ts";
+import { sequencesProblem } from "../../traces/matching/index.ts";
 import { fittedMachineOf, jobsOf } from "./jobs.ts";
 import { LimitedRunner } from "./runner.ts";
 

@@ -2,6 +2,7 @@
  * Fits the settings that a definition inherits from a bundled protocol to the definition's own model. That model may be
  * older than a parameter which the protocol sets. Settings that the user wrote are never changed or skipped.
  */
+
 import { basename, resolve } from "node:path";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import { createLibrary, type Files } from "../../host/files.ts";
@@ -11,9 +12,11 @@ import {
   droppedParameter,
   gainedParameters,
   link,
+  type Model,
   missingParameter,
 } from "../../language/ir/index.ts";
 import type { InapplicableSearch } from "../../output/report/conformance/index.ts";
+import { sequencesProblem, withoutLabels } from "../../traces/matching/index.ts";
 
 type Settings = NonNullable<Protocol["set"]>;
 
@@ -27,6 +30,8 @@ const adaptations = [
   "values",
   "run",
   "uncompared",
+  "sequence",
+  "sequences",
   "processes",
   "replay",
   "warnings",
@@ -101,6 +106,13 @@ export function suitedSearches(
   });
   const names = selected.filter((name) => !inapplicable.some((one) => one.name === name));
   return names.length > 0 ? { names, inapplicable } : { names: selected, inapplicable: [] };
+}
+
+/** Returns an error message if `sequences` names an unknown action. An inherited entry may, and then matches nothing. */
+export function validateSequences(model: Model, protocol: Protocol): string | undefined {
+  const inherited = bundledOriginalOf(protocol)?.sequences ?? [];
+  const own = protocol.sequences?.filter((items) => !inherited.includes(items)) ?? [];
+  return sequencesProblem(withoutLabels(own), model);
 }
 
 function reasonToSkip(protocol: Protocol, path: string, set: Settings, files: Files): string | undefined {

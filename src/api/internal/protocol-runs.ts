@@ -24,7 +24,7 @@ import { link, type Model } from "../../language/ir/index.ts";
 import { boundingParameters } from "../../traces/logs/index.ts";
 import { describeDefinitionError } from "./comparison.ts";
 import type { Definition } from "./definition.ts";
-import { withSuitedSettings } from "./inherited-settings.ts";
+import { validateSequences, withSuitedSettings } from "./inherited-settings.ts";
 import { jobsOf } from "./jobs.ts";
 import { resized, type Sizes, sizesIn } from "./node-count.ts";
 import { objectOfProtocol } from "./objects.ts";
@@ -68,7 +68,8 @@ export function prepareRuns(
   const problem =
     validateComparison(model, processes) ??
     validateByzantineImplementations(model, definition.protocol) ??
-    validateMessages(model, definition.protocol);
+    validateMessages(model, definition.protocol) ??
+    validateSequences(model, definition.protocol);
   if (problem !== undefined) return usageError(problem);
   const loaded = objectOfProtocol(definition, files);
   if (loaded && !loaded.value) return { diagnostics: loaded.diagnostics };

@@ -12,6 +12,12 @@ const programs = group("What to check", {
     mcpHelp: 'external programs that implement processes: ["Server=python3 server.py"]',
     again: true,
   },
+  sequence: {
+    flag: "--sequence <actions>",
+    type: types.texts,
+    help: "with --run: model actions that one step may match, such as `pay,ship`",
+    again: true,
+  },
   uncompared: {
     flag: "--uncompared <variables>",
     type: types.texts,
@@ -61,6 +67,7 @@ export const compare = {
   maxTime: { ...shared.maxTime, help: "time limit in seconds, for all searches together" },
   maxMemory: shared.maxMemory,
   maxMatchStates: { library: types.count },
+  sequences: { library: types.sequences },
   partial: { library: { ...types.boolean, fallback: (value: unknown) => ({ value: Boolean(value) }) } },
   ...group("Search", {
     engine: {

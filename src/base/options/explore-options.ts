@@ -42,9 +42,6 @@ const time = types.valueType(
 const model = types.valueType("the path of a model", (value) =>
   types.path.isValid(types.isOptionsObject(value) ? value.file : value),
 );
-const sequences = types.valueType('a list of lists of action names, such as `[["approve", "pay"]]`', (value) =>
-  types.isListOf(value, (names) => types.texts.isValid(names) && (names as string[]).length > 0),
-);
 const savedFailure = types.valueType(
   "the `replay` property of an error, or the path of a saved trace",
   (value) => types.path.isValid(value) || types.isOptionsObject(value),
@@ -109,7 +106,7 @@ export const explore = {
   share: { library: { ...types.texts, expected: 'a list of package names, such as `["effect"]`' } },
   model: { library: model },
   as: { library: types.callback },
-  sequences: { library: sequences },
+  sequences: { library: types.sequences },
   config: { library: types.text },
   set: { library: shared.settings },
   ...group("What to check", {

@@ -121,3 +121,7 @@ export const asNumber: Fallback = (value) => {
 
 export const lenientNumber = (type: ValueType): ValueType => lenient(type, (value) => asNumber(value) ?? ignored);
 export const ignoredIfEmpty: Fallback = (value) => (Object.keys(Object(value)).length === 0 ? ignored : undefined);
+
+export const sequences = valueType('a list of lists of action names, such as `[["approve", "pay"]]`', (value) =>
+  isListOf(value, (names) => texts.isValid(names) && (names as string[]).length > 0),
+);

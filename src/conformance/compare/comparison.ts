@@ -8,6 +8,7 @@ import type { Diagnostic } from "../../base/source/index.ts";
 import { createMachine } from "../../checker/interpreter/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { withoutBounds, withoutGhosts, withWidenedChoices, withWidenedTypes } from "../../traces/logs/index.ts";
+import type { Sequences } from "../../traces/matching/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { ReadingDomain } from "../protocol/runtime/index.ts";
 import { uncomparedNames } from "./code/compared-fields.ts";
@@ -50,6 +51,8 @@ export interface ComparisonInput
 export interface ComparisonOutcome extends Compared {
   /** Whether `within` pruned part of the search. */
   readonly isNarrowed: boolean;
+  /** The undeclared sequences of several actions that requests matched, as entries of the option `sequences`. */
+  readonly sequences: Sequences;
   /** The values that were tried for the time and for random choices. */
   readonly readings: readonly ReadingDomain[];
   /** The explanation of the divergence, if there is one. */
@@ -140,10 +143,10 @@ async function compare(
   const isCaching = engine !== "interpreter";
   const values = new Values(protocol.values, protocol.messages, ids);
   const members = nodesOf(model, processes);
-  const { maxMatchStates } = protocol;
+  const { maxMatchStates, sequences } = protocol;
   let largerSide: ModelSide | undefined;
   const unbounded = (nodes: readonly CodeNode[]) => {
-    const options = { isOneEnough: true, isCaching, maxMatchStates, rules };
+    const options = { isOneEnough: true, isCaching, maxMatchStates, sequences, rules };
     largerSide ??= new ModelSide(
       recorder.observe(
         createMachine(withWidenedTypes(withWidenedChoices(withoutGhosts(withoutBounds(larger())), model))),
@@ -160,6 +163,7 @@ async function compare(
       side: new ModelSide(recorder.observe(createMachine(lean)), nodes, {
         isCaching,
         maxMatchStates,
+        sequences,
         rules,
         larger: () => unbounded(nodes),
       }),
@@ -200,6 +204,7 @@ async function compare(
   const compared = {
     ...searched,
     isNarrowed,
+    sequences: [...side.matcher.sequences].sort().map(([, items]) => items),
     readings: readingDomainsOf(model, processes),
     merged: mergedStatesOf(nodes),
     uncompared: uncomparedNames(model, processes),

@@ -10,6 +10,7 @@ import { writersOf } from "./blame.ts";
 import type { ContractViolation } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
 import { type FaultFreeTrace, formatFaultFreeRun } from "./fault-free-trace.ts";
+import { explainLooseMatch, looseMatchOf } from "./loose-match.ts";
 import { type Nearest, nearestTo } from "./nearest-match.ts";
 import { isDeclared } from "./product/activity.ts";
 import type { MatchLimitReached } from "./product/match-limit.ts";
@@ -269,7 +270,9 @@ function lastSteps({ pair, event, implementationError, breach }: Divergence, mod
   if (event?.kind === "crash") return model.crash({ state: pair.states[0]!, steps: [] }, event.node)[0]?.steps ?? [];
   if (event?.kind !== "code" || implementationError || !event.effects) return [];
   const { node, effects: stepEffects, opening } = event;
-  const followed = breach ? model.follow(pair.states, node, opening, stepEffects)[0] : nearestTo(event, pair, model);
+  const followed = breach
+    ? model.follow(pair.states, node, opening, stepEffects)[0]
+    : (looseMatchOf(event, pair, model) ?? nearestTo(event, pair, model));
   return followed?.steps ?? [];
 }
 
@@ -293,6 +296,8 @@ function explainCodeStep(
 ): Omit<DivergenceExplanation, "rows"> {
   const { machine } = model;
   const { node, input } = event;
+  const loose = looseMatchOf(event, pair, model);
+  if (loose) return explainLooseMatch(loose, event, machine);
   const nearest = nearestTo(event, pair, model);
   const { asked, refusals } = refusalsOf(event, pair, model);
   const [difference] = nearest?.differences ?? [];

@@ -15,7 +15,7 @@ export interface SavedTest {
   readonly programs?: { readonly [kind: string]: string };
   /** For each process type, the variables to leave uncompared, where the definition does not say so already. */
   readonly uncompared?: { readonly [kind: string]: readonly string[] };
-  readonly options: Pick<Options, "search" | "config" | "set" | "strict">;
+  readonly options: Pick<Options, "search" | "config" | "set" | "strict" | "sequences">;
   readonly replaySteps: readonly string[];
 }
 

@@ -101,9 +101,14 @@ export function setUpModelWalk(protocol: Protocol, { model, larger, bounding }: 
   );
   for (const node of nodes) node.keepExactStates();
   let huge: ModelSide | undefined;
-  const { maxMatchStates } = protocol;
+  const { maxMatchStates, sequences } = protocol;
   const sideOf = (sized: Model, isOneEnough = false) =>
-    new ModelSide(createMachine(withoutGhosts(withoutBounds(sized))), nodes, { isOneEnough, maxMatchStates, rules });
+    new ModelSide(createMachine(withoutGhosts(withoutBounds(sized))), nodes, {
+      isOneEnough,
+      maxMatchStates,
+      sequences,
+      rules,
+    });
   const unbounded = () => {
     huge ??= sideOf(withWidenedTypes(withWidenedChoices(larger(hugeBounds), model)), true);
     return huge;

@@ -4,10 +4,16 @@ import type { Pausable } from "../../base/row-search/index.ts";
 import { equal, type State } from "../../checker/interpreter/index.ts";
 import type { Action, Property } from "../../language/ir/index.ts";
 import type { FittedMachine } from "../../traces/logs/index.ts";
-import { historyKey, readsBeyondVariables, type TargetValue, variablesOf } from "../../traces/matching/index.ts";
+import {
+  differingParts,
+  historyKey,
+  isMixtureOf,
+  readsBeyondVariables,
+  type TargetValue,
+  variablesOf,
+} from "../../traces/matching/index.ts";
 import { hasValues } from "./projections.ts";
 import { type Rule, severalSteps } from "./rules.ts";
-import { differingParts, isMixtureOf } from "./value-parts.ts";
 
 export interface Change {
   /** The states in which the model may be before the change. */

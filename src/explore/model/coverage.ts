@@ -1,11 +1,12 @@
 /** Records what the explored runs did in the model, for the verdict. It holds only names, so it outlasts raised bounds. */
+
 import type { Action, Variable } from "../../language/ir/index.ts";
 import { actionName, type FittedMachine, faultActionKinds } from "../../traces/logs/index.ts";
-import { summaryOf } from "../../traces/matching/index.ts";
+import { declarationOf, summaryOf } from "../../traces/matching/index.ts";
 import { actionsLeadingTo, type ChangeSearch, visibleActions } from "./change-search.ts";
 import { noKey, type Observation } from "./projections.ts";
 import type { ExploredModel } from "./results.ts";
-import { declarationOf, severalSteps } from "./rules.ts";
+import { severalSteps } from "./rules.ts";
 
 const qualifiedName = ({ process, name }: Variable): string => `${process?.name}.${name}`;
 

@@ -5,12 +5,17 @@ import { positionAt, type Span, spanText } from "../../base/source/index.ts";
 import type { Refusal, State, Step, Value } from "../../checker/interpreter/index.ts";
 import type { Action, Property } from "../../language/ir/index.ts";
 import { type FittedMachine, labelText, ModelLimit, refusalLines, selectReasons } from "../../traces/logs/index.ts";
-import { summaryOf, type TargetValue } from "../../traces/matching/index.ts";
+import {
+  declarationOf,
+  differingParts,
+  type PartDifference,
+  summaryOf,
+  type TargetValue,
+} from "../../traces/matching/index.ts";
 import { type Change, ChangeSearch, visibleActions } from "./change-search.ts";
 import { hasValues, type Projection, variableName } from "./projections.ts";
 import type { ModelViolation } from "./results.ts";
-import { anySteps, declarationOf } from "./rules.ts";
-import { differingParts, type PartDifference } from "./value-parts.ts";
+import { anySteps } from "./rules.ts";
 
 /** A longer projection is described by the parts that have changed. */
 const maxProjectionLength = 120;

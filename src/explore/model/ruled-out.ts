@@ -5,11 +5,10 @@
 import type { State } from "../../checker/interpreter/index.ts";
 import type { Action } from "../../language/ir/index.ts";
 import type { FittedMachine } from "../../traces/logs/index.ts";
-import { summaryOf } from "../../traces/matching/index.ts";
+import { differingParts, summaryOf } from "../../traces/matching/index.ts";
 import type { Change } from "./change-search.ts";
 import { hasValues } from "./projections.ts";
 import type { Rule } from "./rules.ts";
-import { differingParts } from "./value-parts.ts";
 
 /** Whether no rule allows a first visible step, whatever the hidden variables are. False if that is not certain. */
 export function isRuledOut(fitted: FittedMachine, state: State, { tracked }: Change, rules: readonly Rule[]): boolean {

@@ -18,6 +18,7 @@ import { afterStep, emptyOutbox, hasSameAddress, type Outbox, outboxKey, queuesT
 import { type Candidate, parameterRows, type Row } from "./parameters.ts";
 import type { MatchProblem, Observe, Path, TargetValue } from "./problem.ts";
 import { type Branch, reduced } from "./reduction.ts";
+import type { Position, RequestRule } from "./request-rule.ts";
 import { mayRise } from "./trends.ts";
 import { valueDistance } from "./value-distance.ts";
 
@@ -34,6 +35,8 @@ export interface PartialMatch<Start extends Path> {
   readonly deviations: number;
   /** The names of the actions taken that matter even if they change nothing, in order of name. */
   readonly marks: readonly string[];
+  /** The positions in the rule that directs the search, if there is one. */
+  readonly positions: readonly Position[] | undefined;
   /** Set once a step has stored a value beyond its declared type. */
   readonly beyond?: {
     /** The number of such steps that came no closer to the code's values and sent none of its messages. */
@@ -59,11 +62,13 @@ export class Expansion<Start extends Path> {
   evaluatorLimit: string | undefined;
   readonly #problem: MatchProblem<Start>;
   readonly #isTolerant: boolean;
+  readonly #rule: RequestRule | undefined;
   #slots: readonly (readonly [Variable, string | undefined])[] | undefined;
   #exempt: readonly string[] | undefined;
 
   /** If `isTolerant`, the steps that make a match impossible are included too. */
-  constructor(problem: MatchProblem<Start>, isTolerant: boolean) {
+  constructor(problem: MatchProblem<Start>, isTolerant: boolean, rule?: RequestRule) {
+    this.#rule = rule;
     this.#problem = problem;
     this.#isTolerant = isTolerant;
   }
@@ -76,16 +81,31 @@ export class Expansion<Start extends Path> {
       const differing = this.#differing(state);
       if (!this.#isTolerant && (outbox.invented > 0 || differing.some((one) => this.#isPassed(one, state)))) return [];
       const marks = steps.reduce<readonly string[]>((all, step) => this.#marked(all, step), []);
-      return [{ start, state, outbox, differing, previous: undefined, depth: 0, unobserved: 0, deviations: 0, marks }];
+      const positions = this.#rule?.positionsAfter(steps, start.origin ?? problem.before[0]!);
+      return [
+        {
+          start,
+          state,
+          outbox,
+          differing,
+          previous: undefined,
+          depth: 0,
+          unobserved: 0,
+          deviations: 0,
+          marks,
+          positions,
+        },
+      ];
     });
   }
 
   /** The number of variables, messages and named actions that remain to be explained. */
-  distance({ differing, outbox, marks, depth }: PartialMatch<Start>): number {
+  distance({ differing, outbox, marks, depth, positions }: PartialMatch<Start>): number {
     const { messages, including = [], sequence } = this.#problem;
     let count = differing.length + (sequence ? sequence.length - depth : 0);
     for (const [at, { isRequired }] of messages.entries()) if (isRequired && !outbox.done[at]) count++;
     for (const name of including) if (!marks.includes(name)) count++;
+    if (positions && !this.#rule!.accepts(positions)) count++;
     return count;
   }
 
@@ -97,12 +117,13 @@ export class Expansion<Start extends Path> {
   }
 
   /** Returns a string that is equal only for partial matches with the same continuations. */
-  keyOf({ start, state, outbox, marks, depth }: PartialMatch<Start>): string {
+  keyOf({ start, state, outbox, marks, depth, positions }: PartialMatch<Start>): string {
     const problem = this.#problem;
     const { machine, before, actions } = problem;
     // A forged message leaves an equal one in the network.
     const isForged = start.steps[0]?.label.forged === true;
     let key = `${historyKey(machine, state)}${isForged} ${problem.sequence ? depth : ""} ${marks} ${outboxKey(problem, outbox)}\n`;
+    if (positions) key += JSON.stringify(positions);
     if (before.length > 1 || actions.isOpaque) return key + machine.key(state);
     this.#slots ??= this.#writtenSlots();
     for (const [variable, owner] of this.#slots) {
@@ -114,7 +135,7 @@ export class Expansion<Start extends Path> {
 
   successors(match: PartialMatch<Start>, reduces: boolean): readonly PartialMatch<Start>[] {
     const problem = this.#problem;
-    const { state, outbox, differing, depth } = match;
+    const { state, outbox, differing, depth, positions } = match;
     const actions = problem.sequence ? (problem.sequence[depth] ?? []) : this.#relevant(match);
     const branches: (Branch & { readonly next: PartialMatch<Start> })[] = [];
     const deviating: PartialMatch<Start>[] = [];
@@ -128,10 +149,12 @@ export class Expansion<Start extends Path> {
       }
     const later = problem.sequence && this.#afterRepetitions(depth);
     const isReducible = reduces && !problem.actions.isOpaque && (!problem.sequence || actions.length === 1);
-    const kept = isReducible
-      ? reduced(branches, { rules: problem, state, outbox, differing, actions, later, isTolerant: this.#isTolerant })
-      : branches;
-    return [...kept.map(({ next }) => next), ...deviating];
+    const kept =
+      isReducible && (!positions || this.#rule!.isOrderFree(positions))
+        ? reduced(branches, { rules: problem, state, outbox, differing, actions, later, isTolerant: this.#isTolerant })
+        : branches;
+    // The reduction must know every enabled step, so those that break the rule are removed after it.
+    return [...kept.map(({ next }) => next).filter((next) => next.positions?.length !== 0), ...deviating];
   }
 
   #afterRepetitions(depth: number): readonly NodeAction[] {
@@ -140,7 +163,7 @@ export class Expansion<Start extends Path> {
     return end < 0 ? [] : rest.slice(end).flat();
   }
 
-  #relevant({ differing, outbox, marks }: PartialMatch<Start>): readonly NodeAction[] {
+  #relevant({ differing, outbox, marks, positions }: PartialMatch<Start>): readonly NodeAction[] {
     const { actions, targets, messages, watched, including = [], allowsOthers, isExhaustive } = this.#problem;
     const required = new Set<Message>();
     for (const [at, { message, isRequired }] of messages.entries())
@@ -151,6 +174,7 @@ export class Expansion<Start extends Path> {
     const forced = actions.all.filter(
       ({ action, sends }) =>
         (including.includes(action.name) && !marks.includes(action.name)) ||
+        this.#rule?.needs(positions!, action) ||
         (sendsMatter && sends.length > 0) ||
         receivable.some(({ message }) => message === action.receives?.message),
     );
@@ -198,7 +222,7 @@ export class Expansion<Start extends Path> {
     return attempts.length === 1 ? attempts[0]!.steps : attempts.flatMap(({ steps }) => steps);
   }
 
-  #rowsOf(by: NodeAction, { state, outbox }: PartialMatch<Start>): readonly Row[] {
+  #rowsOf(by: NodeAction, { state, outbox, positions }: PartialMatch<Start>): readonly Row[] {
     const { machine, messages, rowsOf, allowsOthers, before, internal, sequence, including, ignoresResends } =
       this.#problem;
     const { action, self } = by;
@@ -210,6 +234,7 @@ export class Expansion<Start extends Path> {
       by.sends.length > 1 ||
       sequence !== undefined ||
       including?.includes(action.name) ||
+      this.#rule?.needs(positions!, action) ||
       this.#problem.areMessagesUnknown ||
       this.#problem.actions.isOpaque ||
       this.#problem.actions.all.some(({ queries }) => queries.has(by.sends[0]!.message));
@@ -271,6 +296,7 @@ export class Expansion<Start extends Path> {
       unobserved: match.unobserved + (isObserved ? 0 : 1),
       deviations: match.deviations + (deviates ? 1 : 0),
       marks: this.#marked(match.marks, step),
+      positions: this.#rule?.next(match.positions!, step, match.state),
       beyond: isLimited ? match.beyond : this.#beyond(match, state),
     };
   }

@@ -22,4 +22,21 @@ export {
   type TargetValue,
 } from "./problem.ts";
 export { eachRead, readsBeyondVariables, variablesOf } from "./reads.ts";
+export {
+  type Initiator,
+  initiatorByModel,
+  isSpontaneous,
+  RequestRule,
+  type RequestSettings,
+  type StepInput,
+} from "./request-rule.ts";
 export { findMatches, findNearMisses } from "./search.ts";
+export {
+  declarationOf,
+  nextInSequence,
+  type Sequences,
+  sequencesProblem,
+  sequenceText,
+  withoutLabels,
+} from "./sequences.ts";
+export { differingParts, isMixtureOf, type PartDifference } from "./value-parts.ts";

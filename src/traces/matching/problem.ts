@@ -4,6 +4,7 @@ import type { Action, Variable } from "../../language/ir/index.ts";
 import type { NodeAction, NodeActions } from "./node-actions.ts";
 import type { OutboxRules } from "./outbox.ts";
 import type { Row } from "./parameters.ts";
+import type { RequestRule } from "./request-rule.ts";
 
 /** The default for `maxMatchStates`, in protocol definitions and in the mappings of logs. */
 export const defaultMaxMatchStates = 10_000;
@@ -12,6 +13,8 @@ export const defaultMaxMatchStates = 10_000;
 export interface Path {
   readonly state: State;
   readonly steps: readonly Step[];
+  /** The state before the steps. It is needed only if the problem has several. */
+  readonly origin?: State;
 }
 
 /** The value that a variable has after the code's step. */
@@ -49,6 +52,8 @@ export interface MatchProblem<Start extends Path> extends OutboxRules {
   readonly accepts: (path: Start) => boolean;
   /** Restricts an action's parameters to these rows, unless it returns undefined. */
   readonly rowsOf?: (action: Action) => readonly Row[] | undefined;
+  /** Restricts the matches, but not the near misses. */
+  readonly rule?: RequestRule | undefined;
   /** The names of actions that a match must include. */
   readonly including?: readonly string[];
   /** If set, exactly these actions are taken, in order. Each entry lists alternatives. */

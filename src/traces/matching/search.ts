@@ -6,6 +6,7 @@
 import { Expansion, type PartialMatch } from "./expansion.ts";
 import { isComplete } from "./outbox.ts";
 import type { MatchOutcome, MatchProblem, Path } from "./problem.ts";
+import type { RequestRule } from "./request-rule.ts";
 
 /**
  * The search is breadth-first, which finds the shortest matches, until a level has more states than this. From then on
@@ -13,8 +14,27 @@ import type { MatchOutcome, MatchProblem, Path } from "./problem.ts";
  */
 const maxBreadth = 48;
 
+/**
+ * The problem's `rule` prevents some reductions, and most matches obey it anyway. So it directs the search only after
+ * a path has broken it.
+ */
 export function findMatches<Start extends Path>(problem: MatchProblem<Start>): MatchOutcome<Start> {
-  const expansion = new Expansion(problem, false);
+  const { rule, before } = problem;
+  if (!rule) return matchesUnder(undefined, problem);
+  let isBroken = false;
+  const accepts = (path: Start): boolean => {
+    isBroken ||= !rule.accepts(rule.positionsAfter(path.steps, path.origin ?? before[0]!)) && rule.applies();
+    return isBroken || problem.accepts(path);
+  };
+  const outcome = matchesUnder(undefined, { ...problem, accepts });
+  return isBroken ? matchesUnder(rule, problem) : outcome;
+}
+
+function matchesUnder<Start extends Path>(
+  rule: RequestRule | undefined,
+  problem: MatchProblem<Start>,
+): MatchOutcome<Start> {
+  const expansion = new Expansion(problem, false, rule);
   const outcome = search(problem, expansion, true);
   const isDecided = outcome.found.length > 0 && !problem.isExhaustive && !outcome.found.some(hasDrop);
   const { found, limit } = expansion.isCongested && !isDecided ? search(problem, expansion, false) : outcome;

@@ -23,7 +23,7 @@ interface Saved {
 export function testText(
   path: string,
   { wanted, definition, result, replaySteps }: Saved,
-  { run, uncompared, set, fault, model, config, strict }: LockstepRequest,
+  { run, sequence, uncompared, set, fault, model, config, strict }: LockstepRequest,
   host: Host,
 ): string {
   const hasVitest = /\.[cm]?tsx?$/.test(path) || host.kind("node_modules/vitest") !== undefined;
@@ -53,6 +53,7 @@ export function testText(
       search: result.search?.name,
       config,
       strict,
+      sequences: sequence && definition.protocol.sequences,
       // Without `search`, the library's `set` replaces the definition's, whereas `--set` adds to it.
       set:
         settings.length === 0

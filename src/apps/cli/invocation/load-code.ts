@@ -24,6 +24,8 @@ export interface CodeRequest {
   readonly run: readonly string[];
   /** The values of `--uncompared`, such as `votesGranted,Server.nextIndex`. */
   readonly uncompared?: readonly string[];
+  /** The values of `--sequence`, such as `pay,ship`. */
+  readonly sequence?: readonly string[];
   /** The time limit in seconds. */
   readonly maxTime?: number;
   /** The number of local processes. */
@@ -46,9 +48,12 @@ export async function loadCode(wanted: string, request: CodeRequest, host: Host)
       "`--run` cannot be combined with `--queue`",
       "workers never run a command line from a job; omit `--queue` to run the program here",
     );
+  const sequences = (request.sequence ?? []).map((text) => text.split(",").map((item) => item.trim()));
+  if (sequences.length > 0 && request.run.length === 0)
+    return usage("`--sequence` needs `--run`", "list the actions in the definition's `sequences` instead");
   const load = async () => {
     const loaded = await (request.queue === undefined ? codeOf : recordedCodeOf)(wanted, request, host);
-    return "diagnostic" in loaded ? loaded : withUncompared(loaded, request.uncompared ?? []);
+    return "diagnostic" in loaded ? loaded : withUncompared(withSequences(loaded, sequences), request.uncompared ?? []);
   };
   if (!host.withDeadline) return load();
   const loaded = await host.withDeadline(load, (request.maxTime ?? Infinity) * 1000);
@@ -79,6 +84,12 @@ export function concludeWhileLoading(
 }
 
 const usage = (message: string, hint?: string): Loaded => ({ diagnostic: { rule: "usage", message, hint } });
+
+function withSequences(code: LoadedCode, added: NonNullable<Protocol["sequences"]>): LoadedCode {
+  const { protocol } = code;
+  if (added.length === 0) return code;
+  return { ...code, protocol: { ...protocol, sequences: [...(protocol.sequences ?? []), ...added] } };
+}
 
 /** Adds the variables of `--uncompared` to the code that implements their process. */
 export function withUncompared(definition: Definition, texts: readonly string[]): Loaded {

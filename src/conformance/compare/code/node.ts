@@ -1,7 +1,7 @@
 /** One implemented node: its memory, disk and timers, and how steps change them. */
 
 import { cached } from "../../../base/support/index.ts";
-import type { Envelope } from "../../../checker/interpreter/index.ts";
+import { type Envelope, equal } from "../../../checker/interpreter/index.ts";
 import type { Action, Model, ProcessKind } from "../../../language/ir/index.ts";
 import type { RequestedAction } from "../../../traces/logs/index.ts";
 import type { NodeContext, Processes, Step } from "../../protocol/definition/index.ts";
@@ -29,6 +29,7 @@ import { NodeAbstraction } from "./node-abstraction.ts";
 import { NodeReadings, nothingRead, type ReadingHistory } from "./node-readings.ts";
 import { isSameEnvelope, type NodeState, type SurvivingState } from "./node-state.ts";
 import { RedundantTimers } from "./redundant-timers.ts";
+import { NodeRequests } from "./requests.ts";
 import { Sender, type SentEnvelope } from "./sender.ts";
 import type { Values } from "./values.ts";
 
@@ -66,6 +67,8 @@ export interface StepEffects {
   readonly asked?: RequestedAction | undefined;
   /** For a complete step: the call that produced it. */
   readonly call?: NodeCall;
+  /** For a crash: the effects of the complete step. */
+  readonly whole?: StepEffects;
   /** For a crash: how many of the step's writes and sends were performed, and their total. */
   readonly interrupted?: { readonly performed: number; readonly of: number };
 }
@@ -82,6 +85,7 @@ export class CodeNode {
   readonly parts: readonly Part[];
   readonly uncompared: readonly string[];
   readonly readings: NodeReadings;
+  readonly requests: NodeRequests;
   readonly rules: StrictRules;
   readonly #implementation: Implementation;
   readonly #model: Model;
@@ -130,6 +134,7 @@ export class CodeNode {
     this.#abstraction = new NodeAbstraction(this, this.#implementation, this.#sender, model, values);
     const kinds = this.parts.map(({ kind }) => kind);
     this.#actions = model.actions.filter((one) => one.process && kinds.includes(one.process));
+    this.requests = new NodeRequests(this, this.#actions, values);
     const textOf = ({ from: _sender, ...input }: object & { readonly from?: unknown }) =>
       canonicalText(input, "an input");
     const own = this.ownInputs()?.map(textOf);
@@ -356,7 +361,16 @@ export class CodeNode {
     const after =
       effects.length === 0 ? before : this.withHistory(this.#state(memory, disk, timers, selfSent), history);
     const call = { node: this, before, input };
-    return { whole: { after, steps, sent, answers, writes, started, asked, call }, parts };
+    const whole = { after, steps, sent, answers, writes, started, asked, call };
+    return { whole, parts: parts.map((part) => Object.assign(part, { whole })) };
+  }
+
+  /** Whether an input without readings or shared memory makes the code send a message or change a compared variable. */
+  actsOn(before: NodeState, input: Input): boolean {
+    // A program may not survive an input that lacks fields.
+    if (this.isProgram && (this.#implementation.process.readings || this.uses.length > 0)) return false;
+    const { after, sent } = this.step(before, input).whole;
+    return sent.length > 0 || after.shown.some((value, at) => !equal(value!, before.shown[at]!));
   }
 
   /** Runs the code of a step again, without caches or checks: `recover` for a restart, then `step` and `shows`. */

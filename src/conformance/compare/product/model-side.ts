@@ -14,7 +14,12 @@ import {
 } from "../../../checker/interpreter/index.ts";
 import type { Action, Variable } from "../../../language/ir/index.ts";
 import { mismatchedParameters } from "../../../traces/logs/index.ts";
-import { defaultMaxMatchStates, type Observe, withObservedChoices } from "../../../traces/matching/index.ts";
+import {
+  defaultMaxMatchStates,
+  type Observe,
+  type Sequences,
+  withObservedChoices,
+} from "../../../traces/matching/index.ts";
 import { CutCauses } from "../bounds/cut-causes.ts";
 import { comparedFields } from "../code/compared-fields.ts";
 import type { Input, StepEffects } from "../code/node.ts";
@@ -29,7 +34,7 @@ import { SharedVariables, type Writes } from "../model/shared-variables.ts";
 import { Synchrony } from "../model/synchrony.ts";
 import { StrictRules } from "../strict-rules.ts";
 import { EvaluatorLimitReached } from "./match-limit.ts";
-import { type CodeStep, StepMatcher } from "./step-matcher.ts";
+import { type CodeStep, type LooseMatch, StepMatcher } from "./step-matcher.ts";
 
 /**
  * How the matching model steps must begin: with the delivery of a message, with a restart, or with neither. If the node
@@ -84,6 +89,7 @@ export interface ModelSideOptions {
   readonly rules?: StrictRules;
   /** The maximum number of model states to visit in matching one step of the code. */
   readonly maxMatchStates?: number | undefined;
+  readonly sequences?: Sequences | undefined;
   /** Returns the model with larger bounds, which helps to explain a divergence. */
   readonly larger?: () => ModelSide;
 }
@@ -131,6 +137,7 @@ export class ModelSide {
       hidden,
       isExhaustive: !isOneEnough && hidden.size > 0,
       maxStates: maxMatchStates,
+      requests: { sequences: options.sequences ?? [], applies: () => this.rules.applies("own-action") },
     });
   }
 
@@ -179,6 +186,18 @@ export class ModelSide {
       return this.differences(explained, actor, effects, expected).next().done === true;
     });
     return this.projection.distinct(found);
+  }
+
+  /** Returns the match that a step would have without the rule for requests. */
+  looseMatch(states: readonly State[], actor: Actor, opening: Opening, effects: StepEffects): LooseMatch | undefined {
+    const { whole, after } = effects;
+    if (whole)
+      return this.matcher.looseMatch({ ...this.#codeStep(states, actor, opening, effects), whole }, (path) =>
+        failures.some((failure) => this.failed(failure, path, actor, after).length > 0),
+      );
+    const expected = this.expected(states[0]!, opening, effects);
+    const accepts = (path: Explained) => this.differences(path, actor, effects, expected).next().done === true;
+    return this.matcher.looseMatch(this.#codeStep(states, actor, opening, effects), accepts);
   }
 
   /**

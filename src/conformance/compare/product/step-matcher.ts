@@ -12,6 +12,8 @@ import {
   type MatchProblem,
   NodeActions,
   type Observe,
+  RequestRule,
+  type RequestSettings,
   type SentMessage,
   summaryOf,
   type TargetValue,
@@ -43,6 +45,15 @@ export interface MatcherSettings {
   /** Whether to find every matching state, and not only the nearest. */
   readonly isExhaustive: boolean;
   readonly maxStates: number;
+  readonly requests: RequestSettings;
+}
+
+/** A match that breaks the rule for requests. */
+export interface LooseMatch {
+  readonly steps: Explained["steps"];
+  readonly why: string;
+  /** The entry of `sequences` that would allow it. */
+  readonly declaration: readonly string[];
 }
 
 /** Once the named actions have matched, other matches get this share of the limit. */
@@ -54,6 +65,8 @@ export class StepMatcher {
    * step that has no match proves nothing.
    */
   limitReached: MatchLimitReached | undefined;
+  /** The undeclared sequences of several actions that requests have matched, as entries of `sequences`, by their text. */
+  readonly sequences = new Map<string, readonly string[]>();
   readonly #machine: Machine;
   readonly #inFlight: InFlightMessages;
   readonly #memory: SharedVariables;
@@ -83,10 +96,42 @@ export class StepMatcher {
    */
   match(step: CodeStep, accepts: (explained: Explained) => boolean): readonly Explained[] {
     const targets = this.#targetsOf(step);
-    if (targets.includes(undefined)) return [];
+    if (!targets.every((target) => target !== undefined)) return [];
+    const rule = this.#ruleOf(step, targets);
+    const found = this.#match(step, targets, accepts, rule);
+    const [first] = found;
+    const sequence = first && !step.whole && rule?.undeclaredSequenceOf(first.steps, first.origin ?? step.states[0]!);
+    if (sequence) this.sequences.set(sequence.join(), sequence);
+    return found;
+  }
+
+  /** For a step that has no match, returns the one that it would have without the rule for requests. */
+  looseMatch(step: CodeStep, accepts: (explained: Explained) => boolean): LooseMatch | undefined {
+    const targets = this.#targetsOf(step);
+    if (!targets.every((target) => target !== undefined)) return undefined;
+    const rule = this.#ruleOf(step, targets);
+    const [path] = findMatches(this.#problemOf(step, targets, this.#messagesOf(step), accepts)).found;
+    if (!rule || !path) return undefined;
+    const { steps, origin = step.states[0]! } = path;
+    const why = rule.violationOf(steps, origin);
+    return why === undefined ? undefined : { steps, why, declaration: rule.declarationFor(steps, origin) };
+  }
+
+  #ruleOf({ effects, whole }: CodeStep, targets: readonly TargetValue[]): RequestRule | undefined {
+    const { call, steps } = whole ?? effects;
+    const input = call?.node.requests.inputOf(call.before, call.input, steps);
+    return input && new RequestRule(input, this.#settings.requests, targets, whole !== undefined);
+  }
+
+  #match(
+    step: CodeStep,
+    targets: readonly TargetValue[],
+    accepts: (explained: Explained) => boolean,
+    rule: RequestRule | undefined,
+  ): readonly Explained[] {
     const messages = this.#messagesOf(step);
     if (this.#overflows(step, messages)) return [];
-    const problem = this.#problemOf(step, targets as readonly TargetValue[], messages, accepts);
+    const problem = { ...this.#problemOf(step, targets, messages, accepts), rule };
     const named = step.whole ? [] : step.effects.steps.flatMap(({ action }) => action ?? []);
     const { found, limit, evaluatorLimit } = named.length > 0 ? matchNamed(problem, named) : findMatches(problem);
     if (evaluatorLimit && found.length === 0) throw new EvaluatorLimitReached(step.actor.name, evaluatorLimit);

@@ -150,6 +150,12 @@ export interface Options {
    */
   readonly maxMatchStates?: number;
   /**
+   * Further sequences of model actions that one step of the code may match, such as `[["pay", "ship"]]`. `"ship+"` stands
+   * for one or more, and a first item such as `"checkout:"` limits the entry to that input. By default, a request must
+   * match its own action: first, once, and not undone by the node's further actions.
+   */
+  readonly sequences?: readonly (readonly string[])[];
+  /**
    * The named searches to run, from the definition's `searches`: a name, a list of names, or `"all"`. `config`, `maxStates`
    * and `partial` then override those of each search, and `set` is merged into its `set`. By default, there is one
    * search, with the definition's own settings.

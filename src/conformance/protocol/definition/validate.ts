@@ -67,6 +67,11 @@ export const protocolProperties: { readonly [name in Exclude<keyof Protocol, key
   partial: { isValid: (value) => typeof value === "boolean", what: "true or false" },
   strict: { isValid: (value) => typeof value === "boolean", what: "true or false" },
   maxMatchStates: { isValid: isCount, what: "a positive integer" },
+  sequences: {
+    isValid: (value) =>
+      Array.isArray(value) && value.every((one) => Array.isArray(one) && one.length > 0 && one.every(isText)),
+    what: 'a list of lists of action names, such as `[["approve", "pay"]]`',
+  },
   contract: { isValid: functions, what: "an object with one function per rule" },
   goal: {
     isValid: (value) =>

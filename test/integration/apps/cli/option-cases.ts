@@ -125,7 +125,7 @@ const each = (command: string, operands: readonly string[], flags = ""): string[
 const proofs = (flags = ""): string[] => each("prove", ["proved.spec", "open.spec"], flags);
 const codeNames = "--trace-point journal.step --persist disk.save --send network.post --variable votedFor=vote";
 const settings = { config: "other", set: "Max=1", fault: "missing.total=1", model: "Missing" };
-const ofCode = { ...settings, set: "Last=1", run: "invalid", uncompared: "Missing.n" };
+const ofCode = { ...settings, set: "Last=1", run: "invalid", sequence: "missing", uncompared: "Missing.n" };
 const clock = { "the fake clock stands still": "max-time" };
 const resources = { "it changes how the same result is computed": "workers max-memory" };
 

@@ -39,3 +39,9 @@ export const assumptionFields = ({ merged = [], uncompared = [] }: Assumptions):
   ...(merged.length > 0 && { merged }),
   ...(uncompared.length > 0 && { uncompared }),
 });
+
+/** Lists the requests that matched several actions. Each entry begins with its request, as in `sequences`. */
+export function sequenceNotes(sequences: readonly (readonly string[])[]): readonly string[] {
+  const texts = sequences.map(([request, ...actions]) => printable(`${request} ${actions.join(", ")}`));
+  return texts.length === 0 ? [] : [`requests that matched several actions: ${texts.join(" · ")}`];
+}

@@ -16,7 +16,7 @@ import { duration, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
 import { boundsText } from "../../verdict/verdict-line.ts";
-import { assumptionFields } from "../code/assumptions.ts";
+import { assumptionFields, sequenceNotes } from "../code/assumptions.ts";
 import { codeWarningLines } from "../code/code-warnings.ts";
 import { formatDivergence } from "../code/divergence.ts";
 import { outputNotes } from "../code/output-checks.ts";
@@ -145,6 +145,7 @@ function notesOf({ kind, statistics, seconds, model, search, asked, checks }: Co
     compared,
     ...readingNotes(statistics.readings),
     ...cutNotes(extent),
+    ...sequenceNotes(statistics.sequences),
     ...(statistics.isNarrowed ? ["not compared: states excluded by the definition's `within`"] : []),
     ...(unsent === 0 ? [] : [`not compared: ${crashes}`]),
     ...(statistics.isSearched && !search?.isOneOfSeveral ? neverTakenNotes(never) : []),
@@ -174,6 +175,7 @@ export function comparisonFields(result: ComparisonResult): Readonly<Record<stri
     ...(statistics.isNarrowed ? { narrowed: true } : {}),
     ...(statistics.readings.length > 0 ? { readings: statistics.readings } : {}),
     ...assumptionFields(statistics),
+    ...(statistics.sequences.length > 0 ? { sequences: statistics.sequences } : {}),
     seconds: roundedSeconds(seconds),
     within: boundsText(model, { cut }),
     warnings: statistics.warnings ?? [],

@@ -1,0 +1,42 @@
+/** Explains a step that the model can follow, but only with other actions than its input requests. */
+import type { Machine } from "../../checker/interpreter/index.ts";
+import { sequenceText } from "../../traces/matching/index.ts";
+import type { DivergenceExplanation } from "./divergence-explanation.ts";
+import type { ModelSide } from "./product/model-side.ts";
+import type { ProductState } from "./product/product-state.ts";
+import type { LooseMatch } from "./product/step-matcher.ts";
+import { actionTexts, type CodeEvent } from "./trace-rows.ts";
+
+export function looseMatchOf(
+  { node, opening, effects }: CodeEvent,
+  { states }: ProductState,
+  model: ModelSide,
+): LooseMatch | undefined {
+  if (!effects || !model.rules.relevant.has("own-action")) return undefined;
+  const bounded = model.looseMatch(states, node, opening, effects);
+  const larger = bounded || effects.interrupted ? undefined : model.larger?.();
+  if (!larger) return bounded;
+  const adopted = states.map((state) => larger.adopted(state, model.machine));
+  return larger.looseMatch(adopted, node, larger.adoptedOpening(opening), larger.adoptedEffects(node, effects));
+}
+
+export function explainLooseMatch(
+  { steps, why, declaration }: LooseMatch,
+  { node, input }: CodeEvent,
+  machine: Machine,
+): Omit<DivergenceExplanation, "rows"> {
+  const flag = node.isProgram ? `, or pass \`--sequence ${declaration.join()}\`` : "";
+  return {
+    kind: "model",
+    title: "the code takes a step that its input does not ask for",
+    notes: [
+      { label: "match", text: actionTexts(steps, machine).join(" · ") },
+      { label: "why", text: why },
+      {
+        label: "do",
+        text: `correct how ${node.parts[0]!.kind.name} handles ${input.type}; if the step is intended, add \`sequences: [${sequenceText(declaration)}]\` to the definition${flag}`,
+      },
+    ],
+    differences: [],
+  };
+}

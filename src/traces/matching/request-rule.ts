@@ -1,0 +1,204 @@
+/**
+ * The rule that a request is matched with its own action: first, once, with its arguments, and not undone by the rest
+ * of the match. It is a nondeterministic automaton that reads a path. Handlers and hidden steps may occur anywhere.
+ */
+import { equal, type State, type Step } from "../../checker/interpreter/index.ts";
+import type { Action } from "../../language/ir/index.ts";
+import { summaryOf } from "./action-summary.ts";
+import type { Row } from "./parameters.ts";
+import type { TargetValue } from "./problem.ts";
+import { declarationOf, isNamedBy, nextInSequence, type Sequences, sequencesFor } from "./sequences.ts";
+import { isMixtureOf, isUndone } from "./value-parts.ts";
+
+/** Who may start an action: only a client, only the node itself, or either as far as is known. */
+export type Initiator = "client" | "node" | "unknown";
+
+/** What is known about the input of a step. */
+export interface StepInput {
+  readonly type: string;
+  /** Absent if the input requests nothing, as for a message. */
+  readonly request?: {
+    /** The name of its action. If that is unknown, the first action of a match counts as its own. */
+    readonly action: string | undefined;
+    /** Returns the request's values for the action's parameters, or the name of one whose value has the wrong type. */
+    argumentsOf(action: Action): Row | string;
+  };
+  initiatorOf(step: Step): Initiator;
+}
+
+export interface RequestSettings {
+  readonly sequences: Sequences;
+  /** Whether the rule is enforced. It is called only for a path that breaks the rule. */
+  applies(): boolean;
+}
+
+/** A state of the automaton. */
+export type Position =
+  /** The request's action is still to come. */
+  | { readonly kind: "start" }
+  /** `effect` tells what remains of the request's action, `own`, at the end of the step. */
+  | { readonly kind: "rest"; readonly own?: string; readonly effect: "kept" | "overwritten" | "none" }
+  | { readonly kind: "declared"; readonly index: number; readonly count: number };
+
+const start: Position = { kind: "start" };
+const unrequested: Position = { kind: "rest", effect: "kept" };
+
+/** Whether the model says that a node takes the action by itself. */
+export const isSpontaneous = ({ kind, fair, urgent }: Action): boolean => kind !== "action" || fair || urgent;
+
+/** Whether the action has a parameter that is not a process, such as an id or an amount. */
+const hasDataParameter = ({ parameters }: Action): boolean =>
+  parameters.some(({ local }) => local.type.kind !== "process");
+
+/** Returns who may start an action that follows a request, if only the model is known. */
+export const initiatorByModel = (action: Action): Initiator =>
+  isSpontaneous(action) ? "node" : hasDataParameter(action) ? "client" : "unknown";
+
+export class RequestRule {
+  readonly applies: () => boolean;
+  readonly #input: StepInput;
+  readonly #sequences: Sequences;
+  readonly #targets: readonly TargetValue[];
+  readonly #isInterrupted: boolean;
+
+  /** If a crash interrupts the step, the beginning of a declared sequence is enough. */
+  constructor(input: StepInput, settings: RequestSettings, targets: readonly TargetValue[], isInterrupted: boolean) {
+    this.applies = settings.applies;
+    this.#input = input;
+    this.#sequences = sequencesFor(settings.sequences, input.type);
+    this.#targets = targets;
+    this.#isInterrupted = isInterrupted;
+  }
+
+  /** Returns the positions after the first steps of a path. There are none if they break the rule. */
+  positionsAfter(steps: readonly Step[], origin: State): readonly Position[] {
+    const declared = this.#sequences.map((_items, index): Position => ({ kind: "declared", index, count: 0 }));
+    return steps.reduce<readonly Position[]>(
+      (positions, step, at) => this.next(positions, step, steps[at - 1]?.target ?? origin),
+      [this.#input.request ? start : unrequested, ...declared],
+    );
+  }
+
+  next(positions: readonly Position[], step: Step, before: State): readonly Position[] {
+    const next = positions.flatMap((position) => this.#next(position, step, before));
+    const allowed = next.filter((one) => typeof one !== "string");
+    return allowed.length < 2 ? allowed : [...new Map(allowed.map((one) => [JSON.stringify(one), one])).values()];
+  }
+
+  accepts = (positions: readonly Position[]): boolean =>
+    positions.some((one) => one.kind !== "declared" || this.#isInterrupted || this.#isFinished(one));
+
+  /** Whether the order of further steps makes no difference to the rule. */
+  isOrderFree = (positions: readonly Position[]): boolean =>
+    positions.every((one) => one.kind === "rest" || this.#isFinished(one));
+
+  /** Whether the rule may need an action even if nothing that the code did depends on it. */
+  needs = (positions: readonly Position[], action: Action): boolean =>
+    positions.some((one) =>
+      one.kind === "declared"
+        ? this.#sequences[one.index]!.slice(one.count).some((item) => isNamedBy(item, action))
+        : one.kind === "start" && action.name === this.#input.request!.action,
+    );
+
+  /** Says why a path needs a declaration. Undefined if it needs none. */
+  violationOf(steps: readonly Step[], origin: State): string | undefined {
+    let positions = [this.#input.request ? start : unrequested];
+    for (const [at, step] of steps.entries()) {
+      const next = positions.flatMap((position) => this.#next(position, step, steps[at - 1]?.target ?? origin));
+      positions = next.filter((one) => typeof one !== "string");
+      if (positions.length === 0) return next.at(-1) as string;
+    }
+    return undefined;
+  }
+
+  /** Returns the entry of `sequences` that allows a path for this type of input. */
+  declarationFor(steps: readonly Step[], origin: State): readonly string[] {
+    const { type, request } = this.#input;
+    const listed = steps.filter(
+      (step, at) =>
+        step.label.action.name === request?.action || this.#isVisible(step, steps[at - 1]?.target ?? origin),
+    );
+    const actions = listed.map(({ label }) => label.action);
+    return [`${type}:`, ...declarationOf(actions, ({ name }) => name, 1)];
+  }
+
+  /** Like `declarationFor`, if the path matches a request with several actions and no declaration covers it. */
+  undeclaredSequenceOf(steps: readonly Step[], origin: State): readonly string[] | undefined {
+    if (steps.length < 2 || !this.#input.request) return undefined;
+    const positions = this.positionsAfter(steps, origin);
+    if (positions.some((one) => this.#isFinished(one))) return undefined;
+    const items = this.declarationFor(steps, origin);
+    return items.length > 2 || items[1]?.endsWith("+") ? items : undefined;
+  }
+
+  #isFinished(position: Position): boolean {
+    return position.kind === "declared" && position.count === this.#sequences[position.index]!.length;
+  }
+
+  /** Returns the positions after a step. A string is the reason why a way to read the step is not allowed. */
+  #next(position: Position, step: Step, before: State): readonly (Position | string)[] {
+    const { action } = step.label;
+    const isVisible = this.#isVisible(step, before);
+    if (position.kind === "declared") {
+      if (this.#isFinished(position) && this.#input.initiatorOf(step) === "node") return [position];
+      const counts = nextInSequence(this.#sequences[position.index]!, position.count, action, isVisible);
+      return counts.map((count) => ({ ...position, count }));
+    }
+    if (position.kind === "start") {
+      // The actions that follow a held message need not belong to the request.
+      if (action.receives) return [start, unrequested];
+      const own = this.#input.request!.action;
+      if (action.name === own) return [this.#afterOwn(step, before)];
+      if (own === undefined) return [...(isVisible ? [] : [start]), this.#afterFirst(step, before)];
+      return [isVisible ? `the match begins with ${action.name}, but the request is for ${own}` : start];
+    }
+    const { own, effect } = position;
+    if (action.name === own) return [`one request takes ${own} more than once`];
+    const initiator = isVisible ? this.#input.initiatorOf(step) : "node";
+    if (initiator === "client") return [`${action.name} counts as a client's request, but no client has asked for it`];
+    if (initiator === "node" || effect === "kept") return [position];
+    return [effect === "none" ? `${own} has no effect, unlike ${action.name}` : `the effect of ${own} is overwritten`];
+  }
+
+  /** The first action of a request with another name is not its own if the node chooses it, or chooses its peer. */
+  #afterFirst(step: Step, before: State): Position | string {
+    const { action } = step.label;
+    const given = this.#input.request!.argumentsOf(action);
+    const isForPeer = action.parameters.length > 0 && !hasDataParameter(action);
+    const hasArguments = typeof given === "string" || given.size > 0;
+    return !hasArguments && (isForPeer || isSpontaneous(action)) ? unrequested : this.#afterOwn(step, before);
+  }
+
+  #afterOwn({ label: { action, parameters }, target, sent }: Step, before: State): Position | string {
+    const own = action.name;
+    const given = this.#input.request!.argumentsOf(action);
+    if (typeof given === "string") return `the request's \`${given}\` is not of the type that ${own} takes`;
+    const other = parameters.find(({ name, value }) => !equal(given.get(name) ?? value, value));
+    if (other) return `${own} is taken with another \`${other.name}\` than the request has`;
+    const changes = this.#targets
+      .map(({ variable, owner, value }) => [target.get(variable, owner), before.get(variable, owner), value] as const)
+      .filter(([value, old]) => !equal(value, old));
+    if (changes.length + sent.length === 0 && !changesState(action, before, target))
+      return { kind: "rest", own, effect: "none" };
+    if (changes.every((values) => isMixtureOf(...values))) return { kind: "rest", own, effect: "kept" };
+    if (sent.length === 0 && changes.every((values) => isUndone(...values))) return `the effect of ${own} is undone`;
+    return { kind: "rest", own, effect: "overwritten" };
+  }
+
+  /** Whether a step is an action that sends a message, sets a timer or changes a compared variable. */
+  #isVisible({ label: { action }, target, sent }: Step, before: State): boolean {
+    return (
+      (action.kind === "action" || action.kind === "step") &&
+      (sent.length > 0 ||
+        this.#targets.some(({ variable, owner }) => !equal(before.get(variable, owner), target.get(variable, owner))) ||
+        [...summaryOf(action).writes.keys()].some(({ role }) => role === "timer"))
+    );
+  }
+}
+
+const changesState = (action: Action, before: State, after: State): boolean =>
+  [...summaryOf(action).writes.keys()].some((variable) =>
+    (variable.process?.members ?? [undefined]).some(
+      (owner) => !equal(before.get(variable, owner), after.get(variable, owner)),
+    ),
+  );
