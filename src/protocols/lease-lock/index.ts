@@ -55,6 +55,8 @@ function timing() {
 const leaseLock: Protocol = {
   model: LeaseLock,
   set: { Lease: 2, Margin: 1, InFlight: 1, "drift.total": 0, "crash.total": 0 },
+  // A client releases a lock that its application does not use.
+  sequences: [["idle:", "release"]],
   searches: {
     small: {},
     // A crash of the service, the storage or a client.

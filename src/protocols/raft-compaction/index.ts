@@ -24,6 +24,8 @@ const raftCompaction: Protocol = {
   model: "models/raft-compaction.spec",
   /** Keeps three servers, which is the minimum for one to lag behind the committed entries. */
   set: { Heartbeats: true, MaxLog: 1 },
+  // A follower that needs discarded entries gets the snapshot instead.
+  sequences: [["appendEntries:", "installSnapshot"]],
   searches,
   runs: { "restart.total": 1 },
   sizes: [{ Servers: 4 }, { Servers: 5 }, { BatchSize: 2, SingleSteps: 1 }],

@@ -12,6 +12,8 @@ const from = "traveller";
 
 const saga: Protocol = {
   model: { ...Saga, config: "small" },
+  // A compensation is retried by sending it again.
+  sequences: [["retry:", "compensate"]],
   searches: {
     small: {},
     // Three steps, of which any may be refused, with duplicated and reordered messages.

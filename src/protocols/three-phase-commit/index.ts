@@ -24,6 +24,8 @@ const inputs = ({ name, nodes }: NodeContext) =>
 
 const threePhaseCommit: Protocol = {
   model: ThreePhase,
+  // A site may abort because of a failure before it records that failure.
+  sequences: [["notice:", "abort", "notice"]],
   searches: {
     small: {},
     // Writes that commit, two writes of which one overdraws, and total failure.
