@@ -32,6 +32,16 @@ export const codeRules = {
     explanation:
       "Different data, such as `undefined` and `null`, can stand for one value of the model. The receiver must handle the form that the sender uses. This is a violation in a strict check, and a warning otherwise.",
   },
+  "ignored-name": {
+    title: "A name in a protocol definition has no effect",
+    explanation:
+      'The name refers to nothing in the model, the code or Lockstep, so what it declares was not checked. Correct it or remove it.\n\n    goal: { request: [{ type: "pay" }], missing }     // no\n    goal: { requests: [{ type: "pay" }], missing }    // yes',
+  },
+  "absent-variable": {
+    title: "The code never has a value for an `Option` variable",
+    explanation:
+      "An absent value counts as `None`. If the code keeps the variable under another name, its changes are not compared with the model. Map it with `shows`. If the variable is really never set, give it the value `null`.\n\n    shows: { holder: (state) => state.owner ?? null }",
+  },
   "timer-restart": {
     title: "The code restarts a timer that the model leaves running",
     explanation:

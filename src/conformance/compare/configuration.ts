@@ -6,7 +6,7 @@
 import { closest } from "../../base/source/index.ts";
 import { droppedRepliesError, type Fault, type Model } from "../../language/ir/index.ts";
 import type { Goal, Processes, Protocol } from "../protocol/definition/index.ts";
-import { optionalProcessProperties } from "../protocol/definition/index.ts";
+import { processProperties } from "../protocol/definition/index.ts";
 import { comparedVariables } from "./code/compared-fields.ts";
 import { validateReadings } from "./code/validate-readings.ts";
 import { isListed } from "./model/uncompared.ts";
@@ -42,10 +42,11 @@ export function validateMessages(model: Model, { processes, messages = {} }: Pro
       [...from.kinds, ...to.kinds].every(({ name }) => implemented.includes(name)) &&
       model.networks[network]?.discipline !== "synchronous",
   );
-  const unsupported = Object.keys(messages).find((type) => !possible.some(({ name }) => name === type));
+  const names = possible.map(({ name }) => name);
+  const unsupported = Object.keys(messages).find((type) => !names.includes(type));
   return (
     unsupported &&
-    `\`messages\`: ${model.name} has no message ${unsupported} that is sent between implemented processes outside synchronous rounds`
+    `\`messages\`: ${model.name} has no message ${unsupported} that is sent between implemented processes outside synchronous rounds${suggestion(unsupported, names)}`
   );
 }
 
@@ -77,10 +78,15 @@ export function validateCode(model: Model, processes: Processes): string | undef
       return `the code of ${name} uses ${unknown}, which is not a global variable of the model (global variables: ${global.map((variable) => variable.name).join(", ") || "none"})`;
     const invalid = validateUncompared(model, name, process);
     if (invalid !== undefined) return invalid;
-    const unsupported = Object.keys(process).find(
-      (part) => part !== "recover" && part !== "step" && !optionalProcessProperties.includes(part),
-    );
-    if (unsupported !== undefined) return `the code of ${name} has \`${unsupported}\`, which is not supported`;
+    const unsupported = Object.keys(process).find((part) => !processProperties.includes(part));
+    if (unsupported !== undefined)
+      return `the code of ${name} has \`${unsupported}\`, which is not supported${suggestion(unsupported, processProperties)}`;
+    const [uncomputed] =
+      Object.entries(process.shows ?? {}).find(
+        ([key, show]) => show && typeof show !== "function" && model.variables.some((one) => isListed(one, [key])),
+      ) ?? [];
+    if (uncomputed !== undefined)
+      return `\`${uncomputed}\` in the \`shows\` of ${name} must be a function of the state`;
     const { holds, maxHeld } = process;
     if (holds !== undefined && typeof holds !== "function")
       return `\`holds\` of ${name} must be a function that returns the messages that the node is working on`;
@@ -130,6 +136,11 @@ function validateBudgets(model: Model, all: readonly string[]): string | undefin
       to.kinds.filter(({ name }) => all.includes(name)).length > 1,
   );
   return twice && `${node}, which would have two inboxes for ${twice.name}: let only one of them receive it`;
+}
+
+function suggestion(name: string, known: readonly string[]): string {
+  const near = closest(name, known);
+  return near ? `; did you mean \`${near}\`?` : "";
 }
 
 const hasTimer = ({ variables }: Model, kind: string): boolean =>

@@ -4,6 +4,7 @@ import type { CodeWarning } from "../../instrumentation/interception/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { DivergenceExplanation } from "./divergence-explanation.ts";
+import { unknownNameWarnings } from "./names/declared-names.ts";
 
 /** A warning is plain data, so that a worker can send it. Its message identifies it. */
 export interface ProtocolWarning extends CodeWarning {
@@ -18,6 +19,6 @@ export const distinctWarnings = (warnings: readonly ProtocolWarning[]): readonly
   warnings.filter((one, at) => warnings.findIndex(({ message }) => message === one.message) === at);
 
 /** The warnings about a definition that need no run of its code. */
-export function definitionWarnings(_model: Model, _protocol: Omit<Protocol, "model">): readonly ProtocolWarning[] {
-  return [];
+export function definitionWarnings(model: Model, protocol: Omit<Protocol, "model">): readonly ProtocolWarning[] {
+  return unknownNameWarnings(model, protocol);
 }

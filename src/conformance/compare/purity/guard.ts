@@ -175,5 +175,5 @@ function wrapped<Definition extends Omit<Protocol, "model">>(protocol: Definitio
 }
 
 /** A copy with some members replaced. The original may be an instance of a class. */
-const inheriting = <Original extends object>(original: Original, replaced: object): Original =>
+export const inheriting = <Original extends object>(original: Original, replaced: object): Original =>
   Object.assign(Object.create(Object.getPrototypeOf(original)), original, replaced);

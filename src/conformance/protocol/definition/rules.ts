@@ -70,7 +70,7 @@ type StepOf<K extends Kind, O extends Extensions> = (
  */
 export function rules<K extends Kind = Untyped, O extends Extensions = object>(table: Rules<K, O>): StepOf<K, O> {
   const known = new Map<string, unknown>(Object.entries(table));
-  return (state, input, me) => {
+  const step: StepOf<K, O> = (state, input, me) => {
     const { type } = input as InputOf<K, O>;
     const rule = known.get(type) as ((turn: Turn<K, O>, input: StepInputOf<K, O>) => void) | undefined;
     if (!rule) return undefined;
@@ -89,7 +89,14 @@ export function rules<K extends Kind = Untyped, O extends Extensions = object>(t
     }
     return collector.steps();
   };
+  return Object.defineProperty(step, ruleNames, { value: Object.freeze([...known.keys()]) });
 }
+
+/** The definition may come from another copy of this package, so the symbol is a global one. */
+const ruleNames = Symbol.for("lockstep.rules");
+
+/** Returns the input types that a `step` from `rules` handles. Any other function has none. */
+export const ruleNamesOf = (step: object): readonly string[] => Reflect.get(step, ruleNames) ?? [];
 
 /** A promise or a generator: work that has not been done yet. */
 const isDeferred = (result: unknown): result is object =>

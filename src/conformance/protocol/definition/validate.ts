@@ -19,8 +19,10 @@ interface PropertyRule {
   readonly what: string;
 }
 
-/** The properties that a process may have in addition to `recover` and `step`. */
-export const optionalProcessProperties: readonly string[] = [
+/** The properties that a process may have. */
+export const processProperties: readonly string[] = [
+  "recover",
+  "step",
   "also",
   "detector",
   "holds",
@@ -134,7 +136,7 @@ const commandProperties: { readonly [name in keyof Required<Command>]: PropertyR
 /** Returns why `value` is not a valid definition, or `undefined` if it is. */
 export function validateDefinition(value: unknown): string | undefined {
   if (!isRecord(value)) return "expected an object with `model` and `processes`";
-  const misplaced = ["recover", "step", ...optionalProcessProperties].find((name) => Object.hasOwn(value, name));
+  const misplaced = processProperties.find((name) => Object.hasOwn(value, name));
   if (misplaced) return `\`${misplaced}\` belongs to a process: \`processes: { Server: { …, ${misplaced} } }\``;
   const problem = validateProperties(value, protocolProperties);
   if (problem !== undefined) return problem;
@@ -146,6 +148,9 @@ export function validateDefinition(value: unknown): string | undefined {
     const problem = validateCommand(name, command);
     if (problem !== undefined) return `in the command \`${name}\`: ${problem}`;
   }
+  const requests = isRecord(value.goal) ? (value.goal.requests ?? []) : [];
+  if (!Array.isArray(requests) || !requests.every((request) => isText(request?.type)))
+    return 'in `goal`: `requests` must be a list of objects with a `type`, such as `[{ type: "write" }]`';
   const capacityProblem = isRecord(value.capacity) ? validateCapacity(value.capacity, value.waits) : undefined;
   if (capacityProblem !== undefined) return `in \`capacity\`: ${capacityProblem}`;
   if (Object.keys(value.output ?? {}).length > 0 && !value.goal && !value.workload)
