@@ -87,7 +87,8 @@ const markBundledProtocols = {
       const copy = `{ ...${name}, [Symbol.for("lockstep.bundledProtocol")]: ${name} }`;
       // Programs may read the alias. It is not enumerable, because in a spread copy it would hide a new `byzantine`.
       const alias = `${name}.byzantine ? { liars: { get() { return this.byzantine; }, set(code) { this.byzantine = code; } } } : {}`;
-      const marked = `export default Object.defineProperties(${copy}, ${alias});`;
+      // A spread copy must not inherit `strict`: see `isStrict`.
+      const marked = `export default Object.defineProperties(${copy}, { strict: { enumerable: false }, ...(${alias}) });`;
       return { contents: `${before}${marked}${after}`, loader: "ts" };
     }),
 };

@@ -16,8 +16,8 @@ import {
 import { allHold, printableLines } from "../output/report/index.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";
-import { isStrict } from "./internal/inherited-settings.ts";
 import { prepareCampaign } from "./internal/simulation.ts";
+import { isStrict } from "./internal/strictness.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
 import { resolveProtocolModel } from "./protocol-model.ts";

@@ -2,6 +2,7 @@
  * Loads the protocol that a command names: a user's folder or file whose default export is a `Protocol`, or a bundled
  * protocol.
  */
+
 import { basename, dirname, extname, join, resolve } from "node:path";
 import { closest, type Diagnostic } from "../../base/source/index.ts";
 import { isProgram } from "../../conformance/compare/index.ts";
@@ -11,6 +12,7 @@ import type { Host } from "../../host/host.ts";
 import { fileOfModel, pathOfProtocolModel } from "../../host/model-path.ts";
 import { importOwn, ownProtocol, ownProtocols } from "../../host/own-modules.ts";
 import { loadModule } from "../../host/user-module.ts";
+import { withBundledStrictness } from "./strictness.ts";
 
 export interface Definition {
   /** The name of its folder or file, such as `my-lock`. */
@@ -75,7 +77,7 @@ export async function importProtocol(
       diagnostic: { rule: "protocol", message: `\`${file}\` does not define a valid protocol: ${problem}`, hint },
     };
   }
-  return { protocol: value as Protocol };
+  return { protocol: isBundled ? withBundledStrictness(value as Protocol) : (value as Protocol) };
 }
 
 type Found = { readonly file: string; readonly isBundled: boolean } | { readonly diagnostic: Diagnostic };

@@ -2,8 +2,7 @@
  * Fits the settings that a definition inherits from a bundled protocol to the definition's own model. That model may be
  * older than a parameter which the protocol sets. Settings that the user wrote are never changed or skipped.
  */
-
-import { basename, resolve } from "node:path";
+import { basename } from "node:path";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import { createLibrary, type Files } from "../../host/files.ts";
 import { bundledOriginalOf, fileOfModel } from "../../host/model-path.ts";
@@ -19,40 +18,6 @@ import type { InapplicableSearch } from "../../output/report/conformance/index.t
 import { sequencesProblem, withoutLabels } from "../../traces/matching/index.ts";
 
 type Settings = NonNullable<Protocol["set"]>;
-
-/** What a call may have that a bundled protocol was not tested with. `warnings` are those about the call's options. */
-const adaptations = [
-  "config",
-  "set",
-  "fault",
-  "nodes",
-  "sizes",
-  "values",
-  "run",
-  "uncompared",
-  "sequence",
-  "sequences",
-  "processes",
-  "replay",
-  "warnings",
-];
-
-/**
- * Whether a definition asks for a strict check. A bundled protocol does so only as it is shipped: with the package's
- * model, and without adaptations in `call`. Its `strict` is not enumerable, so a spread copy does not have it.
- */
-export function isStrict(protocol: Protocol, path: string, call: object, files: Pick<Files, "packageFolder">): boolean {
-  if (!protocol.strict || !hasBundledStrictness(protocol)) return protocol.strict === true;
-  const isEmpty = (value: unknown) =>
-    value === undefined || (typeof value === "object" && Object.keys(value ?? {}).length === 0);
-  return (
-    resolve(path) === resolve(files.packageFolder, String(fileOfModel(protocol.model))) &&
-    Object.entries(call).every(([name, value]) => !adaptations.includes(name) || isEmpty(value))
-  );
-}
-
-const hasBundledStrictness = (protocol: Protocol): boolean =>
-  bundledOriginalOf(protocol) !== undefined && !Object.keys(protocol).includes("strict");
 
 /**
  * Says why each inherited entry of `sizes` that the model at `path` cannot follow must be skipped. A definition that

@@ -28,6 +28,7 @@ const inputs = ({ name, parameters }: NodeContext) => [
 
 const chainReplication: Protocol = {
   model: { ...ChainReplication, config: "small" },
+  strict: true,
   searches: {
     small: {},
     // A client's second update, another key, and a compare-and-set that fails.

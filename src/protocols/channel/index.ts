@@ -72,6 +72,7 @@ function twoAtOnce(states: States): boolean {
 
 const channel: Protocol = {
   model: "models/channel.spec",
+  strict: true,
   dataVersion: 2,
   set: { MaxPosts: 1, Values: 1, MaxNonce: 2, "attacker.active": false, "disconnect.total": 0 },
   within,

@@ -91,6 +91,7 @@ const balancing = (Policy: string, set: object) => ({
 
 const protocol: Protocol = {
   model: { ...Gateway, config: "small" },
+  strict: true,
   dataVersion: 2,
   set: { Sessions: 1, "crash.total": 0 },
   searches: {

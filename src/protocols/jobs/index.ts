@@ -22,6 +22,7 @@ const inStep: Protocol["within"] = (states, { Submissions }) => {
 
 const jobs: Protocol = {
   model: { ...Jobs, config: "small" },
+  strict: true,
   dataVersion: 2,
   searches: {
     small: {},

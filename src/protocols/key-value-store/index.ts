@@ -41,6 +41,7 @@ const server = ({ request, caller }: Session) => (request && request.value !== n
 
 const keyValueStore: Protocol = {
   model: { ...KeyValueStore, config: "small" },
+  strict: true,
   set: { Guarantees: true },
   searches: {
     small: {},

@@ -34,6 +34,7 @@ const inputs = ({ name, peers, parameters }: NodeContext) => [
 
 const multiPrimary: Protocol = {
   model: { ...MultiPrimary, config: "small" },
+  strict: true,
   set: { "partition.total": 0, "restart.total": 0 },
   searches: {
     small: {},

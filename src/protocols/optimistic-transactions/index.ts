@@ -64,6 +64,7 @@ function shownComparison({ phase, queue, copies }: CoordinatorState) {
 
 const optimisticTransactions: Protocol = {
   model: { ...ShardedTransactions, config: "small" },
+  strict: true,
   dataVersion: 2,
   set: { GoesOn: true, "restart.total": 1 },
   searches: {

@@ -27,6 +27,7 @@ const workload: Workload = function* (operation, { name, operation: timestamp })
 
 const pbft: Protocol = {
   model: "models/pbft.spec",
+  strict: true,
   dataVersion: 2,
   set: { Requests: 1, MaxView: 0 },
   searches,

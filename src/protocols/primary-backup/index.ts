@@ -40,6 +40,7 @@ const failoverAfter =
 
 const primaryBackup: Protocol = {
   model: { ...PrimaryBackup, config: "small" },
+  strict: true,
   searches: {
     small: {},
     // Every kind of request, a client's second request, and a new primary that inherits four requests.

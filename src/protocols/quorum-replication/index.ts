@@ -61,6 +61,7 @@ function confirmationsAreCurrent(states: ReadonlyMap<string, Partial<State>>): s
 
 const quorumReplication: Protocol = {
   model: { ...QuorumReplication, config: "small" },
+  strict: true,
   dataVersion: 2,
   set: { Coordinators: 1, Operations: 2, MinReplicas: 1 },
   searches: {

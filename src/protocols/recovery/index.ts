@@ -28,6 +28,7 @@ const inputs = ({ name, parameters }: NodeContext) => [
 
 const recovery: Protocol = {
   model: { ...Recovery, config: "small" },
+  strict: true,
   dataVersion: 2,
   set: { Disks: 6 },
   searches,

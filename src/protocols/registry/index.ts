@@ -18,6 +18,7 @@ import { workload } from "./workload.ts";
 
 const registry: Protocol = {
   model: "models/registry.spec",
+  strict: true,
   dataVersion: 2,
   config: "small",
   set: { Heartbeats: true, Watches: false },

@@ -14,6 +14,7 @@ const saga: Protocol = {
   model: { ...Saga, config: "small" },
   // A compensation is retried by sending it again.
   sequences: [["retry:", "compensate"]],
+  strict: true,
   searches: {
     small: {},
     // Three steps, of which any may be refused, with duplicated and reordered messages.

@@ -26,6 +26,7 @@ const controllerInputs = ({ nodes }: NodeContext) => [
 
 const shardedStore: Protocol = {
   model: { ...ShardedStore, config: "small" },
+  strict: true,
   dataVersion: 2,
   searches,
   tunable: ["Replicas", "PartSize"],

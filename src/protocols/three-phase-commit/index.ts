@@ -26,6 +26,7 @@ const threePhaseCommit: Protocol = {
   model: ThreePhase,
   // A site may abort because of a failure before it records that failure.
   sequences: [["notice:", "abort", "notice"]],
+  strict: true,
   searches: {
     small: {},
     // Writes that commit, two writes of which one overdraws, and total failure.

@@ -45,6 +45,7 @@ const shows = { version: ({ file }: State) => file.version, rival: ({ rival }: S
 
 const vectorClocks: Protocol = {
   model: VectorClocks,
+  strict: true,
   set: { Sites: 2, Events: 5, InFlight: 1 },
   searches: {
     small: {},

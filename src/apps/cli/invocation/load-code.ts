@@ -1,7 +1,7 @@
 /** Loads the code that `compare` and `simulate` check: a protocol definition, programs given with `--run`, or both. */
 
 import { type Definition, loadDefinition } from "../../../api/internal/definition.ts";
-import { isStrict } from "../../../api/internal/inherited-settings.ts";
+import { isStrict } from "../../../api/internal/strictness.ts";
 import { shellQuote } from "../../../base/options/index.ts";
 import type { Stop } from "../../../base/row-search/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";

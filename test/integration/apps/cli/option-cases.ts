@@ -131,6 +131,7 @@ const resources = { "it changes how the same result is computed": "workers max-m
 
 const memory = { "these inputs need little memory": "max-memory" };
 const ofSearch = { ...resources, "these models have no dead data and no hash collisions": "reduce seed" };
+const noWarnings = { "these inputs have no warnings, and `strict.test.ts` has some": "strict" };
 const implied = "the mode does that anyway";
 
 export const cases: Partial<Record<CommandName, CommandCases>> = {
@@ -234,7 +235,7 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
       order: "time",
       svg: "out.svg",
     },
-    unseen: clock,
+    unseen: { ...clock, ...noWarnings },
     modes: {
       "a search": { lines: each("history", ["good.jsonl", "bad.jsonl", "records.jsonl", "values.edn", "pairs.edn"]) },
     },
@@ -257,7 +258,7 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
   },
   prove: {
     values: { ...settings, set: "Missing=1", only: "Low", action: "up", z3: "./missing-z3", smt2: "queries" },
-    unseen: { ...clock, "it matters only for hard queries": "effort seed" },
+    unseen: { ...clock, ...noWarnings, "it matters only for hard queries": "effort seed" },
     modes: {
       "a proof": { lines: proofs() },
       "--config": { lines: proofs("--config other") },
@@ -277,6 +278,7 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
   },
   code: {
     values: { set: "Missing=1", untraced: "missing", unchecked: "missing", update: "missing", restore: "missing" },
+    unseen: noWarnings,
     modes: { "a check": { lines: [`code examples/vote --model examples/vote/vote.spec ${codeNames}`] } },
   },
   types: {
