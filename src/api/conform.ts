@@ -18,6 +18,8 @@ import {
   checkItems,
   diagnosticText,
   printableLines,
+  type UncheckedItem,
+  uncheckedItems,
 } from "../output/report/index.ts";
 import { type Mapping, readMapping } from "../traces/logs/index.ts";
 import type { LogFile } from "../traces/logs/keys/index.ts";
@@ -87,6 +89,8 @@ export interface ConformResult {
   readonly warnings?: readonly LogWarningItem[];
   /** Every requested check, with its verdict. */
   readonly checks: readonly CheckItem[];
+  /** What a pass does not include, although it was not excluded. Absent if there is nothing. */
+  readonly notChecked?: readonly UncheckedItem[];
   /** The report as the command line prints it. It is empty if and only if the command line would exit with 0. */
   readonly report: string;
 }
@@ -154,6 +158,7 @@ function resultOf(report: LogReport): ConformResult {
   const { model, verdict, events = 0, keys, failures = [], undecided = [], unchecked = [] } = json;
   const { unfinished = [], assumedCopies = [], sharedVersions = [], neverTaken = [] } = json;
   const { assumedFaults = [], reorderedKeys = [], warnings } = json;
+  const notChecked = uncheckedItems(checks);
   return {
     model,
     verdict,
@@ -170,6 +175,7 @@ function resultOf(report: LogReport): ConformResult {
     neverTaken,
     ...(warnings && { warnings }),
     checks: checkItems(checks),
+    ...(notChecked.length > 0 && { notChecked }),
     report: allHold(checks) ? "" : printableLines(text().join("\n")),
   };
 }

@@ -38,8 +38,11 @@ export type CheckOutcome =
     }
   /** The user left it out, with an option or in the file. It does not affect the exit code. */
   | { readonly verdict: "not requested"; readonly reason: string }
-  /** It is outside the scope of the command, which names it so that a pass is not taken to include it. */
-  | { readonly verdict: "not checked"; readonly reason: string }
+  /**
+   * It is outside the scope of the command, which names it so that a pass is not taken to include it. With `isInChecks`,
+   * JSON and the library also list it among their `checks`, as `not requested`, where released programs look for it.
+   */
+  | { readonly verdict: "not checked"; readonly reason: string; readonly isInChecks?: true }
   /** The input or the command line is wrong, or an output could not be written. */
   | { readonly verdict: "error"; readonly rule: CheckRule; readonly reason: string; readonly exit: FailureCode };
 

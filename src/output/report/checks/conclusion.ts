@@ -99,12 +99,12 @@ export const uncheckedItems = (checks: readonly Checked[]): readonly UncheckedIt
 export const checkItems = (checks: readonly Checked[]): readonly CheckItem[] =>
   checks.flatMap((check) => {
     const { suite, name, verdict, place } = check;
-    if (verdict === "not checked") return [];
+    if (verdict === "not checked" && !check.isInChecks) return [];
     const file = place ? fileOf(place) : check.file;
     return {
       suite,
       name,
-      verdict,
+      verdict: verdict === "not checked" ? "not requested" : verdict,
       ...("reason" in check ? { reason: check.reason } : {}),
       ...("rule" in check && check.rule ? { rule: check.rule } : {}),
       ...(file === "" ? {} : { file }),

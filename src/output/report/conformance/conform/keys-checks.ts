@@ -12,7 +12,7 @@ import { exampleLines, groupTitle, type KeysReport, keyTotals, logsName, someKey
 import { keysWarnings } from "./keys-warnings.ts";
 import { missingActionsText, requiredName } from "./required-actions.ts";
 import { assertionsName, stoppedOutcome } from "./trace-checks.ts";
-import { unevaluatedChecks } from "./unevaluated.ts";
+import { notChecked, unevaluatedChecks } from "./unevaluated.ts";
 import { strictChecks } from "./warnings.ts";
 
 const rules = { rejected: "rejected-trace", invariant: "safety", assertion: "assertion" } as const;
@@ -40,8 +40,7 @@ export function keysChecks(report: KeysReport): readonly Checked[] {
         : { verdict: "holds" };
   const checksOf = (name: string, isCause: (group: FailureGroup) => boolean, skipped?: string): readonly Checked[] => {
     const groups = failures.filter(isCause);
-    if (groups.length === 0 && skipped)
-      return [{ ...subjectOf(report, name), verdict: "not requested", reason: skipped }];
+    if (groups.length === 0 && skipped) return [{ ...subjectOf(report, name), ...notChecked(skipped) }];
     if (groups.length === 0) return [{ ...subjectOf(report, name), ...otherwise }];
     return groups.map((group) => ({
       ...subjectOf(report, groups.length === 1 ? name : `${name}: ${group.cause.text}`),

@@ -17,7 +17,7 @@ import { count, plural } from "../../text/numbers.ts";
 import { missingActionsText, requiredName } from "./required-actions.ts";
 import { type ConformanceReport, infeasibleText, positionName, stopText, violationText } from "./trace-lines.ts";
 import { logWarnings } from "./trace-warnings.ts";
-import { unevaluatedChecks } from "./unevaluated.ts";
+import { notChecked, unevaluatedChecks } from "./unevaluated.ts";
 import { strictChecks } from "./warnings.ts";
 
 const holds: CheckOutcome = { verdict: "holds" };
@@ -46,8 +46,7 @@ export function logChecks(report: ConformanceReport): readonly Checked[] {
   if (path.gaps > 0)
     checks.push({
       ...subject(`the events in ${plural(path.gaps, "gap")}`),
-      verdict: "not requested",
-      reason: "the log does not contain them",
+      ...notChecked("the log does not contain them"),
     });
   if (report.strict) checks.push(...strictChecks(logWarnings(report), subject("")));
   if (stop?.limit === "interrupted" && conclusionOf(checks).exit !== exitCodes.interrupted)
@@ -149,12 +148,11 @@ export function invariantOutcome(
           : `abandoned after ${positionName(ending.place)}, where a single state takes more than ${count(ending.maxWork ?? 0)} evaluations; raise --work to continue`,
       };
     case "infeasible":
-      return { verdict: "not requested", reason: infeasibleText(ending) };
+      return notChecked(infeasibleText(ending));
     case "assumption ended":
-      return {
-        verdict: "not requested",
-        reason: `it is an assumption about faults, and after ${positionName(ending.place)} the log has more faults than the model declares`,
-      };
+      return notChecked(
+        `it is an assumption about faults, and after ${positionName(ending.place)} the log has more faults than the model declares`,
+      );
     case undefined: {
       const reason = `--work skipped ${count(path.states - states)} of ${plural(path.states, "state")}`;
       return incompletePath(report) ?? (states === path.states ? holds : { verdict: "not requested", reason });

@@ -37,7 +37,7 @@ export function pathNotes(report: ConformanceReport): readonly string[] {
   if (result.verdict !== "accepted") return notes;
   notes.push(...unevaluatedNotes(fitted));
   if (path.gaps > 0)
-    notes.push(`not requested: the events in ${plural(path.gaps, "gap")} of the log; the path uses a guess for them`);
+    notes.push(`not checked: the events in ${plural(path.gaps, "gap")} of the log; the path uses a guess for them`);
   return notes;
 }
 

@@ -1,7 +1,7 @@
 /** Reports the properties that were not evaluated on a log of either format: as checks, notes and warnings. */
 
 import type { Conformance, UnevaluatedProperty } from "../../../../traces/logs/index.ts";
-import type { Checked, CheckSubject } from "../../checks/checked.ts";
+import type { Checked, CheckOutcome, CheckSubject } from "../../checks/checked.ts";
 import type { LogWarning } from "./warnings.ts";
 
 type FittedModel = Conformance["fitted"];
@@ -16,6 +16,9 @@ const reasons: Readonly<Record<UnevaluatedProperty["cause"], string>> = {
 /** The maximum number of properties that a note lists by name. */
 const maxNamed = 8;
 
+/** The outcome of an item that `conform` leaves out, although the user has not excluded it. */
+export const notChecked = (reason: string): CheckOutcome => ({ verdict: "not checked", reason, isInChecks: true });
+
 export const unevaluatedChecks = (
   { unevaluated }: FittedModel,
   subject: Pick<CheckSubject, "suite" | "file">,
@@ -24,8 +27,7 @@ export const unevaluatedChecks = (
     ...subject,
     name: `${kind} ${name}`,
     place: span,
-    verdict: "not requested",
-    reason: reasons[cause],
+    ...(cause === "ignored" ? { verdict: "not requested", reason: reasons.ignored } : notChecked(reasons[cause])),
   }));
 
 export function unevaluatedNotes({ unevaluated, whole }: FittedModel): readonly string[] {
