@@ -27,6 +27,8 @@ import {
 } from "./divergence-explanation.ts";
 import { ReadRecorder } from "./memo/read-recorder.ts";
 import { mergedStatesOf } from "./merged-states.ts";
+import { NameRecorder } from "./names/name-recorder.ts";
+import { unusedNameWarnings } from "./names/unused-names.ts";
 import { ModelSide } from "./product/model-side.ts";
 import { withinOf } from "./product/outcome.ts";
 import { abandonPrograms, startFailuresOf } from "./program/program.ts";
@@ -79,15 +81,18 @@ export async function compareWithModel(
   const processes = Object.values(request.protocol.processes);
   const guard = guardProtocol(request.protocol, { inspects: true });
   try {
-    const run = () => compareWithIds({ ...request, protocol: guard.protocol }, guard.hiddenState);
+    const names = new NameRecorder(request.model, guard.protocol);
+    const run = () => compareWithIds({ ...request, protocol: names.protocol }, guard.hiddenState);
     let outcome = await run();
     const diagnostics = startFailuresOf(processes);
     if (diagnostics.length > 0) return { diagnostics };
     // A promise from the code may only now have used a turn; if so, a second search fails at its first call.
     if (!("limit" in outcome || outcome.stop) && (await guard.hasFailedLate())) outcome = await run();
     if ("limit" in outcome) return outcome;
+    const hasRunAll = outcome.isSearched && !outcome.stop && !request.replay;
     const warnings = [
       ...definitionWarnings(request.model, request.protocol),
+      ...(hasRunAll ? unusedNameWarnings(request.model, request.protocol, names.uses()) : []),
       ...guard.warnings(),
       ...(outcome.warnings ?? []),
     ];
@@ -205,7 +210,7 @@ async function compare(
     ...searched,
     isNarrowed,
     sequences: [...side.matcher.sequences].sort().map(([, items]) => items),
-    readings: readingDomainsOf(model, processes),
+    readings: readingDomainsOf(members, nodes),
     merged: mergedStatesOf(nodes),
     uncompared: uncomparedNames(model, processes),
   };

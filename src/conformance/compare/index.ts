@@ -29,6 +29,8 @@ export type { Bound } from "./model/bound.ts";
 export { stateBound } from "./model/bound.ts";
 export { isCutStep } from "./model/lean-state.ts";
 export { modelNamesOf, sendersOf } from "./model-names.ts";
+export { NameRecorder } from "./names/name-recorder.ts";
+export { unusedNameWarnings } from "./names/unused-names.ts";
 export { clientTypesOf, OutsideInputs } from "./outside-input.ts";
 export { isActiveStep } from "./product/activity.ts";
 export type { ExploredCalls } from "./product/explored-calls.ts";

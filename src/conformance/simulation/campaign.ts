@@ -97,6 +97,9 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
   const ran = await runner.run(runBatches(own, others, campaign), progress);
   const simulators = started().map((runs) => runs.simulator);
   const warnings = simulators.flatMap((one) => one.warnings());
+  const hasFailed = "value" in ran && ran.value !== undefined;
+  if (own.totals.runs > 0 && !hasFailed)
+    warnings.push(...simulator.unusedNames(started().flatMap(({ nameUses }) => [...nameUses])));
   const isMatched = simulator.isModelDriven || started().some(({ totals }) => totals.validated.events > 0);
   const totals: CampaignResult = {
     ...own.totals,

@@ -11,11 +11,13 @@ import {
   guardProtocol,
   hasSilentProgram,
   mergedStatesOf,
+  NameRecorder,
   type ProtocolWarning,
   parametersOf,
   processesOf,
   startFailuresOf,
   uncomparedNames,
+  unusedNameWarnings,
 } from "../compare/index.ts";
 import type { MergedStates, Protocol } from "../protocol/definition/index.ts";
 import { mapClientsToProcesses } from "./client-names.ts";
@@ -68,6 +70,8 @@ export interface Attempt
     > {
   /** Describes the limit on matching, or the limit of the model, that left a model-driven run undecided. */
   readonly matchLimit?: string | undefined;
+  /** The names that the definition has used up to the end of this run. See `NameRecorder`. */
+  readonly nameUses?: readonly string[] | undefined;
   /** Describes the run for choosing a sample to validate. Absent for a model-driven run. */
   readonly summary?: () => Omit<Candidate, "seed">;
   /** Set if there is a violation. */
@@ -112,6 +116,8 @@ export interface Simulator {
   neverTaken(taken: ReadonlySet<string>): readonly string[];
   /** The warnings of the runs so far. */
   warnings(): readonly ProtocolWarning[];
+  /** Warns of the names in the definition that had no effect, given the `nameUses` of all runs. */
+  unusedNames(uses: readonly string[]): readonly ProtocolWarning[];
   /** The states that the runs so far have merged. Only model-driven runs do. */
   merged?(): readonly MergedStates[];
   /** Whether a promise from the code has used a turn after its rule returned. */
@@ -130,7 +136,9 @@ export interface Simulator {
 
 /** Creates a simulator. Throws `ImplementationError` if a function of the definition fails before the first step. */
 export function simulatorOf(definition: Protocol, models: Models): Simulator {
-  const { protocol, warnings: sideEffects, hasFailedLate } = guardProtocol(definition);
+  const { protocol: guarded, warnings: sideEffects, hasFailedLate } = guardProtocol(definition);
+  const names = new NameRecorder(models.model, guarded);
+  const { protocol } = names;
   const { specification } = models;
   const parameters = parametersOf(models.model);
   const isPromised =
@@ -146,7 +154,19 @@ export function simulatorOf(definition: Protocol, models: Models): Simulator {
   };
   const ofDefinition = definitionWarnings(models.model, definition);
   const warnings = () => [...ofDefinition, ...sideEffects(), ...(runs.warnings?.() ?? [])];
-  return { ...runs, scope, warnings, hasFailedLate, run: (seed, write) => runToEnd(runs.start(seed, write)) };
+  function* start(seed: number, write?: TraceWriter): Pausable<Attempt> {
+    return { ...(yield* runs.start(seed, write)), nameUses: names.uses() };
+  }
+  const unusedNames = (uses: readonly string[]) => unusedNameWarnings(models.model, definition, uses);
+  return {
+    ...runs,
+    start,
+    scope,
+    warnings,
+    unusedNames,
+    hasFailedLate,
+    run: (seed, write) => runToEnd(runs.start(seed, write)),
+  };
 }
 
 /**
@@ -157,7 +177,8 @@ export const endPrograms = (protocol: Protocol): void => abandonPrograms(codeOf(
 /** The errors of the external programs that did not start. Call it before `endPrograms`. */
 export const unstartedPrograms = (protocol: Protocol) => startFailuresOf(codeOf(protocol));
 
-type Runs = Omit<Simulator, "scope" | "warnings" | "hasFailedLate" | "run"> & Partial<Pick<Simulator, "warnings">>;
+type Runs = Omit<Simulator, "scope" | "warnings" | "unusedNames" | "hasFailedLate" | "run"> &
+  Partial<Pick<Simulator, "warnings">>;
 
 function standaloneRuns(protocol: Protocol, models: Models): Runs {
   const config = createSimulationConfig(protocol, models);

@@ -66,6 +66,7 @@ export class SizeRuns {
   readonly totals: RunTotals = emptyTotals();
   /** The keys of the model's actions that the runs took. */
   readonly taken = new Set<string>();
+  readonly nameUses = new Set<string>();
   /** The run in progress, for the report of a campaign that had to be terminated. */
   current: { readonly seed: number; readonly isValidation: boolean } | undefined;
   readonly #from: number;
@@ -109,6 +110,7 @@ export class SizeRuns {
       totals.matchLimit ??= attempt.matchLimit;
       this.#addActivity(attempt);
       for (const key of attempt.taken) this.taken.add(key);
+      for (const use of attempt.nameUses ?? []) this.nameUses.add(use);
       if (attempt.failure) return attempt.failure;
       if (this.#mode !== "none" && attempt.summary && !attempt.isCutShort)
         this.#candidates.push({ seed, ...attempt.summary() });

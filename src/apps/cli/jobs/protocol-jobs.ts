@@ -71,6 +71,7 @@ const seedRunSchema = z.object({
       changes: whole.optional(),
       isActive: z.boolean(),
       taken: z.array(z.string()).readonly(),
+      nameUses: z.array(z.string()).readonly().optional(),
       isUndecided: z.boolean().optional(),
       isCutShort: z.boolean().optional(),
       isStalled: z.boolean().optional(),

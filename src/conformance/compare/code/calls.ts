@@ -90,6 +90,7 @@ export class Calls {
   #call(node: CodeNode, state: NodeState, plain: Input, shared?: object, readings?: ReadingValues): CallResult {
     let before = stateForInput(node, state, plain);
     const input = shared || readings ? { ...plain, ...readings, ...(shared && { shared }) } : plain;
+    if (readings) node.readings.tried.add(input.type);
     if (readings) before = node.withHistory(before, node.historyAfter(before.memory, before.history, input, readings));
     const exceeded = node.readings.exceededBound(input.type, state.history, before.history);
     if (exceeded) {

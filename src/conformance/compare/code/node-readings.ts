@@ -17,7 +17,7 @@ import {
   resolveReadings,
 } from "../../protocol/runtime/index.ts";
 import type { Bound } from "../model/bound.ts";
-import { nodesOf } from "./membership.ts";
+import type { Membership } from "./membership.ts";
 
 /** What a node has read so far. It survives crashes, and the code cannot see it. */
 export interface ReadingHistory {
@@ -42,6 +42,9 @@ export class NodeReadings {
   readonly hasClock: boolean;
   /** The names of the model's variables that the node reads as clocks. */
   readonly clockVariables: readonly string[];
+  /** The types of the inputs that the code has received with readings. */
+  readonly tried = new Set<string>();
+  readonly #all: FieldReadings;
   readonly #me: NodeContext;
   readonly #model: Model;
   readonly #modelClocks: readonly ModelClock[];
@@ -49,7 +52,8 @@ export class NodeReadings {
 
   constructor({ readings: declared }: Processes[string], me: NodeContext, model: Model) {
     const readings = resolveReadings(declared, me);
-    const all = entriesOf(readings).map(([, reading]) => reading);
+    this.#all = entriesOf(readings);
+    const all = this.#all.map(([, reading]) => reading);
     this.of = readingsByInput(readings);
     this.isEmpty = all.length === 0;
     this.hasClock = all.some((reading) => "clock" in reading);
@@ -82,6 +86,12 @@ export class NodeReadings {
       field,
       "clock" in reading ? [time] : "nonce" in reading ? [this.#nonce(++next)] : randomValuesOf(reading),
     ]);
+  }
+
+  /** Returns the readings that the code has received, in the order of their declaration. */
+  triedReadings(): FieldReadings {
+    const tried = [...this.tried].flatMap((type) => this.of(type));
+    return this.#all.filter(([field, reading]) => tried.some((one) => one[0] === field && one[1] === reading));
   }
 
   /** Returns the latest time that the model's clocks show for this node, or 0 if it reads none. */
@@ -146,10 +156,13 @@ function randomValuesOf(reading: Reading): readonly unknown[] {
   return reading.samples ?? Array.from({ length: high - low + 1 }, (_, at) => low + at);
 }
 
-/** Lists the distinct readings of all nodes, for the verdict. */
-export function readingDomainsOf(model: Model, processes: Processes): readonly ReadingDomain[] {
-  const all = nodesOf(model, processes).flatMap(({ code, me }) =>
-    entriesOf(resolveReadings(processes[code]!.readings, me)).map(([field, reading]) => ({
+/** Lists the distinct readings that were tried, for the verdict. `members` and `nodes` are in the same order. */
+export function readingDomainsOf(
+  members: readonly Membership[],
+  nodes: readonly { readonly readings: NodeReadings }[],
+): readonly ReadingDomain[] {
+  const all = members.flatMap(({ code }, at) =>
+    nodes[at]!.readings.triedReadings().map(([field, reading]) => ({
       process: code,
       field,
       values: domainText(reading),

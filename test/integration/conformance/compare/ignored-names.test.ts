@@ -1,0 +1,115 @@
+/** Tests that no name in a definition is ignored silently, and that a check which matched no action is undecided. */
+import { expect, it, vi } from "vitest";
+import { lockstep, type Process, type Protocol, rules, simulate } from "../../../../src/index.ts";
+
+vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+
+/** A server that keeps the holder in `field`. */
+const serverWith = (field: string): Process => ({
+  recover: () => ({ isOpen: false }),
+  step(state, { type, person }) {
+    if (type === "unlock") return { state: { ...state, isOpen: true } };
+    return type === "claim" && person && !state[field] ? { state: { ...state, [field]: person } } : undefined;
+  },
+});
+const [server, renamed] = [serverWith("holder"), serverWith("owner")];
+const owner = (state: { readonly owner?: string }) => state.owner;
+
+const desk = (code: object, more: object = {}): Protocol => ({
+  model: "desk.spec",
+  processes: { Server: { ...server, ...code } },
+  ...more,
+});
+
+const clock = { clock: [0, 5000] };
+/** Wrong after a second: it closes the desk. */
+const closesLate: Process["step"] = (state, input, me) =>
+  input.now > 1000 ? { state: { ...state, isOpen: false } } : server.step(state, input, me);
+const goalOf = (more: object) => ({ goal: { missing: () => undefined, ...more } });
+const inputsOf = (more: object) => ({
+  inputs: () => [{ type: "claim", person: "p1" }, more].map((input) => ({ ...input, from: "client" })),
+});
+const asking = (more: object) => ({
+  properties: () => ({}),
+  *workload() {
+    yield { request: { type: "claim", person: "p1" }, within: 0, ...more };
+  },
+});
+const misspeltRule = rules({
+  unlokc: ({ update }) => update({ isOpen: true }),
+  claim: ({ state, update }, { person }) => update({ holder: state.holder ?? person }),
+});
+
+const texts = ({ warnings = [] }: Pick<Awaited<ReturnType<typeof lockstep>>, "warnings">) =>
+  warnings.map(({ rule, message, hint }) => `${rule}: ${message}; ${hint}`);
+
+it.each<[string, Protocol, RegExp]>([
+  ["a key of `shows`", desk({ shows: { holdr: owner } }), /^ignored-name: `holdr`.*mean `holder`/],
+  ["a qualified key", desk({ shows: { "Sever.holder": owner } }), /mean `Server.holder`/],
+  ["a function as `shows`", desk({ shows: owner }), /because it is a function/],
+  ["an `Option` under another name", desk(renamed), /^absent-variable: .*never has a field `holder`/],
+  ["an `Option` that is never shown", desk({ shows: { holder: owner } }), /only returns `undefined`/],
+  ["a key of `goal`", desk({}, goalOf({ request: [{ type: "unlock" }] })), /mean `requests`/],
+  ["a recipient", desk({}, goalOf({ requests: [{ type: "unlock", to: "sever", once: true }] })), /is never sent/],
+  ["a key of `values`", desk({}, { values: { Persn: String } }), /mean `Person`/],
+  ["a key of `model`", desk({}, { model: { file: "desk.spec", confg: "large" } }), /mean `config`/],
+  ["an input of `readings`", desk({ step: closesLate, readings: { Unlock: { now: clock } } }), /mean `unlock`/],
+  ["readings for no input", desk({ readings: { expire: { now: clock } } }), /`expire` were not tried/],
+  ["a field of `readings`", desk({ step: closesLate, readings: { unlock: { time: clock } } }), /but reads `now`/],
+  ["a rule", desk({ step: misspeltRule }), /rule `unlokc`.*mean `unlock`/],
+  ["a type in `inputs`", desk(inputsOf({ type: "unlok" })), /mean `unlock`/],
+  ["a parameter in `inputs`", desk(inputsOf({ type: "claim", persn: "p2" })), /mean `person`/],
+])("warns of %s", async (_name, protocol, text) => {
+  expect(texts(await lockstep(protocol))).toEqual([expect.stringMatching(text)]);
+  expect(texts(await simulate(protocol, { seeds: 3 }))).toEqual([expect.stringMatching(text)]);
+});
+
+it("warns of a request of the goal that the code ignores", async () => {
+  const protocol = desk({}, goalOf({ requests: [{ type: "unlok", once: true }] }));
+  expect(texts(await lockstep(protocol))).toEqual([expect.stringContaining("mean `unlock`")]);
+});
+
+it.each<[string, Protocol, RegExp]>([
+  ["a key that the workload yields", desk({}, asking({ too: "server" })), /mean `to`/],
+  ["a rule in place of `properties`", desk({}, { properties: () => undefined }), /`properties` checks nothing/],
+  ["a key of Byzantine code", desk({}, { byzantine: { Server: { ...server, reading: {} } } }), /mean `readings`/],
+])("warns of %s in a simulation", async (_name, protocol, text) => {
+  expect(texts(await simulate(protocol, { seeds: 3 }))).toEqual([expect.stringMatching(text)]);
+});
+
+it("does not list unused readings as tried, and fails a strict check", async () => {
+  const protocol = desk({ step: closesLate, readings: { Unlock: { now: clock } } });
+  expect((await lockstep(protocol)).readings).toBeUndefined();
+  await expect(lockstep({ ...protocol, strict: true })).rejects.toThrow("did you mean `unlock`?");
+});
+
+it.each<[string, Protocol, RegExp]>([
+  ["late behaviour", desk({ step: closesLate, readings: { unlock: { now: clock } } }), /does not allow/],
+  ["an unanswered request", desk({}, goalOf({ requests: [{ type: "unlock" }] })), /no node answered unlock/],
+  ["a property of a process", desk({ show: {} }), /mean `shows`/],
+  ["a name in place of a function", desk({ shows: { holder: "owner" } }), /must be a function of the state/],
+  ["a request without a list", desk({}, goalOf({ requests: { type: "unlock" } })), /must be a list/],
+])("rejects %s", async (_name, protocol, text) => {
+  await expect(lockstep(protocol)).rejects.toThrow(text);
+});
+
+const setsTimer: Process["step"] = (state, input, me) =>
+  input.type === "start" ? { later: { type: "Unlock", after: 10 } } : server.step(state, input, me);
+
+it.each<[string, Protocol]>([
+  ["an `Option` that is absent until it is set", desk({})],
+  ["a mapped `Option`", desk({ ...renamed, shows: { "Server.holder": owner } }, asking({}))],
+  ["an uncompared `Option`", desk({ ...renamed, uncompared: ["holder"] })],
+  ["readings for a timer", desk({ step: setsTimer, readings: { Unlock: { now: clock } } })],
+  ["readings for a fault that the model lacks", desk({ readings: { restart: { now: clock } } })],
+])("accepts %s when strict", async (_name, protocol) => {
+  await lockstep({ ...protocol, strict: true });
+  await simulate({ ...protocol, strict: true }, { seeds: 3 });
+});
+
+it("is undecided if the code changes its state but matches no action", async () => {
+  const protocol = desk({ ...renamed, inputs: () => [{ type: "claim", person: "p1", from: "client" }] });
+  const checks = [{ verdict: "undecided", reason: expect.stringContaining("matches an action of the model") }];
+  await expect(lockstep(protocol)).rejects.toMatchObject({ checks });
+  await expect(simulate(protocol, { seeds: 3 })).rejects.toMatchObject({ checks });
+});
