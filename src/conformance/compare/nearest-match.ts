@@ -136,12 +136,14 @@ function candidatesOf(
       // Messages that a crash prevented may be delayed or lost, so report differences in the state first.
       const own = effects.interrupted ? [...model.differences(explained, node, effects)] : [];
       const differences = own.length > 0 ? own : [...model.differences(explained, node, effects, expected)];
-      // A difference that exists only on disk weighs less than any other.
-      const weight = differences.reduce((sum, { isOnDisk }) => sum + (isOnDisk ? 1 : 10), 0);
+      const weight = differences.reduce((sum, one) => sum + weightOf(one), 0);
       return weight === 0 ? [] : [{ model, before, effects, explained, differences, rank: [weight, ...rest] }];
     });
   });
 }
+
+/** A difference that exists only on disk weighs least. One in a timer wins a tie with one in a variable or a message. */
+const weightOf = ({ isOnDisk, variable }: Disagreement): number => (isOnDisk ? 1 : variable?.role === "timer" ? 9 : 10);
 
 function blameOf(
   { model, before, effects, explained: { steps }, differences }: Candidate,
