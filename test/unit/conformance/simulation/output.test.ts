@@ -108,7 +108,9 @@ it("passes all client messages in simulation, which needs no goal", async () => 
   expect(requests).toContainEqual({ type: "read", from: "client-1", to: "n1" });
   expect(responses).toContainEqual({ type: "square", from: "n1", to: "client-1", square: 1 });
   expect(requests).toHaveLength(2 * responses.length);
-  expect(outputVerdicts(await compared(changes))).toEqual(["not requested"]);
+  expect(await compared(changes)).toHaveProperty("notChecked", [
+    expect.objectContaining({ name: "final output: record" }),
+  ]);
 });
 
 it("does not pass a run that never finishes", async () => {

@@ -117,7 +117,7 @@ function searchOutcome({ statistics, explanation, empty, asked: requested }: Com
 function outputOutcome(facts: ComparisonReportInput): CheckOutcome {
   const { hasGoal, progress } = facts.asked;
   if (!hasGoal)
-    return { verdict: "not requested", reason: "only a `goal` defines the end of a run here; use `simulate`" };
+    return { verdict: "not checked", reason: "only a `goal` defines the end of a run here; use `simulate`" };
   return progress === 0 ? { verdict: "not requested", reason: "`--progress 0` skips it" } : goalOutcome(facts);
 }
 
