@@ -4,17 +4,19 @@
  */
 import type { Runner, Stop } from "../../base/row-search/index.ts";
 import { explainFinding } from "../../checker/counterexample/index.ts";
-import { checkInvariants, isListed, type Job } from "../../checker/driver/index.ts";
+import { checkInvariants, fairRefinements, isListed, type Job } from "../../checker/driver/index.ts";
 import { createMachine, isEvaluatorLimit } from "../../checker/interpreter/index.ts";
 import { isCutStep } from "../../conformance/compare/index.ts";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
-import { expectedViolations, hasAssertions, type Model, withAlwaysAsInvariants } from "../../language/ir/index.ts";
+import { expectedViolations, type Model } from "../../language/ir/index.ts";
 import {
   type ComparisonResult,
   comparisonResult,
   type DesignResult,
   designWarnings,
+  hasAssertions,
 } from "../../output/report/conformance/index.ts";
+import { splitTemporalProperty } from "../../traces/logs/index.ts";
 import { choicesOf, isLarge } from "../../traces/matching/index.ts";
 import { nestedEnvironment } from "./nested-environment.ts";
 
@@ -30,8 +32,12 @@ export async function withDesignCheck(
   runner: Runner,
 ): Promise<ComparisonResult> {
   const { statistics, asked } = result;
-  const whole = withAlwaysAsInvariants(job.model);
-  const safety = whole.properties.filter(({ kind }) => kind !== "reachable");
+  const whole = job.model;
+  const parts = whole.behaviours.properties.map((one) => ({ name: one.name, ...splitTemporalProperty(one, whole) }));
+  const safety = [
+    ...whole.properties.filter(({ kind }) => kind !== "reachable"),
+    ...parts.flatMap(({ invariant }) => invariant ?? []),
+  ];
   const expected = safety.filter(({ name }) => isListed(name, expectedViolations(job.configuration) ?? []));
   const properties = safety.filter((property) => !expected.includes(property));
   const model = { ...whole, properties, behaviours: noBehaviours };
@@ -39,6 +45,7 @@ export async function withDesignCheck(
   const scope: DesignResult = {
     properties: properties.map(({ name }) => name),
     expected: expected.map(({ name }) => name),
+    temporal: [...parts.filter(({ rest }) => rest), ...fairRefinements(model)].map(({ name }) => name),
     excluded: job.excluded,
     isNarrowed,
   };

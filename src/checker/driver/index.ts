@@ -1,5 +1,6 @@
 /** Runs model checks: turns a file and a request into verdicts. */
 
+export { fairRefinements } from "./abstract-fairness.ts";
 export { DisagreementError } from "./audit/disagreement.ts";
 export { type AxiomVerdict, axiomsOf, type CheckedAxiom, checkAxioms } from "./axioms.ts";
 export { checkJob, hasShortestTraces, unsupportedFeaturesOfJobs, witnessesOf } from "./check-job.ts";

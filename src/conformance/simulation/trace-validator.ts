@@ -87,8 +87,7 @@ export class TraceValidator {
       );
     if (stop) return { kind: "stopped" };
     // The contents of a line come from the code, but the order and numbering of the lines are the simulator's own.
-    const disorder = damage.find(({ rule }) => rule === "trace-order");
-    assert(!disorder, `the trace of a simulated run is damaged: ${disorder?.message}`);
+    assert(damage[0]?.rule !== "trace-order", `the trace of a simulated run is damaged: ${damage[0]?.message}`);
     if (damage[0]) return { kind: "inapplicable", reason: damage[0].message };
     if (verdictOf(conformance) === "rejected") {
       const blocked = rejection?.prefixes[0]?.blocked[0];

@@ -31,7 +31,6 @@ export {
   proofOfRound,
 } from "./analysis/loop-order.ts";
 export { renamableParts } from "./analysis/renamable.ts";
-export { hasAssertions, withAlwaysAsInvariants } from "./analysis/safety-properties.ts";
 export { canEnumerate, defaultSampleAbove, withSampling } from "./analysis/samplers.ts";
 export { sizeParametersOf } from "./analysis/size-parameters.ts";
 export { labelKey, type StepClasses, type StepLabel, stepClasses } from "./analysis/step-classes.ts";

@@ -21,7 +21,7 @@ export {
 } from "./model/enumerated-limits.ts";
 export { extendedMembers } from "./model/further-members.ts";
 export { withoutBounds, withoutGhosts } from "./model/lean-model.ts";
-export type { UnevaluatedProperty } from "./model/log-properties.ts";
+export { splitTemporalProperty, type UnevaluatedProperty } from "./model/log-properties.ts";
 export { isIgnored, type LogEvent, loggedNameOf, type Mapping, readMapping, requiresFinish } from "./model/mapping.ts";
 export { mappingTypes } from "./model/type-writer.ts";
 export { withWidenedChoices } from "./model/widened-choices.ts";

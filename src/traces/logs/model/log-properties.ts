@@ -41,17 +41,23 @@ export function logProperties(model: Model, ignored: readonly string[]): LogProp
   }
   for (const property of model.behaviours.properties) {
     if (isExcluded(property)) continue;
-    const { name, kind, cites, span, formula } = property;
-    if (kind === "possible" || kind === "refinement") {
-      unevaluated.push({ property, cause: "irrefutable" });
-      continue;
-    }
-    const { invariants, rest } = new InvariantFinder(model.behaviours.atoms, span).split(formula, false);
-    if (invariants.length > 0 || rest.length === 0)
-      evaluated.push({ name, kind: "invariant", formula: joined("and", invariants, span), cites, span });
-    if (rest.length > 0) unevaluated.push({ property, cause: rest.some(isRefutable) ? "unsupported" : "irrefutable" });
+    const { invariant, rest } = splitTemporalProperty(property, model);
+    if (invariant) evaluated.push(invariant);
+    if (rest) unevaluated.push({ property, cause: rest });
   }
   return { evaluated, unevaluated };
+}
+
+/** Returns what a temporal property requires of every state, as an invariant, and the kind of any other part. */
+export function splitTemporalProperty(
+  { name, kind, cites, span, formula }: TemporalProperty,
+  model: Model,
+): { readonly invariant?: Property; readonly rest?: "irrefutable" | "unsupported" } {
+  if (kind === "possible" || kind === "refinement") return { rest: "irrefutable" };
+  const { invariants, rest } = new InvariantFinder(model.behaviours.atoms, span).split(formula, false);
+  const invariant: Property = { name, kind: "invariant", formula: joined("and", invariants, span), cites, span };
+  if (rest.length === 0) return { invariant };
+  return { ...(invariants.length > 0 && { invariant }), rest: rest.some(isRefutable) ? "unsupported" : "irrefutable" };
 }
 
 const bool = { kind: "bool" } as const;

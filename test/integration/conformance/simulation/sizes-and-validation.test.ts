@@ -121,9 +121,11 @@ describe("cluster sizes", () => {
     ["refuses other sizes", threeOnly, "even without faults"],
   ])("skips derived sizes, but not listed ones, for code that %s", async (_what, peersOf, reason) => {
     const fixed = ballot({ peersOf, properties: majorities });
-    const { checks } = await simulate(fixed, { seeds });
-    const skipped = { verdict: "not requested", reason: expect.stringContaining(reason) };
-    expect(checks).toMatchObject([{ verdict: "holds" }, { verdict: "holds" }, skipped, skipped]);
+    const { checks, notChecked, warnings } = await simulate(fixed, { seeds });
+    const skipped = { reason: expect.stringContaining(reason) };
+    expect(checks).toMatchObject([{ verdict: "holds" }, { verdict: "holds" }]);
+    expect(notChecked.slice(0, 2)).toMatchObject([skipped, skipped]);
+    expect(warnings).toMatchObject([{ rule: "incomplete-simulation", hint: expect.stringContaining("`sizes: []`") }]);
     expect(await messageOf(simulate(fixed, { seeds, sizes: [{ Voters: 4 }] }))).toContain("and Voters=4");
   });
 });
@@ -189,7 +191,7 @@ describe("validation", () => {
     };
     const result = await runSeeds(limited, { ...campaign, from: 1, seeds: 2, runner: pollingRunner() });
     const facts = { ...campaign, code: "ballot", file: model, from: 1, result, missing: [], syntax: "flags" as const };
-    expect(simulatedChecks(facts).at(-1)).toMatchObject({
+    expect(simulatedChecks(facts)[1]).toMatchObject({
       verdict: "undecided",
       reason: expect.stringContaining("seed 1 and 1 other run could not be validated: too many search nodes"),
     });
@@ -199,8 +201,8 @@ describe("validation", () => {
     const { checks } = await simulate(
       { ...lease, model: new URL("../../../unit/conformance/simulation/lease.spec", import.meta.url) },
       { seeds },
-    );
-    expect(checks.at(-1)).toMatchObject({ verdict: "not requested", reason: expect.stringContaining("`workload`") });
+    ).catch((error) => error);
+    expect(checks.at(-1)).toMatchObject({ verdict: "undecided", reason: expect.stringContaining("`workload`") });
   });
 
   it("prefers runs with new kinds of steps, and cuts them after the last one", () => {

@@ -1,13 +1,13 @@
 /** Reports the check of the model's own invariants and assertions, which follows a comparison that passes. */
 import { optionNamer } from "../../../../base/options/index.ts";
 import type { Stop } from "../../../../base/row-search/index.ts";
-import { conditionsOf, type Explanation } from "../../../../checker/counterexample/index.ts";
+import type { Explanation } from "../../../../checker/counterexample/index.ts";
 import type { ProtocolWarning } from "../../../../conformance/compare/index.ts";
-import { hasAssertions, type Model } from "../../../../language/ir/index.ts";
+import type { Model } from "../../../../language/ir/index.ts";
 import { type Checked, type CheckOutcome, fileOf, lineOf } from "../../checks/checked.ts";
 import { remarksOf } from "../../verdict/remarks.ts";
 import { boundsText } from "../../verdict/verdict-line.ts";
-import { assertionsName, declaredProperties } from "../code/model-properties.ts";
+import { assertionsName, declaredProperties, hasAssertions } from "../code/model-properties.ts";
 import { stopText, undecidedByStop } from "../code/stopped-checks.ts";
 import { type ComparisonReportInput, suiteOf } from "./comparison-checks.ts";
 
@@ -15,6 +15,8 @@ import { type ComparisonReportInput, suiteOf } from "./comparison-checks.ts";
 export interface DesignResult {
   /** The names of the properties that were evaluated. */
   readonly properties: readonly string[];
+  /** Those that need whole behaviours. One that is also in `properties` has a part that does not. */
+  readonly temporal: readonly string[];
   /** Those that the configuration expects to be violated, and those that its `checks` clause omits. */
   readonly expected: readonly string[];
   readonly excluded: readonly string[];
@@ -27,31 +29,26 @@ export interface DesignResult {
 
 type Facts = ComparisonReportInput & { readonly model: Model; readonly design?: DesignResult };
 
-const evaluatedNames = (model: Model, { properties }: DesignResult): readonly string[] =>
-  hasAssertions(model) ? [...properties, assertionsName] : properties;
+function evaluatedNames(model: Model, { properties, temporal }: DesignResult, hasKinds = false): readonly string[] {
+  const names = declaredProperties(model)
+    .filter(({ name }) => properties.includes(name))
+    .map(({ kind, name }) =>
+      temporal.includes(name) ? `the invariant part of ${name}` : hasKinds ? `${kind} ${name}` : name,
+    );
+  return hasAssertions(model) ? [...names, assertionsName] : names;
+}
 
 export function designChecks({ code, search, file, model, design }: Facts): readonly Checked[] {
   if (!design) return [];
   const item = (names: readonly string[], outcome: CheckOutcome): readonly Checked[] =>
     names.length === 0 ? [] : [{ suite: suiteOf(code, search), name: names.join(", "), file, ...outcome }];
-  const { properties, expected, excluded, violation, limit } = design;
-  const declared = declaredProperties(model);
-  const evaluated = [
-    ...declared.flatMap(({ kind, name }) => (properties.includes(name) ? `${kind} ${name}` : [])),
-    ...(hasAssertions(model) ? [assertionsName] : []),
-  ];
-  const temporal = [
-    ...declared.flatMap(({ name }) => (properties.includes(name) || expected.includes(name) ? [] : name)),
-    ...model.properties.flatMap((one) =>
-      one.kind === "refinement" && conditionsOf(one).length > 0 ? `the fairness of ${one.name}` : [],
-    ),
-  ];
+  const { temporal, expected, excluded, violation, limit } = design;
   return [
     ...(violation && limit !== "interrupted"
       ? item(["the rest of the design"], { verdict: "not checked", reason: `its search ended with ${violation}` })
       : limit
         ? item(evaluatedNames(model, design), unfinishedOutcome(limit))
-        : evaluated.flatMap((name) => item([name], { verdict: "holds" }))),
+        : evaluatedNames(model, design, true).flatMap((name) => item([name], { verdict: "holds" }))),
     ...item(expected, { verdict: "not requested", reason: "the configuration expects a violation" }),
     ...item(excluded, { verdict: "not requested", reason: "not in the configuration's `checks`" }),
     ...item(temporal, { verdict: "not checked", reason: "temporal, so check the model itself" }),

@@ -10,12 +10,12 @@ import {
   type RunTotals,
   type SimulatedFailure,
 } from "../../../../conformance/simulation/index.ts";
-import { hasAssertions, type Model } from "../../../../language/ir/index.ts";
+import type { Model } from "../../../../language/ir/index.ts";
 import type { Checked, CheckOutcome } from "../../checks/checked.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { assumptionChecks } from "../code/assumptions.ts";
-import { assertionsName, declaredProperties } from "../code/model-properties.ts";
+import { assertionsName, declaredProperties, hasAssertions } from "../code/model-properties.ts";
 import { outputCheckName } from "../code/output-checks.ts";
 import { afterViolation, undecidedByStop } from "../code/stopped-checks.ts";
 import { failureTitle } from "./simulated-failure.ts";
