@@ -40,19 +40,18 @@ export async function compareRelaxed(search: Search, secondsLeft: () => number |
   const none = new StrictRules([]);
   const relaxed = await search(none);
   if (!("result" in relaxed) || relaxed.result.explanation) return relaxed;
-  if (typeof first.finding === "string")
-    return passes(relaxed) ? withWarnings(relaxed, [strictRuleWarning([...first.relevant], first.finding)]) : relaxed;
+  const isUndecided = typeof first.finding === "string";
+  if (isUndecided && !passes(relaxed)) return relaxed;
 
   const suspects = new Set([...first.relevant, ...none.relevant]);
   const warnings: ProtocolWarning[] = [];
   for (const rule of suspects.size > 1 ? suspects : []) {
-    const { finding } = await attempt([rule]);
-    if (typeof finding === "object") warnings.push(strictRuleWarning([rule], finding));
+    const { finding } = isUndecided && enlargingRules.includes(rule) ? first : await attempt([rule]);
+    if (finding && (typeof finding === "object" || passes(relaxed))) warnings.push(strictRuleWarning([rule], finding));
   }
-  return withWarnings(
-    relaxed,
-    warnings.length > 0 ? warnings : [strictRuleWarning([...first.relevant], first.finding)],
-  );
+  const isExplained = warnings.some(({ trace }) => isUndecided || trace);
+  if (!isExplained) warnings.unshift(strictRuleWarning([...first.relevant], first.finding));
+  return withWarnings(relaxed, warnings);
 }
 
 /** The violation of a search, or why it is undecided. Undefined if it passes or could not begin. */
