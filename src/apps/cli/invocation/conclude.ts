@@ -41,7 +41,9 @@ export function conclude(request: ReportRequest, context: CommandContext, result
   const warnings: Checked[] = [];
   (result.strict ? all : warnings).push(
     ...(result.warnings ?? []),
-    ...context.warnings.map((warning) => checkedWarning(warning, { suite: "input", file: "" })),
+    ...context.warnings.map((warning) =>
+      checkedWarning(warning, { suite: "input", file: warning.span?.source.path ?? "" }),
+    ),
   );
   const unwritten = saveReports(request, conclusionOf(all), warnings, context.host);
   context.printDiagnostics(unwritten);
