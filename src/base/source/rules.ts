@@ -216,6 +216,11 @@ export const rules = {
     explanation:
       "`check history --object` selects the specification that the operations are checked against: an `object` in a .spec file, or a built-in one (docs/code/history.md). Each operation in the log must be one of the object's `op`s, with a value for each parameter. An unused argument or a result with an unexpected shape is also rejected; the hint names the option that resolves it.",
   },
+  "history-unchecked": {
+    title: "A part of a history is not checked",
+    explanation:
+      "A field or a result has no clear meaning, or a key is written in two types, so a violation could go unnoticed. Log each argument in the call and each result in the form that the object returns, or say what to ignore with `--ignore-field` or `--ignore-result` (docs/code/history.md).",
+  },
   "no-operations": {
     title: "A log has no operations",
     explanation:

@@ -9,6 +9,8 @@ import {
   type Operation,
   type Specification,
 } from "../../traces/histories/index.ts";
+import type { ProtocolWarning } from "../compare/index.ts";
+import { historyWarnings } from "./history-warnings.ts";
 
 /** An invocation or completion, with its time and its number in the event log. */
 export interface TimedOperation {
@@ -32,10 +34,12 @@ export interface HistoryViolation {
 export function checkOperations(
   specification: Specification,
   operations: readonly TimedOperation[],
+  warn?: (warning: ProtocolWarning) => void,
 ): HistoryViolation | HistoryResult["verdict"] {
   const history = historyOfLines(operations.map(({ line }) => line));
   const object = specification.objectFor(history.operations);
   assert(typeof object !== "string", "a loaded object has a valid initial state");
+  if (warn) for (const warning of historyWarnings(history, object, operations.length)) warn(warning);
   const result = checkHistory(history.operations, { object, maxConfigurations });
   const violationOf = ({ firstLine, lastLine = firstLine }: Operation, why: string): HistoryViolation => {
     const [begin, end] = [operations[firstLine - 1]!, operations[lastLine - 1]!];

@@ -2,6 +2,7 @@
 
 import type { HeaderLine } from "../../base/log/index.ts";
 import type { Specification } from "../../traces/histories/index.ts";
+import type { ProtocolWarning } from "../compare/index.ts";
 import type { NodeContext, Protocol } from "../protocol/definition/index.ts";
 import type { TypedData } from "../protocol/runtime/index.ts";
 import type { EnabledFaults } from "./enabled-faults.ts";
@@ -16,6 +17,8 @@ export interface SimulationConfig {
   readonly protocol: Protocol;
   /** Set if the protocol declares an `object`. */
   readonly specification?: Specification;
+  /** Receives the warnings of each run. */
+  readonly warn?: (warning: ProtocolWarning) => void;
   readonly parameters: NodeContext["parameters"];
   readonly nodes: readonly NodePlan[];
   readonly enabledFaults: EnabledFaults;

@@ -252,7 +252,7 @@ class Simulation implements NodeEnvironment {
   #checkHistory(): Pick<SimulatedRun, "history" | "isUndecided"> {
     const { protocol, specification, parameters } = this.#config;
     if (this.#checker.violation || !specification || protocol.linearizable?.(parameters) === false) return {};
-    const fault = checkOperations(specification, this.#operations);
+    const fault = checkOperations(specification, this.#operations, this.#config.warn);
     if (typeof fault === "string") return { isUndecided: fault === "unknown" };
     this.#checker.recordViolation("history", specification.name, fault.why, fault.about, fault.at);
     return { history: fault };

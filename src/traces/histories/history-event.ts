@@ -2,10 +2,18 @@
  * Reads a record as the invocation or completion of an operation. A record is an `operation` line of a trace
  * (`docs/reference/formats.md`), a map as Jepsen writes it in EDN, JSON and text, or a whole operation with its times.
  */
+import { cached } from "../../base/support/index.ts";
 import { envelopeFields, type Interpretation, newerLogProblem, parseTimestamp } from "../input/index.ts";
-import { canonical, type Datum, type Fields, isFields, isInteger, isList, wordOf } from "./datum.ts";
-import { callOfInput, type IntervalRecord, intervalRecordOf, neverReturned } from "./interval-record.ts";
+import { canonical, type Datum, type Fields, isFields, isInteger, isList, sameDatum, wordOf } from "./datum.ts";
+import {
+  callOfInput,
+  type IntervalRecord,
+  intervalFields,
+  intervalRecordOf,
+  neverReturned,
+} from "./interval-record.ts";
 import type { Call, Time } from "./operation.ts";
+import { argumentLike, type FieldRole, roleOf } from "./stray-fields.ts";
 import { isTransaction, withReadPlaceholders } from "./transactions.ts";
 
 export interface HistoryEvent {
@@ -29,11 +37,15 @@ export interface HistoryEvent {
   readonly index?: number;
   /** Set for an invocation whose record also holds the completion. */
   readonly completion?: HistoryEvent;
+  /** The fields that were not read, although they may hold an argument or the result. */
+  readonly strayFields?: readonly string[];
 }
 
 export interface EventOptions {
   /** The argument that names the key, instead of `key`. */
   readonly keyField?: string;
+  /** The field that holds the result. */
+  readonly resultField?: string;
   /** Fields of calls and results to ignore. */
   readonly ignoredFields?: readonly string[];
 }
@@ -49,24 +61,18 @@ const loggerFields = ["msg", "message", "level", "event", "severity"];
 /** The fields whose value decides what an operation is. */
 export const operationFields: readonly string[] = [...ownFields, ...jepsenFields, "key"];
 const jepsenBookkeeping = new Set([...jepsenFields, "key", "time", "index", "error", "exception"]);
-/**
- * Jepsen tests add custom fields. Those listed here are treated as arguments, so an operation that does not use one is
- * rejected.
- */
-const argumentLike = new Set(
-  `k keys path register reg object obj resource name variable var cell slot address table row column document doc account bucket
-  shard partition namespace topic queue lock counter set by delta amount step expected from to old new v val values item element
-  arg args ttl`.split(/\s+/),
-);
 
 export class EventReader {
-  /** Fields of Jepsen invocations that were treated as annotations and ignored. */
+  /** Fields of invocations that were treated as annotations and ignored. */
   readonly annotations = new Set<string>();
   readonly #invocationFields = new Set<string>();
-  /** Fields that only successful Jepsen completions have, and that were ignored. */
+  /** Fields that only successful completions have, and that were ignored. */
   readonly resultAnnotations = new Set<string>();
+  readonly #roles = new Map<string, FieldRole>();
   readonly #options: EventOptions;
   readonly #loggerValues = new Map<string, Datum | undefined>();
+  /** The value of the last invocation of each Jepsen process. */
+  readonly #invoked = new Map<string, Datum>();
   #hasIntervals = false;
   #hasProcesses = false;
 
@@ -84,7 +90,7 @@ export class EventReader {
     const jepsenKind = kinds.find((kind) => kind === type);
     if (jepsenKind && (jepsenKind !== "info" || "process" in record)) return this.#jepsenEvent(record, jepsenKind);
     const interval = intervalRecordOf(record);
-    return this.#isInterval(interval, "Input" in record) ? this.#intervalEvent(interval) : otherRecord(record);
+    return this.#isInterval(interval, "Input" in record) ? this.#intervalEvent(interval, record) : otherRecord(record);
   }
 
   /** Also accepts incomplete records, so that they are reported and not skipped. */
@@ -95,7 +101,7 @@ export class EventReader {
     return fields >= (isCapitalized ? 2 : 4) || (hasTime && (fields === 3 || "input" in record));
   }
 
-  #intervalEvent(record: IntervalRecord): Interpretation<HistoryEvent> {
+  #intervalEvent(record: IntervalRecord, whole: Fields): Interpretation<HistoryEvent> {
     this.#hasIntervals = true;
     const call = callOfInput(record.input);
     if (!call) {
@@ -109,26 +115,34 @@ export class EventReader {
       return { problem: "this operation has an `Output`, but no `Return` time", hint: "if it timed out, omit both" };
     const both = { client: record.client ?? 0, id: "" };
     const invocation = this.#traceEvent({ ...both, call, ts: record.call! }, "invoke");
+    const others = Object.entries(whole).filter(([name]) => !intervalFields.includes(name));
     const returned = {
+      ...Object.fromEntries(others),
       ...both,
       ts: record.return ?? null,
       ...(record.output !== undefined && { result: record.output }),
     };
     const completion = this.#traceEvent(returned, isPending ? "info" : "ok");
     if (!("value" in invocation && "value" in completion)) return invocation;
-    return { value: { ...invocation.value, completion: completion.value } };
+    return { value: { ...invocation.value, completion: completion.value, strayFields: completion.value.strayFields } };
   }
 
   #traceEvent(record: Fields, kind: HistoryEvent["kind"]): Interpretation<HistoryEvent> {
-    const { call, result } = record;
+    const { call } = record;
     const [client, id] = [nameOf(record.client), nameOf(record.id)];
     if (client === undefined) return { problem: "an operation must have a `client`" };
     if (id === undefined) return { problem: "an operation must have an `id`" };
     const [from, to] = timesOf(timeFieldOf(record));
     if (kind !== "invoke") {
+      const field = this.#resultFieldOf(record);
+      const result = record[field];
+      const strayFields =
+        kind === "ok" ? this.#strayResults(record, ownFields, field, () => result != null) : undefined;
       const isTagged = isFields(result) && typeof result.kind === "string";
       const taggedResult = isTagged && !isStandardResult(result) ? result : undefined;
-      return { value: { kind, client, id, from, to, result: isTagged ? untagged(result) : result, taggedResult } };
+      return {
+        value: { kind, client, id, from, to, result: isTagged ? untagged(result) : result, taggedResult, strayFields },
+      };
     }
     if (!isFields(call) || typeof call.kind !== "string")
       return { problem: "an invocation must have a `call` with a `kind`" };
@@ -137,7 +151,62 @@ export class EventReader {
     const { keyField = "key" } = this.#options;
     const outer = record[keyField] ?? undefined;
     if (outer !== undefined) given[keyField] ??= outer;
-    return { value: { kind, client, id, from, to, name, call: this.#callOf(name, given) } };
+    if (keyField in given) this.#invocationFields.add(keyField);
+    const strayFields = this.#strayArguments(record, given);
+    return { value: { kind, client, id, from, to, name, call: this.#callOf(name, given), strayFields } };
+  }
+
+  /** Without a `result`, a completion may have it in the field that the user names, or in `output`, as Porcupine does. */
+  #resultFieldOf(record: Fields): string {
+    const { resultField, ignoredFields } = this.#options;
+    if (record.result !== undefined) return "result";
+    if (resultField !== undefined && Object.hasOwn(record, resultField)) return resultField;
+    return this.#invocationFields.has("output") || ignoredFields?.includes("output") ? "result" : "output";
+  }
+
+  #isUnread(record: Fields, field: string): boolean {
+    return (
+      (record[field] ?? "") !== "" &&
+      !this.#options.ignoredFields?.includes(field) &&
+      !this.#isLoggersField(record, field)
+    );
+  }
+
+  /** Sorts the fields beside an invocation's `call` into annotations and likely arguments, which it returns. */
+  #strayArguments(record: Fields, given: Fields): readonly string[] {
+    const stray: string[] = [];
+    for (const field in record) {
+      if (ownFields.includes(field) || record[field] === null) continue;
+      this.#invocationFields.add(field);
+      if (!this.#isUnread(record, field) || sameDatum(given[field] ?? null, record[field]!)) continue;
+      const role = this.#roleOf(field);
+      if (role.isArgument) stray.push(field);
+      else if (!role.isBookkeeping) this.annotations.add(field);
+    }
+    return stray;
+  }
+
+  /** Returns the fields of a successful completion that may be its result. If it has none, any field of its own may. */
+  #strayResults(
+    record: Fields,
+    known: readonly string[],
+    resultField: string,
+    hasResult: () => boolean,
+  ): readonly string[] {
+    const stray: string[] = [];
+    for (const field in record) {
+      if (known.includes(field) || field === resultField) continue;
+      const role = this.#roleOf(field);
+      if (role.isBookkeeping || !this.#isUnread(record, field)) continue;
+      const isOwn = !this.#invocationFields.has(field);
+      if (isOwn) this.resultAnnotations.add(field);
+      if (role.isResult || (isOwn && (role.isArgument || !hasResult()))) stray.push(field);
+    }
+    return stray;
+  }
+
+  #roleOf(field: string): FieldRole {
+    return cached(this.#roles, field, () => roleOf(field));
   }
 
   #jepsenEvent(record: Fields, kind: HistoryEvent["kind"]): Interpretation<HistoryEvent> {
@@ -157,7 +226,21 @@ export class EventReader {
         const isKnown = jepsenBookkeeping.has(field) || this.#invocationFields.has(field);
         if (!isKnown && !this.#options.ignoredFields?.includes(field)) this.resultAnnotations.add(field);
       }
-    if (kind !== "invoke") return { value: { kind, client, name: name || undefined, from, to, index, result: value } };
+    if (kind !== "invoke") {
+      const { resultField = "value" } = this.#options;
+      const result =
+        resultField !== "value" &&
+        Object.hasOwn(record, resultField) &&
+        !(isFields(value) && Object.hasOwn(value, resultField))
+          ? record[resultField]
+          : value;
+      // A completion without a result repeats the argument.
+      const hasResult = () => result != null && !sameDatum(result, this.#invoked.get(client) ?? null);
+      const strayFields = kind === "ok" ? this.#strayResults(record, jepsenFields, resultField, hasResult) : undefined;
+      return { value: { kind, client, name: name || undefined, from, to, index, result, strayFields } };
+    }
+    this.#invoked.set(client, value ?? null);
+    if ("key" in record) this.#invocationFields.add("key");
     // Elle's transactions need no name.
     if (name === "" && !(f === null && isList(value))) return { problem: "an operation must have a name, `f`" };
     const given: Record<string, Datum | undefined> = {
@@ -165,15 +248,17 @@ export class EventReader {
       // A write can store `nil`; in other operations `nil` is only a placeholder for the result.
       value: name === "write" || name === "put" ? value : (value ?? undefined),
     };
+    const strayFields: string[] = [];
     for (const field in record) {
       if (jepsenBookkeeping.has(field)) continue;
       this.#invocationFields.add(field);
       const isArgument = argumentLike.has(field) && !this.#isLoggersField(record, field);
       if (isArgument || field === this.#options.keyField) given[field] = record[field];
       else if (!this.#options.ignoredFields?.includes(field)) this.annotations.add(field);
+      if (!(field in given) && this.#roleOf(field).isArgument && this.#isUnread(record, field)) strayFields.push(field);
     }
     const call = this.#callOf(name || "txn", given);
-    return { value: { kind, client, name: call.name, from, to, index, call } };
+    return { value: { kind, client, name: call.name, from, to, index, call, strayFields } };
   }
 
   /**

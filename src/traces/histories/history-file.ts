@@ -40,10 +40,12 @@ export interface HistoryFile {
   readonly cutAt?: number;
   /** Undefined if the whole input was rejected. */
   readonly input?: InputSummary;
-  /** Fields of Jepsen's invocations that were ignored. */
+  /** Fields of invocations that were ignored. */
   readonly annotations: readonly string[];
-  /** Further fields of its successful completions that were ignored. */
+  /** Further fields of successful completions that were ignored. */
   readonly resultAnnotations?: readonly string[];
+  /** The ignored fields that may hold an argument or a result, each with its first line. */
+  readonly strayFields?: ReadonlyMap<string, number>;
   readonly timeConflict?: TimeConflict;
 }
 
@@ -67,6 +69,7 @@ function read(path: string, open: ByteSource, options: EventOptions): HistoryFil
   const [events, ledger, pairing, times] = [new EventReader(options), new Ledger(), new Pairing(), new TimeCheck()];
   const spanAt = (line: number, text = lineText(open, line), column = 0) => lineSpan(path, line, text, column);
   const diagnostics: Diagnostic[] = [];
+  const strayFields = new Map<string, number>();
   let cutAt: number | undefined;
   for (const entry of entriesOf(format, open, events, ledger)) {
     if ("problem" in entry) {
@@ -76,6 +79,8 @@ function read(path: string, open: ByteSource, options: EventOptions): HistoryFil
       const error = pairing.add(entry.value, entry.line);
       if (!error) {
         times.add(entry.value, entry.line);
+        for (const field of entry.value.strayFields ?? [])
+          if (!strayFields.has(field)) strayFields.set(field, entry.line);
         continue;
       }
       const related = error.begunAt && { related: [{ span: spanAt(error.begunAt), message: "it was invoked here" }] };
@@ -92,6 +97,7 @@ function read(path: string, open: ByteSource, options: EventOptions): HistoryFil
     input: ledger.summary(),
     annotations: [...events.annotations],
     resultAnnotations: [...events.resultAnnotations],
+    strayFields,
     timeConflict: times.conflict,
   };
 }

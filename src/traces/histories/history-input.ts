@@ -9,8 +9,10 @@ import { type HistoryFile, maxErrors, readHistory, sourceOf } from "./history-fi
 import { detectKeys } from "./independent-keys.ts";
 import { type Choices, type HistoryOptions, type InterpretedHistory, interpret } from "./interpret.ts";
 import { isWeakIsolation } from "./isolation-levels.ts";
+import { mixedTypes } from "./mixed-types.ts";
 import { prefixOf } from "./pairing.ts";
 import type { Specification } from "./sequential-object.ts";
+import { strayFieldDoubt } from "./stray-fields.ts";
 
 export interface HistoryInput extends HistoryFile {
   /** The primary interpretation. Undefined if errors leave nothing to check. */
@@ -20,6 +22,8 @@ export interface HistoryInput extends HistoryFile {
   readonly hasInvalidOperations: boolean;
   /** Notes on the assumptions made while reading. */
   readonly notes: readonly string[];
+  /** What is not checked, although it may matter. */
+  readonly warnings?: readonly Diagnostic[];
 }
 
 /** `file` is the result of `readHistory` for the same source and options. */
@@ -85,7 +89,22 @@ export function prepareHistory(
     }
   }
   const unchecked = new Set([...(interpretation.object?.uncheckedFields ?? []), ...(file.resultAnnotations ?? [])]);
-  input = { ...input, notes: [...notes, ...ignoredFieldsNote("results", [...unchecked])] };
+  const doubts = [
+    ...[...(file.strayFields ?? [])].map(([field, line]) => strayFieldDoubt(field, line)),
+    ...(interpretation.object?.unclearResults ?? []).map((one) => ({ ...one, line: one.operation.lastLine! })),
+    ...mixedTypes(interpretation.operations, options.ignoredFields),
+  ];
+  const warnings = doubts
+    .slice(0, maxErrors)
+    .map(
+      ({ line, problem, hint }): Diagnostic => ({
+        rule: "history-unchecked",
+        span: spanAt(line),
+        message: problem,
+        hint,
+      }),
+    );
+  input = { ...input, warnings, notes: [...notes, ...ignoredFieldsNote("results", [...unchecked])] };
   // Without real time, a write after the error could explain a read before it.
   if (input.diagnostics.length > 0 && isWeakIsolation(options.isolation)) return input;
   if (input.diagnostics.length > 0)

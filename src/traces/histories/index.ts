@@ -15,6 +15,7 @@ export { type InferredInitialValue, inferInitialValue } from "./initial-value.ts
 export type { HistoryOptions, InterpretedHistory } from "./interpret.ts";
 export { type Isolation, type IsolationAnomaly, isolationLevels, isWeakIsolation } from "./isolation-levels.ts";
 export { locateViolation } from "./locate-violation.ts";
+export { mixedTypes } from "./mixed-types.ts";
 export { isNilRead } from "./nil-reads.ts";
 export type { Call, History, Operation } from "./operation.ts";
 export { prefixOf } from "./pairing.ts";

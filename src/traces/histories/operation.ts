@@ -69,6 +69,12 @@ export interface InvalidOperation extends Problem {
   readonly operation: Operation;
 }
 
+/** Something in a history that is not checked, although it may matter. It is reported as a warning. */
+export interface Doubt extends Pick<Problem, "problem" | "hint"> {
+  /** The first line that shows it. */
+  readonly line: number;
+}
+
 export interface History {
   readonly operations: readonly Operation[];
   /** The number of invocations and completions that were read. */

@@ -4,7 +4,7 @@
  */
 import type { Type, TypedObject } from "../../language/ir/index.ts";
 import type { Datum } from "./datum.ts";
-import type { Operation, Problem } from "./operation.ts";
+import type { InvalidOperation, Operation, Problem } from "./operation.ts";
 
 export interface Effect {
   /** A description, such as `write 3` or `read → 2`. */
@@ -69,6 +69,8 @@ export interface SequentialObject extends ObjectBehaviour {
   readonly isOnePerKey: boolean;
   /** The fields of results that are not checked, other than those in `ignoredFields`. */
   readonly uncheckedFields?: readonly string[];
+  /** For each name, the first operation whose result was taken for success, although it may say more. */
+  readonly unclearResults?: readonly InvalidOperation[];
   /**
    * Reports an operation whose meaning is only a guess, because it has an unused argument or a result of an unexpected
    * shape.

@@ -158,6 +158,7 @@ class Phases {
       seconds: watch.seconds,
       cutAt: input.cutAt,
       input: input.input,
+      warnings: input.warnings,
       notes: [
         ...input.notes,
         ...(about.searchReason && deciding.method === "search"

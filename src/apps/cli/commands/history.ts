@@ -61,7 +61,8 @@ async function checkFile(path: string, request: HistoryRequest, context: Command
     if (!request.json) printLine(`${verdictMark(checks, createPaint(false))} ${path} is undecided: ${reason}`);
   }
   if (explanation) {
-    context.warn(objectWarnings(request.object, host), request.strict || !(request.json || request.quiet));
+    const warnings = [...objectWarnings(request.object, host), ...(explanation.warnings ?? [])];
+    context.warn(warnings, request.strict || !(request.json || request.quiet));
     context.listener?.({ kind: "history", explanation });
     if (!request.json && !(request.quiet && allHold(checks))) print(historyText(explanation, paint, width));
     if (request.svg !== undefined) {

@@ -3,7 +3,13 @@ import { eachStatement, type TypedObject, type TypedOperation } from "../../../l
 import { canonical, type Datum, formatDatum, isFields, isInteger, isList, sameDatum, wordOf } from "../datum.ts";
 import type { Operation, Problem } from "../operation.ts";
 import { argumentsOf, hasRole } from "./logged-arguments.ts";
-import { meaningOfResult, type ResultContext, repeatsArgument, resultOf } from "./logged-result.ts";
+import {
+  meaningOfResult,
+  type ResultContext,
+  repeatsArgument,
+  resultOf,
+  valueInAcknowledgement,
+} from "./logged-result.ts";
 
 export interface LoggedCall {
   readonly operation: TypedOperation;
@@ -76,17 +82,28 @@ export function operationNamed(word: string, { operations }: TypedObject): Typed
   return operations.find(({ name }) => name === word) ?? operations.find(({ name }) => name === synonyms.get(word));
 }
 
-/** If the log has a result for an operation that returns none, finds the variant of the operation that does. */
-function variantWithResult(logged: Operation, plain: TypedOperation, context: CallContext): TypedOperation | undefined {
+/**
+ * If the log has a result for an operation that returns none, finds the variant of the operation that does. `answer` is
+ * set if the result only implies it.
+ */
+function variantWithResult(
+  logged: Operation,
+  plain: TypedOperation,
+  context: CallContext,
+): { readonly operation: TypedOperation; readonly answer?: Datum } | undefined {
   if (plain.result || context.ignoredResults?.includes(logged.call.name)) return undefined;
   const whole = resultOf(logged, context);
-  const result = !isFields(whole)
-    ? whole
-    : (whole.value ?? whole.deleted ?? whole.removed ?? whole.existed ?? logged.result);
+  const answer = valueInAcknowledgement(logged, context);
+  const result =
+    answer ??
+    (!isFields(whole) ? whole : (whole.value ?? whole.deleted ?? whole.removed ?? whole.existed ?? logged.result));
   const name = resultVariants.get(`${plain.name} ${isInteger(result) ? "number" : typeof result}`);
   if (name === undefined) return undefined;
   if (logged.isJepsen && repeatsArgument(logged, result ?? null) && !context.addsReturnSums) return undefined;
-  return context.object.operations.find((operation) => operation.name === name);
+  const operation = context.object.operations.find((one) => one.name === name);
+  // The `remove` of another object may return something else.
+  const fits = answer === undefined || operation?.result?.type.kind === (isInteger(answer) ? "int" : "bool");
+  return operation && fits ? { operation, answer } : undefined;
 }
 
 export function loggedCall(logged: Operation, context: CallContext): ResolvedCall | Problem {
@@ -98,7 +115,7 @@ export function loggedCall(logged: Operation, context: CallContext): ResolvedCal
     return { problem: `${object.name} has no operation \`${call.name}\`; its operations are ${names.join(", ")}` };
   }
   const other = variantWithResult(logged, plain, context);
-  const operation = other ?? plain;
+  const operation = other?.operation ?? plain;
 
   const { values: boundArguments, unused, takesValueAsClient } = argumentsOf(call, operation, takesKey, ignoredFields);
   const isComplete = !boundArguments.includes(undefined);
@@ -114,7 +131,9 @@ export function loggedCall(logged: Operation, context: CallContext): ResolvedCal
   const type = isCompleted ? operation.result?.type : undefined;
   // For an update that may fail, such as `cas`, logs often record only failure.
   const isAttempt = type?.kind === "bool" && !isReadOnly(operation);
-  const meaning = isCompleted ? meaningOfResult(logged, operation, isAttempt, context) : {};
+  const implied = other?.answer;
+  const meaning =
+    isCompleted && implied === undefined ? meaningOfResult(logged, operation, isAttempt, context) : { answer: implied };
   const isUnclear = "problem" in meaning;
   const answer = isUnclear ? type && (isAttempt ? result !== false : result) : meaning.answer;
   if (type && answer === undefined && !context.ignoredResults?.includes(call.name))

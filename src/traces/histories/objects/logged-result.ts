@@ -3,9 +3,8 @@
  * that the operation returns, it is a reply that wraps such a value, or it reports success or refusal in common words.
  */
 import { showType, type Type, type TypedOperation } from "../../../language/ir/index.ts";
-import { type Datum, type Fields, formatDatum, isFields, isList, sameDatum } from "../datum.ts";
-import type { Operation, Problem } from "../operation.ts";
-import type { Conventions } from "../sequential-object.ts";
+import { type Datum, type Fields, formatDatum, integerOf, isFields, isList, sameDatum } from "../datum.ts";
+import type { InvalidOperation, Operation, Problem } from "../operation.ts";
 import {
   isMetadata,
   isPresenceFlag,
@@ -15,7 +14,8 @@ import {
   meansFailure,
   meansRefusal,
   meansSuccess,
-} from "./result-words.ts";
+} from "../result-words.ts";
+import type { Conventions } from "../sequential-object.ts";
 import { hasShape, type WrittenValues } from "./written-values.ts";
 
 export interface ResultContext extends Conventions {
@@ -25,6 +25,8 @@ export interface ResultContext extends Conventions {
   readonly reportingSuccess: ReadonlySet<string>;
   /** Collects the fields of results that are not checked, other than those that the user asked to ignore. */
   readonly uncheckedFields: Set<string>;
+  /** Collects `SequentialObject.unclearResults`, by name. */
+  readonly unclearResults: Map<string, InvalidOperation>;
 }
 
 /** `answer` is undefined if the operation returns nothing or the log has no result. */
@@ -36,6 +38,8 @@ interface Reply {
   readonly tag?: string;
   /** The values of the boolean fields that report success. */
   readonly flags: readonly boolean[];
+  /** The boolean fields that say whether there was a value. */
+  readonly presence: readonly (readonly [name: string, value: boolean])[];
   readonly isAbsent: boolean;
   /** The remaining fields. */
   readonly payload: readonly (readonly [name: string, value: Datum])[];
@@ -48,16 +52,17 @@ function replyOf(record: Fields, { ignoredFields = [], uncheckedFields }: Result
   const tag = tagName === undefined ? undefined : String(record[tagName]);
   const flags: boolean[] = [];
   const payload: [string, Datum][] = [];
-  let isAbsent = tag !== undefined && meansAbsence(tag);
+  const presence: [string, boolean][] = [];
   for (const [name, value] of Object.entries(record)) {
     if (name === tagName || ignoredFields.includes(name)) continue;
     if (isMetadata(name)) uncheckedFields.add(name);
     else if (typeof value === "boolean" && (isSuccessFlag(name) || name === tag) && !isValueField(name))
       flags.push(value);
-    else if (typeof value === "boolean" && isPresenceFlag(name)) isAbsent ||= !value;
+    else if (typeof value === "boolean" && isPresenceFlag(name)) presence.push([name, value]);
     else if (value !== null || isValueField(name)) payload.push([name, value]);
   }
-  return { tag, flags, isAbsent, payload };
+  const isAbsent = meansAbsence(tag ?? "") || presence.some(([, value]) => !value);
+  return { tag, flags, presence, isAbsent, payload };
 }
 
 /** The whole result, or the field that `--result-field` names. */
@@ -109,9 +114,11 @@ export function meaningOfResult(
     isInResult: true,
   });
   if (!type) {
-    if (isAcknowledgement(logged, result, context)) return {};
     const hint = `\`--ignore-result ${name}\` treats every result as success. Log an operation that did not take effect as \`fail\``;
-    return unclear("but it returns nothing", hint);
+    if (!isAcknowledgement(logged, result, context)) return unclear("but it returns nothing", hint);
+    if (!context.unclearResults.has(name) && !reportsOnlySuccess(logged, result, context))
+      context.unclearResults.set(name, { operation: logged, ...unclear("which is only taken for success", hint) });
+    return {};
   }
   if (isAttempt) {
     const answer = successOf(logged, result, context);
@@ -149,6 +156,38 @@ function isAcknowledgement(logged: Operation, result: Datum, context: ResultCont
   );
 }
 
+/** Whether an acknowledgement certainly says no more than that the operation took effect. */
+function reportsOnlySuccess(logged: Operation, result: Datum, context: ResultContext): boolean {
+  const { name } = logged.call;
+  const isSuccess = (word: string) => word === "" || word === name || meansSuccess(word);
+  if (result === true || repeatsArgument(logged, result)) return true;
+  if (result === null) return !context.reportingSuccess.has(name);
+  if (!isFields(result)) return isSuccess(String(result));
+  const { tag = "", presence, payload } = replyOf(result, context);
+  const isEcho = ([field, value]: Reply["payload"][number]) =>
+    value === null || /^(key|val|value|item|element)$/i.test(field);
+  return isSuccess(tag) && presence.length === 0 && payload.every(isEcho);
+}
+
+/** Database drivers return a `bigint` column as a string of digits. */
+const integerInText = (value: Datum): Datum | undefined =>
+  typeof value === "string" && /^-?\d{1,40}$/.test(value) ? integerOf(BigInt(value)) : undefined;
+
+/**
+ * Returns the value in a result that has the form of an acknowledgement: 2 for `"2"`, or whether the key was there for
+ * `{"found": false}` and `"missing"`.
+ */
+export function valueInAcknowledgement(logged: Operation, context: ResultContext): Datum | undefined {
+  const result = resultOf(logged, context);
+  if (result === undefined || repeatsArgument(logged, result) || !isAcknowledgement(logged, result, context))
+    return undefined;
+  // `empty` and `none` may mean that there is no result, and `exists` may describe the state afterwards.
+  const isMiss = (word = "") => meansAbsence(word) && !/empty|none/i.test(word);
+  if (!isFields(result)) return isMiss(String(result)) ? false : integerInText(result);
+  const { tag, presence } = replyOf(result, context);
+  return isMiss(tag) ? false : presence.find(([name]) => /found|existed/i.test(name))?.[1];
+}
+
 function successOf(logged: Operation, result: Datum, context: ResultContext): boolean | undefined {
   if (typeof result === "boolean") return result;
   if (result === null) return context.reportingSuccess.has(logged.call.name) ? undefined : true;
@@ -184,7 +223,7 @@ function returnedValue(logged: Operation, result: Datum, type: Type, context: Re
   const isVariant = (type.kind === "option" ? type.item : type).kind === "variant";
   const isTagged = result === logged.taggedResult;
   if ((!isTagged || isVariant || isOpen(type, context)) && fits(result)) return result;
-  if (!isFields(result)) return undefined;
+  if (!isFields(result)) return type.kind === "int" ? integerInText(result) : undefined;
 
   const { tag = "", flags, isAbsent, payload } = replyOf(result, context);
   if (type.kind === "bool" && payload.length === 0 && !meansFailure(tag)) {

@@ -8,7 +8,7 @@ import type { Phase } from "../../../base/source/index.ts";
 import { assert } from "../../../base/support/index.ts";
 import { type DeclaredObject, lowerObject, type Type, type TypedObject } from "../../../language/ir/index.ts";
 import { type Datum, isInteger, isList } from "../datum.ts";
-import type { Operation, Problem } from "../operation.ts";
+import type { InvalidOperation, Operation, Problem } from "../operation.ts";
 import type { Conventions, SequentialObject, Specification } from "../sequential-object.ts";
 import { interpretedObject } from "./interpreted-object.ts";
 import { likelyObject } from "./likely-object.ts";
@@ -86,6 +86,7 @@ function objectFor(
   );
   const reportingSuccess = namesReportingSuccess(operations);
   const uncheckedFields = new Set<string>();
+  const unclearResults = new Map<string, InvalidOperation>();
   const context: CallContext = {
     ...conventions,
     object,
@@ -95,6 +96,7 @@ function objectFor(
     addsReturnSums,
     reportingSuccess,
     uncheckedFields,
+    unclearResults,
   };
   const hasKeys = !takesKey && operations.some(({ call }) => (call.key ?? null) !== null);
   const calls = new Map<Operation, LoggedCall>();
@@ -131,6 +133,7 @@ function objectFor(
     ...behaviour,
     isOnePerKey: !takesKey,
     uncheckedFields: [...uncheckedFields],
+    unclearResults: [...unclearResults.values()],
     meaning: (operation) => problems.get(operation) ?? behaviour.meaning(operation),
     ambiguity: (operation) => ambiguities.get(operation),
     takesValueAsClient: (operation) => withValueAsClient.has(operation),

@@ -41,6 +41,7 @@ function resultOf(report: HistoryReport) {
     ...(firstValue ? { firstValue: { ...firstValue, value: jsonOf(firstValue.value) } } : {}),
     ...(input ? { input: skippedLinesJson(input) } : {}),
     ...(notes.length > 0 ? { notes } : {}),
+    ...(report.warnings?.length ? { warnings: report.warnings.map(jsonDiagnostic) } : {}),
     events,
     operations: result.partitions.reduce((sum, item) => sum + item.operations, 0),
     pending: result.partitions.reduce((sum, item) => sum + item.pending, 0),

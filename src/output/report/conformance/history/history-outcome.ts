@@ -1,4 +1,5 @@
 /** The result of `history`, and the one verdict that follows from it. The exit code and every output use that verdict. */
+import type { Diagnostic } from "../../../../base/source/index.ts";
 import {
   type HistoryResult,
   type InferredInitialValue,
@@ -31,6 +32,8 @@ export interface HistoryReport {
   readonly input?: InputSummary;
   /** Assumptions made while reading the file. */
   readonly notes?: readonly string[];
+  /** What was not checked, although it may matter. */
+  readonly warnings?: readonly Diagnostic[];
 }
 
 export function historyOutcome({ result, limit, isInterrupted, cutAt, isolation }: HistoryReport): CheckOutcome {

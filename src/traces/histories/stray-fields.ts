@@ -1,0 +1,47 @@
+/** Recognizes the fields of a record that its format does not have, but that may stand in for an argument or a result. */
+
+import type { Doubt } from "./operation.ts";
+import { isMetadata, isPresenceFlag, isSuccessFlag, isValueField } from "./result-words.ts";
+
+/**
+ * Jepsen tests add custom fields. Those listed here are treated as arguments, so an operation that does not use one is
+ * rejected.
+ */
+export const argumentLike: ReadonlySet<string> = new Set(
+  `k keys path register reg object obj resource name variable var cell slot address table row column document doc account bucket
+  shard partition namespace topic queue lock counter set by delta amount step expected from to old new v val values item element
+  arg args ttl`.split(/\s+/),
+);
+
+const resemblesArgument = (field: string): boolean =>
+  argumentLike.has(field.toLowerCase()) || /^(key|value|input|arguments?|params?|parameters)$/i.test(field);
+
+const resemblesResult = (field: string): boolean =>
+  isValueField(field) ||
+  isSuccessFlag(field) ||
+  isPresenceFlag(field) ||
+  /^(results|res|out|output|outcome|ret|return|returned|response|reply|answer|err|error|failed)$/i.test(field);
+
+/** Whether a field describes the line or the timing of the request. */
+const isBookkeeping = (field: string): boolean =>
+  isMetadata(field) ||
+  /^(msg|message|level|severity|pid|hostname|metadata|@timestamp)$|^(latency|duration|elapsed|took)/i.test(field);
+
+/** What the name of a field suggests. */
+export interface FieldRole {
+  readonly isArgument: boolean;
+  readonly isResult: boolean;
+  readonly isBookkeeping: boolean;
+}
+
+export const roleOf = (field: string): FieldRole => ({
+  isArgument: resemblesArgument(field),
+  isResult: resemblesResult(field),
+  isBookkeeping: isBookkeeping(field),
+});
+
+export const strayFieldDoubt = (field: string, line: number): Doubt => ({
+  line,
+  problem: `the field \`${field}\` is not checked, although it may be an argument or a result`,
+  hint: `log an argument with the others; \`--result-field ${field}\` reads a missing result from this field, and \`--ignore-field ${field}\` drops it`,
+});

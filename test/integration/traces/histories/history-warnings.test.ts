@@ -1,0 +1,65 @@
+/** Tests that no result, field or key of a history is ignored silently. */
+import { expect, it } from "vitest";
+import { calls, event, op, runHistory } from "../../../unit/traces/histories/history-command.ts";
+
+const adds = (...results: string[]) => calls(...results.map((one) => ['{"kind":"add","value":1}', one] as const));
+const renamed = (field: string, history: string) => history.replaceAll('"result"', `"${field}"`);
+const put = (result?: string) => ['{"kind":"put","key":7,"value":1}', result] as const;
+const remove = (result: string) => ['{"kind":"delete","key":7}', result] as const;
+const get = (key: string) => [`{"kind":"get","key":${key}}`, "null"] as const;
+const jepsenAdd = (more: string) => event("invoke", "add", "1") + event("ok", "add", "1", 0, more);
+const interval = (more: string) => `{"Input":{"op":"add","value":1},"Call":1,"Return":2,${more}}\n`;
+const lostWrite = op("txn", "[[:w 7 1]]") + op("txn", '[[:r "7" nil]]');
+
+const cases: readonly (readonly [title: string, history: string, strictExit: number, options?: string])[] = [
+  ["sums as strings", adds('"1"', '"2"', '"3"'), 0],
+  ["a repeated sum as a string", adds('"1"', '"2"', '"2"'), 12],
+  ["a repeated sum", adds("1", "2", "2"), 12],
+  ["sums in `output`", renamed("output", adds("1", "2")), 0],
+  ["a repeated sum in `output`", renamed("output", adds("1", "1")), 12],
+  ["sums in an unknown field", renamed("sum", adds("1", "1")), 15],
+  ["the same, selected", renamed("sum", adds("1", "1")), 12, "--result-field sum"],
+  ["the same, ignored", renamed("sum", adds("1", "1")), 0, "--ignore-field sum"],
+  ["a latency", renamed("latencyMs", adds("1", "1")), 0],
+  ["a total that equals the argument", adds('{"total":1}', '{"total":1}'), 15],
+  [
+    "deletes that report what they found",
+    calls(put(), remove('{"found":true}'), remove('{"ok":true,"found":false}')),
+    0,
+  ],
+  ["a delete that misses its key", calls(put(), remove('{"found":false}')), 12],
+  ["the same, as a word", calls(put(), remove('"missing"')), 12],
+  ["a key that is found twice", calls(put(), remove('{"found":true}'), remove('{"found":true}')), 12],
+  ["a key that is deleted twice", calls(put(), remove('{"deleted":true}'), remove('{"deleted":true}')), 12],
+  ["a delete that returns a count", calls(put(), remove('"0"')), 15],
+  ["a set's removal that finds nothing", calls(['{"kind":"remove","value":1}', '{"found":false}']), 15, "--object set"],
+  ["plain acknowledgements", calls(put('"OK"'), put('{"kind":"written"}'), put('{"ok":true,"value":1}')), 0],
+  ["an unknown word", calls(['{"kind":"enqueue","value":1}', '"duplicate"']), 15],
+  ["an unknown status", calls(put('{"status":"readonly"}')), 15],
+  ["the same, ignored", calls(put('{"status":"readonly"}')), 0, "--ignore-result put"],
+  ["null among acknowledgements", calls(put('"OK"'), put("null")), 15],
+  ["a refusal beside the result", renamed("acquired", calls(['{"kind":"acquire"}', "false"])), 15],
+  ["an argument beside the call", calls(['{"kind":"add"},"amount":5']), 15],
+  ["a result beside Jepsen's value", jepsenAdd(", :sum 5"), 15],
+  ["the same, selected", jepsenAdd(", :sum 5"), 12, "--result-field sum"],
+  ["Jepsen's node", jepsenAdd(', :node "n1", :index 1'), 0],
+  ["a result beside an interval", interval('"Response":5'), 15],
+  ["a key beside an interval", interval('"Output":1,"Key":"a"'), 15],
+  ["a key of two types", calls(put(), get('"7"')), 15],
+  ["a key of one type", calls(put(), get("7")), 12],
+  ["different keys of two types", calls(put(), get('"8"')), 0],
+  ["a keyword and a string as keys", op("write", "[:a 1]") + op("read", '["a" nil]'), 15],
+  ["a transaction's key of two types", lostWrite, 15],
+  ["the same, at a weaker level", lostWrite, 15, "--isolation serializable"],
+  ["an element of two types", op("add", "7") + op("contains", '"7"', "false"), 15],
+];
+
+for (const [title, history, strictExit, options] of cases)
+  it(title, async () => {
+    const given = options?.split(" ") ?? [];
+    const { exit, text } = await runHistory(history, [...given, "--strict"]);
+    expect(exit, text).toBe(strictExit);
+    if (strictExit !== 15) return;
+    const { output } = await runHistory(history, [...given, "--json"]);
+    expect(JSON.parse(output)).toMatchObject({ exit: 0, results: [{ warnings: [{ rule: "history-unchecked" }] }] });
+  });
