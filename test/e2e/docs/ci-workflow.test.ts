@@ -94,18 +94,16 @@ afterAll(() => reader.end());
 
 it("has a workflow for every checking command", () => {
   const names = new Set(commands.map((command) => wordsOf(command)[1]));
-  expect([...names].join(" ")).toBe("fmt models prove --replay compare simulate explore conform history code");
+  expect([...names].join(" ")).toBe("models prove --replay compare simulate explore conform history code");
 });
 
 it.each(commands)("%s passes, and can write reports", async (command) => {
-  const isCheck = !command.includes(" fmt ");
   const name = `reports/${commands.indexOf(command)}`;
   const words = wordsOf(
-    isCheck && !command.includes("--junit") ? `${command} --junit ${name}.xml --sarif ${name}.sarif` : command,
+    !command.includes("--junit") ? `${command} --junit ${name}.xml --sarif ${name}.sarif` : command,
   );
   const called = await session.run(words);
   expect(called.code, called.text).toBe(0);
-  if (!isCheck) return;
   const written = (option: string): string => session.read(words[words.indexOf(option) + 1]!);
   expect(Number(readXml(written("--junit")).attributes.tests)).toBeGreaterThan(0);
   const { document, schemaErrors } = readSarif(written("--sarif"));
