@@ -137,7 +137,10 @@ export function etcdTests(sample: Sample): void {
     const { stdout } = await execute(path.join(unchanged, "etcd-node"), args, { maxBuffer: 2 ** 26 });
     const file = path.join(folder, "run.jsonl");
     writeFileSync(file, edit(stdout.split("\n")).join("\n"));
-    return { log: stdout, ...(await check("conform", model, file, "--strict")) };
+    return {
+      log: stdout,
+      ...(await check("conform", model, file, "--map", path.join(unchanged, "run.map.mjs"), "--strict")),
+    };
   }
 
   if (sample.isExtended)
