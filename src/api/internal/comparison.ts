@@ -19,7 +19,7 @@ import { ImplementationError } from "../../conformance/protocol/runtime/index.ts
 import type { Files } from "../../host/files.ts";
 import { configOf } from "../../host/model-path.ts";
 import { type ComparisonResult, comparisonResult, type NamedSearch } from "../../output/report/conformance/index.ts";
-import { withDesignCheck } from "./design-check.ts";
+import { validateUnchecked, withDesignCheck } from "./design-check.ts";
 import { emptySearchOf, mayModelReach } from "./empty-search.ts";
 import { validateSequences, withSuitedSettings } from "./inherited-settings.ts";
 import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";
@@ -98,6 +98,7 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
   const problem =
     validateComparison(model, processes, goal) ??
     validateMessages(model, protocol) ??
+    validateUnchecked(job, protocol) ??
     validateSequences(model, protocol);
   if (problem !== undefined) return { problem };
   const run = (rules: StrictRules, isOverBudget?: () => boolean) =>

@@ -8,11 +8,13 @@ import { checkInvariants, fairRefinements, isListed, type Job } from "../../chec
 import { createMachine, isEvaluatorLimit } from "../../checker/interpreter/index.ts";
 import { isCutStep } from "../../conformance/compare/index.ts";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
+import { bundledOriginalOf } from "../../host/model-path.ts";
 import { expectedViolations, type Model } from "../../language/ir/index.ts";
 import {
   type ComparisonResult,
   comparisonResult,
   type DesignResult,
+  declaredProperties,
   designWarnings,
   hasAssertions,
 } from "../../output/report/conformance/index.ts";
@@ -25,31 +27,28 @@ const minStates = { whole: 1_000_000, narrowed: 20_000 };
 const statesPerProductState = 4;
 const maxTinyProduct = 500;
 
+/** Returns an error message if `unchecked` names no property. A list inherited from a bundled protocol may do so. */
+export function validateUnchecked({ model, excluded }: Job, protocol: Protocol): string | undefined {
+  const { unchecked = [] } = protocol;
+  if (unchecked === "all" || bundledOriginalOf(protocol)) return undefined;
+  if (!Array.isArray(unchecked)) return '`unchecked` must be a list of names of properties, or "all"';
+  const names = [...declaredProperties(model).map(({ name }) => name), ...excluded];
+  const unknown = unchecked.find((one) => !names.some((name) => isListed(name, [one])));
+  if (unknown === undefined) return undefined;
+  return `\`unchecked\`: ${model.name} has no property ${unknown}; it has ${names.join(", ") || "none"}`;
+}
+
 export async function withDesignCheck(
   result: ComparisonResult,
   job: Job,
-  { maxStates = 0 }: Pick<Protocol, "maxStates">,
+  { maxStates = 0, unchecked = [] }: Pick<Protocol, "maxStates" | "unchecked">,
   runner: Runner,
 ): Promise<ComparisonResult> {
   const { statistics, asked } = result;
-  const whole = job.model;
-  const parts = whole.behaviours.properties.map((one) => ({ name: one.name, ...splitTemporalProperty(one, whole) }));
-  const safety = [
-    ...whole.properties.filter(({ kind }) => kind !== "reachable"),
-    ...parts.flatMap(({ invariant }) => invariant ?? []),
-  ];
-  const expected = safety.filter(({ name }) => isListed(name, expectedViolations(job.configuration) ?? []));
-  const properties = safety.filter((property) => !expected.includes(property));
-  const model = { ...whole, properties, behaviours: noBehaviours };
+  const { model, ...names } = selectProperties(job, unchecked);
   const isNarrowed = statistics.isNarrowed || asked.isPartial || asked.isReplay;
-  const scope: DesignResult = {
-    properties: properties.map(({ name }) => name),
-    expected: expected.map(({ name }) => name),
-    temporal: [...parts.filter(({ rest }) => rest), ...fairRefinements(model)].map(({ name }) => name),
-    excluded: job.excluded,
-    isNarrowed,
-  };
-  if (properties.length === 0 && !hasAssertions(model)) return comparisonResult({ ...result, design: scope });
+  const scope: DesignResult = { ...names, isNarrowed };
+  if (scope.properties.length === 0 && !scope.hasAssertions) return comparisonResult({ ...result, design: scope });
 
   let stop: Stop | undefined;
   const machine = createMachine(model);
@@ -80,3 +79,29 @@ export async function withDesignCheck(
 }
 
 const noBehaviours: Model["behaviours"] = { properties: [], atoms: [], events: [], goals: [], fairness: [] };
+
+/** Returns the model with only the properties to evaluate, and accounts for the others. */
+function selectProperties(
+  { model: whole, configuration, excluded }: Job,
+  unchecked: NonNullable<Protocol["unchecked"]>,
+): Omit<DesignResult, "isNarrowed"> & { readonly model: Model } {
+  const names = declaredProperties(whole).map(({ name }) => name);
+  const expected = names.filter((name) => isListed(name, expectedViolations(configuration) ?? []));
+  const listed = names.filter((name) => unchecked === "all" || isListed(name, unchecked));
+  const isWanted = ({ name }: { readonly name: string }) =>
+    names.includes(name) && !expected.includes(name) && !listed.includes(name);
+  const parts = whole.behaviours.properties
+    .filter(isWanted)
+    .map((one) => ({ name: one.name, ...splitTemporalProperty(one, whole) }));
+  const properties = [...whole.properties.filter(isWanted), ...parts.flatMap(({ invariant }) => invariant ?? [])];
+  const model = { ...whole, properties, behaviours: noBehaviours };
+  return {
+    model,
+    properties: properties.map(({ name }) => name),
+    hasAssertions: unchecked !== "all" && hasAssertions(model),
+    temporal: [...parts.filter(({ rest }) => rest), ...fairRefinements(model)].map(({ name }) => name),
+    expected,
+    excluded,
+    unchecked: unchecked === "all" ? ["the design"] : listed,
+  };
+}

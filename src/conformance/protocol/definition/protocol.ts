@@ -45,6 +45,11 @@ export interface Protocol<Kinds = UntypedKinds>
    */
   readonly within?: (states: ReadonlyMap<string, any>, parameters: NodeContext["parameters"]) => boolean | "edge";
   /**
+   * The model's properties that are not meant to hold with these settings, so that `compare` does not evaluate them.
+   * `"all"` skips the check of the design, including its assertions.
+   */
+  readonly unchecked?: readonly string[] | "all";
+  /**
    * Named lock-step searches, each of which adjusts the definition's own `config`, `set`, `within`, `maxStates` and
    * `partial`. `check compare` runs them all, in this order; `lockstep` runs those that its `search` option names.
    */
@@ -147,6 +152,8 @@ export interface Capacity {
  * other property replaces the definition's, and an absent one is inherited.
  */
 export interface Search extends Pick<Options, "config" | "set" | "maxStates" | "pairs" | "partial"> {
+  /** Replaces the definition's `unchecked`. */
+  readonly unchecked?: Protocol["unchecked"];
   /** Bounds this search like the definition's `within`. `null` removes the definition's bound. */
   readonly within?: Protocol["within"] | null;
 }

@@ -8,7 +8,7 @@ export const allSearches = "all";
 /** Returns the definition with the settings of `search` in place of its own. */
 export function withSearch(protocol: Protocol, search: Search): Protocol {
   const { config = protocol.config, partial = protocol.partial } = search;
-  const { within = protocol.within } = search;
+  const { within = protocol.within, unchecked = protocol.unchecked } = search;
   const maxStates = search.maxStates ?? search.pairs ?? protocol.maxStates ?? protocol.pairs;
   return {
     ...protocol,
@@ -16,6 +16,7 @@ export function withSearch(protocol: Protocol, search: Search): Protocol {
     maxStates,
     pairs: undefined,
     partial,
+    unchecked,
     set: { ...protocol.set, ...search.set },
     within: within ?? undefined,
   };

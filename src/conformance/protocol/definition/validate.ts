@@ -61,6 +61,10 @@ export const protocolProperties: { readonly [name in Exclude<keyof Protocol, key
   messages: { isValid: functions, what: "an object with one function per message type" },
   forgery: { isValid: isFunction, what: "a function" },
   within: { isValid: isFunction, what: "a function" },
+  unchecked: {
+    isValid: (value) => value === "all" || (Array.isArray(value) && value.every(isText)),
+    what: 'a list of names of the model\'s properties, or "all"',
+  },
   searches: {
     isValid: (value) => isRecord(value) && Object.keys(value).length > 0,
     what: "an object with at least one named search, such as `{ small: {}, large: { set: { Clients: 3 } } }`",
@@ -116,6 +120,7 @@ const searchProperties: { readonly [name in Exclude<keyof Search, keyof typeof a
   within: { isValid: (value) => value === null || isFunction(value), what: "a function, or null for no bound" },
   maxStates: protocolProperties.maxStates,
   partial: protocolProperties.partial,
+  unchecked: protocolProperties.unchecked,
 };
 
 const capacityProperties: { readonly [name in keyof Required<Capacity>]: PropertyRule } = {

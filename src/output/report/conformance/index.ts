@@ -5,7 +5,7 @@
 export { type Assumptions, assumptionFields } from "./code/assumptions.ts";
 export { codeWarningChecks, codeWarningLines, warningDetailLines } from "./code/code-warnings.ts";
 export { divergenceExtent, repairSuggestions } from "./code/divergence.ts";
-export { hasAssertions } from "./code/model-properties.ts";
+export { declaredProperties, hasAssertions } from "./code/model-properties.ts";
 export { firstUndecidedReason, stoppedWhileLoading, undecidedByStop } from "./code/stopped-checks.ts";
 export {
   type BranchKind,

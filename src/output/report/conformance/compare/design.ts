@@ -7,7 +7,7 @@ import type { Model } from "../../../../language/ir/index.ts";
 import { type Checked, type CheckOutcome, fileOf, lineOf } from "../../checks/checked.ts";
 import { remarksOf } from "../../verdict/remarks.ts";
 import { boundsText } from "../../verdict/verdict-line.ts";
-import { assertionsName, declaredProperties, hasAssertions } from "../code/model-properties.ts";
+import { assertionsName, declaredProperties } from "../code/model-properties.ts";
 import { stopText, undecidedByStop } from "../code/stopped-checks.ts";
 import { type ComparisonReportInput, suiteOf } from "./comparison-checks.ts";
 
@@ -15,11 +15,14 @@ import { type ComparisonReportInput, suiteOf } from "./comparison-checks.ts";
 export interface DesignResult {
   /** The names of the properties that were evaluated. */
   readonly properties: readonly string[];
+  readonly hasAssertions: boolean;
   /** Those that need whole behaviours. One that is also in `properties` has a part that does not. */
   readonly temporal: readonly string[];
   /** Those that the configuration expects to be violated, and those that its `checks` clause omits. */
   readonly expected: readonly string[];
   readonly excluded: readonly string[];
+  /** What the definition excludes. */
+  readonly unchecked: readonly string[];
   /** Whether the user has asked for only a part of the states, so that an unfinished search needs no warning. */
   readonly isNarrowed: boolean;
   /** The title of a violation, and the limit that ended the search. Without both, the design holds. */
@@ -29,20 +32,24 @@ export interface DesignResult {
 
 type Facts = ComparisonReportInput & { readonly model: Model; readonly design?: DesignResult };
 
-function evaluatedNames(model: Model, { properties, temporal }: DesignResult, hasKinds = false): readonly string[] {
+function evaluatedNames(
+  model: Model,
+  { properties, temporal, hasAssertions }: DesignResult,
+  hasKinds = false,
+): readonly string[] {
   const names = declaredProperties(model)
     .filter(({ name }) => properties.includes(name))
     .map(({ kind, name }) =>
       temporal.includes(name) ? `the invariant part of ${name}` : hasKinds ? `${kind} ${name}` : name,
     );
-  return hasAssertions(model) ? [...names, assertionsName] : names;
+  return hasAssertions ? [...names, assertionsName] : names;
 }
 
 export function designChecks({ code, search, file, model, design }: Facts): readonly Checked[] {
   if (!design) return [];
   const item = (names: readonly string[], outcome: CheckOutcome): readonly Checked[] =>
     names.length === 0 ? [] : [{ suite: suiteOf(code, search), name: names.join(", "), file, ...outcome }];
-  const { temporal, expected, excluded, violation, limit } = design;
+  const { temporal, expected, excluded, unchecked, violation, limit } = design;
   return [
     ...(violation && limit !== "interrupted"
       ? item(["the rest of the design"], { verdict: "not checked", reason: `its search ended with ${violation}` })
@@ -51,6 +58,7 @@ export function designChecks({ code, search, file, model, design }: Facts): read
         : evaluatedNames(model, design, true).flatMap((name) => item([name], { verdict: "holds" }))),
     ...item(expected, { verdict: "not requested", reason: "the configuration expects a violation" }),
     ...item(excluded, { verdict: "not requested", reason: "not in the configuration's `checks`" }),
+    ...item(unchecked, { verdict: "not requested", reason: "listed as `unchecked`" }),
     ...item(temporal, { verdict: "not checked", reason: "temporal, so check the model itself" }),
   ];
 }
@@ -82,7 +90,7 @@ export function designWarnings(
         rule: "broken-design",
         call: model.name,
         message: `the design is broken: ${violation} in ${subject}${span ? ` (${fileOf(span)}:${lineOf(span)})` : ""}`,
-        hint: "these are steps of the model, so code that conforms may take them too; fix the model, or, if a property is not meant to hold, select a `check` that expects its violation or omits it from `checks`",
+        hint: "these are steps of the model, so code that conforms may take them too; fix the model, or, if a property is not meant to hold, list it in the definition's `unchecked`",
         ...(span && { file: fileOf(span), line: lineOf(span) }),
         trace: explanation && traceOfViolation(explanation, file),
       },
@@ -96,7 +104,7 @@ export function designWarnings(
       rule: "unchecked-design",
       call: model.name,
       message: `the invariants and assertions of ${subject} are not decided: ${limitText(limit)}`,
-      hint: `make the model smaller, raise ${option(setting)}, or accept an incomplete search with \`partial: true\``,
+      hint: `make the model smaller, raise ${option(setting)}, or skip this check with \`unchecked: "all"\` in the definition`,
     },
   ];
 }
