@@ -27,6 +27,11 @@ export const logRules = {
     explanation:
       'On a log, `conform` evaluates invariants, step invariants, `always P`, and a refinement whose abstract model is small and fits the log. Restate the property in one of these forms, or exclude it in the mapping.\n\n    properties: { Name: { ignore: "checked on the model" } }',
   },
+  "unchecked-log-data": {
+    title: "Part of a log was not compared with the model",
+    explanation:
+      "The log has a name or a field that had no effect on the verdict, such as a misspelt variable in its header, or the `set` of a step that never ends. The check may be weaker than intended. Correct or remove what the warning names. With `--strict`, the warning is a failure.",
+  },
   "input-limit": {
     title: "A log or history exceeds an input limit",
     explanation:
