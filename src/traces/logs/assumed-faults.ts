@@ -25,7 +25,7 @@ export class AssumedFaults<Line> {
 
   /** Takes the next move of the path. `line` is the line that the move explains, if any. */
   follow({ via }: SearchNode, line: Line | undefined): void {
-    const label = via?.kind === "silent" ? via.steps[0]?.label : undefined;
+    const label = via?.kind === "silent" && !via.isLogged ? via.steps[0]?.label : undefined;
     if (label && isAssumedFault(label.action))
       this.all.push({ kind: label.action.kind, member: label.self, before: undefined });
     for (const { label } of via?.steps ?? [])

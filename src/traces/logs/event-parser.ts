@@ -96,7 +96,12 @@ export class EventParser {
       try {
         parsed = item.kind === "event" ? this.#readEvent(item) : this.#readFault(item);
         if (item.isCut && parsed.followUps)
-          parsed = { ...parsed, set: [], unchanged: [], followUps: { ...parsed.followUps, isCut: true } };
+          parsed = {
+            ...parsed,
+            set: item.keepsSet ? parsed.set : [],
+            unchanged: [],
+            followUps: { ...parsed.followUps, isCut: true },
+          };
       } catch (problem) {
         if (!(problem instanceof ConversionError)) throw problem;
         parsed = { problem: problem.message };
@@ -231,19 +236,22 @@ export class EventParser {
     const parsed = find(set);
     const mentioned = new Set(parsed.map(([variable]) => variable));
     const logged = loggingNode === undefined ? undefined : this.#logged.get(loggingNode);
-    const unchanged = this.#model.variables.filter(
-      (one) => one.process === kind && logged?.has(one.name) && !mentioned.has(one),
-    );
+    const unchanged: Variable[] = [];
+    for (const [name, variable] of this.#variablesOf(kind))
+      if (logged?.has(name) && !mentioned.has(variable)) unchanged.push(variable);
     return { set: parsed, pre: find(pre), unchanged };
   }
 
   /** A variable of the process hides a top-level one with the same name. */
-  #variableOf(kind: ProcessKind | undefined, logged: string): Variable {
-    const known = cached(this.#variablesByKind, kind, () => {
+  #variablesOf(kind: ProcessKind | undefined): ReadonlyMap<string, Variable> {
+    return cached(this.#variablesByKind, kind, () => {
       const of = (owner: ProcessKind | undefined) => this.#model.variables.filter(({ process }) => process === owner);
-      return new Map([...of(kind), ...of(undefined)].reverse().map((one) => [one.name, one]));
+      return new Map([...of(undefined), ...of(kind)].map((one) => [one.name, one]));
     });
-    const variable = known.get(this.#variableName(logged)!);
+  }
+
+  #variableOf(kind: ProcessKind | undefined, logged: string): Variable {
+    const variable = this.#variablesOf(kind).get(this.#variableName(logged)!);
     if (!variable) throw new ConversionError(`\`${logged}\` is not a variable of ${scopeName(kind)}`);
     return variable;
   }

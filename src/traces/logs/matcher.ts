@@ -144,11 +144,23 @@ export class Matcher {
     return this.#parser.actionsOf(node, name);
   }
 
+  /** Returns the message that an event logs as received, if the event names its actions and none is a handler. */
+  unhandledMessage(item: Item): LoggedMessage | undefined {
+    if (item.kind !== "event" || item.event.action === null || !item.event.msg?.received) return undefined;
+    const parsed = this.#parser.parse(item);
+    if ("problem" in parsed || parsed.sequence.some((actions) => actions.some(({ receives }) => receives)))
+      return undefined;
+    const isIgnored = parsed.sequence.length === 0 && typeof item.event.action === "string";
+    return isIgnored ? undefined : this.views.patternIfValid(item.event.msg.received);
+  }
+
   /** Returns the message types that the event may receive. */
   receivable(item: Extract<Item, { readonly kind: "event" }>): ReadonlySet<Message> {
     const parsed = this.#parser.parse(item);
     if ("problem" in parsed) return new Set();
     if (parsed.held) return new Set(envelopesOf(parsed.held).map(({ message }) => message));
+    const unhandled = this.unhandledMessage(item);
+    if (unhandled) return new Set([unhandled.message]);
     const actions = parsed.sequence.flat();
     return new Set(actions.flatMap(({ receives }) => (receives ? [receives.message] : [])));
   }

@@ -1,10 +1,10 @@
 /**
  * Tracks which event sent each in-flight message, so that vector clocks can determine which messages an event can have
  * received and which it most likely did. Logged duplications are applied as soon as the original is sent, which is
- * equivalent to applying them later.
+ * equivalent to applying them later, unless a FIFO queue gets several equal messages.
  */
 
-import type { MessageView, VectorClock } from "../../base/log/index.ts";
+import type { VectorClock } from "../../base/log/index.ts";
 import {
   type Envelope,
   type ImmutableMap,
@@ -13,46 +13,27 @@ import {
   type State,
   type Step,
 } from "../../checker/interpreter/index.ts";
-import type { Action, Message, Model } from "../../language/ir/index.ts";
+import type { Action, Model } from "../../language/ir/index.ts";
 import { isSameEnvelope } from "./implementation-steps.ts";
-import type { Matcher } from "./matcher.ts";
+import { envelopeKey, keyPrefix, type MessageFaults } from "./message-faults.ts";
+import { type LoggedMessage, onlyEnvelopeOf } from "./message-views.ts";
+import type { Guessing } from "./model/guesses.ts";
+import type { SearchNode } from "./search-node.ts";
 
 type Sends = ImmutableMap<string, List<number>>;
-
-/** Whether the message's network is unordered: any message can be received, and receiving removes it. */
-export const isUnordered = (model: Model, message: Message): boolean =>
-  model.networks[message.network]?.discipline === "unordered";
-
-/** A string key that uniquely identifies an envelope's contents. */
-export const envelopeKey = (machine: Machine, { message, from, to, fields }: Envelope): string =>
-  `${message.name} ${from}>${to} ${machine.show(fields)}`;
-
-/**
- * Counts the occurrences of each message in a list of logged messages, ignoring those that do not convert to envelopes.
- */
-export function countEnvelopes(matcher: Matcher, views: readonly MessageView[]): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const view of views) {
-    const envelope = matcher.views.envelope(view);
-    if (!envelope) continue;
-    const text = envelopeKey(matcher.machine, envelope);
-    counts.set(text, (counts.get(text) ?? 0) + 1);
-  }
-  return counts;
-}
+type Tracked = Pick<SearchNode, "state" | "sends" | "faults">;
 
 export class MessageTracker {
+  readonly faults: MessageFaults;
   readonly #machine: Machine;
   readonly #duplication: Action | undefined;
-  /** The number of logged duplications of each message. */
-  readonly #copies: ReadonlyMap<string, number>;
-  /** The number of logged losses of each message. */
-  readonly #losses: ReadonlyMap<string, number>;
+  readonly #guessing: Guessing | undefined;
 
-  constructor(machine: Machine, copies: ReadonlyMap<string, number>, losses: ReadonlyMap<string, number>) {
+  /** With `guessing`, a logged duplication in a FIFO queue applies to the first such message. */
+  constructor(machine: Machine, faults: MessageFaults, guessing: Guessing | undefined) {
     this.#machine = machine;
-    this.#copies = copies;
-    this.#losses = losses;
+    this.faults = faults;
+    this.#guessing = guessing;
     this.#duplication = machine.model.actions.find(({ kind }) => kind === "duplication");
   }
 
@@ -85,10 +66,24 @@ export class MessageTracker {
       .reduce((best, number) => (number <= known ? Math.max(best, number) : best), -1);
   }
 
+  /** Whether such a message has ever been sent. Unless all its fields are logged, none is compared. */
+  wasSent(pattern: LoggedMessage, sends: Sends): boolean {
+    const envelope = onlyEnvelopeOf(pattern);
+    return envelope ? sends.has(this.#keyOf(envelope)) : sends.some((_, key) => key.startsWith(keyPrefix(pattern)));
+  }
+
   /** Whether the logged losses could account for every in-flight copy of the message. */
-  probablyLost(envelope: Envelope, sends: Sends): boolean {
-    const text = this.#keyOf(envelope);
-    return sends.get(text, List<number>()).size <= (this.#losses.get(text) ?? 0);
+  probablyLost(envelope: Envelope, { sends, faults }: Tracked): boolean {
+    const key = this.#keyOf(envelope);
+    return sends.get(key, List<number>()).size <= this.faults.remaining("loss", key, faults);
+  }
+
+  /** Whether a step is a loss or duplication for which the log has a line that the path has not used. */
+  isLogged({ label: { action, envelope } }: Step, { faults }: Tracked): boolean {
+    const { kind } = action;
+    return (
+      (kind === "loss" || kind === "duplication") && this.faults.remaining(kind, this.#keyOf(envelope!), faults) > 0
+    );
   }
 
   earliest(envelope: Envelope, sends: Sends): number {
@@ -99,27 +94,77 @@ export class MessageTracker {
    * Updates `sends` for a sequence of steps: removes received messages, and adds sent ones with their logged
    * duplicates. `number` is the sequence number of the sending event.
    */
-  follow(steps: readonly Step[], state: State, sends: Sends, number: number) {
-    let [next, target] = [sends, state];
+  follow(
+    from: Tracked,
+    steps: readonly Step[],
+    target: State,
+    number: number,
+  ): Tracked & { readonly copied: readonly Step[] } {
+    let { state, sends, faults } = from;
+    const added: Envelope[] = [];
     const copied: Step[] = [];
-    for (const { label, sent } of steps) {
-      if (label.envelope && isUnordered(this.model, label.envelope.message)) next = this.#without(label.envelope, next);
-      for (const { envelope, dropped } of sent) {
+    // An empty entry of `sends` is kept, and shows that the message has been sent.
+    const update = (key: string, change: (numbers: List<number>) => List<number>): void => {
+      sends = sends.update(key, List<number>(), change);
+    };
+    const take = (step: Step): void => {
+      const { action, envelope, forged } = step.label;
+      const { kind } = action;
+      if (envelope && !forged && this.#disciplineOf(envelope) !== "set") {
+        const key = this.#keyOf(envelope);
+        if (kind === "loss" || kind === "duplication" || kind === "disconnect") {
+          const [first, last] = this.#affectedCopies(envelope, state, step.target);
+          update(key, (all) => (kind === "duplication" ? all.insert(first, all.get(first, 0)) : all.delete(last)));
+          faults = this.faults.count(kind, key, faults);
+          // Receiving the oldest copy loses nothing, because all later receivers know of it too.
+        } else update(key, (all) => all.shift());
+      }
+      for (const discarded of step.discarded ?? []) {
+        update(this.#keyOf(discarded), (all) => all.shift());
+        faults = this.faults.count("disconnect", this.#keyOf(discarded), faults);
+      }
+      for (const { envelope, dropped } of step.sent) {
         if (dropped) continue;
-        const text = this.#keyOf(envelope);
-        const first = !next.has(text);
-        next = next.update(text, List<number>(), (numbers) => numbers.push(number));
-        const copies = first ? (this.#copies.get(text) ?? 0) : 0;
-        for (let copy = 0; copy < copies; copy++) {
-          const step = this.#copy(target, envelope);
-          if (!step) break;
-          copied.push(step);
-          target = step.target;
-          next = next.update(text, List<number>(), (numbers) => numbers.push(number));
-        }
+        const key = this.#keyOf(envelope);
+        update(key, (all) => all.push(number));
+        if (this.faults.remaining("duplication", key, faults) > 0) added.push(envelope);
+      }
+      state = step.target;
+    };
+    for (const step of steps) take(step);
+    state = target;
+    for (const envelope of added) {
+      const isGuess = this.#disciplineOf(envelope) === "fifo";
+      if (isGuess && !this.#guessing) continue;
+      for (let left = this.faults.remaining("duplication", this.#keyOf(envelope), faults); left > 0; left--) {
+        const step = this.#copy(state, envelope);
+        if (!step) break;
+        if (isGuess) this.#guessing!.isUsed = true;
+        copied.push(step);
+        take(step);
       }
     }
-    return { sends: next, state: target, copied };
+    return { state, sends, faults, copied };
+  }
+
+  #disciplineOf({ message }: Envelope): string {
+    return this.model.networks[message.network]!.discipline;
+  }
+
+  /**
+   * Returns the first and the last of the copies of a message to which a fault may have happened, as indexes into its
+   * sends. In a FIFO queue, those are adjacent.
+   */
+  #affectedCopies(envelope: Envelope, before: State, after: State): readonly [number, number] {
+    if (this.#disciplineOf(envelope) !== "fifo") return [0, -1];
+    const [old, changed] = [before.envelopes(envelope.message.network), after.envelopes(envelope.message.network)];
+    let [copies, adjacent] = [0, 0];
+    for (let at = 0; at < old.length && old[at]!.text === changed[at]?.text; at++) {
+      const isCopy = isSameEnvelope(old[at]!.envelope, envelope);
+      copies += Number(isCopy);
+      adjacent = isCopy ? adjacent + 1 : 0;
+    }
+    return [copies - adjacent, copies];
   }
 
   #copy(state: State, sought: Envelope): Step | undefined {
@@ -129,13 +174,5 @@ export class MessageTracker {
       sought,
       envelope: (envelope) => isSameEnvelope(envelope, sought),
     }).steps[0];
-  }
-
-  /**
-   * Removes the oldest send, which loses nothing because all later receivers know of it too. An empty entry is kept so
-   * that duplicates are added only once.
-   */
-  #without(envelope: Envelope, sends: Sends): Sends {
-    return sends.update(this.#keyOf(envelope), List<number>(), (numbers) => numbers.shift());
   }
 }

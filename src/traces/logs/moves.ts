@@ -4,7 +4,7 @@
  * declares (vector clocks, timestamps, line order) make an event wait.
  */
 
-import type { HeaderLine } from "../../base/log/index.ts";
+import type { HeaderLine, VectorClock } from "../../base/log/index.ts";
 import {
   type Envelope,
   equal,
@@ -14,9 +14,9 @@ import {
   type Step,
 } from "../../checker/interpreter/index.ts";
 import { type Action, declaredSizeOf } from "../../language/ir/index.ts";
-import { byzantineNodes } from "./byzantine.ts";
+import { byzantineNodes, isForged } from "./byzantine.ts";
 import type { IgnoredVariables } from "./comparison.ts";
-import { isSameEnvelope } from "./implementation-steps.ts";
+import { type Explanation, isSameEnvelope } from "./implementation-steps.ts";
 import { TooManyInstances } from "./limited-machine.ts";
 import { eventCountOf, firstNumberOf, type Item, isWrittenBefore, type LogItems } from "./log/items.ts";
 import type { Matcher, Matches } from "./matcher.ts";
@@ -49,6 +49,8 @@ export interface SilentSteps {
   readonly faults: ReadonlyMap<string, number | undefined>;
   /** The fault kinds that may affect a node only inside an open-ended gap, because they are logged everywhere else. */
   readonly inGaps: ReadonlySet<string>;
+  /** The kinds of logged message faults whose moment the search has to find. They need no budget. */
+  readonly logged: ReadonlySet<string>;
 }
 
 interface SearchContext {
@@ -74,6 +76,9 @@ export type Preference = "likeliest" | "changing" | "idle";
 
 export const eventName = (node: string, i: number): string => `${node} ${i}`;
 
+const unfinishedText =
+  "a step `continues` but has no continuation, and its `set` does not match the model; log the rest of the step, or the node's `crash`";
+
 export class Moves {
   readonly context: SearchContext;
   readonly machine: Machine;
@@ -96,13 +101,14 @@ export class Moves {
 
   constructor(context: SearchContext) {
     this.context = context;
-    const { actions, faults } = context.silent;
+    const { actions, faults, logged } = context.silent;
     this.#silentSends = context.matcher.machine.model.actions.some(
       (action) => (actions.includes(action) || faults.has(action.kind)) && messagesOf(action).size > 0,
     );
     this.machine = context.matcher.machine;
     this.stateKey = stateKeys(this.machine);
-    this.#defersLosses = faults.has("loss") && canDeferLosses(this.machine.model, context.header, actions);
+    this.#defersLosses =
+      (faults.has("loss") || logged.has("loss")) && canDeferLosses(this.machine.model, context.header, actions);
     this.#resets = new ObservedResets(this.machine, context.matcher.views);
     this.#nodes = context.header.nodes;
     this.#nodeOf = new Map(this.#nodes.map((node) => [context.matcher.member(node), node]));
@@ -156,16 +162,28 @@ export class Moves {
   isSettled(searchNode: SearchNode, node: number, item: Item): boolean {
     const { header, matcher, outlook } = this.context;
     if (item.kind !== "event") return false;
-    if (header.order.includes("vc")) return true;
+    if (header.order.includes("vc"))
+      return !this.#maySendWithin(item.event.vc ?? {}, searchNode, node) || matcher.receivable(item).size === 0;
     return !this.#silentSends && !outlook.mayArrive(matcher.receivable(item), searchNode, node);
   }
 
-  /** Whether more explanations may appear as other nodes advance. */
+  /**
+   * Whether another node may still send a message that the clock knows of. Restarts and the events of an open-ended gap
+   * have no numbers of their own, so no clock waits for them.
+   */
+  #maySendWithin(clock: VectorClock, searchNode: SearchNode, node: number): boolean {
+    return this.#nodes.some((name, other) => {
+      const item = other !== node && this.next(searchNode, other);
+      if (!item) return false;
+      const known = clock[name] ?? 0;
+      if (item.kind !== "gap") return firstNumberOf(item) <= known;
+      return item.from + (item.to === undefined ? 0 : (searchNode.within[other] ?? 0)) <= known + 1;
+    });
+  }
+
+  /** Whether more explanations of an item that is not settled may appear as other nodes advance. */
   isOpen(item: Item): boolean {
-    return (
-      item.kind === "gap" ||
-      (!this.context.header.order.includes("vc") && this.context.matcher.hasAmbiguousReceive(item))
-    );
+    return this.context.matcher.hasAmbiguousReceive(item);
   }
 
   /** Returns the search nodes reached by matching the next item of `node`. */
@@ -187,13 +205,23 @@ export class Moves {
       different.length > 1 && item.kind === "event"
         ? this.#inOrder(different, searchNode, item, preference)
         : different;
-    return ordered.map(({ steps, target }, at) => {
+    const compared = this.#withComparedSet(searchNode, node, item);
+    const unchecked = compared ? unfinishedText : this.#unhandledText(item);
+    return [...(compared ?? []), ...ordered].map((explanation) => {
+      const { steps, target } = explanation;
       const others =
-        ordered.length > 1 ? ordered.filter((_one, other) => other !== at).map((one) => one.target) : undefined;
+        ordered.length > 1 ? ordered.filter((one) => one !== explanation).map((one) => one.target) : undefined;
       const kind = item.kind === "event" ? "event" : "fault";
       const after = this.#after(
         searchNode,
-        { kind, node, item, steps, ...(others ? { others } : {}) },
+        {
+          kind,
+          node,
+          item,
+          steps,
+          unchecked: compared?.includes(explanation) ? undefined : unchecked,
+          ...(others ? { others } : {}),
+        },
         target,
         number,
         true,
@@ -202,11 +230,47 @@ export class Moves {
     });
   }
 
+  /**
+   * For a step that is cut although neither a crash nor a gap follows, returns the explanations that agree with its `set`.
+   * The code may have been between two states of the model, so the others remain possible.
+   */
+  #withComparedSet(
+    searchNode: SearchNode,
+    node: number,
+    item: Exclude<Item, { readonly kind: "gap" }>,
+  ): readonly Explanation[] | undefined {
+    if (!item.isCut || !("set" in (item.kind === "event" ? item.event : item.fault))) return undefined;
+    const next = this.context.items.at(node, (searchNode.positions[node] ?? 0) + 1);
+    if (next && (next.kind !== "fault" || ["crash", "restart"].includes(next.fault.fault))) return undefined;
+    return this.#distinct(this.match(searchNode, { ...item, keepsSet: true }, false).explanations);
+  }
+
+  /** Warns of a received message that stays in flight, unless it would anyway or the event says that it was dropped. */
+  #unhandledText(item: Item): string | undefined {
+    const message = this.context.matcher.unhandledMessage(item)?.message;
+    if (!message || this.machine.model.networks[message.network]?.discipline === "set") return undefined;
+    if (item.kind === "event" && item.event.action?.length === 0) return undefined;
+    return `an event receives ${message.name}, but none of its actions is a handler; add \`on ${message.name}\` to its \`action\`, or remove \`msg.received\``;
+  }
+
+  /** Returns an error message if an event without a handler receives a message that was never sent to its node. */
+  #unsentProblem({ state, sends }: SearchNode, item: Item): string | undefined {
+    const { matcher, messages } = this.context;
+    const logged = matcher.unhandledMessage(item);
+    if (!logged || item.kind !== "event") return undefined;
+    const exists =
+      logged.message.isNotice || isForged(this.machine.model, state, logged) || messages.wasSent(logged, sends);
+    if (exists && logged.to === matcher.member(item.event.node)) return undefined;
+    return `it receives ${logged.text()}, which has not been sent to ${item.event.node}`;
+  }
+
   match(
     searchNode: SearchNode,
     item: Extract<Item, { readonly kind: "event" | "fault" }>,
     explained: boolean,
   ): Matches {
+    const problem = this.#unsentProblem(searchNode, item);
+    if (problem !== undefined) return { explanations: [], mismatches: [], refusals: [], problem };
     const reset = this.#resets.before(item, searchNode)?.steps ?? [];
     const state = reset.at(-1)?.target ?? searchNode.state;
     const clock = this.context.header.order.includes("vc") && item.kind === "event" ? item.event.vc : undefined;
@@ -280,7 +344,7 @@ export class Moves {
       const sender = envelope && this.#nodeOf.get(envelope.from);
       if (!envelope || sender === undefined) return 0;
       const known = event.vc?.[sender];
-      const lost = messages.probablyLost(envelope, searchNode.sends) ? 1_000_000_000 : 0;
+      const lost = messages.probablyLost(envelope, searchNode) ? 1_000_000_000 : 0;
       return known === undefined
         ? lost + messages.earliest(envelope, searchNode.sends)
         : lost + known - messages.latest(envelope, searchNode.sends, known);
@@ -345,8 +409,8 @@ export class Moves {
   // ------------------------------------------------------------------------------------------------ silent steps
 
   get hasSilent(): boolean {
-    const { actions, faults } = this.context.silent;
-    return actions.length > 0 || faults.size > 0;
+    const { actions, faults, logged } = this.context.silent;
+    return actions.length > 0 || faults.size > 0 || logged.size > 0;
   }
 
   /**
@@ -354,11 +418,13 @@ export class Moves {
    * of other nodes are omitted.
    */
   silent(searchNode: SearchNode, node?: number, allowed = this.context.silent): readonly SearchNode[] {
-    const { actions, atMost, faults, inGaps } = allowed;
+    const { actions, atMost, faults, inGaps, logged } = allowed;
     const self =
       node === undefined || this.#silentSends ? undefined : this.context.matcher.member(this.#nodes[node] ?? "");
     const found: SearchNode[] = [];
-    const bodies = this.machine.model.actions.filter((action) => actions.includes(action) || faults.has(action.kind));
+    const bodies = this.machine.model.actions.filter(
+      (action) => actions.includes(action) || faults.has(action.kind) || logged.has(action.kind),
+    );
     for (const action of bodies) {
       if (self !== undefined && action.process && !action.process.members.includes(self)) continue;
       const fault = !actions.includes(action);
@@ -366,11 +432,21 @@ export class Moves {
         action.kind === "loss" && this.#defersLosses
           ? this.#losses(searchNode, action)
           : this.take(searchNode, action, self);
-      const steps = all.filter(
-        ({ target, label }) =>
-          target !== searchNode.state &&
-          (!fault || !inGaps.has(action.kind) || this.#isInOpenGap(searchNode, label.self)),
-      );
+      const withLine = logged.has(action.kind)
+        ? all.filter((step) => this.context.messages.isLogged(step, searchNode))
+        : [];
+      for (const step of withLine) {
+        const move: Move = { kind: "silent", node: undefined, steps: [step], isLogged: true };
+        found.push(this.#after(searchNode, move, step.target, 0, false));
+      }
+      if (fault && !faults.has(action.kind)) continue;
+      const steps = all
+        .filter((step) => !withLine.includes(step))
+        .filter(
+          ({ target, label }) =>
+            target !== searchNode.state &&
+            (!fault || !inGaps.has(action.kind) || this.#isInOpenGap(searchNode, label.self)),
+        );
       if (steps.length === 0) continue;
       const budget = fault ? faults.get(action.kind) : undefined;
       if (budget !== undefined && searchNode.faults.get(action.kind, 0) >= budget) {
@@ -393,13 +469,12 @@ export class Moves {
         const number = actor === undefined ? 0 : (searchNode.reached[actor] ?? 0);
         const after = this.#after(
           searchNode,
-          { kind: "silent", node: actor, steps: [step] },
+          { kind: "silent", node: actor, steps: [step], isLogged: this.context.messages.isLogged(step, searchNode) },
           step.target,
           number,
           false,
         );
-        const used =
-          budget === undefined ? searchNode.faults : searchNode.faults.update(action.kind, 0, (count) => count + 1);
+        const used = budget === undefined ? after.faults : after.faults.update(action.kind, 0, (count) => count + 1);
         found.push({ ...after, silent: searchNode.silent + (fault ? 0 : 1), faults: used });
       }
     }
@@ -467,7 +542,7 @@ export class Moves {
   #after(searchNode: SearchNode, move: Move, target: State, number: number, passes: boolean): SearchNode {
     const { item } = move;
     const first = item && item.kind !== "gap" ? firstNumberOf(item) : number;
-    const followed = this.context.messages.follow(move.steps, target, searchNode.sends, first);
+    const followed = this.context.messages.follow(searchNode, move.steps, target, first);
     const { node } = move;
     const steps = followed.copied.length > 0 ? [...move.steps, ...followed.copied] : move.steps;
     const moved = passes && node !== undefined;
@@ -479,7 +554,7 @@ export class Moves {
         : searchNode.reached,
       within: searchNode.within,
       silent: passes ? 0 : searchNode.silent,
-      faults: searchNode.faults,
+      faults: followed.faults,
       sends: followed.sends,
       resets: searchNode.resets,
       depth: searchNode.depth + 1,

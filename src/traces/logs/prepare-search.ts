@@ -10,8 +10,10 @@ import { initialStatesWithByzantine } from "./byzantine.ts";
 import { limitedMachine } from "./limited-machine.ts";
 import { LogItems } from "./log/items.ts";
 import type { Survey } from "./log/survey.ts";
+import { type Unchecked, UncheckedData } from "./log/unchecked-data.ts";
 import { Matcher } from "./matcher.ts";
-import { countEnvelopes, MessageTracker } from "./message-tracker.ts";
+import { MessageFaults } from "./message-faults.ts";
+import { MessageTracker } from "./message-tracker.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import { whyNotLocal } from "./model/locality.ts";
 import type { Mapping } from "./model/mapping.ts";
@@ -20,7 +22,8 @@ import { type Assumptions, Moves } from "./moves.ts";
 import { Search, type SearchResult } from "./search.ts";
 import type { SearchNode } from "./search-node.ts";
 import { SendLookahead } from "./send-lookahead.ts";
-import { silentSteps, validateLosses } from "./silent-steps.ts";
+import { silentSteps } from "./silent-steps.ts";
+import { unknownNames } from "./unknown-names.ts";
 import { ValueReader } from "./values.ts";
 
 export interface ConformanceRequest {
@@ -72,6 +75,8 @@ export interface LogSearch {
   /** The most recent committed search nodes. */
   readonly committed: readonly SearchNode[];
   readonly local: boolean;
+  /** The parts of the log that were not compared with the model. */
+  readonly unchecked: readonly Unchecked[];
 }
 
 /** A search that is ready to run. */
@@ -102,10 +107,15 @@ export function prepareSearch(
   const members = new Map(Object.entries(mapping.nodes ?? {}));
   const values = from?.values ?? new ValueReader(members);
   const matcher = from?.moves.context.matcher ?? new Matcher(machine, header, mapping, values, assumptions.guessing);
-  const copies = countEnvelopes(matcher, survey.duplications);
-  const messages = new MessageTracker(machine, copies, countEnvelopes(matcher, survey.losses));
+  const faults = new MessageFaults(matcher, survey);
+  const messages = new MessageTracker(machine, faults, assumptions.guessing);
+  const unknown = unknownNames(survey, fitted.whole, mapping, matcher.views);
+  const uncompared = new UncheckedData();
   const items = from ? from.moves.context.items : new LogItems(request.open, survey);
-  const defaultSilent = silentSteps(fitted, survey, mapping);
+  const defaultSilent = silentSteps(fitted, survey, mapping, {
+    isGuessing: assumptions.guessing !== undefined,
+    hasVagueLosses: faults.hasVagueLosses,
+  });
   const silent = { ...defaultSilent, faults: new Map([...defaultSilent.faults, ...(assumptions.silent ?? [])]) };
   const actionsOf = (node: string, name: string | null) => matcher.actionsOf(node, name);
   const outlook = new SendLookahead(header, survey, machine.model.actions, actionsOf);
@@ -129,14 +139,15 @@ export function prepareSearch(
     local: local ? moves : undefined,
     commit: (places) => {
       onCommit(places, moves);
-      committed.push(...places);
+      for (const { via } of places) if (via?.unchecked) uncompared.add(via.unchecked, via.item?.line);
+      committed.push(...places.slice(-8));
       committed.splice(0, committed.length - 8);
       const last = places.at(-1);
       if (!from && last) for (const [node, position] of last.positions.entries()) items.discard(node, position);
     },
     finish: (searchNode) => {
       assert(searchNode.explained === survey.events, "a path to the end of the log has consumed each of its events");
-      return validateLosses(matcher, survey, searchNode);
+      return faults.validate(searchNode);
     },
   });
   const none = header.nodes.map(() => 0);
@@ -156,7 +167,15 @@ export function prepareSearch(
         explained: 0,
       }),
     );
-  const searchWith = (result: SearchResult): LogSearch => ({ moves, machine, values, result, committed, local });
+  const searchWith = (result: SearchResult): LogSearch => ({
+    moves,
+    machine,
+    values,
+    result,
+    committed,
+    local,
+    unchecked: [...unknown, ...survey.unchecked, ...uncompared.all],
+  });
   return {
     starts,
     run: () => searchWith(engine.run(starts)),

@@ -16,6 +16,10 @@ export interface Move {
   readonly steps: readonly Step[];
   /** The states that alternative explanations of the same event would have reached. Used by the advisor. */
   readonly others?: readonly State[];
+  /** Set for a silent step that is a logged loss or duplication. */
+  readonly isLogged?: boolean;
+  /** The warning about a part of the item that the steps were not compared with. */
+  readonly unchecked?: string | undefined;
 }
 
 export interface SearchNode {
@@ -28,7 +32,7 @@ export interface SearchNode {
   readonly within: readonly number[];
   /** The number of silent steps since the last event. */
   readonly silent: number;
-  /** The number of unlogged faults assumed, for each kind that has a budget. */
+  /** The number of unlogged faults assumed, for each kind that has a budget, and the counts of `MessageFaults`. */
   readonly faults: ImmutableMap<string, number>;
   /** For each in-flight message, the sequence numbers of the sender's events that sent it. */
   readonly sends: ImmutableMap<string, List<number>>;

@@ -1,18 +1,13 @@
 /**
  * Determines which steps may happen without a log line: clock ticks and drift, the silent actions that the mapping
- * declares, and faults that the model declares but the log does not record. Also checks, at the end of the log, that
- * the logged losses were possible.
+ * declares, and faults that the model declares but the log does not record.
  */
 import { type Action, type Model, maxTicks } from "../../language/ir/index.ts";
-import { byzantineNodes } from "./byzantine.ts";
 import { isAlwaysLogged, isLoggedOutsideGaps, observesResets } from "./log/logged.ts";
 import type { Survey } from "./log/survey.ts";
-import type { Matcher } from "./matcher.ts";
-import { countEnvelopes, envelopeKey, isUnordered } from "./message-tracker.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import type { Mapping } from "./model/mapping.ts";
 import type { SilentSteps } from "./moves.ts";
-import type { SearchNode } from "./search-node.ts";
 
 const defaultMaxSilentSteps = 4;
 
@@ -20,8 +15,13 @@ const defaultMaxSilentSteps = 4;
 const longestTimer = ({ variables }: Model): number =>
   Math.max(0, ...variables.map(({ role, type }) => (role === "timer" ? maxTicks(type) : 0)));
 
-export function silentSteps({ lean: model, budgets }: FittedModel, survey: Survey, mapping: Mapping): SilentSteps {
-  const { losses } = survey;
+export function silentSteps(
+  { lean: model, budgets }: FittedModel,
+  survey: Survey,
+  mapping: Mapping,
+  { isGuessing, hasVagueLosses }: { readonly isGuessing: boolean; readonly hasVagueLosses: boolean },
+): SilentSteps {
+  const { losses, duplications } = survey;
   const declared = new Set(Object.keys(mapping.silent ?? {}));
   const actions = model.actions.filter(
     ({ name, kind }) => kind === "tick" || kind === "drift" || (declared.has(name) && !isFault(kind)),
@@ -31,7 +31,15 @@ export function silentSteps({ lean: model, budgets }: FittedModel, survey: Surve
   const canBeOvertaken = model.messages.every(({ id, isNotice }) => isNotice || model.attacker?.forgeries.has(id));
   const isBlockable = !model.attacker || !canBeOvertaken || !observesResets(survey);
   const inOrder = isBlockable && model.networks.some(({ discipline }) => discipline === "fifo");
-  if (inOrder && isAlwaysLogged("loss", survey) && losses.length > 0) faults.set("loss", losses.length);
+  const logged = new Set<string>();
+  const hasQueues = model.networks.some(({ discipline }) => discipline === "fifo");
+  if (hasQueues && duplications.length > 0 && !isGuessing) logged.add("duplication");
+  // If the log does not determine what is sent and received, a line may stand for the loss of any message.
+  const isUndetermined = !survey.header.logged.msg || survey.header.logged.steps || hasVagueLosses;
+  if (inOrder && losses.length > 0) {
+    if (isAlwaysLogged("loss", survey) && isUndetermined) faults.set("loss", losses.length);
+    else logged.add("loss");
+  }
   for (const [kind, total] of budgets) {
     if (["partition", "pause", "byzantine", "attacker", "drift"].includes(kind)) continue;
     const isShown = kind === "disconnect" ? observesResets(survey) : isAlwaysLogged(kind, survey);
@@ -48,6 +56,7 @@ export function silentSteps({ lean: model, budgets }: FittedModel, survey: Surve
     atMost: mapping.silentAtMost ?? Math.max(defaultMaxSilentSteps, longestTimer(model)),
     faults,
     inGaps,
+    logged,
   };
 }
 
@@ -69,29 +78,3 @@ const isFault = (kind: Action["kind"]): boolean =>
   kind === "disconnect" ||
   kind === "partition" ||
   kind === "pause";
-
-/**
- * Checks the logged losses against the final state: a lost message was sent and never received, so it must still be in
- * flight. Returns an error message otherwise.
- */
-export function validateLosses(matcher: Matcher, survey: Survey, { state }: SearchNode): string | undefined {
-  const { model } = matcher.machine;
-  const { msg } = survey.header.logged;
-  // Unless received messages are logged, which copy was received is a guess, and so is which one was lost.
-  if (!isAlwaysLogged("loss", survey) || !msg || survey.losses.length === 0) return undefined;
-  const copied = survey.duplications.length > 0 && !model.actions.some(({ kind }) => kind === "duplication");
-  if (copied) return undefined;
-  const isHonest = (node: string) => !byzantineNodes(model, state).has(matcher.member(node));
-  const losses = survey.losses.filter(({ from, to }) => isHonest(from) && isHonest(to));
-  const parcels = model.networks.flatMap(({ id }) => state.envelopes(id));
-  const inFlight = new Map(parcels.map((parcel) => [envelopeKey(matcher.machine, parcel.envelope), parcel]));
-  for (const [text, count] of countEnvelopes(matcher, losses)) {
-    const found = inFlight.get(text);
-    const message = model.messages.find(({ name }) => text.startsWith(`${name} `));
-    // A copy that the attacker delivered is matched with the original, even if that was lost.
-    if (!message || !isUnordered(model, message) || model.attacker?.forgeries.has(message.id)) continue;
-    if ((found?.count ?? 0) < count)
-      return `the log records ${count === 1 ? "a loss" : `${count} losses`} of ${text}, but only ${found?.count ?? 0} can have been lost`;
-  }
-  return undefined;
-}

@@ -29,4 +29,5 @@ export const emptySurvey = (): Survey => ({
   skipped: new Set(),
   input: new Ledger().summary(),
   notes: [],
+  unchecked: [],
 });

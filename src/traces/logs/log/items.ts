@@ -40,6 +40,8 @@ interface JoinedStep {
   readonly first?: number;
   /** The log lacks the rest of the step. The logged sends and durable writes happened. */
   readonly isCut?: boolean;
+  /** Whether to compare the `set` of a step that is cut. */
+  readonly keepsSet?: boolean;
 }
 
 /** The number of the log's events that an item consists of. */

@@ -3,7 +3,8 @@
  * between.
  */
 import type { EventLine, FaultLine, Json, Variables } from "../../../base/log/index.ts";
-import { isObject } from "../../input/index.ts";
+import { isObject, type JsonObject } from "../../input/index.ts";
+import { canonical } from "../values.ts";
 import type { Interval } from "./times.ts";
 
 type Event = {
@@ -28,8 +29,10 @@ export function joinEvents<Begun extends Event | Restart>(begun: Begun, { event,
   const before = begun.kind === "event" ? begun.event : (begun.fault as FaultLine & { readonly fault: "restart" });
   const sent = [...(before.msg?.sent ?? []), ...(event.msg?.sent ?? [])];
   const set = joinChanges(before.set ?? {}, event.set ?? {});
+  const pre = Object.entries(event.pre ?? {}).filter(([name]) => before.set?.[name] === undefined);
   const joined = {
     ...before,
+    ...(pre.length > 0 ? { pre: { ...Object.fromEntries(pre), ...("pre" in before && before.pre) } } : {}),
     i: event.i,
     continues: event.continues === true,
     ...(Object.keys(set).length > 0 ? { set } : {}),
@@ -51,8 +54,10 @@ function joinChanges(before: Variables, after: Variables): Variables {
   return { ...before, ...Object.fromEntries(joined) };
 }
 
-/** Composes two changes to one variable. Only sequences and maps are logged as deltas here. */
+/** Composes two changes to one variable. */
 function joinChange(before: Json | undefined, after: Json): Json {
+  if (before !== undefined && isObject(after) && ("#insert" in after || "#remove" in after))
+    return joinSetChange(before, after);
   if (isObject(before) && isObject(after) && Array.isArray(after["#put"])) {
     const form = ["#put", "#map"].find((name) => Array.isArray(before[name]));
     return form
@@ -67,4 +72,19 @@ function joinChange(before: Json | undefined, after: Json): Json {
   const kept = before["#keep"];
   if (keep <= kept) return after;
   return { "#keep": kept, "#append": [...(before["#append"] as readonly Json[]).slice(0, keep - kept), ...added] };
+}
+
+/** A delta of a set inserts first, and then removes. */
+function joinSetChange(before: Json, after: JsonObject): Json {
+  const listOf = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
+  const without = (all: readonly Json[], some: readonly Json[]): readonly Json[] => {
+    const texts = new Set(some.map(canonical));
+    return all.filter((one) => !texts.has(canonical(one)));
+  };
+  const [inserted, removed] = [listOf(after["#insert"]), listOf(after["#remove"])];
+  if (!isObject(before)) return without([...without(listOf(before), inserted), ...inserted], removed);
+  return {
+    "#insert": [...listOf(before["#insert"]), ...inserted],
+    "#remove": [...without(listOf(before["#remove"]), inserted), ...removed],
+  };
 }

@@ -36,6 +36,8 @@ export const isMessages: Shape = (value) =>
 export const isFault = oneOf("crash", "restart", "pause", "resume", "loss", "duplication", "partition", "heal");
 export const isOperationType = oneOf("invoke", "ok", "fail", "info");
 const isNames = arrayOf(isString);
+/** The fields of the header's `logged`. */
+export const loggedFields: readonly string[] = ["variables", "args", "msg", "pre", "faults", "steps"];
 const isLogged: Shape = (value) =>
   isObject(value) &&
   (isNames(value.variables) || (isObject(value.variables) && Object.values(value.variables).every(isNames))) &&

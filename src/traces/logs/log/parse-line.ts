@@ -82,6 +82,7 @@ class LogFormat implements JsonFormat<ParsedLine> {
   #parse(record: JsonObject, kind: Kind): ParsedLine {
     const ignored: string[] = [];
     const line = ownFields(record, kinds[kind], kind, ignored);
+    if ((kind === "fault" || kind === "gap") && Array.isArray(record.ts)) ignored.push("ts");
     if (kind === "fault") checkFault(line, ignored);
     else if (kind === "action") {
       line.action ??= null;

@@ -11,6 +11,8 @@ import type { LogErrors } from "./log-errors.ts";
 import { type LogEntry, type ParsedLine, readLog } from "./parse-line.ts";
 import { RangeSet } from "./range-set.ts";
 import { TimeCheck } from "./time-check.ts";
+import { type Unchecked, UncheckedData } from "./unchecked-data.ts";
+import { unusedFieldsOfEvent, unusedFieldsOfFault } from "./unused-fields.ts";
 
 interface NodeSurvey {
   /** The sequence numbers of the events that were read. */
@@ -48,6 +50,8 @@ export interface Survey {
   readonly input: InputSummary;
   /** Notes for the report on how the log was read: ignored fields and the interpretation of timestamps. */
   readonly notes: readonly string[];
+  /** The names and fields that have no effect, whatever the model. */
+  readonly unchecked: readonly Unchecked[];
 }
 
 const maxIgnoredShown = 8;
@@ -72,6 +76,8 @@ class Surveyor {
   #header: HeaderLine | undefined;
   readonly #nodes = new Map<string, NodeSurvey>();
   readonly #last = new Map<string, EventLine>();
+  /** For each node, the first event of its last step that `continues`. */
+  readonly #stepStarts = new Map<string, EventLine>();
   readonly #actions = new Map<string, { count: number; readonly line: number }>();
   readonly #extents = new Map<string, number>();
   readonly #losses: MessageView[] = [];
@@ -81,6 +87,7 @@ class Surveyor {
   readonly #clocks = new Map<string, { readonly count: number; readonly line: number }>();
   readonly #ledger = new Ledger();
   readonly #ignored = new Set<string>();
+  readonly #unchecked = new UncheckedData();
   #times: TimeCheck | undefined;
   /** The first event that may really be an ordinary log line, and the number of such events. */
   #suspect: { readonly line: number; readonly text: string; count: number } | undefined;
@@ -140,6 +147,7 @@ class Surveyor {
       skipped,
       input,
       notes,
+      unchecked: this.#unchecked.all,
     };
   }
 
@@ -293,6 +301,13 @@ class Surveyor {
       else if (name !== null) this.#actions.set(name, { count: 1, line: this.#number });
     }
     if (header.order.includes("vc")) this.#checkClock(event);
+    const previous = this.#last.get(event.node);
+    const marker = node.markers.at(-1);
+    const isJoined =
+      previous?.continues && previous.i === event.i - 1 && !(marker?.kind === "fault" && marker.after >= previous.i);
+    if (!isJoined && event.continues) this.#stepStarts.set(event.node, event);
+    for (const text of unusedFieldsOfEvent(event, header, isJoined ? this.#stepStarts.get(event.node) : undefined))
+      this.#unchecked.add(text, this.#number);
     this.#last.set(event.node, event);
   }
 
@@ -322,7 +337,9 @@ class Surveyor {
 
   #enterFault(fault: FaultLine): void {
     this.#faults.set(fault.fault, (this.#faults.get(fault.fault) ?? 0) + 1);
-    if (fault.fault === "loss") this.#losses.push(fault.msg);
+    for (const text of unusedFieldsOfFault(fault)) this.#unchecked.add(text, this.#number);
+    if (fault.fault === "partition") this.#checkNodeNames("side", fault.side);
+    else if (fault.fault === "loss") this.#losses.push(fault.msg);
     else if (fault.fault === "duplication") this.#duplications.push(fault.msg);
     else if ("node" in fault) {
       const node = this.#known(fault.node);
@@ -370,7 +387,17 @@ class Surveyor {
       });
   }
 
+  #checkNodeNames(field: string, names: readonly string[]): void {
+    for (const name of names)
+      if (!this.#nodes.has(name))
+        this.#unchecked.add(
+          `\`${name}\` in \`${field}\` is not a node of the header; correct or remove it`,
+          this.#number,
+        );
+  }
+
   #checkEnd(end: { readonly [node: string]: number }): void {
+    this.#checkNodeNames("end", Object.keys(end));
     for (const [name, node] of this.#nodes) {
       const declared = end[name] ?? 0;
       const read = node.events.size;

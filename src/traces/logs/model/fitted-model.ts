@@ -16,7 +16,7 @@ import {
   settingName,
 } from "../../../language/ir/index.ts";
 import { type Declaration, nodesIn, readSettings, type Setting, type Unit } from "../../../language/syntax/index.ts";
-import { isAlwaysLogged, observesResets } from "../log/logged.ts";
+import { allLoggedVariables, isAlwaysLogged, observesResets } from "../log/logged.ts";
 import type { Survey } from "../log/survey.ts";
 import { fittedParameters } from "./bounds.ts";
 import { allowOmittingAddedKeys } from "./default-entries.ts";
@@ -124,8 +124,8 @@ export class ModelFitter {
   }
 
   /** Keeps the variables that the log mentions in the searched model, even if no step depends on them. */
-  keepLogged({ extents }: Survey, { variables = {} }: Mapping): void {
-    for (const logged of extents.keys()) {
+  keepLogged({ extents, header }: Survey, { variables = {} }: Mapping): void {
+    for (const logged of [...extents.keys(), ...allLoggedVariables(header)]) {
       const name = variables[logged] ?? logged;
       if (typeof name === "string") this.#logged.add(name);
     }
@@ -265,7 +265,7 @@ function faultSettings(unit: Unit, given: readonly Setting[], survey: Survey): r
     const areCrashes = declared.has("crash") && count("crash") > 0 && !hasCrashScope(unit, given);
     settings.push(`restart.total = ${areCrashes ? 0 : count("restart")}`);
   }
-  if (declared.has("loss") && isAlwaysLogged("loss", survey))
+  if (declared.has("loss") && (isAlwaysLogged("loss", survey) || count("loss") > 0))
     settings.push(`loss.total = ${inOrder(unit.declarations) ? count("loss") : 0}`);
   if (declared.has("duplication") && count("duplication") === 0 && isAlwaysLogged("duplication", survey))
     settings.push("duplication.total = 0");

@@ -13,7 +13,8 @@ interface ObservedMessage {
 /**
  * A search's permission to guess for nodes with unlogged variables. For such a node, another value or a longer path may
  * explain the same event and leave those variables in another state, which a later event needs. So a search that has
- * used the permission can accept a log, but must be repeated without it before it reports anything else.
+ * used the permission can accept a log, but must be repeated without it before it reports anything else. The
+ * permission also covers which of several equal messages in a FIFO queue a logged duplication applies to.
  */
 export interface Guessing {
   isUsed: boolean;

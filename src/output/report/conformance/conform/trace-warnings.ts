@@ -7,15 +7,17 @@ import { type ConformanceReport, infeasibleText } from "./trace-lines.ts";
 import { unevaluatedWarnings } from "./unevaluated.ts";
 import type { LogWarning } from "./warnings.ts";
 
-/** The losses that a log records are silent steps too, because their lines do not say when they happened. */
 function unloggedFaults({ conformance }: ConformanceReport): readonly AssumedFault<Item>[] {
   const { path, survey, result, attempt, fitted } = conformance;
   if (!result.last) return [];
   const isDeclared = survey.header.byzantine || fitted.declaredFaults.some(({ who }) => who);
   const byzantine = isDeclared ? [] : [...byzantineNodes(attempt.machine.model, result.last.state)];
+  // Unless messages are logged in full, a `loss` line may stand for any of them.
+  const isVague = !survey.header.logged.msg || attempt.moves.context.messages.faults.hasVagueLosses;
+  const isAnyLossLogged = isVague && isAlwaysLogged("loss", survey);
   return [
     ...byzantine.map((member) => ({ kind: "byzantine" as const, member, before: undefined })),
-    ...path.faults.filter(({ kind }) => kind !== "loss" || !isAlwaysLogged(kind, survey)),
+    ...path.faults.filter(({ kind }) => kind !== "loss" || !isAnyLossLogged),
   ];
 }
 
@@ -23,7 +25,7 @@ export const assumedFaultsOfLog = (report: ConformanceReport): readonly AssumedF
   unloggedFaults(report).map((fault) => faultItemOf(fault, report.mapping, ({ line }) => `${report.path}:${line}`));
 
 export const logWarnings = (report: ConformanceReport): readonly LogWarning[] =>
-  [faultWarnings, gapWarnings, propertyWarnings].flatMap((warningsOf) => warningsOf(report));
+  [faultWarnings, uncheckedWarnings, gapWarnings, propertyWarnings].flatMap((warningsOf) => warningsOf(report));
 
 /** Without `--strict`, gaps are only named as not checked. */
 const gapWarnings = ({ strict, conformance: { path } }: ConformanceReport): readonly LogWarning[] =>
@@ -36,6 +38,17 @@ function propertyWarnings({ conformance: { fitted, path, result } }: Conformance
   );
   return unevaluatedWarnings(fitted, new Map(infeasible));
 }
+
+const uncheckedWarnings = ({ path: file, conformance }: ConformanceReport): readonly LogWarning[] =>
+  conformance.attempt.unchecked.map(({ text, lines }) => ({
+    rule: "unchecked-log-data",
+    name: "no unchecked data",
+    text,
+    ...(lines && {
+      lines: [`${file}:${lines.first}${lines.count > 1 ? `, and ${plural(lines.count - 1, "more line")}` : ""}`],
+      place: { file, line: lines.first },
+    }),
+  }));
 
 function faultWarnings(report: ConformanceReport): readonly LogWarning[] {
   const faults = assumedFaultsOfLog(report);

@@ -1,0 +1,59 @@
+/** Finds the names in a log's header and in its network faults that mean nothing in the model. */
+import type { HeaderLine } from "../../base/log/index.ts";
+import type { Model } from "../../language/ir/index.ts";
+import { loggedFields } from "./log/line-kinds.ts";
+import type { Survey } from "./log/survey.ts";
+import { type Unchecked, UncheckedData } from "./log/unchecked-data.ts";
+import type { MessageViews } from "./message-views.ts";
+import { type Mapping, suggest } from "./model/mapping.ts";
+
+export function unknownNames(
+  survey: Survey,
+  model: Model,
+  mapping: Mapping,
+  views: MessageViews,
+): readonly Unchecked[] {
+  const { header, losses, duplications } = survey;
+  const found = new UncheckedData();
+  for (const text of headerProblems(header, model, mapping)) found.add(text);
+  for (const view of [...losses, ...duplications]) {
+    // Code may exchange further messages, which its steps do not log.
+    const isOutside = !views.patternIfValid(view) || ![view.from, view.to].every((node) => survey.nodes.has(node));
+    if (isOutside && !header.logged.steps)
+      found.add(
+        `a lost or duplicated \`${view.message}\` from ${view.from} to ${view.to} is not a message of the model; correct its name, nodes or fields, or remove the line`,
+      );
+  }
+  return found.all;
+}
+
+function* headerProblems(
+  { logged, nodes, watched = [] }: HeaderLine,
+  model: Model,
+  mapping: Mapping,
+): Generator<string> {
+  yield* unknown("logged", Object.keys(logged), "part of the log format", loggedFields);
+  yield* unknown("watched", watched, "a node", nodes);
+  const variables = model.variables.filter(({ storage }) => storage !== "ghost");
+  const unknownVariables = (names: readonly string[], owner: string, known: Model["variables"]) =>
+    unknown(
+      "logged.variables",
+      names.map((name) => mapping.variables?.[name] ?? name).filter((name) => typeof name === "string"),
+      `an observable variable of ${owner}`,
+      known.map(({ name }) => name),
+    );
+  if (Array.isArray(logged.variables)) return yield* unknownVariables(logged.variables, "the model", variables);
+  yield* unknown("logged.variables", Object.keys(logged.variables), "a node", nodes);
+  for (const [node, names] of Object.entries<readonly string[]>(logged.variables as Record<string, string[]>)) {
+    const own = variables.filter(({ process }) => process?.members.includes(mapping.nodes?.[node] ?? node) ?? true);
+    if (nodes.includes(node)) yield* unknownVariables(names, node, own);
+  }
+}
+
+const unknown = (field: string, names: readonly string[], what: string, known: readonly string[]): readonly string[] =>
+  names
+    .filter((name) => !known.includes(name))
+    .map(
+      (name) =>
+        `\`${name}\` in the header's \`${field}\` is not ${what}; ${suggest(name, new Set(known)) ?? "remove it"}`,
+    );
