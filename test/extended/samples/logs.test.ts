@@ -6,6 +6,7 @@ import { isolationTests } from "../../integration/traces/histories/isolation.sui
 import { inputReaderTests } from "../../integration/traces/input/fuzz.suite.ts";
 import { fanInTests } from "../../integration/traces/logs/fan-in.suite.ts";
 import { logMutantTests } from "../../integration/traces/logs/log-mutants.suite.ts";
+import { oracleTests } from "../../integration/traces/logs/oracle/oracle.suite.ts";
 import { generatedLogTests } from "../../integration/traces/logs/traces.suite.ts";
 import { extendedSample } from "../../sample.ts";
 import { ednTests } from "../../unit/traces/histories/history-edn.suite.ts";
@@ -18,3 +19,4 @@ describe("input/fuzz", () => inputReaderTests(extendedSample));
 describe("logs/fan-in", () => fanInTests(extendedSample));
 describe("logs/traces", () => generatedLogTests(extendedSample));
 describe("logs/log-mutants", () => logMutantTests(extendedSample));
+describe("logs/oracle", () => oracleTests(extendedSample));
