@@ -31,6 +31,8 @@ const raftCompaction: Protocol = {
   runs: { "restart.total": 1 },
   sizes: [{ Servers: 4 }, { Servers: 5 }, { BatchSize: 2, SingleSteps: 1 }],
   processes: { Server: { ...serverOf(withSnapshots(baseServer)), shows, inputs } },
+  /** This model has no type `Value`. */
+  values: {},
   messages,
   contract: { ...contractOf(obligations), ...contract },
   timing: timingOf(obligations),
