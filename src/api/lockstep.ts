@@ -19,7 +19,6 @@ import {
   comparisonText,
   extentOf,
   hasSeveralSearches,
-  inapplicableText,
   raiseFieldOf,
   type SearchExtent,
   searchesResult,
@@ -142,7 +141,6 @@ async function compare(
   warnings.push(...uniqueDiagnostics(searched.compared.flatMap(({ deprecations }) => deprecations)));
   if (strict)
     rejectWarnings(caller, total.checks, warnings, codeWarningChecks(total.totals.warnings, total.checks[0]!));
-  for (const one of inapplicable) process.emitWarning(inapplicableText(one), "LockstepWarning");
   const each = results.flatMap(({ search, statistics }) =>
     search ? [[search.name, withExtent(countsOf(statistics), extentOf([statistics]))]] : [],
   );

@@ -30,7 +30,6 @@ export { type EmptySearch, extentOf, raiseFieldOf, type SearchExtent } from "./c
 export {
   hasSeveralSearches,
   type InapplicableSearch,
-  inapplicableText,
   type SearchesResult,
   type SkippedSearch,
   searchesContent,

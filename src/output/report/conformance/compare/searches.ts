@@ -37,8 +37,15 @@ export interface InapplicableSearch {
   readonly reason: string;
 }
 
-export const inapplicableText = ({ name, reason }: InapplicableSearch): string =>
-  `the search ${name} was skipped: ${reason}`;
+const inapplicableText = ({ name, reason }: InapplicableSearch): string => `the search ${name} was skipped: ${reason}`;
+
+/** The user did not exclude such a search, so a strict check does not pass without it. */
+const inapplicableWarning = (search: InapplicableSearch): ProtocolWarning => ({
+  rule: "skipped-search",
+  call: search.name,
+  message: inapplicableText(search),
+  hint: "list the searches that suit your model in `searches`",
+});
 
 export interface SearchesResult {
   readonly results: readonly ComparisonResult[];
@@ -79,7 +86,8 @@ export function searchesResult(
   const seconds = decisive.seconds === undefined ? undefined : sum(results, (result) => result.seconds ?? 0);
   const { cutBy, reachable } = extentOf(results.map(({ statistics }) => statistics));
   const extent = { cutBy, ...(reachable && skipped.length === 0 ? { reachable } : {}) };
-  const totals = totalsOf(results);
+  const sums = totalsOf(results);
+  const totals = { ...sums, warnings: [...sums.warnings, ...inapplicable.map(inapplicableWarning)] };
   return { results, skipped, inapplicable, decisive, ownChecks, checks, kind, limit, totals, extent, seconds };
 }
 
