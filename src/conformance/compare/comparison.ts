@@ -12,6 +12,7 @@ import type { Sequences } from "../../traces/matching/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { ReadingDomain } from "../protocol/runtime/index.ts";
 import { uncomparedNames } from "./code/compared-fields.ts";
+import { unofferedRequestsOf } from "./code/excluded-arguments.ts";
 import { Forgeries } from "./code/forgeries.ts";
 import { GeneratedIds } from "./code/generated-ids.ts";
 import { nodesOf } from "./code/membership.ts";
@@ -212,6 +213,7 @@ async function compare(
     sequences: [...side.matcher.sequences].sort().map(([, items]) => items),
     readings: readingDomainsOf(members, nodes),
     merged: mergedStatesOf(nodes),
+    ...unofferedRequestsOf(model, processes),
     uncompared: uncomparedNames(model, processes),
   };
   const { divergence, goal } = compared;

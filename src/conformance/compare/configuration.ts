@@ -76,7 +76,7 @@ export function validateCode(model: Model, processes: Processes): string | undef
     const unknown = process.uses?.find((used) => !global.some((variable) => variable.name === used));
     if (unknown !== undefined)
       return `the code of ${name} uses ${unknown}, which is not a global variable of the model (global variables: ${global.map((variable) => variable.name).join(", ") || "none"})`;
-    const invalid = validateUncompared(model, name, process);
+    const invalid = validateUncompared(model, name, process) ?? validateAssumeValid(model, name, process);
     if (invalid !== undefined) return invalid;
     const unsupported = Object.keys(process).find((part) => !processProperties.includes(part));
     if (unsupported !== undefined)
@@ -109,6 +109,24 @@ function validateUncompared(
   const names = variables.map((variable) => variable.name);
   const near = closest(unknown.replace(/.*\./, ""), names);
   return `${name} has no variable ${unknown} to leave uncompared; ${near ? `did you mean ${near}?` : `it has ${names.join(", ") || "none"}`}`;
+}
+
+function validateAssumeValid(
+  model: Model,
+  name: string,
+  { also = [], assumeValid = [], inputs }: Processes[string],
+): string | undefined {
+  if (!Array.isArray(assumeValid) || assumeValid.some((one) => typeof one !== "string"))
+    return `\`assumeValid\` of ${name} must be a list of action names`;
+  if (inputs && assumeValid.length > 0)
+    return `\`assumeValid\` of ${name} has no effect, because \`inputs\` lists its requests; remove one of them`;
+  const names = model.actions
+    .filter(({ kind, process }) => kind === "action" && process && [name, ...also].includes(process.name))
+    .map((action) => action.name);
+  const unknown = assumeValid.find((one) => !names.includes(one));
+  if (unknown === undefined) return undefined;
+  const near = closest(unknown, names);
+  return `${name} has no action ${unknown} to list in \`assumeValid\`; ${near ? `did you mean ${near}?` : `it has ${names.join(", ") || "none"}`}`;
 }
 
 /**

@@ -2,6 +2,7 @@
  * Explains a divergence between code and model: the steps that lead to it, what the code did, what the model could have
  * done instead, and how to change either one. It also explains contract violations and failures to reach the goal.
  */
+
 import { messageText, valueFormatter } from "../../checker/counterexample/index.ts";
 import type { Attempt, Machine, Step } from "../../checker/interpreter/index.ts";
 import type { OutputViolation } from "../protocol/definition/index.ts";
@@ -10,6 +11,7 @@ import { writersOf } from "./blame.ts";
 import type { ContractViolation } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
 import { type FaultFreeTrace, formatFaultFreeRun } from "./fault-free-trace.ts";
+import { inputNotes } from "./input-notes.ts";
 import { explainLooseMatch, looseMatchOf } from "./loose-match.ts";
 import { type Nearest, nearestTo } from "./nearest-match.ts";
 import { isDeclared } from "./product/activity.ts";
@@ -82,7 +84,11 @@ export function explainDivergence(
   const words = describeDivergence(divergence, nodes, model);
   return {
     ...words,
-    notes: [...words.notes, ...(words.kind === "call" ? [] : earlierSplitWrite(divergence.pair, nodes))],
+    notes: [
+      ...words.notes,
+      ...inputNotes(divergence),
+      ...(words.kind === "call" ? [] : earlierSplitWrite(divergence.pair, nodes)),
+    ],
     course: () => ({ divergence, machine: model.machine, lastSteps: lastSteps(divergence, model) }),
   };
 }

@@ -9,6 +9,7 @@ export {
 } from "./code/byzantine-nodes.ts";
 export { Calls } from "./code/calls.ts";
 export { comparedFields, uncomparedNames } from "./code/compared-fields.ts";
+export { unofferedRequestsOf } from "./code/excluded-arguments.ts";
 export { actionInputs } from "./code/inputs.ts";
 export { type Membership, nodesOf, parametersOf } from "./code/membership.ts";
 export { CodeNode } from "./code/node.ts";

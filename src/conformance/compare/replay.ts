@@ -31,7 +31,8 @@ function textOf(event: ProductEvent, steps: readonly Step[], machine: Machine): 
   if (event.kind === "crash") return `${event.node.name}: crash`;
   if (event.kind === "code") {
     const { node, input, readings, effects } = event;
-    const { type, from, ...fields } = input;
+    // A label has the canonical form of a message, so that it stays valid if the sender's form changes.
+    const { type, from, ...fields } = { ...input, ...(event.received && node.canonicalFieldsOf(event.received)) };
     const content = Object.keys(fields).length === 0 ? "" : ` ${canonicalText(fields, type)}`;
     const part = effects?.interrupted ? `, crash after ${effects.interrupted.performed}` : "";
     const forged = event.received && isInjected(event.received) ? "forged " : "";

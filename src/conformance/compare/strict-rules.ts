@@ -14,7 +14,7 @@ const descriptions = {
 
   "excluded-request": {
     condition: "it gets requests outside the current domain of an action's parameter",
-    hint: "make the code refuse such a request, or list the requests that it can get in `inputs`",
+    hint: "make the code decline such a request; if no caller can make it, list the action in the process's `assumeValid`",
   },
 
   "sent-message": {

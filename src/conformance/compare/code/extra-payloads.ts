@@ -1,13 +1,12 @@
 /**
  * Tracks the extra payload of in-flight messages: data that the implementation sends but the model's network does not
- * carry. It is part of each product state.
+ * carry, or the form in which it was sent. It is part of each product state.
  */
 
 import { cached } from "../../../base/support/index.ts";
 import type { Envelope, State } from "../../../checker/interpreter/index.ts";
 import { ImplementationError } from "../../protocol/runtime/index.ts";
 import type { InFlightMessages } from "../model/in-flight-messages.ts";
-import { exactText } from "../purity/exact-text.ts";
 import type { CodeNode, Input } from "./node.ts";
 import type { Content, SentEnvelope } from "./sender.ts";
 
@@ -27,23 +26,44 @@ export function extraPayloadsAfter(
     const { content, from, message } = envelope;
     if (!content) continue;
     const text = mail.textOf(envelope);
-    const other = extraPayloads.get(text) ?? content;
-    const shown = ({ text, fields }: Content) => (other.text === content.text ? exactText(fields) : text);
-    if (other.key !== content.key)
+    const other = extraPayloads.get(text);
+    if (other?.isProjected && content.isProjected && other.text !== content.text)
       throw new ImplementationError(
         `${from} has two different ${message.name} messages in flight that the model cannot distinguish`,
         [
-          `one    ${shown(other)}`,
-          `other  ${shown(content)}`,
+          `one    ${other.text}`,
+          `other  ${content.text}`,
           "why    the model chooses which message arrives, so it needs a field that distinguishes them",
         ],
       );
-    if (!extraPayloads.has(text) && !mail.byzantine(state).has(envelope.to))
-      extraPayloads = new Map(extraPayloads).set(text, content);
+    const all = other ? withForm(other, content) : content;
+    if (all !== other && !mail.byzantine(state).has(envelope.to)) extraPayloads = new Map(extraPayloads).set(text, all);
   }
   if (extraPayloads === before && mail.retainsAll) return before;
   const inFlight = new Set(mail.inFlight(state));
   const left = [...extraPayloads].filter(([text]) => inFlight.has(text));
+  return left.length > 0 ? new Map(left) : undefined;
+}
+
+const unions = new WeakMap<Content, WeakMap<Content, Content>>();
+
+/** Adds a form to those of a message. The model cannot tell its copies apart, so each may arrive in any of the forms. */
+function withForm(content: Content, form: Content): Content {
+  const before = content.forms ?? [content];
+  if (before.some(({ key }) => key === form.key)) return content;
+  const known = cached(unions, content, () => new WeakMap<Content, Content>());
+  return cached(known, form, () => {
+    const forms = [...before, form].sort((one, other) => (one.text + one.key < other.text + other.key ? -1 : 1));
+    return { ...forms[0]!, key: forms.map(({ key }) => key).join("\n"), forms };
+  });
+}
+
+/** Returns the extra payloads without those of the messages that a round has consumed. */
+export function withoutSynchronous(payloads: ExtraPayloads, state: State, mail: InFlightMessages): ExtraPayloads {
+  const left = [...(payloads ?? [])].filter(([text]) => {
+    const envelope = mail.find(state, text);
+    return envelope && !mail.isSynchronous(envelope);
+  });
   return left.length > 0 ? new Map(left) : undefined;
 }
 
@@ -75,14 +95,17 @@ export class ExtraPayloadKeys {
 /** Converts in-flight messages to the inputs that nodes receive, reusing one object per distinct message. */
 export class ArrivingInputs {
   readonly #mail: InFlightMessages;
-  readonly #inputs = new WeakMap<Envelope | Content, Input>();
+  readonly #inputs = new WeakMap<Envelope | Content, readonly Input[]>();
 
   constructor(mail: InFlightMessages) {
     this.#mail = mail;
   }
 
-  at(node: CodeNode, envelope: Envelope, extraPayloads: ExtraPayloads): Input {
+  /** Returns one input for each form in which the message is in flight. */
+  at(node: CodeNode, envelope: Envelope, extraPayloads: ExtraPayloads): readonly Input[] {
     const content = extraPayloads?.get(this.#mail.textOf(envelope));
-    return cached(this.#inputs, content ?? envelope, () => node.inputOf(envelope, content?.fields));
+    return cached(this.#inputs, content ?? envelope, () =>
+      (content?.forms ?? [content]).map((form) => node.inputOf(envelope, form?.fields)),
+    );
   }
 }

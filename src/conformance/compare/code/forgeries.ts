@@ -62,7 +62,7 @@ export class Forgeries {
     if (this.#last.payload !== payload) this.#last = { payload, byType: new Map() };
     let overheard = this.#last.byType.get(type);
     if (!overheard) {
-      const contents = [...(payload?.values() ?? [])].filter((content) => content.type === type);
+      const contents = [...(payload?.values() ?? [])].filter((content) => content.isProjected && content.type === type);
       const byText = new Map(contents.map((content) => [`${content.from} ${content.text}`, content]));
       const texts = [...byText.keys()].sort();
       const key = texts.join("\n");

@@ -5,18 +5,12 @@
 
 import { cached } from "../../../base/support/index.ts";
 import type { Machine, State, Value } from "../../../checker/interpreter/index.ts";
-import {
-  type Action,
-  conjunctsOf,
-  type Expr,
-  isFixed,
-  partsOf,
-  type Type,
-  type Variable,
-} from "../../../language/ir/index.ts";
+import { type Action, conjunctsOf, type Expr, isFixed, type Type } from "../../../language/ir/index.ts";
 import { ConversionError, type RequestedAction } from "../../../traces/logs/index.ts";
 import { canonicalText, type TypedData } from "../../protocol/runtime/index.ts";
 import type { Actor } from "../model/adversary.ts";
+import { readsOnlyEnvironment } from "./environment-reads.ts";
+import { excludedArguments } from "./excluded-arguments.ts";
 import type { Values } from "./values.ts";
 
 interface InputContext {
@@ -24,31 +18,53 @@ interface InputContext {
   readonly actionsOf: (kind: { readonly name: string }, what: Action["kind"]) => readonly Action[];
 }
 
+interface Recipient extends Pick<Actor, "parts"> {
+  /** Whether to offer requests that the action's domains exclude. It is called only if there are some. */
+  checksArgumentsOf?(action: Action): boolean;
+}
+
+/** The arguments of a request, by the ids of the parameters. */
+interface Row {
+  readonly locals: ReadonlyMap<number, Value>;
+  readonly isExcluded: boolean;
+}
+
+const excludedRequests = new WeakSet<object>();
+
+/** Whether an input from `actionInputs` has an argument outside its domain. */
+export const isExcludedRequest = (input: object): boolean => excludedRequests.has(input);
+
 export function actionInputs(
   { machine, actionsOf }: InputContext,
   state: State,
-  { parts }: Pick<Actor, "parts">,
+  node: Recipient,
   values: Values,
 ): readonly { readonly type: string }[] {
-  const own = parts.flatMap(({ name, kind }) => actionsOf(kind, "action").map((action) => ({ action, self: name })));
+  const own = node.parts.flatMap(({ name, kind }) =>
+    actionsOf(kind, "action").map((action) => ({ action, self: name })),
+  );
   return own.flatMap(({ action, self }) => {
     const { name: type, parameters } = action;
-    let rows: readonly ReadonlyMap<number, Value>[] = [new Map()];
-    for (const { local, domain } of parameters)
-      rows = rows.flatMap((row) =>
-        (machine.items(domain, state, undefined, row, self) ?? []).map((item) => new Map([...row, [local.id, item]])),
-      );
+    let rows: readonly Row[] = [{ locals: new Map(), isExcluded: false }];
+    for (const parameter of parameters)
+      rows = rows.flatMap(({ locals, isExcluded }) => {
+        const included = machine.items(parameter.domain, state, undefined, locals, self) ?? [];
+        const excluded = excludedArguments(action, parameter, included, { machine, state, self, locals });
+        const items = excluded.length > 0 && node.checksArgumentsOf?.(action) ? [...included, ...excluded] : included;
+        return items.map((item, at) => ({
+          locals: new Map(locals).set(parameter.local.id, item),
+          isExcluded: isExcluded || at >= included.length,
+        }));
+      });
     const outside = environmentConditionsOf(action);
+    const fields = parameters.map(({ local }) => local);
     return rows
-      .filter((row) => outside.every((condition) => machine.value(condition, state, undefined, row, self)))
-      .map((row) => ({
-        type,
-        from: "client",
-        ...values.writeFields(
-          parameters.map(({ local }) => local),
-          row.values(),
-        ),
-      }));
+      .filter(({ locals }) => outside.every((condition) => machine.value(condition, state, undefined, locals, self)))
+      .map(({ locals, isExcluded }) => {
+        const input = { type, from: "client", ...values.writeFields(fields, locals.values()) };
+        if (isExcluded) excludedRequests.add(input);
+        return input;
+      });
   });
 }
 
@@ -56,13 +72,17 @@ export function actionInputs(
 export function inputsInAny(
   context: InputContext,
   states: readonly State[],
-  node: Pick<Actor, "parts">,
+  node: Recipient,
   values: Values,
 ): readonly { readonly type: string }[] {
   const all = states.flatMap((state) => actionInputs(context, state, node, values));
-  return states.length === 1
-    ? all
-    : [...new Map(all.map((input) => [canonicalText(input, "an input"), input])).values()];
+  if (states.length === 1) return all;
+  const distinct = new Map<string, { readonly type: string }>();
+  for (const input of all) {
+    const text = canonicalText(input, "an input");
+    if (!distinct.has(text) || !isExcludedRequest(input)) distinct.set(text, input);
+  }
+  return [...distinct.values()];
 }
 
 /** Returns the model action that an input requests, if the input is named after an action with parameters. */
@@ -121,19 +141,4 @@ function environmentConditionsOf(action: Action): readonly Expr[] {
   return cached(known, action, () =>
     conjunctsOf(action.guard).filter((part) => isFixed(part) || readsOnlyEnvironment(part)),
   );
-}
-
-const outside: ReadonlySet<Variable["role"]> = new Set(["up", "paused", "side", "byzantine"]);
-
-/** Whether an expression reads at least one variable, and only environment variables. */
-function readsOnlyEnvironment(expr: Expr): boolean {
-  const read = rolesIn(expr);
-  return read.length > 0 && read.every((role) => outside.has(role as Variable["role"]));
-}
-
-/** Returns the roles of all variables that an expression reads, and the kinds of its other queries on the state. */
-function rolesIn(expr: Expr): readonly string[] {
-  const inside = [...partsOf(expr), ...(expr.kind === "apply" ? [expr.define.body] : [])].flatMap(rolesIn);
-  if (expr.kind === "read") return [expr.variable.role, ...inside];
-  return ["sent", "inbox", "enabled", "urgent"].includes(expr.kind) ? [expr.kind, ...inside] : inside;
 }

@@ -105,11 +105,12 @@ export class NodeAbstraction {
       for (const { variable } of this.#compared) modelValueOf(shows, variable.name, memory, variable.process?.name);
   }
 
-  /** Returns the fields of a message in the model's representation, or as given if there is none. */
-  normalizedFields(message: Message | undefined, fields: object): object {
+  /** Returns the fields of a message as these processes receive them. */
+  deliveredFields(message: Message | undefined, to: readonly string[], fields: object): object {
     if (!message || message.name in this.#values.views) return fields;
     try {
-      return this.#values.writeFields(message.fields, this.#values.readFields(message.fields, fields));
+      const canonical = this.#values.writeFields(message.fields, this.#values.readFields(message.fields, fields));
+      return this.#values.forms.delivered(to, fields, canonical);
     } catch (problem) {
       if (problem instanceof ConversionError) return fields;
       throw problem;

@@ -130,6 +130,7 @@ export class CodeNode {
     this.readings = new NodeReadings(process, me, model);
     this.#model = model;
     this.#values = values;
+    values.forms.addReceiver(this);
     this.#sender = new Sender(this, model, values);
     this.#abstraction = new NodeAbstraction(this, this.#implementation, this.#sender, model, values);
     const kinds = this.parts.map(({ kind }) => kind);
@@ -177,7 +178,9 @@ export class CodeNode {
   /** Counts the discoveries that invalidate previously reached states. The search restarts when this grows. */
   get restartCauses(): number {
     const exact = Number(this.#implementation.domain.isExact) + Number(this.#values.payloads.domain.isExact);
-    return this.#redundantTimers.senderDependent.size + exact + Number(this.startsLater);
+    return (
+      this.#redundantTimers.senderDependent.size + this.#values.forms.tracked.size + exact + Number(this.startsLater)
+    );
   }
 
   /**
@@ -186,6 +189,7 @@ export class CodeNode {
    */
   keepExactStates(): void {
     this.#isWalked = true;
+    this.#values.forms.trackAll(this.#model.messages);
     this.#implementation.domain.makeExact();
   }
 
@@ -300,6 +304,12 @@ export class CodeNode {
     return process.inputs?.(me);
   }
 
+  /** Whether the code has to decline the requests that the domains of an action exclude. */
+  checksArgumentsOf({ name }: Action): boolean {
+    const { inputs, assumeValid } = this.#implementation.process;
+    return !inputs && !assumeValid?.includes(name) && this.rules.applies("excluded-request");
+  }
+
   /**
    * Returns the available inputs. Failure detector reports are taken from the model's actions, which know which nodes
    * have failed.
@@ -391,14 +401,12 @@ export class CodeNode {
     return { steps, effects: this.#implementation.partsOf(steps) };
   }
 
-  /** Normalizes an outgoing message, using the model's representation for its values where possible. */
+  /** Returns the recipients of an outgoing message, and the input that they receive. */
   outgoing({ type, to, ...given }: TypedData): { readonly to: readonly string[]; readonly message: Input } {
     const message = this.#model.messages.find(({ name }) => name === type);
     const { from, fields } = this.#sender.sent(message, given);
-    return {
-      to: (Array.isArray(to) ? to : [to]) as readonly string[],
-      message: { type, from, ...this.#abstraction.normalizedFields(message, fields) },
-    };
+    const names = (Array.isArray(to) ? to : [to]) as readonly string[];
+    return { to: names, message: { type, from, ...this.#abstraction.deliveredFields(message, names, fields) } };
   }
 
   /** Returns the state with only these timers. */
@@ -410,6 +418,11 @@ export class CodeNode {
   inputOf({ message, from, to, fields }: Envelope, content?: object): Input {
     const receiver = this.parts.length > 1 ? { to } : {};
     return { type: message.name, from, ...receiver, ...(content ?? this.#values.writeFields(message.fields, fields)) };
+  }
+
+  /** Returns a message's fields in canonical form, or undefined if the definition's `messages` projects them. */
+  canonicalFieldsOf({ message, fields }: Envelope): object | undefined {
+    return message.name in this.#values.views ? undefined : this.#values.writeFields(message.fields, fields);
   }
 
   /** See `Implementation.separate`. */

@@ -9,7 +9,7 @@ import { canonicalText, ImplementationError, projectFields, type StepPart } from
 import type { Actor } from "../model/adversary.ts";
 import type { Values } from "./values.ts";
 
-/** The implementation's fields of a message, where they differ from those that the model sees. */
+/** The implementation's fields of a message, where they may differ from those that the model sees. */
 export interface Content {
   readonly type: string;
   readonly from: string;
@@ -17,6 +17,10 @@ export interface Content {
   readonly text: string;
   /** A key that is equal for equivalent contents. */
   readonly key: string;
+  /** Whether the model sees the fields through the definition's `messages`. */
+  readonly isProjected: boolean;
+  /** If the copies of the message were sent in several forms: all of them. `fields` is the first, and `key` covers all. */
+  readonly forms?: readonly Content[];
 }
 
 export type SentEnvelope = Envelope & { readonly content?: Content };
@@ -54,10 +58,19 @@ export class Sender {
         );
       try {
         const envelope = { message, from, to: receiver, fields: this.#values.readFields(message.fields, seen) };
-        if (seen === fields) return envelope;
-        const text = canonicalText(fields, type);
-        const { key } = this.#values.payloads.of({ type, ...fields });
-        return { ...envelope, content: { type, from, fields, text, key } };
+        const isProjected = seen !== fields;
+        const carried = isProjected
+          ? fields
+          : this.#values.forms.record(
+              type,
+              receiver,
+              fields,
+              this.#values.writeFields(message.fields, envelope.fields),
+            );
+        if (!carried) return envelope;
+        const text = canonicalText(carried, type);
+        const { key } = this.#values.payloads.of({ type, ...carried });
+        return { ...envelope, content: { type, from, fields: carried, text, key, isProjected } };
       } catch (problem) {
         if (problem instanceof ConversionError)
           throw new ImplementationError(`${what} with an invalid value: ${problem.message}`);

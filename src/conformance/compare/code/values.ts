@@ -24,6 +24,7 @@ import type { Options } from "../../protocol/definition/index.ts";
 import { canonicalText, type Projections } from "../../protocol/runtime/index.ts";
 import { Variants } from "../purity/variants.ts";
 import type { GeneratedIds } from "./generated-ids.ts";
+import { MessageForms } from "./message-forms.ts";
 import { Payloads } from "./payloads.ts";
 
 export class Values {
@@ -31,6 +32,7 @@ export class Values {
   /** The variants of the data of all nodes. */
   readonly variants = new Variants();
   readonly payloads = new Payloads(this.variants);
+  readonly forms = new MessageForms(this.payloads);
   readonly #given: Options["values"];
   readonly #generated: GeneratedIds | undefined;
   readonly #resolver: NameResolver;

@@ -100,6 +100,6 @@ export class FaultFreeStarts {
   messageOf(envelope: Envelope, { payload }: ProductState): InFlightMessage {
     const { nodes } = this.#sides;
     const at = nodes.findIndex((node) => node.isCalled(envelope.to));
-    return this.#calls.internMessage(at, this.#arrivals.at(nodes[at]!, envelope, payload));
+    return this.#calls.internMessage(at, this.#arrivals.at(nodes[at]!, envelope, payload)[0]!);
   }
 }

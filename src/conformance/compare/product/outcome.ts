@@ -3,7 +3,7 @@ import type { State } from "../../../checker/interpreter/index.ts";
 import type { Protocol } from "../../protocol/definition/index.ts";
 import { ImplementationError, wrapThrown } from "../../protocol/runtime/index.ts";
 import type { CallResult, Calls } from "../code/calls.ts";
-import { extraPayloadsAfter } from "../code/extra-payloads.ts";
+import { type ExtraPayloads, extraPayloadsAfter, withoutSynchronous } from "../code/extra-payloads.ts";
 import type { Forgeries } from "../code/forgeries.ts";
 import type { CodeNode, Input } from "../code/node.ts";
 import type { NodeState } from "../code/node-state.ts";
@@ -113,10 +113,19 @@ export function reachedBy(
     return { kind: "cut", count: 1, bound: model.cutCauses.ofConstraints(found[0]!.state)!, event, ways: found };
   const states = model.projection.distinct(inside).map(({ state }) => state);
   const from = { pair, event, steps: first.steps };
-  const sent = event.kind === "code" ? (event.effects?.intendedSends ?? event.effects?.sent) : undefined;
-  const payload = extraPayloadsAfter(pair.payload, sent ?? [], first.state, model.inFlightMessages);
+  const payload = payloadsAfter(model, pair, event, first.state);
   const next = { nodes, states, payload, waiting: pair.waiting, depth: pair.depth + 1, from };
   return { kind: "pair", pair: next, event, ways: found };
+}
+
+function payloadsAfter(model: ModelSide, pair: ProductState, event: ProductEvent, state: State): ExtraPayloads {
+  const mail = model.inFlightMessages;
+  if (event.kind === "round") {
+    const sent = event.shares.flatMap(({ effects }) => effects.sent);
+    return extraPayloadsAfter(withoutSynchronous(pair.payload, pair.states[0]!, mail), sent, state, mail);
+  }
+  const sent = event.kind === "code" ? (event.effects?.intendedSends ?? event.effects?.sent) : undefined;
+  return extraPayloadsAfter(pair.payload, sent ?? [], state, mail);
 }
 
 export const withoutSteps = (state: State): Explained => ({ state, steps: [] });

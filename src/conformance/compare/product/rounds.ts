@@ -35,10 +35,12 @@ export function* roundsOf(sides: Sides, pair: ProductState): Generator<Successor
     if (possible.length === 0) continue;
     const taken: (readonly RoundPart[])[] = [];
     for (const node of active) {
-      const input = inputOf(sides, pair, node, received);
       const own = pair.nodes[nodes.indexOf(node)]!;
       const alternatives: RoundPart[] = [];
-      for (const readings of node.readings.choices(input.type, own.history, state!)) {
+      const calls = inputsOf(sides, pair, node, received).flatMap((input) =>
+        node.readings.choices(input.type, own.history, state!).map((readings) => ({ input, readings })),
+      );
+      for (const { input, readings } of calls) {
         const event = { kind: "code", node, input, readings, opening: undefined } as const;
         try {
           const { whole, parts, breach, exceeded } = sides.calls.take(
@@ -200,15 +202,34 @@ export function nearestRound(
 
 type RoundEvent = ProductEvent & { readonly kind: "round" };
 
-/** Builds a round input, such as `{ type: "round", round: 1, inbox: { Hello: { n2: { value: 1 } } } }`. */
-function inputOf({ model, values }: Sides, pair: ProductState, node: CodeNode, received: readonly Envelope[]): Input {
-  const inbox: { [message: string]: { [from: string]: object } } = {};
-  for (const { message, from, to, fields } of received)
-    if (node.isCalled(to)) {
+/** The fields of the messages that a node receives in a round. */
+export type RoundInbox = { [message: string]: { [from: string]: object } };
+
+/**
+ * Builds a round input, such as `{ type: "round", round: 1, inbox: { Hello: { n2: { value: 1 } } } }`, for each
+ * combination of the forms in which the messages were sent.
+ */
+function inputsOf(
+  { model, values }: Sides,
+  pair: ProductState,
+  node: CodeNode,
+  received: readonly Envelope[],
+): readonly Input[] {
+  const own = received.filter(({ to }) => node.isCalled(to));
+  const formsOf = (envelope: Envelope): readonly object[] => {
+    const content = pair.payload?.get(model.inFlightMessages.textOf(envelope));
+    return (content?.forms ?? [content]).map(
+      (form) => form?.fields ?? values.writeFields(envelope.message.fields, envelope.fields),
+    );
+  };
+  return combinations(own.map(formsOf)).map((forms) => {
+    const inbox: RoundInbox = {};
+    for (const [at, { message, from }] of own.entries()) {
       inbox[message.name] ??= {};
-      inbox[message.name]![from] = values.writeFields(message.fields, fields);
+      inbox[message.name]![from] = forms[at]!;
     }
-  return { type: "round", from: node.name, round: model.synchrony.next(pair.states[0]!), inbox };
+    return { type: "round", from: node.name, round: model.synchrony.next(pair.states[0]!), inbox };
+  });
 }
 
 /** The Cartesian product of the lists. */

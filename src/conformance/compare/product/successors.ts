@@ -206,16 +206,17 @@ export class Successors {
           !isInjected(envelope) &&
           model.leavesNetworkUnchanged(pair.states[0]!, envelope) &&
           !hasSentToSelf(pair.nodes[at]!, envelope);
-        return isModelOnly ? [] : this.steps.take(pair, at, this.inputOf(pair, node, envelope), { envelope });
+        if (isModelOnly) return [];
+        return this.inputsOf(pair, node, envelope).flatMap((input) => this.steps.take(pair, at, input, { envelope }));
       }
     }
   }
 
-  /** Returns the input with which a message arrives. Equal inputs are usually the same object. */
-  inputOf({ states, payload }: ProductState, node: CodeNode, envelope: Envelope): Input {
+  /** Returns the inputs with which a message may arrive. Equal inputs are usually the same object. */
+  inputsOf({ states, payload }: ProductState, node: CodeNode, envelope: Envelope): readonly Input[] {
     const { model, values, forgeries } = this.#sides;
     const isForged = envelope.message.name in values.views && model.inFlightMessages.isForged(states[0]!, envelope);
-    return ((isForged && forgeries) || this.#arrivals).at(node, envelope, payload);
+    return isForged && forgeries ? [forgeries.at(node, envelope, payload)] : this.#arrivals.at(node, envelope, payload);
   }
 
   /**

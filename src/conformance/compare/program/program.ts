@@ -21,15 +21,19 @@ export const endProgram = (process: object): void => (process as Partial<Disposa
 export const isProgram = (process: object): boolean => Symbol.dispose in process;
 
 /**
- * Replaces the code of some process types. A program cannot declare `readings` or `uncompared`, so it keeps those of the
- * code it replaces.
+ * Replaces the code of some process types. A program cannot declare `readings`, `uncompared` or `assumeValid`, so it
+ * keeps those of the code it replaces.
  */
 export const withReplacedCode = (own: Processes, others: Processes): Processes => ({
   ...own,
   ...Object.fromEntries(
     Object.entries(others).map(([kind, code]) => {
-      const { readings, uncompared } = own[kind] ?? {};
-      const kept = { ...(readings && { readings }), ...(uncompared && { uncompared }) };
+      const { readings, uncompared, assumeValid } = own[kind] ?? {};
+      const kept = {
+        ...(readings && { readings }),
+        ...(uncompared && { uncompared }),
+        ...(assumeValid && { assumeValid }),
+      };
       return [kind, isRecord(code) && isProgram(code) ? { ...kept, ...code } : code];
     }),
   ),

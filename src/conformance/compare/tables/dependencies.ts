@@ -93,10 +93,21 @@ function localViewOf({ model: side, values }: Sides, node: CodeNode): Reader {
   }
   const sent = model.messages.reduce((all, message) => all | bits.messages(message, true), bits.loopback);
   for (const action of actionsOfNode(model, node)) reads |= bits.ofAction(action) & sent;
+  const { views, forms, payloads } = values;
+  // Sending another form changes the copies that are in flight. In a queue, that edit replaces all of it.
+  const varying = model.messages.filter(
+    ({ name }) => forms.tracked.has(name) || (name in views && payloads.domain.isExact),
+  );
+  const queues = varying.map(({ network }) => network).filter((id) => model.networks[id]!.discipline === "fifo");
   // Two messages that differ only in their extra payload must not be in flight together.
-  const hasOwnPayload = ({ message, from }: Envelope) => message.name in values.views && node.isCalled(from);
+  const hasOwnPayload = ({ message: { name, network }, from }: Envelope) =>
+    (name in views || varying.some((one) => one.name === name) || queues.includes(network)) && node.isCalled(from);
   // Which messages a node can receive, and whether those that it holds are still in flight, depends on its whole inbox.
   if (node.maxHeld > 0)
     return { reads, parts: node.parts, messages: (one) => node.isCalled(one.to) || hasOwnPayload(one) };
-  return { reads, parts: node.parts, messages: Object.keys(values.views).length > 0 ? hasOwnPayload : undefined };
+  return {
+    reads,
+    parts: node.parts,
+    messages: Object.keys(views).length + varying.length > 0 ? hasOwnPayload : undefined,
+  };
 }

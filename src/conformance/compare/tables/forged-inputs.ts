@@ -55,7 +55,7 @@ export class ForgedInputs {
     const node = this.#node;
     const names = node.parts.map(({ name }) => name);
     const messages = model.inFlightMessages.forged(state.states[0]!, names).map((envelope) => {
-      const input = this.#successors.inputOf(state, node, envelope);
+      const input = this.#successors.inputsOf(state, node, envelope)[0]!;
       const known = this.#byInput.get(input);
       if (known) return known;
       const key = `${model.inFlightMessages.textOf(envelope)}\n${node.keyOf(input)}`;

@@ -45,6 +45,11 @@ export type Process<K extends Kind = Untyped, O extends Extensions = object> = W
   /** The inputs that may arrive at any time. By default, these are all of the process's actions in the model. */
   readonly inputs?: (me: NodeContext<K>) => readonly InputOf<K, O>[];
   /**
+   * Actions whose callers pass only arguments in the parameters' current domains (default: none). Any other action, such
+   * as `refund(id in paid)`, is also requested with arguments that its domains exclude, which the code must decline.
+   */
+  readonly assumeValid?: readonly string[];
+  /**
    * Returns the input with which a failure detector reports that the node `failed` is down. The model's action of the
    * same name determines when it may arrive.
    */
@@ -199,6 +204,13 @@ export interface Report {
   readonly warnings?: readonly CodeWarning[];
   /** The variables that were left uncompared, such as `Server.nextIndex`. Absent if there are none. */
   readonly uncompared?: readonly string[];
+  /** The actions listed in `assumeValid`, such as `Shop.refund`. Absent if there are none. */
+  readonly assumedValid?: readonly string[];
+  /**
+   * The parameters, such as `Bank.withdraw(amount)`, that got only some of the values outside their domains. Absent if
+   * there are none.
+   */
+  readonly sampled?: readonly string[];
   /** The process types whose states were merged on an assumption. Absent if there are none. */
   readonly merged?: readonly MergedStates[];
 }
@@ -268,6 +280,7 @@ interface AnyProcess {
   step(state: any, input: any, me: any): OneOrMany<object> | undefined;
   readonly also?: readonly string[];
   readonly inputs?: (me: any) => readonly object[];
+  readonly assumeValid?: readonly string[];
   readonly readings?: Readings | ((me: any) => Readings);
   readonly detector?: (failed: any) => Typed;
   holds?(state: any): readonly object[];

@@ -24,6 +24,7 @@ export const processProperties: readonly string[] = [
   "recover",
   "step",
   "also",
+  "assumeValid",
   "detector",
   "holds",
   "inputs",

@@ -1,11 +1,11 @@
-/** Lists what a verdict about code leaves out: the variables that were not compared, and the states that were merged. */
+/** Lists what a verdict about code leaves out: uncompared variables, merged states, and requests that were not offered. */
 
 import type { MergedStates, Report } from "../../../../conformance/protocol/definition/index.ts";
 import type { Checked, CheckOutcome } from "../../checks/checked.ts";
 import { printable } from "../../text/escape.ts";
 import { count, plural } from "../../text/numbers.ts";
 
-export type Assumptions = Pick<Report, "merged" | "uncompared">;
+export type Assumptions = Pick<Report, "merged" | "uncompared" | "assumedValid" | "sampled">;
 
 const criteria: Readonly<Record<MergedStates["by"], string>> = {
   id: "states with the same id are merged",
@@ -15,7 +15,7 @@ const criteria: Readonly<Record<MergedStates["by"], string>> = {
 
 /** They are checks, so that every output lists them. */
 export const assumptionChecks = (
-  { merged = [], uncompared = [] }: Assumptions,
+  { merged = [], uncompared = [], assumedValid = [], sampled = [] }: Assumptions,
   item: (name: string, outcome: CheckOutcome) => Checked,
 ): readonly Checked[] => [
   ...(uncompared.length === 0
@@ -26,6 +26,15 @@ export const assumptionChecks = (
           reason: "listed as `uncompared`, or `optional` in the model",
         }),
       ]),
+  ...assumedValid.map((action) =>
+    item(`invalid arguments of ${action}`, { verdict: "not requested", reason: "listed in `assumeValid`" }),
+  ),
+  ...sampled.map((parameter) =>
+    item(`every invalid argument of ${parameter}`, {
+      verdict: "not checked",
+      reason: "its type is large, so only values near its domain were offered",
+    }),
+  ),
   ...merged.map(({ process, by, assumption, merges, tested }) =>
     item(`every input history of ${process}`, {
       verdict: "not requested",
@@ -35,9 +44,16 @@ export const assumptionChecks = (
 ];
 
 /** The fields for JSON and for the library's results. Empty lists are left out. */
-export const assumptionFields = ({ merged = [], uncompared = [] }: Assumptions): Assumptions => ({
+export const assumptionFields = ({
+  merged = [],
+  uncompared = [],
+  assumedValid = [],
+  sampled = [],
+}: Assumptions): Assumptions => ({
   ...(merged.length > 0 && { merged }),
   ...(uncompared.length > 0 && { uncompared }),
+  ...(assumedValid.length > 0 && { assumedValid }),
+  ...(sampled.length > 0 && { sampled }),
 });
 
 /** Lists the requests that matched several actions. Each entry begins with its request, as in `sequences`. */

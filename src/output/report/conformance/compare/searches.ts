@@ -120,6 +120,8 @@ function totalsOf(results: readonly ComparisonResult[]): SearchesResult["totals"
     warnings: distinctWarnings(results.flatMap(({ statistics }) => statistics.warnings ?? [])),
     ...assumptionFields({
       merged: sumOfMergedStates(results.flatMap(({ statistics }) => statistics.merged ?? [])),
+      assumedValid: [...new Set(results.flatMap(({ statistics }) => statistics.assumedValid ?? []))],
+      sampled: [...new Set(results.flatMap(({ statistics }) => statistics.sampled ?? []))],
       uncompared: [...new Set(results.flatMap(({ statistics }) => statistics.uncompared ?? []))],
     }),
   };
