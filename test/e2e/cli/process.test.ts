@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { requireProgram } from "../../programs.ts";
 import { installedProject } from "../installed/package.ts";
 
 let program: string;
@@ -37,6 +38,11 @@ function run(args: readonly string[], environment: Readonly<Record<string, strin
   const inherited = { ...process.env, FORCE_COLOR: undefined, NO_COLOR: undefined, ...environment };
   return spawnSync(process.execPath, [program, ...args], { cwd: folder, encoding: "utf8", env: inherited });
 }
+
+const cpuSecondsOf = (pid) =>
+  spawnSync(requireProgram("ps"), ["-o", "time=", "-p", String(pid)], { encoding: "utf8" })
+    .stdout.split(":")
+    .reduce((total, part) => 60 * total + Number(part), 0);
 
 test("the entry point is an executable script", () => {
   expect(readFileSync(program, "utf8")).toMatch(/^#!\/usr\/bin\/env node\n/);
@@ -102,7 +108,12 @@ test.each([
 ] as const)("%s stops a search that never yields", async (signal, code, by) => {
   const child = spawn(process.execPath, [program, "endless.spec", "--json"], { cwd: folder });
   const ended = new Promise((resolve) => child.on("exit", (...how) => resolve(how)));
-  await new Promise((resolve) => setTimeout(resolve, 3000));
+  onTestFinished(() => void child.kill("SIGKILL"));
+  // Start-up takes less CPU time than this, however busy the machine is.
+  await vi.waitFor(() => expect(cpuSecondsOf(child.pid)).toBeGreaterThanOrEqual(2), {
+    timeout: 120_000,
+    interval: 200,
+  });
   child.kill(signal);
   expect(await ended).toEqual([code, by]);
 });
