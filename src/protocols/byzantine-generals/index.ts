@@ -72,16 +72,17 @@ const byzantineGenerals: Protocol = {
   strict: true,
   /** Three generals are too few for agreement, but enough to exercise every step. */
   set: { Generals: 3 },
+  unchecked: ["IC2"],
   searches: {
     small: {},
     /** The smallest army that tolerates a traitor, who is a lieutenant. */
-    "four-generals": { set: army(4, "g4") },
+    "four-generals": { set: army(4, "g4"), unchecked: [] },
     /** Three loyal lieutenants must agree, whatever the commander tells each of them. */
-    "traitorous-commander": { set: army(4, "g1") },
+    "traitorous-commander": { set: army(4, "g1"), unchecked: [] },
     /** OM(2) at one lieutenant, who receives every combination of values. */
-    "nested-calls": { set: { ...army(4, "g1, g3, g4"), M: 2, "byzantine.forges": "{Oral}" } },
+    "nested-calls": { set: { ...army(4, "g1, g3, g4"), M: 2, "byzantine.forges": "{Oral}" }, unchecked: [] },
     /** A majority of three among four values, and ties, at one lieutenant. */
-    "five-generals": { set: army(5, "g1, g3, g4, g5") },
+    "five-generals": { set: army(5, "g1, g3, g4, g5"), unchecked: [] },
   },
   runs: { Generals: 4 },
   sizes: [{ Generals: 5 }, { Generals: 6 }, { Generals: 7, M: 2 }],

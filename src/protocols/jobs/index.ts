@@ -52,6 +52,8 @@ const jobs: Protocol = {
     "shared-faults": {
       set: { ...masterCrash, Submissions: 2, Workers: 1, Slots: 2, Tasks: 1, Timeouts: 1 },
       within: inStep,
+      // The master forgets whose turn it is when it crashes.
+      unchecked: ["NoStarvation"],
     },
     // Four supersteps, and a message that arrives again in a later one.
     supersteps: { set: { ...graph, "duplication.total": 1 } },

@@ -39,6 +39,16 @@ const sessionInputs = (me: NodeContext) => [
 const log = ({ writes }: Replica) => Object.values(writes).flat();
 const server = ({ request, caller }: Session) => (request && request.value !== null ? caller!.replica : null);
 
+/** What the weaker levels do not promise to a session that requests no guarantees. */
+const strongerGuarantees = [
+  "SameEverywhere",
+  "Linearizable",
+  "ReadYourWrites",
+  "MonotonicReads",
+  "MonotonicWrites",
+  "WritesFollowReads",
+];
+
 const keyValueStore: Protocol = {
   model: { ...KeyValueStore, config: "small" },
   strict: true,
@@ -60,13 +70,16 @@ const keyValueStore: Protocol = {
     // Two sessions write and read different keys at different replicas.
     "two-sessions": { set: { Sessions: 2, Keys: 2 } },
     // A session with all guarantees moves between replicas for three operations.
-    eventual: { set: { level: "Eventual", Operations: 3 } },
+    eventual: { set: { level: "Eventual", Operations: 3 }, unchecked: ["SameEverywhere"] },
     // Without guarantees, three writes to one key arrive in an order that differs from that of their timestamps.
-    "concurrent-writes": { set: { level: "Eventual", Guarantees: false, Operations: 3 } },
+    "concurrent-writes": {
+      set: { level: "Eventual", Guarantees: false, Operations: 3 },
+      unchecked: strongerGuarantees,
+    },
     // A strong put waits for two peers.
     "three-replicas": { set: { Replicas: 3, Operations: 1 } },
     // Writes to one key are concurrent, or reach a third replica before their dependencies.
-    causal: { set: { level: "Causal", Guarantees: false, Replicas: 3 } },
+    causal: { set: { level: "Causal", Guarantees: false, Replicas: 3 }, unchecked: strongerGuarantees },
   },
   runs: { Replicas: 3, Sessions: 3, "restart.total": 1, "duplication.total": 1 },
   sizes: [{ Replicas: 4 }, { Replicas: 5, level: "Causal" }, { Replicas: 2, level: "Eventual" }],

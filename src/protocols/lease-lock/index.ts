@@ -67,7 +67,11 @@ const leaseLock: Protocol = {
     // A second renewal, and a renewal that arrives after the lock has passed to the other client.
     "three-requests": { set: { MaxAsks: 3 } },
     // A slow clock and a pause, with a term that differs from the margin.
-    "slow-clock": { set: { Clients: 1, Lease: 4, Pauses: 1, "drift.total": 1 } },
+    "slow-clock": {
+      set: { Clients: 1, Lease: 4, Pauses: 1, "drift.total": 1 },
+      // A paused client may outlast its lease. Only fencing protects the storage then.
+      unchecked: ["Honoured"],
+    },
     // Two applications that share a client, and a write that is retried with a later token.
     "two-applications": { set: { Clients: 1, MaxAsks: 3 } },
   },

@@ -62,6 +62,9 @@ function shownComparison({ phase, queue, copies }: CoordinatorState) {
   return decisive ? { ...decisive, operator: operators[decisive.operator] } : null;
 }
 
+/** The properties that allow each coordinator only one transaction. */
+const oneTransactionOnly = ["SerialExecution"];
+
 const optimisticTransactions: Protocol = {
   model: { ...ShardedTransactions, config: "small" },
   strict: true,
@@ -70,15 +73,22 @@ const optimisticTransactions: Protocol = {
   searches: {
     small: {},
     // Copies, votes and decisions of one attempt that arrive during the next.
-    retries: { set: { Coordinators: 1, Attempts: 2, "restart.total": 0 } },
+    retries: { set: { Coordinators: 1, Attempts: 2, "restart.total": 0 }, unchecked: oneTransactionOnly },
     // A restart between two attempts, or during one.
-    recovery: { set: { Coordinators: 1, Stores: 1, Pages: 1, Attempts: 2 } },
+    recovery: { set: { Coordinators: 1, Stores: 1, Pages: 1, Attempts: 2 }, unchecked: oneTransactionOnly },
     // Two transactions that write the same page.
     "write-conflict": { set: { Stores: 1, Pages: 1 } },
     // Queued and out-of-order requests, and a store that is still in doubt about the previous transaction.
-    queue: { set: { Coordinators: 1, Stores: 1, Pages: 3, Attempts: 2, "restart.total": 0 } },
+    queue: {
+      set: { Coordinators: 1, Stores: 1, Pages: 3, Attempts: 2, "restart.total": 0 },
+      unchecked: oneTransactionOnly,
+    },
     // Validation against two active transactions, a read-only transaction, and a condition that is not met.
-    "three-coordinators": { set: { Coordinators: 3, Stores: 1, Pages: 3, "restart.total": 0 } },
+    "three-coordinators": {
+      set: { Coordinators: 3, Stores: 1, Pages: 3, "restart.total": 0 },
+      // The model allows any transaction, and has more than a million states.
+      unchecked: "all",
+    },
     // Each comparison operator, on a key that another transaction writes concurrently.
     conditions: { set: { Stores: 1, Conditions: 1, "restart.total": 0 } },
   },

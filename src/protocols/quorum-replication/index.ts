@@ -69,7 +69,10 @@ const quorumReplication: Protocol = {
     // A read returns before its repair is complete.
     "background-repair": { set: { Replicas: 2, reads: "One", writes: "All", AwaitsRepair: false } },
     // With R + W ≤ N, two writes of one coordinator get the same version.
-    "disjoint-quorums": { set: { Replicas: 2, reads: "One", writes: "One" } },
+    "disjoint-quorums": {
+      set: { Replicas: 2, reads: "One", writes: "One" },
+      unchecked: ["MoreThanAll", "Overlap", "NoStaleRead", "Linearizable"],
+    },
     // Two coordinators write, so that version, writer and round order the copies differently.
     "tie-breaks": { set: { Replicas: 1, Coordinators: 2, Operations: 3 } },
     // One coordinator reads from both replicas while the other writes to one.
