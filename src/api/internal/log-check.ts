@@ -100,7 +100,16 @@ export async function checkLogs(
     const { path, open } = files[0]!;
     const outcome = mapping.read
       ? conformKeys({ ...request, files })
-      : conform({ ...request, path, open, advise, seekRemedies: true, clock: () => watch.seconds, movesToKeep });
+      : conform({
+          ...request,
+          path,
+          open,
+          advise,
+          strict,
+          seekRemedies: true,
+          clock: () => watch.seconds,
+          movesToKeep,
+        });
     if (outcome.kind === "held") return { ...outcome, kind: "log", path, mapping, maxTime, strict };
     if (outcome.kind === "keys") return { ...outcome, paths, mapping, maxTime, strict };
     return outcome.kind === "stopped" ? { ...outcome, model: name, paths, maxTime } : outcome;

@@ -83,6 +83,10 @@ export interface HeaderLine {
   };
   /** What orders the events of different nodes: vector clocks, timestamps, line order, or nothing. */
   readonly order: readonly ("vc" | "ts" | "lines")[];
+  /** For steps of code: the inputs that clients send to each node. Any other action is the node's own. */
+  readonly requests?: { readonly [node: string]: readonly string[] };
+  /** For steps of code: further sequences of actions that one step may match, as in a protocol definition. */
+  readonly sequences?: readonly (readonly string[])[];
   /** Nodes whose exit the others detect. When traces are merged, each of these ends with a crash. */
   readonly watched?: readonly string[];
   /** A human-readable description of the run. */

@@ -1,10 +1,10 @@
 /** Explains a step that the model can follow, but only with other actions than its input requests. */
 import type { Machine } from "../../checker/interpreter/index.ts";
-import { sequenceText } from "../../traces/matching/index.ts";
+import { declarationHint } from "../../traces/logs/index.ts";
+import type { LooseMatch } from "../../traces/matching/index.ts";
 import type { DivergenceExplanation } from "./divergence-explanation.ts";
 import type { ModelSide } from "./product/model-side.ts";
 import type { ProductState } from "./product/product-state.ts";
-import type { LooseMatch } from "./product/step-matcher.ts";
 import { actionTexts, type CodeEvent } from "./trace-rows.ts";
 
 export function looseMatchOf(
@@ -21,10 +21,11 @@ export function looseMatchOf(
 }
 
 export function explainLooseMatch(
-  { steps, why, declaration }: LooseMatch,
+  loose: LooseMatch,
   { node, input }: CodeEvent,
   machine: Machine,
 ): Omit<DivergenceExplanation, "rows"> {
+  const { steps, why, declaration } = loose;
   const flag = node.isProgram ? `, or pass \`--sequence ${declaration.join()}\`` : "";
   return {
     kind: "model",
@@ -34,7 +35,7 @@ export function explainLooseMatch(
       { label: "why", text: why },
       {
         label: "do",
-        text: `correct how ${node.parts[0]!.kind.name} handles ${input.type}; if the step is intended, add \`sequences: [${sequenceText(declaration)}]\` to the definition${flag}`,
+        text: `correct how ${node.parts[0]!.kind.name} handles ${input.type}; ${declarationHint(loose, "the definition")}${flag}`,
       },
     ],
     differences: [],

@@ -15,6 +15,7 @@ export const modelNamesOf = (
   parts: Object.entries<string>(names).map(([kind, process]) => ({
     process,
     kind,
+    actions: model.actions.filter((one) => one.kind === "action" && one.process?.name === kind).map(({ name }) => name),
     variables: comparedVariables(model, kind, uncomparedOf(model, processes, kind)).map(({ name, type }) => ({
       name,
       isSequence: type.kind === "seq",

@@ -5,14 +5,15 @@
 
 import type { HeaderLine } from "../../base/log/index.ts";
 import type { Model } from "../../language/ir/index.ts";
-import type { Processes } from "../protocol/definition/index.ts";
+import type { Protocol } from "../protocol/definition/index.ts";
 import { comparedVariables, uncomparedOf } from "./code/compared-fields.ts";
-import { constantOf } from "./code/membership.ts";
+import { constantOf, nodesOf } from "./code/membership.ts";
+import { requestTypesOf } from "./code/requests.ts";
 
 /** `bounding` holds the parameters that only bound exploration. A run has no such bounds, so they are omitted. */
 export function traceHeaderOf(
   model: Model,
-  processes: Processes,
+  { processes, sequences }: Pick<Protocol, "processes" | "sequences">,
   bounding: ReadonlySet<string>,
   { order, faults, source }: Pick<HeaderLine, "order" | "source"> & Pick<HeaderLine["logged"], "faults">,
 ): HeaderLine {
@@ -24,6 +25,10 @@ export function traceHeaderOf(
     const names = comparedVariables(model, kind, uncomparedOf(model, processes, kind)).map(({ name }) => name);
     return members.map((member) => [member, names] as const);
   });
+  const requests = nodesOf(model, processes).flatMap(({ code, me }) => {
+    const types = requestTypesOf(processes[code]!.inputs?.(me), me);
+    return types ? Object.values<string>(me.names).map((name) => [name, types] as const) : [];
+  });
   return {
     trace: "lockstep/1",
     model: model.name,
@@ -31,6 +36,8 @@ export function traceHeaderOf(
     nodes: variables.map(([member]) => member),
     logged: { variables: Object.fromEntries(variables), args: false, msg: true, pre: false, faults, steps: true },
     order,
+    ...(requests.length > 0 && { requests: Object.fromEntries(requests) }),
+    ...(sequences && { sequences }),
     ...(source === undefined ? {} : { source }),
   };
 }

@@ -171,7 +171,7 @@ function clientsOf({ processes, workload }: Protocol, model: Model): readonly Pr
 
 /** Returns the header for the trace of a run. The variables of clients are not logged. */
 export function headerOf(protocol: Protocol, model: Model, bounding: Models["bounding"]): HeaderLine {
-  const header = traceHeaderOf(model, protocol.processes, bounding, {
+  const header = traceHeaderOf(model, protocol, bounding, {
     order: ["vc", "ts", "lines"],
     faults: true,
     source: "a simulated run",

@@ -183,12 +183,13 @@ type Runs = Omit<Simulator, "scope" | "warnings" | "unusedNames" | "hasFailedLat
 function standaloneRuns(protocol: Protocol, models: Models): Runs {
   const config = createSimulationConfig(protocol, models);
   const implemented = new Set(config.nodes.flatMap(({ me }) => processesOf(me)));
-  const validator = models.validation && new TraceValidator(models.validation, implemented, protocol.maxMatchStates);
+  const validator = models.validation && new TraceValidator(models.validation, implemented, protocol);
   const unseen = models.model.processes
     .filter(({ members }) => !config.tracesClients && !members.some((member) => implemented.has(member)))
     .map(({ name }) => name);
   return {
     isModelDriven: false,
+    warnings: () => [...(validator?.warnings.values() ?? [])],
     neverTaken: (taken) => neverTakenIn(models.model, taken, unseen),
     missing: config.enabledFaults.drift.length > 0 && !protocol.clockDrift ? ["fault drift"] : [],
     *start(seed, write) {

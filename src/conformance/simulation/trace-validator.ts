@@ -3,6 +3,7 @@
  * out: if one fails along steps that the model allows, the code is not at fault, and it often fails by design, since
  * runs exceed the model's fault budgets and may use a weaker variant of it.
  */
+
 import type { MessageView } from "../../base/log/index.ts";
 import { assert } from "../../base/support/index.ts";
 import {
@@ -11,10 +12,14 @@ import {
   type ConformanceOutcome,
   type ConformanceRequest,
   conform,
+  declarationHint,
   defaultLimits,
+  looseMatchText,
   refusalLines,
   verdictOf,
 } from "../../traces/logs/index.ts";
+import type { ProtocolWarning } from "../compare/index.ts";
+import type { Protocol } from "../protocol/definition/index.ts";
 import { actionKey } from "./taken-actions.ts";
 
 /** The model's source, with the settings that a trace's header does not record. */
@@ -39,15 +44,21 @@ const minSearchNodes = 10_000;
 export class TraceValidator {
   /** The work done so far, in checkpoints of the search. An event takes one or more. */
   work = 0;
+  /** The warnings about the traces so far, by their messages. */
+  readonly warnings = new Map<string, ProtocolWarning>();
   readonly #setup: ValidationSetup;
   /** The model's processes that have code. */
   readonly #implemented: ReadonlySet<string>;
   /** The bounds that earlier traces needed. Starting with them saves a restart of the search for each doubling. */
   readonly #bounds: Record<string, number> = {};
-  readonly #maxMatchStates: number | undefined;
+  readonly #options: Pick<Protocol, "maxMatchStates" | "strict">;
 
-  constructor(setup: ValidationSetup, implemented: ReadonlySet<string>, maxMatchStates?: number) {
-    this.#maxMatchStates = maxMatchStates;
+  constructor(
+    setup: ValidationSetup,
+    implemented: ReadonlySet<string>,
+    options: Pick<Protocol, "maxMatchStates" | "strict"> = {},
+  ) {
+    this.#options = options;
     this.#setup = setup;
     this.#implemented = implemented;
   }
@@ -59,7 +70,8 @@ export class TraceValidator {
       ...this.#setup,
       path: "the trace",
       open: () => [bytes],
-      mapping: { bounds: { ...this.#bounds }, maxMatchStates: this.#maxMatchStates },
+      mapping: { bounds: { ...this.#bounds }, maxMatchStates: this.#options.maxMatchStates },
+      strict: this.#options.strict,
       limits: { ...defaultLimits, places, work: 0 },
       advise: false,
       seekRemedies: false,
@@ -69,7 +81,15 @@ export class TraceValidator {
       },
     });
     if (outcome.kind === "held") for (const { name, to } of outcome.conformance.fitted.lifted) this.#bounds[name] = to;
+    if (outcome.kind === "held") this.#warnOf(outcome.conformance);
     return this.#verdictOf(outcome, lines.length);
+  }
+
+  #warnOf({ looseEvent }: Conformance): void {
+    if (!looseEvent) return;
+    const message = `the code fails if each request must match its own action: ${looseMatchText(looseEvent)}`;
+    const hint = `a strict check shows the run; ${declarationHint(looseEvent, "the definition")}`;
+    this.warnings.set(message, { rule: "own-action", call: "own-action", message, hint });
   }
 
   #verdictOf(outcome: ConformanceOutcome, lastLine: number): TraceVerdict {

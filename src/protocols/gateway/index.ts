@@ -94,6 +94,8 @@ const protocol: Protocol = {
   strict: true,
   dataVersion: 2,
   set: { Sessions: 1, "crash.total": 0 },
+  // Without a healthy backend, a request is answered with a fallback at once.
+  sequences: [["request:", "request", "degrade"]],
   searches: {
     small: {},
     // Two requests that overlap at one backend: late results, and a single probe.

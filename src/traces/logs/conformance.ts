@@ -16,6 +16,7 @@ import { LogErrors } from "./log/log-errors.ts";
 import { isAlwaysLogged } from "./log/logged.ts";
 import { survey as readSurvey, type Survey } from "./log/survey.ts";
 import { countLoggedIds } from "./logged-ids.ts";
+import { LoggedRequests } from "./logged-requests.ts";
 import { fixedLimitText } from "./model/enumerated-limits.ts";
 import { type FittedModel, growthFactor, ModelFitter } from "./model/fitted-model.ts";
 import type { Guessing } from "./model/guesses.ts";
@@ -43,7 +44,10 @@ export function conform(request: ConformanceRequest): ConformanceOutcome {
     });
   try {
     return cancellable(() =>
-      check({ ...request, checkpoint, open: withCheckpoints(request.open, checkpoint) }, progress),
+      check(
+        { ...request, requests: new LoggedRequests(), checkpoint, open: withCheckpoints(request.open, checkpoint) },
+        progress,
+      ),
     );
   } catch (problem) {
     if (problem instanceof InputError) return { kind: "refused", diagnostics: [problem.diagnostic(request.path)] };
@@ -116,7 +120,7 @@ interface Round {
 
 function decide(round: Round): ConformanceOutcome {
   const { request, survey, fitted, progress } = round;
-  const finished = rejectedWithAnyFaults(round, searchWithGuesses(round));
+  const finished = rejectedWithAnyFaults(round, searchWithRequests(round));
   const { attempt } = finished;
   progress.decided = finished;
   if (attempt.result.verdict === "accepted") progress.decided = withoutFaultsIfPossible(round, finished);
@@ -232,12 +236,23 @@ function searchAndCheck(
   return { pass, attempt: { ...attempt, result: { ...attempt.result, verdict: "unknown", limits: [path.limit] } } };
 }
 
+const conforms = ({ attempt, pass }: FinishedPass): boolean =>
+  attempt.result.verdict === "accepted" && !pass.path.hasViolation;
+
+/** Searches with the rule for requests. Unless the check is strict, a log that fails is tried again without it. */
+function searchWithRequests(round: Round): FinishedPass {
+  const { requests, strict } = round.request;
+  const finished = searchWithGuesses(round);
+  if (strict || conforms(finished) || !requests?.looseEvent || requests.isRelaxed) return finished;
+  requests.isRelaxed = true;
+  return searchWithGuesses(round);
+}
+
 /** Searches with guessed parameters first. Guesses can only show that the log conforms: see `Guessing`. */
 function searchWithGuesses(round: Round): FinishedPass {
   const guessing = { isUsed: false };
   const finished = searchWithDuplicates({ ...round, guessing });
-  const conforms = finished.attempt.result.verdict === "accepted" && !finished.pass.path.hasViolation;
-  return conforms || !guessing.isUsed ? finished : searchWithDuplicates(round);
+  return conforms(finished) || !guessing.isUsed ? finished : searchWithDuplicates(round);
 }
 
 /**

@@ -27,6 +27,8 @@ export interface ParsedEvent {
    */
   readonly sequence: readonly (readonly Action[])[];
   readonly args: Variables;
+  /** For an implementation step, the type of its input. */
+  readonly input?: string | undefined;
   /** For an implementation step, the action that its input requested. */
   readonly asked?: RequestedAction | undefined;
   readonly received?: MessageView;
@@ -143,6 +145,7 @@ export class EventParser {
       ...this.#variables(kind, event.set ?? {}, event.pre ?? {}, event.node),
       ...(isStep ? { followUps: this.#followUps(kind, event.node, event) } : {}),
       ...(isStep || isRequested ? { asked: this.#asked(kind, event) } : {}),
+      ...(logged.steps && event.input !== undefined ? { input: event.input } : {}),
     };
   }
 

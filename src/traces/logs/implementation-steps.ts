@@ -15,6 +15,7 @@ import {
   type MatchProblem,
   NodeActions,
   type Path,
+  type RequestRule,
   type Row,
   type TargetValue,
 } from "../matching/index.ts";
@@ -91,6 +92,7 @@ export interface EventContext extends MatchLimits {
   readonly targets: () => readonly TargetValue[];
   /** Whether the steps agree with everything that the event records. */
   readonly accepts: (explanation: Explanation) => boolean;
+  readonly rule?: RequestRule | undefined;
   /** Collects the reasons why steps failed, since a bound may have to grow. */
   readonly refusals: Refusal[];
   /** The event's arguments that have the same names as the action's parameters. */
@@ -144,7 +146,7 @@ export function limitText(limit: MatchOutcome<Path>["limit"], { maxStates, maxUn
 
 /** Returns the parts of the matching problem that all kinds of event have in common. */
 export function eventProblem(machine: Machine, event: EventContext, starts: readonly Path[]) {
-  const { start, sent, isRetained, targets, accepts, maxStates } = event;
+  const { start, sent, isRetained, targets, accepts, maxStates, rule } = event;
   return {
     machine,
     before: [start],
@@ -156,6 +158,7 @@ export function eventProblem(machine: Machine, event: EventContext, starts: read
     isOrdered: true,
     isRetained,
     internal: [],
+    rule,
     maxStates,
     accepts: (path: Path) => accepts(explanationOf(path)),
   };
@@ -233,7 +236,7 @@ export function matchImplementationStep(machine: Machine, event: StepEvent): Eve
   if (isIdle && !isInterrupted && opened.length === 0 && !refusals.some(({ failure }) => failure))
     return { explanations: [{ steps: [], target: start }] };
   const direct = directMatch(machine, event);
-  if (direct) return { explanations: [direct] };
+  if (direct && !event.rule?.rejects(direct.steps, start)) return { explanations: [direct] };
   const complete = problemOf(machine, event);
   if (!complete) return { explanations: [] };
   const refused: Refusal[] = [];

@@ -9,6 +9,7 @@ export { FittedMachine, ModelLimit, Refitted } from "./fitted-machine.ts";
 export type { Item } from "./log/items.ts";
 export { spanOfLine } from "./log/log-errors.ts";
 export { allLoggedVariables, isAlwaysLogged } from "./log/logged.ts";
+export { declarationHint, looseMatchText } from "./logged-requests.ts";
 export { boundingParameters, fittedParameters } from "./model/bounds.ts";
 export { allowOmittingAddedKeys, defaultEntries } from "./model/default-entries.ts";
 export {

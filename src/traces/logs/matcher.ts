@@ -7,7 +7,7 @@
 import type { HeaderLine } from "../../base/log/index.ts";
 import type { Envelope, Machine, Observation, Refusal, State, Step } from "../../checker/interpreter/index.ts";
 import type { Action, Message, Model } from "../../language/ir/index.ts";
-import { defaultMaxMatchStates, type Row, summaryOf } from "../matching/index.ts";
+import { defaultMaxMatchStates, type RequestRule, type Row, type StepInput, summaryOf } from "../matching/index.ts";
 import { byzantineNodes, isForged } from "./byzantine.ts";
 import { Comparison, compareSent, type Difference, type IgnoredVariables } from "./comparison.ts";
 import { EventParser, type ParsedEvent } from "./event-parser.ts";
@@ -21,6 +21,7 @@ import {
   retainedIn,
 } from "./implementation-steps.ts";
 import type { Item } from "./log/items.ts";
+import { type LoggedRequests, loggedInputOf } from "./logged-requests.ts";
 import { type LoggedMessage, MessageViews, onlyEnvelopeOf } from "./message-views.ts";
 import type { Guessing } from "./model/guesses.ts";
 import type { Mapping } from "./model/mapping.ts";
@@ -82,6 +83,9 @@ function isPlainCall({ sequence, args, set, pre, unchanged, sent, received, foll
 
 export class Matcher {
   readonly machine: Machine;
+  /** Without it, the rule for requests does not apply. */
+  readonly requests: LoggedRequests | undefined;
+  readonly #header: HeaderLine;
   readonly #model: Model;
   readonly #mapping: Mapping;
   readonly #values: ValueReader;
@@ -90,7 +94,16 @@ export class Matcher {
   /** Translates logged messages to model messages. */
   readonly views: MessageViews;
 
-  constructor(machine: Machine, header: HeaderLine, mapping: Mapping, values: ValueReader, guessing?: Guessing) {
+  constructor(
+    machine: Machine,
+    header: HeaderLine,
+    mapping: Mapping,
+    values: ValueReader,
+    guessing?: Guessing,
+    requests?: LoggedRequests,
+  ) {
+    this.#header = header;
+    this.requests = requests;
     this.#guessing = guessing;
     this.machine = machine;
     this.#model = machine.model;
@@ -131,6 +144,16 @@ export class Matcher {
     if ("problem" in parsed) return { explanations: [], mismatches: [], refusals: [], problem: parsed.problem };
     const self = this.member(item.kind === "event" ? item.event.node : item.fault.node);
     try {
+      const input = item.kind === "event" && this.#inputOf(parsed, item.event.node);
+      if (input) {
+        const comparison = new Comparison(this.machine, this.#values, self, ignored, false);
+        const targets = comparison.targets(parsed.set, parsed.unchanged, state);
+        const sequences = [...(this.#header.sequences ?? []), ...(this.#mapping.sequences ?? [])];
+        const event = { line: item.line, input, targets, sequences, state, isCut: parsed.followUps?.isCut === true };
+        return this.requests!.match(event, (rule) =>
+          this.#explain(parsed, self, state, received, explained, ignored, rule),
+        );
+      }
       if (!explained && isPlainCall(parsed)) return this.#matchCall(parsed, self, state);
       return this.#explain(parsed, self, state, received, explained, ignored);
     } catch (problem) {
@@ -177,6 +200,15 @@ export class Matcher {
     return receives && !(parsed.received && this.views.isComplete(parsed.received));
   }
 
+  #inputOf(parsed: ParsedEvent, node: string): StepInput | undefined {
+    if (!this.#header.logged.steps || !this.requests || this.requests.isRelaxed) return undefined;
+    const self = this.member(node);
+    const own = this.#model.actions.find(
+      ({ name, kind, process }) => name === parsed.input && kind === "action" && process?.members.includes(self),
+    );
+    return loggedInputOf(parsed, own, this.#header.requests?.[node], this.#values);
+  }
+
   /** The short way for an event with nothing to compare: every step of its action explains it. */
   #matchCall({ sequence, args }: ParsedEvent, self: string, state: State): Matches {
     const action = sequence[0]![0]!;
@@ -218,6 +250,7 @@ export class Matcher {
     received: CanReceive,
     explained: boolean,
     ignored: IgnoredVariables | undefined,
+    rule?: RequestRule,
   ): Matches {
     const mismatches: Mismatch[] = [];
     const refusals: Refusal[] = [];
@@ -272,7 +305,7 @@ export class Matcher {
       some.filter((candidate) => {
         const differences = compare(candidate);
         if (differences.length > 0) mismatches.push({ steps: candidate.steps, differences });
-        return differences.length === 0;
+        return differences.length === 0 && !rule?.rejects(candidate.steps, state);
       });
     const context = (parametersOf: EventContext["parametersOf"]): EventContext => ({
       self,
@@ -280,6 +313,7 @@ export class Matcher {
       sent,
       isRetained,
       refusals,
+      rule,
       parametersOf,
       targets: () => comparison.targets(parsed.set, parsed.unchanged, state),
       accepts: (candidate) => compare(candidate, false).length === 0,

@@ -1,7 +1,10 @@
 /** The result of checking a log against a model. */
+
 import type { Diagnostic } from "../../base/source/index.ts";
+import type { Sequences } from "../matching/index.ts";
 import type { Advice } from "./advisor.ts";
 import type { Survey } from "./log/survey.ts";
+import type { LooseEvent } from "./logged-requests.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import type { PathReport } from "./path-check.ts";
 import type { LogSearch } from "./prepare-search.ts";
@@ -31,6 +34,10 @@ export interface Conformance {
   readonly path: PathReport;
   /** Why all interleavings had to be searched. Undefined if one order was proven sufficient. */
   readonly notLocal?: string;
+  /** Set if the log is accepted only without the rule for requests. */
+  readonly looseEvent?: LooseEvent | undefined;
+  /** The undeclared sequences of several actions that requests matched. */
+  readonly sequences: Sequences;
   readonly advice?: Advice;
   /** Undefined if the log was accepted, or if the check was stopped before the rejection was explained. */
   readonly rejection?: Rejection;

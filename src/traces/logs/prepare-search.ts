@@ -11,6 +11,7 @@ import { limitedMachine } from "./limited-machine.ts";
 import { LogItems } from "./log/items.ts";
 import type { Survey } from "./log/survey.ts";
 import { type Unchecked, UncheckedData } from "./log/unchecked-data.ts";
+import type { LoggedRequests } from "./logged-requests.ts";
 import { Matcher } from "./matcher.ts";
 import { MessageFaults } from "./message-faults.ts";
 import { MessageTracker } from "./message-tracker.ts";
@@ -36,6 +37,10 @@ export interface ConformanceRequest {
   readonly mapping: Mapping;
   readonly limits: Limits;
   readonly advise: boolean;
+  /** Whether a step that breaks the rule for requests is rejected. Otherwise it is accepted, as a `looseEvent`. */
+  readonly strict?: boolean | undefined;
+  /** Set by `conform` for all searches of one check. */
+  readonly requests?: LoggedRequests;
   /** Whether to search for changes that would make a rejected log pass. */
   readonly seekRemedies: boolean;
   /** Returns the time in seconds. Without it, the search for such changes has no time limit of its own. */
@@ -92,7 +97,7 @@ export interface PreparedSearch {
  * be backtracked.
  */
 export function prepareSearch(
-  request: Pick<ConformanceRequest, "open" | "mapping" | "limits" | "checkpoint">,
+  request: Pick<ConformanceRequest, "open" | "mapping" | "limits" | "checkpoint" | "requests">,
   survey: Survey,
   fitted: FittedModel,
   genuineErrors: ReadonlySet<string>,
@@ -106,7 +111,7 @@ export function prepareSearch(
     from?.moves.context.matcher.machine ?? limitedMachine(fitted.lean, request.checkpoint, limits.instances);
   const members = new Map(Object.entries(mapping.nodes ?? {}));
   const values = from?.values ?? new ValueReader(members);
-  const matcher = from?.moves.context.matcher ?? new Matcher(machine, header, mapping, values, assumptions.guessing);
+  const matcher = from?.moves.context.matcher ?? new Matcher(machine, header, mapping, values, assumptions.guessing, request.requests);
   const faults = new MessageFaults(matcher, survey);
   const messages = new MessageTracker(machine, faults, assumptions.guessing);
   const unknown = unknownNames(survey, fitted.whole, mapping, matcher.views);

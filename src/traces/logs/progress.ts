@@ -68,8 +68,14 @@ export class Progress {
   conformance({ pass: { survey, fitted, path, advisor, recent }, attempt }: FinishedPass): Conformance {
     const { damage, rejection, remedies } = this;
     const notLocal = whyNotLocal(fitted.lean);
+    const { requests } = attempt.moves.context.matcher;
     return {
       survey,
+      looseEvent:
+        requests?.isRelaxed && attempt.result.verdict === "accepted" && !path.hasViolation
+          ? requests.looseEvent
+          : undefined,
+      sequences: [...(requests?.sequences.values() ?? [])],
       damage: damage.diagnostics,
       damageCount: damage.count,
       isContradictory: damage.isContradiction,

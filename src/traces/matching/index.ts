@@ -23,9 +23,8 @@ export {
 } from "./problem.ts";
 export { eachRead, readsBeyondVariables, variablesOf } from "./reads.ts";
 export {
-  type Initiator,
-  initiatorByModel,
-  isSpontaneous,
+  initiatorOf,
+  type LooseMatch,
   RequestRule,
   type RequestSettings,
   type StepInput,

@@ -11,7 +11,7 @@ import { declarationOf, isNamedBy, nextInSequence, type Sequences, sequencesFor 
 import { isMixtureOf, isUndone } from "./value-parts.ts";
 
 /** Who may start an action: only a client, only the node itself, or either as far as is known. */
-export type Initiator = "client" | "node" | "unknown";
+type Initiator = "client" | "node" | "unknown";
 
 /** What is known about the input of a step. */
 export interface StepInput {
@@ -29,7 +29,15 @@ export interface StepInput {
 export interface RequestSettings {
   readonly sequences: Sequences;
   /** Whether the rule is enforced. It is called only for a path that breaks the rule. */
-  applies(): boolean;
+  applies(describe: () => LooseMatch): boolean;
+}
+
+/** A match that breaks the rule. */
+export interface LooseMatch {
+  readonly steps: readonly Step[];
+  readonly why: string;
+  /** The entry of `sequences` that would allow it. */
+  readonly declaration: readonly string[];
 }
 
 /** A state of the automaton. */
@@ -44,18 +52,36 @@ const start: Position = { kind: "start" };
 const unrequested: Position = { kind: "rest", effect: "kept" };
 
 /** Whether the model says that a node takes the action by itself. */
-export const isSpontaneous = ({ kind, fair, urgent }: Action): boolean => kind !== "action" || fair || urgent;
+const isSpontaneous = ({ kind, fair, urgent }: Action): boolean => kind !== "action" || fair || urgent;
 
 /** Whether the action has a parameter that is not a process, such as an id or an amount. */
 const hasDataParameter = ({ parameters }: Action): boolean =>
   parameters.some(({ local }) => local.type.kind !== "process");
 
-/** Returns who may start an action that follows a request, if only the model is known. */
-export const initiatorByModel = (action: Action): Initiator =>
-  isSpontaneous(action) ? "node" : hasDataParameter(action) ? "client" : "unknown";
+/**
+ * Returns who may start an action that is not the input's own. `listed` has the types of the clients' requests, if the
+ * code lists its inputs. Otherwise any action may be requested, and `isServed` tells whether the code would act on that.
+ */
+export function initiatorOf(
+  action: Action,
+  { type, request }: Omit<StepInput, "initiatorOf">,
+  listed: readonly string[] | undefined,
+  isServed: () => boolean = () => false,
+): Initiator {
+  if (listed?.includes(action.name)) return "client";
+  if (isSpontaneous(action)) return "node";
+  if (!request) return !listed && hasDataParameter(action) && isServed() ? "client" : "unknown";
+  if (!listed)
+    return hasDataParameter(action) || (summaryOf(action).sends.length === 0 && isServed()) ? "client" : "unknown";
+  if (request.action === type) return "node";
+  // If requests have names of their own, the list does not tell which actions they stand for.
+  return hasDataParameter(action) && hasArguments(request.argumentsOf(action)) ? "client" : "unknown";
+}
+
+const hasArguments = (given: Row | string): boolean => typeof given === "string" || given.size > 0;
 
 export class RequestRule {
-  readonly applies: () => boolean;
+  readonly #applies: RequestSettings["applies"];
   readonly #input: StepInput;
   readonly #sequences: Sequences;
   readonly #targets: readonly TargetValue[];
@@ -63,11 +89,16 @@ export class RequestRule {
 
   /** If a crash interrupts the step, the beginning of a declared sequence is enough. */
   constructor(input: StepInput, settings: RequestSettings, targets: readonly TargetValue[], isInterrupted: boolean) {
-    this.applies = settings.applies;
+    this.#applies = settings.applies;
     this.#input = input;
     this.#sequences = sequencesFor(settings.sequences, input.type);
     this.#targets = targets;
     this.#isInterrupted = isInterrupted;
+  }
+
+  /** Whether a complete path breaks the rule, and the rule is enforced. */
+  rejects(steps: readonly Step[], origin: State): boolean {
+    return !this.accepts(this.positionsAfter(steps, origin)) && this.#applies(() => this.looseMatchOf(steps, origin)!);
   }
 
   /** Returns the positions after the first steps of a path. There are none if they break the rule. */
@@ -101,18 +132,19 @@ export class RequestRule {
     );
 
   /** Says why a path needs a declaration. Undefined if it needs none. */
-  violationOf(steps: readonly Step[], origin: State): string | undefined {
+  looseMatchOf(steps: readonly Step[], origin: State): LooseMatch | undefined {
     let positions = [this.#input.request ? start : unrequested];
     for (const [at, step] of steps.entries()) {
       const next = positions.flatMap((position) => this.#next(position, step, steps[at - 1]?.target ?? origin));
       positions = next.filter((one) => typeof one !== "string");
-      if (positions.length === 0) return next.at(-1) as string;
+      if (positions.length === 0)
+        return { steps, why: next.at(-1) as string, declaration: this.#declarationFor(steps, origin) };
     }
     return undefined;
   }
 
   /** Returns the entry of `sequences` that allows a path for this type of input. */
-  declarationFor(steps: readonly Step[], origin: State): readonly string[] {
+  #declarationFor(steps: readonly Step[], origin: State): readonly string[] {
     const { type, request } = this.#input;
     const listed = steps.filter(
       (step, at) =>
@@ -122,12 +154,12 @@ export class RequestRule {
     return [`${type}:`, ...declarationOf(actions, ({ name }) => name, 1)];
   }
 
-  /** Like `declarationFor`, if the path matches a request with several actions and no declaration covers it. */
+  /** Returns such an entry if the path matches a request with several actions and no declaration covers it. */
   undeclaredSequenceOf(steps: readonly Step[], origin: State): readonly string[] | undefined {
     if (steps.length < 2 || !this.#input.request) return undefined;
     const positions = this.positionsAfter(steps, origin);
     if (positions.some((one) => this.#isFinished(one))) return undefined;
-    const items = this.declarationFor(steps, origin);
+    const items = this.#declarationFor(steps, origin);
     return items.length > 2 || items[1]?.endsWith("+") ? items : undefined;
   }
 
@@ -165,8 +197,7 @@ export class RequestRule {
     const { action } = step.label;
     const given = this.#input.request!.argumentsOf(action);
     const isForPeer = action.parameters.length > 0 && !hasDataParameter(action);
-    const hasArguments = typeof given === "string" || given.size > 0;
-    return !hasArguments && (isForPeer || isSpontaneous(action)) ? unrequested : this.#afterOwn(step, before);
+    return !hasArguments(given) && (isForPeer || isSpontaneous(action)) ? unrequested : this.#afterOwn(step, before);
   }
 
   #afterOwn({ label: { action, parameters }, target, sent }: Step, before: State): Position | string {

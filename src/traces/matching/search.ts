@@ -23,7 +23,7 @@ export function findMatches<Start extends Path>(problem: MatchProblem<Start>): M
   if (!rule) return matchesUnder(undefined, problem);
   let isBroken = false;
   const accepts = (path: Start): boolean => {
-    isBroken ||= !rule.accepts(rule.positionsAfter(path.steps, path.origin ?? before[0]!)) && rule.applies();
+    isBroken ||= rule.rejects(path.steps, path.origin ?? before[0]!);
     return isBroken || problem.accepts(path);
   };
   const outcome = matchesUnder(undefined, { ...problem, accepts });

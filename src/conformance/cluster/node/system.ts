@@ -123,7 +123,7 @@ export function systemOf(
       // Message loss cannot be observed, so it is not listed. Duplication is listed because the network never
       // duplicates, so the log is complete for it.
       const faults = ["crash", "restart", "duplication"] as const;
-      const header = traceHeaderOf(model, protocol.processes, bounding, {
+      const header = traceHeaderOf(model, protocol, bounding, {
         order: ["vc"],
         faults,
         source: `processes; this file: ${about}`,

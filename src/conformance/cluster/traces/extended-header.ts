@@ -10,9 +10,12 @@ function includes(whole: unknown, part: unknown): boolean {
   return isRecord(whole) && isRecord(part) && Object.keys(part).every((name) => includes(whole[name], part[name]));
 }
 
-/** Whether the first line of a file equals `header`, except that it may have fewer constants and logged variables. */
-export function isSameSystem(first: unknown, header: HeaderLine): boolean {
-  const found: HeaderLine = Object(first);
+/** These fields say how to match the events, and not which system wrote them. */
+const withoutRequests = ({ requests: _, sequences: __, ...header }: HeaderLine): HeaderLine => header;
+
+/** Whether the first line of a file equals `current`, except that it may have fewer constants and logged variables. */
+export function isSameSystem(first: unknown, current: HeaderLine): boolean {
+  const [found, header] = [withoutRequests(Object(first)), withoutRequests(current)];
   const { constants, logged } = header;
   return (
     isDeepStrictEqual({ ...found, constants, logged: { ...found.logged, variables: logged.variables } }, header) &&

@@ -1,18 +1,23 @@
 /** Tells what the input of a node's step requests, and which of the node's actions only a client may start. */
+
 import type { Step, Value } from "../../../checker/interpreter/index.ts";
 import type { Action } from "../../../language/ir/index.ts";
 import { ConversionError } from "../../../traces/logs/index.ts";
-import {
-  type Initiator,
-  initiatorByModel,
-  isSpontaneous,
-  type Row,
-  type StepInput,
-} from "../../../traces/matching/index.ts";
+import { initiatorOf, type Row, type StepInput } from "../../../traces/matching/index.ts";
+import type { NodeContext } from "../../protocol/definition/index.ts";
 import { ImplementationError, serviceEventType } from "../../protocol/runtime/index.ts";
 import type { CodeNode, Input, StepEffects } from "./node.ts";
 import type { NodeState } from "./node-state.ts";
 import type { Values } from "./values.ts";
+
+/** Returns the types of the listed inputs that do not come from the node itself. */
+export function requestTypesOf(
+  inputs: readonly object[] | undefined,
+  { names }: NodeContext,
+): readonly string[] | undefined {
+  const requests = (inputs as readonly Input[] | undefined)?.filter(({ from }) => !Object.values(names).includes(from));
+  return requests && [...new Set(requests.map(({ type }) => type))];
+}
 
 export class NodeRequests {
   readonly #node: CodeNode;
@@ -20,45 +25,38 @@ export class NodeRequests {
   readonly #actionNames: ReadonlySet<string>;
   readonly #messageNames: ReadonlySet<string>;
   /** The types of the clients' requests, if the code lists its `inputs`. */
-  readonly #listed: ReadonlySet<string> | undefined;
+  readonly #listed: readonly string[] | undefined;
 
   constructor(node: CodeNode, actions: readonly Action[], values: Values) {
     this.#node = node;
     this.#values = values;
     this.#actionNames = new Set(actions.filter(({ kind }) => kind === "action").map(({ name }) => name));
     this.#messageNames = new Set(actions.flatMap(({ receives }) => receives?.message.name ?? []));
-    const inputs = node.ownInputs() as readonly Input[] | undefined;
-    this.#listed = inputs && new Set(inputs.filter(({ from }) => !node.isCalled(from)).map(({ type }) => type));
+    this.#listed = requestTypesOf(node.ownInputs(), node.me);
   }
 
   inputOf(before: NodeState, input: Input, steps: StepEffects["steps"]): StepInput {
+    const given = { type: input.type, request: this.#requestOf(input, steps) };
+    // An async service may complete any earlier request when a call of its own ends.
+    const listed = input.type === serviceEventType ? [] : this.#listed;
+    return {
+      ...given,
+      initiatorOf: (step) => initiatorOf(step.label.action, given, listed, () => this.#serves(before, step)),
+    };
+  }
+
+  #requestOf(input: Input, steps: StepEffects["steps"]): StepInput["request"] {
     const { type, from } = input;
     const isFromClient = !this.#node.isCalled(from);
-    const isEvent = this.#messageNames.has(type) || (!isFromClient && (type === "start" || type === "restart"));
+    if (type === serviceEventType) return { action: undefined, argumentsOf: () => new Map() };
+    if (this.#messageNames.has(type) || (!isFromClient && (type === "start" || type === "restart"))) return undefined;
     const argumentsOf = (action: Action) => this.#argumentsOf(input, action);
-    if (!isEvent && this.#actionNames.has(type))
-      return { type, request: { action: type, argumentsOf }, initiatorOf: (step) => this.#afterRequest(before, step) };
-    // An async service may complete any earlier request in such a step.
-    if (type === serviceEventType)
-      return { type, request: { action: undefined, argumentsOf: () => new Map() }, initiatorOf: anyInitiator };
-    const initiatorOf = (step: Step) => this.#afterOtherInput(before, step);
-    if (isEvent || !isFromClient || !this.#listed?.has(type)) return { type, initiatorOf };
-    const action = steps.flatMap((step) => step.action ?? []).find((name) => this.#actionNames.has(name));
-    return { type, request: { action, argumentsOf }, initiatorOf };
-  }
-
-  #afterRequest(before: NodeState, step: Step): Initiator {
-    const { action } = step.label;
-    if (this.#listed) return this.#listed.has(action.name) ? "client" : "node";
-    const initiator = initiatorByModel(action);
-    return initiator === "unknown" && step.sent.length === 0 && this.#serves(before, step) ? "client" : initiator;
-  }
-
-  #afterOtherInput(before: NodeState, step: Step): Initiator {
-    const { action } = step.label;
-    const isRequest =
-      this.#listed?.has(action.name) ?? (initiatorByModel(action) === "client" && this.#serves(before, step));
-    return isRequest ? "client" : anyInitiator(step);
+    if (this.#actionNames.has(type)) return { action: type, argumentsOf };
+    if (!isFromClient || !this.#listed?.includes(type)) return undefined;
+    return {
+      action: steps.flatMap((step) => step.action ?? []).find((name) => this.#actionNames.has(name)),
+      argumentsOf,
+    };
   }
 
   /** Whether the code would act on a client's request for this step. */
@@ -90,5 +88,3 @@ export class NodeRequests {
     return row;
   }
 }
-
-const anyInitiator = ({ label: { action } }: Step): Initiator => (isSpontaneous(action) ? "node" : "unknown");

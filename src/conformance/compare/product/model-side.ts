@@ -16,6 +16,7 @@ import type { Action, Variable } from "../../../language/ir/index.ts";
 import { mismatchedParameters } from "../../../traces/logs/index.ts";
 import {
   defaultMaxMatchStates,
+  type LooseMatch,
   type Observe,
   type Sequences,
   withObservedChoices,
@@ -34,7 +35,7 @@ import { SharedVariables, type Writes } from "../model/shared-variables.ts";
 import { Synchrony } from "../model/synchrony.ts";
 import { StrictRules } from "../strict-rules.ts";
 import { EvaluatorLimitReached } from "./match-limit.ts";
-import { type CodeStep, type LooseMatch, StepMatcher } from "./step-matcher.ts";
+import { type CodeStep, StepMatcher } from "./step-matcher.ts";
 
 /**
  * How the matching model steps must begin: with the delivery of a message, with a restart, or with neither. If the node

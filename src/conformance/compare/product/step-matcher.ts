@@ -8,6 +8,7 @@ import type { Variable } from "../../../language/ir/index.ts";
 import {
   findMatches,
   findNearMisses,
+  type LooseMatch,
   type MatchOutcome,
   type MatchProblem,
   NodeActions,
@@ -46,14 +47,6 @@ export interface MatcherSettings {
   readonly isExhaustive: boolean;
   readonly maxStates: number;
   readonly requests: RequestSettings;
-}
-
-/** A match that breaks the rule for requests. */
-export interface LooseMatch {
-  readonly steps: Explained["steps"];
-  readonly why: string;
-  /** The entry of `sequences` that would allow it. */
-  readonly declaration: readonly string[];
 }
 
 /** Once the named actions have matched, other matches get this share of the limit. */
@@ -109,12 +102,8 @@ export class StepMatcher {
   looseMatch(step: CodeStep, accepts: (explained: Explained) => boolean): LooseMatch | undefined {
     const targets = this.#targetsOf(step);
     if (!targets.every((target) => target !== undefined)) return undefined;
-    const rule = this.#ruleOf(step, targets);
-    const [path] = findMatches(this.#problemOf(step, targets, this.#messagesOf(step), accepts)).found;
-    if (!rule || !path) return undefined;
-    const { steps, origin = step.states[0]! } = path;
-    const why = rule.violationOf(steps, origin);
-    return why === undefined ? undefined : { steps, why, declaration: rule.declarationFor(steps, origin) };
+    const [path] = matchesOf(step, this.#problemOf(step, targets, this.#messagesOf(step), accepts)).found;
+    return path && this.#ruleOf(step, targets)?.looseMatchOf(path.steps, path.origin ?? step.states[0]!);
   }
 
   #ruleOf({ effects, whole }: CodeStep, targets: readonly TargetValue[]): RequestRule | undefined {
@@ -132,8 +121,7 @@ export class StepMatcher {
     const messages = this.#messagesOf(step);
     if (this.#overflows(step, messages)) return [];
     const problem = { ...this.#problemOf(step, targets, messages, accepts), rule };
-    const named = step.whole ? [] : step.effects.steps.flatMap(({ action }) => action ?? []);
-    const { found, limit, evaluatorLimit } = named.length > 0 ? matchNamed(problem, named) : findMatches(problem);
+    const { found, limit, evaluatorLimit } = matchesOf(step, problem);
     if (evaluatorLimit && found.length === 0) throw new EvaluatorLimitReached(step.actor.name, evaluatorLimit);
     if (evaluatorLimit && problem.isExhaustive)
       this.limitReached ??= new EvaluatorLimitReached(step.actor.name, evaluatorLimit);
@@ -247,6 +235,11 @@ export class StepMatcher {
   }
 }
 
+function matchesOf(step: CodeStep, problem: MatchProblem<Explained>): MatchOutcome<Explained> {
+  const named = step.whole ? [] : step.effects.steps.flatMap(({ action }) => action ?? []);
+  return named.length > 0 ? matchNamed(problem, named) : findMatches(problem);
+}
+
 /**
  * Matches a step whose code names its actions. The names may be incomplete, so it tries exactly these actions in order,
  * then these actions in any order and number, and then all actions.
@@ -268,6 +261,9 @@ function matchNamed(problem: MatchProblem<Explained>, named: readonly string[]):
     return { found: [...hinted.found, ...others.found], limit: others.limit };
   }
   const [complete, any] = [findMatches({ ...problem, including }), findMatches(problem)];
-  if (complete.found.length === 0) return complete.limit ? complete : any;
+  // If only the rule for requests excludes the named actions, it is not the names that are wrong.
+  const isLoose = () =>
+    any.found.length > 0 && findMatches({ ...problem, including, rule: undefined }).found.length > 0;
+  if (complete.found.length === 0) return complete.limit || isLoose() ? complete : any;
   return isExhaustive ? { found: [...complete.found, ...any.found], limit: any.limit } : complete;
 }

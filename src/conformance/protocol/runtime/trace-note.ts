@@ -21,6 +21,8 @@ export interface ModelNames {
 
 interface Part {
   readonly process: string;
+  /** The actions that an input may request. */
+  readonly actions?: readonly string[];
   /** The process type, which may qualify the keys of `shows`. */
   readonly kind?: string;
   readonly variables: readonly { readonly name: string; readonly isSequence: boolean; readonly isMap?: boolean }[];
@@ -96,9 +98,11 @@ function noteOfPart(names: ModelNames, part: Part, happened: AppliedStep): Trace
   // Without an action name, log validation infers the action, including one that only consumes a message.
   const mayBeRequested = named === undefined || [named].flat().includes(cause?.input.type ?? "");
   const args = cause && !received && mayBeRequested ? fieldsOf(cause.input) : {};
+  const isRequest = cause && !received && !isStart(cause.input, names) && part.actions?.includes(cause.input.type);
   return {
     node,
     action: named ?? null,
+    ...(isRequest ? { input: cause.input.type } : {}),
     ...(Object.keys(args).length > 0 ? { input: cause?.input.type, args: traceValue(args) as Variables } : {}),
     ...(Object.keys(set).length > 0 ? { set } : {}),
     ...(received || sent.length > 0 ? { msg } : {}),
@@ -110,6 +114,9 @@ function receivedBy({ process }: Part, hasSeveralRoles: boolean, { input }: Caus
   const { to, ...message } = input;
   return hasSeveralRoles && to !== process ? undefined : ((hasSeveralRoles ? message : input) as Outgoing["message"]);
 }
+
+const isStart = ({ type, from }: TypedData, { processes }: ModelNames): boolean =>
+  type === "start" && processes.has(String(from));
 
 const fieldsOf = ({ type: _, from: __, ...fields }: TypedData): object => fields;
 

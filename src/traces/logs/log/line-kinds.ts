@@ -77,6 +77,11 @@ export const kinds: Readonly<Record<Kind, Fields>> = {
       "{variables: […], args, msg, pre: true or false, faults: true, false or a list of faults}",
     ),
     order: required(arrayOf(oneOf("vc", "ts", "lines")), 'a list of "vc", "ts", "lines"'),
+    requests: optional(
+      (value) => isObject(value) && Object.values(value).every(isNames),
+      "a list of names for each node",
+    ),
+    sequences: optional(arrayOf(isNames), "a list of lists of action names"),
     watched: optional(isNames, "a list of names"),
     source: optional(isString, "a string"),
   }),

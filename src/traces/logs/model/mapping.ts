@@ -7,7 +7,7 @@
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
 import { isRecord } from "../../../base/support/index.ts";
 import type { Expr, Model } from "../../../language/ir/index.ts";
-import { readsBeyondVariables, variablesOf } from "../../matching/index.ts";
+import { readsBeyondVariables, sequencesProblem, variablesOf, withoutLabels } from "../../matching/index.ts";
 
 /** Marks an event or variable that has no counterpart in the model. The reason is shown with the verdict. */
 export interface Ignored {
@@ -98,6 +98,8 @@ export interface Mapping {
   readonly silentAtMost?: number;
   /** The maximum number of model states to visit in finding the actions of one event (default 10,000). */
   readonly maxMatchStates?: number;
+  /** Further sequences of actions that one step of code may match. */
+  readonly sequences?: readonly (readonly string[])[];
   /**
    * Initial values for parameters that only bound exploration. By default they are found by growing the model's values.
    */
@@ -119,6 +121,7 @@ const parts = [
   "properties",
   "silentAtMost",
   "maxMatchStates",
+  "sequences",
   "bounds",
 ];
 
@@ -175,7 +178,20 @@ export function readMapping(
   )
     report("`maxMatchStates` must be a positive integer");
   checkReadingParts(mapping, model, report);
+  checkSequences(mapping, model, report);
   return diagnostics.length > 0 ? { diagnostics } : { mapping, diagnostics };
+}
+
+function checkSequences({ sequences, read }: Mapping, model: Model, report: (message: string) => void): void {
+  if (sequences === undefined) return;
+  const isEntry = (one: unknown) =>
+    Array.isArray(one) && one.length > 0 && one.every((item) => typeof item === "string");
+  const problem =
+    Array.isArray(sequences) && sequences.every(isEntry)
+      ? sequencesProblem(withoutLabels(sequences), model)
+      : '`sequences` must be a list of lists of action names, such as `[["approve", "pay"]]`';
+  if (problem !== undefined) report(problem);
+  if (read) report("`sequences` applies to logs of steps, and not to a mapping that has `read`");
 }
 
 function checkReadingParts(mapping: Mapping, model: Model, report: (message: string, hint?: string) => void): void {

@@ -91,6 +91,8 @@ export interface Mapping {
   readonly silentAtMost?: number;
   /** The maximum number of model states to visit in finding the actions of one event. */
   readonly maxMatchStates?: number;
+  /** Further sequences of actions that one step of code may match. */
+  readonly sequences?: readonly (readonly string[])[];
   /** Initial values for parameters that only bound exploration. */
   readonly bounds?: Readonly<Partial<Record<Parameter, number>>>;
 }

@@ -2,7 +2,9 @@
  * Builds the notes under a log's verdict that say how far the check got, and in which states the invariants were
  * evaluated.
  */
+
 import { count, plural } from "../../text/numbers.ts";
+import { sequenceNotes } from "../code/assumptions.ts";
 import { requiredName } from "./required-actions.ts";
 import { assertionsName, invariantOutcome, logChecks, missingActionsOf } from "./trace-checks.ts";
 import { type ConformanceReport, positionName, stopText } from "./trace-lines.ts";
@@ -35,6 +37,7 @@ export function pathNotes(report: ConformanceReport): readonly string[] {
         `${property.name} is an assumption about faults that no longer holds after ${positionName(ending.place)}, so properties that rely on it may not hold from there on`,
       );
   if (result.verdict !== "accepted") return notes;
+  notes.push(...sequenceNotes(report.conformance.sequences));
   notes.push(...unevaluatedNotes(fitted));
   if (path.gaps > 0)
     notes.push(`not checked: the events in ${plural(path.gaps, "gap")} of the log; the path uses a guess for them`);

@@ -1,6 +1,13 @@
 /** Lists the warnings about a log in Lockstep's format. Each is a failure with `--strict`. */
 
-import { type AssumedFault, byzantineNodes, type Item, isAlwaysLogged } from "../../../../traces/logs/index.ts";
+import {
+  type AssumedFault,
+  byzantineNodes,
+  declarationHint,
+  type Item,
+  isAlwaysLogged,
+  looseMatchText,
+} from "../../../../traces/logs/index.ts";
 import { plural } from "../../text/numbers.ts";
 import { type AssumedFaultItem, faultCountsText, faultItemOf, faultPlacesText } from "./assumptions.ts";
 import { type ConformanceReport, infeasibleText } from "./trace-lines.ts";
@@ -25,7 +32,7 @@ export const assumedFaultsOfLog = (report: ConformanceReport): readonly AssumedF
   unloggedFaults(report).map((fault) => faultItemOf(fault, report.mapping, ({ line }) => `${report.path}:${line}`));
 
 export const logWarnings = (report: ConformanceReport): readonly LogWarning[] =>
-  [faultWarnings, uncheckedWarnings, gapWarnings, propertyWarnings].flatMap((warningsOf) => warningsOf(report));
+  [requestWarnings, faultWarnings, uncheckedWarnings, gapWarnings, propertyWarnings].flatMap((warningsOf) => warningsOf(report));
 
 /** Without `--strict`, gaps are only named as not checked. */
 const gapWarnings = ({ strict, conformance: { path } }: ConformanceReport): readonly LogWarning[] =>
@@ -49,6 +56,13 @@ const uncheckedWarnings = ({ path: file, conformance }: ConformanceReport): read
       place: { file, line: lines.first },
     }),
   }));
+
+function requestWarnings({ path, conformance: { looseEvent } }: ConformanceReport): readonly LogWarning[] {
+  if (!looseEvent) return [];
+  const { line } = looseEvent;
+  const text = `line ${line}: ${looseMatchText(looseEvent)}; ${declarationHint(looseEvent, "the mapping")}`;
+  return [{ rule: "own-action", name: "each request matches its own action", text, place: { file: path, line } }];
+}
 
 function faultWarnings(report: ConformanceReport): readonly LogWarning[] {
   const faults = assumedFaultsOfLog(report);

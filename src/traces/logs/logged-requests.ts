@@ -1,0 +1,91 @@
+/** Applies the rule for requests to the events in a log of steps, and records where it fails. */
+import type { HeaderLine } from "../../base/log/index.ts";
+import type { State, Step } from "../../checker/interpreter/index.ts";
+import type { Action } from "../../language/ir/index.ts";
+import {
+  initiatorOf,
+  type LooseMatch,
+  RequestRule,
+  type Sequences,
+  type StepInput,
+  sequenceText,
+  type TargetValue,
+} from "../matching/index.ts";
+import type { ParsedEvent } from "./event-parser.ts";
+import type { Matches } from "./matcher.ts";
+import { compatibleParameters } from "./requested-action.ts";
+import type { ValueReader } from "./values.ts";
+
+/** An event that has a match which breaks the rule. */
+export interface LooseEvent extends LooseMatch {
+  readonly line: number;
+}
+
+interface RuledEvent {
+  readonly line: number;
+  readonly input: StepInput;
+  readonly sequences: Sequences;
+  readonly state: State;
+  readonly targets: readonly TargetValue[];
+  readonly isCut: boolean;
+}
+
+/** The state of the rule in the check of one log. */
+export class LoggedRequests {
+  /** Set once a check that is not strict has failed with the rule. */
+  isRelaxed = false;
+  /** The undeclared sequences of several actions that requests have matched, by their text. */
+  readonly sequences = new Map<string, readonly string[]>();
+  #unmatched: LooseEvent | undefined;
+  #narrowed: LooseEvent | undefined;
+
+  /** The furthest event that the rule has left without a match, or else the latest that it has cost one. */
+  get looseEvent(): LooseEvent | undefined {
+    return this.#unmatched ?? this.#narrowed;
+  }
+
+  /** Calls `find` with the rule for an event. If the rule leaves no match, the result's `problem` says why. */
+  match({ line, input, sequences, state, targets, isCut }: RuledEvent, find: (rule: RequestRule) => Matches): Matches {
+    let loose: LooseEvent | undefined;
+    const applies = (describe: () => LooseMatch): boolean => {
+      loose ??= { ...describe(), line };
+      return true;
+    };
+    const rule = new RequestRule(input, { sequences, applies }, targets, isCut);
+    const matches = find(rule);
+    const [first] = matches.explanations;
+    const sequence = first && rule.undeclaredSequenceOf(first.steps, state);
+    if (sequence) this.sequences.set(sequence.join(), sequence);
+    this.#narrowed = loose ?? this.#narrowed;
+    if (first || !loose) return matches;
+    if (line > (this.#unmatched?.line ?? 0)) this.#unmatched = loose;
+    const problem = `${looseMatchText(loose)}; ${declarationHint(loose, "the mapping or the protocol definition")}`;
+    return { ...matches, mismatches: [], problem };
+  }
+}
+
+/** Returns what a log tells about the input of an event, if that restricts its match. `asked` is the action of that name. */
+export function loggedInputOf(
+  { input, args, received, held, sequence }: ParsedEvent,
+  asked: Action | undefined,
+  requests: NonNullable<HeaderLine["requests"]>[string] | undefined,
+  values: ValueReader,
+): StepInput | undefined {
+  const type = received?.message ?? input;
+  if (type === undefined || (!asked && (!requests || held))) return undefined;
+  const argumentsOf = (action: Action) => {
+    const row = compatibleParameters(values, action, args);
+    const invalid = action.parameters.find(({ local }) => args[local.name] !== undefined && !row.has(local.name));
+    return invalid && action.name === type ? invalid.local.name : row;
+  };
+  const isRequest = !received && (asked !== undefined || requests?.includes(type));
+  const given = { type, ...(isRequest && { request: { action: (asked ?? sequence[0]?.[0])?.name, argumentsOf } }) };
+  return { ...given, initiatorOf: ({ label }: Step) => initiatorOf(label.action, given, requests) };
+}
+
+export const looseMatchText = ({ steps, why }: LooseMatch): string =>
+  `the step matches only ${steps.map(({ label }) => label.action.name).join(", ")}: ${why}`;
+
+/** `place` is where the user can declare sequences. */
+export const declarationHint = ({ declaration }: LooseMatch, place: string): string =>
+  `if the step is intended, add \`sequences: [${sequenceText(declaration)}]\` to ${place}`;

@@ -1,0 +1,133 @@
+/** Tests the rule that a request is matched with its own action, in `compare`, `simulate` and logs of steps. */
+import { describe, expect, it } from "vitest";
+import { conform, lockstep, type Protocol, simulate } from "../../../../src/index.ts";
+import { createSession } from "../../../e2e/docs/session.ts";
+
+const model = "test/integration/conformance/compare/requests.spec";
+const initial = { status: "Open", paid: [] as number[], shipped: [] as number[], balance: 0, audited: false };
+type Handlers = Record<string, (state: typeof initial, input: { id: number; amount: number }) => object | false>;
+
+/** Each handler returns its changes. The timer `tick` runs once, if it has a handler. */
+const shop = (handlers: Handlers, inputs?: readonly object[], action?: string | string[]): Protocol => ({
+  model,
+  processes: {
+    Shop: {
+      ...(inputs && { inputs: () => inputs.map((input) => ({ ...input, from: "client" })) }),
+      recover: (disk) => ({ ...initial, ...disk }),
+      step(state, input) {
+        if (input.type === "start" && handlers.tick) return { later: { type: "tick", after: 10 } };
+        const store = handlers[input.type]?.(state, input);
+        return store ? { state: { ...state, ...store }, store, action } : undefined;
+      },
+    },
+  },
+});
+
+const plus = (ids: number[], id: number) => [...new Set([...ids, id])].sort();
+const pay: Handlers[string] = ({ paid }, { id }) => ({ paid: plus(paid, id) });
+const payAndShip: Handlers[string] = ({ paid, shipped }, { id }) => ({ paid: plus(paid, id), shipped: plus(shipped, id) });
+const send: Handlers[string] = ({ status }) => status === "Open" && { status: "Sent" };
+const audit = () => ({ audited: true });
+const credit = [{ type: "credit", amount: 1 }];
+const flat = (text: string) => text.replace(/\s+/g, " ");
+const outcomeOf = (check: Promise<unknown>) => check.then(() => "passes", ({ message }) => flat(message));
+
+describe("compare", () => {
+  it.each<[string, Protocol, string, string]>([
+    ["skips a stage", shop({ post: send }), "begins with pack", "post: pack post"],
+    ["skips a stage, and names its action", shop({ post: send }, undefined, "post"), "begins with pack", "post: pack post"],
+    ["goes a stage too far", shop({ pack: send }), "pack is overwritten", "pack: pack post"],
+    ["deposits twice", shop({ deposit: (old, { amount }) => ({ balance: old.balance + 2 * amount }) }), "more than once", "deposit: deposit+"],
+    ["deposits too little", shop({ deposit: ({ balance }) => ({ balance: balance + 1 }) }), "deposit is undone", "deposit: deposit withdraw"],
+    ["adds a withdrawal", shop({ withdraw: (old, { amount }) => ({ balance: old.balance + amount }) }), "begins with deposit", "withdraw: deposit"],
+    ["ships on payment", shop({ pay: payAndShip }), "ship counts as a client's request", "pay: pay ship"],
+    ["acts on a query", shop({ look: audit }), "the request is for look", "look: audit"],
+    ["serves a second request", shop({ audit, pack: () => ({ status: "Packed", audited: true }) }), "audit counts", "pack: pack audit"],
+    ["pays on a timer", shop({ pay, tick: ({ paid }) => ({ paid: plus(paid, 1) }) }), "pay counts", "tick: pay"],
+    ["takes a listed request on a timer", shop({ audit, tick: audit }, [{ type: "audit" }]), "audit counts", "tick: audit"],
+    ["doubles a request with another name", shop({ credit: ({ balance }) => ({ balance: balance + 2 }) }, credit), "another `amount`", "credit: deposit"],
+    ["skips a stage under another name", shop({ dispatch: send }, [{ type: "dispatch" }]), "pack is overwritten", "dispatch: pack post"],
+    ["ships under another name", shop({ buy: payAndShip }, [{ type: "buy", id: 1 }]), "ship counts", "buy: pay ship"],
+    ["accepts an argument of another type", shop({ pay: () => ({ paid: [2] }) }, [{ type: "pay", id: "1" }]), "not of the type", "pay: pay"],
+    ["names actions that cancel out", shop({ deposit: () => ({ seen: true }) }, undefined, ["deposit", "withdraw"]), "is undone", "deposit: deposit withdraw"],
+  ])("rejects code that %s, unless that is declared", async (_what, code, why, declared) => {
+    const sequences = [declared.split(" ")];
+    for (const engine of ["tables", "interpreter"] as const) {
+      const outcome = await outcomeOf(lockstep(code, {}, { strict: true, engine }));
+      expect(outcome).toContain(why);
+      expect(outcome).toContain(`sequences: ${JSON.stringify(sequences).replaceAll(",", ", ")}`);
+    }
+    expect(await outcomeOf(lockstep({ ...code, sequences, strict: true }))).toBe("passes");
+  });
+
+  it.each<[string, Protocol]>([
+    ["an action that the code does not serve", shop({ pay: (...call) => ({ ...pay(...call), audited: true }) })],
+    ["an action that `inputs` omits", shop({ pay: payAndShip, pack: send }, [{ type: "pay", id: 1 }, { type: "pack" }])],
+    ["a timer for an action with parameters", shop({ pay, tick: ({ paid }) => ({ shipped: paid }) })],
+    ["a request with another name", shop({ credit: ({ balance }) => ({ balance: balance + 1 }) }, credit)],
+  ])("accepts %s", async (_what, code) => {
+    expect(await outcomeOf(lockstep({ ...code, strict: true }))).toBe("passes");
+  });
+
+  it("only warns unless it is strict", async () => {
+    const { warnings } = await lockstep(shop({ post: send }));
+    expect(warnings).toMatchObject([{ rule: "own-action" }]);
+  });
+
+  it.each([
+    [["pack", "Shop.post"], "passes"],
+    [["pack:", "pack", "post"], "begins with pack"],
+    [["pack", "post", "audit"], "begins with pack"],
+    [["pack", "posd"], "did you mean `post`?"],
+    [[], "a list of lists of action names"],
+  ])("applies the declaration %j", async (items, outcome) => {
+    expect(await outcomeOf(lockstep(shop({ post: send }), {}, { strict: true, sequences: [items] }))).toContain(outcome);
+  });
+
+  it("takes `--sequence` only for programs, and checks its names", async () => {
+    const run = (...args: string[]) => createSession(300).run(["compare", ...args, "--sequence", "post:,pack,posd"]);
+    expect((await run(model, "--run", "Shop=cat")).text).toContain("did you mean `post`?");
+    expect((await run("raft")).text).toContain("`--sequence` needs `--run`");
+  });
+});
+
+describe("simulate", () => {
+  it.each([
+    ["the model drives", {}],
+    ["are validated", { contract: { any: () => undefined } }],
+  ])("applies the rule to runs that %s", async (_how, rules) => {
+    const code = { ...shop({ post: send }), ...rules };
+    const options = { seeds: 2 };
+    expect((await simulate(code, options)).warnings).toMatchObject([{ rule: "own-action" }]);
+    expect(await outcomeOf(simulate({ ...code, strict: true }, options))).toContain("begins with pack");
+    expect(await outcomeOf(simulate({ ...code, strict: true, sequences: [["pack", "post"]] }, options))).toBe("passes");
+  });
+});
+
+describe("a log of steps", () => {
+  const logged = { variables: Object.keys(initial), args: true, msg: true, pre: false, faults: true, steps: true };
+  const header = { trace: "lockstep/1", model: "Shop", constants: {}, nodes: ["shop"], logged, order: ["lines"] };
+  const log = (event: object, fields = {}) => ({
+    lines: [{ ...header, ...fields }, { node: "shop", i: 1, ...event }, { end: { shop: 1 } }],
+  });
+  const paysAndShips = { input: "pay", args: { id: 1 }, set: { paid: [1], shipped: [1] } };
+
+  it.each([
+    ["more than once", { input: "deposit", args: { amount: 1 }, set: { balance: 2 } }, ["deposit+"]],
+    ["not of the type", { input: "deposit", args: { amount: "1" }, set: { balance: 2 } }, ["deposit"]],
+    ["begins with pack", { input: "post", action: ["pack", "post"], set: { status: "Sent" } }, ["pack", "post"]],
+    ["begins with audit", { input: "post", action: "audit", set: { audited: true } }, ["post:", "audit"]],
+    ["ship counts", paysAndShips, ["pay", "ship"]],
+  ])("reports: %s", async (why, event, items) => {
+    expect(await conform(model, log(event))).toMatchObject({ verdict: "accepted", warnings: [{ rule: "own-action" }] });
+    const { verdict, report } = await conform(model, log(event), { strict: true });
+    expect([verdict, flat(report)]).toEqual(["rejected", expect.stringContaining(why)]);
+    const declared = await conform(model, log(event), { strict: true, mapping: { sequences: [items] } });
+    expect(declared.verdict).toBe("accepted");
+  });
+
+  it("lets the header list the requests, and names the matches of several actions", async () => {
+    const { verdict, report } = await conform(model, log(paysAndShips, { requests: { shop: ["pay"] } }), { strict: true });
+    expect([verdict, report]).toEqual(["accepted", expect.stringContaining("several actions: pay: pay, ship")]);
+  });
+});
