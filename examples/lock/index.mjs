@@ -57,6 +57,9 @@ export default {
   // The maximum number of model states to visit in finding the model actions of one step of the code.
   // maxMatchStates: 10_000,
 
+  // A request must match its own action, once. Each entry names an input, and other actions that its step may match.
+  // sequences: [["release:", "release", "request"]],
+
   // Named searches, each of which adjusts the settings above. `lockstep compare` runs them all, and `--search NAME` one.
   // searches: {
   //   small: {},

@@ -20,7 +20,7 @@ export const codeRules = {
   "own-action": {
     title: "A request is not matched with its own action",
     explanation:
-      "The model can follow the step only with other actions than the one that was requested. This is a violation in a strict check, and a warning otherwise.",
+      "The model can follow the step only with other actions than the one that was requested, or by repeating or undoing it. If the step is intended, declare its actions in `sequences`. This is a violation in a strict check, and a warning otherwise.",
   },
   "excluded-request": {
     title: "The code mishandles a request that the model excludes",

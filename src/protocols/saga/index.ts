@@ -12,8 +12,11 @@ const from = "traveller";
 
 const saga: Protocol = {
   model: { ...Saga, config: "small" },
-  // A compensation is retried by sending it again.
-  sequences: [["retry:", "compensate"]],
+  // A compensation is retried by sending it again. An abort with nothing to undo ends at once.
+  sequences: [
+    ["retry:", "compensate"],
+    ["deadline:", "abortSaga", "endCompensation"],
+  ],
   strict: true,
   searches: {
     small: {},

@@ -70,13 +70,13 @@ export class SeedJobRunner {
       yield;
       onSeed(seed);
       const attempt = yield* simulator.start(seed);
-      const warnings = [...simulator.warnings()];
-      if (attempt.failure) return void runs.push({ warnings });
+      if (attempt.failure) return void runs.push({ warnings: [...simulator.warnings()] });
       const summary = this.#campaign.validate === "none" ? undefined : attempt.summary?.();
       const checked = validate && !attempt.isCutShort ? yield* validate(seed, Number.POSITIVE_INFINITY) : undefined;
       const validation = checked?.verdict.kind === "stopped" ? undefined : checked?.verdict;
       // The later runs still count, because a campaign validates its runs only after a batch of them.
       if (validation?.kind === "violated") validate = undefined;
+      const warnings = [...simulator.warnings()];
       runs.push({ attempt, summary: summary && { ...summary, kinds: new Map(summary.kinds) }, validation, warnings });
     }
   }

@@ -16,6 +16,7 @@ import {
   RequestRule,
   type RequestSettings,
   type SentMessage,
+  type StepInput,
   summaryOf,
   type TargetValue,
 } from "../../../traces/matching/index.ts";
@@ -102,14 +103,21 @@ export class StepMatcher {
   looseMatch(step: CodeStep, accepts: (explained: Explained) => boolean): LooseMatch | undefined {
     const targets = this.#targetsOf(step);
     if (!targets.every((target) => target !== undefined)) return undefined;
-    const [path] = matchesOf(step, this.#problemOf(step, targets, this.#messagesOf(step), accepts)).found;
+    const problem = this.#problemOf(step, targets, this.#messagesOf(step), accepts);
+    // Independent actions match in any order, and the one that begins with the request's action explains most.
+    const lenient = this.#ruleOf(step, targets, { initiatorOf: () => "node" });
+    const path = matchesOf(step, { ...problem, rule: lenient }).found[0] ?? matchesOf(step, problem).found[0];
     return path && this.#ruleOf(step, targets)?.looseMatchOf(path.steps, path.origin ?? step.states[0]!);
   }
 
-  #ruleOf({ effects, whole }: CodeStep, targets: readonly TargetValue[]): RequestRule | undefined {
+  #ruleOf(
+    { effects, whole }: CodeStep,
+    targets: readonly TargetValue[],
+    changes?: Partial<StepInput>,
+  ): RequestRule | undefined {
     const { call, steps } = whole ?? effects;
     const input = call?.node.requests.inputOf(call.before, call.input, steps);
-    return input && new RequestRule(input, this.#settings.requests, targets, whole !== undefined);
+    return input && new RequestRule({ ...input, ...changes }, this.#settings.requests, targets, whole !== undefined);
   }
 
   #match(

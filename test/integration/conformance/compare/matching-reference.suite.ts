@@ -2,12 +2,14 @@
  * Compares the directed search for the model actions of a step with a plain search, on random models. The plain search
  * takes every action of the node with every value of its parameters, in every order.
  */
+
 import { expect, it } from "vitest";
 import type { Machine, State } from "../../../../src/checker/interpreter/index.ts";
 import { comparedFields } from "../../../../src/conformance/compare/code/compared-fields.ts";
 import type { StepEffects } from "../../../../src/conformance/compare/code/node.ts";
 import { ModelSide } from "../../../../src/conformance/compare/product/model-side.ts";
 import { createRandom, type Random } from "../../../../src/conformance/simulation/random.ts";
+import { RequestRule, type StepInput } from "../../../../src/traces/matching/index.ts";
 import type { Sample } from "../../../sample.ts";
 import { machineOf } from "../../../unit/checker/interpreter/spec.ts";
 
@@ -93,6 +95,18 @@ function closure(machine: Machine, start: State): readonly State[] {
   return [...known.values()].filter((state) => inFlight(state).every(({ to }) => to !== "n1"));
 }
 
+/** Like `closure`, for the paths that obey a rule. */
+function closureUnder(rule: RequestRule, machine: Machine, start: State): readonly State[] {
+  const known = new Map([["", { state: start, positions: rule.positionsAfter([], start) }]]);
+  for (const { state, positions: before } of known.values())
+    for (const step of machine.model.actions.flatMap((action) => machine.take(state, { action, self: "n1" }).steps)) {
+      const positions = rule.next(before, step, state);
+      if (positions.length > 0 && inFlight(step.target).filter(({ to }) => to !== "n1").length <= maxSent)
+        known.set(machine.key(step.target) + JSON.stringify(positions), { state: step.target, positions });
+    }
+  return [...known.values()].filter(({ positions }) => rule.accepts(positions)).map(({ state }) => state);
+}
+
 export function stepMatchingTests(sample: Sample): void {
   it("finds the same model states as a plain search, for possible and impossible steps", () => {
     const counts = { matched: 0, rejected: 0, long: 0 };
@@ -101,7 +115,10 @@ export function stepMatchingTests(sample: Sample): void {
       const text = randomModel(random);
       const machine = machineOf(text);
       const actor = { name: "n1", parts: [{ name: "n1", kind: { name: "Node" } }] };
-      const side = new ModelSide(machine, [actor]);
+      const names = machine.model.actions.filter(({ kind }) => kind === "action").map(({ name }) => name);
+      const ruleRandom = createRandom(seed + 1);
+      const sequences = [[ruleRandom.pick(names), `${ruleRandom.pick(names)}+`]];
+      const side = new ModelSide(machine, [actor], { sequences });
       const start = machine.initialStates().states[0]!;
       const reachable = closure(machine, start);
       const fields = comparedFields(machine.model, actor);
@@ -129,6 +146,23 @@ export function stepMatchingTests(sample: Sample): void {
         );
         counts[expected.length > 0 ? "matched" : "rejected"]++;
         if (found.some(({ steps }) => steps.length > 3)) counts.long++;
+        if (round % 9 !== 0) continue;
+        const [type, ofClient, ofNode] = [0, 1, 2].map(() => ruleRandom.pick(names));
+        const input: StepInput = {
+          type: type!,
+          request: { action: type, argumentsOf: () => new Map() },
+          initiatorOf: ({ label: { action } }) =>
+            action.name === ofClient ? "client" : action.name === ofNode ? "node" : "unknown",
+        };
+        const targets = fields.map((field, at) => ({ ...field, value: shown[at]! }));
+        const rule = new RequestRule(input, { sequences, applies: () => true }, targets, false);
+        const allowed = new Set(closureUnder(rule, machine, start).map((state) => machine.key(state)));
+        const requested = { ...effects, call: { node: { requests: { inputOf: () => input } } } };
+        const ruled = side.follow([start], actor, undefined, requested as unknown as StepEffects);
+        expect(
+          ruled.map(({ state }) => machine.key(state)).sort(),
+          `${text}\n${type}: ${textOf(shown, sender)}`,
+        ).toEqual(expected.filter((key) => allowed.has(key)));
       }
     }
     expect(Math.min(...Object.values(counts))).toBeGreaterThan(20);

@@ -25,31 +25,88 @@ const shop = (handlers: Handlers, inputs?: readonly object[], action?: string | 
 
 const plus = (ids: number[], id: number) => [...new Set([...ids, id])].sort();
 const pay: Handlers[string] = ({ paid }, { id }) => ({ paid: plus(paid, id) });
-const payAndShip: Handlers[string] = ({ paid, shipped }, { id }) => ({ paid: plus(paid, id), shipped: plus(shipped, id) });
+const payAndShip: Handlers[string] = ({ paid, shipped }, { id }) => ({
+  paid: plus(paid, id),
+  shipped: plus(shipped, id),
+});
 const send: Handlers[string] = ({ status }) => status === "Open" && { status: "Sent" };
 const audit = () => ({ audited: true });
 const credit = [{ type: "credit", amount: 1 }];
 const flat = (text: string) => text.replace(/\s+/g, " ");
-const outcomeOf = (check: Promise<unknown>) => check.then(() => "passes", ({ message }) => flat(message));
+const outcomeOf = (check: Promise<unknown>) =>
+  check.then(
+    () => "passes",
+    ({ message }) => flat(message),
+  );
 
 describe("compare", () => {
   it.each<[string, Protocol, string, string]>([
     ["skips a stage", shop({ post: send }), "begins with pack", "post: pack post"],
-    ["skips a stage, and names its action", shop({ post: send }, undefined, "post"), "begins with pack", "post: pack post"],
+    [
+      "skips a stage, and names its action",
+      shop({ post: send }, undefined, "post"),
+      "begins with pack",
+      "post: pack post",
+    ],
     ["goes a stage too far", shop({ pack: send }), "pack is overwritten", "pack: pack post"],
-    ["deposits twice", shop({ deposit: (old, { amount }) => ({ balance: old.balance + 2 * amount }) }), "more than once", "deposit: deposit+"],
-    ["deposits too little", shop({ deposit: ({ balance }) => ({ balance: balance + 1 }) }), "deposit is undone", "deposit: deposit withdraw"],
-    ["adds a withdrawal", shop({ withdraw: (old, { amount }) => ({ balance: old.balance + amount }) }), "begins with deposit", "withdraw: deposit"],
+    [
+      "deposits twice",
+      shop({ deposit: (old, { amount }) => ({ balance: old.balance + 2 * amount }) }),
+      "more than once",
+      "deposit: deposit+",
+    ],
+    [
+      "deposits too little",
+      shop({ deposit: ({ balance }) => ({ balance: balance + 1 }) }),
+      "deposit is undone",
+      "deposit: deposit withdraw",
+    ],
+    [
+      "adds a withdrawal",
+      shop({ withdraw: (old, { amount }) => ({ balance: old.balance + amount }) }),
+      "begins with deposit",
+      "withdraw: deposit",
+    ],
     ["ships on payment", shop({ pay: payAndShip }), "ship counts as a client's request", "pay: pay ship"],
     ["acts on a query", shop({ look: audit }), "the request is for look", "look: audit"],
-    ["serves a second request", shop({ audit, pack: () => ({ status: "Packed", audited: true }) }), "audit counts", "pack: pack audit"],
+    [
+      "serves a second request",
+      shop({ audit, pack: ({ status }) => status === "Open" && { status: "Packed", audited: true } }),
+      "audit counts",
+      "pack: pack audit",
+    ],
     ["pays on a timer", shop({ pay, tick: ({ paid }) => ({ paid: plus(paid, 1) }) }), "pay counts", "tick: pay"],
-    ["takes a listed request on a timer", shop({ audit, tick: audit }, [{ type: "audit" }]), "audit counts", "tick: audit"],
-    ["doubles a request with another name", shop({ credit: ({ balance }) => ({ balance: balance + 2 }) }, credit), "another `amount`", "credit: deposit"],
-    ["skips a stage under another name", shop({ dispatch: send }, [{ type: "dispatch" }]), "pack is overwritten", "dispatch: pack post"],
+    [
+      "takes a listed request on a timer",
+      shop({ audit, tick: audit }, [{ type: "audit" }]),
+      "audit counts",
+      "tick: audit",
+    ],
+    [
+      "doubles a request with another name",
+      shop({ credit: ({ balance }) => ({ balance: balance + 2 }) }, credit),
+      "another `amount`",
+      "credit: deposit",
+    ],
+    [
+      "skips a stage under another name",
+      shop({ dispatch: send }, [{ type: "dispatch" }]),
+      "pack is overwritten",
+      "dispatch: pack post",
+    ],
     ["ships under another name", shop({ buy: payAndShip }, [{ type: "buy", id: 1 }]), "ship counts", "buy: pay ship"],
-    ["accepts an argument of another type", shop({ pay: () => ({ paid: [2] }) }, [{ type: "pay", id: "1" }]), "not of the type", "pay: pay"],
-    ["names actions that cancel out", shop({ deposit: () => ({ seen: true }) }, undefined, ["deposit", "withdraw"]), "is undone", "deposit: deposit withdraw"],
+    [
+      "accepts an argument of another type",
+      shop({ pay: () => ({ paid: [2] }) }, [{ type: "pay", id: "1" }]),
+      "not of the type",
+      "pay: pay",
+    ],
+    [
+      "names actions that cancel out",
+      shop({ deposit: () => ({ seen: true }) }, undefined, ["deposit", "withdraw"]),
+      "is undone",
+      "deposit: deposit withdraw",
+    ],
   ])("rejects code that %s, unless that is declared", async (_what, code, why, declared) => {
     const sequences = [declared.split(" ")];
     for (const engine of ["tables", "interpreter"] as const) {
@@ -62,7 +119,10 @@ describe("compare", () => {
 
   it.each<[string, Protocol]>([
     ["an action that the code does not serve", shop({ pay: (...call) => ({ ...pay(...call), audited: true }) })],
-    ["an action that `inputs` omits", shop({ pay: payAndShip, pack: send }, [{ type: "pay", id: 1 }, { type: "pack" }])],
+    [
+      "an action that `inputs` omits",
+      shop({ pay: payAndShip, pack: send }, [{ type: "pay", id: 1 }, { type: "pack" }]),
+    ],
     ["a timer for an action with parameters", shop({ pay, tick: ({ paid }) => ({ shipped: paid }) })],
     ["a request with another name", shop({ credit: ({ balance }) => ({ balance: balance + 1 }) }, credit)],
   ])("accepts %s", async (_what, code) => {
@@ -81,7 +141,9 @@ describe("compare", () => {
     [["pack", "posd"], "did you mean `post`?"],
     [[], "a list of lists of action names"],
   ])("applies the declaration %j", async (items, outcome) => {
-    expect(await outcomeOf(lockstep(shop({ post: send }), {}, { strict: true, sequences: [items] }))).toContain(outcome);
+    expect(await outcomeOf(lockstep(shop({ post: send }), {}, { strict: true, sequences: [items] }))).toContain(
+      outcome,
+    );
   });
 
   it("takes `--sequence` only for programs, and checks its names", async () => {
@@ -127,7 +189,10 @@ describe("a log of steps", () => {
   });
 
   it("lets the header list the requests, and names the matches of several actions", async () => {
-    const { verdict, report } = await conform(model, log(paysAndShips, { requests: { shop: ["pay"] } }), { strict: true });
-    expect([verdict, report]).toEqual(["accepted", expect.stringContaining("several actions: pay: pay, ship")]);
+    const session = createSession(300);
+    const { lines } = log(paysAndShips, { requests: { shop: ["pay"] } });
+    session.files.set("shop.jsonl", lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
+    const { code, text } = await session.run(["conform", model, "shop.jsonl", "--strict"]);
+    expect([code, text]).toEqual([0, expect.stringContaining("several actions: pay: pay, ship")]);
   });
 });
