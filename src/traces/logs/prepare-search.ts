@@ -111,7 +111,9 @@ export function prepareSearch(
     from?.moves.context.matcher.machine ?? limitedMachine(fitted.lean, request.checkpoint, limits.instances);
   const members = new Map(Object.entries(mapping.nodes ?? {}));
   const values = from?.values ?? new ValueReader(members);
-  const matcher = from?.moves.context.matcher ?? new Matcher(machine, header, mapping, values, assumptions.guessing, request.requests);
+  const matcher =
+    from?.moves.context.matcher ??
+    new Matcher(machine, header, mapping, values, assumptions.guessing, request.requests);
   const faults = new MessageFaults(matcher, survey);
   const messages = new MessageTracker(machine, faults, assumptions.guessing);
   const unknown = unknownNames(survey, fitted.whole, mapping, matcher.views);

@@ -32,7 +32,9 @@ export const assumedFaultsOfLog = (report: ConformanceReport): readonly AssumedF
   unloggedFaults(report).map((fault) => faultItemOf(fault, report.mapping, ({ line }) => `${report.path}:${line}`));
 
 export const logWarnings = (report: ConformanceReport): readonly LogWarning[] =>
-  [requestWarnings, faultWarnings, uncheckedWarnings, gapWarnings, propertyWarnings].flatMap((warningsOf) => warningsOf(report));
+  [requestWarnings, faultWarnings, uncheckedWarnings, gapWarnings, propertyWarnings].flatMap((warningsOf) =>
+    warningsOf(report),
+  );
 
 /** Without `--strict`, gaps are only named as not checked. */
 const gapWarnings = ({ strict, conformance: { path } }: ConformanceReport): readonly LogWarning[] =>
