@@ -58,7 +58,7 @@ export default {
   // maxMatchStates: 10_000,
 
   // A request must match its own action, once. Each entry names an input, and other actions that its step may match.
-  // sequences: [["release:", "release", "request"]],
+  // sequences: [["release:", "release", "ask"]],
 
   // Named searches, each of which adjusts the settings above. `lockstep compare` runs them all, and `--search NAME` one.
   // searches: {

@@ -12,7 +12,7 @@ import type { ContractViolation } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
 import { type FaultFreeTrace, formatFaultFreeRun } from "./fault-free-trace.ts";
 import { inputNotes } from "./input-notes.ts";
-import { explainLooseMatch, looseMatchOf } from "./loose-match.ts";
+import { looseMatchNotes, looseMatchOf } from "./loose-match.ts";
 import { type Nearest, nearestTo } from "./nearest-match.ts";
 import { isDeclared } from "./product/activity.ts";
 import type { MatchLimitReached } from "./product/match-limit.ts";
@@ -303,7 +303,13 @@ function explainCodeStep(
   const { machine } = model;
   const { node, input } = event;
   const loose = looseMatchOf(event, pair, model);
-  if (loose) return explainLooseMatch(loose, event, machine);
+  if (loose)
+    return {
+      kind: "model",
+      title: "the code takes a step that its input does not ask for",
+      notes: looseMatchNotes(loose, event, machine),
+      differences: [],
+    };
   const nearest = nearestTo(event, pair, model);
   const { asked, refusals } = refusalsOf(event, pair, model);
   const [difference] = nearest?.differences ?? [];

@@ -2,7 +2,6 @@
 import type { Machine } from "../../checker/interpreter/index.ts";
 import { declarationHint } from "../../traces/logs/index.ts";
 import type { LooseMatch } from "../../traces/matching/index.ts";
-import type { DivergenceExplanation } from "./divergence-explanation.ts";
 import type { ModelSide } from "./product/model-side.ts";
 import type { ProductState } from "./product/product-state.ts";
 import { actionTexts, type CodeEvent } from "./trace-rows.ts";
@@ -20,24 +19,19 @@ export function looseMatchOf(
   return larger.looseMatch(adopted, node, larger.adoptedOpening(opening), larger.adoptedEffects(node, effects));
 }
 
-export function explainLooseMatch(
+export function looseMatchNotes(
   loose: LooseMatch,
   { node, input }: CodeEvent,
   machine: Machine,
-): Omit<DivergenceExplanation, "rows"> {
+): readonly { readonly label: string; readonly text: string }[] {
   const { steps, why, declaration } = loose;
   const flag = node.isProgram ? `, or pass \`--sequence ${declaration.join()}\`` : "";
-  return {
-    kind: "model",
-    title: "the code takes a step that its input does not ask for",
-    notes: [
-      { label: "match", text: actionTexts(steps, machine).join(" · ") },
-      { label: "why", text: why },
-      {
-        label: "do",
-        text: `correct how ${node.parts[0]!.kind.name} handles ${input.type}; ${declarationHint(loose, "the definition")}${flag}`,
-      },
-    ],
-    differences: [],
-  };
+  return [
+    { label: "match", text: actionTexts(steps, machine).join(" · ") },
+    { label: "why", text: why },
+    {
+      label: "do",
+      text: `correct how ${node.parts[0]!.kind.name} handles ${input.type}; ${declarationHint(loose, "the definition")}${flag}`,
+    },
+  ];
 }

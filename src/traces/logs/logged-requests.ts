@@ -12,7 +12,7 @@ import {
   type TargetValue,
 } from "../matching/index.ts";
 import type { ParsedEvent } from "./event-parser.ts";
-import type { Matches } from "./matcher.ts";
+import type { EventMatches } from "./implementation-steps.ts";
 import { compatibleParameters } from "./requested-action.ts";
 import type { ValueReader } from "./values.ts";
 
@@ -45,7 +45,10 @@ export class LoggedRequests {
   }
 
   /** Calls `find` with the rule for an event. If the rule leaves no match, the result's `problem` says why. */
-  match({ line, input, sequences, state, targets, isCut }: RuledEvent, find: (rule: RequestRule) => Matches): Matches {
+  match<Matches extends EventMatches>(
+    { line, input, sequences, state, targets, isCut }: RuledEvent,
+    find: (rule: RequestRule) => Matches,
+  ): Matches {
     let loose: LooseEvent | undefined;
     const applies = (describe: () => LooseMatch): boolean => {
       loose ??= { ...describe(), line };

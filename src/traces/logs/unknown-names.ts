@@ -1,6 +1,8 @@
 /** Finds the names in a log's header and in its network faults that mean nothing in the model. */
+
 import type { HeaderLine } from "../../base/log/index.ts";
 import type { Model } from "../../language/ir/index.ts";
+import { sequencesProblem, withoutLabels } from "../matching/index.ts";
 import { loggedFields } from "./log/line-kinds.ts";
 import type { Survey } from "./log/survey.ts";
 import { type Unchecked, UncheckedData } from "./log/unchecked-data.ts";
@@ -28,12 +30,15 @@ export function unknownNames(
 }
 
 function* headerProblems(
-  { logged, nodes, watched = [] }: HeaderLine,
+  { logged, nodes, watched = [], requests = {}, sequences = [] }: HeaderLine,
   model: Model,
   mapping: Mapping,
 ): Generator<string> {
   yield* unknown("logged", Object.keys(logged), "part of the log format", loggedFields);
   yield* unknown("watched", watched, "a node", nodes);
+  yield* unknown("requests", Object.keys(requests), "a node", nodes);
+  const problem = sequencesProblem(withoutLabels(sequences), model);
+  if (problem !== undefined) yield problem;
   const variables = model.variables.filter(({ storage }) => storage !== "ghost");
   const unknownVariables = (names: readonly string[], owner: string, known: Model["variables"]) =>
     unknown(

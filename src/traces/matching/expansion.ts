@@ -16,9 +16,10 @@ import type { NodeAction } from "./node-actions.ts";
 import { historyKey } from "./observed-choices.ts";
 import { afterStep, emptyOutbox, hasSameAddress, type Outbox, outboxKey, queuesTooMany, unreceived } from "./outbox.ts";
 import { type Candidate, parameterRows, type Row } from "./parameters.ts";
-import type { MatchProblem, Observe, Path, TargetValue } from "./problem.ts";
+import type { MatchProblem, Observe, Path } from "./problem.ts";
 import { type Branch, reduced } from "./reduction.ts";
 import type { Position, RequestRule } from "./request-rule.ts";
+import type { TargetValue } from "./target-value.ts";
 import { mayRise } from "./trends.ts";
 import { valueDistance } from "./value-distance.ts";
 

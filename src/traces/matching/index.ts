@@ -19,7 +19,6 @@ export {
   type MatchProblem,
   type Observe,
   type Path,
-  type TargetValue,
 } from "./problem.ts";
 export { eachRead, readsBeyondVariables, variablesOf } from "./reads.ts";
 export {
@@ -38,4 +37,5 @@ export {
   sequenceText,
   withoutLabels,
 } from "./sequences.ts";
+export type { TargetValue } from "./target-value.ts";
 export { differingParts, isMixtureOf, type PartDifference } from "./value-parts.ts";

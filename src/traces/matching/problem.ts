@@ -1,10 +1,12 @@
 /** The input and the result of the search that matches one step of code with any number of model actions. */
-import type { Attempt, Envelope, Observation, State, Step, Value } from "../../checker/interpreter/index.ts";
+
+import type { Attempt, Envelope, Observation, State, Step } from "../../checker/interpreter/index.ts";
 import type { Action, Variable } from "../../language/ir/index.ts";
 import type { NodeAction, NodeActions } from "./node-actions.ts";
 import type { OutboxRules } from "./outbox.ts";
 import type { Row } from "./parameters.ts";
 import type { RequestRule } from "./request-rule.ts";
+import type { TargetValue } from "./target-value.ts";
 
 /** The default for `maxMatchStates`, in protocol definitions and in the mappings of logs. */
 export const defaultMaxMatchStates = 10_000;
@@ -15,15 +17,6 @@ export interface Path {
   readonly steps: readonly Step[];
   /** The state before the steps. It is needed only if the problem has several. */
   readonly origin?: State;
-}
-
-/** The value that a variable has after the code's step. */
-export interface TargetValue {
-  readonly variable: Variable;
-  readonly owner: string | undefined;
-  readonly value: Value;
-  /** Whether the value was derived from the one before the step. */
-  readonly isRelative?: boolean;
 }
 
 /** Returns what the code did, from which a machine may take the choices of an action. */

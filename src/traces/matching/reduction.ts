@@ -14,7 +14,7 @@ import {
 import type { Message } from "../../language/ir/index.ts";
 import { affects, type NodeAction } from "./node-actions.ts";
 import { isComplete, isNextInChannel, type Outbox, type OutboxRules } from "./outbox.ts";
-import type { TargetValue } from "./problem.ts";
+import type { TargetValue } from "./target-value.ts";
 
 export interface Branch {
   readonly by: NodeAction;

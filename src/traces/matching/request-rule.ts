@@ -6,8 +6,8 @@ import { equal, type State, type Step } from "../../checker/interpreter/index.ts
 import type { Action } from "../../language/ir/index.ts";
 import { summaryOf } from "./action-summary.ts";
 import type { Row } from "./parameters.ts";
-import type { TargetValue } from "./problem.ts";
 import { declarationOf, isNamedBy, nextInSequence, type Sequences, sequencesFor } from "./sequences.ts";
+import type { TargetValue } from "./target-value.ts";
 import { isMixtureOf, isUndone } from "./value-parts.ts";
 
 /** Who may start an action: only a client, only the node itself, or either as far as is known. */
@@ -181,7 +181,9 @@ export class RequestRule {
       if (action.receives) return [start, unrequested];
       const own = this.#input.request!.action;
       if (action.name === own) return [this.#afterOwn(step, before)];
-      if (own === undefined) return [...(isVisible ? [] : [start]), this.#afterFirst(step, before)];
+      if (own === undefined && isVisible) return [this.#afterFirst(step, before)];
+      // A crash may hide the effect of the request's action.
+      if (own === undefined && this.#isInterrupted) return [start, this.#afterFirst(step, before)];
       return [isVisible ? `the match begins with ${action.name}, but the request is for ${own}` : start];
     }
     const { own, effect } = position;

@@ -4,11 +4,20 @@ import type { Step, Value } from "../../../checker/interpreter/index.ts";
 import type { Action } from "../../../language/ir/index.ts";
 import { ConversionError } from "../../../traces/logs/index.ts";
 import { initiatorOf, type Row, type StepInput } from "../../../traces/matching/index.ts";
-import type { NodeContext } from "../../protocol/definition/index.ts";
-import { ImplementationError, serviceEventType } from "../../protocol/runtime/index.ts";
-import type { CodeNode, Input, StepEffects } from "./node.ts";
+import type { Call, NodeContext } from "../../protocol/definition/index.ts";
+import { ImplementationError, serviceEventType, type TypedData } from "../../protocol/runtime/index.ts";
 import type { NodeState } from "./node-state.ts";
 import type { Values } from "./values.ts";
+
+type Input = TypedData & { readonly from: string };
+
+/** The methods of `CodeNode` that are needed here. */
+interface RequestedNode {
+  readonly me: NodeContext;
+  ownInputs(): readonly object[] | undefined;
+  isCalled(name: string): boolean;
+  actsOn(before: NodeState, input: Input): boolean;
+}
 
 /** Returns the types of the listed inputs that do not come from the node itself. */
 export function requestTypesOf(
@@ -20,14 +29,14 @@ export function requestTypesOf(
 }
 
 export class NodeRequests {
-  readonly #node: CodeNode;
+  readonly #node: RequestedNode;
   readonly #values: Values;
   readonly #actionNames: ReadonlySet<string>;
   readonly #messageNames: ReadonlySet<string>;
   /** The types of the clients' requests, if the code lists its `inputs`. */
   readonly #listed: readonly string[] | undefined;
 
-  constructor(node: CodeNode, actions: readonly Action[], values: Values) {
+  constructor(node: RequestedNode, actions: readonly Action[], values: Values) {
     this.#node = node;
     this.#values = values;
     this.#actionNames = new Set(actions.filter(({ kind }) => kind === "action").map(({ name }) => name));
@@ -35,7 +44,7 @@ export class NodeRequests {
     this.#listed = requestTypesOf(node.ownInputs(), node.me);
   }
 
-  inputOf(before: NodeState, input: Input, steps: StepEffects["steps"]): StepInput {
+  inputOf(before: NodeState, input: Input, steps: Call["steps"]): StepInput {
     const given = { type: input.type, request: this.#requestOf(input, steps) };
     // An async service may complete any earlier request when a call of its own ends.
     const listed = input.type === serviceEventType ? [] : this.#listed;
@@ -45,7 +54,7 @@ export class NodeRequests {
     };
   }
 
-  #requestOf(input: Input, steps: StepEffects["steps"]): StepInput["request"] {
+  #requestOf(input: Input, steps: Call["steps"]): StepInput["request"] {
     const { type, from } = input;
     const isFromClient = !this.#node.isCalled(from);
     if (type === serviceEventType) return { action: undefined, argumentsOf: () => new Map() };

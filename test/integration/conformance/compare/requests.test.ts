@@ -68,7 +68,7 @@ describe("compare", () => {
       "withdraw: deposit",
     ],
     ["ships on payment", shop({ pay: payAndShip }), "ship counts as a client's request", "pay: pay ship"],
-    ["acts on a query", shop({ look: audit }), "the request is for look", "look: audit"],
+    ["acts on a query", shop({ look: audit }), "look has no effect", "look: look audit"],
     [
       "serves a second request",
       shop({ audit, pack: ({ status }) => status === "Open" && { status: "Packed", audited: true } }),
