@@ -52,6 +52,8 @@ export class EventReader {
   readonly timeUnits: TimeUnits;
   /** The names of the model's actions that the events so far stand for. */
   readonly actions = new Set<string>();
+  /** The logged names of the handlers for which `args` was present but undefined, so that any message matches. */
+  readonly withUndefinedArgs = new Set<string>();
   readonly #model: Model;
   readonly #mapping: Mapping;
   readonly #signatures = new Map<string, Signature>();
@@ -84,6 +86,7 @@ export class EventReader {
     if (actions.length === 0) return undefined;
     // An undefined field would match anything, so a field that the service has renamed would silently weaken the check.
     if (parameters.length > 0) requireDefined(event, "args");
+    if (signature.fields.length > 0 && "args" in event && event.args == null) this.withUndefinedArgs.add(action);
     if (actions.some(({ process }) => process)) requireDefined(event, "node");
     if (message) requireDefined(event, "from");
     else if (event.from != null)

@@ -129,6 +129,10 @@ export class KeyedLog {
     return this.#reader.actions;
   }
 
+  get withUndefinedArgs(): ReadonlySet<string> {
+    return this.#reader.withUndefinedArgs;
+  }
+
   /** The units, other than milliseconds, in which the logs have their times. */
   get timeUnits(): readonly TimeUnit[] {
     return this.#reader.timeUnits.converted;

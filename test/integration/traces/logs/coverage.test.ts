@@ -1,7 +1,7 @@
 /** Tests that `conform` accounts for every file, line, required action and property, in both log formats. */
 import { describe, expect, it } from "vitest";
 import { type ConformResult, conform, type Mapping } from "../../../../src/index.ts";
-import { read } from "../../../unit/traces/logs/keys/order-logs.ts";
+import { checkModel, read } from "../../../unit/traces/logs/keys/order-logs.ts";
 
 const counter = `param Max = 3
   state n: 0..Max = 0
@@ -146,5 +146,29 @@ describe("several files and containers", () => {
     const files = (time: number) => [[line("up", 1), line("reset", time), line("reset", 3)], [line("up", 900)]];
     expect(outcomeOf(await check(files(2), { ordered: "file" }))).toBe("rejected");
     expect(outcomeOf(await check(files(900), { ordered: "file" }))).toBe("unknown assumed");
+  });
+});
+
+describe("the events of a process", () => {
+  const model = `network unordered capacity 2
+    message Ping { n: 1..2 } from Node to Node
+    process Node as node {
+      action ping { send Ping { n: 1 } to node }
+      on Ping { }
+    }
+    fault restart`;
+
+  it("get a warning if a handler's `args` is undefined", async () => {
+    const lines = [{ action: "ping" }, { action: "on Ping", fields: { n: 2 } }];
+    const check = (field: string) =>
+      checkModel(model, lines, { read: (line) => ({ action: line.action, args: line[field] }) });
+    expect([await check("fields"), await check("body")].map(outcomeOf)).toEqual(["rejected", "accepted mapping"]);
+  });
+
+  it("are listed as skipped if they are restarts outside every key", async () => {
+    const { report } = await checkModel(model, [{ action: "restart" }, { key: "a", action: "ping" }], {
+      required: true,
+    });
+    expect(report).toContain("skipped 1 crash or restart");
   });
 });

@@ -23,6 +23,7 @@ export function assumedFaultsOf({ conformance, mapping }: KeysReport): readonly 
 export function keysWarnings(report: KeysReport): readonly LogWarning[] {
   const kinds = [
     fileWarnings,
+    argumentWarnings,
     faultAssumption,
     excuseAssumption,
     orderAssumption,
@@ -40,6 +41,13 @@ const fileWarnings = ({ conformance: { log } }: KeysReport): readonly LogWarning
     name: `events in ${file}`,
     text: `\`read\` found no event in the lines of ${file}; adapt it to their format, or leave the file out`,
     place: { file, line: 1 },
+  }));
+
+const argumentWarnings = ({ conformance: { log } }: KeysReport): readonly LogWarning[] =>
+  [...log.withUndefinedArgs].map((action) => ({
+    rule: "mapping",
+    name: `defined arguments of ${action}`,
+    text: `\`args\` of \`${action}\` is undefined, so its message's fields are not checked; look for a renamed field, or leave \`args\` out`,
   }));
 
 const propertyWarnings = ({ conformance: { fitted, infeasible, results } }: KeysReport): readonly LogWarning[] =>
