@@ -12,7 +12,7 @@ export const conform = {
     strict: {
       flag: "--strict",
       library: types.boolean,
-      help: "exit 15 if the log conforms only with an unlogged fault, a reordering, or a lost or copied line",
+      help: "exit 15 if the log conforms with a warning, such as an unlogged fault, a reordering or a file without events",
     },
   }),
   ...group("Limits", {

@@ -19,7 +19,8 @@ import { withoutBounds } from "./model/lean-model.ts";
 /** The evaluations that are available from the start, and those that each step adds. */
 const [initialWork, workPerStep] = [500_000, 500];
 const maxCachedStates = 1000;
-const tooExpensive = "it takes too many evaluations at the size of this log";
+/** The only reason to give up that is no sign of a violation. */
+export const tooExpensive = "it takes too many evaluations at the size of this log";
 
 class Infeasible extends Error {}
 

@@ -16,7 +16,7 @@ import { actionNamesOf, loggedNameOf } from "../model/mapping.ts";
 import { checkBoundsOfProperty, NoInitialState } from "../model/out-of-bounds.ts";
 import type { Moves } from "../moves.ts";
 import { type ConformanceRequest, prepareSearch } from "../prepare-search.ts";
-import { RefinementCheck } from "../refinement-check.ts";
+import { RefinementCheck, tooExpensive } from "../refinement-check.ts";
 import type { SearchNode } from "../search-node.ts";
 import { isAssumedFault } from "../silent-steps.ts";
 import type { ValueReader } from "../values.ts";
@@ -212,7 +212,9 @@ export class KeyModel {
       () => new RefinementCheck(property, this.machine.model, this.fitted),
     );
     const result = check.allows(state, before);
-    if (typeof result === "string") cached(this.settings.infeasible, property.name, () => result);
+    const { infeasible } = this.settings;
+    if (typeof result === "string" && (result !== tooExpensive || !infeasible.has(property.name)))
+      infeasible.set(property.name, result);
     return result !== false;
   }
 

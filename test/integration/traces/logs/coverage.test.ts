@@ -100,10 +100,14 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
     ["n div 2", "up reset up up up up up", "accepted"],
     ["n", "up up up up reset", "violated"],
     ["n, Max = 3", "up up up up", "unknown unevaluated-property"],
-    ["n, Max = 1000000", "up", "unknown unevaluated-property"],
   ])("checks the refinement `total = %s` on %s", async (image, actions, outcome) => {
     const more = `refines Growth with { total = ${image} }`;
     expect(outcomeOf(await check(more, actions))).toBe(outcome);
+  });
+
+  it("names a refinement that is too expensive as not checked", async () => {
+    const result = await check("refines Growth with { total = n, Max = 1000000 }", "up");
+    expect(result).toMatchObject({ report: "", notChecked: [{ name: "refinement Growth" }] });
   });
 });
 

@@ -194,7 +194,7 @@ function modelNotes(report: KeysReport): readonly string[] {
   if (never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
   const length = fitted.whole.properties.length - infeasible.size;
   if (length > 0) notes.push(`${plural(length, "property holds", "properties hold")} after every checked event`);
-  notes.push(...unevaluatedNotes(fitted));
+  notes.push(...unevaluatedNotes(fitted, infeasible));
   if (log.hasKeys) notes.push("each key was checked by itself, so properties across keys were not");
   return notes;
 }

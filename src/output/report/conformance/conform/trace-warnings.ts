@@ -10,7 +10,7 @@ import {
 } from "../../../../traces/logs/index.ts";
 import { plural } from "../../text/numbers.ts";
 import { type AssumedFaultItem, faultCountsText, faultItemOf, faultPlacesText } from "./assumptions.ts";
-import { type ConformanceReport, infeasibleText } from "./trace-lines.ts";
+import { type ConformanceReport, infeasibleRefinements } from "./trace-lines.ts";
 import { unevaluatedWarnings } from "./unevaluated.ts";
 import type { LogWarning } from "./warnings.ts";
 
@@ -42,10 +42,7 @@ const gapWarnings = ({ strict, conformance: { path } }: ConformanceReport): read
 
 function propertyWarnings({ conformance: { fitted, path, result } }: ConformanceReport): readonly LogWarning[] {
   if (result.verdict !== "accepted") return [];
-  const infeasible = path.invariants.flatMap(({ property, ending }) =>
-    ending?.kind === "infeasible" ? [[property.name, infeasibleText(ending)] as const] : [],
-  );
-  return unevaluatedWarnings(fitted, new Map(infeasible));
+  return unevaluatedWarnings(fitted, infeasibleRefinements(path));
 }
 
 const uncheckedWarnings = ({ path: file, conformance }: ConformanceReport): readonly LogWarning[] =>

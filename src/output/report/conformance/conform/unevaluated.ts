@@ -1,6 +1,6 @@
 /** Reports the properties that were not evaluated on a log of either format: as checks, notes and warnings. */
 
-import type { Conformance, UnevaluatedProperty } from "../../../../traces/logs/index.ts";
+import { type Conformance, tooExpensive, type UnevaluatedProperty } from "../../../../traces/logs/index.ts";
 import type { Checked, CheckOutcome, CheckSubject } from "../../checks/checked.ts";
 import type { LogWarning } from "./warnings.ts";
 
@@ -30,7 +30,12 @@ export const unevaluatedChecks = (
     ...(cause === "ignored" ? { verdict: "not requested", reason: reasons.ignored } : notChecked(reasons[cause])),
   }));
 
-export function unevaluatedNotes({ unevaluated, whole }: FittedModel): readonly string[] {
+/** The reason for each refinement that could not be checked, by name. */
+type Infeasible = ReadonlyMap<string, string>;
+
+const isTooExpensive = ([, reason]: readonly [string, string]): boolean => reason.endsWith(tooExpensive);
+
+export function unevaluatedNotes({ unevaluated, whole }: FittedModel, infeasible: Infeasible): readonly string[] {
   const note = (wanted: UnevaluatedProperty["cause"], label: string) => {
     const names = unevaluated
       .filter(({ cause }) => cause === wanted)
@@ -41,20 +46,18 @@ export function unevaluatedNotes({ unevaluated, whole }: FittedModel): readonly 
     return names.length === 0 ? [] : [`${label}: ${names.join(", ")}${more}`];
   };
   return [
+    ...[...infeasible].filter(isTooExpensive).map(([name, reason]) => `not checked: refinement ${name}: ${reason}`),
     ...note("irrefutable", "not checked, because no finite log can violate them"),
     ...note("history", "not checked, but `check history` decides them"),
   ];
 }
 
-/** `infeasible` has the reason for each refinement that could not be checked, by name. */
-export function unevaluatedWarnings(
-  { unevaluated }: FittedModel,
-  infeasible: ReadonlyMap<string, string>,
-): readonly LogWarning[] {
+export function unevaluatedWarnings({ unevaluated }: FittedModel, infeasible: Infeasible): readonly LogWarning[] {
   const unsupported = unevaluated.flatMap(({ property, cause }) => (cause === "unsupported" ? property.name : []));
-  const [first] = [...infeasible.keys(), ...unsupported];
+  const doubtful = [...infeasible].filter((one) => !isTooExpensive(one));
+  const first = doubtful[0]?.[0] ?? unsupported[0];
   if (first === undefined) return [];
-  const lines = [...infeasible].map(([name, reason]) => `refinement ${name}: ${reason}`);
+  const lines = doubtful.map(([name, reason]) => `refinement ${name}: ${reason}`);
   if (unsupported.length > 0) lines.push(`${unsupported.join(", ")}: ${reasons.unsupported}`);
   const text = `the log could violate properties that were not fully checked; to accept that, add \`properties: { ${first.includes(".") ? JSON.stringify(first) : first}: { ignore: "why" } }\` to the mapping`;
   return [{ rule: "unevaluated-property", name: "no unevaluated property", text, lines }];
