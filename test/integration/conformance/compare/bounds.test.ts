@@ -196,7 +196,7 @@ describe("a search that its bounds stop before every claim", () => {
   it("names the bound if every step is cut, even without claims", async () => {
     const error = await errorOf(run(counterModel("0..9", "bound n < Max"), counter, { set: { Max: 0 } }));
     expect(error.checks[0].reason).toBe(
-      "every step of the code exceeds the model's bounds; raise Max with `set: { Max: 1 }`",
+      "no step of the code matches an action within the model's bounds; raise Max with `set: { Max: 1 }`",
     );
   });
 

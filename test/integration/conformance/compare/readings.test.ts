@@ -8,6 +8,7 @@ import {
   program,
   type Readings,
   rules,
+  type Step,
   simulate,
 } from "../../../../src/index.ts";
 import { RunningSystem } from "../../../unit/conformance/cluster/running-system.ts";
@@ -33,8 +34,11 @@ const looking = (readings: Readings["look"], step: Process["step"], more: Partia
     Node: {
       readings: { look: readings },
       inputs: () => [{ type: "look", from: "client" }],
-      recover: (disk) => ({ ...disk }),
-      step: (state, input, me) => (input.type === "look" ? step(state, input, me) : undefined),
+      recover: (disk) => ({ ...disk, hasLooked: false }),
+      step(state, input, me) {
+        const result = input.type === "look" ? (step(state, input, me) as Step | undefined) : undefined;
+        return result?.state ? { ...result, state: { ...result.state, hasLooked: true } } : result;
+      },
     },
   },
   ...more,
@@ -81,13 +85,10 @@ describe("the model's clock", () => {
 
   it("may differ between nodes", async () => {
     const seen = new Set<string>();
-    const processes = {
-      Server: {
-        ...limiter({ now: { clock: "skewed", unit: 5 } }),
-        step: () => ({ state: { next: 0, isAsked: true } }),
-      },
-    };
-    const record = ({ me, input }: Call) => void (input?.type === "admit" && seen.add(`${me.name} ${input.now}`));
+    const code = limiter({});
+    const readings = { ...code.readings, restart: { now: { clock: "skewed", unit: 5 } } };
+    const processes = { Server: { ...code, readings } };
+    const record = ({ me, input }: Call) => void (input?.type === "restart" && seen.add(`${me.name} ${input.now}`));
     await compared({ model: limiterModel, processes, contract: { record } });
     expect([...seen].sort()).toEqual(["s1 0", "s1 5", "s2 0", "s2 5"]);
   });

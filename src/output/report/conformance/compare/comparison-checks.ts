@@ -108,7 +108,7 @@ function searchOutcome({ statistics, explanation, empty, asked: requested }: Com
   const reason = !isComplete
     ? `the code takes no step that matches an action in the first ${plural(statistics.pairs, "product state")}`
     : cut > 0
-      ? "every step of the code exceeds the model's bounds; raise the bounds"
+      ? "no step of the code matches an action within the model's bounds; raise the bounds"
       : "the code does not react to any event with a step that matches an action of the model";
   return { verdict: "undecided", reason };
 }

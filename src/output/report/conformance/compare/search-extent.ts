@@ -80,7 +80,7 @@ export function emptySearchReason(
   const which = claims?.reached.length ? "`reachable` claim that depends on its steps" : "`reachable` claim";
   const problem =
     lacks === "steps"
-      ? "every step of the code exceeds the model's bounds"
+      ? "no step of the code matches an action within the model's bounds"
       : `steps were cut, and the code ${claims?.undecided.length ? "was not seen to reach any" : "reaches no"} ${which}`;
   if (!settings) return `${problem}; ${bound.settings.length > 0 ? "raise" : "relax"} ${bound.text}`;
   return `${problem}; raise ${Object.keys(settings).join(" and ")} with \`${settingsText(settings, syntax)}\``;
