@@ -233,7 +233,10 @@ function inputsOf(protocol: Protocol, model: Model): SimulationConfig["inputs"] 
       name: name as string,
       kind: model.processes.find((process) => process.name === kind)!,
     }));
-    return state ? actionInputs({ machine, actionsOf }, state, { parts }, values) : [];
+    // These runs cannot be repeated with the rule relaxed, so only a strict definition gets excluded requests.
+    const checksArgumentsOf = ({ name }: { readonly name: string }): boolean =>
+      protocol.strict === true && !protocol.processes[code]?.assumeValid?.includes(name);
+    return state ? actionInputs({ machine, actionsOf }, state, { parts, checksArgumentsOf }, values) : [];
   };
   return (name) => {
     const inputs = known.get(name) ?? find(nodesOf(model, protocol.processes).find(({ me }) => me.name === name)!);

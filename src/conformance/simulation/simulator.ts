@@ -17,6 +17,7 @@ import {
   processesOf,
   startFailuresOf,
   uncomparedNames,
+  unofferedRequestsOf,
   unusedNameWarnings,
 } from "../compare/index.ts";
 import type { MergedStates, Protocol } from "../protocol/definition/index.ts";
@@ -84,7 +85,7 @@ export interface Attempt
 }
 
 /** The parts of a definition that runs can decide, in addition to its rules. */
-export interface SimulationScope {
+export interface SimulationScope extends ReturnType<typeof unofferedRequestsOf> {
   readonly hasGoal: boolean;
   readonly hasWorkload: boolean;
   /** Whether each seed has a second run, in which nodes join and leave. */
@@ -149,6 +150,7 @@ export function simulatorOf(definition: Protocol, models: Models): Simulator {
     hasWorkload: protocol.workload !== undefined,
     changesMembership: !runs.isModelDriven && changesMembership(protocol),
     outputChecks: Object.keys(protocol.output ?? {}),
+    ...(protocol.workload ? {} : unofferedRequestsOf(models.model, protocol.processes)),
     uncompared: uncomparedNames(models.model, protocol.processes),
     object: specification && { name: specification.name, isPromised },
   };

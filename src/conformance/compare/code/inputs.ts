@@ -20,7 +20,7 @@ interface InputContext {
 
 interface Recipient extends Pick<Actor, "parts"> {
   /** Whether to offer requests that the action's domains exclude. It is called only if there are some. */
-  checksArgumentsOf?(action: Action): boolean;
+  checksArgumentsOf(action: Action): boolean;
 }
 
 /** The arguments of a request, by the ids of the parameters. */
@@ -50,7 +50,7 @@ export function actionInputs(
       rows = rows.flatMap(({ locals, isExcluded }) => {
         const included = machine.items(parameter.domain, state, undefined, locals, self) ?? [];
         const excluded = excludedArguments(action, parameter, included, { machine, state, self, locals });
-        const items = excluded.length > 0 && node.checksArgumentsOf?.(action) ? [...included, ...excluded] : included;
+        const items = excluded.length > 0 && node.checksArgumentsOf(action) ? [...included, ...excluded] : included;
         return items.map((item, at) => ({
           locals: new Map(locals).set(parameter.local.id, item),
           isExcluded: isExcluded || at >= included.length,

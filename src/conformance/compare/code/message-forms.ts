@@ -8,10 +8,14 @@ import type { Message } from "../../../language/ir/index.ts";
 import { ImplementationError } from "../../protocol/runtime/index.ts";
 import { questionText } from "../program/program-json.ts";
 import { exactText } from "../purity/exact-text.ts";
-import type { CodeNode } from "./node.ts";
 import type { Payloads } from "./payloads.ts";
 
-type Receiver = Pick<CodeNode, "isCalled" | "isProgram" | "rules">;
+/** An implemented node. */
+interface Receiver {
+  readonly isProgram: boolean;
+  readonly rules: { applies(rule: "sent-message"): boolean };
+  isCalled(name: string): boolean;
+}
 
 export class MessageForms {
   /** The names of the tracked message types. The search restarts when one is added. */
