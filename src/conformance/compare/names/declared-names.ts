@@ -6,12 +6,11 @@ import { type Model, symmetricTypesIn } from "../../../language/ir/index.ts";
 import { byzantineCodeOf, type Processes, type Protocol, processProperties } from "../../protocol/definition/index.ts";
 import { isRecord } from "../../protocol/runtime/index.ts";
 import { comparedVariables } from "../code/compared-fields.ts";
-import type { ProtocolWarning } from "../warning.ts";
-import { ignoredKeys, ignoredName } from "./ignored-name.ts";
+import { ignoredKeys, ignoredName, type NameWarning } from "./ignored-name.ts";
 
 type Definition = Omit<Protocol, "model"> & Partial<Pick<Protocol, "model">>;
 
-export function unknownNameWarnings(model: Model, protocol: Definition): readonly ProtocolWarning[] {
+export function unknownNameWarnings(model: Model, protocol: Definition): readonly NameWarning[] {
   const { processes, goal, membership, values, model: reference } = protocol;
   const types = values ? [...new Set(symmetricTypesIn(model).map(({ name }) => name))] : [];
   return [
@@ -29,11 +28,7 @@ export function unknownNameWarnings(model: Model, protocol: Definition): readonl
   ];
 }
 
-function showsWarnings(
-  model: Model,
-  name: string,
-  { shows, also = [] }: Processes[string],
-): readonly ProtocolWarning[] {
+function showsWarnings(model: Model, name: string, { shows, also = [] }: Processes[string]): readonly NameWarning[] {
   const where = `the \`shows\` of ${name}`;
   if (typeof shows === "function") {
     const remedy = "give a function for each variable, as in `shows: { holder: (state) => state.owner }`";
@@ -46,7 +41,7 @@ function showsWarnings(
   return ignoredKeys(shows, known, where, "a durable or volatile variable of that process");
 }
 
-function recipientWarnings(model: Model, goal: Protocol["goal"]): readonly ProtocolWarning[] {
+function recipientWarnings(model: Model, goal: Protocol["goal"]): readonly NameWarning[] {
   const known = model.processes.flatMap(({ name, members }) => [name, ...members]);
   return (goal?.requests ?? []).flatMap(({ type, to }) => {
     if (to === undefined || known.includes(to)) return [];

@@ -1,14 +1,13 @@
 /** Builds the warnings about names in a definition that have no effect. */
 import { closest } from "../../../base/source/index.ts";
-import type { ProtocolWarning } from "../warning.ts";
+import type { CodeWarning } from "../../../instrumentation/interception/index.ts";
+
+export interface NameWarning extends CodeWarning {
+  readonly rule: "ignored-name" | "absent-variable";
+}
 
 /** The hint suggests the closest of the `candidates`, or else is `remedy`. */
-export function ignoredName(
-  name: string,
-  message: string,
-  candidates: Iterable<string>,
-  remedy: string,
-): ProtocolWarning {
+export function ignoredName(name: string, message: string, candidates: Iterable<string>, remedy: string): NameWarning {
   const near = closest(name, candidates);
   return { rule: "ignored-name", call: name, message, hint: near ? `did you mean \`${near}\`?` : remedy };
 }
@@ -19,7 +18,7 @@ export const ignoredKeys = (
   known: readonly string[],
   where: string,
   kind = "one of its properties",
-): readonly ProtocolWarning[] =>
+): readonly NameWarning[] =>
   Object.entries(object ?? {})
     .filter(([key, value]) => value !== undefined && !known.includes(key))
     .map(([key]) =>

@@ -5,8 +5,7 @@ import { type NodeContext, type Processes, type Protocol, ruleNamesOf } from "..
 import { everyInput, resolveReadings, type TypedData } from "../../protocol/runtime/index.ts";
 import { comparedVariables, uncomparedBy } from "../code/compared-fields.ts";
 import { nodesOf } from "../code/membership.ts";
-import type { ProtocolWarning } from "../warning.ts";
-import { ignoredKeys, ignoredName } from "./ignored-name.ts";
+import { ignoredKeys, ignoredName, type NameWarning } from "./ignored-name.ts";
 import { definitionOwner, namesIn, type Use } from "./name-recorder.ts";
 
 /** The code of one node, with the names that the nodes of its type have used. */
@@ -25,7 +24,7 @@ export function unusedNameWarnings(
   model: Model,
   { processes, workload, commands, goal }: Omit<Protocol, "model">,
   uses: readonly string[],
-): readonly ProtocolWarning[] {
+): readonly NameWarning[] {
   const yielded = namesIn(uses, definitionOwner, "yielded");
   const hasOtherInputs = commands !== undefined || (workload !== undefined && yielded.length === 0);
   const nodes = nodesOf(model, processes).map(({ code: owner, me }): UsedCode => {
@@ -68,12 +67,12 @@ const modelInputsOf = ({ actions, messages }: Model, kinds: readonly string[]): 
 ];
 
 /** An absent value counts as `None`, so an `Option` under another name would agree with a model that does nothing. */
-function* absentVariables({ model, owner, code, me, used }: UsedCode): Generator<ProtocolWarning> {
+function* absentVariables({ model, owner, code, me, used }: UsedCode): Generator<NameWarning> {
   for (const kind of Object.keys(me.names))
     for (const { name, type } of comparedVariables(model, kind, uncomparedBy(model, code))) {
       if (type.kind !== "option") continue;
       const key = [`${kind}.${name}`, name].find((one) => code.shows?.[one]);
-      const warning = (cause: string, hint: string): ProtocolWarning => ({
+      const warning = (cause: string, hint: string): NameWarning => ({
         rule: "absent-variable",
         call: `${kind}.${name}`,
         message: `${kind}.${name} always counts as \`None\`, because ${cause}`,
@@ -97,7 +96,7 @@ function* absentVariables({ model, owner, code, me, used }: UsedCode): Generator
 function* unusedReadings(
   { owner, code, me, modelInputs, used }: UsedCode,
   hasOtherInputs: boolean,
-): Generator<ProtocolWarning> {
+): Generator<NameWarning> {
   const known = [...modelInputs, ...used("input"), ...ruleNamesOf(code.step)];
   for (const type of Object.keys(resolveReadings(code.readings, me)))
     if (type !== everyInput && !known.includes(type) && (!hasOtherInputs || closest(type, known)))
@@ -110,7 +109,7 @@ function* unusedReadings(
 }
 
 /** A reading may be needed only beyond the bounds, so it is reported only if the code looks for another field in vain. */
-function* unreadReadings({ owner, code, me, used }: UsedCode): Generator<ProtocolWarning> {
+function* unreadReadings({ owner, code, me, used }: UsedCode): Generator<NameWarning> {
   const absent = used("read").filter((field) => !used("given").includes(field));
   if (absent.length === 0) return;
   for (const field of Object.values(resolveReadings(code.readings, me)).flatMap((fields) => Object.keys(fields)))
@@ -124,7 +123,7 @@ function* unreadReadings({ owner, code, me, used }: UsedCode): Generator<Protoco
 }
 
 /** Reports a rule that was never called, if an input with a similar name has no rule. */
-function* misspeltRules({ owner, code, modelInputs, used }: UsedCode): Generator<ProtocolWarning> {
+function* misspeltRules({ owner, code, modelInputs, used }: UsedCode): Generator<NameWarning> {
   const rules = ruleNamesOf(code.step);
   const withoutRule = used("input").filter((type) => !rules.includes(type));
   for (const name of rules)
@@ -136,7 +135,7 @@ function* misspeltRules({ owner, code, modelInputs, used }: UsedCode): Generator
       );
 }
 
-function* misspeltInputs(node: UsedCode): Generator<ProtocolWarning> {
+function* misspeltInputs(node: UsedCode): Generator<NameWarning> {
   const { owner, code, me, modelInputs, used } = node;
   yield* misspeltRequests((code.inputs?.(me) ?? []) as readonly TypedData[], [node], `the \`inputs\` of ${owner}`);
   const type = code.detector?.(me.name).type;
@@ -153,7 +152,7 @@ function* misspeltRequests(
   requests: readonly { readonly type: string }[],
   nodes: readonly UsedCode[],
   where: string,
-): Generator<ProtocolWarning> {
+): Generator<NameWarning> {
   const known = nodes.flatMap(({ code, modelInputs, used }) => [
     ...modelInputs,
     ...used("handled"),
@@ -175,5 +174,5 @@ function* misspeltRequests(
 }
 
 /** For a name that correct code may have: warns only if one of the `candidates` is similar. */
-const likelyTypo = (name: string, message: string, candidates: readonly string[]): readonly ProtocolWarning[] =>
+const likelyTypo = (name: string, message: string, candidates: readonly string[]): readonly NameWarning[] =>
   closest(name, candidates) ? [ignoredName(name, message, candidates, "")] : [];
