@@ -40,7 +40,7 @@ export const codeRules = {
   "skipped-search": {
     title: "An inherited search does not suit the model",
     explanation:
-      'The search comes from a bundled protocol, and sets a parameter that your model lacks or ignores. List the searches that you want.\n\n    export default { ...raft, model: "mine.spec", searches: { small: raft.searches.small } };',
+      'The search comes from a bundled protocol, and sets a parameter that your model lacks or ignores. List the searches that you want.\n\n    export default { ...bundled, model: "mine.spec", searches: { small: bundled.searches.small } };',
   },
   "absent-variable": {
     title: "The code never has a value for an `Option` variable",
