@@ -64,6 +64,8 @@ const quorumReplication: Protocol = {
   strict: true,
   dataVersion: 2,
   set: { Coordinators: 1, Operations: 2, MinReplicas: 1 },
+  // Before it announces a configuration, a client transfers the value with a read.
+  sequences: [["announce:", "read"]],
   searches: {
     small: {},
     // A read returns before its repair is complete.

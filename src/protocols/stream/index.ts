@@ -70,6 +70,8 @@ const stream: Protocol = {
   strict: true,
   dataVersion: 2,
   set: { Sources: 1, Events: 1, Windows: 1, Buffer: 100, DetectsIdle: false, Restarts: 0, Resets: 0 },
+  // A producer appends a batch of events at once.
+  sequences: [["append:", "append+"]],
   searches: {
     small: {},
     // A restart of the source, the operator or the coordinator.

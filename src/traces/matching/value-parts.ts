@@ -73,11 +73,11 @@ export function differingParts(one: Part, other: Part, show: Show = () => "", pa
 }
 
 /**
- * Whether every part that changes from `before` to `value` is changed back in `after`. For a number, a move in the
- * opposite direction is enough.
+ * Whether `after` takes back the change from `before` to `value`: each part is as before, or is a number that has moved
+ * in the opposite direction.
  */
 export function isUndone(value: Part, before: Part, after: Part): boolean {
-  if (isSame(value, before) || isSame(before, after)) return true;
+  if (isSame(before, after)) return true;
   if (typeof value === "number" && typeof before === "number" && typeof after === "number")
     return (value - before) * (after - value) < 0;
   return alignedParts([value, before, after])?.every(({ parts }) => isUndone(parts[0], parts[1], parts[2])) ?? false;
