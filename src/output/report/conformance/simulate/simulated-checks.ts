@@ -118,12 +118,9 @@ function sizeOutcome(size: SizeResult): CheckOutcome {
 function validationOutcome({ result, syntax }: SimulationReportInput): CheckOutcome {
   const isEmpty = sumOverSizes(result, ({ validated }) => validated.events) === 0;
   const dropped = isEmpty || result.validation === "all" ? runsWith(result, "inapplicable") : undefined;
-  const empty =
-    validatedRuns(result) > 0
-      ? "the runs have no events that the model can see"
-      : "the time limit left no time to validate a run";
-  const reason = runsWith(result, "undecided") ?? dropped ?? (isEmpty ? empty : undefined);
-  if (reason === undefined) return holds;
+  const late = validatedRuns(result) === 0 ? "the time limit left no time to validate a run" : undefined;
+  const reason = runsWith(result, "undecided") ?? dropped ?? late;
+  if (reason === undefined) return isEmpty ? notChecked("the runs have no events that the model can see") : holds;
   return undecided(`${reason}; ${optionNamer("simulate", syntax)("validate", "none")} skips this check`);
 }
 
