@@ -1,14 +1,17 @@
 /** Runs the model checker as a part of `compare`: on the current thread, and under the limits of its runner. */
+import { performance } from "node:perf_hooks";
 import type { Runner, Stop } from "../../base/row-search/index.ts";
 import type { CheckerEnvironment } from "../../checker/driver/index.ts";
-import { libraryEnvironment } from "../environment.ts";
+import { cancellable } from "../../host/cancellable.ts";
+import { createComputer } from "../../host/host.ts";
 
 /** The checker sees most limits of the runner as an interrupt, so `onStop` receives the real one. */
 export function nestedEnvironment(runner: Runner, onStop?: (stop: Stop) => void): CheckerEnvironment {
-  const own = libraryEnvironment(undefined);
   const handlers = new Set<() => void>();
   return {
-    ...own,
+    now: () => performance.now(),
+    // With one core, no worker is started.
+    computer: { ...createComputer(new URL("about:blank")), cores: 1 },
     onInterrupt(handler) {
       handlers.add(handler);
       return () => handlers.delete(handler);
@@ -20,7 +23,7 @@ export function nestedEnvironment(runner: Runner, onStop?: (stop: Stop) => void)
       for (const handler of handlers) handler();
     },
     cancellable(work, milliseconds) {
-      const result = runner.runBriefly(() => own.cancellable(work, milliseconds));
+      const result = runner.runBriefly(() => cancellable(work, milliseconds, false));
       if ("value" in result) return result.value;
       onStop?.(result.stop);
       return { ended: result.stop.limit === "time" ? "time" : "interrupted" };

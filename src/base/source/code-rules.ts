@@ -60,12 +60,12 @@ export const codeRules = {
   "broken-design": {
     title: "The code conforms to a model that violates its own properties",
     explanation:
-      "With the settings of the comparison, the model violates an invariant, fails an assertion or has a model error. Conformance then guarantees nothing, so fix the model first. If a property is not meant to hold, say so in a `check`, and select that with `config`.\n\n    check weak expect violates OneHolder",
+      "With the settings of the comparison, the model violates an invariant, fails an assertion or has a model error. Conformance then guarantees nothing, so fix the model first. If a property is not meant to hold, list it in the definition's `unchecked`, or select a `check` that expects its violation.\n\n    check weak { } expect violates OneHolder",
   },
   "unchecked-design": {
     title: "A limit stopped the check of the model's invariants",
     explanation:
-      "After a comparison, the model is searched for violations of its invariants and assertions. It can have far more states than the code reaches. Bound the model, or raise the limit that the hint names. `partial: true` accepts an incomplete search.",
+      'After a comparison, the model is searched for violations of its invariants and assertions. It can have far more states than the code reaches. Bound the model, or raise the limit that the hint names. `unchecked: "all"` in the definition skips this check.',
   },
   "incomplete-simulation": {
     title: "A simulation left out something that was not excluded",

@@ -20,7 +20,13 @@ export function testSearchesOf({ searches, named, bugs }: Subject): readonly Tes
     if (typeof entry !== "string") {
       const [set, pairs, within] = entry;
       const title = `${JSON.stringify(set)}${within ? " with its own bound" : ""}`;
-      return { title, pairs, isLarge: false, applyTo: (protocol) => withSearch(protocol, { set, within }) };
+      // These settings exist to expose bugs of the code, and the design need not hold with them.
+      return {
+        title,
+        pairs,
+        isLarge: false,
+        applyTo: (protocol) => withSearch(protocol, { set, within, unchecked: "all" }),
+      };
     }
     const pairs = named[entry];
     if (pairs === undefined) throw new Error(`the search \`${entry}\` is not listed in \`named\``);

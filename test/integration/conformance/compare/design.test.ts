@@ -1,0 +1,189 @@
+/** Tests that a comparison also checks the invariants and assertions of its model, and names what it leaves out. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { lockstep, simulate } from "lockstep";
+import { afterAll, expect, it, vi } from "vitest";
+import { main } from "../../../../src/apps/cli/main.ts";
+import { disk } from "../../../../src/host/host.ts";
+import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
+
+const home = mkdtempSync(path.join(tmpdir(), "lockstep-design-"));
+const emitWarning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+afterAll(() => {
+  emitWarning.mockRestore();
+  rmSync(home, { recursive: true });
+});
+
+let files = 0;
+function write(extension: string, text: string): string {
+  const file = path.join(home, `rooms-${++files}.${extension}`);
+  writeFileSync(file, text);
+  return file;
+}
+
+const Guest = {
+  recover: ({ booked = false }) => ({ booked }),
+  step: ({ booked }, { type }) =>
+    type === (booked ? "cancel" : "book") ? { state: { booked: !booked }, store: { booked: !booked } } : undefined,
+};
+
+const rooms = (declarations: string, booking = "") => ({
+  processes: { Guest },
+  model: write(
+    "spec",
+    `model Rooms
+param Guests = 2
+process Guest as g[1..Guests] {
+  durable booked: Bool = False
+  action book when not booked {
+    booked := True
+    ${booking}
+  }
+  action cancel when booked { booked := False }
+}
+define bookings = count(g in Guest where g.booked)
+${declarations}
+`,
+  ),
+});
+
+const fits = "invariant Fits: bookings <= 2";
+const crowded = { set: { Guests: 3 } };
+const broken = (text: string) => [{ rule: "broken-design", message: expect.stringContaining(text) }];
+
+it.each([
+  ["invariant Fits", "Fits violated", fits, ""],
+  ["step invariant Fits", "Fits violated", "step invariant Fits: old(bookings) = 2 → bookings <= 2", ""],
+  ["property Fits", "Fits violated", "property Fits: always (bookings <= 2)", ""],
+  [
+    "the invariant part of Fits",
+    "Fits violated",
+    "property Fits: (always (bookings <= 2)) and (eventually (bookings = 1))",
+    "",
+  ],
+  [
+    "invariant Few",
+    "Few violated",
+    "ghost seen: Set<Guest> = {}\ninvariant Few: len(seen) <= 2",
+    "insert self into seen",
+  ],
+  ["the model's assertions", "assertion failed", "", 'assert Guests <= 2, "overbooked"'],
+  ["invariant Defined", "model error", "invariant Defined: 6 mod (3 - bookings) >= 0", ""],
+  ["invariant Any", "model error (range)", "ghost last: 0..2 = 0\ninvariant Any: last <= 2", "last := bookings"],
+])("evaluates %s at the compared size", async (name, title, declarations, booking) => {
+  const protocol = rooms(declarations, booking);
+  const small = await lockstep(protocol, {}, { strict: true });
+  expect(small.checks.slice(1)).toMatchObject([{ name, verdict: "holds" }]);
+  const large = await lockstep(protocol, {}, crowded);
+  expect(large.warnings).toMatchObject(broken(title));
+  expect(large.warnings[0].trace.rows.map(({ what }) => what)).toEqual(
+    Array(booking.includes("assert") ? 1 : 3).fill("book"),
+  );
+  expect(large.checks).toMatchObject([{ name: "conforms to Rooms", verdict: "holds" }]);
+});
+
+it.each([
+  ["expect violates Fits", "expects a violation"],
+  ["checks Bounded expect holds", "`checks`"],
+])("leaves out what the configuration excludes with `%s`", async (clause, reason) => {
+  const protocol = rooms(`${fits}\ninvariant Bounded: bookings <= 3\ncheck default { Guests = 3 } ${clause}`);
+  expect((await lockstep(protocol, {}, { strict: true })).checks.slice(1)).toMatchObject([
+    { name: "invariant Bounded", verdict: "holds" },
+    { name: "Fits", verdict: "not requested", reason: expect.stringContaining(reason) },
+  ]);
+  expect((await lockstep(protocol, {}, { set: { Guests: 4 } })).warnings).toMatchObject(broken("Bounded"));
+});
+
+it("leaves out what a definition or a search lists as `unchecked`", async () => {
+  const protocol = { ...rooms(fits), ...crowded, strict: true };
+  const searches = { one: { unchecked: ["Fits"] }, every: { unchecked: "all" } };
+  const { checks } = await lockstep({ ...protocol, searches }, {}, { search: "all" });
+  expect(checks.flatMap(({ verdict, name }) => (verdict === "not requested" ? name : []))).toEqual([
+    "Fits",
+    "the design",
+  ]);
+  await expect(lockstep({ ...protocol, unchecked: ["Fit"] })).rejects.toThrow("has no property Fit; it has Fits");
+});
+
+it("finds a violation that only the compiled engine reaches", async () => {
+  const protocol = rooms("ghost total: 0..120 = 0\ninvariant Few: total < 120", "total += 1");
+  expect((await lockstep(protocol)).warnings[0].trace.rows).toHaveLength(238);
+});
+
+it("warns of state that is declared volatile although the design needs it", async () => {
+  const model = write(
+    "spec",
+    `model Voucher
+process Shop as shop {
+  volatile used: Bool = False
+  ghost uses: 0..2 = 0
+  action redeem when not used { used := True; uses += 1 }
+}
+fault crash { total: 1 }
+invariant Once: shop.uses <= 1`,
+  );
+  const Shop = {
+    recover: () => ({ used: false }),
+    step: ({ used }, { type }) => (type === "redeem" && !used ? { state: { used: true } } : undefined),
+  };
+  await expect(lockstep(model, { Shop }, { strict: true })).rejects.toThrow(/Once violated.*crash.*redeem/s);
+});
+
+it("searches past a value that outgrows its type, as the comparison does", async () => {
+  const counter = (limit: number) =>
+    write(
+      "spec",
+      `model Counter
+process Node as n[1..3] {
+  volatile total: 0..1 = 0
+  action add { total += 1 }
+}
+invariant Low: count(n in Node where n.total = 1) <= ${limit}`,
+    );
+  const Node = {
+    recover: () => ({ total: 0 }),
+    step: ({ total }, { type }) => (type === "add" ? { state: { total: total + 1 } } : undefined),
+  };
+  expect((await lockstep(counter(3), { Node }, { strict: true })).checks.at(-1).name).toBe("invariant Low");
+  expect((await lockstep(counter(2), { Node })).warnings).toMatchObject(broken("Low"));
+});
+
+it("does not pass off an unfinished search as holding, and warns unless a part was asked for", async () => {
+  const protocol = rooms(
+    "ghost past: 0..9999999 = 0\ninvariant Any: past >= 0",
+    "past := (past * 3 + bookings) mod 9999991",
+  );
+  const results = [await lockstep(protocol), await lockstep(protocol, {}, { partial: true })];
+  expect(results.map(({ warnings }) => warnings?.[0].rule)).toEqual(["unchecked-design", undefined]);
+  for (const { checks, notChecked } of results)
+    expect([checks.length, notChecked]).toMatchObject([1, [{ name: "Any", reason: expect.stringContaining("large") }]]);
+});
+
+it("names what was and was not checked in every report, and fails only if strict", async () => {
+  const { model } = rooms(`${fits}\nproperty Used: eventually (bookings = 1)`);
+  const code = `{ Guest: { recover: ${Guest.recover}, step: ${Guest.step} } }`;
+  const file = write("mjs", `export default { model: ${JSON.stringify(model)}, processes: ${code} };`);
+  const compare = async (...args: string[]) => {
+    const host = { ...createFakeHost(new Map(), { columns: 400 }), ...disk };
+    const exit = await main(["compare", file, ...args], host);
+    return { exit, text: host.written.map(({ text }) => text).join("") };
+  };
+  const junit = path.join(home, "report.xml");
+  expect(await compare("--strict", "--junit", junit)).toEqual({
+    exit: 0,
+    text: expect.stringMatching(/the design satisfies Fits\n.*not checked: Used/),
+  });
+  expect(readFileSync(junit, "utf8")).toMatch(/name="invariant Fits".*\/>\n.*name="Used".*\n *<skipped/);
+  expect(JSON.parse((await compare("--set=Guests=3", "--json")).text)).toMatchObject({
+    exit: 0,
+    lockstep: { warnings: broken("Fits") },
+    notChecked: [{ name: "the rest of the design" }, { name: "Used" }],
+  });
+  expect((await compare("--set=Guests=3", "--strict", "--engine=interpreter")).exit).toBe(15);
+});
+
+it("is named as not checked by `simulate`", async () => {
+  const { notChecked } = await simulate(rooms(fits, 'assert booked, "booked"'), { seeds: 1, ...crowded });
+  expect(notChecked).toMatchObject([{ name: "the model's Fits, the model's assertions" }]);
+});

@@ -1,0 +1,100 @@
+/** Tests that a simulated run is either validated, or affects the verdict. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { simulate } from "lockstep";
+import { afterAll, expect, it } from "vitest";
+import { prepareRuns } from "../../../../src/api/internal/protocol-runs.ts";
+import { files } from "../../../../src/api/model-file.ts";
+import { InternalError } from "../../../../src/base/support/index.ts";
+import { TraceValidator } from "../../../../src/conformance/simulation/trace-validator.ts";
+
+const home = mkdtempSync(path.join(tmpdir(), "lockstep-unvalidated-"));
+afterAll(() => rmSync(home, { recursive: true }));
+
+let models = 0;
+function board({
+  scoreOf = (_random: () => number) => 1,
+  clients = "c[1..Clients]",
+  shown = (score: number) => score,
+} = {}) {
+  const model = path.join(home, `board-${++models}.spec`);
+  writeFileSync(
+    model,
+    `model Board
+param Clients = 1
+message Post { score: 1..2 } from Client to Server
+network unordered
+process Server as s[1..3] {
+  volatile last: 0..2 = 0
+  on Post { last := msg.score }
+}
+process Client as ${clients} {
+  action post(score in 1..2, server in Server) { send Post { score } to server }
+}`,
+  );
+  const Server = {
+    recover: () => ({ last: 0 }),
+    step: (_state, { type, score }) => (type === "Post" ? { state: { last: shown(score) } } : undefined),
+  };
+  return {
+    model,
+    processes: { Server },
+    contract: { any: () => undefined },
+    *workload(_operation, { random }) {
+      yield { to: "s1", request: { type: "Post", score: scoreOf(random) }, within: 0 };
+      yield { within: 300 };
+    },
+  };
+}
+
+const validationOf = async (result: ReturnType<typeof simulate>) =>
+  (await result.catch((error) => error)).checks.find(({ name }) => name.includes("validated runs"));
+const undecided = (reason: RegExp) => ({ verdict: "undecided", reason: expect.stringMatching(reason) });
+
+it("validates every run of correct code, and rejects every run of wrong code", async () => {
+  const { sizes } = await simulate(board(), { seeds: 6, validate: "all", strict: true });
+  expect(sizes[0].validated).toHaveLength(6);
+  const wrong = board({ shown: () => 2 });
+  for (let seed = 1; seed <= 6; seed++)
+    expect((await validationOf(simulate(wrong, { seed, seeds: 1 }))).verdict).toBe("violated");
+});
+
+it.each(["sample", "all"])(
+  "is undecided under `%s` if no run can be validated, and names the step",
+  async (validate) => {
+    expect(await validationOf(simulate(board({ scoreOf: () => 3 }), { seeds: 2, validate }))).toMatchObject(
+      undecided(/c\d sends Post \{"score":3\} to s1/),
+    );
+  },
+);
+
+it("is undecided if the model has too few clients", async () => {
+  expect(await validationOf(simulate(board({ clients: "client" }), { seeds: 3, validate: "all" }))).toMatchObject(
+    undecided(/has clients that Board lacks/),
+  );
+});
+
+it("is undecided under `all` if only some runs cannot be validated, and warns of them in a sample", async () => {
+  const protocol = board({ scoreOf: (random) => (random() < 0.05 ? 3 : 1) });
+  expect(await validationOf(simulate(protocol, { seeds: 10, validate: "all" }))).toMatchObject(undecided(/Post/));
+  const { checks } = await simulate(protocol, { seeds: 60, strict: true }).catch((error) => error);
+  expect(checks.filter(({ verdict }) => verdict !== "holds")).toMatchObject([{ rule: "incomplete-simulation" }]);
+  expect((await validationOf(simulate(protocol, { seeds: 2, validate: "none" }))).verdict).toBe("not requested");
+});
+
+it("writes nothing after `end`, reads a stored trace that heals there, and reports other damage as its own bug", () => {
+  const protocol = board();
+  const options = { set: [], fault: [], validation: {} };
+  const { simulator, models } = prepareRuns({ model: protocol.model, protocol }, options, files);
+  const traces = Array.from({ length: 30 }, (_, seed) => {
+    const lines: string[] = [];
+    simulator.run(seed, (line) => lines.push(line));
+    return lines;
+  });
+  expect(traces.filter((lines) => !lines.at(-1).startsWith('{"end"'))).toEqual([]);
+  const unhealed = traces.find((lines) => lines.findLast((line) => /"heal"|"partition"/.test(line))?.includes("side"));
+  const validator = new TraceValidator(models.validation, new Set(["s1", "s2", "s3"]));
+  expect(validator.validate([...unhealed, '{"fault":"heal"}'], false).kind).toBe("accepted");
+  expect(() => validator.validate([...unhealed, unhealed.at(-1)], false)).toThrow(InternalError);
+});
