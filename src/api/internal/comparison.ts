@@ -1,14 +1,11 @@
 /** Checks a protocol's code against a model file. Shared by the `lockstep` function and the `compare` command. */
 
 import type { OptionSyntax } from "../../base/options/index.ts";
-import type { Stop } from "../../base/row-search/index.ts";
-import type { Diagnostic } from "../../base/source/index.ts";
 import type { Job } from "../../checker/driver/index.ts";
 import { settingTexts } from "../../checker/driver/index.ts";
 import {
   type ComparisonInput,
   compareWithModel,
-  type DivergenceContext,
   type RaisedSettings,
   StrictRules,
   validateComparison,
@@ -18,7 +15,8 @@ import { type Options, type Protocol, type Search, withSearch } from "../../conf
 import { ImplementationError } from "../../conformance/protocol/runtime/index.ts";
 import type { Files } from "../../host/files.ts";
 import { configOf } from "../../host/model-path.ts";
-import { type ComparisonResult, comparisonResult, type NamedSearch } from "../../output/report/conformance/index.ts";
+import { comparisonResult, type NamedSearch } from "../../output/report/conformance/index.ts";
+import type { ComparedFile, NotCompared } from "./comparison-outcome.ts";
 import { validateUnchecked, withDesignCheck } from "./design-check.ts";
 import { emptySearchOf, mayModelReach } from "./empty-search.ts";
 import { validateSequences, withSuitedSettings } from "./inherited-settings.ts";
@@ -47,29 +45,13 @@ export interface ComparisonRequest extends Pick<ComparisonInput, "legacy" | "onC
   readonly syntax?: OptionSyntax;
 }
 
-export interface ComparedFile {
-  readonly result: ComparisonResult;
-  readonly isComplete: boolean;
-  /** Warnings about the deprecated forms in the model. */
-  readonly deprecations: readonly Diagnostic[];
-  /** The trace to a violation, in the format of `replay`. */
-  readonly replaySteps?: readonly string[] | undefined;
-  readonly divergenceContext?: DivergenceContext | undefined;
-}
+export type { ComparedFile, NotCompared };
 
 /** Describes an error that a function of the definition raised before the first step. Any other error is rethrown. */
 export function describeDefinitionError(error: unknown): { readonly problem: string } {
   if (!(error instanceof ImplementationError)) throw error;
   return { problem: [error.message, ...error.details.map((line) => line.replace(/\s+/g, " "))].join("; ") };
 }
-
-/** Why a search could not begin. */
-export type NotCompared =
-  | { readonly diagnostics: readonly Diagnostic[] }
-  /** Why this code cannot be checked against this model, in one sentence. */
-  | { readonly problem: string }
-  /** A limit was reached. */
-  | Stop;
 
 /** A search whose model is loaded and suits the code. */
 export interface PreparedComparison {

@@ -10,7 +10,7 @@ import {
   strictRuleWarning,
 } from "../../conformance/compare/index.ts";
 import { ImpureCodeError } from "../../conformance/protocol/runtime/index.ts";
-import type { ComparedFile, NotCompared } from "./comparison.ts";
+import type { ComparedFile, NotCompared } from "./comparison-outcome.ts";
 
 type Outcome = ComparedFile | NotCompared;
 type Search = (rules: StrictRules, isOverBudget?: () => boolean) => Promise<Outcome>;

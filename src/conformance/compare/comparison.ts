@@ -28,6 +28,7 @@ import {
 } from "./divergence-explanation.ts";
 import { ReadRecorder } from "./memo/read-recorder.ts";
 import { mergedStatesOf } from "./merged-states.ts";
+import type { StrictRules } from "./model/strict-rules.ts";
 import { NameRecorder } from "./names/name-recorder.ts";
 import { unusedNameWarnings } from "./names/unused-names.ts";
 import { ModelSide } from "./product/model-side.ts";
@@ -37,7 +38,6 @@ import { guardProtocol } from "./purity/guard.ts";
 import type { HiddenState } from "./purity/hidden-state.ts";
 import { pathTo } from "./replay.ts";
 import { type Compared, type Exploration, exploreProductStates } from "./search.ts";
-import type { StrictRules } from "./strict-rules.ts";
 import { definitionWarnings } from "./warning.ts";
 
 export interface ComparisonInput

@@ -29,6 +29,7 @@ export { mergedStatesOf, refutationOf, sumOfMergedStates } from "./merged-states
 export type { Bound } from "./model/bound.ts";
 export { stateBound } from "./model/bound.ts";
 export { isCutStep } from "./model/lean-state.ts";
+export { type StrictRule, StrictRules } from "./model/strict-rules.ts";
 export { modelNamesOf, sendersOf } from "./model-names.ts";
 export { NameRecorder } from "./names/name-recorder.ts";
 export { unusedNameWarnings } from "./names/unused-names.ts";
@@ -51,7 +52,6 @@ export {
 export type { ProgramConnection, Reply } from "./program/program-channel.ts";
 export { guardProtocol, restoreGlobals } from "./purity/guard.ts";
 export { savedTestText, validateReplayFormat } from "./saved-test.ts";
-export { type StrictRule, StrictRules, strictRuleWarning } from "./strict-rules.ts";
 export { traceHeaderOf } from "./trace-header.ts";
 export { kindTypes } from "./type-writer.ts";
-export { definitionWarnings, distinctWarnings, type ProtocolWarning, traceOf } from "./warning.ts";
+export { definitionWarnings, distinctWarnings, type ProtocolWarning, strictRuleWarning, traceOf } from "./warning.ts";

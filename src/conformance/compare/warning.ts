@@ -1,9 +1,11 @@
 /** The warnings of `compare` and `simulate`. A strict check fails if it has any. */
+
 import type { RuleId } from "../../base/source/index.ts";
 import type { CodeWarning } from "../../instrumentation/interception/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { DivergenceExplanation } from "./divergence-explanation.ts";
+import { type StrictRule, strictRuleTexts } from "./model/strict-rules.ts";
 import { unknownNameWarnings } from "./names/declared-names.ts";
 
 /** A warning is plain data, so that a worker can send it. Its message identifies it. */
@@ -21,4 +23,17 @@ export const distinctWarnings = (warnings: readonly ProtocolWarning[]): readonly
 /** The warnings about a definition that need no run of its code. */
 export function definitionWarnings(model: Model, protocol: Omit<Protocol, "model">): readonly ProtocolWarning[] {
   return unknownNameWarnings(model, protocol);
+}
+
+/** The warning for a check that passes only without `rules`. `finding` is its violation, or why it is undecided. */
+export function strictRuleWarning(
+  rules: readonly StrictRule[],
+  finding: DivergenceExplanation | string,
+): ProtocolWarning {
+  const rule = rules[0]!;
+  const condition = rules.map((one) => strictRuleTexts[one].condition).join(", and ");
+  const hint = rules.map((one) => strictRuleTexts[one].hint).join("; ");
+  return typeof finding === "string"
+    ? { rule, call: rule, message: `it is undecided whether the code passes if ${condition}: ${finding}` }
+    : { rule, call: rule, message: `the code fails if ${condition}`, hint, trace: traceOf(finding) };
 }

@@ -16,10 +16,10 @@ import {
 import { type Bound, type BoundedCode, stateBound } from "../model/bound.ts";
 import { isInjected } from "../model/in-flight-messages.ts";
 import type { Writes } from "../model/shared-variables.ts";
+import { StrictRules } from "../model/strict-rules.ts";
 import { allowBranching, isProgram } from "../program/program.ts";
 import type { StateGraph } from "../program/state-graph.ts";
 import type { HiddenState } from "../purity/hidden-state.ts";
-import { StrictRules } from "../strict-rules.ts";
 import { uncomparedBy } from "./compared-fields.ts";
 import { defaultMaxHeld, type HeldInput } from "./held-inputs.ts";
 import { Implementation } from "./implementation.ts";

@@ -15,8 +15,8 @@ import {
 } from "../../../checker/interpreter/index.ts";
 import { type Action, maxTicks, type Variable } from "../../../language/ir/index.ts";
 import { ImplementationError, invalidDelay, isDelay, type Wait, waitOf } from "../../protocol/runtime/index.ts";
-import type { StrictRules } from "../strict-rules.ts";
 import type { Actor, Explained } from "./adversary.ts";
+import type { StrictRules } from "./strict-rules.ts";
 
 /** Named timer durations. */
 type Waits = { readonly [name: string]: Wait } | undefined;

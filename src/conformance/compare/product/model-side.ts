@@ -32,8 +32,8 @@ import { HeldMessages, type UnhandledMessage } from "../model/held-messages.ts";
 import { InFlightMessages, onlyIn } from "../model/in-flight-messages.ts";
 import { ObservableProjection } from "../model/observable-projection.ts";
 import { SharedVariables, type Writes } from "../model/shared-variables.ts";
+import { StrictRules } from "../model/strict-rules.ts";
 import { Synchrony } from "../model/synchrony.ts";
-import { StrictRules } from "../strict-rules.ts";
 import { EvaluatorLimitReached } from "./match-limit.ts";
 import { type CodeStep, StepMatcher } from "./step-matcher.ts";
 

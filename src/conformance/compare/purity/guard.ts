@@ -3,7 +3,9 @@
  * return a promise, read a clock or a random source, start a timer, or keep state of its own.
  */
 
+import type { RuleId } from "../../../base/source/index.ts";
 import {
+  type CodeWarning,
   hookCaptured,
   hookPrivateFields,
   hookVariables,
@@ -16,7 +18,6 @@ import {
 } from "../../../instrumentation/interception/index.ts";
 import { isLateUse, type Processes, type Protocol, protocolFunctions } from "../../protocol/definition/index.ts";
 import { assertSynchronous, ImpureCodeError } from "../../protocol/runtime/index.ts";
-import type { ProtocolWarning } from "../warning.ts";
 import { exactText } from "./exact-text.ts";
 import { HiddenState, restoreHiddenState } from "./hidden-state.ts";
 import { Prober } from "./probes.ts";
@@ -28,7 +29,7 @@ export interface Guarded<Definition> {
    * inspector.
    */
   readonly hiddenState: HiddenState | undefined;
-  warnings(): readonly ProtocolWarning[];
+  warnings(): readonly (CodeWarning & { readonly rule: RuleId })[];
   /**
    * Lets promises that the code has created settle. True if one of them has used a turn after its rule returned: from then on,
    * every call of the definition fails with that error.

@@ -2,40 +2,34 @@
  * The rules of comparison that a correct definition for an earlier release may break. Breaking one is a violation in a
  * strict check, and a warning otherwise.
  */
-import type { DivergenceExplanation } from "./divergence-explanation.ts";
-import { type ProtocolWarning, traceOf } from "./warning.ts";
 
 /** Each `condition` completes "the code fails if …". */
-const descriptions = {
+export const strictRuleTexts = {
   "own-action": {
     condition: "each request must match its own action",
     hint: "fix the code, or declare the sequence of actions that the request may take",
   },
-
   "excluded-request": {
     condition: "it gets requests outside the current domain of an action's parameter",
     hint: "make the code decline such a request; if no caller can make it, list the action in the process's `assumeValid`",
   },
-
   "sent-message": {
     condition: "messages are delivered as they were sent",
     hint: "make the sender and the receiver agree on the form of the message",
   },
-
   "timer-restart": {
     condition: "every restart of a timer is compared with the model",
     hint: "restart a timer only when the model does, and cancel an earlier one that has other fields",
   },
-
   "timer-duration": {
     condition: "every possible duration of a timer must fit the model",
     hint: "give each timer a duration whose whole range fits the model's, and take urgent actions without a delay",
   },
 } as const;
 
-export type StrictRule = keyof typeof descriptions;
+export type StrictRule = keyof typeof strictRuleTexts;
 
-export const allStrictRules = Object.keys(descriptions) as readonly StrictRule[];
+const allStrictRules = Object.keys(strictRuleTexts) as readonly StrictRule[];
 
 /** The rules that one search or walk applies. */
 export class StrictRules {
@@ -52,17 +46,4 @@ export class StrictRules {
     this.relevant.add(rule);
     return this.#applied.includes(rule);
   }
-}
-
-/** The warning for a check that passes only without `rules`. `finding` is its violation, or why it is undecided. */
-export function strictRuleWarning(
-  rules: readonly StrictRule[],
-  finding: DivergenceExplanation | string,
-): ProtocolWarning {
-  const rule = rules[0]!;
-  const condition = rules.map((one) => descriptions[one].condition).join(", and ");
-  const hint = rules.map((one) => descriptions[one].hint).join("; ");
-  return typeof finding === "string"
-    ? { rule, call: rule, message: `it is undecided whether the code passes if ${condition}: ${finding}` }
-    : { rule, call: rule, message: `the code fails if ${condition}`, hint, trace: traceOf(finding) };
 }
