@@ -105,7 +105,8 @@ export class MessageTracker {
     const copied: Step[] = [];
     // An empty entry of `sends` is kept, and shows that the message has been sent.
     const update = (key: string, change: (numbers: List<number>) => List<number>): void => {
-      sends = sends.update(key, List<number>(), change);
+      const numbers = sends.get(key);
+      if (numbers) sends = sends.set(key, change(numbers));
     };
     const take = (step: Step): void => {
       const { action, envelope, forged } = step.label;
@@ -116,8 +117,10 @@ export class MessageTracker {
           const [first, last] = this.#affectedCopies(envelope, state, step.target);
           update(key, (all) => (kind === "duplication" ? all.insert(first, all.get(first, 0)) : all.delete(last)));
           faults = this.faults.count(kind, key, faults);
+        } else {
           // Receiving the oldest copy loses nothing, because all later receivers know of it too.
-        } else update(key, (all) => all.shift());
+          update(key, (all) => all.shift());
+        }
       }
       for (const discarded of step.discarded ?? []) {
         update(this.#keyOf(discarded), (all) => all.shift());
@@ -126,7 +129,7 @@ export class MessageTracker {
       for (const { envelope, dropped } of step.sent) {
         if (dropped) continue;
         const key = this.#keyOf(envelope);
-        update(key, (all) => all.push(number));
+        sends = sends.update(key, List<number>(), (all) => all.push(number));
         if (this.faults.remaining("duplication", key, faults) > 0) added.push(envelope);
       }
       state = step.target;

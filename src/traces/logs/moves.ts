@@ -14,7 +14,7 @@ import {
   type Step,
 } from "../../checker/interpreter/index.ts";
 import { type Action, declaredSizeOf } from "../../language/ir/index.ts";
-import { byzantineNodes, isForged } from "./byzantine.ts";
+import { byzantineNodes } from "./byzantine.ts";
 import type { IgnoredVariables } from "./comparison.ts";
 import { type Explanation, isSameEnvelope } from "./implementation-steps.ts";
 import { TooManyInstances } from "./limited-machine.ts";
@@ -29,6 +29,7 @@ import { blockingMessage, canDeferLosses } from "./queue-losses.ts";
 import type { Move, SearchNode } from "./search-node.ts";
 import { messagesOf, type SendLookahead } from "./send-lookahead.ts";
 import { stateKeys } from "./state-keys.ts";
+import { unhandledWarning, unsentProblem } from "./unhandled-messages.ts";
 
 /** Extra assumptions about a log. All but `guessing` serve the search for changes that would make a rejected log pass. */
 export interface Assumptions {
@@ -206,7 +207,6 @@ export class Moves {
         ? this.#inOrder(different, searchNode, item, preference)
         : different;
     const compared = this.#withComparedSet(searchNode, node, item);
-    const unchecked = compared ? unfinishedText : this.#unhandledText(item);
     return [...(compared ?? []), ...ordered].map((explanation) => {
       const { steps, target } = explanation;
       const others =
@@ -219,7 +219,10 @@ export class Moves {
           node,
           item,
           steps,
-          unchecked: compared?.includes(explanation) ? undefined : unchecked,
+          unchecked:
+            compared?.includes(explanation) === false
+              ? unfinishedText
+              : unhandledWarning(this.context, searchNode, item, steps),
           ...(others ? { others } : {}),
         },
         target,
@@ -245,31 +248,12 @@ export class Moves {
     return this.#distinct(this.match(searchNode, { ...item, keepsSet: true }, false).explanations);
   }
 
-  /** Warns of a received message that stays in flight, unless it would anyway or the event says that it was dropped. */
-  #unhandledText(item: Item): string | undefined {
-    const message = this.context.matcher.unhandledMessage(item)?.message;
-    if (!message || this.machine.model.networks[message.network]?.discipline === "set") return undefined;
-    if (item.kind === "event" && item.event.action?.length === 0) return undefined;
-    return `an event receives ${message.name}, but none of its actions is a handler; add \`on ${message.name}\` to its \`action\`, or remove \`msg.received\``;
-  }
-
-  /** Returns an error message if an event without a handler receives a message that was never sent to its node. */
-  #unsentProblem({ state, sends }: SearchNode, item: Item): string | undefined {
-    const { matcher, messages } = this.context;
-    const logged = matcher.unhandledMessage(item);
-    if (!logged || item.kind !== "event") return undefined;
-    const exists =
-      logged.message.isNotice || isForged(this.machine.model, state, logged) || messages.wasSent(logged, sends);
-    if (exists && logged.to === matcher.member(item.event.node)) return undefined;
-    return `it receives ${logged.text()}, which has not been sent to ${item.event.node}`;
-  }
-
   match(
     searchNode: SearchNode,
     item: Extract<Item, { readonly kind: "event" | "fault" }>,
     explained: boolean,
   ): Matches {
-    const problem = this.#unsentProblem(searchNode, item);
+    const problem = unsentProblem(this.context, searchNode, item);
     if (problem !== undefined) return { explanations: [], mismatches: [], refusals: [], problem };
     const reset = this.#resets.before(item, searchNode)?.steps ?? [];
     const state = reset.at(-1)?.target ?? searchNode.state;

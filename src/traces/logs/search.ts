@@ -262,8 +262,8 @@ export class Search {
 
   /** Marks a search node as visited, and returns whether an equal one was visited before. */
   #seen(searchNode: SearchNode, visited: Set<string>): boolean {
-    const { state, positions, within, silent, faults, sends, resets } = searchNode;
-    const text = `${positions.join()} ${within.join()} ${silent} ${faults.hashCode()} ${sends.hashCode()} ${resets?.hashCode()} `;
+    const { state, positions, reached, within, silent, faults, sends, resets } = searchNode;
+    const text = `${positions.join()} ${reached.join()} ${within.join()} ${silent} ${faults.hashCode()} ${sends.hashCode()} ${resets?.hashCode()} `;
     const hash = fingerprint(text + this.#moves.stateKey(state));
     if (visited.has(hash)) return true;
     visited.add(hash);

@@ -265,8 +265,8 @@ function faultSettings(unit: Unit, given: readonly Setting[], survey: Survey): r
     const areCrashes = declared.has("crash") && count("crash") > 0 && !hasCrashScope(unit, given);
     settings.push(`restart.total = ${areCrashes ? 0 : count("restart")}`);
   }
-  if (declared.has("loss") && (isAlwaysLogged("loss", survey) || count("loss") > 0))
-    settings.push(`loss.total = ${inOrder(unit.declarations) ? count("loss") : 0}`);
+  const losses = inOrder(unit.declarations) ? count("loss") : 0;
+  if (declared.has("loss") && (isAlwaysLogged("loss", survey) || losses > 0)) settings.push(`loss.total = ${losses}`);
   if (declared.has("duplication") && count("duplication") === 0 && isAlwaysLogged("duplication", survey))
     settings.push("duplication.total = 0");
   return parsed(settings);

@@ -222,6 +222,7 @@ describe("names and fields", () => {
       logOf([order(1), { ...receive(1), action: "add" }]),
       /^accepted: .*none of its actions is a handler/,
     ],
+    ["a step's unsent message", logOf([{ ...receive(1), action: null }], steps), /^accepted: .*has not been sent/],
     ["a wrong step", logOf([{ set: { total: -7 } }], steps), /^rejected$/],
     ["a wrong unfinished step", logOf([unfinished(-7)], steps), /^accepted: a step `continues`/],
     [

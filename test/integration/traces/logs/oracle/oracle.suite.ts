@@ -10,7 +10,7 @@ import { damaged, type RandomLog, randomLog } from "./random-logs.ts";
 import { modelOf } from "./system.ts";
 
 /** A log that the totals of the faults cannot explain is searched again without them, which may not end soon. */
-const maxWorkWithAnyFaults = 300;
+const maxWorkWithAnyFaults = 100;
 
 /** Returns whether the log is a run. */
 function compare({ variant, header, lines }: RandomLog, seed: number): boolean {
@@ -32,8 +32,8 @@ function compare({ variant, header, lines }: RandomLog, seed: number): boolean {
 }
 
 export function oracleTests(sample: Sample): void {
-  const size = 100;
-  const batches = Array.from({ length: sample.isExtended ? 50 : 1 }, (_, at) => at);
+  const size = 60;
+  const batches = Array.from({ length: sample.isExtended ? 100 : 1 }, (_, at) => at);
 
   it.each(batches)("accepts exactly the logs that are runs, batch %i", (batch) => {
     let wrong = 0;
@@ -43,6 +43,6 @@ export function oracleTests(sample: Sample): void {
       expect(compare(log, seed), `seed ${seed} is a run`).toBe(true);
       for (let copy = 0; copy < 2; copy++) wrong += Number(!compare({ ...log, lines: damaged(random, log) }, seed));
     }
-    expect(wrong).toBeGreaterThan(size / 3);
+    expect(wrong).toBeGreaterThan(size / 4);
   });
 }

@@ -126,9 +126,9 @@ export function damaged(random: Random, { header, variant, lines }: RandomLog): 
     changing([event, other], (one) => contentOf(one === event ? other : event)),
     changing([event], ({ set = {} }) => ({ set: Object.fromEntries(Object.entries(set).slice(0, -1)) })),
     changing([event], ({ set }) => ({ set: { ...set, heard: random.between(0, 2) } })),
-    shifted(earlier, -random.between(10, 50)),
-    shifted(later, random.between(10, 50)),
   ];
+  // Only the lock and the messages make a time wrong, so most shifts do no damage.
+  for (const by of [15, 25, 100]) all.push(shifted(earlier, -by), shifted(later, by));
   const known = event.vc?.[peer];
   if (known) all.push(changing(earlier, ({ vc }) => ({ vc: { ...vc, [peer]: Math.min(vc![peer] ?? 0, known - 1) } })));
   if (faults.length > 0) all.push(lines.toSpliced(lines.indexOf(random.pick(faults)), 1));
