@@ -4,11 +4,12 @@ import { cached } from "../../base/support/index.ts";
 import { type Action, type Model, type SymmetricType, symmetricTypesIn } from "../../language/ir/index.ts";
 import { type ByteSource, Ledger } from "../input/index.ts";
 import { bindersOf } from "../matching/index.ts";
+import { canonical } from "./log/canonical-json.ts";
 import { readLog } from "./log/parse-line.ts";
 import type { Survey } from "./log/survey.ts";
 import type { Mapping } from "./model/mapping.ts";
 import { ConversionError, type NameResolver, toModelValue } from "./model-value.ts";
-import { addedBy, canonical } from "./values.ts";
+import { addedBy } from "./values.ts";
 
 /** The rest of a log is not read if the ids of this many events fit their types. */
 const probedEvents = 1000;

@@ -7,6 +7,7 @@
 import type { Json } from "../../base/log/index.ts";
 import type { ImmutableMap, ImmutableSet, List, Value } from "../../checker/interpreter/index.ts";
 import type { SymmetricType, Type } from "../../language/ir/index.ts";
+import { canonical } from "./log/canonical-json.ts";
 import { isObject } from "./log/parse-line.ts";
 import { extendedMembers } from "./model/further-members.ts";
 import {
@@ -122,12 +123,4 @@ export const isChange = (json: Json): boolean =>
 export function addedBy(json: Json): Json {
   if (!isObject(json) || !isChange(json)) return json;
   return json["#put"] === undefined ? (json["#append"] ?? json["#insert"] ?? []) : { "#map": json["#put"] };
-}
-
-/** Serializes JSON with sorted keys, so that field order does not matter. */
-export function canonical(json: Json): string {
-  if (Array.isArray(json)) return `[${json.map(canonical).join(",")}]`;
-  if (!isObject(json)) return JSON.stringify(json);
-  const names = Object.keys(json).sort();
-  return `{${names.map((name) => `${JSON.stringify(name)}:${canonical(json[name] ?? null)}`).join(",")}}`;
 }

@@ -4,7 +4,7 @@
  */
 import type { EventLine, FaultLine, Json, Variables } from "../../../base/log/index.ts";
 import { isObject, type JsonObject } from "../../input/index.ts";
-import { canonical } from "../values.ts";
+import { canonical } from "./canonical-json.ts";
 import type { Interval } from "./times.ts";
 
 type Event = {
