@@ -64,7 +64,7 @@ const quorumReplication: Protocol = {
   strict: true,
   dataVersion: 2,
   set: { Coordinators: 1, Operations: 2, MinReplicas: 1 },
-  // Before it announces a configuration, a client transfers the value with a read.
+  // Once no node needs the announcement, its timer transfers the value with a read.
   sequences: [["announce:", "read"]],
   searches: {
     small: {},

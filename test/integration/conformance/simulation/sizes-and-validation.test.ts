@@ -54,7 +54,10 @@ it.each([
 ])("repeats the run that an earlier release makes for %s", async (options, hash) => {
   const trace = path.join(home, `${hash}.jsonl`);
   expect((await command("simulate", definition(""), ...options, "--trace-out", trace)).exit).toBe(0);
-  const events = readFileSync(trace, "utf8").replace(/.*\n/, "");
+  // That release logged an `input` only together with its arguments.
+  const events = readFileSync(trace, "utf8")
+    .replace(/.*\n/, "")
+    .replace(/,"input":"\w+"(?!,"args")/g, "");
   expect(createHash("sha256").update(events).digest("hex").slice(0, 16)).toBe(hash);
 });
 
