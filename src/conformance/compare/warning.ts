@@ -34,6 +34,11 @@ export function strictRuleWarning(
   const condition = rules.map((one) => strictRuleTexts[one].condition).join(", and ");
   const hint = rules.map((one) => strictRuleTexts[one].hint).join("; ");
   return typeof finding === "string"
-    ? { rule, call: rule, message: `it is undecided whether the code passes if ${condition}: ${finding}` }
+    ? {
+        rule,
+        call: rule,
+        message: `it is undecided whether the code passes if ${condition}: ${finding}`,
+        hint: "raise the limit, or keep counters and other growing data out of states and messages",
+      }
     : { rule, call: rule, message: `the code fails if ${condition}`, hint, trace: traceOf(finding) };
 }
