@@ -41,6 +41,7 @@ it("reports how much was compared, and what was not", async () => {
   30 product states · 22 steps of the code · 0.0 s
   not compared: 2 crashes between a write and a send, because the model has no
     \`fault loss\`
+  the design satisfies OneHolder
 `,
   ]);
 });
