@@ -1,0 +1,36 @@
+/** Strict `compare` must reject exactly those mutants of three services that do something which their model forbids. */
+import { lockstep } from "lockstep";
+import { describe, expect, it } from "vitest";
+import type { Sample } from "../../../../sample.ts";
+import { fileOf, mutantsOf, processesOf, services, sourceOf } from "./mutants.ts";
+import { classify } from "./oracle.ts";
+
+async function verdictOf(service, processes) {
+  try {
+    await lockstep(fileOf(service, "spec"), processes, { strict: true, maxStates: 1500 });
+    return "holds";
+  } catch (error) {
+    if (!error.checks) throw error;
+    return error.checks.some(({ verdict }) => verdict === "violated") ? "violated" : "undecided";
+  }
+}
+
+/** A mutant that declines every request matches no action, so it is undecided. */
+const verdicts = { forbidden: ["violated"], declines: ["holds", "undecided"], equivalent: ["holds"] };
+
+export function serviceMutantTests(sample: Sample) {
+  describe.each(Object.keys(services))("%s", (service) => {
+    const original = processesOf(sourceOf(service));
+    const [kind] = Object.keys(original);
+
+    it("conforms", async () => expect(await verdictOf(service, original)).toBe("holds"));
+
+    for (const { name, text } of sample.cases(mutantsOf(service), 40, ({ name }) => name)) {
+      const processes = processesOf(text);
+      if (!processes[kind].step || !processes[kind].recover) continue;
+      const behaviour = classify(original[kind], processes[kind], services[service]);
+      it(`${behaviour}: ${name}`, async () =>
+        expect(verdicts[behaviour]).toContain(await verdictOf(service, processes)));
+    }
+  });
+}
