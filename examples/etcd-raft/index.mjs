@@ -1,5 +1,6 @@
 /** Checks etcd's Raft library, through the program that build.sh builds, against the permissive Raft model. */
 import { program } from "lockstep";
+import { mapping } from "./run.map.mjs";
 
 /** The model's v1 is the empty entry that a new leader appends. Clients send the other values. */
 const command = (n) => (n === 1 ? "" : `put ${n}`);
@@ -21,6 +22,7 @@ export default {
   model: import.meta.resolve("lockstep/models/raft-permissive.spec"),
   // The library does not expose the votes that a candidate has received.
   processes: { Server: { ...program("./etcd-node"), inputs, uncompared: ["votesGranted"] } },
+  sequences: mapping.sequences,
   strict: true,
   values: { Value: command },
   // A server sends to both of its peers in one step.
