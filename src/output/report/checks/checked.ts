@@ -48,6 +48,9 @@ export type CheckOutcome =
 
 export type Checked = CheckSubject & CheckOutcome;
 
+/** The outcome of a released check that a command leaves out, although the user has not excluded it. */
+export const notChecked = (reason: string): CheckOutcome => ({ verdict: "not checked", reason, isInChecks: true });
+
 /** A span of a source, or a position in a file that is not held in memory. Lines and columns count from 1. */
 export type Location =
   | Span

@@ -2,7 +2,7 @@
 
 import { type OptionSyntax, optionNamer } from "../../../../base/options/index.ts";
 import type { ComparisonOutcome, DivergenceExplanation } from "../../../../conformance/compare/index.ts";
-import type { Checked, CheckOutcome } from "../../checks/checked.ts";
+import { type Checked, type CheckOutcome, notChecked } from "../../checks/checked.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { assumptionChecks } from "../code/assumptions.ts";
 import { outputCheckName } from "../code/output-checks.ts";
@@ -116,8 +116,7 @@ function searchOutcome({ statistics, explanation, empty, asked: requested }: Com
 /** The output is checked wherever the goal is reached, so a check that did not fail is decided as far as the goal is. */
 function outputOutcome(facts: ComparisonReportInput): CheckOutcome {
   const { hasGoal, progress } = facts.asked;
-  if (!hasGoal)
-    return { verdict: "not checked", reason: "only a `goal` defines the end of a run here; use `simulate`" };
+  if (!hasGoal) return notChecked("only a `goal` defines the end of a run here; use `simulate`");
   return progress === 0 ? { verdict: "not requested", reason: "`--progress 0` skips it" } : goalOutcome(facts);
 }
 

@@ -4,7 +4,7 @@
  */
 import { requiresFinish } from "../../../../traces/logs/index.ts";
 import type { FailureGroup, UncheckedReason } from "../../../../traces/logs/keys/index.ts";
-import type { Checked, CheckOutcome } from "../../checks/checked.ts";
+import { type Checked, type CheckOutcome, notChecked } from "../../checks/checked.ts";
 import { conclusionOf } from "../../checks/conclusion.ts";
 import { plural } from "../../text/numbers.ts";
 import { createPaint } from "../../text/paint.ts";
@@ -12,7 +12,7 @@ import { exampleLines, groupTitle, type KeysReport, keyTotals, logsName, someKey
 import { keysWarnings } from "./keys-warnings.ts";
 import { missingActionsText, requiredName } from "./required-actions.ts";
 import { assertionsName, stoppedOutcome } from "./trace-checks.ts";
-import { notChecked, unevaluatedChecks } from "./unevaluated.ts";
+import { unevaluatedChecks } from "./unevaluated.ts";
 import { strictChecks } from "./warnings.ts";
 
 const rules = { rejected: "rejected-trace", invariant: "safety", assertion: "assertion" } as const;

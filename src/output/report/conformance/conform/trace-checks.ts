@@ -10,14 +10,14 @@ import {
   type Stop,
   verdictOf,
 } from "../../../../traces/logs/index.ts";
-import type { Checked, CheckOutcome, CheckSubject } from "../../checks/checked.ts";
+import { type Checked, type CheckOutcome, type CheckSubject, notChecked } from "../../checks/checked.ts";
 import { conclusionOf } from "../../checks/conclusion.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { missingActionsText, requiredName } from "./required-actions.ts";
 import { type ConformanceReport, infeasibleText, positionName, stopText, violationText } from "./trace-lines.ts";
 import { logWarnings } from "./trace-warnings.ts";
-import { notChecked, unevaluatedChecks } from "./unevaluated.ts";
+import { unevaluatedChecks } from "./unevaluated.ts";
 import { strictChecks } from "./warnings.ts";
 
 const holds: CheckOutcome = { verdict: "holds" };

@@ -1,7 +1,7 @@
 /** Reports the properties that were not evaluated on a log of either format: as checks, notes and warnings. */
 
 import { type Conformance, tooExpensive, type UnevaluatedProperty } from "../../../../traces/logs/index.ts";
-import type { Checked, CheckOutcome, CheckSubject } from "../../checks/checked.ts";
+import { type Checked, type CheckSubject, notChecked } from "../../checks/checked.ts";
 import type { LogWarning } from "./warnings.ts";
 
 type FittedModel = Conformance["fitted"];
@@ -15,9 +15,6 @@ const reasons: Readonly<Record<UnevaluatedProperty["cause"], string>> = {
 
 /** The maximum number of properties that a note lists by name. */
 const maxNamed = 8;
-
-/** The outcome of an item that `conform` leaves out, although the user has not excluded it. */
-export const notChecked = (reason: string): CheckOutcome => ({ verdict: "not checked", reason, isInChecks: true });
 
 export const unevaluatedChecks = (
   { unevaluated }: FittedModel,

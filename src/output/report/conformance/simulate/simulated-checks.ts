@@ -11,7 +11,7 @@ import {
   type SimulatedFailure,
 } from "../../../../conformance/simulation/index.ts";
 import type { Model } from "../../../../language/ir/index.ts";
-import type { Checked, CheckOutcome } from "../../checks/checked.ts";
+import { type Checked, type CheckOutcome, notChecked } from "../../checks/checked.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { assumptionChecks } from "../code/assumptions.ts";
@@ -39,7 +39,6 @@ export interface SimulationReportInput {
 const holds: CheckOutcome = { verdict: "holds" };
 const undecided = (reason: string): CheckOutcome => ({ verdict: "undecided", reason });
 const notRequested = (reason: string): CheckOutcome => ({ verdict: "not requested", reason });
-const notChecked = (reason: string): CheckOutcome => ({ verdict: "not checked", reason });
 
 export function simulatedChecks(facts: SimulationReportInput): readonly Checked[] {
   const { code, file, result, missing, isModelDriven } = facts;
@@ -90,7 +89,9 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
   return [
     ...checks,
     ...assumptionChecks({ ...scope, merged: result.merged }, item),
-    ...(design.length > 0 ? [item(design.join(", "), notChecked("check the model itself"))] : []),
+    ...(design.length > 0
+      ? [item(design.join(", "), { verdict: "not checked", reason: "check the model itself" })]
+      : []),
   ];
 }
 
