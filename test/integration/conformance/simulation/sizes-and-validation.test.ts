@@ -126,7 +126,7 @@ describe("cluster sizes", () => {
     const fixed = ballot({ peersOf, properties: majorities });
     const { checks, notChecked, warnings } = await simulate(fixed, { seeds });
     const skipped = { reason: expect.stringContaining(reason) };
-    expect(checks).toMatchObject([{ verdict: "holds" }, { verdict: "holds" }]);
+    expect(checks).toMatchObject([{ verdict: "holds" }, { verdict: "holds" }, skipped, skipped]);
     expect(notChecked.slice(0, 2)).toMatchObject([skipped, skipped]);
     expect(warnings).toMatchObject([{ rule: "incomplete-simulation", hint: expect.stringContaining("`sizes: []`") }]);
     expect(await messageOf(simulate(fixed, { seeds, sizes: [{ Voters: 4 }] }))).toContain("and Voters=4");
