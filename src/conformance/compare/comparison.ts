@@ -29,6 +29,7 @@ import {
 import { ReadRecorder } from "./memo/read-recorder.ts";
 import { mergedStatesOf } from "./merged-states.ts";
 import type { StrictRules } from "./model/strict-rules.ts";
+import { unknownNameWarnings } from "./names/declared-names.ts";
 import { NameRecorder } from "./names/name-recorder.ts";
 import { unusedNameWarnings } from "./names/unused-names.ts";
 import { ModelSide } from "./product/model-side.ts";
@@ -38,7 +39,6 @@ import { guardProtocol } from "./purity/guard.ts";
 import type { HiddenState } from "./purity/hidden-state.ts";
 import { pathTo } from "./replay.ts";
 import { type Compared, type Exploration, exploreProductStates } from "./search.ts";
-import { definitionWarnings } from "./warning.ts";
 
 export interface ComparisonInput
   extends Pick<Exploration, "runner" | "legacy" | "engine" | "onCalls" | "mayModelReach" | "isOverBudget"> {
@@ -92,7 +92,7 @@ export async function compareWithModel(
     if ("limit" in outcome) return outcome;
     const hasRunAll = outcome.isSearched && !outcome.stop && !request.replay;
     const warnings = [
-      ...definitionWarnings(request.model, request.protocol),
+      ...unknownNameWarnings(request.model, request.protocol),
       ...(hasRunAll ? unusedNameWarnings(request.model, request.protocol, names.uses()) : []),
       ...guard.warnings(),
       ...(outcome.warnings ?? []),

@@ -2,11 +2,8 @@
 
 import type { RuleId } from "../../base/source/index.ts";
 import type { CodeWarning } from "../../instrumentation/interception/index.ts";
-import type { Model } from "../../language/ir/index.ts";
-import type { Protocol } from "../protocol/definition/index.ts";
 import type { DivergenceExplanation } from "./divergence-explanation.ts";
 import { type StrictRule, strictRuleTexts } from "./model/strict-rules.ts";
-import { unknownNameWarnings } from "./names/declared-names.ts";
 
 /** A warning is plain data, so that a worker can send it. Its message identifies it. */
 export interface ProtocolWarning extends CodeWarning {
@@ -19,11 +16,6 @@ export const traceOf = ({ course: _course, ...trace }: DivergenceExplanation): P
 /** Keeps the first warning with each message. */
 export const distinctWarnings = (warnings: readonly ProtocolWarning[]): readonly ProtocolWarning[] =>
   warnings.filter((one, at) => warnings.findIndex(({ message }) => message === one.message) === at);
-
-/** The warnings about a definition that need no run of its code. */
-export function definitionWarnings(model: Model, protocol: Omit<Protocol, "model">): readonly ProtocolWarning[] {
-  return unknownNameWarnings(model, protocol);
-}
 
 /** The warning for a check that passes only without `rules`. `finding` is its violation, or why it is undecided. */
 export function strictRuleWarning(

@@ -5,7 +5,6 @@ import type { Conformance } from "../../traces/logs/index.ts";
 import {
   abandonPrograms,
   type DivergenceExplanation,
-  definitionWarnings,
   explainDivergence,
   explainDivergenceBriefly,
   guardProtocol,
@@ -17,6 +16,7 @@ import {
   processesOf,
   startFailuresOf,
   uncomparedNames,
+  unknownNameWarnings,
   unofferedRequestsOf,
   unusedNameWarnings,
 } from "../compare/index.ts";
@@ -154,7 +154,7 @@ export function simulatorOf(definition: Protocol, models: Models): Simulator {
     uncompared: uncomparedNames(models.model, protocol.processes),
     object: specification && { name: specification.name, isPromised },
   };
-  const ofDefinition = definitionWarnings(models.model, definition);
+  const ofDefinition = unknownNameWarnings(models.model, definition);
   const warnings = () => [...ofDefinition, ...sideEffects(), ...(runs.warnings?.() ?? [])];
   function* start(seed: number, write?: TraceWriter): Pausable<Attempt> {
     return { ...(yield* runs.start(seed, write)), nameUses: names.uses() };
