@@ -4,13 +4,12 @@ import type { Envelope } from "../../checker/interpreter/index.ts";
 import { isExcludedRequest } from "./code/inputs.ts";
 import { hasFieldsOf } from "./code/message-forms.ts";
 import type { CodeNode } from "./code/node.ts";
-import type { DivergenceExplanation } from "./divergence-explanation.ts";
 import type { Divergence, ProductEvent } from "./product/product-state.ts";
 import type { RoundInbox } from "./product/rounds.ts";
 import { exactText } from "./purity/exact-text.ts";
 
 /** Notes the last request that a domain excludes, or the last message that is not in canonical form. */
-export function inputNotes({ pair, event }: Divergence): DivergenceExplanation["notes"] {
+export function inputNotes({ pair, event }: Divergence): readonly { readonly label: string; readonly text: string }[] {
   let at = event ? { pair, event } : pair.from;
   for (; at; at = at.pair.from) {
     const text = remarkOn(at.event);
