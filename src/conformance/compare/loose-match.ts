@@ -6,6 +6,9 @@ import type { ModelSide } from "./product/model-side.ts";
 import type { ProductState } from "./product/product-state.ts";
 import { actionTexts, type CodeEvent } from "./trace-rows.ts";
 
+/** A model without bounds has endless sequences of requests, and only the wording of a report depends on them. */
+const maxUnboundedStates = 100;
+
 export function looseMatchOf(
   { node, opening, effects }: CodeEvent,
   { states }: ProductState,
@@ -16,7 +19,13 @@ export function looseMatchOf(
   const larger = bounded || effects.interrupted ? undefined : model.larger?.();
   if (!larger) return bounded;
   const adopted = states.map((state) => larger.adopted(state, model.machine));
-  return larger.looseMatch(adopted, node, larger.adoptedOpening(opening), larger.adoptedEffects(node, effects));
+  return larger.looseMatch(
+    adopted,
+    node,
+    larger.adoptedOpening(opening),
+    larger.adoptedEffects(node, effects),
+    maxUnboundedStates,
+  );
 }
 
 export function looseMatchNotes(

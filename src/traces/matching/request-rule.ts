@@ -30,6 +30,8 @@ export interface RequestSettings {
   readonly sequences: Sequences;
   /** Whether the rule is enforced. It is called only for a path that breaks the rule. */
   applies(describe: () => LooseMatch): boolean;
+  /** Answers the same question without such a path, if the caller can. */
+  readonly isEnforced?: () => boolean;
 }
 
 /** A match that breaks the rule. */
@@ -81,6 +83,8 @@ export function initiatorOf(
 const hasArguments = (given: Row | string): boolean => typeof given === "string" || given.size > 0;
 
 export class RequestRule {
+  /** Absent if the input is no request, since the rule then excludes few paths. */
+  readonly isEnforced: RequestSettings["isEnforced"];
   readonly #applies: RequestSettings["applies"];
   readonly #input: StepInput;
   readonly #sequences: Sequences;
@@ -89,6 +93,7 @@ export class RequestRule {
 
   /** If a crash interrupts the step, the beginning of a declared sequence is enough. */
   constructor(input: StepInput, settings: RequestSettings, targets: readonly TargetValue[], isInterrupted: boolean) {
+    this.isEnforced = input.request && settings.isEnforced;
     this.#applies = settings.applies;
     this.#input = input;
     this.#sequences = sequencesFor(settings.sequences, input.type);

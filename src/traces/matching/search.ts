@@ -14,9 +14,12 @@ import type { RequestRule } from "./request-rule.ts";
  */
 const maxBreadth = 48;
 
+const maxStatesWithoutRule = 100;
+
 /**
  * The problem's `rule` prevents some reductions, and most matches obey it anyway. So it directs the search only after
- * a path has broken it.
+ * a path has broken it, or the search has grown large. For example, no sequence of deposits and withdrawals explains
+ * closing an account that has money, but only the rule shows that without trying them all.
  */
 export function findMatches<Start extends Path>(problem: MatchProblem<Start>): MatchOutcome<Start> {
   const { rule, before } = problem;
@@ -26,8 +29,11 @@ export function findMatches<Start extends Path>(problem: MatchProblem<Start>): M
     isBroken ||= rule.rejects(path.steps, path.origin ?? before[0]!);
     return isBroken || problem.accepts(path);
   };
-  const outcome = matchesUnder(undefined, { ...problem, accepts });
-  return isBroken ? matchesUnder(rule, problem) : outcome;
+  const maxStates = rule.isEnforced ? Math.min(problem.maxStates, maxStatesWithoutRule) : problem.maxStates;
+  const outcome = matchesUnder(undefined, { ...problem, accepts, maxStates });
+  if (isBroken) return matchesUnder(rule, problem);
+  if (outcome.limit !== "maxStates" || !rule.isEnforced) return outcome;
+  return matchesUnder(rule.isEnforced() ? rule : undefined, problem);
 }
 
 function matchesUnder<Start extends Path>(

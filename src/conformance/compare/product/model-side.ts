@@ -134,11 +134,12 @@ export class ModelSide {
     );
     this.projection = new ObservableProjection(machine, this.inFlightMessages, this.memory, nodes);
     const hidden = new Set(machine.model.variables.filter(this.projection.isHidden));
+    const isEnforced = (): boolean => this.rules.applies("own-action");
     this.matcher = new StepMatcher(machine, this.inFlightMessages, this.memory, {
       hidden,
       isExhaustive: !isOneEnough && hidden.size > 0,
       maxStates: maxMatchStates,
-      requests: { sequences: options.sequences ?? [], applies: () => this.rules.applies("own-action") },
+      requests: { sequences: options.sequences ?? [], applies: isEnforced, isEnforced },
     });
   }
 
@@ -190,15 +191,23 @@ export class ModelSide {
   }
 
   /** Returns the match that a step would have without the rule for requests. */
-  looseMatch(states: readonly State[], actor: Actor, opening: Opening, effects: StepEffects): LooseMatch | undefined {
+  looseMatch(
+    states: readonly State[],
+    actor: Actor,
+    opening: Opening,
+    effects: StepEffects,
+    maxStates?: number,
+  ): LooseMatch | undefined {
     const { whole, after } = effects;
     if (whole)
-      return this.matcher.looseMatch({ ...this.#codeStep(states, actor, opening, effects), whole }, (path) =>
-        failures.some((failure) => this.failed(failure, path, actor, after).length > 0),
+      return this.matcher.looseMatch(
+        { ...this.#codeStep(states, actor, opening, effects), whole },
+        (path) => failures.some((failure) => this.failed(failure, path, actor, after).length > 0),
+        maxStates,
       );
     const expected = this.expected(states[0]!, opening, effects);
     const accepts = (path: Explained) => this.differences(path, actor, effects, expected).next().done === true;
-    return this.matcher.looseMatch(this.#codeStep(states, actor, opening, effects), accepts);
+    return this.matcher.looseMatch(this.#codeStep(states, actor, opening, effects), accepts, maxStates);
   }
 
   /**

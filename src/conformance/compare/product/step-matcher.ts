@@ -100,10 +100,14 @@ export class StepMatcher {
   }
 
   /** For a step that has no match, returns the one that it would have without the rule for requests. */
-  looseMatch(step: CodeStep, accepts: (explained: Explained) => boolean): LooseMatch | undefined {
+  looseMatch(
+    step: CodeStep,
+    accepts: (explained: Explained) => boolean,
+    maxStates: number = this.#settings.maxStates,
+  ): LooseMatch | undefined {
     const targets = this.#targetsOf(step);
     if (!targets.every((target) => target !== undefined)) return undefined;
-    const problem = this.#problemOf(step, targets, this.#messagesOf(step), accepts);
+    const problem = { ...this.#problemOf(step, targets, this.#messagesOf(step), accepts), maxStates };
     // Independent actions match in any order, and the one that begins with the request's action explains most.
     const lenient = this.#ruleOf(step, targets, { initiatorOf: () => "node" });
     const path = matchesOf(step, { ...problem, rule: lenient }).found[0] ?? matchesOf(step, problem).found[0];

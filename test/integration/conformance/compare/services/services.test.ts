@@ -1,5 +1,12 @@
 /** A sample of the mutants of three services. The extended tier has the others. */
+import { expect, it } from "vitest";
 import { standardSample } from "../../../../sample.ts";
-import { serviceMutantTests } from "./services.suite.ts";
+import { processesOf, sourceOf } from "./mutants.ts";
+import { serviceMutantTests, verdictOf } from "./services.suite.ts";
 
 serviceMutantTests(standardSample);
+
+it("rejects a request without trying every sequence of the other requests", async () => {
+  const closesWithMoney = sourceOf("accounts").replace(" || balance[id] > 0", "");
+  expect(await verdictOf("accounts", processesOf(closesWithMoney))).toBe("violated");
+});
