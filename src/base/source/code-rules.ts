@@ -70,7 +70,7 @@ export const codeRules = {
   "incomplete-simulation": {
     title: "A simulation left out something that was not excluded",
     explanation:
-      "The runs lack a fault of the model, a larger size was skipped, or a run of the sample could not be compared with the model. The hint says how to include it or to exclude it.",
+      "The runs lack a fault of the model, a size got no run, or a run of the sample was not compared with the model. The hint says how to include it or to exclude it.",
   },
   "explore-module": {
     title: "A module has no valid options for `explore`",

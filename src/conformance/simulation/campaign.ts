@@ -88,9 +88,15 @@ interface Found {
   readonly size?: ClusterSize;
 }
 
+/** A campaign that normally ends at its time limit must not leave a batch of runs waiting for their validation. */
+const validatesAtOnce = ({ seeds, validate }: Campaign): boolean => seeds === undefined && validate === "all";
+
+const runsOf = (simulator: Simulator, campaign: Campaign): SizeRuns =>
+  new SizeRuns(simulator, campaign.from, campaign.validate ?? "none", validatesAtOnce(campaign));
+
 export async function runSeeds(simulator: Simulator, campaign: Campaign): Promise<CampaignResult> {
-  const { from, seeds, runner, sizes = [], validate = "none" } = campaign;
-  const own = new SizeRuns(simulator, from, validate);
+  const { seeds, runner, sizes = [], validate = "none" } = campaign;
+  const own = runsOf(simulator, campaign);
   const others = sizes.map((size): OtherSize => ({ size, skipped: size.unsuited }));
   const started = () => [own, ...others.flatMap(({ runs }) => runs ?? [])];
   const progress = () => ({ runs: started().reduce((sum, { totals }) => sum + totals.runs, 0) });
@@ -116,12 +122,17 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
     merged: sumOfMergedStates(simulators.flatMap((one) => one.merged?.() ?? [])),
     hasFailedLate: (await Promise.all(simulators.map((one) => one.hasFailedLate()))).includes(true),
   };
-  const result = { ...totals, warnings: [...totals.warnings, ...omissionWarnings(totals, simulator.missing)] };
+  // Without a seed count, reaching the time limit is the normal end, unless a step had to be terminated: it might
+  // never have returned.
+  const isTimeUp =
+    "stop" in ran && seeds === undefined && ran.stop.limit === "time" && !ran.stop.isForced && own.totals.runs > 0;
+  const result = {
+    ...totals,
+    warnings: [...totals.warnings, ...omissionWarnings(totals, simulator.missing, isTimeUp)],
+  };
   if ("stop" in ran) {
+    if (isTimeUp) return result;
     const { stop } = ran;
-    // Without a seed count, reaching the time limit is the normal end, unless a step had to be terminated: it might
-    // never have returned.
-    if (seeds === undefined && stop.limit === "time" && !stop.isForced && own.totals.runs > 0) return result;
     const other = others.find(({ runs }) => runs?.current);
     const { current } = other?.runs ?? own;
     return { ...result, stop, ...(current && { stoppedIn: { ...current, size: other && describe(other.size) } }) };
@@ -140,13 +151,15 @@ const describe = ({ set, isDerived }: ClusterSize): ClusterSize => ({ set, isDer
 
 function* runBatches(own: SizeRuns, others: readonly OtherSize[], campaign: Campaign): Pausable<Found | undefined> {
   const { seeds = Number.POSITIVE_INFINITY, write } = campaign;
-  let batchSeeds = campaign.seeds === undefined ? firstBatchSeeds : maxBatchSeeds;
+  let batchSeeds = validatesAtOnce(campaign) ? 1 : campaign.seeds === undefined ? firstBatchSeeds : maxBatchSeeds;
   for (; own.totals.runs < seeds; batchSeeds = Math.min(maxBatchSeeds, 2 * batchSeeds)) {
     const runs = Math.min(batchSeeds, seeds - own.totals.runs);
     const stepsBefore = own.totals.steps;
     const failure = yield* own.run(runs, Number.POSITIVE_INFINITY, write);
     if (failure) return { failure };
     if (own.isAbandoned) break;
+    // There may be time for only a few runs.
+    if (validatesAtOnce(campaign) && own.totals.runs === 1) yield* own.confirmInactivity();
 
     const steps = Math.max(own.totals.steps - stepsBefore, minStepsPerRun * runs);
     const usable = others.filter(({ skipped }) => skipped === undefined);
@@ -172,7 +185,7 @@ function* runBatches(own: SizeRuns, others: readonly OtherSize[], campaign: Camp
 /** Does some work at another size. Skips the size from then on if it cannot be simulated, or if the code does not support it. */
 function* atOtherSize(
   other: OtherSize,
-  { from, validate = "none" }: Campaign,
+  campaign: Campaign,
   work: (runs: SizeRuns) => Pausable<Attempt["failure"]>,
 ): Pausable<Found | undefined> {
   const { size } = other;
@@ -181,7 +194,7 @@ function* atOtherSize(
   yield;
   const simulator = other.runs?.simulator ?? size.simulator();
   if (typeof simulator === "string") return skip(simulator);
-  other.runs ??= new SizeRuns(simulator, from, validate);
+  other.runs ??= runsOf(simulator, campaign);
   const failure = yield* work(other.runs);
   if (!failure) return undefined;
   if (size.isDerived) {

@@ -5,12 +5,19 @@ import type { RunTotals, ValidationMode } from "./size-runs.ts";
 interface CampaignTotals extends Readonly<RunTotals> {
   readonly validation: ValidationMode | undefined;
   readonly sizes: readonly (Readonly<RunTotals> & {
+    readonly set: object;
     readonly isDerived: boolean;
+    readonly isUnsuited: boolean;
     readonly skipped?: string | undefined;
   })[];
 }
 
-export function omissionWarnings(result: CampaignTotals, missing: readonly string[]): readonly ProtocolWarning[] {
+/** `isTimeUp` says that a campaign without a number of seeds has ended normally. */
+export function omissionWarnings(
+  result: CampaignTotals,
+  missing: readonly string[],
+  isTimeUp: boolean,
+): readonly ProtocolWarning[] {
   const warnings: ProtocolWarning[] = [];
   const warn = (call: string, message: string, hint: string) =>
     warnings.push({ rule: "incomplete-simulation", call, message, hint });
@@ -26,17 +33,27 @@ export function omissionWarnings(result: CampaignTotals, missing: readonly strin
       "the code could not be simulated at a larger size",
       "list the sizes that it supports in the definition's `sizes`, or set `sizes: []`",
     );
+  const moreTime = "raise the time limit, or give a number of seeds instead";
+  for (const { set, isDerived, isUnsuited, skipped, runs } of result.sizes) {
+    if (isDerived || isUnsuited) continue;
+    const size = `the size ${JSON.stringify(set)}`;
+    if (skipped !== undefined) warn(size, `${size} was skipped: ${skipped}`, "correct or remove that entry of `sizes`");
+    else if (isTimeUp && runs === 0) warn(size, `the time limit left no time for ${size}`, moreTime);
+  }
   const validations = [result, ...result.sizes].map(({ validated }) => validated);
   const hasEvents = validations.some(({ events }) => events > 0);
   const [dropped] = validations.flatMap(({ inapplicable }) => inapplicable);
-  // In the other cases, a dropped run leaves the validation undecided.
-  if (dropped && hasEvents && result.validation === "sample")
+  const hasAccepted = validations.some(({ seeds }) => seeds.length > 0);
+  if (isTimeUp && !hasAccepted && !dropped && result.validation === "sample")
+    warn("validate", "the time limit left no time to validate a run", moreTime);
+  // Under `all`, a dropped run leaves the validation undecided.
+  if (dropped && result.validation === "sample")
     warn(
       "validate",
-      `some runs of the sample could not be validated: ${dropped.reason}`,
-      "keep the `workload` within what the model's clients can do, or extend the model",
+      `${hasAccepted ? "some runs of the sample could not" : "no run could"} be validated: ${dropped.reason}`,
+      "keep the `workload` within what the model's clients can do, extend the model, or set `validate` to `none`",
     );
-  if (!dropped && !hasEvents && result.isActive && validations.some(({ seeds }) => seeds.length > 0))
+  if (!dropped && !hasEvents && result.isActive && hasAccepted)
     warn(
       "validate",
       "the model sees no event of the validated runs",

@@ -71,6 +71,7 @@ export class SizeRuns {
   current: { readonly seed: number; readonly isValidation: boolean } | undefined;
   readonly #from: number;
   readonly #mode: ValidationMode;
+  readonly #validatesAtOnce: boolean;
   readonly #sample = new ValidationSample();
   /** The passing runs since the last validation. */
   #candidates: Candidate[] = [];
@@ -78,10 +79,12 @@ export class SizeRuns {
   #stepsLeft = 0;
   #validationWorkLeft = 0;
 
-  constructor(simulator: Simulator, from: number, mode: ValidationMode) {
+  /** With `validatesAtOnce`, a run is counted only after its validation. */
+  constructor(simulator: Simulator, from: number, mode: ValidationMode, validatesAtOnce = false) {
     this.simulator = simulator;
     this.#from = from;
     this.#mode = simulator.validate ? mode : "none";
+    this.#validatesAtOnce = validatesAtOnce;
   }
 
   get isAbandoned(): boolean {
@@ -98,6 +101,9 @@ export class SizeRuns {
       this.current = { seed, isValidation: false };
       const attempt = yield* this.simulator.start(seed, write);
       this.current = undefined;
+      if (this.#mode !== "none" && attempt.summary && !attempt.failure && !attempt.isCutShort)
+        this.#candidates.push({ seed, ...attempt.summary() });
+      const failure = attempt.failure ?? (this.#validatesAtOnce ? yield* this.validate(0) : undefined);
       totals.runs++;
       totals.steps += attempt.steps;
       totals.operations += attempt.operations;
@@ -111,9 +117,7 @@ export class SizeRuns {
       this.#addActivity(attempt);
       for (const key of attempt.taken) this.taken.add(key);
       for (const use of attempt.nameUses ?? []) this.nameUses.add(use);
-      if (attempt.failure) return attempt.failure;
-      if (this.#mode !== "none" && attempt.summary && !attempt.isCutShort)
-        this.#candidates.push({ seed, ...attempt.summary() });
+      if (failure) return failure;
     }
     return undefined;
   }

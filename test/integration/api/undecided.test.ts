@@ -209,11 +209,12 @@ describe("simulate", () => {
   });
 
   it.each([
-    ["alone", { properties }],
-    ["together with its model", {}],
-  ])("is undecided for code that takes no step %s", async (_how, more) => {
+    ["alone", { properties }, [expect.stringContaining("not requested: the runs have no events")]],
+    ["together with its model", {}, []],
+  ])("is undecided for code that takes no step %s", async (_how, more, validation) => {
     expect(await rejected(simulate(protocolOf(idle, more), { seeds: 3 }))).toEqual([
       expect.stringContaining("undecided: the code never changes its state or sends a message"),
+      ...validation,
     ]);
     expect(new Set(await verdicts(simulate(protocolOf(lamp, more), { seeds: 3 })))).toEqual(new Set(["holds"]));
   });

@@ -16,8 +16,7 @@ const careless: Protocol = {
 
 describe("simulate", () => {
   it("returns statistics", async () => {
-    // The workload repeats a refused request, which the model's clients cannot do.
-    const { runs, steps, operations } = await simulate(lock, { seeds: 3, validate: "none" });
+    const { runs, steps, operations } = await simulate(lock, { seeds: 3 });
     expect(runs).toBe(3);
     expect(steps).toBeGreaterThan(operations);
     expect(operations).toBeGreaterThan(0);

@@ -125,9 +125,9 @@ describe("cluster sizes", () => {
   ])("skips derived sizes, but not listed ones, for code that %s", async (_what, peersOf, reason) => {
     const fixed = ballot({ peersOf, properties: majorities });
     const { checks, notChecked, warnings } = await simulate(fixed, { seeds });
-    const skipped = { reason: expect.stringContaining(reason) };
+    const skipped = { verdict: "not requested", reason: expect.stringContaining(reason) };
     expect(checks).toMatchObject([{ verdict: "holds" }, { verdict: "holds" }, skipped, skipped]);
-    expect(notChecked.slice(0, 2)).toMatchObject([skipped, skipped]);
+    expect(notChecked.slice(0, 2).map((one) => one.reason)).toEqual([skipped.reason, skipped.reason]);
     expect(warnings).toMatchObject([{ rule: "incomplete-simulation", hint: expect.stringContaining("`sizes: []`") }]);
     expect(await messageOf(simulate(fixed, { seeds, sizes: [{ Voters: 4 }] }))).toContain("and Voters=4");
   });
@@ -204,8 +204,8 @@ describe("validation", () => {
     const { checks } = await simulate(
       { ...lease, model: new URL("../../../unit/conformance/simulation/lease.spec", import.meta.url) },
       { seeds },
-    ).catch((error) => error);
-    expect(checks.at(-1)).toMatchObject({ verdict: "undecided", reason: expect.stringContaining("`workload`") });
+    );
+    expect(checks.at(-1)).toMatchObject({ verdict: "not requested", reason: expect.stringContaining("`workload`") });
   });
 
   it("prefers runs with new kinds of steps, and cuts them after the last one", () => {

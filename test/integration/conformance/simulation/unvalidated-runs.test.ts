@@ -7,6 +7,7 @@ import { afterAll, expect, it } from "vitest";
 import { prepareRuns } from "../../../../src/api/internal/protocol-runs.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { InternalError } from "../../../../src/base/support/index.ts";
+import { runSeeds } from "../../../../src/conformance/simulation/campaign.ts";
 import { TraceValidator } from "../../../../src/conformance/simulation/trace-validator.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-unvalidated-"));
@@ -60,14 +61,49 @@ it("validates every run of correct code, and rejects every run of wrong code", a
     expect((await validationOf(simulate(wrong, { seed, seeds: 1 }))).verdict).toBe("violated");
 });
 
-it.each(["sample", "all"])(
-  "is undecided under `%s` if no run can be validated, and names the step",
-  async (validate) => {
-    expect(await validationOf(simulate(board({ scoreOf: () => 3 }), { seeds: 2, validate }))).toMatchObject(
-      undecided(/c\d sends Post \{"score":3\} to s1/),
-    );
+it("names the step if no run can be validated: in a warning, or as undecided under `all`", async () => {
+  const [protocol, step] = [board({ scoreOf: () => 3 }), /c\d sends Post \{"score":3\} to s1/];
+  expect((await simulate(protocol, { seeds: 2 })).warnings).toMatchObject([
+    { rule: "incomplete-simulation", message: expect.stringMatching(step) },
+  ]);
+  await expect(simulate(protocol, { seeds: 2, strict: true })).rejects.toThrow("no run could be validated");
+  expect(await validationOf(simulate(protocol, { seeds: 2, validate: "all" }))).toMatchObject(undecided(step));
+});
+
+/** Runs a campaign whose time is up some pauses after its second run. `skipped` is why its listed size cannot run. */
+function runFor(pauses: number, validate: "sample" | "all", skipped?: string) {
+  const protocol = board();
+  const { simulator } = prepareRuns({ model: protocol.model, protocol }, { set: [], fault: [], validation: {} }, files);
+  const runner = {
+    runBriefly: (work) => ({ value: work() }),
+    async run(work, progress) {
+      while (progress().runs < 2) work.next();
+      for (let pause = 0; pause < pauses; pause++) work.next();
+      return { stop: { limit: "time" as const, isForced: false } };
+    },
+  };
+  const sizes = [{ set: { Clients: 2 }, isDerived: false, simulator: () => skipped ?? simulator }];
+  return runSeeds(simulator, { from: 1, seeds: undefined, runner, validate, sizes });
+}
+
+it.each([0, 10, 30, 100, 300])(
+  "counts only validated runs under `all` if time is up after %i pauses",
+  async (pauses) => {
+    const result = await runFor(pauses, "all");
+    expect(result.stop).toBeUndefined();
+    for (const { runs, validated } of [result, ...result.sizes]) expect(validated.seeds).toHaveLength(runs);
   },
 );
+
+it("warns of a listed size without a run, and of a sample without time", async () => {
+  expect((await runFor(5, "sample")).warnings.map(({ message }) => message)).toEqual([
+    'the time limit left no time for the size {"Clients":2}',
+    "the time limit left no time to validate a run",
+  ]);
+  expect((await runFor(8, "all", "too large")).warnings).toMatchObject([
+    { rule: "incomplete-simulation", message: 'the size {"Clients":2} was skipped: too large' },
+  ]);
+});
 
 it("is undecided if the model has too few clients", async () => {
   expect(await validationOf(simulate(board({ clients: "client" }), { seeds: 3, validate: "all" }))).toMatchObject(
@@ -79,7 +115,10 @@ it("is undecided under `all` if only some runs cannot be validated, and warns of
   const protocol = board({ scoreOf: (random) => (random() < 0.05 ? 3 : 1) });
   expect(await validationOf(simulate(protocol, { seeds: 10, validate: "all" }))).toMatchObject(undecided(/Post/));
   const { checks } = await simulate(protocol, { seeds: 60, strict: true }).catch((error) => error);
-  expect(checks.filter(({ verdict }) => verdict !== "holds")).toMatchObject([{ rule: "incomplete-simulation" }]);
+  expect(checks.filter(({ verdict }) => verdict !== "holds")).toMatchObject([
+    { verdict: "not requested" },
+    { rule: "incomplete-simulation" },
+  ]);
   expect((await validationOf(simulate(protocol, { seeds: 2, validate: "none" }))).verdict).toBe("not requested");
 });
 

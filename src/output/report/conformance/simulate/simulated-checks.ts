@@ -79,8 +79,8 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
         ? notRequested("validation is turned off")
         : (violation("model") ?? unfinished ?? validationOutcome(facts));
     checks.push(item(`conforms to ${facts.model.name} in validated runs`, outcome));
-    const rest = outcome.verdict === "holds" && unvalidatedOutcome(result);
-    if (rest) checks.push(item(`conforms to ${facts.model.name} in the remaining runs`, rest));
+    const rest = outcome.verdict === "holds" && runsWith(result, "inapplicable");
+    if (rest) checks.push(item(`conforms to ${facts.model.name} in the rest of the sample`, notChecked(rest)));
   }
   for (const size of result.sizes)
     checks.push(item(`passes with ${sizeText(size)}`, skippedOutcome(size) ?? unfinished ?? sizeOutcome(size)));
@@ -106,33 +106,26 @@ type SizeResult = CampaignResult["sizes"][number];
 
 const noTime = "the time limit left no time for it";
 
-function skippedOutcome({ skipped, isUnsuited, isDerived }: SizeResult): CheckOutcome | undefined {
+function skippedOutcome({ skipped, isUnsuited }: SizeResult): CheckOutcome | undefined {
   if (skipped === undefined) return undefined;
-  return isUnsuited ? notRequested(skipped) : isDerived ? notChecked(skipped) : undecided(skipped);
+  return isUnsuited ? notRequested(skipped) : notChecked(skipped);
 }
 
 function sizeOutcome(size: SizeResult): CheckOutcome {
-  if (size.runs === 0) return size.isDerived ? notChecked(noTime) : undecided(noTime);
+  if (size.runs === 0) return notChecked(noTime);
   return cutShortOutcome(size) ?? searchLimitOutcome(size) ?? holds;
 }
 
 function validationOutcome({ result, syntax }: SimulationReportInput): CheckOutcome {
-  const isEmpty = sumOverSizes(result, ({ validated }) => validated.events) === 0;
-  const dropped = isEmpty || result.validation === "all" ? runsWith(result, "inapplicable") : undefined;
-  const late = validatedRuns(result) === 0 ? "the time limit left no time to validate a run" : undefined;
-  const reason = runsWith(result, "undecided") ?? dropped ?? late;
-  if (reason === undefined) return isEmpty ? notChecked("the runs have no events that the model can see") : holds;
-  return undecided(`${reason}; ${optionNamer("simulate", syntax)("validate", "none")} skips this check`);
-}
-
-/** The outcome of the runs that a passing validation was meant to cover, but does not. */
-function unvalidatedOutcome(result: CampaignResult): CheckOutcome | undefined {
   const dropped = runsWith(result, "inapplicable");
-  if (dropped) return notChecked(dropped);
   const left = sumOverSizes(result, ({ runs }) => runs) - validatedRuns(result);
-  return result.validation === "all" && left > 0
-    ? notChecked(`the time limit left no time for ${plural(left, "run")}`)
-    : undefined;
+  const isShort = result.validation === "all" && left > 0;
+  const reason =
+    runsWith(result, "undecided") ??
+    (isShort ? (dropped ?? `${plural(left, "run")} could not be validated`) : undefined);
+  if (reason) return undecided(`${reason}; ${optionNamer("simulate", syntax)("validate", "none")} skips this check`);
+  if (sumOverSizes(result, ({ validated }) => validated.events) > 0) return holds;
+  return notChecked(dropped ?? (validatedRuns(result) > 0 ? "the runs have no events that the model can see" : noTime));
 }
 
 /** Describes the first run whose validation had this result, if there is one. */
