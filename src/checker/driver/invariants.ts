@@ -20,8 +20,8 @@ interface InvariantSearch {
 const maxTinyStates = 200;
 /** The interpreter takes about this many times as long for a state. */
 const interpreterSlowdown = 50;
-/** Limits for models whose states have very many successors, or are very slow to expand. */
-const [maxTransitionsPerState, minSeconds, minStatesPerSecond] = [100, 5, 20_000];
+/** For models whose states have very many successors. No limit is a time, so that the verdict is reproducible. */
+const maxTransitionsPerState = 100;
 
 /** `machine` has the job's model, with only the properties to check. */
 export async function checkInvariants(
@@ -31,12 +31,14 @@ export async function checkInvariants(
   environment: CheckerEnvironment,
 ): Promise<Verdict> {
   const { model } = machine;
-  const maxTime = Math.max(minSeconds, maxStates / minStatesPerSecond);
   const search = async (options: Partial<SearchRequest>): Promise<Verdict> => {
     const verdict = await withInterpreterFallback(
-      { engine: "compiled", continue: false, deadlock: false, exact: false, workers: 1, maxTime, ...options },
+      { engine: "compiled", continue: false, deadlock: false, exact: false, workers: 1, ...options },
       environment,
-      async (request) => (await checkSafety(machine, request, environment)).verdict,
+      async (request) => {
+        const limit = request.engine === "interpreter" ? Math.ceil(maxStates / interpreterSlowdown) : maxStates;
+        return (await checkSafety(machine, { maxStates: limit, ...request }, environment)).verdict;
+      },
     );
     const findings = verdict.findings.filter((finding) => !isIgnored(finding));
     const hasEndedEarly = !options.continue && findings.length < verdict.findings.length;
@@ -46,9 +48,8 @@ export async function checkInvariants(
     const verdict = await search({ engine: "interpreter", maxStates: maxTinyStates });
     if (verdict.limit !== "states" || verdict.findings.length > 0) return verdict;
   }
-  if (limitsOf(model).length > 0) return search({ engine: "interpreter", maxStates: maxStates / interpreterSlowdown });
+  if (limitsOf(model).length > 0) return search({ engine: "interpreter" });
   return search({
-    maxStates,
     maxTransitions: maxStates * maxTransitionsPerState,
     renaming: planSymmetry({ ...job, model, isAsWritten: false }, defaultRequest),
     removesDeadData: "if worthwhile",
