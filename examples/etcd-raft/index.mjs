@@ -24,6 +24,7 @@ export default {
   processes: { Server: { ...program("./etcd-node"), inputs, uncompared: ["votesGranted"] } },
   sequences: mapping.sequences,
   strict: true,
+  partialDesign: true,
   values: { Value: command },
   // A server sends to both of its peers in one step.
   set: { InFlight: 2, Heartbeats: false },

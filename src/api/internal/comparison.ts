@@ -19,7 +19,7 @@ import { comparisonResult, type NamedSearch } from "../../output/report/conforma
 import type { ComparedFile, NotCompared } from "./comparison-outcome.ts";
 import { validateUnchecked, withDesignCheck } from "./design-check.ts";
 import { emptySearchOf, mayModelReach } from "./empty-search.ts";
-import { validateSequences, withSuitedSettings } from "./inherited-settings.ts";
+import { hasAdaptedDesign, validateSequences, withSuitedSettings } from "./inherited-settings.ts";
 import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";
 import { compareRelaxed } from "./relaxed-comparison.ts";
 import type { LimitedRunner } from "./runner.ts";
@@ -90,7 +90,8 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
     async run() {
       const compared = await (protocol.strict ? run(new StrictRules()) : compareRelaxed(run, () => runner.secondsLeft));
       if (!("result" in compared) || compared.result.kind !== "holds") return compared;
-      return { ...compared, result: await withDesignCheck(compared.result, job, protocol, runner) };
+      const isAdapted = hasAdaptedDesign(protocol, path, selection, files);
+      return { ...compared, result: await withDesignCheck(compared.result, job, protocol, runner, isAdapted) };
     },
   };
 }

@@ -22,8 +22,8 @@ import { splitTemporalProperty } from "../../traces/logs/index.ts";
 import { choicesOf, isLarge } from "../../traces/matching/index.ts";
 import { nestedEnvironment } from "./nested-environment.ts";
 
-/** The limits on model states. A comparison is usually narrowed because the whole model is out of reach. */
-const minStates = { whole: 1_000_000, narrowed: 20_000 };
+/** The limits on model states. */
+const minStates = { whole: 1_000_000, partial: 20_000 };
 const statesPerProductState = 4;
 const maxTinyProduct = 500;
 
@@ -38,24 +38,28 @@ export function validateUnchecked({ model, excluded }: Job, protocol: Protocol):
   return `\`unchecked\`: ${model.name} has no property ${unknown}; it has ${names.join(", ") || "none"}`;
 }
 
+/** `isAdapted` says that `partialDesign` comes from a bundled protocol, and was meant for another design. */
 export async function withDesignCheck(
   result: ComparisonResult,
   job: Job,
-  { maxStates = 0, unchecked = [] }: Pick<Protocol, "maxStates" | "unchecked">,
+  { maxStates = 0, unchecked = [], partialDesign = false }: Protocol,
   runner: Runner,
+  isAdapted: boolean,
 ): Promise<ComparisonResult> {
   const { statistics, asked } = result;
   const { model, ...names } = selectProperties(job, unchecked);
-  const isNarrowed = statistics.isNarrowed || asked.isPartial || asked.isReplay;
-  const scope: DesignResult = { ...names, isNarrowed };
+  const isPartial = partialDesign && (statistics.isNarrowed || asked.isPartial || asked.isReplay);
+  const scope: DesignResult = { ...names, mayBeUnfinished: isPartial && !isAdapted };
   if (scope.properties.length === 0 && !scope.hasAssertions) return comparisonResult({ ...result, design: scope });
 
   let stop: Stop | undefined;
   const machine = createMachine(model);
   const search = {
-    maxStates: isNarrowed
-      ? Math.max(minStates.narrowed, statesPerProductState * statistics.pairs)
-      : Math.max(minStates.whole, statesPerProductState * statistics.pairs, maxStates),
+    maxStates: Math.max(
+      isPartial ? minStates.partial : minStates.whole,
+      statesPerProductState * statistics.pairs,
+      scope.mayBeUnfinished ? 0 : maxStates,
+    ),
     mayBeTiny: statistics.pairs <= maxTinyProduct && !model.actions.flatMap(choicesOf).some(isLarge),
     isIgnored: isCutStep,
   };
@@ -84,7 +88,7 @@ const noBehaviours: Model["behaviours"] = { properties: [], atoms: [], events: [
 function selectProperties(
   { model: whole, configuration, excluded }: Job,
   unchecked: NonNullable<Protocol["unchecked"]>,
-): Omit<DesignResult, "isNarrowed"> & { readonly model: Model } {
+): Omit<DesignResult, "mayBeUnfinished"> & { readonly model: Model } {
   const names = declaredProperties(whole).map(({ name }) => name);
   const expected = names.filter((name) => isListed(name, expectedViolations(configuration) ?? []));
   const listed = names.filter((name) => unchecked === "all" || isListed(name, unchecked));

@@ -2,10 +2,11 @@
  * Fits the settings that a definition inherits from a bundled protocol to the definition's own model. That model may be
  * older than a parameter which the protocol sets. Settings that the user wrote are never changed or skipped.
  */
-import { basename } from "node:path";
-import type { Protocol } from "../../conformance/protocol/definition/index.ts";
+import { basename, resolve } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { type Protocol, withSearch } from "../../conformance/protocol/definition/index.ts";
 import { createLibrary, type Files } from "../../host/files.ts";
-import { bundledOriginalOf, fileOfModel } from "../../host/model-path.ts";
+import { bundledOriginalOf, configOf, fileOfModel } from "../../host/model-path.ts";
 import {
   declaresParameter,
   droppedParameter,
@@ -16,6 +17,7 @@ import {
 } from "../../language/ir/index.ts";
 import type { InapplicableSearch } from "../../output/report/conformance/index.ts";
 import { sequencesProblem, withoutLabels } from "../../traces/matching/index.ts";
+import type { ModelChoice } from "./jobs.ts";
 
 type Settings = NonNullable<Protocol["set"]>;
 
@@ -78,6 +80,17 @@ export function validateSequences(model: Model, protocol: Protocol): string | un
   const inherited = bundledOriginalOf(protocol)?.sequences ?? [];
   const own = protocol.sequences?.filter((items) => !inherited.includes(items)) ?? [];
   return sequencesProblem(withoutLabels(own), model);
+}
+
+/** Whether a definition is or spreads a bundled protocol, but is used with a model or settings that no search of it has. */
+export function hasAdaptedDesign(protocol: Protocol, path: string, choice: ModelChoice, files: Files): boolean {
+  const original = bundledOriginalOf(protocol);
+  if (!original) return false;
+  if (choice.settings?.length || choice.faults?.length) return true;
+  if (resolve(path) !== resolve(files.packageFolder, String(fileOfModel(original.model)))) return true;
+  return ![{}, ...Object.values(original.searches ?? {})]
+    .map((search) => withSearch(original, search))
+    .some((one) => configOf(one) === choice.config && isDeepStrictEqual(one.set, choice.set));
 }
 
 function reasonToSkip(protocol: Protocol, path: string, set: Settings, files: Files): string | undefined {

@@ -29,6 +29,7 @@ const inputs = ({ name, parameters }: NodeContext) => [
 const chainReplication: Protocol = {
   model: { ...ChainReplication, config: "small" },
   strict: true,
+  partialDesign: true,
   searches: {
     small: {},
     // A client's second update, another key, and a compare-and-set that fails.

@@ -73,6 +73,7 @@ function twoAtOnce(states: States): boolean {
 const channel: Protocol = {
   model: "models/channel.spec",
   strict: true,
+  partialDesign: true,
   dataVersion: 2,
   set: { MaxPosts: 1, Values: 1, MaxNonce: 2, "attacker.active": false, "disconnect.total": 0 },
   within,

@@ -36,6 +36,7 @@ const onlyFirstDistinguishes = (states: ReadonlyMap<string, State>): boolean =>
 const failureDetector: Protocol = {
   model: { ...FailureDetector, config: "small" },
   strict: true,
+  partialDesign: true,
   searches: {
     small: {},
     // Three epochs, and heartbeats from an earlier epoch that arrive late.

@@ -92,6 +92,7 @@ const balancing = (Policy: string, set: object) => ({
 const protocol: Protocol = {
   model: { ...Gateway, config: "small" },
   strict: true,
+  partialDesign: true,
   dataVersion: 2,
   set: { Sessions: 1, "crash.total": 0 },
   // Without a healthy backend, a request is answered with a fallback at once.

@@ -23,6 +23,7 @@ const inStep: Protocol["within"] = (states, { Submissions }) => {
 const jobs: Protocol = {
   model: { ...Jobs, config: "small" },
   strict: true,
+  partialDesign: true,
   dataVersion: 2,
   searches: {
     small: {},

@@ -52,6 +52,7 @@ const strongerGuarantees = [
 const keyValueStore: Protocol = {
   model: { ...KeyValueStore, config: "small" },
   strict: true,
+  partialDesign: true,
   set: { Guarantees: true },
   searches: {
     small: {},

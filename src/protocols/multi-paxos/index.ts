@@ -36,6 +36,7 @@ const goal: Goal = {
 const multiPaxos: Protocol = {
   model: MultiPaxosService,
   strict: true,
+  partialDesign: true,
   /** A node implements two processes of the model, so one node failure counts as two. */
   set: { Acceptors: 1, Slots: 1, Commands: 2, "restart.total": 2 },
   searches,

@@ -35,6 +35,7 @@ const inputs = ({ name, peers, parameters }: NodeContext) => [
 const multiPrimary: Protocol = {
   model: { ...MultiPrimary, config: "small" },
   strict: true,
+  partialDesign: true,
   set: { "partition.total": 0, "restart.total": 0 },
   searches: {
     small: {},

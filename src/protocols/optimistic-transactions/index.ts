@@ -68,6 +68,7 @@ const oneTransactionOnly = ["SerialExecution"];
 const optimisticTransactions: Protocol = {
   model: { ...ShardedTransactions, config: "small" },
   strict: true,
+  partialDesign: true,
   dataVersion: 2,
   set: { GoesOn: true, "restart.total": 1 },
   searches: {

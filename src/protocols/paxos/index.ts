@@ -55,6 +55,7 @@ const properties = () => {
 const paxos: Protocol = {
   model: Paxos,
   strict: true,
+  partialDesign: true,
   /**
    * One learner is enough to observe the chosen value. A node implements three processes of the model, so one node
    * failure counts as three.

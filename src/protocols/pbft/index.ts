@@ -28,6 +28,7 @@ const workload: Workload = function* (operation, { name, operation: timestamp })
 const pbft: Protocol = {
   model: "models/pbft.spec",
   strict: true,
+  partialDesign: true,
   dataVersion: 2,
   set: { Requests: 1, MaxView: 0 },
   searches,

@@ -41,6 +41,7 @@ const failoverAfter =
 const primaryBackup: Protocol = {
   model: { ...PrimaryBackup, config: "small" },
   strict: true,
+  partialDesign: true,
   searches: {
     small: {},
     // Every kind of request, a client's second request, and a new primary that inherits four requests.

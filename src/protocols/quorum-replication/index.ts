@@ -62,6 +62,7 @@ function confirmationsAreCurrent(states: ReadonlyMap<string, Partial<State>>): s
 const quorumReplication: Protocol = {
   model: { ...QuorumReplication, config: "small" },
   strict: true,
+  partialDesign: true,
   dataVersion: 2,
   set: { Coordinators: 1, Operations: 2, MinReplicas: 1 },
   // Once no node needs the announcement, its timer transfers the value with a read.

@@ -23,6 +23,7 @@ const raftCompaction: Protocol = {
   ...raft,
   model: "models/raft-compaction.spec",
   strict: true,
+  partialDesign: true,
   /** Keeps three servers, which is the minimum for one to lag behind the committed entries. */
   set: { Heartbeats: true, MaxLog: 1 },
   // A follower that needs discarded entries gets the snapshot instead.

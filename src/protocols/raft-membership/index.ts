@@ -38,6 +38,7 @@ const raftMembership: Protocol = {
   ...raft,
   model: "models/raft-membership.spec",
   strict: true,
+  partialDesign: true,
   set: { Heartbeats: true, Loyal: true, Servers: 2, Founders: 2, MaxElections: 1 },
   searches,
   runs: { Servers: 4, Founders: 3, "restart.total": 1, "duplication.total": 1 },

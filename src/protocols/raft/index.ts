@@ -17,6 +17,7 @@ import { workload } from "./workload.ts";
 const raft: Protocol = {
   model: { ...Raft, config: "small" },
   strict: true,
+  partialDesign: true,
   /** With `Heartbeats`, a leader sends AppendEntries even if it has no new entries. */
   set: { Heartbeats: true, Servers: 2 },
   searches,

@@ -29,6 +29,7 @@ const inputs = ({ name, parameters }: NodeContext) => [
 const recovery: Protocol = {
   model: { ...Recovery, config: "small" },
   strict: true,
+  partialDesign: true,
   dataVersion: 2,
   set: { Disks: 6 },
   searches,

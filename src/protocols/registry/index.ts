@@ -19,6 +19,7 @@ import { workload } from "./workload.ts";
 const registry: Protocol = {
   model: "models/registry.spec",
   strict: true,
+  partialDesign: true,
   dataVersion: 2,
   config: "small",
   set: { Heartbeats: true, Watches: false },

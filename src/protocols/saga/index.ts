@@ -18,6 +18,7 @@ const saga: Protocol = {
     ["deadline:", "abortSaga", "endCompensation"],
   ],
   strict: true,
+  partialDesign: true,
   searches: {
     small: {},
     // Three steps, of which any may be refused, with duplicated and reordered messages.

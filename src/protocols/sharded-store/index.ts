@@ -27,6 +27,7 @@ const controllerInputs = ({ nodes }: NodeContext) => [
 const shardedStore: Protocol = {
   model: { ...ShardedStore, config: "small" },
   strict: true,
+  partialDesign: true,
   dataVersion: 2,
   searches,
   tunable: ["Replicas", "PartSize"],

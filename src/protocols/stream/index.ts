@@ -68,6 +68,7 @@ const whileOpen =
 const stream: Protocol = {
   model: Stream,
   strict: true,
+  partialDesign: true,
   dataVersion: 2,
   set: { Sources: 1, Events: 1, Windows: 1, Buffer: 100, DetectsIdle: false, Restarts: 0, Resets: 0 },
   // A producer appends a batch of events at once.

@@ -27,6 +27,7 @@ const threePhaseCommit: Protocol = {
   // A site may abort because of a failure before it records that failure.
   sequences: [["notice:", "abort", "notice"]],
   strict: true,
+  partialDesign: true,
   searches: {
     small: {},
     // Writes that commit, two writes of which one overdraws, and total failure.

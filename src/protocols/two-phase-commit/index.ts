@@ -11,6 +11,7 @@ import { timing, waits } from "./timing.ts";
 const twoPhaseCommit: Protocol = {
   model: TwoPhase,
   strict: true,
+  partialDesign: true,
   config: "recovers",
   searches: {
     small: {},

@@ -25,6 +25,7 @@ const command = (n: number): Command => ({
 const zab: Protocol = {
   model: Zab,
   strict: true,
+  partialDesign: true,
   config: "losses",
   /** Two servers, one transaction, a crash and a loss. */
   set: { MaxLog: 1, InFlight: 1, MaxGivingUp: 0, MaxHeartbeats: 0, "restart.total": 1 },

@@ -50,6 +50,11 @@ export interface Protocol<Kinds = UntypedKinds>
    */
   readonly unchecked?: readonly string[] | "all";
   /**
+   * Accepts a short, unfinished check of the design if `within`, `partial` or `replay` narrows the comparison. The code
+   * may then reach a state that violates an invariant, and pass.
+   */
+  readonly partialDesign?: boolean;
+  /**
    * Named lock-step searches, each of which adjusts the definition's own `config`, `set`, `within`, `maxStates` and
    * `partial`. `check compare` runs them all, in this order; `lockstep` runs those that its `search` option names.
    */

@@ -72,6 +72,7 @@ export const protocolProperties: { readonly [name in Exclude<keyof Protocol, key
   },
   maxStates: { isValid: isCount, what: "a positive integer" },
   partial: { isValid: (value) => typeof value === "boolean", what: "true or false" },
+  partialDesign: { isValid: (value) => typeof value === "boolean", what: "true or false" },
   strict: { isValid: (value) => typeof value === "boolean", what: "true or false" },
   maxMatchStates: { isValid: isCount, what: "a positive integer" },
   sequences: {

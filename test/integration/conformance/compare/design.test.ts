@@ -149,15 +149,45 @@ invariant Low: count(n in Node where n.total = 1) <= ${limit}`,
   expect((await lockstep(counter(2), { Node })).warnings).toMatchObject(broken("Low"));
 });
 
-it("does not pass off an unfinished search as holding, and warns unless a part was asked for", async () => {
+it("does not pass off an unfinished search as holding, and warns unless the definition accepts it", async () => {
   const protocol = rooms(
     "ghost past: 0..9999999 = 0\ninvariant Any: past >= 0",
     "past := (past * 3 + bookings) mod 9999991",
   );
-  const results = [await lockstep(protocol), await lockstep(protocol, {}, { partial: true })];
+  const results = [
+    await lockstep({ ...protocol, partial: true }),
+    await lockstep({ ...protocol, partial: true, partialDesign: true }),
+  ];
   expect(results.map(({ warnings }) => warnings?.[0].rule)).toEqual(["unchecked-design", undefined]);
   for (const { checks, notChecked } of results)
     expect([checks.length, notChecked]).toMatchObject([1, [{ name: "Any", reason: expect.stringContaining("large") }]]);
+});
+
+/** Guests book in order, so the comparison has 16 states. The model has 32,768, and only the deepest is wrong. */
+const wide = () => ({
+  ...rooms("invariant Vacancy: bookings < Guests"),
+  set: { Guests: 15 },
+  strict: true,
+  within: (states) => [...states.values()].every(({ booked }, at, all) => !booked || at === 0 || all[at - 1].booked),
+});
+
+it.each([{}, { partial: true }, { replay: [] }])("finds a deep violation in a wide model with %j", async (options) => {
+  await expect(lockstep(wide(), {}, options)).rejects.toThrow("Vacancy violated");
+});
+
+it("warns although `partialDesign` is inherited, if the model is not the bundled one", async () => {
+  const original = { ...wide(), partialDesign: true };
+  expect((await lockstep(original)).notChecked).toMatchObject([{ name: "Vacancy" }]);
+  const adapted = { ...original, ...wide(), [Symbol.for("lockstep.bundledProtocol")]: original };
+  await expect(lockstep(adapted)).rejects.toThrow("are not decided");
+  await expect(lockstep({ ...adapted, maxStates: 100_000 })).rejects.toThrow("Vacancy violated");
+});
+
+it("gives the same verdict on a slow machine", async () => {
+  let time = 0;
+  const now = vi.spyOn(performance, "now").mockImplementation(() => (time += 100_000));
+  const { checks } = await lockstep(rooms(fits), {}, { strict: true }).finally(() => now.mockRestore());
+  expect(checks.at(-1)).toMatchObject({ name: "invariant Fits", verdict: "holds" });
 });
 
 it("names what was and was not checked in every report, and fails only if strict", async () => {

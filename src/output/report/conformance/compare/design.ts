@@ -23,8 +23,8 @@ export interface DesignResult {
   readonly excluded: readonly string[];
   /** What the definition excludes. */
   readonly unchecked: readonly string[];
-  /** Whether the user has asked for only a part of the states, so that an unfinished search needs no warning. */
-  readonly isNarrowed: boolean;
+  /** Whether the definition accepts an unfinished search, which then needs no warning. */
+  readonly mayBeUnfinished: boolean;
   /** The title of a violation, and the limit that ended the search. Without both, the design holds. */
   readonly violation?: string | undefined;
   readonly limit?: "size" | Stop["limit"] | undefined;
@@ -78,7 +78,7 @@ export function designNotes({ model, design }: Facts): readonly string[] {
 
 export function designWarnings(
   { name, model, file, asked }: Facts,
-  { violation, limit, isNarrowed }: DesignResult,
+  { violation, limit, mayBeUnfinished }: DesignResult,
   explanation: Explanation | undefined,
 ): readonly ProtocolWarning[] {
   const bounds = boundsText(model, { cut: 0 });
@@ -96,7 +96,7 @@ export function designWarnings(
       },
     ];
   }
-  if (limit === undefined || limit === "interrupted" || isNarrowed) return [];
+  if (limit === undefined || limit === "interrupted" || mayBeUnfinished) return [];
   const option = optionNamer("compare", asked.syntax);
   const setting = ({ size: "maxStates", time: "maxTime", memory: "maxMemory" } as const)[limit];
   return [
