@@ -30,6 +30,7 @@ export interface HistoryEvent {
   /** Set for a completion; see `Operation`. */
   readonly result?: Datum;
   readonly taggedResult?: Fields;
+  readonly resultField?: string;
   /** The event happened between these two times. */
   readonly from?: Time;
   readonly to?: Time;
@@ -120,29 +121,30 @@ export class EventReader {
       ...Object.fromEntries(others),
       ...both,
       ts: record.return ?? null,
-      ...(record.output !== undefined && { result: record.output }),
+      ...(record.output !== undefined && { output: record.output }),
     };
-    const completion = this.#traceEvent(returned, isPending ? "info" : "ok");
+    const completion = this.#traceEvent(returned, isPending ? "info" : "ok", "output");
     if (!("value" in invocation && "value" in completion)) return invocation;
     return { value: { ...invocation.value, completion: completion.value, strayFields: completion.value.strayFields } };
   }
 
-  #traceEvent(record: Fields, kind: HistoryEvent["kind"]): Interpretation<HistoryEvent> {
+  /** `standard` is the field in which the format has the result. */
+  #traceEvent(record: Fields, kind: HistoryEvent["kind"], standard = "result"): Interpretation<HistoryEvent> {
     const { call } = record;
     const [client, id] = [nameOf(record.client), nameOf(record.id)];
     if (client === undefined) return { problem: "an operation must have a `client`" };
     if (id === undefined) return { problem: "an operation must have an `id`" };
     const [from, to] = timesOf(timeFieldOf(record));
     if (kind !== "invoke") {
-      const field = this.#resultFieldOf(record);
+      const field = this.#resultFieldOf(record, standard);
       const result = record[field];
       const strayFields =
         kind === "ok" ? this.#strayResults(record, ownFields, field, () => result != null) : undefined;
       const isTagged = isFields(result) && typeof result.kind === "string";
       const taggedResult = isTagged && !isStandardResult(result) ? result : undefined;
-      return {
-        value: { kind, client, id, from, to, result: isTagged ? untagged(result) : result, taggedResult, strayFields },
-      };
+      const resultField = field === standard ? undefined : field;
+      const plain = isTagged ? untagged(result) : result;
+      return { value: { kind, client, id, from, to, result: plain, taggedResult, resultField, strayFields } };
     }
     if (!isFields(call) || typeof call.kind !== "string")
       return { problem: "an invocation must have a `call` with a `kind`" };
@@ -156,12 +158,13 @@ export class EventReader {
     return { value: { kind, client, id, from, to, name, call: this.#callOf(name, given), strayFields } };
   }
 
-  /** Without a `result`, a completion may have it in the field that the user names, or in `output`, as Porcupine does. */
-  #resultFieldOf(record: Fields): string {
+  /** A result that is not in the standard field may be in the one that the user names, or in that of the other format. */
+  #resultFieldOf(record: Fields, standard: string): string {
     const { resultField, ignoredFields } = this.#options;
-    if (record.result !== undefined) return "result";
+    if (record[standard] !== undefined) return standard;
     if (resultField !== undefined && Object.hasOwn(record, resultField)) return resultField;
-    return this.#invocationFields.has("output") || ignoredFields?.includes("output") ? "result" : "output";
+    const guess = standard === "result" ? "output" : "result";
+    return guess in record && !this.#invocationFields.has(guess) && !ignoredFields?.includes(guess) ? guess : standard;
   }
 
   #isUnread(record: Fields, field: string): boolean {
@@ -221,23 +224,21 @@ export class EventReader {
     const client = typeof process === "string" ? wordOf(process) : canonical(process);
     const [from, to] = timesOf(record.time ?? timeFieldOf(record));
     const index = typeof record.index === "number" ? record.index : undefined;
-    if (kind === "ok")
-      for (const field in record) {
-        const isKnown = jepsenBookkeeping.has(field) || this.#invocationFields.has(field);
-        if (!isKnown && !this.#options.ignoredFields?.includes(field)) this.resultAnnotations.add(field);
-      }
     if (kind !== "invoke") {
-      const { resultField = "value" } = this.#options;
-      const result =
-        resultField !== "value" &&
-        Object.hasOwn(record, resultField) &&
-        !(isFields(value) && Object.hasOwn(value, resultField))
-          ? record[resultField]
-          : value;
+      const { resultField: named = "value" } = this.#options;
+      const isBesideValue =
+        named !== "value" && Object.hasOwn(record, named) && !(isFields(value) && Object.hasOwn(value, named));
+      const [resultField, result] = isBesideValue ? [named, record[named]] : [undefined, value];
+      if (kind === "ok")
+        for (const field in record) {
+          const isKnown = field === resultField || jepsenBookkeeping.has(field) || this.#invocationFields.has(field);
+          if (!isKnown && !this.#options.ignoredFields?.includes(field)) this.resultAnnotations.add(field);
+        }
       // A completion without a result repeats the argument.
-      const hasResult = () => result != null && !sameDatum(result, this.#invoked.get(client) ?? null);
-      const strayFields = kind === "ok" ? this.#strayResults(record, jepsenFields, resultField, hasResult) : undefined;
-      return { value: { kind, client, name: name || undefined, from, to, index, result, strayFields } };
+      const hasResult = () =>
+        result != null && (isBesideValue || !sameDatum(result, this.#invoked.get(client) ?? null));
+      const strayFields = kind === "ok" ? this.#strayResults(record, jepsenFields, named, hasResult) : undefined;
+      return { value: { kind, client, name: name || undefined, from, to, index, result, resultField, strayFields } };
     }
     this.#invoked.set(client, value ?? null);
     if ("key" in record) this.#invocationFields.add("key");

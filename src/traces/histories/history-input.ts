@@ -5,6 +5,7 @@
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import { type ByteSource, lineSpan, lineText } from "../input/index.ts";
 import { type AlternativeInterpretation, findAlternatives } from "./alternative-interpretations.ts";
+import { unclearResultDoubt, withoutGuessedResults } from "./guessed-results.ts";
 import { type HistoryFile, maxErrors, readHistory, sourceOf } from "./history-file.ts";
 import { detectKeys } from "./independent-keys.ts";
 import { type Choices, type HistoryOptions, type InterpretedHistory, interpret } from "./interpret.ts";
@@ -70,6 +71,9 @@ export function prepareHistory(
     if ("diagnostics" in outcome) return refused(...outcome.diagnostics);
     if ("specification" in outcome) interpretation = outcome;
     else {
+      const plainFile = withoutGuessedResults(file, outcome.misfits, options);
+      const plain = plainFile && prepareHistory(path, source, options, plainFile);
+      if (plain?.diagnostics.length === file.diagnostics.length) return plain;
       const errors = outcome.misfits.slice(0, maxErrors).map(({ operation, problem, hint, isInResult }): Diagnostic => {
         const span = spanAt((isInResult && operation.lastLine) || operation.firstLine);
         const keyed = detected === "possible" ? ". If values are [key value] pairs, pass `--keyed`" : "";
@@ -91,19 +95,17 @@ export function prepareHistory(
   const unchecked = new Set([...(interpretation.object?.uncheckedFields ?? []), ...(file.resultAnnotations ?? [])]);
   const doubts = [
     ...[...(file.strayFields ?? [])].map(([field, line]) => strayFieldDoubt(field, line)),
-    ...(interpretation.object?.unclearResults ?? []).map((one) => ({ ...one, line: one.operation.lastLine! })),
+    ...(interpretation.object?.unclearResults ?? []).map((one) => unclearResultDoubt(one, options)),
     ...mixedTypes(interpretation.operations, options.ignoredFields),
   ];
-  const warnings = doubts
-    .slice(0, maxErrors)
-    .map(
-      ({ line, problem, hint }): Diagnostic => ({
-        rule: "history-unchecked",
-        span: spanAt(line),
-        message: problem,
-        hint,
-      }),
-    );
+  const warnings = doubts.slice(0, maxErrors).map(
+    ({ line, problem, hint }): Diagnostic => ({
+      rule: "history-unchecked",
+      span: spanAt(line),
+      message: problem,
+      hint,
+    }),
+  );
   input = { ...input, warnings, notes: [...notes, ...ignoredFieldsNote("results", [...unchecked])] };
   // Without real time, a write after the error could explain a read before it.
   if (input.diagnostics.length > 0 && isWeakIsolation(options.isolation)) return input;

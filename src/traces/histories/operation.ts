@@ -30,6 +30,8 @@ export interface Operation {
    * without the `kind`.
    */
   readonly taggedResult?: Fields;
+  /** The field that held the result, if it is not the one that the format defines. */
+  readonly resultField?: string;
   /** True for Jepsen's formats, in which a completion without a result repeats the argument. */
   readonly isJepsen?: boolean;
   /** True if one record holds the whole operation, so that only its times order it. */

@@ -54,6 +54,7 @@ export class Pairing {
     if (event.index !== undefined) operation.endIndex = event.index;
     if (kind === "ok") operation.result = event.result;
     if (kind === "ok" && event.taggedResult) operation.taggedResult = event.taggedResult;
+    if (kind === "ok" && event.resultField) operation.resultField = event.resultField;
     return undefined;
   }
 

@@ -4,6 +4,7 @@ import { canonical, type Datum, formatDatum, isFields, isInteger, isList, sameDa
 import type { Operation, Problem } from "../operation.ts";
 import { argumentsOf, hasRole } from "./logged-arguments.ts";
 import {
+  hasNamedResult,
   meaningOfResult,
   type ResultContext,
   repeatsArgument,
@@ -99,7 +100,8 @@ function variantWithResult(
     (!isFields(whole) ? whole : (whole.value ?? whole.deleted ?? whole.removed ?? whole.existed ?? logged.result));
   const name = resultVariants.get(`${plain.name} ${isInteger(result) ? "number" : typeof result}`);
   if (name === undefined) return undefined;
-  if (logged.isJepsen && repeatsArgument(logged, result ?? null) && !context.addsReturnSums) return undefined;
+  const mayBeEcho = logged.isJepsen && !context.addsReturnSums && !hasNamedResult(logged, context);
+  if (mayBeEcho && repeatsArgument(logged, result ?? null)) return undefined;
   const operation = context.object.operations.find((one) => one.name === name);
   // The `remove` of another object may return something else.
   const fits = answer === undefined || operation?.result?.type.kind === (isInteger(answer) ? "int" : "bool");

@@ -23,6 +23,8 @@ export interface ResultContext extends Conventions {
   readonly written: WrittenValues;
   /** The result of `namesReportingSuccess`. */
   readonly reportingSuccess: ReadonlySet<string>;
+  /** The result of `namesReportingMisses`. */
+  readonly reportingMisses: ReadonlySet<string>;
   /** Collects the fields of results that are not checked, other than those that the user asked to ignore. */
   readonly uncheckedFields: Set<string>;
   /** Collects `SequentialObject.unclearResults`, by name. */
@@ -45,10 +47,11 @@ interface Reply {
   readonly payload: readonly (readonly [name: string, value: Datum])[];
 }
 
+const tagNameOf = (record: Fields, ignoredFields: readonly string[] = []): string | undefined =>
+  ["kind", "type", "status"].find((name) => typeof record[name] === "string" && !ignoredFields.includes(name));
+
 function replyOf(record: Fields, { ignoredFields = [], uncheckedFields }: ResultContext): Reply {
-  const tagName = ["kind", "type", "status"].find(
-    (name) => typeof record[name] === "string" && !ignoredFields.includes(name),
-  );
+  const tagName = tagNameOf(record, ignoredFields);
   const tag = tagName === undefined ? undefined : String(record[tagName]);
   const flags: boolean[] = [];
   const payload: [string, Datum][] = [];
@@ -71,6 +74,11 @@ export function resultOf({ result, taggedResult }: Operation, { resultField }: C
   return resultField !== undefined && isFields(whole) && Object.hasOwn(whole, resultField) ? whole[resultField] : whole;
 }
 
+/** Whether `--result-field` selects the result from a field other than `value`. */
+export const hasNamedResult = (logged: Operation, conventions: Conventions): boolean =>
+  conventions.resultField !== "value" &&
+  (logged.resultField !== undefined || resultOf(logged, conventions) !== (logged.taggedResult ?? logged.result));
+
 /** Jepsen repeats the argument where an operation has no result. */
 export function repeatsArgument({ call }: Operation, result: Datum): boolean {
   return [call.value, call.key].some((argument) => argument !== undefined && sameDatum(argument, result));
@@ -89,6 +97,21 @@ export function namesReportingSuccess(operations: readonly Operation[]): Readonl
   };
   return new Set(operations.filter(reportsSuccess).map(({ call }) => call.name));
 }
+
+/** The word that is the result, or its tag. */
+function statusOf(logged: Operation, conventions: Conventions): string | undefined {
+  const result = resultOf(logged, conventions);
+  const status = isFields(result) ? result[tagNameOf(result, conventions.ignoredFields) ?? ""] : result;
+  return typeof status === "string" && !repeatsArgument(logged, status) ? status : undefined;
+}
+
+/** `empty` and `none` may mean that there is no result. */
+const isMiss = (word: string | undefined): boolean =>
+  word !== undefined && meansAbsence(word) && !/empty|none/i.test(word);
+
+/** Returns the names of operations that sometimes complete with a word such as `"missing"`. For them, `"OK"` is a hit. */
+export const namesReportingMisses = (operations: readonly Operation[], conventions: Conventions): ReadonlySet<string> =>
+  new Set(operations.filter((logged) => isMiss(statusOf(logged, conventions))).map(({ call }) => call.name));
 
 /** `isAttempt` is true for a conditional update that returns whether it succeeded. */
 export function meaningOfResult(
@@ -181,11 +204,14 @@ export function valueInAcknowledgement(logged: Operation, context: ResultContext
   const result = resultOf(logged, context);
   if (result === undefined || repeatsArgument(logged, result) || !isAcknowledgement(logged, result, context))
     return undefined;
-  // `empty` and `none` may mean that there is no result, and `exists` may describe the state afterwards.
-  const isMiss = (word = "") => meansAbsence(word) && !/empty|none/i.test(word);
-  if (!isFields(result)) return isMiss(String(result)) ? false : integerInText(result);
-  const { tag, presence } = replyOf(result, context);
-  return isMiss(tag) ? false : presence.find(([name]) => /found|existed/i.test(name))?.[1];
+  const status = statusOf(logged, context);
+  if (isMiss(status)) return false;
+  // `exists` may describe the state afterwards.
+  const value = isFields(result)
+    ? replyOf(result, context).presence.find(([name]) => /found|existed/i.test(name))?.[1]
+    : integerInText(result);
+  const isHit = context.reportingMisses.has(logged.call.name) && meansSuccess(status ?? "");
+  return value ?? (isHit || undefined);
 }
 
 function successOf(logged: Operation, result: Datum, context: ResultContext): boolean | undefined {
@@ -211,6 +237,24 @@ function successOf(logged: Operation, result: Datum, context: ResultContext): bo
 
 const isOpen = (type: Type, { open }: ResultContext): boolean => open.has(type.kind === "option" ? type.item : type);
 
+/** Languages such as Go return a zero value along with "not found". */
+const isZeroValue = (value: Datum): boolean =>
+  isList(value) ? value.length === 0 : isFields(value) ? Object.values(value).every(isZeroValue) : !value;
+
+function ignorePayloadOfMiss(logged: Operation, payload: Reply["payload"], context: ResultContext): void {
+  const { name } = logged.call;
+  for (const [field, value] of payload) {
+    context.uncheckedFields.add(field);
+    if (!isValueField(field) || isZeroValue(value) || context.unclearResults.has(name)) continue;
+    context.unclearResults.set(name, {
+      operation: logged,
+      problem: `\`${name}\` reports that it found nothing, so its \`${field}\` of ${formatDatum(value)} is not checked`,
+      hint: `log no \`${field}\` in that case; \`--result-field ${field}\` reads only this field`,
+      isInResult: true,
+    });
+  }
+}
+
 function returnedValue(logged: Operation, result: Datum, type: Type, context: ResultContext): Datum | undefined {
   const { open, written } = context;
   const fits = (value: Datum): boolean => {
@@ -230,7 +274,7 @@ function returnedValue(logged: Operation, result: Datum, type: Type, context: Re
     const [only, another] = Object.values(result).filter((value) => typeof value === "boolean");
     if (another === undefined) return only;
   }
-  if (isAbsent) for (const [name] of payload) context.uncheckedFields.add(name);
+  if (isAbsent) ignorePayloadOfMiss(logged, payload, context);
   if (isAbsent) return fits(null) ? null : undefined;
   if (flags.includes(false) || meansFailure(tag) || payload.some(([name]) => meansFailure(name))) return undefined;
   const [field, another] = payload;

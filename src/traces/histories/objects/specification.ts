@@ -14,7 +14,7 @@ import { interpretedObject } from "./interpreted-object.ts";
 import { likelyObject } from "./likely-object.ts";
 import { argumentsOf, hasRole } from "./logged-arguments.ts";
 import { type CallContext, type LoggedCall, loggedCall, operationNamed } from "./logged-call.ts";
-import { namesReportingSuccess, repeatsArgument } from "./logged-result.ts";
+import { namesReportingMisses, namesReportingSuccess, repeatsArgument } from "./logged-result.ts";
 import { LoggedValues } from "./logged-values.ts";
 import { objectOfOneKey } from "./per-key.ts";
 import { primitiveObject } from "./primitive-object.ts";
@@ -95,6 +95,7 @@ function objectFor(
     written,
     addsReturnSums,
     reportingSuccess,
+    reportingMisses: namesReportingMisses(operations, conventions),
     uncheckedFields,
     unclearResults,
   };

@@ -6,7 +6,7 @@ const adds = (...results: string[]) => calls(...results.map((one) => ['{"kind":"
 const renamed = (field: string, history: string) => history.replaceAll('"result"', `"${field}"`);
 const put = (result?: string) => ['{"kind":"put","key":7,"value":1}', result] as const;
 const remove = (result: string) => ['{"kind":"delete","key":7}', result] as const;
-const get = (key: string) => [`{"kind":"get","key":${key}}`, "null"] as const;
+const get = (key: string, result = "null") => [`{"kind":"get","key":${key}}`, result] as const;
 const jepsenAdd = (more: string) => event("invoke", "add", "1") + event("ok", "add", "1", 0, more);
 const interval = (more: string) => `{"Input":{"op":"add","value":1},"Call":1,"Return":2,${more}}\n`;
 const lostWrite = op("txn", "[[:w 7 1]]") + op("txn", '[[:r "7" nil]]');
@@ -42,6 +42,23 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
   ["an argument beside the call", calls(['{"kind":"add"},"amount":5']), 15],
   ["a result beside Jepsen's value", jepsenAdd(", :sum 5"), 15],
   ["the same, selected", jepsenAdd(", :sum 5"), 12, "--result-field sum"],
+  ["a selected sum that equals the argument", jepsenAdd(", :sum 1").repeat(2), 12, "--result-field sum"],
+  ["the same, inside the value", op("add", "1", "{:sum 1}").repeat(2), 12, "--result-field sum"],
+  ["selected sums", jepsenAdd(", :sum 1") + jepsenAdd(", :sum 2"), 0, "--result-field sum"],
+  ["two hits and a miss", calls(put(), ...['"deleted"', '"deleted"', '"missing"'].map(remove)), 12],
+  ["the same, as statuses", calls(put(), ...["ok", "ok", "missing"].map((one) => remove(`{"status":"${one}"}`))), 12],
+  ["a hit and a miss", calls(put(), remove('"deleted"'), remove('"missing"')), 0],
+  ["deletes that never report a miss", calls(put(), remove('"deleted"'), remove('"deleted"')), 0],
+  ["a miss with a value", calls(get("7", '{"found":false,"value":7}')), 15],
+  [
+    "misses with zero values",
+    calls(...["0", '""', "null", "[]"].map((one) => get("7", `{"found":false,"value":${one}}`))),
+    0,
+  ],
+  ["an annotation beside an interval", interval('"result":"0 errors"'), 15],
+  ["the same, ignored", interval('"result":"0 errors"'), 0, "--ignore-field result"],
+  ["a repeated sum before an annotation", renamed("output", adds("1", "1", '"0 errors"')), 12],
+  ["a selected field that does not fit", renamed("output", calls(put("1024"))), 151, "--result-field output"],
   ["Jepsen's node", jepsenAdd(', :node "n1", :index 1'), 0],
   ["a result beside an interval", interval('"Response":5'), 15],
   ["a key beside an interval", interval('"Output":1,"Key":"a"'), 15],
@@ -53,6 +70,23 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
   ["the same, at a weaker level", lostWrite, 15, "--isolation serializable"],
   ["an element of two types", op("add", "7") + op("contains", '"7"', "false"), 15],
 ];
+
+it.each(['"0 errors"', '"wrote 3 bytes"', "1024", "[1,2]", '{"bytes":3}'])(
+  "only warns of the `output` %s",
+  async (output) => {
+    const history = renamed("output", calls(put(output)));
+    expect(await runHistory(history, [])).toMatchObject({
+      exit: 0,
+      text: expect.stringMatching(/--ignore-field\s+output/),
+    });
+    expect((await runHistory(history, ["--strict"])).exit).toBe(15);
+    expect((await runHistory(history, ["--strict", "--ignore-field", "output"])).exit).toBe(0);
+  },
+);
+
+it("does not list the selected field as ignored", async () => {
+  expect((await runHistory(jepsenAdd(", :sum 1"), ["--result-field", "sum"])).text).not.toContain("ignored");
+});
 
 for (const [title, history, strictExit, options] of cases)
   it(title, async () => {

@@ -1,0 +1,36 @@
+/** A field such as `output` is only guessed to hold the result. If it does not fit, it may be an annotation. */
+
+import type { EventOptions } from "./history-event.ts";
+import type { HistoryFile } from "./history-file.ts";
+import type { Doubt, InvalidOperation, Operation } from "./operation.ts";
+
+const guessedFieldOf = ({ resultField, outcome }: Operation, options: EventOptions): string | undefined =>
+  outcome === "ok" && resultField !== options.resultField ? resultField : undefined;
+
+/** Interpreting a history copies and renumbers its operations, and several may share a line. */
+const placeOf = ({ lastLine, call }: Operation): string => `${lastLine} ${call.name}`;
+
+/** The file in which the guessed results of `misfits` are stray fields. Undefined if they have none. */
+export function withoutGuessedResults(
+  file: HistoryFile,
+  misfits: readonly InvalidOperation[],
+  options: EventOptions,
+): HistoryFile | undefined {
+  const places = new Set(misfits.map(({ operation }) => placeOf(operation)));
+  const strayFields = new Map(file.strayFields);
+  let isChanged = false;
+  const operations = file.history.operations.map((operation) => {
+    const field = guessedFieldOf(operation, options);
+    if (!field || !places.has(placeOf(operation))) return operation;
+    isChanged = true;
+    if (!strayFields.has(field)) strayFields.set(field, operation.lastLine!);
+    return { ...operation, result: undefined, taggedResult: undefined, resultField: undefined };
+  });
+  return isChanged ? { ...file, history: { ...file.history, operations }, strayFields } : undefined;
+}
+
+export function unclearResultDoubt({ operation, problem, hint }: InvalidOperation, options: EventOptions): Doubt {
+  const field = guessedFieldOf(operation, options);
+  const remedy = field ? `if \`${field}\` is not the result, pass \`--ignore-field ${field}\`; ${hint}` : hint;
+  return { line: operation.lastLine!, problem, hint: remedy };
+}
