@@ -7,8 +7,8 @@ import { configurations, expectedViolations, proofsOf } from "./configurations.t
 import type { Program } from "./program.ts";
 
 /**
- * The warnings for a check or a proof, about the properties for which `isOmitted` is true. A base and its variants share
- * a declaration, so any of them may claim it. Lemmas exist only for proofs, and need no claim.
+ * The warnings for a check or a proof, about the properties for which `isOmitted` is true. A variant inherits the claims
+ * of its bases, but its own say nothing about them. Lemmas exist only for proofs, and need no claim.
  */
 export function unclaimedProperties(
   program: Program,
@@ -25,7 +25,7 @@ export function unclaimedProperties(
     const isClaimedBy = (one: Unit): boolean =>
       sources.every(({ span }) => one.declarations.some((node) => node.span === span)) &&
       (checksProperty(one, name, one !== unit) || (provable.has(name) && provesProperty(one, name)));
-    if ([...program.models.values()].some(isClaimedBy)) return [];
+    if (withBases(unit, program).some(isClaimedBy)) return [];
     const lists = provable.has(name) ? "a `checks` or `proves` list" : "a `checks` list";
     return [
       {
@@ -36,6 +36,12 @@ export function unclaimedProperties(
       },
     ];
   });
+}
+
+function withBases(unit: Unit, program: Program): readonly Unit[] {
+  const derivation = program.variants.get(unit.name.text);
+  const base = derivation && program.models.get(derivation.base);
+  return base ? [unit, ...withBases(base, program)] : [unit];
 }
 
 /** The declaration of a property. An axiom of a theory that the model satisfies indirectly may come from any `satisfies`. */
