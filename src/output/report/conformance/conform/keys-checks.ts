@@ -83,7 +83,7 @@ export function coverageChecks(report: KeysReport): readonly (Checked & { readon
       "undecided",
       log.events === 0 ? "`read` found no events in it" : "none of its keys could be checked",
     );
-  const missing = missingActionsText(conformance.fitted.whole, mapping, log.actions);
+  const missing = missingActionsText(conformance.fitted.whole, mapping, log.actions, log.skipped.size > 0);
   if (missing) add(requiredName, "undecided", missing);
   for (const [reason, keys] of results.undecided) {
     const stuck = results.furthestFailures.find((group) => group.keys.has(keys[0]!))?.keys.get(keys[0]!);

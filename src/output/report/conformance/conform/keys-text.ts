@@ -92,7 +92,7 @@ export function keysContent(report: KeysReport) {
       ...modelNotes(report),
       ...skippedNotes(report),
     ],
-    warnings: warningsOf(report),
+    warnings: keysWarnings(report).flatMap(warningLines),
     undecided:
       more === 0 ? undecided : [...undecided, `undecided for ${plural(more, "more reason")}, listed by --json`],
   };
@@ -142,20 +142,14 @@ function skippedNotes(report: KeysReport): readonly string[] {
   ];
 }
 
-/** Signs of a bug in keys that conform. */
-function warningsOf(report: KeysReport): readonly string[] {
-  const { sharedVersions } = report.conformance.results;
-  const warnings = keysWarnings(report).flatMap(warningLines);
-  if (sharedVersions.length > 0)
-    warnings.push(`different lines have the same version, as after a lost update: ${someKeys(report, sharedVersions)}`);
-  return warnings;
-}
-
 function inputNotes(report: KeysReport): readonly string[] {
-  const { repeated, missingVersions, neededLines, sortedByTime, interleaved } = report.conformance.results;
+  const { repeated, missingVersions, neededLines, sortedByTime, interleaved, sharedVersions } =
+    report.conformance.results;
   const { timeUnits, emptyFiles, unusedFaults } = report.conformance.log;
   const { lost = 0 } = report.mapping;
   const notes: string[] = [];
+  if (sharedVersions.length > 0)
+    notes.push(`different lines have the same version, as after a lost update: ${someKeys(report, sharedVersions)}`);
   if (emptyFiles.length > 0) notes.push(`empty: ${emptyFiles.join(", ")}`);
   if (unusedFaults > 0)
     notes.push(

@@ -39,7 +39,7 @@ const fileWarnings = ({ conformance: { log } }: KeysReport): readonly LogWarning
   (log.events === 0 ? [] : log.filesWithoutEvents).map((file) => ({
     rule: "no-events",
     name: `events in ${file}`,
-    text: `\`read\` found no event in the lines of ${file}; adapt it to their format, or leave the file out`,
+    text: `\`read\` found no event in the lines of ${file}; adapt it to their format, or leave the file out; for an idle replica, return an event for its start-up line and \`ignore\` it in \`events\``,
     place: { file, line: 1 },
   }));
 

@@ -6,8 +6,16 @@ import { type Mapping, missingActions } from "../../../../traces/logs/index.ts";
 export const requiredName = "required actions";
 
 /** Says which of them the log lacks. Undefined if it has all. */
-export function missingActionsText(model: Model, mapping: Mapping, logged: ReadonlySet<string>): string | undefined {
+export function missingActionsText(
+  model: Model,
+  mapping: Mapping,
+  logged: ReadonlySet<string>,
+  hasSkippedMessages = false,
+): string | undefined {
   const missing = missingActions(model, mapping, logged).map((name) => `\`${name}\``);
   if (missing.length === 0) return undefined;
-  return `the log has no ${missing.join(", ")}; look for a renamed message among the skipped lines, or change the mapping's \`required\``;
+  const remedy = hasSkippedMessages
+    ? "look for a renamed message among the skipped lines"
+    : "check a run that logs every required action";
+  return `the log has no ${missing.join(", ")}; ${remedy}, or change the mapping's \`required\``;
 }

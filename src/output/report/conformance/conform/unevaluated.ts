@@ -8,9 +8,9 @@ type FittedModel = Conformance["fitted"];
 
 const reasons: Readonly<Record<UnevaluatedProperty["cause"], string>> = {
   ignored: "the mapping ignores it",
-  history: "use `check history` to check the operations of a log",
+  history: "use the command `history` to check the operations of a log",
   irrefutable: "no finite log can violate it",
-  unsupported: "of temporal formulas, only `always P` is evaluated on a log",
+  unsupported: "of temporal formulas, only `always P` is evaluated on a log, and only if P has no `taken`",
 };
 
 /** The maximum number of properties that a note lists by name. */
@@ -45,7 +45,7 @@ export function unevaluatedNotes({ unevaluated, whole }: FittedModel, infeasible
   return [
     ...[...infeasible].filter(isTooExpensive).map(([name, reason]) => `not checked: refinement ${name}: ${reason}`),
     ...note("irrefutable", "not checked, because no finite log can violate them"),
-    ...note("history", "not checked, but `check history` decides them"),
+    ...note("history", "not checked, but the command `history` decides them"),
   ];
 }
 
