@@ -140,7 +140,7 @@ export class PathCheck {
     this.#budgets = new FaultBudgets(whole, fitted.declaredFaults);
     this.#tracked = whole.properties.map((property) => ({
       property,
-      refinement: property.abstraction && new RefinementCheck(property, whole, fitted),
+      refinement: property.abstraction && new RefinementCheck(property, whole, fitted, expected),
       states: 0,
       work: 0,
       isCurrent: false,

@@ -18,6 +18,8 @@ import { withoutBounds } from "./model/lean-model.ts";
 
 /** The evaluations that are available from the start, and those that each step adds. */
 const [initialWork, workPerStep] = [500_000, 500];
+/** A short log gets extra evaluations. In a long one, they would only delay giving up. */
+const [maxShortLogEvents, shortLogWork] = [20, 10_000_000];
 const maxCachedStates = 1000;
 /** The only reason to give up that is no sign of a violation. */
 export const tooExpensive = "it takes too many evaluations at the size of this log";
@@ -38,16 +40,17 @@ export class RefinementCheck {
   readonly #images = new WeakMap<State, Image>();
   /** The keys of the successors of abstract states. The entry for undefined has the initial states. */
   readonly #successors = new Map<string | undefined, ReadonlySet<string>>();
-  #workLeft = initialWork;
+  #workLeft: number;
 
-  /** `model` is the form of the fitted model to which the states belong. */
-  constructor(property: Property, model: Model, { lifted, widened }: FittedModel) {
+  /** `model` is the form of the fitted model to which the states belong. `events` is the length of the log. */
+  constructor(property: Property, model: Model, { lifted, widened }: FittedModel, events: number) {
     const abstract = property.abstraction!.model;
     const observer = {
       evaluated: () => this.#spend(1),
       executed: () => {},
       listed: (count: number) => this.#spend(count),
     };
+    this.#workLeft = initialWork + (events <= maxShortLogEvents ? shortLogWork : 0);
     this.#property = property;
     this.#concrete = createMachine(model, observer);
     this.#abstract = createMachine(withoutBounds(abstract), observer);

@@ -116,6 +116,8 @@ class KeysCheck {
     if (error) throw new Refused([error]);
     this.#results = new KeyResults(mapping.lost ?? 0, this.#log.damaged);
     this.#phase = "search";
+    // The budget of a refinement depends on the number of events.
+    if (this.#model.fitted.whole.properties.some(({ abstraction }) => abstraction)) this.#model = this.#build();
     for (const [key, events] of this.#log.keys) this.#checkKey(key, events);
     this.#phase = "remedies";
     for (const group of this.#results.failures) {
@@ -153,7 +155,7 @@ class KeysCheck {
       const { value: fitted, diagnostics } = this.#fitter.build();
       if (!fitted) throw new Refused(diagnostics);
       try {
-        return new KeyModel(fitted, this.#request, this.#refitter.genuineErrors);
+        return new KeyModel(fitted, { ...this.#request, events: this.#log?.events }, this.#refitter.genuineErrors);
       } catch (problem) {
         if (problem instanceof NoInitialState && !(problem.limit && this.#phase === "search"))
           throw new Refused([{ rule: "usage", message: `${fitted.whole.name} cannot start: ${problem.message}` }]);

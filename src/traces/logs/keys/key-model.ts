@@ -28,6 +28,8 @@ import { viewsOf } from "./received-message.ts";
 export interface KeySettings extends Pick<ConformanceRequest, "mapping" | "limits" | "checkpoint"> {
   /** Collects the refinements that could not be checked for some step, by name, with the reason. */
   readonly infeasible: Map<string, string>;
+  /** The number of events in the logs, once they have been read. */
+  readonly events?: number;
 }
 
 export type EventItem = Extract<Item, { readonly kind: "event" }>;
@@ -209,7 +211,7 @@ export class KeyModel {
     const check = cached(
       this.#refinements,
       property,
-      () => new RefinementCheck(property, this.machine.model, this.fitted),
+      () => new RefinementCheck(property, this.machine.model, this.fitted, this.settings.events ?? 0),
     );
     const result = check.allows(state, before);
     const { infeasible } = this.settings;

@@ -45,6 +45,7 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
     for (const required of [true, ["reset"]]) {
       const { verdict, report } = await check("", "up", { required }, false);
       expect([verdict, report]).toEqual(["unknown", expect.stringContaining("the log has no `reset`")]);
+      expect(report).not.toContain("skipped");
       expect((await check("", "up clear", { required, events: { clear: "reset" } })).report).toBe("");
     }
   });
@@ -105,8 +106,16 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
     expect(outcomeOf(await check(more, actions))).toBe(outcome);
   });
 
+  it("spends more on the refinement of a short log", async () => {
+    expect(outcomeOf(await check("refines Growth with { total = n, Max = 40000 }", "up reset"))).toBe("violated");
+  });
+
+  it("names `taken` as the reason why a property is not evaluated", async () => {
+    expect((await check("property P: always not taken(up)", "up")).report).toContain("`taken`");
+  });
+
   it("names a refinement that is too expensive as not checked", async () => {
-    const result = await check("refines Growth with { total = n, Max = 1000000 }", "up");
+    const result = await check("refines Growth with { total = n, Max = 1000000 }", `up${" up".repeat(20)}`);
     expect(result).toMatchObject({ report: "", notChecked: [{ name: "refinement Growth" }] });
   });
 });
@@ -123,7 +132,10 @@ describe("several files and containers", () => {
   it("warns of a file whose lines yield no event", async () => {
     const files = [[line("up", 1)], ['{"event":"reset"}']];
     expect(outcomeOf(await check(files, {}, false))).toBe("accepted no-events");
-    expect(await check(files)).toMatchObject({ verdict: "unknown", warnings: [{ file: "log 2" }] });
+    expect(await check(files)).toMatchObject({
+      verdict: "unknown",
+      warnings: [{ file: "log 2", message: expect.stringContaining("idle replica") }],
+    });
     const events = { boot: { ignore: "an idle replica" } };
     expect((await check([[line("up", 1)], [line("boot", 0)]], { events })).report).toBe("");
   });
