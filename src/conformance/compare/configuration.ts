@@ -114,7 +114,7 @@ function validateUncompared(
 function validateAssumeValid(
   model: Model,
   name: string,
-  { also = [], assumeValid = [], inputs }: Processes[string],
+  { also = [], assumeValid = [], inputs }: Partial<Processes[string]>,
 ): string | undefined {
   if (!Array.isArray(assumeValid) || assumeValid.some((one) => typeof one !== "string"))
     return `\`assumeValid\` of ${name} must be a list of action names`;

@@ -182,6 +182,7 @@ const checkerJob = ({ path, name, configuration }: ProofJob, model: Model): Job 
   settings: [],
   member: [],
   wanted: model.properties.map((property) => property.name),
+  excluded: [],
   isNarrowedByUser: true,
   releasedTexts: () => [],
   withReleasedText: () => undefined,

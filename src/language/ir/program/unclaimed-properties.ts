@@ -47,7 +47,7 @@ function withBases(unit: Unit, program: Program): readonly Unit[] {
 /** The declaration of a property. An axiom of a theory that the model satisfies indirectly may come from any `satisfies`. */
 function declarationsOf({ span, theory }: Property | TemporalProperty, { declarations }: Unit): readonly Declaration[] {
   if (theory === undefined) return declarations.filter((node) => encloses(node.span, span));
-  const mappings = declarations.filter((node) => node.kind === "satisfies");
+  const mappings = declarations.flatMap((node) => (node.kind === "satisfies" ? node : []));
   const direct = mappings.filter(({ target }) => target.text === theory);
   return direct.length > 0 ? direct : mappings;
 }

@@ -167,6 +167,7 @@ const asLogSearch = ({ model: { moves, machine, values }, result }: KeySearch): 
   result,
   committed: [],
   local: false,
+  unchecked: [],
 });
 
 /** Describes the limit of the model that caused a failure, if any. Throws `OutOfBounds` if it may still be raised. */
