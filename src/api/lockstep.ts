@@ -105,7 +105,8 @@ async function compare(
   if (replay && selected.names.length > 1)
     throw fail("`replay` is a trace of one search; name only that one in `search`");
   const { config, set, maxStates, partial, ...others } = options;
-  const strict = options.strict ?? isStrict(given, path, { ...options, processes, replay, warnings }, files);
+  const strict =
+    options.strict ?? isStrict(given, path, { ...options, processes, replay, maxTime, maxMemory, warnings }, files);
   const runner = libraryRunner(signal, maxTime);
   const searched = await compareSearches({
     protocol: {

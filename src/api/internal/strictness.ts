@@ -7,9 +7,11 @@ import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import type { Files } from "../../host/files.ts";
 import { fileOfModel } from "../../host/model-path.ts";
 
-/** The parts of a call that adapt a protocol. `warnings` are those about the call's options. */
-const adaptations =
-  "config set fault nodes sizes values run uncompared sequence sequences processes replay warnings".split(" ");
+/** The parts of a call that can cause a warning in a correct protocol. `warnings` are those about the call's options. */
+const adaptations = [
+  ...["config", "set", "fault", "nodes", "sizes", "values", "run", "uncompared", "sequence", "sequences", "processes"],
+  ...["maxTime", "maxMemory", "partial", "queue", "replay", "warnings"],
+];
 
 const isEmpty = (value: unknown): boolean =>
   value === undefined || (typeof value === "object" && Object.keys(value ?? {}).length === 0);
