@@ -54,7 +54,7 @@ export interface ComparisonInput
 export interface ComparisonOutcome extends Compared {
   /** Whether `within` pruned part of the search. */
   readonly isNarrowed: boolean;
-  /** The undeclared sequences of several actions that requests matched, as entries of the option `sequences`. */
+  /** The undeclared matches that the input's name does not imply, as entries of the option `sequences`. */
   readonly sequences: Sequences;
   /** The values that were tried for the time and for random choices. */
   readonly readings: readonly ReadingDomain[];

@@ -31,7 +31,7 @@ function remarkOn(event: ProductEvent): string | undefined {
   const { node, input, received } = event;
   if (received) return formText(node, received, input);
   return isExcludedRequest(input)
-    ? `an argument of ${input.type} is outside its domain, so the code must decline the request; if no caller can make it, add \`assumeValid: ["${input.type}"]\` to the process`
+    ? `an argument of ${input.type} is outside its domain, so the code must decline the request; if no caller can make it, add \`assumeValid: ["${input.type}"]\` to the process${node.isProgram ? " in a protocol definition, and pass that file instead of the model" : ""}`
     : undefined;
 }
 

@@ -23,14 +23,14 @@ export function strictRuleWarning(
   finding: DivergenceExplanation | string,
 ): ProtocolWarning {
   const rule = rules[0]!;
-  const condition = rules.map((one) => strictRuleTexts[one].condition).join(", and ");
+  const breach = rules.map((one) => strictRuleTexts[one].breach).join(", or ");
   const hint = rules.map((one) => strictRuleTexts[one].hint).join("; ");
   return typeof finding === "string"
     ? {
         rule,
         call: rule,
-        message: `it is undecided whether the code passes if ${condition}: ${finding}`,
+        message: `it is undecided whether the code ${breach}: ${finding}`,
         hint: "raise the limit, or keep counters and other growing data out of states and messages",
       }
-    : { rule, call: rule, message: `the code fails if ${condition}`, hint, trace: traceOf(finding) };
+    : { rule, call: rule, message: `the code ${breach}`, hint, trace: traceOf(finding) };
 }

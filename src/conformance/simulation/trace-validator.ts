@@ -87,7 +87,7 @@ export class TraceValidator {
 
   #warnOf({ looseEvent }: Conformance): void {
     if (!looseEvent) return;
-    const message = `the code fails if each request must match its own action: ${looseMatchText(looseEvent)}`;
+    const message = `the code does something other than what was requested: ${looseMatchText(looseEvent)}`;
     const hint = `a strict check shows the run; ${declarationHint(looseEvent, "the definition")}`;
     this.warnings.set(message, { rule: "own-action", call: "own-action", message, hint });
   }

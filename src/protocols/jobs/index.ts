@@ -24,6 +24,7 @@ const jobs: Protocol = {
   model: { ...Jobs, config: "small" },
   strict: true,
   partialDesign: true,
+  sequences: [["upload:", "submit", "assign+"]],
   dataVersion: 2,
   searches: {
     small: {},

@@ -69,6 +69,7 @@ const optimisticTransactions: Protocol = {
   model: { ...ShardedTransactions, config: "small" },
   strict: true,
   partialDesign: true,
+  sequences: [["transact:", "begin", "read"]],
   dataVersion: 2,
   set: { GoesOn: true, "restart.total": 1 },
   searches: {

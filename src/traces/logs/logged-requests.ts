@@ -1,9 +1,6 @@
 /** Applies the rule for requests to the events in a log of steps, and records where it fails. */
-import type { HeaderLine } from "../../base/log/index.ts";
-import type { State, Step } from "../../checker/interpreter/index.ts";
-import type { Action } from "../../language/ir/index.ts";
+import type { State } from "../../checker/interpreter/index.ts";
 import {
-  initiatorOf,
   type LooseMatch,
   RequestRule,
   type Sequences,
@@ -11,10 +8,7 @@ import {
   sequenceText,
   type TargetValue,
 } from "../matching/index.ts";
-import type { ParsedEvent } from "./event-parser.ts";
 import type { EventMatches } from "./implementation-steps.ts";
-import { compatibleParameters } from "./requested-action.ts";
-import type { ValueReader } from "./values.ts";
 
 /** An event that has a match which breaks the rule. */
 export interface LooseEvent extends LooseMatch {
@@ -34,7 +28,7 @@ interface RuledEvent {
 export class LoggedRequests {
   /** Set once a check that is not strict has failed with the rule. */
   isRelaxed = false;
-  /** The undeclared sequences of several actions that requests have matched, by their text. */
+  /** The undeclared matches that the input's name does not imply, by their text. */
   readonly sequences = new Map<string, readonly string[]>();
   #unmatched: LooseEvent | undefined;
   #narrowed: LooseEvent | undefined;
@@ -65,25 +59,6 @@ export class LoggedRequests {
     const problem = `${looseMatchText(loose)}; ${declarationHint(loose, "the mapping or the protocol definition")}`;
     return { ...matches, mismatches: [], problem };
   }
-}
-
-/** Returns what a log tells about the input of an event, if that restricts its match. `asked` is the action of that name. */
-export function loggedInputOf(
-  { input, args, received, held, sequence }: ParsedEvent,
-  asked: Action | undefined,
-  requests: NonNullable<HeaderLine["requests"]>[string] | undefined,
-  values: ValueReader,
-): StepInput | undefined {
-  const type = received?.message ?? input;
-  if (type === undefined || (!asked && (!requests || held))) return undefined;
-  const argumentsOf = (action: Action) => {
-    const row = compatibleParameters(values, action, args);
-    const invalid = action.parameters.find(({ local }) => args[local.name] !== undefined && !row.has(local.name));
-    return invalid && action.name === type ? invalid.local.name : row;
-  };
-  const isRequest = !received && (asked !== undefined || requests?.includes(type));
-  const given = { type, ...(isRequest && { request: { action: (asked ?? sequence[0]?.[0])?.name, argumentsOf } }) };
-  return { ...given, initiatorOf: ({ label }: Step) => initiatorOf(label.action, given, requests) };
 }
 
 export const looseMatchText = ({ steps, why }: LooseMatch): string =>

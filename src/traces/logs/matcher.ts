@@ -21,7 +21,9 @@ import {
   retainedIn,
 } from "./implementation-steps.ts";
 import type { Item } from "./log/items.ts";
-import { type LoggedRequests, loggedInputOf } from "./logged-requests.ts";
+import type { Survey } from "./log/survey.ts";
+import { LoggedInputs } from "./logged-inputs.ts";
+import type { LoggedRequests } from "./logged-requests.ts";
 import { type LoggedMessage, MessageViews, onlyEnvelopeOf } from "./message-views.ts";
 import type { Guessing } from "./model/guesses.ts";
 import type { Mapping } from "./model/mapping.ts";
@@ -85,11 +87,11 @@ export class Matcher {
   readonly machine: Machine;
   /** Without it, the rule for requests does not apply. */
   readonly requests: LoggedRequests | undefined;
-  readonly #header: HeaderLine;
   readonly #model: Model;
   readonly #mapping: Mapping;
   readonly #values: ValueReader;
   readonly #guessing: Guessing | undefined;
+  readonly #inputs: LoggedInputs | undefined;
   readonly #parser: EventParser;
   /** Translates logged messages to model messages. */
   readonly views: MessageViews;
@@ -101,8 +103,9 @@ export class Matcher {
     values: ValueReader,
     guessing?: Guessing,
     requests?: LoggedRequests,
+    survey?: Survey,
   ) {
-    this.#header = header;
+    this.#inputs = survey && header.logged.steps ? new LoggedInputs(survey, machine.model, mapping) : undefined;
     this.requests = requests;
     this.#guessing = guessing;
     this.machine = machine;
@@ -148,7 +151,7 @@ export class Matcher {
       if (input) {
         const comparison = new Comparison(this.machine, this.#values, self, ignored, false);
         const targets = comparison.targets(parsed.set, parsed.unchanged, state);
-        const sequences = [...(this.#header.sequences ?? []), ...(this.#mapping.sequences ?? [])];
+        const { sequences } = this.#inputs!;
         const event = { line: item.line, input, targets, sequences, state, isCut: parsed.followUps?.isCut === true };
         return this.requests!.match(event, (rule) =>
           this.#explain(parsed, self, state, received, explained, ignored, rule),
@@ -201,12 +204,7 @@ export class Matcher {
   }
 
   #inputOf(parsed: ParsedEvent, node: string): StepInput | undefined {
-    if (!this.#header.logged.steps || !this.requests || this.requests.isRelaxed) return undefined;
-    const self = this.member(node);
-    const own = this.#model.actions.find(
-      ({ name, kind, process }) => name === parsed.input && kind === "action" && process?.members.includes(self),
-    );
-    return loggedInputOf(parsed, own, this.#header.requests?.[node], this.#values);
+    return this.requests?.isRelaxed === false ? this.#inputs?.inputOf(parsed, node, this.#values) : undefined;
   }
 
   /** The short way for an event with nothing to compare: every step of its action explains it. */

@@ -36,7 +36,7 @@ export interface Conformance {
   readonly notLocal?: string;
   /** Set if the log is accepted only without the rule for requests. */
   readonly looseEvent?: LooseEvent | undefined;
-  /** The undeclared sequences of several actions that requests matched. */
+  /** The undeclared matches that the input's name does not imply. */
   readonly sequences: Sequences;
   readonly advice?: Advice;
   /** Undefined if the log was accepted, or if the check was stopped before the rejection was explained. */

@@ -113,7 +113,7 @@ export function prepareSearch(
   const values = from?.values ?? new ValueReader(members);
   const matcher =
     from?.moves.context.matcher ??
-    new Matcher(machine, header, mapping, values, assumptions.guessing, request.requests);
+    new Matcher(machine, header, mapping, values, assumptions.guessing, request.requests, survey);
   const faults = new MessageFaults(matcher, survey);
   const messages = new MessageTracker(machine, faults, assumptions.guessing);
   const unknown = unknownNames(survey, fitted.whole, mapping, matcher.views);

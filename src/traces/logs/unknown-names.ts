@@ -6,6 +6,7 @@ import { sequencesProblem, withoutLabels } from "../matching/index.ts";
 import { loggedFields } from "./log/line-kinds.ts";
 import type { Survey } from "./log/survey.ts";
 import { type Unchecked, UncheckedData } from "./log/unchecked-data.ts";
+import { LoggedInputs } from "./logged-inputs.ts";
 import type { MessageViews } from "./message-views.ts";
 import { type Mapping, suggest } from "./model/mapping.ts";
 
@@ -18,6 +19,7 @@ export function unknownNames(
   const { header, losses, duplications } = survey;
   const found = new UncheckedData();
   for (const text of headerProblems(header, model, mapping)) found.add(text);
+  if (header.logged.steps) for (const text of new LoggedInputs(survey, model, mapping).problems()) found.add(text);
   for (const view of [...losses, ...duplications]) {
     // Code may exchange further messages, which its steps do not log.
     const isOutside = !views.patternIfValid(view) || ![view.from, view.to].every((node) => survey.nodes.has(node));

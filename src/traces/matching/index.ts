@@ -21,6 +21,7 @@ export {
   type Path,
 } from "./problem.ts";
 export { eachRead, readsBeyondVariables, variablesOf } from "./reads.ts";
+export { hasDataParameter, missingArgumentOf, requestFieldsOf } from "./request-fields.ts";
 export {
   initiatorOf,
   type LooseMatch,
@@ -31,6 +32,7 @@ export {
 export { findMatches, findNearMisses } from "./search.ts";
 export {
   declarationOf,
+  labelsOf,
   nextInSequence,
   type Sequences,
   sequencesProblem,

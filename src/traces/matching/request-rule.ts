@@ -6,6 +6,7 @@ import { equal, type State, type Step } from "../../checker/interpreter/index.ts
 import type { Action } from "../../language/ir/index.ts";
 import { summaryOf } from "./action-summary.ts";
 import type { Row } from "./parameters.ts";
+import { hasDataParameter } from "./request-fields.ts";
 import { declarationOf, isNamedBy, nextInSequence, type Sequences, sequencesFor } from "./sequences.ts";
 import type { TargetValue } from "./target-value.ts";
 import { isMixtureOf, isUndone } from "./value-parts.ts";
@@ -20,10 +21,14 @@ export interface StepInput {
   readonly request?: {
     /** The name of its action. If that is unknown, the first action of a match counts as its own. */
     readonly action: string | undefined;
+    /** Set if the request is not named after an action. */
+    readonly isGuessed?: boolean;
     /** Returns the request's values for the action's parameters, or the name of one whose value has the wrong type. */
     argumentsOf(action: Action): Row | string;
   };
   initiatorOf(step: Step): Initiator;
+  /** Whether a step may be a client's request although no client has sent this input. The verdict names such a match. */
+  isDoubtful?(step: Step): boolean;
 }
 
 export interface RequestSettings {
@@ -54,30 +59,24 @@ const start: Position = { kind: "start" };
 const unrequested: Position = { kind: "rest", effect: "kept" };
 
 /** Whether the model says that a node takes the action by itself. */
-const isSpontaneous = ({ kind, fair, urgent }: Action): boolean => kind !== "action" || fair || urgent;
-
-/** Whether the action has a parameter that is not a process, such as an id or an amount. */
-const hasDataParameter = ({ parameters }: Action): boolean =>
-  parameters.some(({ local }) => local.type.kind !== "process");
+const isSpontaneous = ({ kind, urgent }: Action): boolean => kind !== "action" || urgent;
 
 /**
- * Returns who may start an action that is not the input's own. `listed` has the types of the clients' requests, if the
+ * Returns who may start an action that is not the input's own. `listed` has the actions of the clients' requests, if the
  * code lists its inputs. Otherwise any action may be requested, and `isServed` tells whether the code would act on that.
  */
 export function initiatorOf(
   action: Action,
-  { type, request }: Omit<StepInput, "initiatorOf">,
+  request: StepInput["request"],
   listed: readonly string[] | undefined,
-  isServed: () => boolean = () => false,
+  isServed: () => boolean,
 ): Initiator {
   if (listed?.includes(action.name)) return "client";
   if (isSpontaneous(action)) return "node";
-  if (!request) return !listed && hasDataParameter(action) && isServed() ? "client" : "unknown";
-  if (!listed)
-    return hasDataParameter(action) || (summaryOf(action).sends.length === 0 && isServed()) ? "client" : "unknown";
-  if (request.action === type) return "node";
-  // If requests have names of their own, the list does not tell which actions they stand for.
-  return hasDataParameter(action) && hasArguments(request.argumentsOf(action)) ? "client" : "unknown";
+  if (request?.isGuessed) return hasDataParameter(action) ? "client" : "unknown";
+  if (listed) return request?.action === undefined ? "unknown" : "node";
+  const isLikeRequest = hasDataParameter(action) || (request && summaryOf(action).sends.length === 0);
+  return isLikeRequest && isServed() ? "client" : "unknown";
 }
 
 const hasArguments = (given: Row | string): boolean => typeof given === "string" || given.size > 0;
@@ -149,23 +148,35 @@ export class RequestRule {
   }
 
   /** Returns the entry of `sequences` that allows a path for this type of input. */
-  #declarationFor(steps: readonly Step[], origin: State): readonly string[] {
+  #declarationFor(steps: readonly Step[], origin: State, isIncluded?: (step: Step) => boolean): readonly string[] {
     const { type, request } = this.#input;
     const listed = steps.filter(
       (step, at) =>
-        step.label.action.name === request?.action || this.#isVisible(step, steps[at - 1]?.target ?? origin),
+        step.label.action.name === request?.action ||
+        isIncluded?.(step) ||
+        this.#isVisible(step, steps[at - 1]?.target ?? origin),
     );
     const actions = listed.map(({ label }) => label.action);
     return [`${type}:`, ...declarationOf(actions, ({ name }) => name, 1)];
   }
 
-  /** Returns such an entry if the path matches a request with several actions and no declaration covers it. */
+  /** Returns such an entry if the input's name does not imply the path, and no declaration covers it. */
   undeclaredSequenceOf(steps: readonly Step[], origin: State): readonly string[] | undefined {
-    if (steps.length < 2 || !this.#input.request) return undefined;
-    const positions = this.positionsAfter(steps, origin);
-    if (positions.some((one) => this.#isFinished(one))) return undefined;
-    const items = this.#declarationFor(steps, origin);
-    return items.length > 2 || items[1]?.endsWith("+") ? items : undefined;
+    const { request, isDoubtful } = this.#input;
+    const isAssumed =
+      request?.isGuessed ||
+      steps.some(
+        (step, at) => isDoubtful && this.#isVisible(step, steps[at - 1]?.target ?? origin) && isDoubtful(step),
+      );
+    if (!isAssumed && (steps.length < 2 || !request)) return undefined;
+    if (this.positionsAfter(steps, origin).some((one) => this.#isFinished(one))) return undefined;
+    // A hidden action with an id may be a request that was never made.
+    const items = this.#declarationFor(
+      steps,
+      origin,
+      ({ label }) => !isSpontaneous(label.action) && hasDataParameter(label.action),
+    );
+    return items.length > (isAssumed ? 1 : 2) || items[1]?.endsWith("+") ? items : undefined;
   }
 
   #isFinished(position: Position): boolean {

@@ -40,6 +40,9 @@ export const sequenceText = (items: readonly string[]): string =>
 /** Whether an entry begins with a label such as `retry:`, which limits it to the inputs of that type. */
 const hasLabel = (items: readonly string[]): boolean => items.length > 1 && items[0]!.endsWith(":");
 
+export const labelsOf = (sequences: Sequences): readonly string[] =>
+  sequences.filter(hasLabel).map(([label]) => label!.slice(0, -1));
+
 export const withoutLabels = (sequences: Sequences): Sequences =>
   sequences.map((items) => (hasLabel(items) ? items.slice(1) : items));
 

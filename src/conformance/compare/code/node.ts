@@ -135,7 +135,7 @@ export class CodeNode {
     this.#abstraction = new NodeAbstraction(this, this.#implementation, this.#sender, model, values);
     const kinds = this.parts.map(({ kind }) => kind);
     this.#actions = model.actions.filter((one) => one.process && kinds.includes(one.process));
-    this.requests = new NodeRequests(this, this.#actions, values);
+    this.requests = new NodeRequests(this, this.#actions, values, process);
     const textOf = ({ from: _sender, ...input }: object & { readonly from?: unknown }) =>
       canonicalText(input, "an input");
     const own = this.ownInputs()?.map(textOf);

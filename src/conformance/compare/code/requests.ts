@@ -1,11 +1,19 @@
 /** Tells what the input of a node's step requests, and which of the node's actions only a client may start. */
 
+import { actionNamedBy } from "../../../base/log/index.ts";
 import type { Step, Value } from "../../../checker/interpreter/index.ts";
 import type { Action } from "../../../language/ir/index.ts";
 import { ConversionError } from "../../../traces/logs/index.ts";
-import { initiatorOf, type Row, type StepInput } from "../../../traces/matching/index.ts";
-import type { Call, NodeContext } from "../../protocol/definition/index.ts";
-import { ImplementationError, serviceEventType, type TypedData } from "../../protocol/runtime/index.ts";
+import {
+  hasDataParameter,
+  initiatorOf,
+  type Row,
+  requestFieldsOf,
+  type StepInput,
+  summaryOf,
+} from "../../../traces/matching/index.ts";
+import { type Call, type NodeContext, ruleNamesOf } from "../../protocol/definition/index.ts";
+import { ImplementationError, type StepPart, serviceEventType, type TypedData } from "../../protocol/runtime/index.ts";
 import type { NodeState } from "./node-state.ts";
 import type { Values } from "./values.ts";
 
@@ -17,6 +25,7 @@ interface RequestedNode {
   ownInputs(): readonly object[] | undefined;
   isCalled(name: string): boolean;
   actsOn(before: NodeState, input: Input): boolean;
+  ask(memory: unknown, input: Input): { readonly effects: readonly StepPart[] };
 }
 
 /** Returns the types of the listed inputs that do not come from the node itself. */
@@ -28,44 +37,75 @@ export function requestTypesOf(
   return requests && [...new Set(requests.map(({ type }) => type))];
 }
 
+const isLocalUpdate = (action: Action): boolean =>
+  action.kind === "action" && !action.urgent && summaryOf(action).sends.length === 0;
+
 export class NodeRequests {
   readonly #node: RequestedNode;
   readonly #values: Values;
-  readonly #actionNames: ReadonlySet<string>;
+  readonly #actions: ReadonlyMap<string, Action>;
   readonly #messageNames: ReadonlySet<string>;
-  /** The types of the clients' requests, if the code lists its `inputs`. */
+  readonly #ruleNames: readonly string[];
+  /** The types of the clients' requests in the code's `inputs`, each with the action that it is named after. */
+  readonly #requests: ReadonlyMap<string, string | undefined>;
+  /** Those actions. Undefined if the code has no `inputs`. */
   readonly #listed: readonly string[] | undefined;
 
-  constructor(node: RequestedNode, actions: readonly Action[], values: Values) {
+  constructor(node: RequestedNode, actions: readonly Action[], values: Values, code: object) {
     this.#node = node;
     this.#values = values;
-    this.#actionNames = new Set(actions.filter(({ kind }) => kind === "action").map(({ name }) => name));
+    this.#ruleNames = ruleNamesOf(code);
+    this.#actions = new Map(actions.filter(({ kind }) => kind === "action").map((one) => [one.name, one]));
     this.#messageNames = new Set(actions.flatMap(({ receives }) => receives?.message.name ?? []));
-    this.#listed = requestTypesOf(node.ownInputs(), node.me);
+    const types = requestTypesOf(node.ownInputs(), node.me);
+    this.#requests = new Map(types?.map((type) => [type, actionNamedBy(String(type), [...this.#actions.keys()])]));
+    this.#listed = types && [...this.#requests.values()].filter((name) => name !== undefined);
   }
 
   inputOf(before: NodeState, input: Input, steps: Call["steps"]): StepInput {
-    const given = { type: input.type, request: this.#requestOf(input, steps) };
+    const { type } = input;
+    const request = this.#requestOf(before, input, steps);
     // An async service may complete any earlier request when a call of its own ends.
-    const listed = input.type === serviceEventType ? [] : this.#listed;
+    const listed = type === serviceEventType ? [] : this.#listed;
+    const hasRule = (action: Action) => request && hasDataParameter(action) && this.#ruleNames.includes(action.name);
+    const isServed = (step: Step) => hasRule(step.label.action) || this.#serves(before, step);
     return {
-      ...given,
-      initiatorOf: (step) => initiatorOf(step.label.action, given, listed, () => this.#serves(before, step)),
+      type,
+      request,
+      initiatorOf: (step) => initiatorOf(step.label.action, request, listed, () => isServed(step)),
+      ...(!request && !listed && { isDoubtful: (step: Step) => isLocalUpdate(step.label.action) && isServed(step) }),
     };
   }
 
-  #requestOf(input: Input, steps: Call["steps"]): StepInput["request"] {
+  #requestOf(before: NodeState, input: Input, steps: Call["steps"]): StepInput["request"] {
     const { type, from } = input;
     const isFromClient = !this.#node.isCalled(from);
     if (type === serviceEventType) return { action: undefined, argumentsOf: () => new Map() };
-    if (this.#messageNames.has(type) || (!isFromClient && (type === "start" || type === "restart"))) return undefined;
+    if (this.#messageNames.has(type)) return undefined;
+    if (!isFromClient && (type === "start" || type === "restart" || this.#repeatsRequest(before, input)))
+      return undefined;
     const argumentsOf = (action: Action) => this.#argumentsOf(input, action);
-    if (this.#actionNames.has(type)) return { action: type, argumentsOf };
-    if (!isFromClient || !this.#listed?.includes(type)) return undefined;
-    return {
-      action: steps.flatMap((step) => step.action ?? []).find((name) => this.#actionNames.has(name)),
-      argumentsOf,
-    };
+    if (this.#actions.has(type)) return { action: type, argumentsOf };
+    if (!isFromClient || !this.#requests.has(type)) return undefined;
+    const named = this.#requests.get(type);
+    const action = named ?? steps.flatMap((step) => step.action ?? []).find((name) => this.#actions.has(name));
+    return { action, isGuessed: named === undefined, argumentsOf };
+  }
+
+  /** Whether a client's request of the same name both takes effect and starts this timer, which is not periodic. */
+  #repeatsRequest(before: NodeState, timer: Input): boolean {
+    const { type } = timer;
+    const action = this.#actions.get(type);
+    if (!action || !hasDataParameter(action) || !isLocalUpdate(action) || this.#listed?.includes(type) === false)
+      return false;
+    const names = ["payload", ...action.parameters.map(({ local }) => local.name)];
+    const fields = Object.entries(timer).filter(([name]) => names.includes(name));
+    const request = { ...Object.fromEntries(fields), type, from: "client" };
+    const startsTimer = (input: Input) =>
+      this.#node
+        .ask(before.memory, input)
+        .effects.some((one) => one.kind === "later" && one.input.type === type && one.after !== null);
+    return this.#actsOn(before, request) && startsTimer(request) && !startsTimer(timer);
   }
 
   /** Whether the code would act on a client's request for this step. */
@@ -74,8 +114,12 @@ export class NodeRequests {
       action.parameters.map(({ local }) => local),
       parameters.map(({ value }) => value),
     );
+    return this.#actsOn(before, { type: action.name, from: "client", ...fields });
+  }
+
+  #actsOn(before: NodeState, request: Input): boolean {
     try {
-      return this.#node.actsOn(before, { type: action.name, from: "client", ...fields });
+      return this.#node.actsOn(before, request);
     } catch (problem) {
       // If the search offers this request too, it reports the error with the right trace.
       if (problem instanceof ImplementationError) return false;
@@ -83,16 +127,16 @@ export class NodeRequests {
     }
   }
 
-  #argumentsOf(input: Input, action: Action): Row | string {
+  #argumentsOf({ type: requested, from: _, ...given }: Input, action: Action): Row | string {
+    const fields = requestFieldsOf<unknown>(given, action);
     const row = new Map<string, Value>();
     for (const { name, type } of action.parameters.map(({ local }) => local))
       try {
-        if (input[name] !== undefined && name !== "type" && name !== "from")
-          row.set(name, this.#values.read(type, input[name]));
+        if (fields[name] !== undefined) row.set(name, this.#values.read(type, fields[name]));
       } catch (problem) {
         if (!(problem instanceof ConversionError)) throw problem;
-        // A request with another name may use the field for something else.
-        if (action.name === input.type) return name;
+        // A request that is not named after the action may use the field for something else.
+        if (action.name === (this.#requests.get(requested) ?? requested)) return name;
       }
     return row;
   }

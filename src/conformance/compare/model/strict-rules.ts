@@ -3,26 +3,26 @@
  * strict check, and a warning otherwise.
  */
 
-/** Each `condition` completes "the code fails if …". */
+/** Each `breach` completes "the code …". */
 export const strictRuleTexts = {
   "own-action": {
-    condition: "each request must match its own action",
-    hint: "fix the code, or declare the sequence of actions that the request may take",
+    breach: "does something other than what was requested",
+    hint: "correct the code; if the step is intended, declare its actions in `sequences` (`--sequence` with `--run`)",
   },
   "excluded-request": {
-    condition: "it gets requests outside the current domain of an action's parameter",
-    hint: "make the code decline such a request; if no caller can make it, list the action in the process's `assumeValid`",
+    breach: "mishandles a request whose argument the model does not allow in that state",
+    hint: "make the code decline such a request; if no caller can make it, list the action in the process's `assumeValid` in a protocol definition, which also works with `--run`",
   },
   "sent-message": {
-    condition: "messages are delivered as they were sent",
+    breach: "mishandles a message in the form in which it was sent",
     hint: "make the sender and the receiver agree on the form of the message",
   },
   "timer-restart": {
-    condition: "every restart of a timer is compared with the model",
+    breach: "restarts a timer differently from the model",
     hint: "restart a timer only when the model does, and cancel an earlier one that has other fields",
   },
   "timer-duration": {
-    condition: "every possible duration of a timer must fit the model",
+    breach: "sets a timer that can fire earlier or later than the model allows",
     hint: "give each timer a duration whose whole range fits the model's, and take urgent actions without a delay",
   },
 } as const;

@@ -1,10 +1,13 @@
 /** Finds the names in a definition that had no effect in a whole search or simulation. */
+import { actionNamedBy } from "../../../base/log/index.ts";
 import { closest } from "../../../base/source/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
+import { labelsOf, missingArgumentOf } from "../../../traces/matching/index.ts";
 import { type NodeContext, type Processes, type Protocol, ruleNamesOf } from "../../protocol/definition/index.ts";
 import { everyInput, resolveReadings, type TypedData } from "../../protocol/runtime/index.ts";
 import { comparedVariables, uncomparedBy } from "../code/compared-fields.ts";
 import { nodesOf } from "../code/membership.ts";
+import { requestTypesOf } from "../code/requests.ts";
 import { ignoredKeys, ignoredName, type NameWarning } from "./ignored-name.ts";
 import { definitionOwner, namesIn, type Use } from "./name-recorder.ts";
 
@@ -22,7 +25,7 @@ interface UsedCode {
 /** `protocol` is the definition as it was written, and `uses` are those of a `NameRecorder`. */
 export function unusedNameWarnings(
   model: Model,
-  { processes, workload, commands, goal }: Omit<Protocol, "model">,
+  { processes, workload, commands, goal, sequences = [] }: Omit<Protocol, "model">,
   uses: readonly string[],
 ): readonly NameWarning[] {
   const yielded = namesIn(uses, definitionOwner, "yielded");
@@ -39,7 +42,9 @@ export function unusedNameWarnings(
       ...unreadReadings(node),
       ...misspeltRules(node),
       ...misspeltInputs(node),
+      ...missingArguments(node),
     ]),
+    ...misspeltLabels(labelsOf(sequences), nodes),
     ...misspeltRequests(goal?.requests ?? [], nodes, "the goal's `requests`"),
     ...ignoredKeys(
       Object.fromEntries(yielded.map((key) => [key, true])),
@@ -144,6 +149,41 @@ function* misspeltInputs(node: UsedCode): Generator<NameWarning> {
       type,
       `the \`detector\` of ${owner} returns \`${type}\`, which is not an action of the model`,
       modelInputs,
+    );
+}
+
+function* missingArguments({ model, owner, code, me }: UsedCode): Generator<NameWarning> {
+  const inputs = (code.inputs?.(me) ?? []) as readonly TypedData[];
+  const actions = model.actions.filter(({ kind, process }) => kind === "action" && process && process.name in me.names);
+  const names = actions.map(({ name }) => name);
+  for (const type of requestTypesOf(inputs, me) ?? []) {
+    const action = actions.find(({ name }) => name === actionNamedBy(type, names));
+    const requests = inputs.filter((one) => one.type === type);
+    const missing = action && missingArgumentOf(requests, action);
+    if (!missing) continue;
+    const { parameter, fields } = missing;
+    const isReportedAsTypo = action.name === type && requests.some((one) => closest(parameter, Object.keys(one)));
+    if (!isReportedAsTypo)
+      yield ignoredName(
+        parameter,
+        `\`${type}\` in the \`inputs\` of ${owner} has \`${fields.join("`, `")}\` but no \`${parameter}\`, so it matches ${action.name} with any \`${parameter}\``,
+        [],
+        `add the field \`${parameter}\` to the request; if the node chooses the value, write \`${parameter}: undefined\``,
+      );
+  }
+}
+
+/** A label may name a timer that fires only beyond the bounds, so only a likely typo is reported. */
+function misspeltLabels(labels: readonly string[], nodes: readonly UsedCode[]): readonly NameWarning[] {
+  const known = nodes.flatMap(({ code, modelInputs, used }) => [
+    ...modelInputs,
+    ...used("input"),
+    ...ruleNamesOf(code.step),
+  ]);
+  return labels
+    .filter((label) => !known.includes(label))
+    .flatMap((label) =>
+      likelyTypo(label, `the label \`${label}:\` in \`sequences\` is not the type of any input`, known),
     );
 }
 

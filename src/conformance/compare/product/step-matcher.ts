@@ -59,7 +59,7 @@ export class StepMatcher {
    * step that has no match proves nothing.
    */
   limitReached: MatchLimitReached | undefined;
-  /** The undeclared sequences of several actions that requests have matched, as entries of `sequences`, by their text. */
+  /** The undeclared matches that the input's name does not imply, as entries of `sequences`, by their text. */
   readonly sequences = new Map<string, readonly string[]>();
   readonly #machine: Machine;
   readonly #inFlight: InFlightMessages;

@@ -16,7 +16,13 @@ import {
   Reachable,
   removeHooks,
 } from "../../../instrumentation/interception/index.ts";
-import { isLateUse, type Processes, type Protocol, protocolFunctions } from "../../protocol/definition/index.ts";
+import {
+  isLateUse,
+  type Processes,
+  type Protocol,
+  protocolFunctions,
+  ruleNamesProperty,
+} from "../../protocol/definition/index.ts";
 import { assertSynchronous, ImpureCodeError } from "../../protocol/runtime/index.ts";
 import { exactText } from "./exact-text.ts";
 import { HiddenState, restoreHiddenState } from "./hidden-state.ts";
@@ -156,6 +162,7 @@ function wrapped<Definition extends Omit<Protocol, "model">>(protocol: Definitio
         const own = {
           ...members(process, ["step", "recover"], watched),
           ...members(process, ["inputs", "detector", "readings"], pure),
+          ...ruleNamesProperty(Object(process.step)),
         };
         return [kind, inheriting(process, { ...own, ...tables(process, ["shows"]) })];
       }),

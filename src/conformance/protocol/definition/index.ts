@@ -9,7 +9,7 @@ export { clientMessageOf, type OutputViolation, outputViolationOf } from "./outp
 export { protocolFunctions } from "./own-functions.ts";
 export type * from "./process.ts";
 export type * from "./protocol.ts";
-export { isLateUse, type Rules, ruleNamesOf, rules, type Turn } from "./rules.ts";
+export { isLateUse, type Rules, ruleNamesOf, ruleNamesProperty, rules, type Turn } from "./rules.ts";
 export { allSearches, selectSearches, withSearch } from "./searches.ts";
 export type { Model, ProcessesOf, UntypedKinds } from "./typed-model.ts";
 export { processProperties, validateDefinition } from "./validate.ts";

@@ -98,6 +98,9 @@ const ruleNames = Symbol.for("lockstep.rules");
 /** Returns the input types that a `step` from `rules` handles. Any other function has none. */
 export const ruleNamesOf = (step: object): readonly string[] => Reflect.get(step, ruleNames) ?? [];
 
+/** Returns a property that lets `ruleNamesOf` answer for a process whose `step` is wrapped. */
+export const ruleNamesProperty = (step: object): object => ({ [ruleNames]: ruleNamesOf(step) });
+
 /** A promise or a generator: work that has not been done yet. */
 const isDeferred = (result: unknown): result is object =>
   typeof result === "object" &&

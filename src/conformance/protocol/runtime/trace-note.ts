@@ -3,7 +3,14 @@
  * variables changed. The trace writer adds sequence numbers and clocks later.
  */
 
-import type { FaultLine, Json, LoggedEvent, MessageView, Variables } from "../../../base/log/index.ts";
+import {
+  actionNamedBy,
+  type FaultLine,
+  type Json,
+  type LoggedEvent,
+  type MessageView,
+  type Variables,
+} from "../../../base/log/index.ts";
 import { isRecord } from "../../../base/support/index.ts";
 import { type Projections, projectFields } from "./projections.ts";
 import { modelValueOf, type TypedData } from "./step-parts.ts";
@@ -98,7 +105,7 @@ function noteOfPart(names: ModelNames, part: Part, happened: AppliedStep): Trace
   // Without an action name, log validation infers the action, including one that only consumes a message.
   const mayBeRequested = named === undefined || [named].flat().includes(cause?.input.type ?? "");
   const args = cause && !received && mayBeRequested ? fieldsOf(cause.input) : {};
-  const isRequest = cause && !received && !isStart(cause.input, names) && part.actions?.includes(cause.input.type);
+  const isRequest = cause && !received && namesAction(cause.input, part, names);
   return {
     node,
     action: named ?? null,
@@ -115,8 +122,8 @@ function receivedBy({ process }: Part, hasSeveralRoles: boolean, { input }: Caus
   return hasSeveralRoles && to !== process ? undefined : ((hasSeveralRoles ? message : input) as Outgoing["message"]);
 }
 
-const isStart = ({ type, from }: TypedData, { processes }: ModelNames): boolean =>
-  type === "start" && processes.has(String(from));
+const namesAction = ({ type, from }: TypedData, { actions = [] }: Part, { processes }: ModelNames): boolean =>
+  processes.has(String(from)) ? type !== "start" && actions.includes(type) : actionNamedBy(type, actions) !== undefined;
 
 const fieldsOf = ({ type: _, from: __, ...fields }: TypedData): object => fields;
 

@@ -3,7 +3,7 @@
  * contents. All errors in the log itself are found here, so the search can rely on the order of its input. It stores
  * sequence numbers rather than lines, because a log may not fit in memory.
  */
-import type { EventLine, FaultLine, HeaderLine, Json, MessageView } from "../../../base/log/index.ts";
+import type { EventLine, FaultLine, HeaderLine, Json, MessageView, Variables } from "../../../base/log/index.ts";
 import { type ByteSource, type InputSummary, Ledger, skipReasons } from "../../input/index.ts";
 import { extentOf } from "./extents.ts";
 import { layoutOf, type Marker, type Part } from "./layout.ts";
@@ -27,6 +27,8 @@ interface NodeSurvey {
   lastTimed: number;
   /** For each action name, the sequence number of the node's last such event. The key `null` is for unnamed events. */
   readonly lastOf: Map<string | null, number>;
+  /** For each type of input, a sample of each field of its `args`. */
+  readonly inputs: Map<string, Variables>;
   /** Whether the node has an open-ended gap. */
   openGap: boolean;
 }
@@ -289,6 +291,8 @@ class Surveyor {
     node.last = Math.max(node.last, event.i);
     if (hasTime && header.order.includes("ts")) node.lastTimed = Math.max(node.lastTimed, event.i);
     this.#events += 1;
+    if (event.input !== undefined)
+      node.inputs.set(event.input, Object.assign(node.inputs.get(event.input) ?? {}, event.args));
     for (const name in event.pre) if (!this.#extents.has(name)) this.#extents.set(name, 0);
     for (const name in event.set) {
       const extent = extentOf(event.set[name]);
@@ -382,6 +386,7 @@ class Surveyor {
         parts: [],
         last: 0,
         lastTimed: 0,
+        inputs: new Map(),
         lastOf: new Map(),
         openGap: false,
       });

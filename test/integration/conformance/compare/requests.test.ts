@@ -1,7 +1,13 @@
 /** Tests the rule that a request is matched with its own action, in `compare`, `simulate` and logs of steps. */
-import { describe, expect, it } from "vitest";
-import { conform, lockstep, type Protocol, simulate } from "../../../../src/index.ts";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { main } from "../../../../src/apps/cli/main.ts";
+import { disk } from "../../../../src/host/host.ts";
+import { conform, lockstep, type Protocol, rules, simulate } from "../../../../src/index.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
+import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 
 const model = "test/integration/conformance/compare/requests.spec";
 const initial = { status: "Open", paid: [] as number[], shipped: [] as number[], balance: 0, audited: false };
@@ -18,6 +24,39 @@ const shop = (handlers: Handlers, inputs?: readonly object[], action?: string | 
         if (input.type === "start" && handlers.tick) return { later: { type: "tick", after: 10 } };
         const store = handlers[input.type]?.(state, input);
         return store ? { state: { ...state, ...store }, store, action } : undefined;
+      },
+    },
+  },
+});
+
+/** Only its rule shows that `ship` is a request, because no paid order is ever left to ship. */
+const shipsOnPayment: Protocol = {
+  model,
+  processes: {
+    Shop: {
+      recover: (disk) => ({ ...initial, ...disk }),
+      step: rules({
+        pay: ({ state, keep }, { id }) => keep({ paid: plus(state.paid, id), shipped: plus(state.shipped, id) }),
+        ship() {},
+      }),
+    },
+  },
+};
+
+/** A deposit starts a timer of the same name, which credits the amount. */
+const withDepositTimer = (timer: "repeats" | "defers"): Protocol => ({
+  model,
+  processes: {
+    Shop: {
+      recover: (disk) => ({ ...initial, ...disk }),
+      step(state, { type, amount, isLate }) {
+        if (type !== "deposit") return undefined;
+        const store = { balance: state.balance + (isLate || timer === "repeats" ? amount : 0) };
+        return {
+          state: { ...state, ...store },
+          store,
+          ...(!isLate && { later: { type, amount, isLate: true, after: 10 } }),
+        };
       },
     },
   },
@@ -67,7 +106,27 @@ describe("compare", () => {
       "begins with deposit",
       "withdraw: deposit",
     ],
-    ["ships on payment", shop({ pay: payAndShip }), "ship counts as a client's request", "pay: pay ship"],
+    ["ships on payment", shipsOnPayment, "ship counts as a client's request", "pay: pay ship"],
+    ...["SHIP", "ship_order", "orders/ship", "shipOrder"].map((type): [string, Protocol, string, string] => [
+      `pays on ${type}`,
+      shop({ [type]: pay }, [{ type, id: 1 }]),
+      "the request is for ship",
+      `${type}: pay`,
+    ]),
+    ...[{ id: 1 }, 1].map((payload): [string, Protocol, string, string] => [
+      `ignores the payload ${JSON.stringify(payload)}`,
+      shop({ pay: () => ({ paid: [2] }) }, [{ type: "pay", payload }]),
+      "another `id`",
+      "pay: pay",
+    ]),
+    [
+      "ships after a guessed action",
+      shop({ buy: () => ({ paid: [1], shipped: [1] }) }, [{ type: "buy" }]),
+      "ship counts",
+      "buy: pay ship",
+    ],
+    ["takes AUDIT on a timer", shop({ AUDIT: audit, tick: audit }, [{ type: "AUDIT" }]), "audit counts", "tick: audit"],
+    ["repeats a deposit on a timer", withDepositTimer("repeats"), "deposit counts", "deposit: deposit"],
     ["acts on a query", shop({ look: audit }), "look has no effect", "look: look audit"],
     [
       "serves a second request",
@@ -123,10 +182,48 @@ describe("compare", () => {
       "an action that `inputs` omits",
       shop({ pay: payAndShip, pack: send }, [{ type: "pay", id: 1 }, { type: "pack" }]),
     ],
+    ["an action with an id that the code does not serve", shop({ pay: payAndShip })],
+    ["a timer that completes a request", withDepositTimer("defers")],
+    ["the failure of an action", shop({ PAY_FAILED: audit }, [{ type: "PAY_FAILED" }])],
+    [
+      "an argument that the node chooses",
+      shop({ pay: () => ({ paid: [1] }) }, [{ type: "pay", note: 1, id: undefined }]),
+    ],
     ["a timer for an action with parameters", shop({ pay, tick: ({ paid }) => ({ shipped: paid }) })],
     ["a request with another name", shop({ credit: ({ balance }) => ({ balance: balance + 1 }) }, credit)],
   ])("accepts %s", async (_what, code) => {
     expect(await outcomeOf(lockstep({ ...code, strict: true }))).toBe("passes");
+  });
+
+  it.each<[string, Protocol]>([
+    ["has `orderId` but no `id`", shop({ PAY: () => ({ paid: [2] }) }, [{ type: "PAY", orderId: 1 }])],
+    ["the label `pya:`", { ...shop({ pay }), sequences: [["pya:", "pay", "ship"]] }],
+  ])("warns: %s", async (text, code) => {
+    expect((await lockstep(code)).warnings).toMatchObject([
+      { rule: "ignored-name", message: expect.stringContaining(text) },
+    ]);
+  });
+
+  it.each([
+    ["checkout: pack", { checkout: { status: "Packed" } }, 'inputs: () => [{ type: "checkout", from: "client" }]'],
+    ["start: audit", { start: audit(), audit: audit(), pack: { status: "Packed" } }, ""],
+    ["ship: pay, ship", { ship: { shipped: [1] } }, 'uncompared: ["paid"], inputs: () => [{ type: "ship", id: 1 }]'],
+  ])("names the match %s in the verdict", async (match, changes, options) => {
+    const folder = mkdtempSync(join(tmpdir(), "requests-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const path = join(folder, "shop.mjs");
+    writeFileSync(
+      path,
+      `const recover = (disk) => ({ ...${JSON.stringify(initial)}, ...disk });
+function step(state, { type }) {
+  const store = ${JSON.stringify(changes)}[type];
+  return store && { state: { ...state, ...store }, store };
+}
+export default { model: ${JSON.stringify(resolve(model))}, processes: { Shop: { recover, step, ${options} } } };`,
+    );
+    const host = { ...createFakeHost(new Map(), { columns: 300 }), ...disk };
+    expect(await main(["compare", path, "--strict"], host)).toBe(0);
+    expect(host.written.map(({ text }) => text).join("")).toContain(`inferred matches: ${match}`);
   });
 
   it("only warns unless it is strict", async () => {
@@ -179,7 +276,8 @@ describe("a log of steps", () => {
     ["not of the type", { input: "deposit", args: { amount: "1" }, set: { balance: 2 } }, ["deposit"]],
     ["begins with pack", { input: "post", action: ["pack", "post"], set: { status: "Sent" } }, ["pack", "post"]],
     ["begins with audit", { input: "post", action: "audit", set: { audited: true } }, ["post:", "audit"]],
-    ["ship counts", paysAndShips, ["pay", "ship"]],
+    ["the request is for post", { input: "postOrder", set: { status: "Sent" } }, ["pack", "post"]],
+    ["another `id`", { input: "Pay", args: { payload: { id: 1 } }, set: { paid: [2] } }, ["pay"]],
   ])("reports: %s", async (why, event, items) => {
     expect(await conform(model, log(event))).toMatchObject({ verdict: "accepted", warnings: [{ rule: "own-action" }] });
     const { verdict, report } = await conform(model, log(event), { strict: true });
@@ -188,11 +286,51 @@ describe("a log of steps", () => {
     expect(declared.verdict).toBe("accepted");
   });
 
+  it.each([{}, { requests: { shop: ["pay"] } }])("learns a request from another event, with %j", async (fields) => {
+    const lines = [
+      ...log(paysAndShips, fields).lines.slice(0, -1),
+      { node: "shop", i: 2, input: "ship", args: { id: 1 } },
+      { end: { shop: 2 } },
+    ];
+    expect(flat((await conform(model, { lines }, { strict: true })).report)).toContain("ship counts");
+  });
+
+  it.each([
+    ["post", "rejected"],
+    [["pack", "post"], "accepted"],
+  ])("maps an input to %j", async (dispatch, verdict) => {
+    const lines = log({ input: "dispatch", set: { status: "Sent" } });
+    expect(await conform(model, lines, { strict: true, mapping: { events: { dispatch } } })).toMatchObject({ verdict });
+  });
+
+  it.each([
+    ["`amout` but no `amount`", log({ input: "deposit", args: { amout: 1 }, set: { balance: 2 } })],
+    ["did you mean `ship`?", log(paysAndShips, { requests: { shop: ["pay", "shipp"] } })],
+  ])("warns: %s", async (text, lines) => {
+    expect((await conform(model, lines)).warnings).toMatchObject([
+      { rule: "unchecked-log-data", message: expect.stringContaining(text) },
+    ]);
+  });
+
+  it("applies the rule to top-level actions", async () => {
+    const session = createSession(300);
+    const { lines } = log(
+      { input: "post", action: ["pack", "post"], set: { stage: 2 } },
+      { logged: { ...logged, variables: ["stage"] } },
+    );
+    session.files.set(
+      "top.spec",
+      "model Shop\nstate stage: 0..2 = 0\naction pack { stage := 1 }\naction post when stage = 1 { stage := 2 }\n",
+    );
+    session.files.set("top.jsonl", lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
+    expect((await session.run(["conform", "top.spec", "top.jsonl", "--strict"])).text).toContain("begins with pack");
+  });
+
   it("lets the header list the requests, and names the matches of several actions", async () => {
     const session = createSession(300);
     const { lines } = log(paysAndShips, { requests: { shop: ["pay"] } });
     session.files.set("shop.jsonl", lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
     const { code, text } = await session.run(["conform", model, "shop.jsonl", "--strict"]);
-    expect([code, text]).toEqual([0, expect.stringContaining("several actions: pay: pay, ship")]);
+    expect([code, text]).toEqual([0, expect.stringContaining("inferred matches: pay: pay, ship")]);
   });
 });

@@ -56,8 +56,8 @@ export const assumptionFields = ({
   ...(sampled.length > 0 && { sampled }),
 });
 
-/** Lists the requests that matched several actions. Each entry begins with its request, as in `sequences`. */
+/** Lists the matches that an input's name does not imply. Each entry begins with its input, as in `sequences`. */
 export function sequenceNotes(sequences: readonly (readonly string[])[]): readonly string[] {
   const texts = sequences.map(([request, ...actions]) => printable(`${request} ${actions.join(", ")}`));
-  return texts.length === 0 ? [] : [`requests that matched several actions: ${texts.join(" · ")}`];
+  return texts.length === 0 ? [] : [`inferred matches: ${texts.join(" · ")}`];
 }
