@@ -37,6 +37,8 @@ export declare function asyncProcess(file: string | URL, options?: AsyncProcessO
 export interface CheckOptions extends ModelOptions {
   /** The names of the properties to check (default: all). `deadlock` names the deadlock check. */
   readonly only?: readonly string[];
+  /** Whether the promise rejects if the result is a pass with any warning (default `false`). */
+  readonly strict?: boolean;
   /** Maximum number of states to explore (default: no limit). If it is reached, the result is inconclusive. */
   readonly maxStates?: number;
   /** Maximum search depth, where initial states have depth 1 (default: no limit). */
@@ -131,6 +133,8 @@ export interface CheckResult {
   }[];
   /** The names of the model's other configurations, which this call did not check. Absent if there are none. */
   readonly otherConfigurations?: readonly string[];
+  /** The names of the model's proofs, which only `prove` runs. Absent if there are none. */
+  readonly proofsNotRun?: readonly string[];
   readonly states: number;
   /** Present if the counts are of states without dead data: the variables and messages to which that applies. */
   readonly reduced?: {
@@ -211,6 +215,8 @@ export interface WithChecks {
    * Every requested check, with its verdict. The property is not enumerable, so `toEqual` and `JSON.stringify` skip it.
    */
   readonly checks: readonly CheckItem[];
+  /** What a pass does not include, such as the model's temporal properties. It is not enumerable either. */
+  readonly notChecked?: readonly UncheckedItem[];
 }
 /** Options of {@link conform}. */
 export interface ConformOptions extends Pick<ModelOptions, "set"> {
@@ -222,9 +228,7 @@ export interface ConformOptions extends Pick<ModelOptions, "set"> {
   readonly maxTime?: number;
   /** The maximum number of missing events to guess in one gap (default 8). */
   readonly gap?: number;
-  /**
-   * Whether a log that needs an unlogged fault, a reordering, or a lost or copied line is `unknown`, not `accepted`.
-   */
+  /** Whether a log with `warnings`, such as an unlogged fault or a reordering, is `unknown`, not `accepted`. */
   readonly strict?: boolean;
   /** Cancels the check until its search begins. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
@@ -234,7 +238,7 @@ export interface ConformResult {
   readonly model: string;
   /**
    * `rejected`: the model cannot explain an event, or a key does not finish. `violated`: it can, but an invariant or
-   * assertion fails. `unknown`: a limit was reached, there was nothing to check, or `strict` forbids an assumption.
+   * assertion fails. `unknown`: a limit was reached, there was nothing to check, or `strict` forbids a warning.
    * `damaged`: a log in Lockstep's format is partly unreadable.
    */
   readonly verdict: "accepted" | "rejected" | "violated" | "unknown" | "damaged";
@@ -264,8 +268,12 @@ export interface ConformResult {
   readonly sharedVersions: readonly string[];
   /** The actions of the model that the log never exercised. */
   readonly neverTaken: readonly string[];
+  /** The warnings, each of which fails a `strict` check. Absent if there are none. */
+  readonly warnings?: readonly LogWarningItem[];
   /** Every requested check, with its verdict. */
   readonly checks: readonly CheckItem[];
+  /** What a pass does not include, although it was not excluded. Absent if there is nothing. */
+  readonly notChecked?: readonly UncheckedItem[];
   /** The report as the command line prints it. It is empty if and only if the command line would exit with 0. */
   readonly report: string;
 }
@@ -722,6 +730,8 @@ export interface ProveOptions extends ModelOptions {
   readonly set?: ModelOptions["set"];
   /** The names of the properties, lemmas and loop invariants to prove, or `noModelError` (default: all claims). */
   readonly only?: readonly string[];
+  /** Whether the promise rejects if the result is a pass with any warning (default `false`). */
+  readonly strict?: boolean;
   /** Tries only the steps of these actions, so that no claim is proved. */
   readonly action?: readonly string[];
   /** Multiplies the solver's resource limit for each query, and the budget for finding lemmas (default: 1). */
@@ -772,7 +782,7 @@ export interface SimulatedSize {
   readonly skipped?: string;
 }
 /** Options of {@link simulate}. */
-export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal" | "maxTime"> {
+export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal" | "maxTime" | "strict"> {
   /** The number of runs at the protocol's own size, one per seed (default 100). Other cluster sizes get fewer. */
   readonly seeds?: number;
   /** The seed of the first run (default 1). Later runs use the following integers. With `seeds: 1`, no other size is run. */
@@ -798,7 +808,7 @@ export interface SimulateResult extends Assumptions {
   readonly neverTaken?: readonly string[];
   /** @deprecated Never set: if a history is undecided, the promise rejects. */
   readonly undecided?: number;
-  /** Calls that the code made to real clocks, random sources and timers. Absent if there were none. */
+  /** The warnings, any of which would fail a strict check. Absent if there were none. */
   readonly warnings?: readonly CodeWarning[];
 }
 /**
@@ -1168,10 +1178,21 @@ export interface Options {
   /** Accept a search that reaches the `maxStates` limit without finding a violation (default `false`). */
   readonly partial?: boolean;
   /**
+   * Fail if there is any warning (default `false`). A definition that spreads a bundled protocol does not inherit this
+   * setting.
+   */
+  readonly strict?: boolean;
+  /**
    * Maximum number of model states to visit in finding the model actions of one step of the code (default 10,000). If
    * the limit is reached, the result is inconclusive and the promise rejects.
    */
   readonly maxMatchStates?: number;
+  /**
+   * Further sequences of model actions that one step of the code may match, such as `[["pay", "ship"]]`. `"ship+"` stands
+   * for one or more, and a first item such as `"checkout:"` limits the entry to that input. By default, a request must
+   * match its own action: first, once, and not undone by the node's further actions.
+   */
+  readonly sequences?: readonly (readonly string[])[];
   /**
    * The named searches to run, from the definition's `searches`: a name, a list of names, or `"all"`. `config`, `maxStates`
    * and `partial` then override those of each search, and `set` is merged into its `set`. By default, there is one
@@ -1239,6 +1260,11 @@ export type Process<K extends Kind = Untyped, O extends Extensions = object> = W
   readonly also?: readonly string[];
   /** The inputs that may arrive at any time. By default, these are all of the process's actions in the model. */
   readonly inputs?: (me: NodeContext<K>) => readonly InputOf<K, O>[];
+  /**
+   * Actions whose callers pass only arguments in the parameters' current domains (default: none). Any other action, such
+   * as `refund(id in paid)`, is also requested with arguments that its domains exclude, which the code must decline.
+   */
+  readonly assumeValid?: readonly string[];
   /**
    * Returns the input with which a failure detector reports that the node `failed` is down. The model's action of the
    * same name determines when it may arrive.
@@ -1311,6 +1337,16 @@ export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" |
    * to cut the step, or `"edge"` to check the step but not its successors.
    */
   readonly within?: (states: ReadonlyMap<string, any>, parameters: NodeContext["parameters"]) => boolean | "edge";
+  /**
+   * The model's properties that are not meant to hold with these settings, so that `compare` does not evaluate them.
+   * `"all"` skips the check of the design, including its assertions.
+   */
+  readonly unchecked?: readonly string[] | "all";
+  /**
+   * Accepts a short, unfinished check of the design if `within`, `partial` or `replay` narrows the comparison. The code
+   * may then reach a state that violates an invariant, and pass.
+   */
+  readonly partialDesign?: boolean;
   /**
    * Named lock-step searches, each of which adjusts the definition's own `config`, `set`, `within`, `maxStates` and
    * `partial`. `check compare` runs them all, in this order; `lockstep` runs those that its `search` option names.
@@ -1420,10 +1456,17 @@ export interface Report {
   readonly unsent: number;
   /** The actions of the model that the code never took. */
   readonly never: readonly string[];
-  /** Calls of clocks, random sources and timers that did not affect any result. Absent if there were none. */
+  /** The warnings, any of which would fail a strict check. Absent if there were none. */
   readonly warnings?: readonly CodeWarning[];
   /** The variables that were left uncompared, such as `Server.nextIndex`. Absent if there are none. */
   readonly uncompared?: readonly string[];
+  /** The actions listed in `assumeValid`, such as `Shop.refund`. Absent if there are none. */
+  readonly assumedValid?: readonly string[];
+  /**
+   * The parameters, such as `Bank.withdraw(amount)`, that got only some of the values outside their domains. Absent if
+   * there are none.
+   */
+  readonly sampled?: readonly string[];
   /** The process types whose states were merged on an assumption. Absent if there are none. */
   readonly merged?: readonly MergedStates[];
 }
@@ -1449,6 +1492,8 @@ export declare function rules<K extends Kind = Untyped, O extends Extensions = o
  * other property replaces the definition's, and an absent one is inherited.
  */
 export interface Search extends Pick<Options, "config" | "set" | "maxStates" | "pairs" | "partial"> {
+  /** Replaces the definition's `unchecked`. */
+  readonly unchecked?: Protocol["unchecked"];
   /** Bounds this search like the definition's `within`. `null` removes the definition's bound. */
   readonly within?: Protocol["within"] | null;
 }
@@ -1767,6 +1812,10 @@ export interface CheckItem {
   readonly file?: string;
   readonly line?: number;
 }
+/** Something that a pass does not include, because it is outside the scope of the command. */
+export interface UncheckedItem extends Pick<CheckItem, "suite" | "name"> {
+  readonly reason: string;
+}
 /** A property, lemma or loop invariant that a proof claims, or `noModelError`. */
 export interface ProofClaim {
   readonly name: string;
@@ -1914,10 +1963,19 @@ export interface Mapping {
   readonly nodes?: Readonly<Record<string, string>>;
   /** Actions that may happen without being logged, each with a reason. */
   readonly silent?: Readonly<Record<string, string>>;
+  /**
+   * The actions that must occur in the log, or else the check is undecided. `true` stands for all actions and handlers
+   * that are not `silent`.
+   */
+  readonly required?: boolean | readonly string[];
+  /** The properties that are not to be checked on the log, each with a reason. */
+  readonly properties?: Readonly<Record<string, Ignored>>;
   /** The maximum number of silent steps between two events of a node. */
   readonly silentAtMost?: number;
   /** The maximum number of model states to visit in finding the actions of one event (default 10,000). */
   readonly maxMatchStates?: number;
+  /** Further sequences of actions that one step of code may match. */
+  readonly sequences?: readonly (readonly string[])[];
   /**
    * Initial values for parameters that only bound exploration. By default they are found by growing the model's values.
    */
@@ -1976,6 +2034,13 @@ interface AssumedFaultItem {
   /** The line that follows the fault, as `file:line`. Absent after the last line, and for a Byzantine process. */
   readonly before?: string;
 }
+/** A warning about a log. It fails a strict check. */
+type LogWarningItem = {
+  readonly rule: string;
+  readonly message: string;
+  readonly file?: string;
+  readonly line?: number;
+};
 /** What a condition sees of an entry of `stores`: the committed data of a server, or else the store. */
 type ViewOf<Given> = "~data" extends keyof Given ? Given extends ServerStore<infer Data> ? Data : StoreOf<Given> : StoreOf<Given>;
 /** The function of an operation or of the final read. `prepared` is a copy of the result of `prepare`. */
@@ -2021,15 +2086,19 @@ interface ProofSummary {
   readonly obligations: number;
   readonly seconds: number;
 }
-type Assumptions = Pick<Report, "merged" | "uncompared">;
-/** A side effect of the code under test that a pure function would not have. */
+type Assumptions = Pick<Report, "merged" | "uncompared" | "assumedValid" | "sampled">;
+/** A warning about the code under test, such as a side effect that a pure function would not have. */
 interface CodeWarning {
   /** A whole sentence, which includes the location. */
   readonly message: string;
-  /** The function that was called, such as `Math.random`, or the variable that was changed. */
+  /** What it is about: a function that was called, such as `Math.random`, a variable, a property or a rule. */
   readonly call: string;
   readonly file?: string;
   readonly line?: number;
+  /** The id to pass to `lockstep explain`. */
+  readonly rule?: string;
+  /** How to resolve it. */
+  readonly hint?: string;
 }
 type Variables = {
   readonly [variable: string]: Json;
@@ -2088,6 +2157,7 @@ interface AnyProcess {
   step(state: any, input: any, me: any): OneOrMany<object> | undefined;
   readonly also?: readonly string[];
   readonly inputs?: (me: any) => readonly object[];
+  readonly assumeValid?: readonly string[];
   readonly readings?: Readings | ((me: any) => Readings);
   readonly detector?: (failed: any) => Typed;
   holds?(state: any): readonly object[];

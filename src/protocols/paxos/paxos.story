@@ -6,6 +6,9 @@ $ check lockstep paxos --fault restart.total=0
 |   Rounds=1 (within bounds: 536 steps cut)
 |   298 product states · 899 steps of the code · 0.0 s
 |   steps cut: 536 by Rounds = 1
+|   the design satisfies OneProposalPerNumber, P2b, PromisesAreKept, Agreement,
+|     Validity, Integrity, Voting, ValidProposer, ValidAcceptor, Safety,
+|     ChosenForEver
 exit 0
 
 # A model whose learners never learn cannot match the last step, so the counterexample shows a complete decision: a
@@ -21,32 +24,22 @@ process Learner {
 
 $ COLUMNS=110 check lockstep paxos --model nobody-learns.spec --config default --fault restart.total=0
 | ✗ the code takes a step that the model does not allow    9 steps, shortest
-|   #  who  what happens                            model                what changed, messages
-|   1  p1   input prepare                           prepare              round: 0 → 1
-|                                                                        phase: Idle → Preparing
-|                                                                        p1 ─Prepare{number: 1}→ a1, a2
-|   2  p1   receives Prepare{number: 1} from p1     on Prepare           promised: 0 → 1
-|                                                                        a1 ─Promise{number: 1, accepted: None}→
-|                                                                          p1
-|   3  p1   receives Promise{number: 1, accepted:   on Promise           promises: + a1
-|             None} from a1
-|   4  p2   receives Prepare{number: 1} from p1     on Prepare           promised: 0 → 1
-|                                                                        a2 ─Promise{number: 1, accepted: None}→
-|                                                                          p1
-|   5  p1   receives Promise{number: 1, accepted:   on Promise · accept  phase: Preparing → Accepting
-|             None} from a2                                              promises: + a2
-|                                                                        p1 ─Accept{number: 1, value: v1}→ a1,
-|                                                                          a2
-|   6  p1   receives Accept{number: 1, value: v1}   on Accept            accepted: None → Some({number: 1,
-|             from p1                                                      value: v1})
-|                                                                        a1 ─Accepted{number: 1, value: v1}→ l1
-|   7  p1   receives Accepted{number: 1, value:     –
-|             v1} from a1
-|   8  p2   receives Accept{number: 1, value: v1}   on Accept            accepted: None → Some({number: 1,
-|             from p1                                                      value: v1})
-|                                                                        a2 ─Accepted{number: 1, value: v1}→ l1
-|   9  p1   receives Accepted{number: 1, value:     on Accepted          decided: None → Some(v1)
-|             v1} from a2
+|   #  who, what happens, what changed, messages
+|   1  p1  input prepare  model: prepare · round: 0 → 1 · phase: Idle → Preparing
+|          p1 ─Prepare{number: 1}→ a1, a2
+|   2  p1  receives Prepare{number: 1} from p1  model: on Prepare · promised: 0 → 1
+|          a1 ─Promise{number: 1, accepted: None}→ p1
+|   3  p1  receives Promise{number: 1, accepted: None} from a1  model: on Promise · promises: + a1
+|   4  p2  receives Prepare{number: 1} from p1  model: on Prepare · promised: 0 → 1
+|          a2 ─Promise{number: 1, accepted: None}→ p1
+|   5  p1  receives Promise{number: 1, accepted: None} from a2  model: on Promise, accept
+|          phase: Preparing → Accepting · promises: + a2 · p1 ─Accept{number: 1, value: v1}→ a1, a2
+|   6  p1  receives Accept{number: 1, value: v1} from p1  model: on Accept
+|          accepted: None → Some({number: 1, value: v1}) · a1 ─Accepted{number: 1, value: v1}→ l1
+|   7  p1  receives Accepted{number: 1, value: v1} from a1
+|   8  p2  receives Accept{number: 1, value: v1} from p1  model: on Accept
+|          accepted: None → Some({number: 1, value: v1}) · a2 ─Accepted{number: 1, value: v1}→ l1
+|   9  p1  receives Accepted{number: 1, value: v1} from a2  model: on Accepted · decided: None → Some(v1)
 |   could  on Accepted: nothing changes
 |   differ
 |     variable    the code  the model
@@ -75,41 +68,28 @@ process Proposer {
 
 $ COLUMNS=110 check lockstep paxos --model stubborn.spec --config default --fault restart.total=0
 | ✗ the code takes a step that the model does not allow    11 steps, shortest
-|   #   who  what happens                            model                what changed, messages
-|   1   p1   input prepare                           prepare              round: 0 → 1
-|                                                                         phase: Idle → Preparing
-|                                                                         p1 ─Prepare{number: 1}→ a1, a2
-|   2   p1   receives Prepare{number: 1} from p1     on Prepare           promised: 0 → 1
-|                                                                         a1 ─Promise{number: 1, accepted:
-|                                                                           None}→ p1
-|   3   p1   receives Promise{number: 1, accepted:   on Promise           promises: + a1
-|              None} from a1
-|   4   p2   receives Prepare{number: 1} from p1     on Prepare           promised: 0 → 1
-|                                                                         a2 ─Promise{number: 1, accepted:
-|                                                                           None}→ p1
-|   5   p1   receives Promise{number: 1, accepted:   on Promise · accept  phase: Preparing → Accepting
-|              None} from a2                                              promises: + a2
-|                                                                         p1 ─Accept{number: 1, value: v1}→ a1,
-|                                                                           a2
-|   6   p1   receives Accept{number: 1, value: v1}   on Accept            accepted: None → Some({number: 1,
-|              from p1                                                      value: v1})
-|                                                                         a1 ─Accepted{number: 1, value: v1}→ l1
-|   7   p2   input prepare                           prepare              round: 0 → 1
-|                                                                         phase: Idle → Preparing
-|                                                                         p2 ─Prepare{number: 2}→ a1, a2
-|   8   p1   receives Prepare{number: 2} from p2     on Prepare           promised: 1 → 2
-|                                                                         a1 ─Promise{number: 2, accepted:
-|                                                                           Some({number: 1, value: v1})}→ p2
-|   9   p2   receives Prepare{number: 2} from p2     on Prepare           promised: 1 → 2
-|                                                                         a2 ─Promise{number: 2, accepted:
-|                                                                           None}→ p2
-|   10  p2   receives Promise{number: 2, accepted:   on Promise           promises: + a1
-|              Some({number: 1, value: v1})} from                         highest: None → Some({number: 1,
-|              a1                                                           value: v1})
-|   11  p2   receives Promise{number: 2, accepted:   on Promise · accept  phase: Preparing → Accepting
-|              None} from a2                                              promises: + a2
-|                                                                         p2 ─Accept{number: 2, value: v1}→ a1,
-|                                                                           a2
+|   #   who, what happens, what changed, messages
+|   1   p1  input prepare  model: prepare · round: 0 → 1 · phase: Idle → Preparing
+|           p1 ─Prepare{number: 1}→ a1, a2
+|   2   p1  receives Prepare{number: 1} from p1  model: on Prepare · promised: 0 → 1
+|           a1 ─Promise{number: 1, accepted: None}→ p1
+|   3   p1  receives Promise{number: 1, accepted: None} from a1  model: on Promise · promises: + a1
+|   4   p2  receives Prepare{number: 1} from p1  model: on Prepare · promised: 0 → 1
+|           a2 ─Promise{number: 1, accepted: None}→ p1
+|   5   p1  receives Promise{number: 1, accepted: None} from a2  model: on Promise, accept
+|           phase: Preparing → Accepting · promises: + a2 · p1 ─Accept{number: 1, value: v1}→ a1, a2
+|   6   p1  receives Accept{number: 1, value: v1} from p1  model: on Accept
+|           accepted: None → Some({number: 1, value: v1}) · a1 ─Accepted{number: 1, value: v1}→ l1
+|   7   p2  input prepare  model: prepare · round: 0 → 1 · phase: Idle → Preparing
+|           p2 ─Prepare{number: 2}→ a1, a2
+|   8   p1  receives Prepare{number: 2} from p2  model: on Prepare · promised: 1 → 2
+|           a1 ─Promise{number: 2, accepted: Some({number: 1, value: v1})}→ p2
+|   9   p2  receives Prepare{number: 2} from p2  model: on Prepare · promised: 1 → 2
+|           a2 ─Promise{number: 2, accepted: None}→ p2
+|   10  p2  receives Promise{number: 2, accepted: Some({number: 1, value: v1})} from a1  model: on Promise
+|           promises: + a1 · highest: None → Some({number: 1, value: v1})
+|   11  p2  receives Promise{number: 2, accepted: None} from a2  model: on Promise, accept
+|           phase: Preparing → Accepting · promises: + a2 · p2 ─Accept{number: 2, value: v1}→ a1, a2
 |   could  on Promise · accept: phase: Preparing → Accepting; promises: + a2; p2 ─Accept{number: 2, value: v2}→
 |          a1, a2
 |   differ

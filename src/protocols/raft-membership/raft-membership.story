@@ -11,4 +11,10 @@ $ check lockstep raft-membership --search small --set MaxLog=1
 |   not compared: states excluded by the definition's `within`
 |   never taken by the code: changeMembership, leaveJointConfiguration
 |   never reached by the code: ChangeCommitted, CandidateDisregarded
+|   the design satisfies ElectionSafety, LeaderAppendOnly, LogMatching,
+|     LeaderCompleteness, StateMachineSafety, AppliedInOrder, Agreement,
+|     Validity, Integrity, CorrectMeansNoFault, MajorityIsCorrect,
+|     CrashedIsSilent, CrashKeepsMemory, ByzantineForEver, ServedByTheLiving,
+|     BackBeforeServing, OneChangeAtATime, RemovedLeaderLeaves
+|   not checked: StableLeaderCommits: temporal, so check the model itself
 exit 0

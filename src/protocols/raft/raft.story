@@ -8,6 +8,11 @@ $ check lockstep raft --set MaxElections=1
 |   484 steps cut)
 |   356 product states · 438 steps of the code · 0.0 s
 |   steps cut: 290 by MaxElections = 1, 108 by InFlight = 1, 86 by MaxLog = 1
+|   the design satisfies ElectionSafety, LeaderAppendOnly, LogMatching,
+|     LeaderCompleteness, StateMachineSafety, AppliedInOrder, Agreement,
+|     Validity, Integrity, CorrectMeansNoFault, MajorityIsCorrect,
+|     CrashedIsSilent, CrashKeepsMemory, ByzantineForEver, ServedByTheLiving,
+|     BackBeforeServing, ReplicatedLog
 exit 0
 
 # A model that lacks a step yields a trace up to that step. In this model candidates never become leaders, so the
@@ -65,36 +70,25 @@ process Server {
 
 $ COLUMNS=110 check lockstep raft --model nothing-is-committed.spec --config default
 | ✗ the code takes a step that the model does not allow    8 steps, shortest
-|   #  who  what happens                          model                     what changed, messages
-|   1  s1   input timeout                         timeout                   currentTerm: 0 → 1
-|                                                                           votedFor: None → Some(s1)
-|                                                                           role: Follower → Candidate
-|                                                                           votesGranted: + s1
-|   2  s1   input requestVote { peer: "s2" }      requestVote(s2)           s1 ─RequestVote{term: 1,
-|                                                                             lastLogIndex: 0, lastLogTerm: 0}→
-|                                                                             s2
-|   3  s2   receives RequestVote{term: 1,         on RequestVote            currentTerm: 0 → 1
-|             lastLogIndex: 0, lastLogTerm: 0}                              votedFor: None → Some(s1)
-|             from s1                                                       s2 ─RequestVoteResponse{term: 1,
-|                                                                             voteGranted: True}→ s1
-|   4  s1   receives RequestVoteResponse{term:    on RequestVoteResponse    role: Candidate → Leader
-|             1, voteGranted: True} from s2                                 votesGranted: − s1
-|   5  s1   input clientRequest { value: {        clientRequest(v1)         log[1]: + {term: 1, value: v1}
-|             client: "c1", operation: {
-|             expected: null, key: "x", kind:
-|             "cas", value: "v1" }, sequence: 1
-|             } }
-|   6  s1   input appendEntries { follower: "s2"  appendEntries(s2)         s1 ─AppendEntries{term: 1,
-|             }                                                               prevLogIndex: 0, prevLogTerm: 0,
-|                                                                             entries: [{term: 1, value: v1}],
-|                                                                             leaderCommit: 0}→ s2
-|   7  s2   receives AppendEntries{term: 1,       on AppendEntries          log[1]: + {term: 1, value: v1}
-|             prevLogIndex: 0, prevLogTerm: 0,                              s2 ─AppendEntriesResponse{term: 1,
-|             entries: [{term: 1, value: v1}],                                success: True, matchIndex: 1}→ s1
-|             leaderCommit: 0} from s1
-|   8  s1   receives AppendEntriesResponse{term:  on AppendEntriesResponse  commitIndex: 0 → 1
-|             1, success: True, matchIndex: 1}                              nextIndex[s2]: 1 → 2
-|             from s2                                                       matchIndex[s2]: 0 → 1
+|   #  who, what happens, what changed, messages
+|   1  s1  input timeout  model: timeout · currentTerm: 0 → 1 · votedFor: None → Some(s1)
+|          role: Follower → Candidate · votesGranted: + s1
+|   2  s1  input requestVote { peer: "s2" }  model: requestVote(s2)
+|          s1 ─RequestVote{term: 1, lastLogIndex: 0, lastLogTerm: 0}→ s2
+|   3  s2  receives RequestVote{term: 1, lastLogIndex: 0, lastLogTerm: 0} from s1  model: on RequestVote
+|          currentTerm: 0 → 1 · votedFor: None → Some(s1)
+|          s2 ─RequestVoteResponse{term: 1, voteGranted: True}→ s1
+|   4  s1  receives RequestVoteResponse{term: 1, voteGranted: True} from s2  model: on RequestVoteResponse
+|          role: Candidate → Leader · votesGranted: − s1
+|   5  s1  input clientRequest { value: { client: "c1", operation: { expected: null, key: "x", kind: "cas",
+|            value: "v1" }, sequence: 1 } }  model: clientRequest(v1) · log[1]: + {term: 1, value: v1}
+|   6  s1  input appendEntries { follower: "s2" }  model: appendEntries(s2) · s1 ─AppendEntries{term: 1,
+|            prevLogIndex: 0, prevLogTerm: 0, entries: [{term: 1, value: v1}], leaderCommit: 0}→ s2
+|   7  s2  receives AppendEntries{term: 1, prevLogIndex: 0, prevLogTerm: 0, entries: [{term: 1, value: v1}],
+|            leaderCommit: 0} from s1  model: on AppendEntries · log[1]: + {term: 1, value: v1}
+|          s2 ─AppendEntriesResponse{term: 1, success: True, matchIndex: 1}→ s1
+|   8  s1  receives AppendEntriesResponse{term: 1, success: True, matchIndex: 1} from s2
+|          model: on AppendEntriesResponse · commitIndex: 0 → 1 · nextIndex[s2]: 1 → 2 · matchIndex[s2]: 0 → 1
 |   could  on AppendEntriesResponse: nextIndex[s2]: 1 → 2; matchIndex[s2]: 0 → 1
 |   differ
 |     variable        the code  the model

@@ -3,6 +3,10 @@
 $ check lockstep two-phase-commit --set Managers=1
 | ✓ two-phase-commit conforms to TwoPhase (recovers) for Managers=1, crash ≤ 2
 |   100 product states · 220 steps of the code · 0.0 s
+|   the design satisfies Atomicity, Consent, Durability, OverTheLinks,
+|     NothingFromNowhere, SendingIsFinal, CutIsSilent, the invariant part of
+|     TCommit
+|   not checked: Termination, TCommit: temporal, so check the model itself
 exit 0
 
 # In this model the coordinator never gives up, but in the code it times out. The report shows the step, the guard that
@@ -214,6 +218,10 @@ $ check lockstep two-phase-commit --config partitioned
 | ✓ two-phase-commit conforms to TwoPhase (partitioned) for Managers=3, partition
 |   ≤ 1
 |   2,754 product states · 11,148 steps of the code · 0.0 s
+|   the design satisfies Atomicity, Consent, Durability, OverTheLinks,
+|     NothingFromNowhere, SendingIsFinal, CutIsSilent, the invariant part of
+|     TCommit
+|   not checked: Termination, TCommit: temporal, so check the model itself
 exit 0
 $ check lockstep two-phase-commit --search small --max-states 100 --quiet
 | ? the check of two-phase-commit against TwoPhase (recovers) is inconclusive for
