@@ -19,6 +19,7 @@ import { workload } from "./workload.ts";
 const registry: Protocol = {
   model: "models/registry.spec",
   strict: true,
+  sequences: [["appendEntries:", "installSnapshot"]],
   partialDesign: true,
   dataVersion: 2,
   config: "small",
