@@ -37,7 +37,6 @@ export {
 export { type Conformance, type ConformanceOutcome, type ConformancePhase, type Stop, verdictOf } from "./outcome.ts";
 export type { InvariantReport } from "./path-check.ts";
 export { type ConformanceRequest, defaultLimits } from "./prepare-search.ts";
-export { tooExpensive } from "./refinement-check.ts";
 export { type BlockedEvent, type Prefix, type Rejection, selectReasons } from "./rejection.ts";
 export type { Remedy } from "./remedies.ts";
 export { mismatchedParameters, type RequestedAction } from "./requested-action.ts";

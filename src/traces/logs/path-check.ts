@@ -1,7 +1,6 @@
 /**
  * Replays the path that explains a log in the full model, including the ghosts and assertions that the search omits,
- * and evaluates every invariant, step invariant and refinement in every state. If the work is limited, some states are
- * skipped, and refinements are not evaluated.
+ * and evaluates every invariant and step invariant in every state. If the work is limited, some states are skipped.
  */
 
 import { assert } from "../../base/support/index.ts";
@@ -26,15 +25,12 @@ import type { FittedModel } from "./model/fitted-model.ts";
 import { unchangedActions } from "./model/lean-model.ts";
 import { checkBoundsOfProperty, initialStatesInBounds, isBoundsError, OutOfBounds } from "./model/out-of-bounds.ts";
 import type { ConformanceRequest, Limits } from "./prepare-search.ts";
-import { RefinementCheck } from "./refinement-check.ts";
 import type { SearchNode } from "./search-node.ts";
 
 /** Why an invariant is not evaluated in later states. */
 interface InvariantEnd {
   /** `assumption ended`: the invariant only constrains faults, and the log has more faults than the model declares. */
-  readonly kind: "violated" | "assumption ended" | "given up" | "infeasible";
-  /** For `infeasible`, why a refinement cannot be checked. */
-  readonly reason?: string;
+  readonly kind: "violated" | "assumption ended" | "given up";
   /** The search node at which this happened, or undefined for the initial state. */
   readonly place: SearchNode | undefined;
   /** The model error raised by evaluating the invariant, if any. For `given up`, it is a limit of the evaluator. */
@@ -75,7 +71,6 @@ export interface PathReport {
 
 interface TrackedInvariant {
   readonly property: Property;
-  readonly refinement: RefinementCheck | undefined;
   states: number;
   ending?: InvariantEnd;
   /** The total work spent on it, in evaluations. */
@@ -138,13 +133,7 @@ export class PathCheck {
     this.#machine = limitedMachine(whole, checkpoint);
     this.#evaluator = new IncrementalEvaluator(whole, { checkpoint });
     this.#budgets = new FaultBudgets(whole, fitted.declaredFaults);
-    this.#tracked = whole.properties.map((property) => ({
-      property,
-      refinement: property.abstraction && new RefinementCheck(property, whole, fitted, expected),
-      states: 0,
-      work: 0,
-      isCurrent: false,
-    }));
+    this.#tracked = whole.properties.map((property) => ({ property, states: 0, work: 0, isCurrent: false }));
   }
 
   get hasViolation(): boolean {
@@ -172,8 +161,7 @@ export class PathCheck {
   finish(): void {
     if (!this.#state) return;
     const maxWork = Math.max(this.#limits.work ?? 0, minWorkPerState);
-    for (const one of this.#tracked)
-      if (!one.ending && !one.isCurrent && !one.refinement) this.#evaluateOrGiveUp(one, maxWork);
+    for (const one of this.#tracked) if (!one.ending && !one.isCurrent) this.#evaluateOrGiveUp(one, maxWork);
     this.#isComplete = true;
   }
 
@@ -260,7 +248,6 @@ export class PathCheck {
   }
 
   #enter(state: State, searchNode: SearchNode | undefined): void {
-    const before = this.#state;
     this.#state = state;
     this.#searchNode = searchNode;
     this.states += 1;
@@ -269,9 +256,7 @@ export class PathCheck {
     for (const one of this.#tracked) {
       one.isCurrent = false;
       if (one.ending) continue;
-      if (one.refinement) {
-        if (work === undefined) this.#recordRefinement(one, one.refinement.allows(state, before));
-      } else if (work === undefined) this.#evaluateOrGiveUp(one, workPerState);
+      if (work === undefined) this.#evaluateOrGiveUp(one, workPerState);
       else this.#evaluate(one, this.#allowance(one, work));
     }
   }
@@ -311,13 +296,6 @@ export class PathCheck {
     else if (!result.value) this.#violate(one, { kind: "violated", place: searchNode });
     one.isCurrent = true;
     one.states += 1;
-  }
-
-  #recordRefinement(one: TrackedInvariant, result: boolean | string): void {
-    const place = this.#searchNode;
-    if (typeof result === "string") one.ending = { kind: "infeasible", place, reason: result };
-    else one.states += 1;
-    if (result === false) this.#violate(one, { kind: "violated", place });
   }
 
   #violate(one: TrackedInvariant, ending: InvariantEnd): void {

@@ -36,8 +36,6 @@ export interface KeyedConformance {
   readonly results: KeyResults;
   /** The original lines of the examples. */
   readonly texts: ReadonlyMap<KeyEvent, string>;
-  /** The refinements that could not be checked for every step, by name, with the reason. */
-  readonly infeasible: ReadonlyMap<string, string>;
   readonly stop: Stop | undefined;
 }
 
@@ -52,11 +50,11 @@ export const movesBefore = ({ search, from }: KeyFailure): readonly KeyMove[] =>
     .slice(1)
     .flatMap(({ via }) => (via?.steps.length ? via : []));
 
-export function conformKeys(request: Omit<KeysRequest, "infeasible">): KeysOutcome {
+export function conformKeys(request: KeysRequest): KeysOutcome {
   const cancellable: Cancellable = request.cancellable ?? ((work) => work());
   // The report uses the machines in the outcome, so their checkpoints must stop throwing once the check is over.
   let active = request.checkpoint;
-  const check = new KeysCheck({ ...request, infeasible: new Map(), checkpoint: active && (() => active?.()) });
+  const check = new KeysCheck({ ...request, checkpoint: active && (() => active?.()) });
   let limit: Stop["limit"] | undefined;
   try {
     cancellable(() => check.run());
@@ -116,8 +114,6 @@ class KeysCheck {
     if (error) throw new Refused([error]);
     this.#results = new KeyResults(mapping.lost ?? 0, this.#log.damaged);
     this.#phase = "search";
-    // The budget of a refinement depends on the number of events.
-    if (this.#model.fitted.whole.properties.some(({ abstraction }) => abstraction)) this.#model = this.#build();
     for (const [key, events] of this.#log.keys) this.#checkKey(key, events);
     this.#phase = "remedies";
     for (const group of this.#results.failures) {
@@ -146,8 +142,7 @@ class KeysCheck {
       // A log that was rotated in the meantime costs the examples their text, but not the verdict.
       if (!(problem instanceof InputError)) throw problem;
     }
-    const { infeasible } = this.#request;
-    return { kind: "keys", conformance: { fitted: this.#model.fitted, log, results, texts, infeasible, stop } };
+    return { kind: "keys", conformance: { fitted: this.#model.fitted, log, results, texts, stop } };
   }
 
   #build(): KeyModel {
@@ -155,7 +150,7 @@ class KeysCheck {
       const { value: fitted, diagnostics } = this.#fitter.build();
       if (!fitted) throw new Refused(diagnostics);
       try {
-        return new KeyModel(fitted, { ...this.#request, events: this.#log?.events }, this.#refitter.genuineErrors);
+        return new KeyModel(fitted, this.#request, this.#refitter.genuineErrors);
       } catch (problem) {
         if (problem instanceof NoInitialState && !(problem.limit && this.#phase === "search"))
           throw new Refused([{ rule: "usage", message: `${fitted.whole.name} cannot start: ${problem.message}` }]);

@@ -16,7 +16,6 @@ import { actionNamesOf, loggedNameOf } from "../model/mapping.ts";
 import { checkBoundsOfProperty, NoInitialState } from "../model/out-of-bounds.ts";
 import type { Moves } from "../moves.ts";
 import { type ConformanceRequest, prepareSearch } from "../prepare-search.ts";
-import { RefinementCheck, tooExpensive } from "../refinement-check.ts";
 import type { SearchNode } from "../search-node.ts";
 import { isAssumedFault } from "../silent-steps.ts";
 import type { ValueReader } from "../values.ts";
@@ -25,13 +24,7 @@ import type { EventContent } from "./event-reader.ts";
 import { PartialStates } from "./partial-states.ts";
 import { viewsOf } from "./received-message.ts";
 
-export interface KeySettings extends Pick<ConformanceRequest, "mapping" | "limits" | "checkpoint"> {
-  /** Collects the refinements that could not be checked for some step, by name, with the reason. */
-  readonly infeasible: Map<string, string>;
-  /** The number of events in the logs, once they have been read. */
-  readonly events?: number;
-}
-
+export type KeySettings = Pick<ConformanceRequest, "mapping" | "limits" | "checkpoint">;
 export type EventItem = Extract<Item, { readonly kind: "event" }>;
 
 /** A property that is false after a step, or whose evaluation fails there. */
@@ -60,7 +53,6 @@ export class KeyModel {
   /** The starts with the fewest Byzantine processes: none, unless the model names them. */
   readonly honestStarts: readonly SearchNode[];
   readonly #items = new Map<string, readonly EventItem[]>();
-  readonly #refinements = new Map<Property, RefinementCheck>();
   readonly #searchable: ReturnType<typeof asSearchable>;
   #retaining: KeyModel | undefined;
   #faultless: KeyModel | undefined;
@@ -144,7 +136,7 @@ export class KeyModel {
     // With unknown variables, silent steps are not among the steps, so the state before the first one is not known.
     let before = this.moves.hasSilent && this.partial.has(start) ? undefined : start;
     for (const { target } of steps) {
-      const violation = this.#violationIn(target, before, false);
+      const violation = this.#violationIn(target, before);
       if (violation) return violation;
       before = target;
     }
@@ -207,29 +199,12 @@ export class KeyModel {
     return members.size > 0 ? [...members].map((one) => loggedNameOf(this.settings.mapping.nodes, one)) : [""];
   }
 
-  #mayRefine(property: Property, state: State, before: State | undefined): boolean {
-    const check = cached(
-      this.#refinements,
-      property,
-      () => new RefinementCheck(property, this.machine.model, this.fitted, this.settings.events ?? 0),
-    );
-    const result = check.allows(state, before);
-    const { infeasible } = this.settings;
-    if (typeof result === "string" && (result !== tooExpensive || !infeasible.has(property.name)))
-      infeasible.set(property.name, result);
-    return result !== false;
-  }
-
-  #violationIn(state: State, before?: State, isInitial = true): Violation | undefined {
+  #violationIn(state: State, before?: State): Violation | undefined {
     const { machine } = this;
     for (const property of machine.model.properties) {
-      const isStep = property.kind === "step invariant" || (property.kind === "refinement" && !isInitial);
+      const isStep = property.kind === "step invariant";
       if (!this.partial.knows(state, property.formula)) continue;
       if (isStep && !(before && this.partial.knows(before, property.formula))) continue;
-      if (property.kind === "refinement") {
-        if (this.#mayRefine(property, state, before)) continue;
-        return { property, state };
-      }
       const result = machine.property(property, state, isStep ? before : undefined);
       if ("value" in result && result.value) continue;
       if ("failure" in result) checkBoundsOfProperty(result.failure, this.genuineErrors);

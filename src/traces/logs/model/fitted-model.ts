@@ -162,12 +162,7 @@ export class ModelFitter {
     if (dropping) return { diagnostics: [dropping] };
     if (this.#original) allowOmittingAddedKeys(value, this.#original);
     const { evaluated, unevaluated } = logProperties(value, this.#ignoredProperties);
-    // The abstract model of a refinement has no say in which bounds may be raised.
-    const unbounded = this.bounds.applyTo({ ...value, properties: evaluated.filter((one) => !one.abstraction) });
-    const whole = {
-      ...unbounded,
-      properties: [...unbounded.properties, ...evaluated.filter((one) => one.abstraction)],
-    };
+    const whole = this.bounds.applyTo({ ...value, properties: evaluated });
     const declaredFaults = this.#declaredFaults;
     const budgets = new Map(declaredFaults.map(({ kind, total }) => [kind, total]));
     return {

@@ -14,9 +14,10 @@ export interface UnevaluatedProperty {
   readonly property: Pick<Property | TemporalProperty, "kind" | "name" | "span">;
   /**
    * `ignored`: the mapping excludes it. `history`: it needs a history's monitor, which scales only to a few clients and
-   * values. `irrefutable`: no finite log violates it. `unsupported`: a log could violate it.
+   * values. `refinement`: a log would exceed the bounds of its abstract model. `irrefutable`: no finite log violates it.
+   * `unsupported`: a log could violate it.
    */
-  readonly cause: "ignored" | "history" | "irrefutable" | "unsupported";
+  readonly cause: "ignored" | "history" | "refinement" | "irrefutable" | "unsupported";
 }
 
 interface LogProperties {
@@ -37,6 +38,7 @@ export function logProperties(model: Model, ignored: readonly string[]): LogProp
   for (const property of model.properties) {
     if (isExcluded(property)) continue;
     if (property.kind === "reachable") unevaluated.push({ property, cause: "irrefutable" });
+    else if (property.kind === "refinement") unevaluated.push({ property, cause: "refinement" });
     else evaluated.push(property);
   }
   for (const property of model.behaviours.properties) {

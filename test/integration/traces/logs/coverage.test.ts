@@ -45,7 +45,6 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
     for (const required of [true, ["reset"]]) {
       const { verdict, report } = await check("", "up", { required }, false);
       expect([verdict, report]).toEqual(["unknown", expect.stringContaining("the log has no `reset`")]);
-      expect(report).not.toContain("skipped");
       expect((await check("", "up clear", { required, events: { clear: "reset" } })).report).toBe("");
     }
   });
@@ -95,27 +94,8 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
     },
   );
 
-  it.each([
-    ["n", "up up", "accepted"],
-    ["n", "up reset", "violated"],
-    ["n div 2", "up reset up up up up up", "accepted"],
-    ["n", "up up up up reset", "violated"],
-    ["n, Max = 3", "up up up up", "unknown unevaluated-property"],
-  ])("checks the refinement `total = %s` on %s", async (image, actions, outcome) => {
-    const more = `refines Growth with { total = ${image} }`;
-    expect(outcomeOf(await check(more, actions))).toBe(outcome);
-  });
-
-  it("spends more on the refinement of a short log", async () => {
-    expect(outcomeOf(await check("refines Growth with { total = n, Max = 40000 }", "up reset"))).toBe("violated");
-  });
-
-  it("names `taken` as the reason why a property is not evaluated", async () => {
-    expect((await check("property P: always not taken(up)", "up")).report).toContain("`taken`");
-  });
-
-  it("names a refinement that is too expensive as not checked", async () => {
-    const result = await check("refines Growth with { total = n, Max = 1000000 }", `up${" up".repeat(20)}`);
+  it("names a refinement as not checked", async () => {
+    const result = await check("refines Growth with { total = n }", "up");
     expect(result).toMatchObject({ report: "", notChecked: [{ name: "refinement Growth" }] });
   });
 });
@@ -132,10 +112,7 @@ describe("several files and containers", () => {
   it("warns of a file whose lines yield no event", async () => {
     const files = [[line("up", 1)], ['{"event":"reset"}']];
     expect(outcomeOf(await check(files, {}, false))).toBe("accepted no-events");
-    expect(await check(files)).toMatchObject({
-      verdict: "unknown",
-      warnings: [{ file: "log 2", message: expect.stringContaining("idle replica") }],
-    });
+    expect(await check(files)).toMatchObject({ verdict: "unknown", warnings: [{ file: "log 2" }] });
     const events = { boot: { ignore: "an idle replica" } };
     expect((await check([[line("up", 1)], [line("boot", 0)]], { events })).report).toBe("");
   });

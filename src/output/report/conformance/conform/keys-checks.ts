@@ -4,7 +4,7 @@
  */
 import { requiresFinish } from "../../../../traces/logs/index.ts";
 import type { FailureGroup, UncheckedReason } from "../../../../traces/logs/keys/index.ts";
-import { type Checked, type CheckOutcome, notChecked } from "../../checks/checked.ts";
+import type { Checked, CheckOutcome } from "../../checks/checked.ts";
 import { conclusionOf } from "../../checks/conclusion.ts";
 import { plural } from "../../text/numbers.ts";
 import { createPaint } from "../../text/paint.ts";
@@ -28,7 +28,7 @@ const isOverdue = ({ example }: FailureGroup): boolean => example.failure.overdu
 const subjectOf = ({ paths }: KeysReport, name: string) => ({ suite: logsName(paths), file: paths[0] ?? "", name });
 
 export function keysChecks(report: KeysReport): readonly Checked[] {
-  const { fitted, results, infeasible } = report.conformance;
+  const { fitted, results } = report.conformance;
   const { failures } = results;
   const gaps = coverageChecks(report);
   const open = gaps.find((check) => check.verdict === "undecided");
@@ -38,9 +38,8 @@ export function keysChecks(report: KeysReport): readonly Checked[] {
       : open
         ? { verdict: "undecided", reason: open.reason }
         : { verdict: "holds" };
-  const checksOf = (name: string, isCause: (group: FailureGroup) => boolean, skipped?: string): readonly Checked[] => {
+  const checksOf = (name: string, isCause: (group: FailureGroup) => boolean): readonly Checked[] => {
     const groups = failures.filter(isCause);
-    if (groups.length === 0 && skipped) return [{ ...subjectOf(report, name), ...notChecked(skipped) }];
     if (groups.length === 0) return [{ ...subjectOf(report, name), ...otherwise }];
     return groups.map((group) => ({
       ...subjectOf(report, groups.length === 1 ? name : `${name}: ${group.cause.text}`),
@@ -54,11 +53,7 @@ export function keysChecks(report: KeysReport): readonly Checked[] {
   return [
     ...checksOf(`conforms to ${fitted.whole.name}`, (group) => group.cause.kind === "rejected" && !isOverdue(group)),
     ...fitted.whole.properties.flatMap(({ kind, name }) =>
-      checksOf(
-        `${kind} ${name}`,
-        ({ example }) => example.failure.violation?.property.name === name,
-        infeasible.get(name),
-      ),
+      checksOf(`${kind} ${name}`, ({ example }) => example.failure.violation?.property.name === name),
     ),
     ...checksOf(assertionsName, ({ cause }) => cause.kind === "assertion"),
     ...(requiresFinish(report.mapping) ? checksOf("keys finish", isOverdue) : []),

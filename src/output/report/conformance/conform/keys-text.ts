@@ -173,7 +173,7 @@ function inputNotes(report: KeysReport): readonly string[] {
 }
 
 function modelNotes(report: KeysReport): readonly string[] {
-  const { log, results, fitted, infeasible } = report.conformance;
+  const { log, results, fitted } = report.conformance;
   if (log.events === 0) return [];
   const notes = [...fittingNotes(fitted), ...mappingNotes(report.mapping)];
   const { deadline } = report.mapping;
@@ -186,9 +186,9 @@ function modelNotes(report: KeysReport): readonly string[] {
   if (results.failures.length > 0 || results.conforming === 0) return notes;
   const never = neverTaken({ fitted, path: results });
   if (never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
-  const length = fitted.whole.properties.length - infeasible.size;
+  const { length } = fitted.whole.properties;
   if (length > 0) notes.push(`${plural(length, "property holds", "properties hold")} after every checked event`);
-  notes.push(...unevaluatedNotes(fitted, infeasible));
+  notes.push(...unevaluatedNotes(fitted));
   if (log.hasKeys) notes.push("each key was checked by itself, so properties across keys were not");
   return notes;
 }

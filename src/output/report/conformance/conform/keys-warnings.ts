@@ -50,8 +50,8 @@ const argumentWarnings = ({ conformance: { log } }: KeysReport): readonly LogWar
     text: `\`args\` of \`${action}\` is undefined, so its message's fields are not checked; look for a renamed field, or leave \`args\` out`,
   }));
 
-const propertyWarnings = ({ conformance: { fitted, infeasible, results } }: KeysReport): readonly LogWarning[] =>
-  results.conforming === 0 ? [] : unevaluatedWarnings(fitted, infeasible);
+const propertyWarnings = ({ conformance: { fitted, results } }: KeysReport): readonly LogWarning[] =>
+  results.conforming === 0 ? [] : unevaluatedWarnings(fitted);
 
 function delayAssumption(report: KeysReport): LogWarning | undefined {
   const { delayed } = report.conformance.results;

@@ -15,7 +15,7 @@ import { conclusionOf } from "../../checks/conclusion.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { missingActionsText, requiredName } from "./required-actions.ts";
-import { type ConformanceReport, infeasibleText, positionName, stopText, violationText } from "./trace-lines.ts";
+import { type ConformanceReport, positionName, stopText, violationText } from "./trace-lines.ts";
 import { logWarnings } from "./trace-warnings.ts";
 import { unevaluatedChecks } from "./unevaluated.ts";
 import { strictChecks } from "./warnings.ts";
@@ -147,8 +147,6 @@ export function invariantOutcome(
           ? `abandoned after ${positionName(ending.place)}, where ${ending.failure.message}`
           : `abandoned after ${positionName(ending.place)}, where a single state takes more than ${count(ending.maxWork ?? 0)} evaluations; raise --work to continue`,
       };
-    case "infeasible":
-      return notChecked(infeasibleText(ending));
     case "assumption ended":
       return notChecked(
         `it is an assumption about faults, and after ${positionName(ending.place)} the log has more faults than the model declares`,

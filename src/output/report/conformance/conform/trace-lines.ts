@@ -43,17 +43,6 @@ export const stopText = ({ limit, phase }: Stop, maxTime: number | undefined): s
 export const violationText = ({ failure, place }: NonNullable<InvariantReport["ending"]>): string =>
   `${failure ? `cannot be evaluated: ${failure.message}` : "does not hold"} after ${positionName(place)}`;
 
-/** Says where and why the check of a refinement ended. */
-export const infeasibleText = ({ reason, place }: NonNullable<InvariantReport["ending"]>): string =>
-  `abandoned at ${positionName(place)}: ${reason}`;
-
-export const infeasibleRefinements = ({ invariants }: Conformance["path"]): ReadonlyMap<string, string> =>
-  new Map(
-    invariants.flatMap(({ property, ending }) =>
-      ending?.kind === "infeasible" ? [[property.name, infeasibleText(ending)] as const] : [],
-    ),
-  );
-
 /** Names an entry of the log: `event 30 of s1, on Vote`. */
 export function itemName(item: Item, node: string): string {
   switch (item.kind) {

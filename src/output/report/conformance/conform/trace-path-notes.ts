@@ -7,7 +7,7 @@ import { count, plural } from "../../text/numbers.ts";
 import { sequenceNotes } from "../code/assumptions.ts";
 import { requiredName } from "./required-actions.ts";
 import { assertionsName, invariantOutcome, logChecks, missingActionsOf } from "./trace-checks.ts";
-import { type ConformanceReport, infeasibleRefinements, positionName, stopText } from "./trace-lines.ts";
+import { type ConformanceReport, positionName, stopText } from "./trace-lines.ts";
 import { unevaluatedNotes } from "./unevaluated.ts";
 
 /** A number of evaluations that takes several seconds. Above it, a note suggests `--work`. */
@@ -38,7 +38,7 @@ export function pathNotes(report: ConformanceReport): readonly string[] {
       );
   if (result.verdict !== "accepted") return notes;
   notes.push(...sequenceNotes(report.conformance.sequences));
-  notes.push(...unevaluatedNotes(fitted, infeasibleRefinements(path)));
+  notes.push(...unevaluatedNotes(fitted));
   if (path.gaps > 0)
     notes.push(`not checked: the events in ${plural(path.gaps, "gap")} of the log; the path uses a guess for them`);
   return notes;

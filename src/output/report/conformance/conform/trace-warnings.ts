@@ -10,7 +10,7 @@ import {
 } from "../../../../traces/logs/index.ts";
 import { plural } from "../../text/numbers.ts";
 import { type AssumedFaultItem, faultCountsText, faultItemOf, faultPlacesText } from "./assumptions.ts";
-import { type ConformanceReport, infeasibleRefinements } from "./trace-lines.ts";
+import type { ConformanceReport } from "./trace-lines.ts";
 import { unevaluatedWarnings } from "./unevaluated.ts";
 import type { LogWarning } from "./warnings.ts";
 
@@ -40,9 +40,9 @@ export const logWarnings = (report: ConformanceReport): readonly LogWarning[] =>
 const gapWarnings = ({ strict, conformance: { path } }: ConformanceReport): readonly LogWarning[] =>
   strict && path.gaps > 0 ? [{ name: "no lost line", text: `the log has ${plural(path.gaps, "gap")}` }] : [];
 
-function propertyWarnings({ conformance: { fitted, path, result } }: ConformanceReport): readonly LogWarning[] {
+function propertyWarnings({ conformance: { fitted, result } }: ConformanceReport): readonly LogWarning[] {
   if (result.verdict !== "accepted") return [];
-  return unevaluatedWarnings(fitted, infeasibleRefinements(path));
+  return unevaluatedWarnings(fitted);
 }
 
 const uncheckedWarnings = ({ path: file, conformance }: ConformanceReport): readonly LogWarning[] =>

@@ -1,6 +1,6 @@
 /** Reports the properties that were not evaluated on a log of either format: as checks, notes and warnings. */
 
-import { type Conformance, tooExpensive, type UnevaluatedProperty } from "../../../../traces/logs/index.ts";
+import type { Conformance, UnevaluatedProperty } from "../../../../traces/logs/index.ts";
 import { type Checked, type CheckSubject, notChecked } from "../../checks/checked.ts";
 import type { LogWarning } from "./warnings.ts";
 
@@ -9,6 +9,7 @@ type FittedModel = Conformance["fitted"];
 const reasons: Readonly<Record<UnevaluatedProperty["cause"], string>> = {
   ignored: "the mapping ignores it",
   history: "use the command `history` to check the operations of a log",
+  refinement: "refinements are checked only on the model",
   irrefutable: "no finite log can violate it",
   unsupported: "of temporal formulas, only `always P` is evaluated on a log, and only if P has no `taken`",
 };
@@ -27,12 +28,7 @@ export const unevaluatedChecks = (
     ...(cause === "ignored" ? { verdict: "not requested", reason: reasons.ignored } : notChecked(reasons[cause])),
   }));
 
-/** The reason for each refinement that could not be checked, by name. */
-type Infeasible = ReadonlyMap<string, string>;
-
-const isTooExpensive = ([, reason]: readonly [string, string]): boolean => reason.endsWith(tooExpensive);
-
-export function unevaluatedNotes({ unevaluated, whole }: FittedModel, infeasible: Infeasible): readonly string[] {
+export function unevaluatedNotes({ unevaluated, whole }: FittedModel): readonly string[] {
   const note = (wanted: UnevaluatedProperty["cause"], label: string) => {
     const names = unevaluated
       .filter(({ cause }) => cause === wanted)
@@ -43,19 +39,17 @@ export function unevaluatedNotes({ unevaluated, whole }: FittedModel, infeasible
     return names.length === 0 ? [] : [`${label}: ${names.join(", ")}${more}`];
   };
   return [
-    ...[...infeasible].filter(isTooExpensive).map(([name, reason]) => `not checked: refinement ${name}: ${reason}`),
+    ...note("refinement", "not checked, because refinements are checked only on the model"),
     ...note("irrefutable", "not checked, because no finite log can violate them"),
     ...note("history", "not checked, but the command `history` decides them"),
   ];
 }
 
-export function unevaluatedWarnings({ unevaluated }: FittedModel, infeasible: Infeasible): readonly LogWarning[] {
+export function unevaluatedWarnings({ unevaluated }: FittedModel): readonly LogWarning[] {
   const unsupported = unevaluated.flatMap(({ property, cause }) => (cause === "unsupported" ? property.name : []));
-  const doubtful = [...infeasible].filter((one) => !isTooExpensive(one));
-  const first = doubtful[0]?.[0] ?? unsupported[0];
+  const [first] = unsupported;
   if (first === undefined) return [];
-  const lines = doubtful.map(([name, reason]) => `refinement ${name}: ${reason}`);
-  if (unsupported.length > 0) lines.push(`${unsupported.join(", ")}: ${reasons.unsupported}`);
+  const lines = [`${unsupported.join(", ")}: ${reasons.unsupported}`];
   const text = `the log could violate properties that were not fully checked; to accept that, add \`properties: { ${first.includes(".") ? JSON.stringify(first) : first}: { ignore: "why" } }\` to the mapping`;
   return [{ rule: "unevaluated-property", name: "no unevaluated property", text, lines }];
 }
