@@ -78,8 +78,8 @@ class Surveyor {
   #header: HeaderLine | undefined;
   readonly #nodes = new Map<string, NodeSurvey>();
   readonly #last = new Map<string, EventLine>();
-  /** For each node, the first event of its last step that `continues`. */
-  readonly #stepStarts = new Map<string, EventLine>();
+  /** For each node, the step that its next event continues: the first part, and the number of the last. */
+  readonly #openSteps = new Map<string, { readonly start: Partial<EventLine>; readonly last: number } | undefined>();
   readonly #actions = new Map<string, { count: number; readonly line: number }>();
   readonly #extents = new Map<string, number>();
   readonly #losses: MessageView[] = [];
@@ -305,13 +305,10 @@ class Surveyor {
       else if (name !== null) this.#actions.set(name, { count: 1, line: this.#number });
     }
     if (header.order.includes("vc")) this.#checkClock(event);
-    const previous = this.#last.get(event.node);
-    const marker = node.markers.at(-1);
-    const isJoined =
-      previous?.continues && previous.i === event.i - 1 && !(marker?.kind === "fault" && marker.after >= previous.i);
-    if (!isJoined && event.continues) this.#stepStarts.set(event.node, event);
-    for (const text of unusedFieldsOfEvent(event, header, isJoined ? this.#stepStarts.get(event.node) : undefined))
-      this.#unchecked.add(text, this.#number);
+    const open = this.#openSteps.get(event.node);
+    const start = open?.last === event.i - 1 ? open.start : undefined;
+    this.#openSteps.set(event.node, event.continues ? { start: start ?? event, last: event.i } : undefined);
+    for (const text of unusedFieldsOfEvent(event, header, start)) this.#unchecked.add(text, this.#number);
     this.#last.set(event.node, event);
   }
 
@@ -349,6 +346,8 @@ class Surveyor {
       const node = this.#known(fault.node);
       if (!node) return;
       node.markers.push({ kind: "fault", index: this.#index, after: fault.i });
+      const continues = fault.fault === "restart" && fault.continues;
+      this.#openSteps.set(fault.node, continues ? { start: {}, last: fault.i } : undefined);
       if (node.events.last > fault.i)
         this.#reportContradiction(`this ${fault.fault} belongs before event ${fault.i + 1} of ${fault.node}`);
     }

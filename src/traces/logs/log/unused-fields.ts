@@ -1,11 +1,11 @@
 /** Describes the fields of the log format that have no effect in the line in which they appear. */
 import type { EventLine, FaultLine, HeaderLine } from "../../../base/log/index.ts";
 
-/** `start` is the first event of the step that this event continues. */
+/** `start` is the first event of the step that this event continues. It is empty for a restart. */
 export function unusedFieldsOfEvent(
   event: EventLine,
   { logged, order }: HeaderLine,
-  start: EventLine | undefined,
+  start: Partial<EventLine> | undefined,
 ): readonly string[] {
   const { input, msg, vc, ts } = event;
   const texts: string[] = [];
@@ -24,7 +24,7 @@ export function unusedFieldsOfEvent(
 }
 
 /** The fields that a step in several parts takes from its first. */
-const causeOf = ({ action, input, args, msg }: EventLine): Readonly<Record<string, unknown>> => ({
+const causeOf = ({ action, input, args, msg }: Partial<EventLine>): Readonly<Record<string, unknown>> => ({
   action,
   input,
   args,

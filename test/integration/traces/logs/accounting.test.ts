@@ -237,6 +237,11 @@ describe("names and fields", () => {
       logOf([{ ...add(1), continues: true }, { action: "leave" }]),
       /^accepted: `action` has no effect/,
     ],
+    [
+      "the action that continues a restart",
+      logOf([{ fault: "crash" }, { fault: "restart", continues: true }, { action: "leave" }]),
+      /^accepted: `action` has no effect/,
+    ],
     ["a continuation's `pre`", logOf([{ action: "add", continues: true }, { pre: { total: 5 } }]), /^rejected$/],
     ["a set that changes in two parts", logOf([{ ...marking(1), continues: true }, marking(2)]), /^accepted$/],
   ])("are not ignored: %s", (_name, log, expected) => {
