@@ -83,7 +83,11 @@ export class KeyModel {
       .sort((one, other) => byzantineCount(one) - byzantineCount(other));
     this.honestStarts = this.starts.filter((start) => byzantineCount(start) === byzantineCount(this.starts[0]!));
     const violated = this.starts.length === 0 && this.#violationIn(search.starts[0]!.state);
-    if (violated) throw new NoInitialState(undefined, `${violated.property.name} is violated before any event`);
+    if (!violated) return;
+    const problem = violated.failure
+      ? `cannot be evaluated: ${violated.failure.message}`
+      : "is violated before any event";
+    throw new NoInitialState(undefined, `${violated.property.name} ${problem}`);
   }
 
   /** Forgets which member of a symmetric type each logged id stands for. Each key has its own ids. */
