@@ -131,7 +131,9 @@ export class Clocks {
       const other = [...this.#durations.values()].find((one) => conflicts(one, duration) || conflicts(duration, one));
       if (other)
         throw new ImplementationError(
-          `the durations of the timers ${other.name} and ${name} are not in the same ratio as in the model`,
+          other.name === name
+            ? `the timer ${name} has two durations, which are not in the same ratio as in the model`
+            : `the durations of the timers ${other.name} and ${name} are not in the same ratio as in the model`,
           [
             ...[other, duration].map(lineOf),
             "why  unless a tick is equally long for both, the model cannot determine which one expires first",
