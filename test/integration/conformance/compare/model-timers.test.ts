@@ -117,3 +117,8 @@ it.each<[string, Protocol]>([
   expect((await lockstep({ ...protocol, strict: true })).never).toEqual([]);
   await simulate({ ...protocol, strict: true }, { seeds: 2 });
 });
+
+it("says that validated runs do not compare timers", async () => {
+  const { notChecked } = await simulate({ ...booking(2000), contract: { any: () => undefined } }, { seeds: 1 });
+  expect(notChecked).toContainEqual(expect.objectContaining({ name: "restarts and durations of timers" }));
+});

@@ -85,6 +85,8 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
   for (const size of result.sizes)
     checks.push(item(`passes with ${sizeText(size)}`, skippedOutcome(size) ?? unfinished ?? sizeOutcome(size)));
   if (failure) return checks;
+  if (!isModelDriven && facts.model.variables.some(({ role }) => role === "timer"))
+    checks.push(item("restarts and durations of timers", { verdict: "not checked", reason: "use `compare`" }));
   const design = uncheckedDesign(facts);
   return [
     ...checks,
