@@ -10,6 +10,9 @@ const dataParametersOf = ({ parameters }: Action): readonly string[] =>
 
 export const hasDataParameter = (action: Action): boolean => dataParametersOf(action).length > 0;
 
+/** Whether an action has parameters, and all of them are processes. */
+export const isForPeer = (action: Action): boolean => action.parameters.length > 0 && !hasDataParameter(action);
+
 /** Unwraps a `payload`, which holds either fields or the value of the only data parameter. */
 export function requestFieldsOf<T>(fields: Fields<T>, action: Action): Fields<T> {
   const { payload, ...others } = fields;

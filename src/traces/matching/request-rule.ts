@@ -6,7 +6,7 @@ import { equal, type State, type Step } from "../../checker/interpreter/index.ts
 import type { Action } from "../../language/ir/index.ts";
 import { summaryOf } from "./action-summary.ts";
 import type { Row } from "./parameters.ts";
-import { hasDataParameter } from "./request-fields.ts";
+import { hasDataParameter, isForPeer } from "./request-fields.ts";
 import { declarationOf, isNamedBy, nextInSequence, type Sequences, sequencesFor } from "./sequences.ts";
 import type { TargetValue } from "./target-value.ts";
 import { isMixtureOf, isUndone } from "./value-parts.ts";
@@ -203,10 +203,14 @@ export class RequestRule {
       return [isVisible ? `the match begins with ${action.name}, but the request is for ${own}` : start];
     }
     const { own, effect } = position;
-    if (action.name === own) return [`one request takes ${own} more than once`];
+    if (action.name === own) {
+      const isBroadcast = isForPeer(action) && !hasArguments(this.#input.request!.argumentsOf(action));
+      return [isBroadcast ? position : `one request takes ${own} more than once`];
+    }
     const initiator = isVisible ? this.#input.initiatorOf(step) : "node";
     if (initiator === "client") return [`${action.name} counts as a client's request, but no client has asked for it`];
     if (initiator === "node" || effect === "kept") return [position];
+    if (summaryOf(action).writes.size === 0 && !hasDataParameter(action)) return [position];
     return [effect === "none" ? `${own} has no effect, unlike ${action.name}` : `the effect of ${own} is overwritten`];
   }
 
@@ -214,8 +218,9 @@ export class RequestRule {
   #afterFirst(step: Step, before: State): Position | string {
     const { action } = step.label;
     const given = this.#input.request!.argumentsOf(action);
-    const isForPeer = action.parameters.length > 0 && !hasDataParameter(action);
-    return !hasArguments(given) && (isForPeer || isSpontaneous(action)) ? unrequested : this.#afterOwn(step, before);
+    return !hasArguments(given) && (isForPeer(action) || isSpontaneous(action))
+      ? unrequested
+      : this.#afterOwn(step, before);
   }
 
   #afterOwn({ label: { action, parameters }, target, sent }: Step, before: State): Position | string {
