@@ -21,7 +21,7 @@ export {
   type Path,
 } from "./problem.ts";
 export { eachRead, readsBeyondVariables, variablesOf } from "./reads.ts";
-export { hasDataParameter, missingArgumentOf, requestFieldsOf } from "./request-fields.ts";
+export { hasDataParameter, isForPeer, missingArgumentOf, requestFieldsOf } from "./request-fields.ts";
 export {
   initiatorOf,
   type LooseMatch,

@@ -7,6 +7,7 @@ import { ConversionError } from "../../../traces/logs/index.ts";
 import {
   hasDataParameter,
   initiatorOf,
+  isForPeer,
   type Row,
   requestFieldsOf,
   type StepInput,
@@ -37,8 +38,11 @@ export function requestTypesOf(
   return requests && [...new Set(requests.map(({ type }) => type))];
 }
 
-const isLocalUpdate = (action: Action): boolean =>
-  action.kind === "action" && !action.urgent && summaryOf(action).sends.length === 0;
+/** Whether an action looks like a client's update, unlike a retransmission or a message to a peer of the node's choice. */
+function isUpdate(action: Action): boolean {
+  const { sends, writes } = summaryOf(action);
+  return action.kind === "action" && !action.urgent && (sends.length === 0 || (writes.size > 0 && !isForPeer(action)));
+}
 
 export class NodeRequests {
   readonly #node: RequestedNode;
@@ -73,7 +77,7 @@ export class NodeRequests {
       type,
       request,
       initiatorOf: (step) => initiatorOf(step.label.action, request, listed, () => isServed(step)),
-      ...(!request && !listed && { isDoubtful: (step: Step) => isLocalUpdate(step.label.action) && isServed(step) }),
+      ...(!request && !listed && { isDoubtful: (step: Step) => isUpdate(step.label.action) && isServed(step) }),
     };
   }
 
@@ -96,7 +100,7 @@ export class NodeRequests {
   #repeatsRequest(before: NodeState, timer: Input): boolean {
     const { type } = timer;
     const action = this.#actions.get(type);
-    if (!action || !hasDataParameter(action) || !isLocalUpdate(action) || this.#listed?.includes(type) === false)
+    if (!action || !hasDataParameter(action) || !isUpdate(action) || this.#listed?.includes(type) === false)
       return false;
     const names = ["payload", ...action.parameters.map(({ local }) => local.name)];
     const fields = Object.entries(timer).filter(([name]) => names.includes(name));

@@ -26,3 +26,16 @@ it("accepts a broadcast unless the input names one peer", async () => {
   await lockstep(primary({ write, sync: (_, input) => ("peer" in input ? undefined : { send }) }));
   await expect(lockstep(primary({ sync: () => ({ send }) }))).rejects.toThrow("more than once");
 });
+
+it("rejects a timer that repeats its request", async () => {
+  const add: Handler = (value, input) =>
+    value < 2
+      ? {
+          ...keep(value + 1),
+          send,
+          ...(!("isLate" in input) && { later: { type: "add", x: 1, isLate: true, after: 5 } }),
+        }
+      : undefined;
+  const write: Handler = (_, { x }) => keep(x);
+  await expect(lockstep(primary({ add, write }))).rejects.toThrow("counts as a client's request");
+});
