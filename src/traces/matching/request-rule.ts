@@ -25,6 +25,8 @@ export interface StepInput {
     readonly isGuessed?: boolean;
     /** Returns the request's values for the action's parameters, or the name of one whose value has the wrong type. */
     argumentsOf(action: Action): Row | string;
+    /** If the input may continue any of several open requests: whether a step contradicts them. */
+    excludes?(step: Step): boolean;
   };
   initiatorOf(step: Step): Initiator;
   /** Whether a step may be a client's request although no client has sent this input. The verdict names such a match. */
@@ -217,6 +219,7 @@ export class RequestRule {
   /** The first action of a request with another name is not its own if the node chooses it, or chooses its peer. */
   #afterFirst(step: Step, before: State): Position | string {
     const { action } = step.label;
+    if (this.#input.request!.excludes?.(step)) return `no open request asks for ${action.name} with these arguments`;
     const given = this.#input.request!.argumentsOf(action);
     return !hasArguments(given) && (isForPeer(action) || isSpontaneous(action))
       ? unrequested

@@ -1,7 +1,7 @@
 /** Tells what the input of a node's step requests, and which of the node's actions only a client may start. */
 
 import { actionNamedBy } from "../../../base/log/index.ts";
-import type { Step, Value } from "../../../checker/interpreter/index.ts";
+import { equal, type Step, type Value } from "../../../checker/interpreter/index.ts";
 import type { Action } from "../../../language/ir/index.ts";
 import { ConversionError } from "../../../traces/logs/index.ts";
 import {
@@ -14,11 +14,20 @@ import {
   summaryOf,
 } from "../../../traces/matching/index.ts";
 import { type Call, type NodeContext, ruleNamesOf } from "../../protocol/definition/index.ts";
-import { ImplementationError, type StepPart, serviceEventType, type TypedData } from "../../protocol/runtime/index.ts";
+import {
+  heldField,
+  ImplementationError,
+  type StepPart,
+  serviceEventType,
+  type TypedData,
+} from "../../protocol/runtime/index.ts";
 import type { NodeState } from "./node-state.ts";
 import type { Values } from "./values.ts";
 
 type Input = TypedData & { readonly from: string };
+
+/** The label in `sequences` for the steps that an async service takes while it has no open input. */
+export const backgroundLabel = "background";
 
 /** The methods of `CodeNode` that are needed here. */
 interface RequestedNode {
@@ -68,9 +77,9 @@ export class NodeRequests {
 
   inputOf(before: NodeState, input: Input, steps: Call["steps"]): StepInput {
     const { type } = input;
+    if (type === serviceEventType) return this.#serviceEventOf(before);
     const request = this.#requestOf(before, input, steps);
-    // An async service may complete any earlier request when a call of its own ends.
-    const listed = type === serviceEventType ? [] : this.#listed;
+    const listed = this.#listed;
     const hasRule = (action: Action) => request && hasDataParameter(action) && this.#ruleNames.includes(action.name);
     const isServed = (step: Step) => hasRule(step.label.action) || this.#serves(before, step);
     return {
@@ -81,10 +90,43 @@ export class NodeRequests {
     };
   }
 
+  /** When a disk call or a timer of an async service ends, the service may act on any input that it has not finished. */
+  #serviceEventOf(before: NodeState): StepInput {
+    const held = (before.memory as { readonly [heldField]?: readonly Input[] })[heldField] ?? [];
+    const open = held.flatMap((input) => this.#requestOf(before, input, []) ?? []);
+    const isAsked = ({ label: { action, parameters } }: Step) =>
+      open.some((request) => {
+        const given = (request.action ?? action.name) === action.name ? request.argumentsOf(action) : undefined;
+        return (
+          typeof given === "object" && parameters.every(({ name, value }) => equal(given.get(name) ?? value, value))
+        );
+      });
+    const isRequest = (action: Action) =>
+      open.some(
+        (one) => one.action === action.name || initiatorOf(action, undefined, this.#listed, () => true) === "client",
+      );
+    const request = {
+      action: undefined,
+      argumentsOf: () => new Map(),
+      excludes: (step: Step) => isRequest(step.label.action) && !isAsked(step),
+    };
+    const isGuessed = open.some((one) => one.isGuessed);
+    return {
+      type: held[0]?.type ?? backgroundLabel,
+      request,
+      initiatorOf: (step) => {
+        const { action } = step.label;
+        return initiatorOf(action, request, !isGuessed && isAsked(step) ? [] : this.#listed, () =>
+          hasDataParameter(action),
+        );
+      },
+      isDoubtful: (step) => isUpdate(step.label.action) && (isGuessed || !isAsked(step)),
+    };
+  }
+
   #requestOf(before: NodeState, input: Input, steps: Call["steps"]): StepInput["request"] {
     const { type, from } = input;
     const isFromClient = !this.#node.isCalled(from);
-    if (type === serviceEventType) return { action: undefined, argumentsOf: () => new Map() };
     if (this.#messageNames.has(type)) return undefined;
     if (!isFromClient && (type === "start" || type === "restart" || this.#repeatsRequest(before, input)))
       return undefined;
