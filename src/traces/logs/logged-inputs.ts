@@ -25,6 +25,8 @@ interface NodeInputs {
   readonly listed: readonly string[] | undefined;
   /** The actions that the node's events request. */
   readonly served: readonly string[];
+  /** Whether some action may be reserved for clients, so that timers and messages must not take it. */
+  readonly hasRequests: boolean;
 }
 
 export class LoggedInputs {
@@ -54,10 +56,10 @@ export class LoggedInputs {
     values: ValueReader,
   ): StepInput | undefined {
     const { requests, logged } = this.#survey.header;
-    const { named, listed, served } = this.#inputsOf(node);
+    const { named, listed, served, hasRequests } = this.#inputsOf(node);
     const type = received?.message ?? input;
     const asked = input === undefined ? undefined : named.get(input);
-    if (type === undefined || (!asked && (!listed || held))) return undefined;
+    if (type === undefined || (!asked && (!hasRequests || held))) return undefined;
     const argumentsOf = (action: Action) => {
       const fields = requestFieldsOf(args, action);
       const row = compatibleParameters(values, action, fields);
@@ -115,7 +117,9 @@ export class LoggedInputs {
       };
       const named = new Map([...(requests ?? []), ...logged].map((type) => [type, actionOf(type)]));
       const namesOf = (types: readonly string[]) => types.flatMap((type) => named.get(type)?.name ?? []);
-      return { actionNames, named, listed: requests && namesOf(requests), served: namesOf(logged) };
+      const served = namesOf(logged);
+      const hasRequests = !!requests || actions.some((one) => hasDataParameter(one) && served.includes(one.name));
+      return { actionNames, named, listed: requests && namesOf(requests), served, hasRequests };
     });
   }
 }

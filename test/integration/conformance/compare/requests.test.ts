@@ -312,6 +312,15 @@ describe("a log of steps", () => {
     ]);
   });
 
+  it("rejects a timer that repeats a request, without `requests` in the header", async () => {
+    const lines = [
+      ...log({ input: "deposit", args: { amount: 1 }, set: { balance: 1 } }).lines.slice(0, -1),
+      { node: "shop", i: 2, input: "retry", set: { balance: 2 } },
+      { end: { shop: 2 } },
+    ];
+    expect(flat((await conform(model, { lines }, { strict: true })).report)).toContain("deposit counts");
+  });
+
   it("applies the rule to top-level actions", async () => {
     const session = createSession(300);
     const { lines } = log(
