@@ -60,6 +60,8 @@ export class LoggedInputs {
     const type = received?.message ?? input;
     const asked = input === undefined ? undefined : named.get(input);
     if (type === undefined || (!asked && (!hasRequests || held))) return undefined;
+    // An adapter's input, such as the end of a disk call, may continue any earlier request.
+    if (type.startsWith("#")) return undefined;
     const argumentsOf = (action: Action) => {
       const fields = requestFieldsOf(args, action);
       const row = compatibleParameters(values, action, fields);

@@ -27,7 +27,7 @@ import type { Values } from "./values.ts";
 type Input = TypedData & { readonly from: string };
 
 /** The label in `sequences` for the steps that an async service takes while it has no open input. */
-export const backgroundLabel = "background";
+const backgroundLabel = "background";
 
 /** The methods of `CodeNode` that are needed here. */
 interface RequestedNode {

@@ -1,6 +1,6 @@
 /** Tests that an async service is held to its request after it has awaited the disk. */
 import { expect, it } from "vitest";
-import { asyncProcess, lockstep, type Protocol } from "../../../../src/index.ts";
+import { asyncProcess, lockstep, type Protocol, simulate } from "../../../../src/index.ts";
 
 const inputs = () => ["pay", "ship"].map((type) => ({ type, from: "client", id: 1 }));
 const shop = (name: string, fields = {}): Protocol => ({
@@ -21,4 +21,8 @@ it.each([
 it("accepts a correct service, and a declared sequence", async () => {
   await lockstep(shop("correct", { inputs }));
   await lockstep({ ...shop("shipsOnPayment"), sequences: [["pay:", "pay", "ship"]] });
+});
+
+it("accepts the validated runs of a correct service", async () => {
+  await simulate({ ...shop("correct", { inputs }), contract: { any: () => undefined } }, { seeds: 1 });
 });
