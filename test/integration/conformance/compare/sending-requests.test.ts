@@ -24,7 +24,7 @@ it("accepts a broadcast after a write of the same value", async () => {
 it("accepts a broadcast unless the input names one peer", async () => {
   const write: Handler = (_, { x }) => ({ ...keep(x), later: { type: "sync", after: 5 } });
   await lockstep(primary({ write, sync: (_, input) => ("peer" in input ? undefined : { send }) }));
-  await expect(lockstep(primary({ sync: () => ({ send }) }))).rejects.toThrow("more than once");
+  await expect(lockstep(primary({ sync: () => ({ send }) }))).rejects.toThrow("the model does not allow");
 });
 
 it("rejects a timer that repeats its request", async () => {

@@ -6,7 +6,7 @@ const inputs = () => ["pay", "ship"].map((type) => ({ type, from: "client", id: 
 const shop = (name: string, fields = {}): Protocol => ({
   model: "test/integration/explore/async-process/shop.spec",
   strict: true,
-  processes: { Shop: { ...asyncProcess("./shop.mjs", { export: name }), ...fields } },
+  processes: { Shop: { ...asyncProcess("./shop.mjs", { export: name, maxHistory: 3 }), ...fields } },
 });
 
 it.each([
