@@ -1,7 +1,9 @@
 /** Explains a step that the model can follow, but only with other actions than its input requests. */
+
 import type { Machine } from "../../checker/interpreter/index.ts";
 import { declarationHint } from "../../traces/logs/index.ts";
 import type { LooseMatch } from "../../traces/matching/index.ts";
+import { serviceEventText } from "../protocol/runtime/index.ts";
 import type { ModelSide } from "./product/model-side.ts";
 import type { ProductState } from "./product/product-state.ts";
 import { actionTexts, type CodeEvent } from "./trace-rows.ts";
@@ -40,7 +42,7 @@ export function looseMatchNotes(
     { label: "why", text: why },
     {
       label: "do",
-      text: `correct how ${node.parts[0]!.kind.name} handles ${input.type}; ${declarationHint(loose, "the definition")}${flag}`,
+      text: `correct how ${node.parts[0]!.kind.name} handles ${serviceEventText(input, false) ? "this event" : input.type}; ${declarationHint(loose, "the definition")}${flag}`,
     },
   ];
 }
