@@ -9,7 +9,7 @@ export const jobs: Subject = {
     "lost-output": 646,
     "worker-restart": 385,
     "master-restart": 420,
-    stragglers: 1125,
+    stragglers: 1115,
     timers: 320,
     slots: 42,
     retries: 178,
