@@ -29,6 +29,10 @@ const pbft: Protocol = {
   model: "models/pbft.spec",
   strict: true,
   partialDesign: true,
+  // Like every timer, `suspect` takes the actions that an earlier step has deferred, even if it starts no view change.
+  sequences: "prepare commit execute stabilize suspect startView prePrepare"
+    .split(" ")
+    .map((name) => ["suspect:", name]),
   dataVersion: 2,
   set: { Requests: 1, MaxView: 0 },
   searches,
