@@ -46,7 +46,7 @@ export const zab: Subject = {
     [{ ...noFaults, MaxHeartbeats: 1 }, 81],
     "small",
     [{ "restart.total": 0, MaxLog: 2, InFlight: 2 }, 138],
-    [{ ...noFaults, MaxElections: 2, MaxGivingUp: 2 }, 738, s1LeadsSecond],
+    [{ ...noFaults, MaxElections: 2, MaxGivingUp: 2 }, 764, s1LeadsSecond],
     [{ ...noFaults, Servers: 3 }, 278, onlyS2Leads],
   ],
   further: [
