@@ -135,7 +135,7 @@ async function compare(
   const measured = request.coverage === undefined ? undefined : reportCoverage(covered, found, total, request, context);
   return conclude(request, context, {
     checks: [...results.flatMap(checksWithDetails), ...total.ownChecks],
-    strict,
+    strict: isStrictCommand(found, request, context),
     warnings: codeWarningChecks(total.totals.warnings, { suite: `lockstep ${name}`, file: found.file }),
     errors: [...unsaved, ...(measured?.errors ?? [])],
     errorCode: exitCodes.usage,

@@ -164,7 +164,8 @@ async function simulate(
   const failed =
     traceOut === undefined || trace.length === 0 ? undefined : saveText(`${trace.join("\n")}\n`, traceOut, host);
   if (failed) context.printDiagnostics([failed]);
-  return reportRuns(runs, failed ? [failed] : [], options, context);
+  const reported = { ...request, strict: isStrictCommand(definition, request, context) };
+  return reportRuns(runs, failed ? [failed] : [], reported, context);
 }
 
 function reportRuns(

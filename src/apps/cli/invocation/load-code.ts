@@ -60,7 +60,10 @@ export async function loadCode(wanted: string, request: CodeRequest, host: Host)
   return "value" in loaded ? loaded.value : { limit: loaded.ended, isForced: true };
 }
 
-/** Whether `--strict` or the definition makes the check strict. Call it after any warnings about the command line. */
+/**
+ * Whether `--strict` or the definition makes the check strict. For a bundled protocol, the answer changes with the first
+ * warning about the command line or the model's text, since that shows an adaptation.
+ */
 export function isStrictCommand(
   { protocol, model }: Definition,
   request: CodeRequest,
