@@ -28,11 +28,14 @@ export function outgrownLimit(
     .find((type) => actions.some((action) => enumerationsOf(action).some((one) => endsAt(one, type))));
 }
 
-/** The declared types in `whole` whose limit the value exceeds. */
+/**
+ * The declared types in `whole` whose limit the value exceeds. A missing key exceeds none: once `N` is raised, the code's
+ * value for a `Map<1..N, Status>` always lacks keys.
+ */
 export function outgrownTypesIn(machine: Machine, whole: Type, value: Value): readonly Type[] {
   if (machine.isOfType(whole, value)) return [];
   return sizedTypesIn(whole).filter(
-    (type) => !machine.isOfType(typeWidener((other) => (other === type ? 0 : Infinity))(whole), value),
+    (type) => !machine.isOfType(typeWidener((other) => (other === type ? 0 : Infinity), false)(whole), value),
   );
 }
 

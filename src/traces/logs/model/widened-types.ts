@@ -33,8 +33,8 @@ export function withWidenedTypes(model: Model, margin: Margin = () => Infinity):
   };
 }
 
-/** Returns a function that widens a type and all types in it. */
-export function typeWidener(margin: Margin): (type: Type) => Type {
+/** Returns a function that widens a type and all types in it. Unless it `requiresKeys`, a map may lack any key. */
+export function typeWidener(margin: Margin, requiresKeys = true): (type: Type) => Type {
   const known = new WeakMap<Type, Type>();
   const fields = (list: readonly Field[]) => list.map((field) => ({ ...field, type: widen(field.type) }));
   const widen = (type: Type): Type =>
@@ -57,7 +57,11 @@ export function typeWidener(margin: Margin): (type: Type) => Type {
       case "option":
         return { ...type, item: widen(type.item) };
       case "map":
-        return withOptionalKeys(type, widen(type.key), widen(type.value));
+        return withOptionalKeys(
+          requiresKeys ? type : { ...type, key: { kind: "never" } },
+          widen(type.key),
+          widen(type.value),
+        );
       case "tuple":
         return { ...type, items: type.items.map(widen) };
       case "record":

@@ -1,6 +1,7 @@
 model Accounts
 
-type Id = 1..2
+param Count = 2
+type Id = 1..Count
 type Amount = 1..2
 
 process Bank as bank {

@@ -1,6 +1,7 @@
 model Orders
 
-type Id = 1..2
+param Count = 2
+type Id = 1..Count
 type Status = New | Placed | Paid | Shipped | Cancelled
 
 message Dispatch { id: Id, items: 1..2 } from Shop to Warehouse

@@ -10,3 +10,8 @@ it("rejects a request without trying every sequence of the other requests", asyn
   const closesWithMoney = sourceOf("accounts").replace(" || balance[id] > 0", "");
   expect(await verdictOf("accounts", processesOf(closesWithMoney))).toBe("violated");
 });
+
+it("does not cut a wrong step because a parameter sizes a map", async () => {
+  const keepsStock = sourceOf("orders").replace("stock: stock - count", "stock");
+  expect(await verdictOf("orders", processesOf(keepsStock))).toBe("violated");
+});
