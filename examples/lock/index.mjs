@@ -38,8 +38,8 @@ export default {
   // Other cluster sizes that simulation also tries. The default is a few larger ones, and [] means none.
   // sizes: [{ Clients: 4 }, { Clients: 6 }],
 
-  // Maps the n-th value of a symmetric type in the model to a value in the code.
-  // values: { Value: (n) => ({ key: "x", value: n }) },
+  // Maps the n-th value of a symmetric type in the model to a value in the code: `Value: (n) => ({ key: "x", n })`.
+  // values: {},
 
   // For messages with extra fields, returns the fields that the model sees: `Copy: ({ data, ...seen }) => seen`.
   // messages: {},
@@ -57,8 +57,12 @@ export default {
   // The maximum number of model states to visit in finding the model actions of one step of the code.
   // maxMatchStates: 10_000,
 
-  // A request must match its own action, once. Each entry names an input, and other actions that its step may match.
-  // sequences: [["release:", "release", "ask"]],
+  // A request must match its own action, once. An entry such as `["pay:", "pay", "ship"]` lets it match other actions.
+  // sequences: [],
+
+  // The model's properties that are not meant to hold, and whether `within` also shortens the search for violations.
+  // unchecked: [],
+  // partialDesign: false,
 
   // Named searches, each of which adjusts the settings above. `lockstep compare` runs them all, and `--search NAME` one.
   // searches: {
