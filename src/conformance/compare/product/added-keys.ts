@@ -32,9 +32,19 @@ export function followWithAddedKeys(
       return !equal(value, complete(variable, owner, value));
     });
   if (!states.some(lacksKeys)) return undefined;
+  // A key that the step removes is an error of the code, which its initial value must not repair.
+  const losesKey = (value: Value | undefined, at: number): boolean => {
+    const { variable, owner } = fields[at]!;
+    if (variable.type.kind !== "map" || value === undefined) return false;
+    const { entries } = states[0]!.get(variable, owner) as MapValue;
+    return entries.some((_, key) => !(value as MapValue).entries.has(key));
+  };
+  const isDurable = (at: number): boolean => fields[at]!.variable.storage === "durable";
+  const { shown, kept } = effects.after;
+  if (shown.some(losesKey) || kept.some((value, at) => isDurable(at) && losesKey(value, at))) return undefined;
   const before = states.map((state) => widenedState(machine, state, machine.model, complete));
   const completeAll = (values: StepEffects["after"]["shown"]) =>
     values.map((value, at) => value && complete(fields[at]!.variable, fields[at]!.owner, value));
-  const after = { ...effects.after, shown: completeAll(effects.after.shown), kept: completeAll(effects.after.kept) };
+  const after = { ...effects.after, shown: completeAll(shown), kept: completeAll(kept) };
   return larger.follow(before, node, opening, { ...effects, after })[0]?.steps;
 }

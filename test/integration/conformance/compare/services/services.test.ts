@@ -15,3 +15,8 @@ it("does not cut a wrong step because a parameter sizes a map", async () => {
   const keepsStock = sourceOf("orders").replace("stock: stock - count", "stock");
   expect(await verdictOf("orders", processesOf(keepsStock))).toBe("violated");
 });
+
+it("rejects a step that drops the other keys of such a map", async () => {
+  const forgetsOthers = sourceOf("accounts").replace("...balance, ", "");
+  expect(await verdictOf("accounts", processesOf(forgetsOthers))).toBe("violated");
+});
