@@ -48,7 +48,7 @@ describe("the library", () => {
     ["simulate", { seeds: [2] }, "It is read as 2"],
   ] as const)("warns about %s(%j), which a release accepted", async (name, options, message) => {
     const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-    await calls[name](options);
+    await calls[name]({ ...options, strict: false });
     expect(warn).toHaveBeenCalledWith(expect.stringContaining(message), "LockstepWarning");
   });
 
