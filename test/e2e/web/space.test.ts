@@ -75,12 +75,9 @@ describe("the state space view", () => {
 
   it("groups all of Raft's states, and pages through the states of a group", async () => {
     await open("models/raft.spec&check=Raft.small&at=states");
-    // On a busy machine, the search pauses before it is complete, perhaps several times.
-    for (;;) {
-      await sees(".extent", /all|Continue search/);
-      if ((await page.getByText("Continue search").count()) === 0) break;
-      await push("Continue search");
-    }
+    // On a busy machine, the search pauses before it is complete.
+    await sees(".extent", /all|Continue search/);
+    if (await page.getByText("Continue search").count()) await push("Continue search");
     await sees(".extent", /all 147,407 states · 500,068 transitions.*without symmetry/);
     await group("s1.rol");
     await sees(".group-by [role=alert]", "role");
