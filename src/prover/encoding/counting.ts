@@ -225,19 +225,22 @@ function totalAxioms(symbol: FunctionSymbol, item: Shape): readonly Axiom[] {
     const isFurther = (one: Value) =>
       and(not(same(weight(one), zero)), ...counted.map((other) => not(equal(one, other))));
     const withFurther = someItem((one) => and(isFurther(one), addsUp(amount, weight, [...counted, one])));
-    return or(same(amount, sum(counted.map(weight))), withFurther);
+    return or(and(same(amount, sum(counted.map(weight))), not(someItem(isFurther))), withFurther);
   };
   return [
     axiom([sort], (box) => {
       const weight = (one: Value) => weightOf(box, one, item);
       const hasNegative = someItem((one) => below(weight(one), zero));
       const includesEach = and(atMost(zero, total(box)), not(someItem((one) => below(total(box), weight(one)))));
+      const exceedsWithAnother = (one: Value) =>
+        someItem((other) => and(not(equal(one, other)), below(total(box), plus(weight(one), weight(other)))));
+      const coversAnyTwo = and(includesEach, not(someItem(exceedsWithAnother)));
       const isUneven = (one: Value) => someItem((other) => not(same(weight(one), weight(other))));
       const isMultiple = (one: Value) => same(total(box), calculate("*", weight(one), whole!));
       const ofEqualWeights = whole ? someItem((one) => or(isUneven(one), isMultiple(one))) : True;
       return {
         triggers: [[total(box)]],
-        body: and(addsUp(total(box), weight), or(hasNegative, includesEach), ofEqualWeights),
+        body: and(addsUp(total(box), weight), or(hasNegative, coversAnyTwo), ofEqualWeights),
       };
     }),
     axiom([sort, sort], (a, b) => {
