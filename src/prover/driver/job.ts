@@ -29,8 +29,11 @@ export interface ProofJob extends Claims {
   readonly variant?: Variant;
   /** The same proof of a variant that also has and claims these lemmas. Refuses whatever could narrow the proof. */
   withLemmas(lemmas: Lemmas): Phase<ProofJob>;
-  /** Lowers the model at one size. Undefined if that does not compile. Only the interpreter supports `largeSets`. */
-  instantiate(values: Values, largeSets: boolean): Model | undefined;
+  /**
+   * Lowers the model at one size. Undefined if that does not compile. Only the interpreter supports `largeSets`.
+   * `linearizable` can be evaluated only in the properties that `searched` names.
+   */
+  instantiate(values: Values, largeSets: boolean, searched?: ReadonlySet<string>): Model | undefined;
   /** The options with which `check` explores the model that `instantiate` returns. */
   checkOptions(values: Values, instance: Model): { readonly config?: string; readonly settings: readonly string[] };
 }

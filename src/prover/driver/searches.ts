@@ -72,8 +72,8 @@ export async function searchSize(
   { seed, ...budget }: SearchBudget & { readonly seed: number },
   environment: CheckerEnvironment,
 ): Promise<Search | undefined> {
-  const packed = job.instantiate(values, false);
-  const instance = packed ?? job.instantiate(values, true);
+  const packed = job.instantiate(values, false, names);
+  const instance = packed ?? job.instantiate(values, true, names);
   if (!instance) return undefined;
   const model = safetyPartOf(instance, names);
   const deadline = environment.now() + budget.seconds * 1000;

@@ -22,6 +22,7 @@ import {
   type Program,
   type ProofConfiguration,
   proofsOf,
+  propertyUsesHistory,
   settingName,
   unclaimedProperties,
   unusedSettings,
@@ -102,12 +103,14 @@ function jobOf(
   if (!whole) return { diagnostics: blame(diagnostics, options.settings, (some) => lowered(some).value !== undefined) };
   const { value: claims, diagnostics: unknown } = claimsOf(whole, { proves, checks: check?.checks }, options.only);
   if (!claims) return { diagnostics: unknown };
-  // A history needs no monitor unless a claim, or something that a claim may assume, reads it.
   const read = new Set([
     ...claims.available,
     ...claims.provable.filter(isAuxiliary).map(({ name }) => name),
     ...[...claims.uses.values(), ...whole.properties.map(({ uses = [] }) => uses)].flat(),
   ]);
+  // A proof cannot encode the monitor of a history, so it does without the properties that need one.
+  for (const property of whole.properties)
+    if (whole.histories.some((history) => propertyUsesHistory(property, history, whole))) read.delete(property.name);
   const looksAt = (name: string) => read.has(name);
   const model = (whole.histories.length > 0 && lowered(options.settings, looksAt).value) || whole;
   const actions = actionsOf(model, options.action);
@@ -150,8 +153,12 @@ function jobOf(
         },
         lemmas,
       ),
-    instantiate: (values, largeSets) =>
-      lower(program, unit, sized(values), { largeSets, looksAt, recordsAllForgeries: true }).value,
+    instantiate: (values, largeSets, searched) =>
+      lower(program, unit, sized(values), {
+        largeSets,
+        looksAt: (name) => searched?.has(name) || looksAt(name),
+        recordsAllForgeries: true,
+      }).value,
     checkOptions(values, instance) {
       const standard = defaultConfiguration(configurations(unit));
       const base = check ?? standard;

@@ -223,6 +223,7 @@ export class Evaluator {
           compare(expr.operator, value(expr.left), value(expr.right), this.types.indexOf)
         );
       case "quantifier":
+        if (this.model.histories.some(({ witness }) => witness === expr.binders[0]?.local)) refuse("`linearizable`");
         return expr.quantifier === "exists"
           ? this.someRow(expr.binders, undefined, frame, (row) => this.term(expr.body, row))
           : not(this.someRow(expr.binders, undefined, frame, (row) => not(this.term(expr.body, row))));
