@@ -5,7 +5,6 @@
  */
 import { createHash } from "node:crypto";
 import {
-  chmodSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -16,7 +15,7 @@ import {
   statSync,
   writeFileSync,
 } from "node:fs";
-import { basename, dirname, join, relative } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { build } from "esbuild";
 import { jitiFiles, noticesFor, noticesInJiti } from "./licences/notices.js";
 
@@ -248,17 +247,27 @@ process.emitWarning(
   );
 }
 
+/** Replaces a file atomically. The temporary file is beside it, because a rename cannot cross file systems. */
+function replaceFile(path, contents, mode) {
+  const temporary = `${path}.${process.pid}`;
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(temporary, contents, { mode });
+  try {
+    renameSync(temporary, path);
+  } catch (problem) {
+    if (problem.code !== "ENOENT") throw problem;
+    // A concurrent build has removed it as a leftover.
+    replaceFile(path, contents, mode);
+  }
+}
+
 /** Updates `dist` without disturbing processes that run from it: unchanged files stay, and others are replaced atomically. */
 function writeOutput() {
   mkdirSync(cache, { recursive: true });
   for (const [name, contents] of files) {
     const path = join(outdir, name);
     if (existsSync(path) && readFileSync(path).equals(Buffer.from(contents))) continue;
-    const temporary = join(cache, `${basename(name)}.${process.pid}`);
-    writeFileSync(temporary, contents);
-    mkdirSync(dirname(path), { recursive: true });
-    if (name === "cli.js") chmodSync(temporary, 0o755);
-    renameSync(temporary, path);
+    replaceFile(path, contents, name === "cli.js" ? 0o755 : 0o666);
   }
   // Remove what earlier builds left behind.
   for (const name of readdirSync(outdir, { recursive: true, encoding: "utf8" }))

@@ -1,4 +1,4 @@
-/** Tests when `build.js` skips its work. It builds a copy of the repository whose source files are empty. */
+/** Tests `build.js`, and when it skips its work. It builds a copy of the repository whose source files are empty. */
 import { spawnSync } from "node:child_process";
 import {
   appendFileSync,
@@ -13,7 +13,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 
 const copy = mkdtempSync(join(tmpdir(), "lockstep-build-"));
 afterAll(() => rmSync(copy, { recursive: true }));
@@ -67,6 +67,24 @@ it.each([
   damage();
   expect(builds()).toBe(true);
   expect(output()).toEqual(intact);
+});
+
+it("builds if its cache is on another file system", () => {
+  const cache = join(copy, "node_modules/.cache");
+  const elsewhere = mkdtempSync("/dev/shm/lockstep-build-");
+  onTestFinished(() => {
+    for (const path of [cache, elsewhere]) rmSync(path, { recursive: true });
+  });
+  for (const path of [cache, join(copy, "dist")]) rmSync(path, { recursive: true });
+  symlinkSync(elsewhere, cache);
+  expect([builds(), builds()]).toEqual([true, false]);
+});
+
+it("builds from files with CRLF line endings", () => {
+  write("src/protocols/lock/index.ts", "const lock = {};\r\nexport default lock;\r\n");
+  for (const name of ["build.js", "licences/jiti.txt"])
+    write(name, readFileSync(name, "utf8").replaceAll("\n", "\r\n"));
+  expect(builds()).toBe(true);
 });
 
 it("rejects an input whose changes it would not notice", () => {
