@@ -5,7 +5,7 @@
  */
 
 import { dirname, isAbsolute, join, normalize, resolve } from "node:path";
-import { closest, type Diagnostic, type Source } from "../base/source/index.ts";
+import { closestPath, type Diagnostic, type Source } from "../base/source/index.ts";
 import type { Library } from "../language/ir/index.ts";
 import { type File, parse } from "../language/syntax/index.ts";
 import { displayPath } from "./display-paths.ts";
@@ -148,7 +148,7 @@ export function filesBelow(
 
 function missingFile(host: Folders, path: string): Diagnostic {
   const folder = dirname(path);
-  const near = closest(path, [...host.list(folder).map((name) => join(folder, name)), ...subcommandNames]);
+  const near = closestPath(path, [...host.list(folder), ...(folder === "." ? subcommandNames : [])]);
   const withExtension = host.kind(`${path}.spec`) === "file" ? `${path}.spec` : undefined;
   const suggestion = withExtension ?? near;
   return {

@@ -4,7 +4,7 @@
  */
 
 import { basename, dirname, extname, join, resolve } from "node:path";
-import { closest, type Diagnostic } from "../../base/source/index.ts";
+import { closest, closestPath, type Diagnostic } from "../../base/source/index.ts";
 import { isProgram } from "../../conformance/compare/index.ts";
 import { byzantineCodeOf, type Protocol, validateDefinition } from "../../conformance/protocol/definition/index.ts";
 import { displayPath } from "../../host/display-paths.ts";
@@ -101,20 +101,13 @@ function findDefinition(host: Host, wanted: string): Found {
     return { diagnostic: { rule: "protocol", message, hint: "add one whose default export is the protocol" } };
   }
   const names = ownProtocols();
-  const suggestion = closest(wanted, [...names, ...siblingFolders(host, wanted)]);
+  const parent = dirname(wanted);
+  const siblings = host.list(parent).filter((name) => host.kind(join(parent, name)) === "folder");
+  const suggestion = closestPath(wanted, siblings) ?? closest(wanted, names);
   const others = names.length > 0 ? `, or a bundled protocol: ${names.join(", ")}` : "";
   const hint = suggestion ? `did you mean \`${suggestion}\`?` : `name the folder of a protocol${others}`;
   return { diagnostic: { rule: "usage", message: `cannot find the protocol \`${wanted}\``, hint } };
 }
-
-/** The sibling folders of `wanted`, spelled with the same prefix and suffix. */
-const siblingFolders = (host: Host, wanted: string): readonly string[] => {
-  const [, before = "", after = ""] = /^(.*?)[^/\\]*([/\\]*)$/.exec(wanted) ?? [];
-  return host
-    .list(before || ".")
-    .filter((name) => host.kind(join(before, name)) === "folder")
-    .map((name) => `${before}${name}${after}`);
-};
 
 /**
  * The default export of a module. For CommonJS it is the exports object itself, or its `default` if it was transpiled.

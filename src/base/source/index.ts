@@ -8,7 +8,7 @@ export { deprecation, removedKeywordHint } from "./legacy.ts";
 export { reportableDiagnostics } from "./reportable.ts";
 export type { Rule } from "./rule.ts";
 export { type RuleId, rules, typeSizeRules } from "./rules.ts";
-export { closest, didYouMean } from "./suggest.ts";
+export { closest, closestPath, didYouMean } from "./suggest.ts";
 export {
   codePoint,
   commandLinePath,

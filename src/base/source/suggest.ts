@@ -46,6 +46,14 @@ export function closest(word: string, candidates: Iterable<string>): string | un
   return best;
 }
 
+/** `path` with its last part replaced by the closest of `names`. The folder's length does not count. */
+export function closestPath(path: string, names: Iterable<string>): string | undefined {
+  const name = path.split(/[/\\]/).findLast(Boolean) ?? "";
+  const at = path.lastIndexOf(name);
+  const near = closest(name, names);
+  return near && path.slice(0, at) + near + path.slice(at + name.length);
+}
+
 /** Suggests replacing `word` with `near`. Includes a fix if `word` occurs exactly once in `span`. */
 export function didYouMean(near: string | undefined, span: Span, word = spanText(span)): Guidance | undefined {
   if (near === undefined) return undefined;

@@ -1,7 +1,8 @@
-/** Tests files that are not UTF-8 text, and the list of subcommand names used for spelling suggestions. */
+/** Tests files that are not UTF-8 text, and the suggestions for misspelled paths and subcommands. */
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { subcommandAliases, subcommands } from "../../../../src/apps/cli/commands/index.ts";
-import { readSource, subcommandNames } from "../../../../src/host/files.ts";
+import { expandPaths, readSource, subcommandNames } from "../../../../src/host/files.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const model = "model Small\nstate x: 0..3 = 0\n";
@@ -31,6 +32,13 @@ test("UTF-8 is read with or without a BOM, and other bytes are rejected", () => 
   expect(read(Buffer.from(Array.from({ length: 600 }, (_, at) => (at * 37) % 256)))).toMatch(
     /^not-text: .* is not text/,
   );
+});
+
+test.each(["a", "long".repeat(8), "long".repeat(20)])("a suggestion does not depend on the folder %s", (folder) => {
+  const host = createFakeHost(new Map([[`${folder}/counter.spec`, model]]));
+  const hintFor = (name: string) => expandPaths(host, [join(folder, name)]).diagnostics[0]?.hint;
+  expect(hintFor("cuonter.spec")).toBe(`did you mean \`${join(folder, "counter.spec")}\`?`);
+  expect(hintFor("nowhere.spec")).toBeUndefined();
 });
 
 test("every subcommand name is a candidate for spelling suggestions", () => {
