@@ -38,7 +38,7 @@ export default defineConfig({
     execArgv: ["--max-semi-space-size=64", "--max-inlined-bytecode-size-cumulative=100"],
     // Node loads the sources itself (test/loader.ts), except for the web UI, which imports JSX and style sheets.
     server: { deps: { external: [new RegExp(`^${escaped(sources)}/(?!apps/web/).*\\.ts$`)] } },
-    setupFiles: ["./test/loader.ts", "./test/seed.ts"],
+    setupFiles: ["./test/loader.ts", "./test/seed.ts", "./test/temporary-folder.ts"],
     reporters: ["default"],
     // Cache transformed modules in `node_modules` between runs.
     experimental: { fsModuleCache: true },
