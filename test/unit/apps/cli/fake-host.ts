@@ -1,6 +1,6 @@
 /** A host with in-memory files and a fake clock, so that the whole CLI can run inside a test. */
 import { readdirSync, readFileSync } from "node:fs";
-import { dirname, normalize } from "node:path";
+import { normalize, posix, sep } from "node:path";
 import type { Host } from "../../../../src/host/host.ts";
 
 export interface FakeHost extends Host {
@@ -27,6 +27,9 @@ const objects = new Map(
   ]),
 );
 
+/** The key of a path in `files`, which has forward slashes on every platform. */
+const keyOf = (path: string): string => normalize(path).replaceAll(sep, "/");
+
 export function createFakeHost(files: Map<string, string | Uint8Array>, settings: FakeSettings = {}): FakeHost {
   const written: FakeHost["written"] = [];
   const handlers = new Set<() => void>();
@@ -42,7 +45,7 @@ export function createFakeHost(files: Map<string, string | Uint8Array>, settings
   const folders = () => {
     const found = new Set<string>(["."]);
     for (const path of files.keys())
-      for (let at = dirname(path); at !== "." && at !== "/"; at = dirname(at)) found.add(at);
+      for (let at = posix.dirname(path); at !== "." && at !== "/"; at = posix.dirname(at)) found.add(at);
     return found;
   };
   return {
@@ -55,16 +58,16 @@ export function createFakeHost(files: Map<string, string | Uint8Array>, settings
     errors: stream("errors"),
     packageFolder: "package",
     kind(path) {
-      const at = normalize(path);
+      const at = keyOf(path);
       return files.has(at) || objects.has(at) ? "file" : folders().has(at.replace(/\/$/, "")) ? "folder" : undefined;
     },
     read(path) {
-      const found = files.get(normalize(path)) ?? objects.get(normalize(path));
+      const found = files.get(keyOf(path)) ?? objects.get(keyOf(path));
       if (found === undefined) return { failure: "there is no such file" };
       return typeof found === "string" ? new TextEncoder().encode(found) : found;
     },
     list(path) {
-      const at = normalize(path).replace(/\/$/, "");
+      const at = keyOf(path).replace(/\/$/, "");
       const below = at === "." ? "" : `${at}/`;
       const names = [...files.keys()]
         .filter((file) => file.startsWith(below))
@@ -72,7 +75,7 @@ export function createFakeHost(files: Map<string, string | Uint8Array>, settings
       return [...new Set(names)].sort();
     },
     write(path, text) {
-      files.set(normalize(path), text);
+      files.set(keyOf(path), text);
       return {};
     },
     now: () => {
