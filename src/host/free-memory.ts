@@ -2,9 +2,8 @@
  * Estimates how much memory a search can get. The system's own figure can be far too low: macOS counts only unused pages, not the
  * cache that it would give up, and a container's usage includes its file cache.
  */
-import { readFileSync } from "node:fs";
 import { freemem, totalmem } from "node:os";
-import { posix } from "node:path";
+import { numberIn, readKernelFile, tightestCgroup } from "./kernel-limits.ts";
 
 /** The memory statistics of the machine or container, in bytes. */
 export interface MemoryReport {
@@ -40,63 +39,4 @@ export function freeMemory(): number {
     reclaimable: kilobytes === undefined ? undefined : kilobytes * 1024,
   };
   return Math.min(estimateFreeMemory(report), estimateFreeMemory({ ...report, ...tightestCgroup(total) }));
-}
-
-/** The limit that `ulimit -v` sets on Linux, in bytes. */
-export const addressSpaceLimit = (): number | undefined =>
-  numberIn(readKernelFile("/proc/self/limits"), "Max address space");
-
-/** Version 1 comes first, because a system that has both versions accounts for memory there. */
-const cgroupVersions = [
-  {
-    membership: /^\d+:(?:\w+,)*memory(?:,\w+)*:(\/.*)$/m,
-    mount: "/sys/fs/cgroup/memory",
-    limits: ["memory.limit_in_bytes"],
-    usage: ["total_rss", "total_shmem"],
-  },
-  {
-    membership: /^0::(\/.*)$/m,
-    mount: "/sys/fs/cgroup",
-    limits: ["memory.max", "memory.high"],
-    usage: ["anon", "shmem", "slab_unreclaimable"],
-  },
-] as const;
-
-interface Cgroup {
-  readonly limit: number;
-  readonly used: number;
-}
-
-/**
- * Of the process's cgroup and its ancestors, returns the one with the least room under a limit below `total`. A container
- * may have its own cgroup mounted as the root, in which case the other folders do not exist.
- */
-export function tightestCgroup(total: number, read = readKernelFile): Cgroup | undefined {
-  const memberships = read("/proc/self/cgroup");
-  const version = cgroupVersions.find(({ membership }) => membership.test(memberships));
-  if (!version) return undefined;
-  let tightest: Cgroup | undefined;
-  for (let path = version.membership.exec(memberships)![1]!; ; path = posix.dirname(path)) {
-    const file = (name: string) => read(posix.join(version.mount, path, name));
-    const limit = Math.min(...version.limits.map((name) => Number(file(name)) || total));
-    if (limit < total) {
-      const statistics = file("memory.stat");
-      const used = version.usage.reduce((sum, name) => sum + (numberIn(statistics, name) ?? 0), 0);
-      if (!tightest || limit - used < tightest.limit - tightest.used) tightest = { limit, used };
-    }
-    if (path === "/") return tightest;
-  }
-}
-
-function numberIn(text: string, name: string): number | undefined {
-  const found = new RegExp(`^${name} +(\\d+)`, "m").exec(text);
-  return found ? Number(found[1]) : undefined;
-}
-
-function readKernelFile(path: string): string {
-  try {
-    return readFileSync(path, "utf8");
-  } catch {
-    return ""; // Not Linux, or a cgroup without this file.
-  }
 }

@@ -15,8 +15,9 @@ import type { JobQueue } from "../queue/job-queue.ts";
 import { cancellable } from "./cancellable.ts";
 import { commandAsStarted } from "./command-name.ts";
 import { withDeadline } from "./deadline.ts";
-import { addressSpaceLimit, freeMemory } from "./free-memory.ts";
+import { freeMemory } from "./free-memory.ts";
 import { detachHardLink, type InputFiles, noteInput } from "./input-files.ts";
+import { addressSpaceLimit, cpuQuota } from "./kernel-limits.ts";
 import type { Snapshot } from "./spool.ts";
 import { tuneForConformance } from "./startup/inlining-budget.ts";
 import { withTermination } from "./termination.ts";
@@ -194,7 +195,7 @@ export function createHost(entry: string): Host {
 
 /** The machine's resources for a search. `worker` is the script that its threads run. */
 export const createComputer = (worker: URL): NonNullable<CheckerEnvironment["computer"]> => ({
-  cores: availableParallelism(),
+  cores: Math.min(availableParallelism(), cpuQuota()),
   freeMemory,
   addressSpaceLimit,
   cpuSeconds: () => (process.cpuUsage().user + process.cpuUsage().system) / 1e6,

@@ -4,11 +4,11 @@
  * It does the same for Ctrl-C while a user's module loads, which happens outside `vm`.
  */
 
-import { existsSync, readFileSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import type { CheckerEnvironment } from "../checker/driver/index.ts";
 import { exitCodes } from "../output/report/index.ts";
 import { exitAfterVerdict, graceMilliseconds, terminateMainThread, type withDeadline } from "./deadline.ts";
+import { addressSpaceLimit } from "./kernel-limits.ts";
 
 /** The functions of the host through which work is stopped. */
 export interface Stoppable extends Pick<CheckerEnvironment, "onInterrupt" | "cancellable"> {
@@ -17,7 +17,6 @@ export interface Stoppable extends Pick<CheckerEnvironment, "onInterrupt" | "can
 
 /** What a shell reports for a process that SIGTERM ended. */
 const terminatedExitCode = 143;
-const limitsFile = "/proc/self/limits";
 const tickMilliseconds = 100;
 /** The ticks without a turn of the event loop after which work is stopped. Other work may end without a report. */
 const patience = { stoppable: 10, other: 80 };
@@ -78,7 +77,7 @@ function receiveInterrupts(worker: Worker, state: Int32Array, handler: () => voi
 function startWatchdog(workerData: Int32Array): Worker | undefined {
   try {
     // Under `ulimit -v`, V8 aborts the process if a new thread does not fit.
-    if (existsSync(limitsFile) && /^Max address space +\d/m.test(readFileSync(limitsFile, "utf8"))) return undefined;
+    if (addressSpaceLimit() !== undefined) return undefined;
     const options = { eval: true, env: {}, execArgv: ["--expose-internals", "--no-warnings"], workerData };
     const worker = new Worker(watchdog, options).on("error", () => {});
     worker.unref();

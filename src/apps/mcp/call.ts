@@ -3,6 +3,7 @@
  * server.
  */
 import { resolve } from "node:path";
+import { processBytes, workerCount } from "../../checker/driver/index.ts";
 import type { Host } from "../../host/host.ts";
 import { runInSubprocess } from "../../host/subprocess.ts";
 import { reportLines, type ToolAnswer } from "./answer.ts";
@@ -37,10 +38,15 @@ const maxConcurrentCalls = 4;
 export class CallQueue {
   readonly #running = new Set<Promise<unknown>>();
   readonly #unanswered = new Set<Promise<unknown>>();
+  readonly #capacity: number;
+
+  constructor({ computer }: Host) {
+    this.#capacity = workerCount({ workers: maxConcurrentCalls }, computer?.freeMemory() ?? Infinity, processBytes);
+  }
 
   answer(...call: Parameters<typeof answerInChildProcess>): Promise<ToolAnswer> {
     const inTurn = async () => {
-      while (this.#running.size >= maxConcurrentCalls) await Promise.race(this.#running);
+      while (this.#running.size >= this.#capacity) await Promise.race(this.#running);
       return whilePending(this.#running, answerInChildProcess(...call));
     };
     return whilePending(this.#unanswered, inTurn());

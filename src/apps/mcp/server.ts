@@ -72,7 +72,7 @@ export async function serveMcp(host: Host): Promise<ExitCode> {
     { name: "lockstep", version: host.version },
     { capabilities: { tools: {}, resources: {} }, instructions },
   );
-  const calls = new CallQueue();
+  const calls = new CallQueue(host);
   registerTools(server, calls, host);
   server.setRequestHandler(ListResourcesRequestSchema, () => ({ resources: [skill] }));
   server.setRequestHandler(ReadResourceRequestSchema, ({ params: { uri } }) => {

@@ -68,7 +68,7 @@ export const check = {
       neutral: 1,
       type: types.count,
       library: types.lenientNumber(types.count),
-      help: "number of worker threads (default: one per CPU core)",
+      help: "number of worker threads (default: one per CPU core, if memory allows)",
     },
     exact: {
       flag: "--exact",

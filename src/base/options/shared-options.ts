@@ -73,7 +73,7 @@ export const processes = (work: string): OptionSpec => ({
   flag: "-w, --workers <n>",
   neutral: 1,
   type: types.count,
-  help: `number of local processes that run ${work} (default: one per CPU core)`,
+  help: `number of local processes that run ${work} (default: one per CPU core, if memory allows)`,
 });
 
 export const coverage = (what: string): OptionSpec => ({

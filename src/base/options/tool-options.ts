@@ -13,7 +13,7 @@ export const worker = {
   concurrency: {
     flag: "--concurrency <n>",
     type: count,
-    help: "number of jobs to run at once; they share the cores and the memory (default: one per CPU core)",
+    help: "number of jobs to run at once; they share the cores and the memory (default: one per CPU core, if memory allows)",
   },
 };
 

@@ -11,6 +11,7 @@ import {
   deadDataRemover,
   type Layout,
   needsDeadData,
+  pageBytes,
   withSufficientCapacity,
 } from "../engine/index.ts";
 import {
@@ -44,8 +45,9 @@ import { restoredResult } from "./dead-data/restore.ts";
 import type { DeadDataSample } from "./dead-data/sample.ts";
 import { type ImagedGraph, recordingOf, withImages } from "./graph.ts";
 import { fromPlain, toPlain } from "./plain-states.ts";
+import { threadsWithin, type WorkerDemand } from "./worker-count.ts";
 
-export interface CompiledRequest extends CompiledSearchOptions {
+export interface CompiledRequest extends Omit<CompiledSearchOptions, "workers">, WorkerDemand {
   /** Compare whole states instead of fingerprints. */
   readonly exact: boolean;
   /** The sorts to use for symmetry reduction. States are counted up to renaming of their members. */
@@ -172,7 +174,13 @@ async function attempt(
   ];
   const observeLevel: LevelObserver = (level) =>
     observers.some((observe) => observe?.(level) === "stop") ? "stop" : "continue";
-  const observed = { ...request, observeLevel };
+  // An exact search runs on one thread.
+  const threads = threadsWithin(
+    request.exact ? {} : request,
+    request.memoryBytes,
+    assembly.addresses.pages * pageBytes,
+  );
+  const observed = { ...request, ...threads, observeLevel };
   const saved = disk && {
     stage: disk.stage,
     slots,

@@ -48,6 +48,7 @@ export interface DiskProgress {
 
 /** The computing resources available to a search. */
 interface Computer {
+  /** The cores that the process may use, within its CPU quota. */
   readonly cores: number;
   /** Free memory, in bytes. */
   freeMemory(): number;

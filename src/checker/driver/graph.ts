@@ -32,6 +32,7 @@ import { fromPlain, toPlain } from "./plain-states.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
 import type { Supervisor } from "./supervisor.ts";
 import { renamingsAmong } from "./symmetry.ts";
+import { workerCount } from "./worker-count.ts";
 
 /** The size of a 32-bit WebAssembly memory, minus a reserve for everything other than the table. */
 const maxTableBytes = 2 ** 32 - 2 ** 28;
@@ -123,7 +124,7 @@ async function attempt(
     const bytesLeft = memoryFor(request, environment) - graphBuildBytes(assembly, size, shift === undefined);
     if (bytesLeft < 0) return { kind: "memory" } as const;
     const { computer } = environment;
-    const workers = Math.min(request.workers ?? computer?.cores ?? 1, Math.floor(bytesLeft / workerSettings.bytes));
+    const workers = workerCount({ ...request, cores: computer?.cores }, bytesLeft, workerSettings.bytes);
     const from = request.spreadFrom ?? workerSettings.from;
     const help =
       computer && workers > 1

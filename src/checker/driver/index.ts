@@ -44,3 +44,4 @@ export {
   type StorageFolder,
 } from "./storage-folder.ts";
 export { Supervisor } from "./supervisor.ts";
+export { processBytes, workerCount } from "./worker-count.ts";

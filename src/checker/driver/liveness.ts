@@ -32,6 +32,7 @@ import { limitOf } from "./stopped.ts";
 import { Supervisor } from "./supervisor.ts";
 import { withLivenessSymmetry } from "./symmetry.ts";
 import { pathToLast, TemporalChecker, unknown } from "./temporal.ts";
+import { workerCount } from "./worker-count.ts";
 
 /**
  * Returns `verdict` extended with the results for temporal properties. They are checked only if the safety search was
@@ -249,7 +250,7 @@ function caseWorkersFor(
   // The graph may have to be copied into shared memory.
   const left = memoryFor(request, environment) - 2 * graph.bytes;
   const ofEach = workerBytes.ofWorker + workerBytes.ofState * graph.size + (graph.orbits?.annotations.rows.bytes ?? 0);
-  const count = Math.min(request.workers ?? computer.cores, Math.floor(left / ofEach));
+  const count = workerCount({ ...request, cores: computer.cores }, left, ofEach);
   return count > 1 ? { count, start: computer.startWorker, sleep: computer.sleep } : undefined;
 }
 

@@ -19,7 +19,7 @@ export interface SearchRequest {
   /** Whether to check for deadlock. */
   readonly deadlock: boolean;
   readonly engine: "compiled" | "interpreter";
-  /** The number of search threads. Defaults to the number of cores. */
+  /** The maximum number of search threads. Defaults to the number of cores. */
   readonly workers?: number;
   /** The number of states at which worker threads are started. */
   readonly spreadFrom?: number;

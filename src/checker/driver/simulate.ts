@@ -12,7 +12,14 @@ import {
   type Traced,
   type Verdict,
 } from "../counterexample/index.ts";
-import { assembleProbe, type Layout, layOut, viewLayoutOf, withSufficientCapacity } from "../engine/index.ts";
+import {
+  assembleProbe,
+  type Layout,
+  layOut,
+  pageBytes,
+  viewLayoutOf,
+  withSufficientCapacity,
+} from "../engine/index.ts";
 import {
   asSearchable,
   createMachine,
@@ -33,11 +40,12 @@ import {
 import type { CheckerEnvironment } from "./environment.ts";
 import { findingOf, reordered } from "./findings.ts";
 import { toPlain } from "./plain-states.ts";
-import type { SearchRequest } from "./request.ts";
+import { memoryFor, type SearchRequest } from "./request.ts";
 import { checkSafety, maxShorteningStates } from "./safety.ts";
 import type { Job } from "./selection.ts";
 import { SmallerConfigurations, type SmallerViolation } from "./smaller-configurations.ts";
 import { Supervisor } from "./supervisor.ts";
+import { threadsWithin } from "./worker-count.ts";
 
 interface SimulationRequest extends SearchRequest {
   readonly walks?: number;
@@ -206,22 +214,18 @@ async function takeWalks(
   watch.enter(request.guided ? "guided walks" : "random walks");
   const result = await withSufficientCapacity(model, (layout) => {
     smaller = request.guided && job?.modelWith ? new SmallerConfigurations(job, depth, watch) : undefined;
+    const compiled = watch.cancellable(() => walkable(layout, request.guided));
     const options = {
-      ...walkOptions(request, environment),
+      ...walkOptions(request, environment, compiled.probe.pages),
       cancellable: watch.cancellable,
       source: environment.remoteWalks?.({ model, slots: layout.slots, walks, depth, watch }),
       smaller,
     };
-    return randomWalks<State, Step, Label, Failure>(
-      asSearchable(machine),
-      watch.cancellable(() => walkable(layout, request.guided)),
-      options,
-      async (seen) => {
-        watch.show(seen);
-        await watch.pause();
-        return watch.limit ?? "continue";
-      },
-    );
+    return randomWalks<State, Step, Label, Failure>(asSearchable(machine), compiled, options, async (seen) => {
+      watch.show(seen);
+      await watch.pause();
+      return watch.limit ?? "continue";
+    });
   });
   return { ...result, smaller: smaller?.violation };
 }
@@ -235,13 +239,17 @@ const walkable = (layout: Layout, isGuided = false) => ({
   encode: (state: State) => layout.encode(toPlain(layout, state)),
 });
 
-const walkOptions = (request: SimulationRequest & typeof defaults, environment: CheckerEnvironment) => ({
+const walkOptions = (request: SimulationRequest & typeof defaults, environment: CheckerEnvironment, pages: number) => ({
   walks: request.walks,
   depth: request.depth,
   seed: request.seed,
   deadlock: request.deadlock,
   countsStates: request.countsStates,
-  workers: request.workers ?? environment.computer?.cores ?? 1,
+  workers: threadsWithin(
+    { ...request, cores: environment.computer?.cores },
+    memoryFor(request, environment),
+    pages * pageBytes,
+  ).workers,
   startWorker: environment.computer?.startWorker,
   sleep: environment.computer?.sleep,
   now: () => environment.now(),
@@ -254,9 +262,14 @@ export function takeWalkBlocks(
   { from, to, slots }: { readonly from: number; readonly to: number; readonly slots: Layout["slots"] },
   environment: CheckerEnvironment,
 ): Promise<readonly (readonly WalkReport[])[]> {
-  const options = walkOptions({ ...request, ...defaults, ...defined(request), walks: to }, environment);
   const model = withSampling(whole, request.sampleAbove ?? defaultSampleAbove);
-  return walkBlocks(asSearchable(createMachine(model)), walkable(layOut(model, { slots })), options, from);
+  const compiled = walkable(layOut(model, { slots }));
+  const options = walkOptions(
+    { ...request, ...defaults, ...defined(request), walks: to },
+    environment,
+    compiled.probe.pages,
+  );
+  return walkBlocks(asSearchable(createMachine(model)), compiled, options, from);
 }
 
 /**

@@ -1,5 +1,6 @@
 /** `worker`: runs the jobs that commands with `--queue` submit. */
 import { join, resolve } from "node:path";
+import { processBytes, workerCount } from "../../../checker/driver/index.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { QueueError } from "../../../queue/job-queue.ts";
 import type { CommandContext } from "../invocation/context.ts";
@@ -42,7 +43,7 @@ async function work(url: string, request: WorkerRequest, context: CommandContext
   }
   const { runWorker } = await import("../../../queue/queue-worker.ts");
   const cores = host.computer?.cores ?? 1;
-  const slots = request.concurrency ?? cores;
+  const slots = request.concurrency ?? workerCount({ cores }, host.computer?.freeMemory() ?? 0, processBytes);
   const runner = {
     script: join(host.packageFolder, "dist", "job-runner.js"),
     environment: host.environment,

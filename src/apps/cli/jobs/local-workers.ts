@@ -3,7 +3,7 @@
  * whatever they have not done, so a worker that fails costs only time. A short command starts none and loads no more code.
  */
 import { type Definition, usesPrograms } from "../../../api/internal/definition.ts";
-import type { Supervisor } from "../../../checker/driver/index.ts";
+import { processBytes, type Supervisor, workerCount } from "../../../checker/driver/index.ts";
 import { Cancelled } from "../../../checker/search/index.ts";
 import type { Host } from "../../../host/host.ts";
 import type { Runner } from "../../../queue/runner.ts";
@@ -45,7 +45,6 @@ export const minIntervalsLeft = 4;
 
 /** The command keeps its own memory limit, so the workers together get only this fraction of it. */
 const memoryShare = 0.25;
-const freeBytesPerWorker = 2 ** 30;
 
 const pollMilliseconds = 100;
 
@@ -107,7 +106,7 @@ export async function withWorkerProcesses<T>(
   };
   let intervals = 0;
   const timer = setInterval(() => {
-    const processes = workers ?? Math.min(computer.cores, Math.floor(computer.freeMemory() / freeBytesPerWorker));
+    const processes = workers ?? workerCount(computer, computer.freeMemory(), processBytes);
     const count = Math.min(processes - 1, work.wanted(++intervals));
     if (count < 1) return;
     clearInterval(timer);

@@ -34,7 +34,7 @@ export class ModelJobRunner {
     const { job, familySize } = this.#jobOf(wanted);
     // More threads than the worker's share would only slow down the jobs beside this one.
     const cores = environment.computer?.cores ?? 1;
-    const workers = Math.min(cores, this.#batch.request.workers ?? cores);
+    const workers = this.#batch.request.workers && Math.min(cores, this.#batch.request.workers);
     const request = { ...this.#batch.request, workers, familySize, compares: wanted.compares };
     if (wanted.walks) {
       const { from, to, slots } = wanted.walks;
