@@ -1,14 +1,15 @@
 /** Turns the outcome of `explore` into the result or the error of the library call, and writes the files it asks for. */
 
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
-import { dirname, isAbsolute, relative } from "node:path";
+import { isAbsolute, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ExploreOutcome, SavedFailure } from "../explore/index.ts";
 import type { OperationCase } from "../explore/operations/index.ts";
 import { observeReads } from "../host/code-inputs/read-hooks.ts";
 import { readSource } from "../host/files.ts";
-import { detachHardLink, InputFiles, refusalOfSource } from "../host/input-files.ts";
+import { disk } from "../host/host.ts";
+import { InputFiles, refusalOfSource } from "../host/input-files.ts";
 import { isOwnSource } from "../host/own-modules.ts";
 import { pageAlone } from "../host/page-files.ts";
 import {
@@ -122,9 +123,8 @@ function save(
     const path = pathOf(file);
     const refusal = refusalOfSource(path) ?? inputs?.refusalOf(path);
     if (refusal) throw new Error(`${refusal.message}; ${refusal.hint}`);
-    detachHardLink(path);
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, text);
+    const { failure } = disk.write(path, text);
+    if (failure) throw new Error(failure);
     return { isWritten: true, note: `${what} saved to ${showPath(path)}` };
   } catch (problem) {
     return { isWritten: false, note: `cannot write the ${what} to ${file}: ${(problem as Error).message}` };

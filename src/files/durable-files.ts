@@ -1,5 +1,5 @@
 /** File operations whose results survive a power failure, on the systems that support that. */
-import { closeSync, fsyncSync, openSync, realpathSync, renameSync, rmSync, writeSync } from "node:fs";
+import { closeSync, fsyncSync, openSync, realpathSync, writeSync } from "node:fs";
 import { dirname } from "node:path";
 import { codeOf } from "./system-errors.ts";
 
@@ -24,33 +24,16 @@ export function syncFolderAndParents(folder: string): void {
   }
 }
 
-/** Writes a file that must not exist yet, and syncs its content. */
-export function writeNewFile(path: string, bytes: Uint8Array, mode?: number): void {
-  const write = (file: number) => {
-    writeWhole(file, bytes);
-    fsyncSync(file);
-  };
-  withFile(path, "wx", write, mode);
+/** Writes all bytes, by default at the file's current position. A single `write` may be partial. */
+export function writeWhole(file: number, bytes: Uint8Array, position?: number): void {
+  for (let done = 0; done < bytes.length; )
+    done += writeSync(file, bytes, done, bytes.length - done, position === undefined ? null : position + done);
 }
 
-/** Replaces a file atomically: after a crash, it has either its previous contents or all of `bytes`. */
-export function replaceFile(path: string, bytes: Uint8Array, mode?: number): void {
-  const draft = `${path}.new`;
-  rmSync(draft, { force: true });
-  writeNewFile(draft, bytes, mode);
-  renameSync(draft, path);
-  syncFolder(dirname(path));
-}
-
-/** Writes all bytes; a single `write` may be partial. */
-export function writeWhole(file: number, bytes: Uint8Array): void {
-  for (let written = 0; written < bytes.length; ) written += writeSync(file, bytes, written);
-}
-
-export function withFile(path: string, flags: string, work: (file: number) => void, mode?: number): void {
-  const file = openSync(path, flags, mode);
+export function withFile<T>(path: string, flags: string, work: (file: number) => T): T {
+  const file = openSync(path, flags);
   try {
-    work(file);
+    return work(file);
   } finally {
     closeSync(file);
   }

@@ -6,6 +6,7 @@
 
 import { dirname, isAbsolute, join, normalize, resolve } from "node:path";
 import { closestPath, type Diagnostic, type Source } from "../base/source/index.ts";
+import type { WriteKind } from "../files/index.ts";
 import type { Library } from "../language/ir/index.ts";
 import { type File, parse } from "../language/syntax/index.ts";
 import { displayPath } from "./display-paths.ts";
@@ -218,13 +219,25 @@ function resolveUse(host: Files, use: string, from: string): string {
 }
 
 /** Writes an output file, unless it is an input of the command. */
-export function saveText(text: string, path: string, host: Host): Diagnostic | undefined {
-  // In `check --html *.spec`, the shell makes the first model the output file.
-  if (path.endsWith(".spec") && host.kind(path) === "file") return overwriteError(`the model \`${path}\``);
-  const refusal = host.inputs?.refusalOf(path);
-  if (refusal) return refusal;
-  const written = host.write(path, text, { isOutput: true });
-  return written.failure === undefined
-    ? undefined
-    : { rule: "unreadable-file", message: `cannot write \`${path}\`: ${written.failure}` };
+export const saveText = (text: string, path: string, host: Host): Diagnostic | undefined =>
+  saveTexts(new Map([[path, text]]), host);
+
+/** Writes output files that belong together, unless one is an input of the command. */
+export function saveTexts(texts: ReadonlyMap<string, string>, host: Host): Diagnostic | undefined {
+  for (const path of texts.keys()) {
+    // In `check --html *.spec`, the shell makes the first model the output file.
+    if (path.endsWith(".spec") && host.kind(path) === "file") return overwriteError(`the model \`${path}\``);
+    const refusal = host.inputs?.refusalOf(path);
+    if (refusal) return refusal;
+  }
+  return writeTexts(texts, "output", host);
+}
+
+/** Writes all of `texts` to their paths, or none. */
+export function writeTexts(texts: ReadonlyMap<string, string>, kind: WriteKind, host: Host): Diagnostic | undefined {
+  const failed =
+    host.writeAll && texts.size > 1
+      ? host.writeAll(texts, kind)
+      : [...texts].map(([path, text]) => ({ path, ...host.write(path, text, kind) })).find(({ failure }) => failure);
+  return failed && { rule: "unreadable-file", message: `cannot write \`${failed.path}\`: ${failed.failure}` };
 }

@@ -3,25 +3,27 @@
  * `Host`, so tests can run the whole program in-process with a fake one.
  */
 
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Diagnostic } from "../base/source/index.ts";
 import type { CancellableResult, CheckerEnvironment } from "../checker/driver/index.ts";
-import { makeFolder } from "../files/index.ts";
+import { codeOf, reasonOf, type WriteKind } from "../files/index.ts";
 import type { Output } from "../output/report/index.ts";
 import type { JobQueue } from "../queue/job-queue.ts";
 import { cancellable } from "./cancellable.ts";
 import { commandAsStarted } from "./command-name.ts";
 import { withDeadline } from "./deadline.ts";
 import { freeMemory } from "./free-memory.ts";
-import { detachHardLink, type InputFiles, noteInput } from "./input-files.ts";
+import { type InputFiles, noteInput } from "./input-files.ts";
 import { addressSpaceLimit, cpuQuota } from "./kernel-limits.ts";
 import type { Snapshot } from "./spool.ts";
+import { standardStream } from "./standard-stream.ts";
 import { tuneForConformance } from "./startup/inlining-budget.ts";
 import { withTermination } from "./termination.ts";
 import { createWorkerStarter } from "./workers.ts";
+import { writeAll } from "./write-files.ts";
 
 /** The checker's environment, plus what the command line needs. */
 
@@ -59,56 +61,16 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
   connectToQueue?(url: string): Promise<JobQueue>;
   /** The names in a folder, sorted. If it cannot be read, there are none, and `onFailure` receives the reason. */
   list(path: string, onFailure?: (reason: string) => void): readonly string[];
-  /**
-   * Writes a file, creating its parent folders. Returns the reason if that fails. An output spares other hard links, and a
-   * new file replaces nothing.
-   */
-  write(
-    path: string,
-    text: string,
-    options?: { readonly isOutput?: boolean; readonly isNew?: boolean },
-  ): { readonly failure?: string };
+  /** Writes a file, by default as an `output`, and creates its parent folders. A failure changes nothing. */
+  write(path: string, text: string, kind?: WriteKind): { readonly failure?: string };
+  /** Writes several files, or none of them. Absent in hosts without a real disk. */
+  readonly writeAll?: typeof writeAll;
 }
 
-const reasons: Readonly<Record<string, string>> = {
-  ENOENT: "there is no such file",
-  EACCES: "access is denied",
-  EPERM: "access is denied",
-  EISDIR: "it is a folder",
-  ENOTDIR: "a part of the path is not a folder",
-  ENOSPC: "the disk is full",
-  EROFS: "the disk is read-only",
-  ENAMETOOLONG: "the name is too long",
-  ELOOP: "its symbolic links form a cycle",
-  EEXIST: "a part of the path is a file",
-};
-
-function reason(error: unknown): string {
-  const code = error instanceof Error && "code" in error ? String(error.code) : "";
-  return reasons[code] ?? (code === "" ? "it cannot be read" : code);
-}
-
-/** Wraps an output stream. If the reader of a pipe has gone, further output is dropped without an error. */
-function output(stream: NodeJS.WriteStream): Output {
-  let open = true;
-  stream.on("error", (error: NodeJS.ErrnoException) => {
-    open = false;
-    if (error.code !== "EPIPE") process.exitCode = 70;
-  });
-  return {
-    write: (text) => {
-      if (open) stream.write(text);
-    },
-    isTerminal: stream.isTTY === true,
-    get columns() {
-      const configured = Number(process.env.COLUMNS);
-      return stream.columns ?? (Number.isInteger(configured) && configured > 0 ? configured : 80);
-    },
-  };
-}
+const reason = (error: unknown): string => (codeOf(error) === "ENOENT" ? "there is no such file" : reasonOf(error));
 
 /** The real file system. */
-export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write"> = {
+export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write" | "writeAll"> = {
   kind(path) {
     try {
       return statSync(path).isDirectory() ? "folder" : "file";
@@ -141,17 +103,8 @@ export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write"> =
       return [];
     }
   },
-  write(path, text, options) {
-    try {
-      makeFolder(dirname(path));
-      if (options?.isOutput) detachHardLink(path);
-      writeFileSync(path, text, { flag: options?.isNew ? "wx" : "w" });
-      return {};
-    } catch (error) {
-      if (options?.isNew && (error as NodeJS.ErrnoException).code === "EEXIST") return { failure: "it already exists" };
-      return { failure: reason(error).replace("read", "written") };
-    }
-  },
+  write: (path, text, kind) => writeAll(new Map([[path, text]]), kind) ?? {},
+  writeAll,
 };
 
 /** Creates the real host. `entry` is the URL of `dist/cli.js`. */
@@ -169,8 +122,8 @@ export function createHost(entry: string): Host {
     }),
     version: packageVersion(packageFolder),
     environment: process.env,
-    output: output(process.stdout),
-    errors: output(process.stderr),
+    output: standardStream(process.stdout),
+    errors: standardStream(process.stderr),
     packageFolder,
     ...disk,
     // Monotonic like `performance.now()`, whose module takes milliseconds to load.

@@ -2,9 +2,10 @@
  * Keeps the outputs of a run from replacing its inputs. Files are compared by device and inode, which sees through links
  * and other spellings of a path.
  */
-import { realpathSync, rmSync, statSync } from "node:fs";
+import { realpathSync, statSync } from "node:fs";
 import { extname, resolve } from "node:path";
 import type { Diagnostic } from "../base/source/index.ts";
+import { isReplacingFiles } from "../files/index.ts";
 
 const scripts = /^\.[cm]?[jt]sx?$/;
 const otherSources = /^\.(?:py|go|rs|java|kt|scala|rb|php|lua|pl|exs?|erl|clj|hs|ml|cs|swift|zig|sh|c|cc|cpp|h|hpp)$/;
@@ -14,7 +15,7 @@ const recording = new Set<InputFiles>();
 
 /** Adds a file to the inputs of the runs in progress. It need not exist. */
 export function noteInput(path: string): void {
-  for (const inputs of recording) inputs.add(path);
+  if (!isReplacingFiles()) for (const inputs of recording) inputs.add(path);
 }
 
 export class InputFiles {
@@ -59,11 +60,6 @@ export const overwriteError = (what: string): Diagnostic => ({
   message: `refusing to overwrite ${what}`,
   hint: "choose another output file",
 });
-
-/** Removes the name `path` from a file that has others, so that writing it spares an input that was not observed. */
-export function detachHardLink(path: string): void {
-  if (identityOf(path) !== undefined && statSync(path).nlink > 1) rmSync(realPathOf(path));
-}
 
 /** Undefined unless `path` is a regular file: writing to a terminal or a pipe loses nothing. */
 function identityOf(path: string): string | undefined {

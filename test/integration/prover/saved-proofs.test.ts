@@ -73,7 +73,7 @@ describe("saving", () => {
     const folder = project({ "a.spec": "mine" });
     symlinkSync(join(folder, "missing.spec"), join(folder, "link.spec"));
     for (const name of ["a.spec", "link.spec"])
-      expect(disk.write(join(folder, name), "", { isNew: true })).toEqual({ failure: "it already exists" });
+      expect(disk.write(join(folder, name), "", "new")).toMatchObject({ failure: "it already exists" });
     expect([readFileSync(join(folder, "a.spec"), "utf8"), existsSync(join(folder, "missing.spec"))]).toEqual([
       "mine",
       false,

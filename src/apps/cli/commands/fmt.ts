@@ -3,8 +3,8 @@
  * errors are not changed, nor are those that `format` refuses.
  */
 import { normalize } from "node:path";
-import type { Diagnostic, Phase, Source } from "../../../base/source/index.ts";
-import { createLibrary, expandPaths, readSource } from "../../../host/files.ts";
+import { type Diagnostic, type Phase, withLineEndingsOf } from "../../../base/source/index.ts";
+import { createLibrary, expandPaths, readSource, writeTexts } from "../../../host/files.ts";
 import { type File, format as formatFile, parse } from "../../../language/syntax/index.ts";
 import { type ExitCode, exitCodes, worstExitCode } from "../../../output/report/index.ts";
 import { modernizeSources } from "../../lsp/language/index.ts";
@@ -56,15 +56,29 @@ function format(paths: readonly string[], request: FormatRequest, context: Comma
   const isBlocked = parsed.some(({ formatted }, at) => !formatted.value && modernized.sources[at] !== given[at]);
   // A rename must reach all of its files or none.
   const { sources, renamed, remaining } = isBlocked ? { sources: given, renamed: [], remaining: [] } : modernized;
+  const renamedTexts = new Map<string, string>();
   for (const [at, { file, formatted }] of parsed.entries()) {
     const rewritten = sources[at] === given[at] ? undefined : parse(sources[at]!);
-    const { value: text, diagnostics: errors } =
+    const { value, diagnostics: errors } =
       rewritten?.value && rewritten.diagnostics.length === 0 ? formatFile(rewritten.value, { spelling }) : formatted;
     printDiagnostics(errors);
-    codes.push(text === undefined ? exitCodes.input : emit(file.span.source, text, request, context));
-    if (text !== undefined) printDiagnostics(groupingNotes(file), "warning");
+    if (value === undefined) {
+      codes.push(exitCodes.input);
+      continue;
+    }
+    const { source } = file.span;
+    const text = withLineEndingsOf(source, value);
+    if (!request.write && !request.check) context.printVerbatim(text);
+    else if (text === source.text) codes.push(exitCodes.holds);
+    else if (request.check) {
+      context.printLine(`${source.path} would change`);
+      codes.push(exitCodes.missed);
+    } else if (rewritten && renamed.length > 0) renamedTexts.set(source.path, text);
+    else codes.push(write(new Map([[source.path, text]]), context));
+    printDiagnostics(groupingNotes(file), "warning");
   }
-  printDiagnostics(renamed.map(renamingNote), "warning");
+  const renaming = write(renamedTexts, context);
+  if (renaming === exitCodes.holds) printDiagnostics(renamed.map(renamingNote), "warning");
   printDiagnostics(
     remaining.map((one) => ({
       ...one,
@@ -72,7 +86,7 @@ function format(paths: readonly string[], request: FormatRequest, context: Comma
     })),
     "warning",
   );
-  return worstExitCode(codes);
+  return worstExitCode([...codes, renaming]);
 }
 
 /** Shows each deprecated grouping once more, since the formatted text has no warning for it. */
@@ -87,28 +101,18 @@ const renamingNote = ({ path, from, to }: { path: string; from: string; to: stri
   hint: "update any other files, logs and code that use the old name",
 });
 
-/** Prints `text`, compares it with `source`, or writes it to the file, depending on the request. */
-function emit(
-  source: Source,
-  text: string,
-  request: FormatRequest,
-  { host, printLine, printVerbatim, printDiagnostics }: CommandContext,
-): ExitCode {
-  const { path } = source;
-  if (!request.write && !request.check) {
-    printVerbatim(text);
-    return exitCodes.holds;
-  }
-  if (text === source.text) return exitCodes.holds;
-  if (request.check) {
-    printLine(`${path} would change`);
-    return exitCodes.missed;
-  }
-  const written = host.write(path, text);
-  if (written.failure !== undefined) {
-    printDiagnostics([{ rule: "unreadable-file", message: `cannot write \`${path}\`: ${written.failure}` }]);
+/** Writes all of the files or none. Each keeps its byte order mark. */
+function write(texts: ReadonlyMap<string, string>, { host, printLine, printDiagnostics }: CommandContext): ExitCode {
+  const markOf = (path: string): string => {
+    const bytes = host.read(path);
+    return !("failure" in bytes) && bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? "\ufeff" : "";
+  };
+  const failure = writeTexts(new Map([...texts].map(([path, text]) => [path, markOf(path) + text])), "edit", host);
+  if (failure) {
+    const hint = texts.size > 1 ? `none of the ${texts.size} files that share a rename was changed` : undefined;
+    printDiagnostics([{ ...failure, hint }]);
     return exitCodes.usage;
   }
-  printLine(`${path} formatted`);
+  for (const path of texts.keys()) printLine(`${path} formatted`);
   return exitCodes.holds;
 }

@@ -7,7 +7,7 @@ import { basename, join } from "node:path";
 import { shellQuote } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { errorMessage } from "../../../base/support/index.ts";
-import { readSource, saveText } from "../../../host/files.ts";
+import { readSource, saveText, saveTexts } from "../../../host/files.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
@@ -54,6 +54,7 @@ function createProtocol(wanted: string, context: CommandContext): ExitCode {
   if (name === undefined) return failWith(context, invalidName(wanted, "a protocol"));
   if (host.kind(folder) !== undefined) return failWith(context, alreadyExists(folder));
   const example = join(host.packageFolder, "examples", "lock");
+  const texts = new Map<string, string>();
   for (const part of ["lock.spec", "index.mjs", "lock.test.mjs", "README.md"]) {
     const read = readSource(host, join(example, part));
     if ("diagnostic" in read) return failWith(context, read.diagnostic);
@@ -62,9 +63,10 @@ function createProtocol(wanted: string, context: CommandContext): ExitCode {
       .replaceAll("npx check", () => host.command)
       .replace(/\block(?=\.(?:spec|test))/g, file)
       .replace(/^(model|#) Lock$/gm, `$1 ${name}`);
-    const failure = saveText(text, join(folder, part.replace(/^lock\b/, file)), host);
-    if (failure) return failWith(context, failure);
+    texts.set(join(folder, part.replace(/^lock\b/, file)), text);
   }
+  const failure = saveTexts(texts, host);
+  if (failure) return failWith(context, failure);
   printLine(`Created ${folder}. Next: node --test ${shellQuote(join(folder, `${file}.test.mjs`))}`);
   return exitCodes.holds;
 }

@@ -1,6 +1,6 @@
 /** `prove --save`: writes the variant with the lemmas that a search found beside its model, and overwrites nothing. */
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { readSource } from "../../../host/files.ts";
+import { readSource, writeTexts } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
 import type { ProofResult } from "../../../prover/index.ts";
 
@@ -23,10 +23,9 @@ export function saveProof({ job, lemmaSearch, searches }: ProofResult, isProved:
   for (let number = 1; ; number++) {
     const path = `${job.path.replace(/\.spec$/, "")}-proof${number > 1 ? `-${number}` : ""}.spec`;
     if (host.kind(path) === undefined) {
-      const { failure } = host.write(path, text, { isNew: true });
+      const error = writeTexts(new Map([[path, text]]), "new", host);
       const warning = searches[0]?.fillsNetwork ? "; its `check` needs a larger network, or smaller sizes" : "";
-      if (failure === undefined) return { path, note: `saved the proof as ${path}${warning}` };
-      return { error: { rule: "unreadable-file", message: `cannot write \`${path}\`: ${failure}` } };
+      return error ? { error } : { path, note: `saved the proof as ${path}${warning}` };
     }
     const existing = readSource(host, path);
     if ("source" in existing && existing.source.text === text) return { path, note: `${path} already has this proof` };

@@ -6,7 +6,7 @@ import { jobsOf } from "../../../api/internal/jobs.ts";
 import { ignoredOptions } from "../../../base/options/index.ts";
 import { commandLinePath, type Diagnostic } from "../../../base/source/index.ts";
 import { watchSaves } from "../../../host/file-watcher.ts";
-import { createLibrary, expandPaths, readSource, saveText } from "../../../host/files.ts";
+import { createLibrary, expandPaths, readSource, saveTexts } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
 import { pageFiles } from "../../../host/page-files.ts";
 import { configurations, link } from "../../../language/ir/index.ts";
@@ -111,10 +111,8 @@ function writeSite(read: ReadSite, folder: string, { host, printLine }: CommandC
   const taken = exists("site.json") && exists("isolation.js") ? undefined : [...files.keys()].find(exists);
   if (taken)
     return [{ rule: "usage", message: `\`${join(folder, taken)}\` would be overwritten`, hint: "choose a new folder" }];
-  for (const [name, text] of files) {
-    const failure = saveText(text, join(folder, name), host);
-    if (failure) return [failure];
-  }
+  const failure = saveTexts(new Map([...files].map(([name, text]) => [join(folder, name), text])), host);
+  if (failure) return [failure];
   printLine(`Wrote the site to ${folder}. You can publish that folder on any static host.`);
   return [];
 }

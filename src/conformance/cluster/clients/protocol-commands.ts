@@ -1,6 +1,6 @@
 /** Runs the commands that a protocol defines, including its `join` and `leave`, and gives each its `CommandClient`. */
 
-import { writeFileSync } from "node:fs";
+import { replaceFile } from "../../../files/index.ts";
 import type { Ask, Command, CommandClient, CommandRun } from "../../protocol/definition/index.ts";
 import { canonicalText, ImplementationError, type WorkloadContext } from "../../protocol/runtime/index.ts";
 import type { System } from "../node/system.ts";
@@ -153,7 +153,11 @@ export class ProtocolCommands {
       writeFile: (path, text) => {
         const refusal = read.has(path) ? undefined : this.#checkOutput?.(path);
         if (refusal) reject(refusal.message, refusal.hint);
-        orReject(attempt("usage", `cannot write \`${path}\``, () => writeFileSync(path, text)));
+        orReject(
+          attempt("usage", `cannot write \`${path}\``, () =>
+            replaceFile(path, text, read.has(path) ? "edit" : "output"),
+          ),
+        );
       },
       reject,
       fail(message) {

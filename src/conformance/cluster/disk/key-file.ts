@@ -3,19 +3,9 @@
  * that can read it can connect. A missing file is created atomically, so that nodes starting together get the same key.
  */
 import { randomBytes } from "node:crypto";
-import {
-  closeSync,
-  constants,
-  existsSync,
-  fstatSync,
-  linkSync,
-  openSync,
-  readFileSync,
-  readSync,
-  rmSync,
-} from "node:fs";
+import { closeSync, constants, existsSync, fstatSync, openSync, readFileSync, readSync } from "node:fs";
 import { dirname } from "node:path";
-import { codeOf, makeFolder, syncFolderAndParents, writeNewFile } from "../../../files/index.ts";
+import { codeOf, makeFolder, replaceFile, syncFolderAndParents } from "../../../files/index.ts";
 import { attempt, type Failure } from "../outside/failure.ts";
 
 const sizes = { least: 32, most: 4096 };
@@ -81,16 +71,11 @@ function readKey(path: string): Uint8Array | Failure {
 /** Creates a key file. Returns false if another process created it first. */
 function makeKey(path: string): boolean {
   makeFolder(dirname(path));
-  // Linking makes the file appear atomically with its content, and fails if it already exists.
-  const own = `${path}.${randomBytes(8).toString("hex")}`;
   try {
-    writeNewFile(own, Buffer.concat([Buffer.from(`lockstep ${keyVersion}\n`), randomBytes(sizes.least)]), 0o600);
-    linkSync(own, path);
+    replaceFile(path, Buffer.concat([Buffer.from(`lockstep ${keyVersion}\n`), randomBytes(sizes.least)]), "new", 0o600);
     return true;
   } catch (error) {
     if (codeOf(error) === "EEXIST") return false;
     throw error;
-  } finally {
-    rmSync(own, { force: true });
   }
 }

@@ -2,7 +2,7 @@
  * Migrates a node's journal of release 0f38c42, whose records were specific to the protocol. The original is copied first, and one
  * rename then replaces the journal, so that a crash at any step leaves either the old journal or the whole new one.
  */
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import type { Json } from "../../../base/log/index.ts";
 import { replaceFile } from "../../../files/index.ts";
 import { type Identity, identityIn, isTornIdentity, readNodeLog } from "../disk/node-log.ts";
@@ -42,6 +42,6 @@ export function migrateJournal(
   const original = keepOriginal(path);
   // The starts come last, because corruption can be distinguished from a torn write only if a later record follows it.
   const records = [identity, { record: { disk }, events }, ...starts];
-  replaceFile(path, encodeRecords(records), statSync(path).mode & 0o777);
+  replaceFile(path, encodeRecords(records));
   return { original, torn: log.torn };
 }

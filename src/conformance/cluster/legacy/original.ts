@@ -12,7 +12,7 @@ export function keepOriginal(path: string): string {
     const copy = number === 1 ? `${path}.legacy` : `${path}.legacy.${number}`;
     if (existsSync(copy) && !readFileSync(copy).equals(bytes)) continue;
     // Write an identical copy again, because the process may have been killed before its folder was synced.
-    replaceFile(copy, bytes, statSync(path).mode & 0o777);
+    replaceFile(copy, bytes, "state", statSync(path).mode & 0o777);
     return copy;
   }
 }

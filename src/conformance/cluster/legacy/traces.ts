@@ -24,7 +24,7 @@ export function migrateTrace(path: string, header: HeaderLine, legacy: LegacyPro
     return line ? JSON.stringify(legacy.convertLine(line)) : text;
   });
   keepOriginal(path);
-  replaceFile(path, Buffer.from([JSON.stringify(header), ...converted].join("\n")));
+  replaceFile(path, Buffer.from([JSON.stringify(header), ...converted].join("\n")), "output");
   return true;
 }
 

@@ -3,9 +3,8 @@
  * size does not matter. Events are written in causal order, by vector clock or timestamp. The header says what that
  * order guarantees (see `joined-header.ts`).
  */
-import { closeSync, openSync, renameSync, rmSync } from "node:fs";
 import type { EndLine, HeaderLine, TraceLine } from "../../../base/log/index.ts";
-import { codeOf, writeWhole } from "../../../files/index.ts";
+import { codeOf, replaceFile } from "../../../files/index.ts";
 import { type Failure, failureOf } from "../outside/failure.ts";
 import { joinHeaders, type Part, Unmergeable } from "./joined-header.ts";
 
@@ -62,27 +61,7 @@ function merge(sources: readonly TraceSource[], to: string): Merged {
     input.advance();
   }
   checkOwners(inputs);
-  const partial = `${to}.${process.pid}.part`;
-  try {
-    const output = openOutput(partial);
-    try {
-      output.put(JSON.stringify(header));
-      for (let next = earliest(inputs); next; next = earliest(inputs)) {
-        output.put(next.text);
-        next.advance();
-        if (next.fresh) checkOwners(inputs);
-      }
-      for (const line of lastCrashes(header, inputs)) output.put(JSON.stringify(line));
-      const ends = inputs.flatMap(({ counts }) => [...counts]);
-      output.put(JSON.stringify({ end: Object.fromEntries(ends) }));
-      output.flush();
-    } finally {
-      output.close();
-    }
-    renameSync(partial, to);
-  } finally {
-    rmSync(partial, { force: true });
-  }
+  replaceFile(to, mergedLines(header, inputs), "output");
   const sum = (of: (input: TraceInput) => number) => inputs.reduce((total, input) => total + of(input), 0);
   return {
     events: sum((input) => input.events),
@@ -102,23 +81,15 @@ const lastCrashes = ({ watched = [] }: HeaderLine, inputs: readonly TraceInput[]
     return last.isDown ? [] : [{ fault: "crash", node, i: last.i }];
   });
 
-/** Opens a file for buffered line output. */
-function openOutput(path: string) {
-  const file = openSync(path, "w");
-  let [lines, length] = [[] as string[], 0];
-  const flush = () => {
-    writeWhole(file, Buffer.from(lines.join(""), "utf8"));
-    [lines, length] = [[], 0];
-  };
-  return {
-    put(line: string): void {
-      lines.push(line, "\n");
-      length += line.length;
-      if (length > 64 * 1024) flush();
-    },
-    flush,
-    close: () => closeSync(file),
-  };
+function* mergedLines(header: HeaderLine, inputs: readonly TraceInput[]): Generator<string> {
+  yield `${JSON.stringify(header)}\n`;
+  for (let next = earliest(inputs); next; next = earliest(inputs)) {
+    yield `${next.text}\n`;
+    next.advance();
+    if (next.fresh) checkOwners(inputs);
+  }
+  const end = Object.fromEntries(inputs.flatMap(({ counts }) => [...counts]));
+  for (const line of [...lastCrashes(header, inputs), { end }]) yield `${JSON.stringify(line)}\n`;
 }
 
 const earliest = (inputs: readonly TraceInput[]): TraceInput | undefined =>

@@ -295,7 +295,7 @@ it.skipIf(process.platform === "win32")("a cluster with a full disk exits, and r
   expect(await new Promise((resolve) => child.on("close", resolve)), said).toBe(3);
   expect(said).toContain("the file has reached the maximum size");
   expect(readdirSync(folder).filter((name) => name.startsWith("lockstep-cluster-"))).toEqual([]);
-  expect(readdirSync(path.join(folder, "full")).filter((name) => name.endsWith(".part"))).toEqual([]);
+  expect(readdirSync(path.join(folder, "full")).filter((name) => name.startsWith("trace.jsonl."))).toEqual([]);
 });
 
 it("a client connects to nodes that were started separately", async () => {
