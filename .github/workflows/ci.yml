@@ -75,7 +75,7 @@ jobs:
         with:
           node-version: 22
       - run: npm ci
-      - run: npx check models/raft.spec --strict
+      - run: npx --no check models/raft.spec --strict
       - run: npm test -- test/smoke
       - name: Use the package in an empty project
         run: |
@@ -84,5 +84,5 @@ jobs:
           cd "$RUNNER_TEMP/project"
           npm init --yes
           npm install --save-dev ./lockstep-*.tgz
-          npx lockstep new lock
-          npx lockstep lock.spec --strict
+          npx --no lockstep new lock
+          npx --no lockstep lock.spec --strict
