@@ -5,6 +5,7 @@
 
 import { eastAsianWidth } from "get-east-asian-width";
 import { printable } from "./escape.ts";
+import { isUnbreakable, wordsOf } from "./words.ts";
 
 const markOrFormat = /^[\p{Mn}\p{Me}\p{Cf}]$/u;
 
@@ -42,6 +43,7 @@ export function crop(text: string, width: number): string {
 
 /**
  * Wraps `text` to lines of at most `width` columns. It breaks at spaces, or inside a word that is longer than a line.
+ * A path or a command stays whole, even if it is longer.
  */
 export function wrap(text: string, width: number, indent = ""): readonly string[] {
   const limit = Math.max(8, width);
@@ -51,9 +53,9 @@ export function wrap(text: string, width: number, indent = ""): readonly string[
     lines.push(line.trimEnd());
     line = indent;
   };
-  for (const word of printable(text).split(/(?<= )/u)) {
+  for (const word of wordsOf(printable(text))) {
     if (displayWidth(line) + displayWidth(word.trimEnd()) > limit && line.trim() !== "") push();
-    if (displayWidth(line) + displayWidth(word.trimEnd()) <= limit) {
+    if (displayWidth(line) + displayWidth(word.trimEnd()) <= limit || isUnbreakable(word)) {
       line += word;
       continue;
     }
