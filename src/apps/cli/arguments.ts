@@ -7,6 +7,7 @@
 import { Command, CommanderError } from "commander";
 import { ignoredOptions } from "../../base/options/index.ts";
 import { closest, type Diagnostic } from "../../base/source/index.ts";
+import type { PatternHost } from "../../host/path-pattern.ts";
 import { exitCodes } from "../../output/report/index.ts";
 import { runCheck } from "./check/check.ts";
 import { replayTrace } from "./check/replay.ts";
@@ -15,6 +16,7 @@ import { subcommandAliases, subcommands } from "./commands/index.ts";
 import { addHelp, documentedOptions, fullHelpFlag, helpArguments, tableName } from "./help.ts";
 import { concludeWithErrors } from "./invocation/conclude.ts";
 import { addFlags, givenOptions } from "./invocation/flags.ts";
+import { expandPatterns } from "./invocation/patterns.ts";
 import { withPictures } from "./invocation/pictures.ts";
 import { watchRepeats } from "./invocation/repeated-options.ts";
 import { withSafeguards } from "./invocation/safeguards.ts";
@@ -33,20 +35,22 @@ const notInQueue = (flag: string): Diagnostic => ({
   message: `\`--${flag}\` runs only on this machine and cannot be combined with \`--queue\``,
 });
 
-/** Parses `args`, which exclude the program's name. `exists` reports whether a path is a file or folder. */
+const noFiles: PatternHost = { kind: () => undefined, list: () => [] };
+
+/** Parses `args`, which exclude the program's name. */
 export async function parseArguments(
   args: readonly string[],
   command: string,
   version: string,
   columns: number,
-  exists: (path: string) => boolean = () => false,
+  files: PatternHost = noFiles,
 ): Promise<Parsed> {
   // A file or folder named `help` is checked, as in the releases that had no such command.
-  if (args[0] === "help" && !exists("help"))
-    return parseArguments(helpArguments(args.slice(1)), command, version, columns, exists);
+  if (args[0] === "help" && !files.kind("help"))
+    return parseArguments(helpArguments(args.slice(1)), command, version, columns, files);
   const parse = async (names: readonly string[]) => {
     const declared = names.map(async (name) => [name, await subcommands.get(name)?.load()] as const);
-    return parseWith(await Promise.all(declared), args, command, version, columns);
+    return parseWith(await Promise.all(declared), args, command, version, columns, files);
   };
   const names = [...subcommands.keys()];
   // To start quickly, load only the subcommands that appear in `args`. Help and usage errors need all of them.
@@ -54,7 +58,7 @@ export async function parseArguments(
   if (parsed.kind === "work") return parsed;
   // Releases 0f38c42 and 7ab3765 did not have these subcommands, so `check compare` checked the path of that name. It still
   // does if that is the only operand, since each subcommand needs one of its own.
-  const path = ["compare", "explore", "prove", "worker"].find((name) => args.includes(name) && exists(name));
+  const path = ["compare", "explore", "prove", "worker"].find((name) => args.includes(name) && files.kind(name));
   if (parsed.kind === "error" && path !== undefined) {
     const asPath = await parse([]);
     if (asPath.kind === "work" && asPath.paths.length === 1 && asPath.paths[0] === path) return asPath;
@@ -67,7 +71,7 @@ const namedSubcommands = (args: readonly string[]): string[] =>
 
 /** Whether `parseArguments` accepts `args` without loading any subcommand. */
 export const isPlainCheck = (args: readonly string[]): boolean =>
-  namedSubcommands(args).length === 0 && parseWith([], args, "check", "0", 80).kind === "work";
+  namedSubcommands(args).length === 0 && parseWith([], args, "check", "0", 80, noFiles).kind === "work";
 
 function parseWith(
   declared: readonly (readonly [name: string, subcommand: Subcommand | undefined])[],
@@ -75,6 +79,7 @@ function parseWith(
   command: string,
   version: string,
   columns: number,
+  files: PatternHost,
 ): Parsed {
   let work: Work | undefined;
   let text = "";
@@ -152,6 +157,8 @@ function parseWith(
     watchRepeats(one, tableName(one), (warning) => warnings.push(warning));
     addHelp(one, columns);
   }
+  const errors: Diagnostic[] = [];
+  program.hook("preAction", (_, invoked) => void errors.push(...expandPatterns(invoked, files)));
 
   try {
     program.parse(normalizeCoverageOption(args), { from: "user" });
@@ -167,6 +174,7 @@ function parseWith(
   }
   if (!work) return { kind: "text", text: program.helpInformation() };
   warnings.push(...ignoredOptions(tableName(chosen), givenOptions(chosen)), ...misplacedOptions(chosen));
+  if (errors.length > 0) work = (context) => concludeWithErrors(chosen.opts(), context, errors);
   const guarded = withSafeguards(chosen, work);
   const warned: Work = (context) => {
     // With `--watch`, each check prints them.

@@ -21,13 +21,7 @@ export async function main(typed: readonly string[], given: Host, listener?: Com
   const context = createContext({ ...given, environment }, listener);
   const { host } = context;
   try {
-    const parsed = await parseArguments(
-      args,
-      host.command,
-      host.version,
-      host.output.columns,
-      (path) => host.kind(path) !== undefined,
-    );
+    const parsed = await parseArguments(args, host.command, host.version, host.output.columns, host);
     switch (parsed.kind) {
       case "text":
         host.output.write(parsed.text.endsWith("\n") ? parsed.text : `${parsed.text}\n`);

@@ -58,7 +58,10 @@ it("does not read an operand after `--`, or the value of an option, as --help-al
 });
 
 it("checks a file or folder named `help`", async () => {
-  const parsed = await parseArguments(["help"], "check", "0", 80, (path) => path === "help");
+  const parsed = await parseArguments(["help"], "check", "0", 80, {
+    kind: (path) => (path === "help" ? "file" : undefined),
+    list: () => [],
+  });
   expect(parsed).toMatchObject({ kind: "work", paths: ["help"] });
 });
 
