@@ -28,6 +28,8 @@ export function commandAsStarted({ script, workingFolder, packageFolder, isClone
   // In a clone, npx starts a link in its own cache. pnpm and Windows start the program through a script instead of a link.
   if (isClone && isLink && below.length > 0 && isWithin(workingFolder, packageFolder)) return `npx ${name}`;
   if (below.length > 0 && (isLink || manager) && isWithin(workingFolder, project ?? "")) return `${runner} lockstep`;
+  // Under Plug'n'Play, only Yarn can start the program.
+  if (/\.zip$|\.yarn[\\/]unplugged/.test(project ?? "")) return "yarn lockstep";
   const searched = (environment.PATH ?? "").split(delimiter).map((folder) => resolve(folder));
   if (isLink && below.length === 0 && searched.includes(dirname(script))) return name;
   const path = isWithin(script, workingFolder) ? relative(workingFolder, script) : script;

@@ -1,7 +1,7 @@
 /** Writes options as the user gives them, for advice, errors, `again` lines and the command lines of MCP tools. */
 
 import type { OptionSpec } from "./option.ts";
-import { shellQuote } from "./shell-quote.ts";
+import { type ShellKind, shellQuote } from "./shell-quote.ts";
 import { type CommandName, type OptionName, type OptionValues, optionsOf } from "./table.ts";
 import { isOptionsObject, tagOf } from "./value-types.ts";
 
@@ -62,11 +62,12 @@ export function againLine<Name extends CommandName>(
   name: Name,
   operands: readonly string[],
   values: OptionValues<Name>,
+  shell?: ShellKind,
 ): string {
   // A path must not look like an option, or like a subcommand where none precedes it.
   const paths = operands.map((path) =>
     /^-./.test(path) || (name === "check" && /^[a-z]+$/.test(path)) ? `./${path}` : path,
   );
   const words = [...(name === "check" ? [] : [name]), ...paths, ...flagsFor(name, againValues(name, values)).flat()];
-  return [program, ...words.map(shellQuote)].join(" ");
+  return [program, ...words.map((word) => shellQuote(word, shell))].join(" ");
 }

@@ -3,7 +3,7 @@ export { maxDataRange, parseWait } from "./cluster-options.ts";
 export { againLine, againValues, flagsFor, type OptionSyntax, optionNamer, valueText } from "./format.ts";
 export { type GivenOptions, ignoredOptions } from "./modes.ts";
 export { type OptionSpec, optionGroups } from "./option.ts";
-export { shellQuote } from "./shell-quote.ts";
+export { localShell, type ShellKind, shellQuote } from "./shell-quote.ts";
 export {
   type CommandName,
   commonOptionsOf,

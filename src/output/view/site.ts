@@ -18,6 +18,7 @@ export interface Site {
   readonly opened?: { readonly path: string; readonly config?: string; readonly overrides?: Overrides };
   /** How the user started `check view`. Absent on a static host, whose visitors may have no clone. */
   readonly command?: string;
+  readonly shell?: "posix" | "cmd";
   /** With `command`: the path of each of `files`, as seen from the folder in which it was started. */
   readonly paths?: Readonly<Record<string, string>>;
   /** Whether the server notifies the UI when a file is saved. */

@@ -98,5 +98,5 @@ function resumeCommand(command: string, args: readonly string[], limits: Readonl
   const isDropped = (arg: string, at: number) =>
     arg === "--resume" || reached.some((flag) => arg.split("=")[0] === flag || args[at - 1] === flag);
   const options = args.slice(0, end).filter((arg, at) => !isDropped(arg, at));
-  return [command, ...[...options, "--resume", ...args.slice(end)].map(shellQuote)].join(" ");
+  return [command, ...[...options, "--resume", ...args.slice(end)].map((word) => shellQuote(word))].join(" ");
 }

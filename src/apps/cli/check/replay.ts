@@ -5,6 +5,7 @@
  */
 
 import { dirname, isAbsolute, join } from "node:path";
+import { shellQuote } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { asRun, explainFinding, modelToReplay, readDocument, replay } from "../../../checker/counterexample/index.ts";
 import {
@@ -55,7 +56,7 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
   const path = request.paths[0] ?? (isAbsolute(origin.source) ? origin.source : join(dirname(file), origin.source));
   if (host.kind(path) !== "file") {
     const message = `cannot replay \`${file}\`: its model \`${path}\` does not exist`;
-    const hint = `pass the model's new path: \`--replay ${file} models/that.spec\``;
+    const hint = `pass the model's new path: \`--replay ${shellQuote(file)} models/that.spec\``;
     return refuse([{ rule: "missing-file", message, hint }], exitCodes.usage);
   }
   const settings = parseSettings([...origin.set, ...request.set], [...origin.fault, ...request.fault]);

@@ -3,7 +3,7 @@
  * and its implementation. `new service` writes a file that explores the project in the current folder.
  */
 
-import { basename, join } from "node:path";
+import { basename, isAbsolute, join } from "node:path";
 import { shellQuote } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { errorMessage } from "../../../base/support/index.ts";
@@ -59,9 +59,11 @@ function createProtocol(wanted: string, context: CommandContext): ExitCode {
     const read = readSource(host, join(example, part));
     if ("diagnostic" in read) return failWith(context, read.diagnostic);
     const text = read.source.text
-      .replaceAll("examples/lock", folder)
-      .replaceAll("npx check", () => host.command)
-      .replace(/\block(?=\.(?:spec|test))/g, file)
+      .replace(/(?:\.\/)?examples\/lock(\/lock\.test\.mjs)?|\block(?=\.(?:spec|test))/g, (found, test) =>
+        found === "lock"
+          ? file
+          : shellQuote(test ? `${folder}/${file}.test.mjs` : isAbsolute(folder) ? folder : `./${folder}`),
+      )
       .replace(/^(model|#) Lock$/gm, `$1 ${name}`);
     texts.set(join(folder, part.replace(/^lock\b/, file)), text);
   }

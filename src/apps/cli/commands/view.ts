@@ -3,7 +3,7 @@
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { jobsOf } from "../../../api/internal/jobs.ts";
-import { ignoredOptions } from "../../../base/options/index.ts";
+import { ignoredOptions, localShell } from "../../../base/options/index.ts";
 import { commandLinePath, type Diagnostic } from "../../../base/source/index.ts";
 import { watchSaves } from "../../../host/file-watcher.ts";
 import { createLibrary, expandPaths, readSource, saveTexts } from "../../../host/files.ts";
@@ -136,7 +136,10 @@ async function serveSite(
     ];
   const watcher = watchSaves(() => publish());
   const publish = () => {
-    files.set("site.json", JSON.stringify({ ...read(watcher.add), isLive: true, command: host.command }));
+    files.set(
+      "site.json",
+      JSON.stringify({ ...read(watcher.add), isLive: true, command: host.command, shell: localShell() }),
+    );
     server.announce();
   };
   publish();

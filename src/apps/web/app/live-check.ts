@@ -118,7 +118,7 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
       cancel();
       const files = workspace.files.value;
       const limits = permission.value === "full" ? undefined : linkLimits;
-      const { opened, command, paths = {} } = workspace.site.peek();
+      const { opened, command, shell, paths = {} } = workspace.site.peek();
       const saved = Object.entries(paths).filter(([path]) => files.get(path) === workspace.siteFiles.peek().get(path));
       const isOpened = workspace.model.value.project === siteProject && workspace.model.value.path === opened?.path;
       const order = {
@@ -127,7 +127,7 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
         target: target.value,
         limits,
         overrides: isOpened ? opened?.overrides : undefined,
-        terminal: command === undefined ? undefined : { command, saved: new Map(saved) },
+        terminal: command === undefined ? undefined : { command, shell, saved: new Map(saved) },
       };
       const check = client.start(order, shown.value?.check.id ?? 0, (update) => {
         // Progress messages use a separate channel and may arrive after the result.

@@ -92,12 +92,18 @@ function commandFor(
   if (terminal && [...library.texts.keys()].some((file) => !terminal.saved.has(file))) return undefined;
   const models = link(path, library).value?.units.filter(({ kind }) => kind === "model") ?? [];
   const file = terminal?.saved.get(path) ?? path;
-  const line = againLine(terminal?.command ?? "npx lockstep", "check", [file], {
-    model: models.length > 1 ? model.name : undefined,
-    config: name === "default" ? undefined : name,
-    set: [...member, ...set],
-    fault,
-  });
+  const line = againLine(
+    terminal?.command ?? "npx lockstep",
+    "check",
+    [file],
+    {
+      model: models.length > 1 ? model.name : undefined,
+      config: name === "default" ? undefined : name,
+      set: [...member, ...set],
+      fault,
+    },
+    terminal?.shell,
+  );
   return /\p{C}/u.test(line) ? undefined : line;
 }
 

@@ -1,4 +1,5 @@
 /** The messages between the main thread and its workers. All are plain data. */
+import type { ShellKind } from "../../../base/options/index.ts";
 import type { LineRange, Overrides, ResultData } from "../../../output/view/index.ts";
 
 /** File texts by path. */
@@ -30,6 +31,7 @@ export interface CheckRequest extends Sources {
   readonly terminal?: {
     /** The command that starts Lockstep. */
     readonly command: string;
+    readonly shell?: ShellKind;
     /** The path on disk of each file whose text in the page is the same as there. */
     readonly saved: ReadonlyMap<string, string>;
   };

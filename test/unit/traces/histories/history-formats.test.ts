@@ -196,7 +196,7 @@ describe("integers beyond 2^53", () => {
   it("keep their digits in JSON and in the hint", async () => {
     const [result] = JSON.parse((await runHistory(calls(get(a, b)), ["--json"])).output).results;
     expect([result.partitions[0].key, result.firstValue.value]).toEqual([a, b]);
-    expect((await runHistory(calls(get(a, b)))).text).toContain(`--initial '${b}'`);
+    expect((await runHistory(calls(get(a, b)))).text).toContain(`--initial ${b}`);
   });
 });
 

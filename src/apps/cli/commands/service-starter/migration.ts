@@ -65,7 +65,7 @@ function scriptsIn(project: Project, folder: string): readonly Script[] {
   };
   const scripts = textsOf(project.packageAt(folder)?.manifest.scripts);
   return [
-    ...Array.from(scripts, ([name, text]) => scriptOf(name, text, `npm run ${shellQuote(name)}`)),
+    ...Array.from(scripts, ([name, text]) => scriptOf(name, text, `npm run ${shellQuote(name, "posix")}`)),
     // The recipe alone, since a target's prerequisites often install packages.
     ...Array.from(makeTargets(project, folder), ([name, text]) =>
       scriptOf(name, text, /[$\n]/.test(text) ? `make ${name}` : text),
@@ -93,7 +93,7 @@ export function migrationOf(
   const release = programsOf(project, procfileCommand(project, owner.folder, "release") ?? "", placeOf(owner.folder));
   const step = [...before, ...release].find((one) => applies(one) || (isOwn(one) && /migrat/i.test(one.words.join())));
   if (step) {
-    const command = step.words.map(shellQuote).join(" ");
+    const command = step.words.map((word) => shellQuote(word, "posix")).join(" ");
     return { command: step.words[0] === "node" ? command : `npx ${command}`, folder: step.folder };
   }
   const unnamed = scripts.filter(

@@ -3,7 +3,7 @@
  * compared, the bounds, and what was not compared.
  */
 
-import { type OptionSyntax, optionNamer } from "../../../../base/options/index.ts";
+import { localShell, type OptionSyntax, optionNamer } from "../../../../base/options/index.ts";
 import type { Stop } from "../../../../base/row-search/index.ts";
 import type { DivergenceExplanation } from "../../../../conformance/compare/index.ts";
 import type { Report } from "../../../../conformance/protocol/definition/index.ts";
@@ -129,7 +129,7 @@ function readingNotes(readings: readonly ReadingDomain[]): readonly string[] {
 
 const memoryAdvice = ({ isHeapFull }: Stop, syntax: OptionSyntax): string =>
   isHeapFull
-    ? "the JavaScript heap is full; enlarge it with `NODE_OPTIONS=--max-old-space-size=MEGABYTES`"
+    ? `the JavaScript heap is full; enlarge it with \`${localShell() === "cmd" ? "set " : ""}NODE_OPTIONS=--max-old-space-size=MEGABYTES\``
     : `use ${optionNamer("compare", syntax)("maxMemory")} to raise the memory limit of the search`;
 
 /** With several searches, what the code never does is judged across all of them, and reported with the total. */

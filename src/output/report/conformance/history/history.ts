@@ -2,6 +2,7 @@
  * Formats the result of a linearizability check as text. A linearizable history takes one line. A violation shows the
  * longest linearizable prefix, the order of its last operations, and why no remaining operation can follow.
  */
+import { shellQuote } from "../../../../base/options/index.ts";
 import {
   type Anomaly,
   canonical,
@@ -113,7 +114,7 @@ function hintOf({ firstValue, result, object }: HistoryReport): string | undefin
 /** The hint for a history in which every first read returns a value that was never written. */
 function initialValueHint({ value, explains }: InferredInitialValue): string {
   const text = canonical(value);
-  const option = `--initial '${text.replaceAll("'", "'\\''")}'`;
+  const option = `--initial ${shellQuote(text)}`;
   const outcome = {
     true: "the history is linearizable",
     false: "there is still a violation",
