@@ -45,6 +45,8 @@ export function conclude(request: ReportRequest, context: CommandContext, result
       checkedWarning(warning, { suite: "input", file: warning.span?.source.path ?? "" }),
     ),
   );
+  const unwrittenHtml = context.saveHtml?.();
+  if (unwrittenHtml) all.push(checkedDiagnostic(unwrittenHtml, exitCodes.usage));
   const unwritten = saveReports(request, conclusionOf(all), warnings, context.host);
   context.printDiagnostics(unwritten);
   const conclusion = conclusionOf([...all, ...unwritten.map((error) => checkedDiagnostic(error, exitCodes.usage))]);

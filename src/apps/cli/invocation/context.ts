@@ -29,6 +29,8 @@ export interface CommandContext {
   printLine(line: string): void;
   /** Writes file content, such as a formatted model, to stdout. It is escaped only if stdout is a terminal. */
   printVerbatim(text: string): void;
+  /** Writes the report of `--html`, so that `conclude` can count a failure, which is printed later. */
+  saveHtml?(): Diagnostic | undefined;
   /** Writes diagnostics to stderr. */
   printDiagnostics(diagnostics: readonly Diagnostic[], severity?: Severity): void;
   /** The warnings about the invocation as a whole, which `conclude` adds to the reports. */

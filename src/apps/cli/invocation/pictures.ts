@@ -4,6 +4,7 @@
  * the options is given.
  */
 
+import type { Diagnostic } from "../../../base/source/index.ts";
 import { saveText } from "../../../host/files.ts";
 import { exitCodes, printable, worstExitCode } from "../../../output/report/index.ts";
 import type { Work } from "./subcommand.ts";
@@ -21,10 +22,16 @@ export function withPictures({ html, mermaid, json, quiet }: PictureRequest, wor
     const { host, printDiagnostics, paint } = given;
     const pictures = new (await import("./result-renderer.ts")).ResultRenderer();
     const print = mermaid ? (text: string) => host.errors.write(`${text}\n`) : given.print;
+    let saved: { readonly failure: Diagnostic | undefined } | undefined;
+    const saveHtml = () => {
+      if (html !== undefined && !pictures.isEmpty) saved = { failure: saveText(pictures.html(host), html, host) };
+      return saved?.failure;
+    };
     const code = await work({
       ...given,
       listener: pictures.add,
       shownMoves: pictures.moves,
+      saveHtml,
       print,
       printLine: (line) => print(printable(line)),
     });
@@ -34,7 +41,7 @@ export function withPictures({ html, mermaid, json, quiet }: PictureRequest, wor
     }
     if (mermaid) host.output.write(pictures.diagram());
     if (html === undefined) return code;
-    const failure = saveText(pictures.html(host), html, host);
+    const failure = saved ? saved.failure : saveHtml();
     if (failure) printDiagnostics([failure]);
     else if (!json && !quiet) print(`  ${paint.faint(`HTML report saved to ${html}`)}`);
     return failure ? worstExitCode([code, exitCodes.usage]) : code;
