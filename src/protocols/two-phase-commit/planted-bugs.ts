@@ -215,7 +215,13 @@ export const plantedBugs = {
   "an abort that arrives before the vote is not recorded (Seata)": {
     rule: "§3.1, RMRcvAbortMsg",
     link: "https://github.com/apache/incubator-seata/issues/4073",
-    edits: [["resource-manager.ts", 'vote === "Aborted" ? undefined', 'vote !== "Prepared" ? undefined']],
+    edits: [
+      [
+        "resource-manager.ts",
+        'isDecided ? undefined : become("Aborted")',
+        'vote !== "Prepared" ? undefined : become("Aborted")',
+      ],
+    ],
     shows: "r1 receives Abort but is Working",
   },
   "a committed manager restarts as prepared (Greenplum)": {

@@ -21,6 +21,7 @@ export const manager: Process<ResourceManager, Own> = {
 
   step({ vote }, { type, from }) {
     const isWorking = vote === "Working";
+    const isDecided = vote === "Committed" || vote === "Aborted";
     const answer = (outcome: Vote) => ({ type: "outcome", to: from, outcome }) as const;
     switch (type) {
       // §3.1: once prepared, a manager can commit, and can no longer abort on its own.
@@ -41,11 +42,12 @@ export const manager: Process<ResourceManager, Own> = {
       case "restart":
         return vote === "Prepared" ? { later: inquiry } : undefined;
 
+      // A decision is final, even if a coordinator that has lost its disk announces another.
       case "Commit":
-        return vote === "Committed" ? undefined : become("Committed");
+        return isDecided ? undefined : become("Committed");
 
       case "Abort":
-        return vote === "Aborted" ? undefined : become("Aborted");
+        return isDecided ? undefined : become("Aborted");
 
       case "outcome":
         return { send: answer(vote) };
