@@ -10,7 +10,7 @@ export const clusterRules = {
   "unusable-data": {
     title: "A node cannot use this data folder",
     explanation:
-      "A node stores its durable state in its data folder. It refuses to start if the folder belongs to another node or another cluster, or if part of the log was corrupted after it was written, because it could then silently break the protocol's guarantees. A torn write at the end of the log after a crash is not corruption: nothing depends on it, so it is truncated.",
+      "A node stores its durable state in its data folder. It refuses to start if the folder belongs to another node or another cluster, or if its log is missing, truncated or corrupt, because it could then silently break the protocol's guarantees. A torn write at the end of the log after a crash is not corruption: nothing depends on it, so it is truncated.\n\nAfter a loss, restore the folder from an up-to-date copy. If the protocol tolerates a lost disk, create the file `start-empty` in the folder instead, and the node starts without its data.",
   },
   "unusable-key": {
     title: "The cluster key cannot be used",

@@ -8,6 +8,7 @@ export type { ConnectionSettings } from "./clients/node-links.ts";
 export type { RequestKind } from "./clients/open-requests.ts";
 export type { Feedback, Shell } from "./clients/shell.ts";
 export { createSystemShell, type SystemShellSettings } from "./clients/system-shell.ts";
+export { refusalOfCluster, refusalOfFolder } from "./disk/journal-loss.ts";
 export { openKey } from "./disk/key-file.ts";
 export { type Identity, openNodeLog } from "./disk/node-log.ts";
 export { openFile } from "./disk/storage.ts";

@@ -7,19 +7,15 @@ import { type ChildProcess, type ChildProcessWithoutNullStreams, spawn } from "n
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { type ClusterFolder, recordStartedNodes, startedNodesOf } from "./disk/started-nodes.ts";
 import { wipeFolder } from "./disk/wipe.ts";
 import { type Address, findFreeAddresses, showAddress } from "./network/addresses.ts";
-import type { Failure } from "./outside/failure.ts";
+import { type Failure, isFailure } from "./outside/failure.ts";
 
-export interface ClusterSettings {
+export interface ClusterSettings extends ClusterFolder {
   /** The path of the CLI script that each child process runs. */
   readonly program: string;
   readonly protocol: string;
-  readonly nodes: readonly string[];
-  /** The nodes that start only if they have run before (default: none). */
-  readonly spare?: readonly string[];
-  /** The parent of the nodes' data folders. */
-  readonly folder: string;
   /** The path of the shared key file. */
   readonly key: string;
   /** The folder for trace files. If absent, no traces are written. */
@@ -84,6 +80,10 @@ export class Cluster {
     given?: ReadonlyMap<string, Address>,
     ended?: AbortSignal,
   ): Promise<Cluster | Failure> {
+    // The list must exist before any node runs, or an interrupted first start would look like a loss of the others.
+    const started = startedNodesOf(settings);
+    const refusal = isFailure(started) ? started : recordStartedNodes(settings.folder, started);
+    if (refusal) return refusal;
     const free = given ? [] : await findFreeAddresses(settings.nodes.length);
     const addresses = given ?? new Map(settings.nodes.flatMap((node, at) => (free[at] ? [[node, free[at]]] : [])));
     const cluster = new Cluster(settings, addresses);
@@ -166,7 +166,7 @@ export class Cluster {
         if (text.startsWith("listens at ")) {
           clearTimeout(killTimer);
           isListening = true;
-          resolve(undefined);
+          resolve(recordStartedNodes(this.#settings.folder, [node]));
         }
         if (/^cannot send .* bytes, and the limit is /.test(text)) this.failures.push({ node, reason: text });
         this.#settings.onOutput(node, text);

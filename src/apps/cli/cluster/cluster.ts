@@ -17,9 +17,9 @@ import {
   migrateHistory,
   openKey,
   parsePeers,
+  refusalOfCluster,
   refusalOfForeignFile,
   showAddress,
-  storedIdentity,
 } from "../../../conformance/cluster/index.ts";
 import { conclusionOf, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
@@ -105,9 +105,9 @@ async function startNodes(run: Run): Promise<ExitCode> {
   const made = request.data ?? makeFolder();
   if (isFailure(made)) return exitWith(made, context);
   const folder = made;
-  // Start no node if any data folder was written by a newer version.
-  const newer = nodes.map((node) => storedIdentity(join(folder, node))).find(isFailure);
-  if (newer) return exitWith(newer, context);
+  // Start no node if any data folder is refused.
+  const refusal = refusalOfCluster({ folder, nodes, spare: system.spare });
+  if (refusal) return exitWith(refusal, context);
   const continues = nodes.some((node) => existsSync(join(folder, node)));
   try {
     const keyFile = request.key ?? join(folder, "key");

@@ -7,7 +7,7 @@ import {
   isFailure,
   openKey,
   parsePeers,
-  storedIdentity,
+  refusalOfFolder,
 } from "../../../conformance/cluster/index.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
@@ -60,8 +60,9 @@ async function runNode(name: string, request: NodeRequest, context: CommandConte
 
   const { data: folder, traceFile: trace, loseUnsynced, dieAfter } = request;
   const log = (line: string) => context.printLine(`${own} ${line}`);
-  const stored = storedIdentity(folder);
-  if (isFailure(stored)) return fail(stored);
+  // Before the key and the lock, so that a refusal changes nothing.
+  const refusal = refusalOfFolder(folder);
+  if (refusal) return fail(refusal);
   const keyFile = request.key ?? relative("", join(dirname(resolve(folder)), "key"));
   const key = openKey(keyFile, true);
   if (isFailure(key)) return fail(key);

@@ -21,7 +21,12 @@ export function lockFolder(folder: string): (() => void) | Failure {
         failure: `\`${folder}\` is in use by ${holderText(lock)}`,
         hint: `stop that node first; if process ${lock.pid} is not a node, delete \`${lock.path}\``,
       };
-    renameSync(draft, pidFile);
+    try {
+      renameSync(draft, pidFile);
+    } catch (error) {
+      lock();
+      throw error;
+    }
     return () => {
       rmSync(pidFile, { force: true });
       lock();

@@ -7,8 +7,9 @@ import { isDeepStrictEqual } from "node:util";
 import type { EventLine, FaultLine, Json } from "../../../base/log/index.ts";
 import { type Failure, isFailure } from "../outside/failure.ts";
 import { either, list, literal, natural, record, type Shape, text, truth } from "../outside/shape.ts";
-import { encodeRecord, firstRecordOf, scanRecords } from "./record-format.ts";
+import { encodeRecord, encodeRecords, firstRecordOf, headerLength, type Scan, scanRecords } from "./record-format.ts";
 import type { Storage } from "./storage.ts";
+import type { SyncMarker } from "./sync-marker.ts";
 
 /** New logs get this version. A log of release 7ab3765 has the same records under `log/1`, and keeps that number. */
 export const logVersion = "log/2";
@@ -85,6 +86,24 @@ export function refusalOfVersion(bytes: Buffer, path: string): Failure | undefin
   };
 }
 
+export interface Outline extends Omit<Scan, "contents"> {
+  readonly starts: number;
+  /** Whether the first invalid record is a snapshot. Those are written atomically, so a crash cannot tear them. */
+  readonly endsInSnapshot: boolean;
+}
+
+/** Verifies the checksums of a log, without decoding its records. */
+export function outlineOf(bytes: Buffer): Outline {
+  const begins = (content: Buffer, prefix: string) => content.toString("latin1", 0, prefix.length) === prefix;
+  const { contents, ...scan } = scanRecords(bytes, (content) => begins(content, '{"start":'));
+  const endsInSnapshot = begins(bytes.subarray(scan.end + headerLength), '{"record":{"disk":');
+  return { ...scan, starts: contents.filter(Boolean).length, endsInSnapshot };
+}
+
+export const unreadableText = "is not the log of a node, or its beginning is damaged";
+export const corruptionText = (at: number): string =>
+  `is corrupt at byte ${at}: that data was durable, and later records depend on it`;
+
 interface LogContents<R> extends Pick<NodeLog<R>, "entries" | "starts" | "torn"> {
   /** Undefined for a new log. */
   readonly identity: Identity | undefined;
@@ -110,15 +129,10 @@ export function readNodeLog<R>(
 
   const [first, ...rest] = contents;
   const found = identityShape(first);
-  if (first === undefined && !isTornIdentity(bytes, identity))
-    return refuse("is not the log of a node, or its beginning is damaged", "choose another data folder");
+  if (first === undefined && !isTornIdentity(bytes, identity)) return refuse(unreadableText);
   if (first !== undefined && !isDeepStrictEqual(found, { ...identity, lockstep: found?.lockstep }))
     return refuse(`is ${ownerOf(first)}`, hintFor(identity));
-  if (damagedAt !== undefined)
-    return refuse(
-      `is corrupt at byte ${damagedAt}: that data was durable, and later records depend on it`,
-      "restore the file, or retire this node: it must not run without data that it promised to keep",
-    );
+  if (damagedAt !== undefined) return refuse(corruptionText(damagedAt));
 
   const [entries, starts]: [Entry<R>[], Start[]] = [[], []];
   const known = either(startShape, record({ record: shape, events: list(lineShape) }));
@@ -136,11 +150,13 @@ export function openNodeLog<R>(
   identity: Identity,
   shape: Shape<R>,
   path: string,
+  marker?: SyncMarker,
 ): NodeLog<R> | Failure {
   const contents = readNodeLog(storage.read(), identity, shape, path);
   if (isFailure(contents)) return contents;
   const { identity: found, entries, starts, end, torn } = contents;
   let [length, synced] = [end, end];
+  const begun = [...starts];
   const write = (...contents: readonly unknown[]) => {
     const encoded = Buffer.concat(contents.map((content) => encodeRecord(content, synced)));
     storage.append(encoded);
@@ -149,12 +165,12 @@ export function openNodeLog<R>(
   const sync = () => {
     storage.sync();
     synced = length;
+    marker?.write({ starts: begun.length, length });
   };
   // Data that survived may not be synced yet, and from now on other nodes will depend on it.
   if (torn > 0) storage.truncate(end);
   else storage.sync();
   if (found === undefined) write(identity);
-  const begun = [...starts];
   return {
     entries,
     starts,
@@ -163,6 +179,7 @@ export function openNodeLog<R>(
       begun.push(start);
       write({ start });
       sync();
+      marker?.sync();
     },
     append: write,
     sync,
@@ -172,11 +189,17 @@ export function openNodeLog<R>(
     compact(...contents) {
       const kept = contents.map((content) => ({ record: content, events: [] }));
       const records = [found ?? identity, ...begun.map((start) => ({ start })), ...kept];
-      const bytes = Buffer.concat(records.map((one) => encodeRecord(one, 0)));
+      const bytes = encodeRecords(records);
+      // A crash leaves either log, so the marker must hold for both.
+      marker?.write({ starts: begun.length, length: Math.min(synced, bytes.length) });
+      marker?.sync();
       storage.replace(bytes);
       [length, synced] = [bytes.length, bytes.length];
     },
-    close: () => storage.close(),
+    close() {
+      marker?.close();
+      storage.close();
+    },
   };
 }
 

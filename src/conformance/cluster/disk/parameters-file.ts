@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { replaceFile } from "../../../files/index.ts";
 import { isObject, parseJson } from "../../../traces/input/index.ts";
 import { attempt, type Failure } from "../outside/failure.ts";
+import { refusalOfFormat } from "./format-version.ts";
 
 /** Values as `--set` takes them, by name. */
 export type DataParameters = Readonly<Record<string, string>>;
@@ -24,11 +25,10 @@ export function checkParameters(folder: string, parameters: DataParameters): Fai
   const text = attempt("data", `cannot read \`${path}\``, () => readFileSync(path, "utf8"));
   if (typeof text !== "string") return text;
   const parsed = parseJson(text);
-  const { lockstep, parameters: stored } = Object("value" in parsed ? parsed.value : undefined);
-  if (typeof lockstep === "string" && lockstep !== version) {
-    const failure = `\`${path}\` has the format ${lockstep}, from a newer version of Lockstep`;
-    return { about: "data", failure, hint: `this version reads ${version}: upgrade Lockstep` };
-  }
+  const content = "value" in parsed ? parsed.value : undefined;
+  const newer = refusalOfFormat(content, version, path);
+  if (newer) return newer;
+  const { lockstep, parameters: stored } = Object(content);
   if (lockstep !== version || !isObject(stored))
     return { about: "data", failure: `\`${path}\` is damaged`, hint: "copy it from another node's data folder" };
   const changed = Object.keys(parameters).filter(

@@ -13,7 +13,7 @@
 import { crc32 } from "node:zlib";
 import type { Json } from "../../../base/log/index.ts";
 
-const headerLength = 16;
+export const headerLength = 16;
 
 export function encodeRecord(content: unknown, synced: number): Buffer {
   const text = Buffer.from(JSON.stringify(content), "utf8");
@@ -51,11 +51,13 @@ export interface Scan {
   readonly damagedAt?: number;
 }
 
-/** Reads records from the start up to the first invalid one. */
-export function scanRecords(bytes: Buffer): Scan {
+const parse = (content: Buffer): Json => JSON.parse(content.toString("utf8"));
+
+/** Reads records from the start up to the first invalid one. `decode` converts their contents (default: from JSON). */
+export function scanRecords(bytes: Buffer, decode = parse): Scan {
   const contents: Json[] = [];
   let end = 0;
-  for (let record = recordAt(bytes, end); record; record = recordAt(bytes, end)) {
+  for (let record = recordAt(bytes, end, decode); record; record = recordAt(bytes, end, decode)) {
     contents.push(record.content);
     end = record.end;
   }
@@ -63,7 +65,7 @@ export function scanRecords(bytes: Buffer): Scan {
   return relyingRecordAfter(bytes, end) ? { contents, end, torn, damagedAt: end } : { contents, end, torn };
 }
 
-function recordAt(bytes: Buffer, at: number) {
+function recordAt(bytes: Buffer, at: number, decode = parse) {
   if (at + headerLength > bytes.length) return undefined;
   const length = bytes.readUInt32LE(at + 4);
   const end = at + headerLength + length;
@@ -71,7 +73,7 @@ function recordAt(bytes: Buffer, at: number) {
   if (length === 0 || end > bytes.length || synced > BigInt(at)) return undefined;
   if (crc32(bytes.subarray(at + 4, end)) !== bytes.readUInt32LE(at)) return undefined;
   try {
-    const content = JSON.parse(bytes.toString("utf8", at + headerLength, end)) as Json;
+    const content = decode(bytes.subarray(at + headerLength, end));
     return { content, end, synced: Number(synced) };
   } catch {
     return undefined;

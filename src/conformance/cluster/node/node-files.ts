@@ -8,6 +8,7 @@ import { uptime } from "node:os";
 import { dirname, join } from "node:path";
 import type { HeaderLine } from "../../../base/log/index.ts";
 import { syncFolderAndParents } from "../../../files/index.ts";
+import { prepareFolder } from "../disk/journal-loss.ts";
 import { lockFolder } from "../disk/node-lock.ts";
 import {
   type Identity,
@@ -19,6 +20,7 @@ import {
 } from "../disk/node-log.ts";
 import { checkParameters, type DataParameters, recordParameters } from "../disk/parameters-file.ts";
 import { createForgetfulStorage, openFile, type Storage } from "../disk/storage.ts";
+import { SyncMarker } from "../disk/sync-marker.ts";
 import { migrateJournal } from "../legacy/journal.ts";
 import type { LegacyProtocol } from "../legacy/protocol.ts";
 import { migrateTrace } from "../legacy/traces.ts";
@@ -91,6 +93,8 @@ function open<R>(
   header: (about: string) => HeaderLine,
 ): Omit<NodeFiles<R>, "release"> | Failure {
   const path = join(folder, "log");
+  const loss = attempt("data", `cannot use \`${folder}\``, () => prepareFolder(folder));
+  if (loss) return loss;
   const migration =
     legacy && attempt("data", `cannot migrate \`${path}\``, () => migrateJournal(path, identity, legacy));
   if (isFailure(migration)) return migration;
@@ -102,7 +106,7 @@ function open<R>(
     const file = openFile(path);
     syncFolderAndParents(folder);
     const storage = loseUnsynced ? createForgetfulStorage(file, tearAnywhere) : file;
-    return openOrClose(storage, () => openNodeLog(storage, identity, shape, path));
+    return openOrClose(storage, () => openNodeLog(storage, identity, shape, path, new SyncMarker(folder)));
   });
   if (isFailure(log)) return log;
   const refusal = (log.starts.length === 0 ? recordParameters : checkParameters)(folder, dataParameters);

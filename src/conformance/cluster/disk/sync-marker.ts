@@ -1,0 +1,66 @@
+/**
+ * The file `synced` in a data folder: a lower bound on what the journal holds. It is raised only after the journal was
+ * synced, so it needs no sync of its own: whichever value survives a power failure is true.
+ */
+import { closeSync, constants, existsSync, fdatasyncSync, openSync, readFileSync, writeSync } from "node:fs";
+import { join } from "node:path";
+import { replaceFile, syncFolder } from "../../../files/index.ts";
+import type { Failure } from "../outside/failure.ts";
+import { natural, record } from "../outside/shape.ts";
+import { refusalOfFormat } from "./format-version.ts";
+import { encodeRecord, firstRecordOf } from "./record-format.ts";
+
+export interface Synced {
+  /** The number of the node's starts. Until the first is recorded, nothing depends on the journal. */
+  readonly starts: number;
+  /** The length of the journal in bytes. */
+  readonly length: number;
+}
+
+const version = "synced/1";
+const shape = record({ starts: natural, length: natural });
+/** The size is fixed, so that an update allocates nothing. */
+const fileSize = 128;
+const pathIn = (folder: string): string => join(folder, "synced");
+const encode = (synced: Synced): Buffer => Buffer.concat([encodeRecord({ lockstep: version, ...synced }, 0)], fileSize);
+
+/** Undefined if there is no marker, as in a new folder or one of a release up to fca27e01. */
+export function readMarker(folder: string): Synced | Failure | undefined {
+  const path = pathIn(folder);
+  if (!existsSync(path)) return undefined;
+  const content = firstRecordOf(readFileSync(path));
+  // Only an update can be torn, and updates follow the first start.
+  return refusalOfFormat(content, version, path) ?? shape(content) ?? { starts: 1, length: 0 };
+}
+
+/** Replaces the marker atomically and durably. */
+export function replaceMarker(folder: string, synced: Synced): void {
+  replaceFile(pathIn(folder), encode(synced));
+}
+
+/** Updates the marker of a node that has started, in place. The first update opens the file. */
+export class SyncMarker {
+  readonly #folder: string;
+  #file: number | undefined;
+
+  constructor(folder: string) {
+    this.#folder = folder;
+  }
+
+  write(synced: Synced): void {
+    const bytes = encode(synced);
+    this.#file ??= openSync(pathIn(this.#folder), constants.O_WRONLY | constants.O_CREAT);
+    for (let at = 0; at < fileSize; ) at += writeSync(this.#file, bytes, at, fileSize - at, at);
+  }
+
+  sync(): void {
+    if (this.#file === undefined) return;
+    fdatasyncSync(this.#file);
+    syncFolder(this.#folder);
+  }
+
+  close(): void {
+    if (this.#file !== undefined) closeSync(this.#file);
+    this.#file = undefined;
+  }
+}

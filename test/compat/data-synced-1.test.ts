@@ -1,0 +1,54 @@
+/**
+ * The formats synced/1 and started-nodes/1 keep their meaning, and a loss is detected in folders that lack them. The
+ * fixture was written by `cluster two-phase-commit --nodes 1 --wait patience=600000 --do "prepare r1; run"`.
+ */
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { refusalOfCluster } from "../../src/conformance/cluster/index.ts";
+import { runProgram } from "../unit/conformance/cluster/run-program.ts";
+
+function copyOf(fixture: string) {
+  const folder = mkdtempSync(join(tmpdir(), "lockstep-compat-"));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  cpSync(join(import.meta.dirname, fixture), folder, { recursive: true });
+  const nodes = readdirSync(folder, { withFileTypes: true }).flatMap((one) => (one.isDirectory() ? [one.name] : []));
+  return { folder, nodes, log: join(folder, nodes[0]!, "log") };
+}
+
+it("a folder with a sync marker opens", async () => {
+  const args = ["cluster", "two-phase-commit", "--nodes", "1", "--data", ".", "--do", "outcome r1"];
+  const ended = await runProgram(args, { cwd: copyOf("synced-1/data").folder });
+  expect(ended).toMatchObject({ exit: 0, answers: ['r1: outcome outcome="Committed"'] });
+});
+
+it("it is refused without its last byte, and without all its nodes", () => {
+  const copy = copyOf("synced-1/data");
+  truncateSync(copy.log, readFileSync(copy.log).length - 1);
+  expect(refusalOfCluster(copy)?.failure).toContain("is truncated");
+  for (const node of copy.nodes) rmSync(join(copy.folder, node), { recursive: true });
+  expect(refusalOfCluster(copy)?.failure).toContain("is missing");
+});
+
+it.each([
+  "0f38c42/data/commit",
+  "7ab3765/data/commit",
+  "e7064343/stores/sharded-store",
+  "39a60717/clusters/raft",
+  "fca27e01/clusters/primary-backup",
+])("`%s` is refused once a node has lost its journal", (fixture) => {
+  const copy = copyOf(fixture);
+  const { log } = copy;
+  expect(refusalOfCluster(copy)).toBeUndefined();
+  for (const lose of [
+    () => truncateSync(log, readFileSync(log).indexOf("boot")),
+    () => writeFileSync(log, Buffer.alloc(500)),
+    () => truncateSync(log),
+    () => rmSync(log),
+    () => rmSync(join(log, ".."), { recursive: true }),
+  ]) {
+    lose();
+    expect(refusalOfCluster(copy)?.failure).toContain(log);
+  }
+});
