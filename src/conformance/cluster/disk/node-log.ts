@@ -69,7 +69,7 @@ const identityShape = record({ lockstep: literal(...readableVersions), protocol:
 export const identityIn = (bytes: Buffer): Identity | undefined => identityShape(firstRecordOf(bytes));
 
 /** Whether a log was cut off while its first record was written: it is then a prefix of that record. */
-export const isTornIdentity = (bytes: Buffer, identity: Identity): boolean =>
+const isTornIdentity = (bytes: Buffer, identity: Identity): boolean =>
   readableVersions.some((lockstep) => {
     const whole = encodeRecord({ ...identity, lockstep }, 0);
     return bytes.length < whole.length && whole.subarray(0, bytes.length).equals(bytes);

@@ -2,9 +2,9 @@
  * The file `synced` in a data folder: a lower bound on what the journal holds. It is raised only after the journal was
  * synced, so it needs no sync of its own: whichever value survives a power failure is true.
  */
-import { closeSync, constants, existsSync, fdatasyncSync, openSync, readFileSync, writeSync } from "node:fs";
+import { closeSync, constants, existsSync, fdatasyncSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { replaceFile, syncFolder } from "../../../files/index.ts";
+import { replaceFile, syncFolder, writeWhole } from "../../../files/index.ts";
 import type { Failure } from "../outside/failure.ts";
 import { natural, record } from "../outside/shape.ts";
 import { refusalOfFormat } from "./format-version.ts";
@@ -48,9 +48,8 @@ export class SyncMarker {
   }
 
   write(synced: Synced): void {
-    const bytes = encode(synced);
     this.#file ??= openSync(pathIn(this.#folder), constants.O_WRONLY | constants.O_CREAT);
-    for (let at = 0; at < fileSize; ) at += writeSync(this.#file, bytes, at, fileSize - at, at);
+    writeWhole(this.#file, encode(synced), 0);
   }
 
   sync(): void {

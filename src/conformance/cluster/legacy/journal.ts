@@ -5,7 +5,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import type { Json } from "../../../base/log/index.ts";
 import { replaceFile } from "../../../files/index.ts";
-import { type Identity, identityIn, isTornIdentity, readNodeLog } from "../disk/node-log.ts";
+import { type Identity, identityIn, readNodeLog } from "../disk/node-log.ts";
 import { encodeRecords } from "../disk/record-format.ts";
 import { type Failure, isFailure } from "../outside/failure.ts";
 import { keepOriginal } from "./original.ts";
@@ -27,8 +27,7 @@ export function migrateJournal(
   if (!existsSync(path)) return undefined;
   const bytes = readFileSync(path);
   const old: Identity = { ...identity, lockstep: "log/1", protocol: legacy.name };
-  const isTorn = isTornIdentity(bytes, old) && !isTornIdentity(bytes, identity);
-  if (!isTorn && identityIn(bytes)?.protocol !== legacy.name) return undefined;
+  if (identityIn(bytes)?.protocol !== legacy.name) return undefined;
   const log = readNodeLog(bytes, old, (record) => record as Json | undefined, path);
   if (isFailure(log)) return log;
   const disk = legacy.restore(log.entries.map(({ record }) => record));

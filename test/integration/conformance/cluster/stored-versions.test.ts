@@ -93,7 +93,6 @@ describe("an old journal", () => {
         disk: { currentTerm: 2, votedFor: null, log },
         hasRun: true,
       });
-    expect(reopen(journalWith(oldJournal.subarray(0, 40)))).toMatchObject({ disk: { log: [] }, hasRun: false });
   });
 
   it.each([
