@@ -165,7 +165,7 @@ const describe = (plan: FaultPlan, who: Span | undefined): Fault => ({
   total: plan.total,
   ...(plan.dropping && { dropsReplies: plan.dropping.replies }),
   ...(plan.kind === "crash" && !plan.restarts && { isPermanent: true }),
-  ...(plan.targets && { members: plan.targets.members }),
+  ...(plan.targets && { members: plan.targets.members, targets: plan.targets.names }),
   ...(plan.kind === "byzantine" && who && { who: spanText(who).replace(/\s+/g, " ") }),
   span: plan.span,
 });

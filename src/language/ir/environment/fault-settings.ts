@@ -106,6 +106,8 @@ function resolveByzantine(context: Context, names: Names, given: FaultSettings):
 /** The processes to which `who` restricts a crash, restart, pause or drift. */
 export interface Targets {
   readonly members: readonly string[];
+  /** The members and whole types, as they are listed. */
+  readonly names: readonly string[];
   readonly includes: (process: Expr) => Expr;
 }
 
@@ -144,5 +146,5 @@ export function targetsOf(
   const includes = (process: Expr): Expr => {
     return { kind: "logic", operator: "or", operands: tests.map((test) => test(process)), type: bool, span };
   };
-  return { members, includes };
+  return { members, names: nameList(who).map(({ text }) => text), includes };
 }

@@ -213,6 +213,8 @@ export interface Fault {
   readonly isPermanent?: true;
   /** The processes to which `who` restricts a crash, restart, pause or drift. */
   readonly members?: readonly string[];
+  /** The members and whole types that this `who` lists, which are the same at every size. */
+  readonly targets?: readonly string[];
   /** The source text of a Byzantine fault's `who`. */
   readonly who?: string;
   readonly span: Span;

@@ -130,28 +130,33 @@ const faultNouns: Readonly<Record<Fault["kind"], readonly [string, string, strin
   attacker: ["forgery by an attacker", "forgeries by an attacker", "attacker"],
 };
 
-function faultText(fault: Fault, { sizes, processes, messages, actions, byzantine }: Model): string {
-  const { kind, who, dropsReplies } = fault;
-  const of = fault.members ?? fault.of;
+function faultText(fault: Fault, { sizes, processes, messages, byzantine }: Model): string {
+  const { kind, who, dropsReplies, isPermanent, targets = fault.of } = fault;
   const { total, atOnce } = sizes!.ofFault(kind);
   const [one, many] = faultNouns[kind];
-  const remarks = (kind === "byzantine" && byzantine?.remarks) || [];
-  if (who) return [`the ${many} ${who}`, ...remarks.map((remark) => `(${remark})`)].join(" ");
   const atMost = (limit: Size | undefined) => {
     if (typeof limit === "number") return `at most ${plural(limit, one, many)}`;
     return limit === undefined ? `any number of ${many}` : `at most ${showSize(limit)} ${many}`;
   };
-  const isOfAll = [processes, messages].some((all) => all.length > 0 && all.every(({ name }) => of.includes(name)));
-  const isStop = kind === "crash" && !actions.some(({ repairs }) => repairs);
-  const details = [
-    ...(atOnce === undefined || kind === "byzantine" ? [] : [`at most ${showSize(atOnce)} at once`]),
-    ...(isStop ? ["without restart"] : []),
-    ...(dropsReplies ? ["drops replies"] : []),
-    ...remarks,
-  ];
+  const restriction = (words: string, names: readonly string[], all: readonly { readonly name: string }[]) =>
+    all.every(({ name }) => names.includes(name)) ? [] : [`${words} ${names.join(", ") || "nothing"}`];
+  const declared = messages.filter(({ isNotice }) => !isNotice);
+  const isOnMessages = kind === "loss" || kind === "duplication" || kind === "attacker";
+  const forged = byzantine?.forges.map(({ name }) => name) ?? [];
+  const details =
+    kind === "byzantine"
+      ? [
+          ...restriction(forged.length > 0 ? "forging only" : "forging", forged, declared),
+          ...(byzantine?.remarks ?? []),
+        ]
+      : [
+          ...(atOnce === undefined ? [] : [`at most ${showSize(atOnce)} at once`]),
+          ...(isPermanent ? ["without restart"] : []),
+          ...(dropsReplies ? [`drops ${dropsReplies.join(", ")}`] : []),
+        ];
   return [
-    atMost(kind === "byzantine" ? atOnce : total),
-    ...(isOfAll || of.length === 0 ? [] : [`of ${of.join(", ")}`]),
+    who ? `the ${many} ${who}` : atMost(kind === "byzantine" ? atOnce : total),
+    ...restriction("of", targets, isOnMessages ? declared : processes),
     ...(details.length === 0 ? [] : [`(${details.join(", ")})`]),
   ].join(" ");
 }
