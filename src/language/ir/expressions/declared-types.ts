@@ -147,7 +147,7 @@ export function declaredItemTypes(context: Context, set: Expr): ItemTypes {
       // What is removed does not widen a range. But in `(1..3) minus down`, the wider type of `down` may be meant.
       const isWithin = (one: Origin): boolean => own.some(({ type }) => includes(type, one.type));
       areInConflict ||= both.some((one) => one.source !== "range" && !isWithin(one));
-      return both.filter(isWithin);
+      return both.filter((one) => own.some(({ type }) => alwaysIncludes(context, type, one.type)));
     }
     const ranges = both.filter(({ source }) => source === "range");
     areInConflict ||= both.some(

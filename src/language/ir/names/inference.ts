@@ -46,7 +46,9 @@ export class Inference {
 
   /** Returns `local`, which has the type of its initial value, with the type found so far. */
   declare(name: Name, local: Local): Local {
-    const type = join(local.type, this.#types.get(name) ?? never);
+    const known = join(local.type, this.#types.get(name) ?? never);
+    // `join` copies a declared type without the formulas of its bounds. At another size, it may have grown.
+    const type = join(known, known);
     const inferred = { ...local, type };
     this.#types.set(name, type);
     this.#names.set(inferred, name);
