@@ -68,24 +68,30 @@ export function executeLoop(loop: Loop, start: Flow, interpreter: Interpreter): 
   run.check(start.path, () => areRowsDefined(loop.binders, loop.where, [], start.frame, evaluator));
   const rows = evaluator.rows(loop.binders, loop.where, start.frame);
   const selectors = returnsFrom(loop) ? undefined : selectorsOf(loop);
-  if (selectors && keepsMessagesApart(loop, selectors, evaluator))
-    return allAtOnce(loop, rows, selectors, start, interpreter);
-  const isUnrolled = isListed(rows.steps.item);
+  const isIndependent = selectors && keepsMessagesApart(selectors, evaluator);
+  const mayDependOnOrder = loop.unordered && (!isIndependent || waysToStop(loop, evaluator).size > 1);
   // It is a model error if their order matters. The analysis of that sees only the ranges of one size.
-  if (loop.unordered && (run.errorMode === "collect" || run.errorMode === "exclude") && !evaluator.types.isInstance)
+  if (mayDependOnOrder && (run.errorMode === "collect" || run.errorMode === "exclude") && !evaluator.types.isInstance)
     refuse("a loop over unordered members whose iterations may depend on their order");
+  if (isIndependent) return allAtOnce(loop, rows, selectors, start, interpreter);
+  const isUnrolled = isListed(rows.steps.item);
   return isUnrolled ? unrolled(loop, rows, start, interpreter) : approximated(loop, rows, start, interpreter);
 }
 
-/**
- * The iterations must not share a FIFO channel, nor the choice of the messages that a full network drops. Nor may their
- * order decide whether a `require` blocks the step or a full network cuts it.
- */
-function keepsMessagesApart({ body }: Loop, { messages }: Selectors, { model }: Evaluator): boolean {
-  const canBlock = allCodeIn(body).some(({ kind }) => kind === "require");
+/** How an iteration can end the step without an error. If there are two ways, the first iteration decides. */
+function waysToStop({ body }: Loop, { model }: Evaluator): ReadonlySet<string> {
+  const ways = allCodeIn(body).map((code) => {
+    if (code.kind === "require") return code.cuts ? "bound" : "block";
+    return code.kind === "send" && model.networks[code.message.network]!.overflow;
+  });
+  return new Set(ways.filter((way) => way === "block" || way === "bound"));
+}
+
+/** The iterations must not share a FIFO channel, nor the choice of the messages that a full network drops. */
+function keepsMessagesApart({ messages }: Selectors, { model }: Evaluator): boolean {
   return [...messages].every(([{ network }, [part]]) => {
     const { discipline, overflow } = model.networks[network]!;
-    return overflow !== "drop" && !(canBlock && overflow === "bound") && (discipline !== "fifo" || part === "to");
+    return overflow !== "drop" && (discipline !== "fifo" || part === "to");
   });
 }
 
