@@ -8,6 +8,7 @@
 import { spanText } from "../../base/source/index.ts";
 import {
   allCodeIn,
+  allCodeOf,
   type Code,
   canFail,
   compatible,
@@ -28,6 +29,7 @@ export function hasUnhashedCorrection(model: Model): boolean {
     allCodeIn([variables.map((variable) => variable.initial.value), initially]),
   );
   const refined = allCodeIn(abstractions.flatMap(({ actions }) => actions));
+  if (refined.some(triesActions)) return true;
   // The names in a setting of a theory's parameter were looked up in the theory.
   const settings = model.parameters
     .filter(({ isImported, shown }) => isImported && /\p{L}/u.test(shown.replace(/\b(True|False|None|Some)\b/g, "")))
@@ -36,6 +38,19 @@ export function hasUnhashedCorrection(model: Model): boolean {
     hasNewMeaning(expr) || settings.includes(unqualified(spanText(expr.span)));
   return [...initial, ...refined].filter(isExpr).some(isCorrected) || refined.filter(isExpr).some(wasMiscompiled);
 }
+
+/**
+ * Whether the model has `enabled` or `urgent`, but only in states from which the search takes those steps too. Those
+ * releases ignored a failure under them. For such a model that changes only the code, since the step itself fails.
+ */
+export function triesOnlySearchedSteps(model: Model): boolean {
+  const code = allCodeOf(model);
+  const inSteps = allCodeIn(model.actions.flatMap(({ body, rounds = [] }) => [body, rounds]));
+  const elsewhere = model.constraints.length > 0 ? code : inSteps;
+  return code.some(triesActions) && !elsewhere.some(({ kind }) => kind === "enabled");
+}
+
+const triesActions = ({ kind }: Code): boolean => kind === "enabled" || kind === "urgent";
 
 /**
  * Whether it has an initializer that waits for a later variable, a timer that does not start stopped, or a structured

@@ -124,6 +124,7 @@ export function assemble(model: Model, layout: Layout, options: AssemblyOptions 
     countsCuts: options.countsCuts,
     legacyOrbits: options.legacyOrbits,
     legacyLoops: options.legacyLoops,
+    legacyEnabled: options.legacyEnabled,
     ...(recording ? { atoms: recording.atoms, refinements: recording.refinements } : {}),
   });
   const addresses = defineRuntime(runtime, compiled, runtimeOptions);

@@ -129,6 +129,7 @@ function makeUnit(layout: Layout, module: ModuleBuilder, runtime: Runtime, optio
     marks: marks && { marks, offset: area.take(marks.count) },
     deadData: options.deadData,
     legacyLoops: options.legacyLoops,
+    legacyEnabled: options.legacyEnabled,
     sites: new Sites(),
     maxMemoEntries: options.maxMemoEntries,
     evaluate: evaluateForm,

@@ -101,7 +101,7 @@ export function createMachine(model: Model, observer?: Observer): Machine {
     property: (property, state, old) => {
       if (property.abstraction) return refinementOf(property).holds(state, old);
       const isOfStep = property.kind === "step invariant" && old !== undefined;
-      return isOfStep ? stepHolds(property.formula, state, old) : evaluateIn(property.formula, state, old);
+      return isOfStep ? stepHolds(property.formula, state, old) : evaluateIn(property.formula, state);
     },
     image: (property) => refinementOf(property),
     fits: ({ action, self, honest, needsForgery, where }, label) =>

@@ -151,13 +151,13 @@ function precondition(expr: StrictExpr, frame: Frame, evaluator: Evaluator): Ter
     case "index":
       return hasPath(value(expr.collection), [value(expr.index)]);
     case "enabled": {
-      // It is false if the action fails, which its encoding cannot express. That failure is a model error anyway.
       const self = expr.process && value(expr.process);
       return not(any(expr.actions().map((action) => evaluator.actions.canFail(action, frame.state, self))));
     }
     case "urgent":
-      // The interpreter does not fail here. The failure of an urgent action is a model error of that action.
-      return True;
+      return all(
+        evaluator.model.actions.map((one) => (one.urgent ? not(evaluator.actions.canFail(one, frame.state)) : True)),
+      );
     case "valueOf":
       return isCase(value(expr.option), 1);
     case "caseField":

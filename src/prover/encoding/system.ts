@@ -82,7 +82,6 @@ export class System {
 
   /** A search takes steps only from states that satisfy these. */
   constraints(state: State): readonly Term[] {
-    refuseEnabled(this.#model.constraints, "a `constraint`");
     return this.#model.constraints.map((constraint) => this.evaluator.term(constraint, frameOf(state)));
   }
 
@@ -99,8 +98,7 @@ export class System {
 
   /** Whether a property holds in `state`, or of the step from `old`. */
   holds(property: Property, state: State, old?: State): Term {
-    if (this.#model.constraints.length > 0) refuseEnabled(property.formula, "a model with a `constraint`");
-    if (!property.abstraction) return this.evaluator.term(property.formula, frameOf(state, old));
+    if (!property.abstraction) return this.evaluator.term(property.formula, frameFor(property, state, old));
     return within(property.span, () => {
       refuseEnabled(property.abstraction!.model.actions, "an abstract model");
       const abstract = new System(property.abstraction!.model, this.evaluator.types);
@@ -123,8 +121,8 @@ export class System {
 
   /** Whether evaluating a property's formula, or a constraint, is no model error. */
   isDefined(owner: Property | Expr, state: State, old?: State): Term {
-    const frame = frameOf(state, old);
-    if (!("formula" in owner)) return isDefined(owner, frame, this.evaluator);
+    if (!("formula" in owner)) return isDefined(owner, frameOf(state), this.evaluator);
+    const frame = frameFor(owner, state, old);
     if (!owner.abstraction) return isDefined(owner.formula, frame, this.evaluator);
     return all(
       this.#mappingOf(owner).map(([{ process }, expr]) => {
@@ -287,7 +285,7 @@ export class System {
     });
   }
 
-  /** A step that a bound cuts counts as enabled. A step that fails is a model error of the same state. */
+  /** A step that a bound cuts counts as enabled. If every step fails, so does `enabled`, and any value will do. */
   #isEnabled(action: Action, state: State, actor: Value | undefined): Term {
     if (action.kind === "duplication") refuse("`enabled` of a duplication");
     return Run.forSomeChoices("ignore", (run) => {
@@ -297,10 +295,11 @@ export class System {
   }
 }
 
-/**
- * `enabled` is false of an action that fails, but its encoding is then unreliable. It is therefore encoded only in
- * states from which a search takes that step, and reports the failure.
- */
+/** Only a step invariant sees the previous state. An `old` that a mapping brings into another property has no effect. */
+const frameFor = ({ kind }: Property, state: State, old: State | undefined): Frame =>
+  frameOf(state, kind === "step invariant" ? old : state);
+
+/** `enabled` is encoded only in the complete states of the model that is proved. */
 function refuseEnabled(code: CodeHolder, place: string): void {
   const found = allCodeIn(code).find(({ kind }) => kind === "enabled");
   if (found) refuse(`\`enabled\` in ${place}`, found.span);

@@ -184,8 +184,6 @@ function first(
     deadlocks ||
     hasTimelock ||
     verdicts.some((one) => one.every((name) => name === "violated" || name === "unreached"));
-  // An action that fails with an order error is not `enabled`, so a property that uses `enabled` may be violated before
-  // that error is found.
   const isFine = !isWrong && !graph.notes.orderShows && verdicts.every((one) => one.length === 1);
   if (isWrong && findings.length === 0) return ["a violation exists, but none was found"];
   if (isFine && findings.length > 0) return ["no violation exists, but one was found"];

@@ -173,8 +173,9 @@ export function timeSteps({ world, acts }: Environment, state: State, notes: Not
   ];
 }
 
+/** Whether time cannot pass. If an urgent action only fails, so does `tick`. */
 export const isHurried = (acts: readonly Act[], state: State, notes: Notes): boolean =>
-  acts.some((act) => act.on && act.isUrgent && trying(act, state, notes).some(({ kind }) => kind !== "failed"));
+  acts.some((act) => act.on && act.isUrgent && trying(act, state, notes).length > 0);
 
 /**
  * The steps of an action, for evaluating `enabled` or urgency. Throws `Undecided` if they depend on an iteration order.

@@ -26,7 +26,7 @@ import { read } from "./reads.ts";
 import { type RoundHandler, roundAct, roundHandlers } from "./rounds.ts";
 import { sending } from "./sending.ts";
 import { allStarts, declareGuardedStart, declareStarts, restored, type Starts } from "./starts.ts";
-import { type Expr, envIn, having, type Notes, type Run, type State, type Value } from "./state.ts";
+import { type Expr, envIn, having, type Notes, type Run, type State, Undecided, type Value } from "./state.ts";
 import { block, braced, change, doing, type Statement, textOf, timing } from "./statements.ts";
 import { valuesOf, write } from "./types.ts";
 import {
@@ -102,15 +102,14 @@ export function makeTwin(dice: Dice, style: ModelStyle): Twin {
     restore: (state, member) => restored(world, starts, state, member),
     onRestart: new Map(own.flatMap(({ kind, onRestart }) => (onRestart ? [[kind, restart(onRestart)]] : []))),
   };
-  world.enabled = (name, self, { state, notes }) =>
-    acts.some(
-      (act) =>
-        act.on &&
-        act.name === name &&
-        trying(act, state, notes).some(
-          ({ kind, label }) => kind !== "failed" && (self === undefined || label.self === self),
-        ),
-    );
+  world.enabled = (name, self, { state, notes }) => {
+    const steps = acts
+      .flatMap((act) => (act.on && act.name === name ? trying(act, state, notes) : []))
+      .filter(({ label }) => self === undefined || label.self === self);
+    // That is a model error, which the reference's expressions cannot have.
+    if (steps.length > 0 && steps.every(({ kind }) => kind === "failed")) throw new Undecided();
+    return steps.length > 0;
+  };
   const lines = () => [
     ...world.constants.map(({ text }) => `param ${text} = 7`),
     ...world.sorts.map(sortText),

@@ -12,9 +12,12 @@ import { when } from "../wasm/structure.ts";
 import { eachInstance } from "./instances.ts";
 import { runInstance } from "./run.ts";
 
+/** The result of an action's function if no branch completes, and some branch fails. */
+const failure = 2;
+
 /**
  * Generates code that tests whether some branch of one of the actions completes, for `process` or, if it is undefined,
- * for any member. A branch that a bound cuts off counts as enabled.
+ * for any member. A branch that a bound cuts off counts as enabled. It fails if none does, but some branch fails.
  */
 export function someCompletes(actions: readonly Action[], process: Expr | undefined, scope: Scope): Code {
   const { routine } = scope;
@@ -24,11 +27,17 @@ export function someCompletes(actions: readonly Action[], process: Expr | undefi
   const asked = actions.map((action) =>
     call(enabledFunction(action, routine), scope.state, member ? cellOf(member.value) : i32.const(-1)),
   );
-  const some = asked.reduceRight<Code>((rest, code) => when(code, i32.const(1), rest, "i32"), i32.const(0));
-  return [member?.before ?? [], some];
+  const some = (tests: readonly Code[], otherwise: Code): Code => [
+    member?.before ?? [],
+    tests.reduceRight<Code>((rest, test) => when(test, i32.const(1), rest, "i32"), otherwise),
+  ];
+  if (routine.unit.legacyEnabled) return some(asked, i32.const(0));
+  const results = routine.local();
+  const tests = asked.map((result) => i32.and(local.tee(results, i32.or(local.get(results), result)), i32.const(1)));
+  return [local.set(results, i32.const(0)), some(tests, [when(local.get(results), routine.fail()), i32.const(0)])];
 }
 
-/** Generates a function (state, member or −1) → 0 or 1. */
+/** Generates a function (state, member or −1) → 0, 1 or `failure`. */
 function enabledFunction(action: Action, { unit }: Routine): number {
   const name = `enabled ${action.id}`;
   const known = unit.functions.get(name);
@@ -49,12 +58,14 @@ function enabledFunction(action: Action, { unit }: Routine): number {
         : [],
     );
     const yes = ret(i32.const(1));
+    const result = unit.legacyEnabled ? undefined : routine.local();
+    const failed = result === undefined ? [] : local.set(result, i32.const(failure));
     const code = eachInstance(
       action,
       scope,
       {
         cut: () => yes,
-        failed: () => [],
+        failed: () => failed,
         ready: (instance, inner) => {
           const working: Scope = { ...inner, state: local.get(base), past: state, changes: true };
           return runInstance(action, instance, working, () => ({
@@ -64,7 +75,7 @@ function enabledFunction(action: Action, { unit }: Routine): number {
             ],
             completed: yes,
             cut: yes,
-            failed: [],
+            failed,
             end: [],
           }));
         },
@@ -72,7 +83,8 @@ function enabledFunction(action: Action, { unit }: Routine): number {
       local.get(1),
     );
     const start = local.set(base, i32.add(trial.base, i32.const(trial.offset)));
-    routine.finish([start, code, i32.const(0)], [i32.const(0), 0x0f]);
+    const no = result === undefined ? i32.const(0) : local.get(result);
+    routine.finish([start, code, no], [failed, ret(no)]);
   });
   return builder.index;
 }

@@ -107,6 +107,8 @@ export interface CompileOptions {
   readonly legacyOrbits?: boolean;
   /** Whether a loop scans all of a set, as in the code whose hash the checkpoints of earlier releases hold. */
   readonly legacyLoops?: boolean;
+  /** Whether an action that fails counts as disabled, as up to release 0.4.0. Such code is only hashed, and never run. */
+  readonly legacyEnabled?: boolean;
   /** Whether to record coverage marks. */
   readonly marks?: boolean;
   /** Whether to count cut steps by bound. `inside` then counts the states that it rejects. */

@@ -88,6 +88,7 @@ export interface Compilation {
   readonly deadData?: DeadData;
   /** See `CompileOptions`. */
   readonly legacyLoops?: boolean;
+  readonly legacyEnabled?: boolean;
   /** Absent if coverage is not recorded. */
   readonly marks?: MarkBuffer;
   /** An i64 global: the number of branches cut off. */

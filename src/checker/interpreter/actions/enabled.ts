@@ -4,12 +4,14 @@
  */
 import type { Action } from "../../../language/ir/index.ts";
 import { Scope } from "../expressions/scope.ts";
+import { ModelFailure } from "../states/failure.ts";
+import type { Failure } from "../states/steps.ts";
 import { actors, eachInstance } from "./instances.ts";
 import { endings } from "./run.ts";
 
 /**
  * Whether some branch of one of these actions completes, for `self` or, if that is undefined, for any process. A step
- * that a bound cuts counts as enabled.
+ * that a bound cuts counts as enabled. If none does but some branch fails, the question fails in the same way.
  */
 export function someCompletes(
   actions: readonly Action[],
@@ -18,6 +20,7 @@ export function someCompletes(
 ): boolean {
   const trying = { ...evaluator, isTrial: true, candidates: undefined };
   let found = false;
+  let failure: Failure | undefined;
   for (const action of actions) {
     for (const actor of actors(action)) {
       if (self !== undefined && actor !== undefined && actor !== self) continue;
@@ -25,15 +28,18 @@ export function someCompletes(
       const scope = new Scope(trying, view, { self: actor, memo });
       eachInstance(action, actor, scope, (instance, status) => {
         if (found || status.kind === "cut") found = true;
+        else if (status.kind === "failed") failure ??= status.failure;
         else if (status.kind === "ready") {
-          endings(instance, scope, ({ kind }) => {
-            if (kind === "completed" || kind === "cut") found = true;
+          endings(instance, scope, (ending) => {
+            if (ending.kind === "failed") failure ??= ending.failure;
+            else if (ending.kind !== "blocked") found = true;
           });
         }
       });
       if (found) return true;
     }
   }
+  if (failure) throw new ModelFailure(failure);
   return false;
 }
 

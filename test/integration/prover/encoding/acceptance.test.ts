@@ -14,7 +14,6 @@ it("accepts most bundled models, and most of their safety properties", { tags: "
   expect(properties).toBeGreaterThanOrEqual(347);
 });
 
-/** `enabled(fails)` is false, because the action has a model error. */
 const failing = "state log: Seq<Bool, 1> = []\naction fails { log[1] := True }\n";
 
 it.each([
@@ -23,8 +22,6 @@ it.each([
     "type Key = Set<0..2, 1>\nstate table: Map<Key, Bool> = { key: False for key in Key }",
   ],
   ["`enabled` in an initial condition", `${failing}initially ¬enabled(fails)`],
-  ["`enabled` in a `constraint`", `${failing}constraint ¬enabled(fails)`],
-  ["`enabled` in a model with a `constraint`", `${failing}constraint log ≠ []\ninvariant Ready: enabled(fails)`],
   [
     "`enabled` in an abstract model",
     `${failing}action add when enabled(fails) { log := [True] }\nmodel Concrete\nrefines Example with { log = [] }`,

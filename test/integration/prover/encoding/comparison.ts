@@ -12,7 +12,7 @@ import {
   type State,
   type Step,
 } from "../../../../src/checker/interpreter/index.ts";
-import { type Action, allCodeIn, type CodeHolder, type Model } from "../../../../src/language/ir/index.ts";
+import type { Action, Model } from "../../../../src/language/ir/index.ts";
 import type { MapShape } from "../../../../src/prover/encoding/shapes.ts";
 import type { Dice } from "../../../fuzz/soundness/dice.ts";
 import { type Compound, compound, type Datum, keyOf, partOf } from "../../../unit/prover/data.ts";
@@ -172,11 +172,10 @@ export class Comparison {
       const { kind, name } = property;
       if (kind === "reachable" || (!old && kind !== "invariant" && !(isStart && kind === "refinement"))) continue;
       if (old && this.#dice.between(1, this.#model.properties.length) > propertiesPerStep) continue;
-      if ([state, old ?? state].some((one) => this.#isUndecided(property.formula, one))) continue;
       // The encoding of a step invariant is stronger, because it does not exempt stuttering steps.
       const found = property.abstraction
         ? this.#machine.property(property, state, old)
-        : this.#machine.evaluate(property.formula, state, old);
+        : this.#machine.evaluate(property.formula, state, kind === "invariant" ? undefined : old);
       const formulas = this.#formulas.property(at, encoded, !!old);
       if (!formulas) continue;
       if ("failure" in found) {
@@ -204,12 +203,6 @@ export class Comparison {
     }
   }
 
-  /** If an action fails in a state, the encoding leaves open whether it is enabled. */
-  #isUndecided(code: CodeHolder, state: State): boolean {
-    const readsEnabled = allCodeIn(code).some(({ kind }) => kind === "enabled" || kind === "urgent");
-    return readsEnabled && this.#machine.expand(state).failures.length > 0;
-  }
-
   /** Returns the steps of each action that has some. */
   #compareActions(state: State): readonly (readonly Step[])[] {
     return this.#model.actions.flatMap((action, at) => {
@@ -218,7 +211,7 @@ export class Comparison {
         this.#formulas.encoded(at, "ignore"),
         failures.filter((one) => isEncoded(one.failure)),
       ];
-      if (encoded && !this.#isUndecided(action, state)) {
+      if (encoded) {
         if (steps.length > 0) this.#compareStep(encoded, state, this.#dice.one(steps));
         if (failures.length === 0 && encoded.isExact) this.#compareConverse(encoded, state, action, steps);
         if (errors.length > 0) this.#compareError(at, state, this.#dice.one(errors));
