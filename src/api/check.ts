@@ -2,6 +2,7 @@
 
 import { ignoredOptions, valueText } from "../base/options/index.ts";
 import { positionAt, type Diagnostic as SourceDiagnostic } from "../base/source/index.ts";
+import { Supervisor } from "../base/support/index.ts";
 import { explainFinding, fullNetworkHint, fullNetworkOf, verdictKind } from "../checker/counterexample/index.ts";
 import {
   checkJob,
@@ -220,13 +221,14 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
   if (invalid) throw diagnosticsError(caller, [invalid]);
   const ignored = ignoredOptions("check", requested, { syntax: "options" });
   for (const { message } of ignored) process.emitWarning(message, "LockstepWarning");
+  const watch = new Supervisor(libraryEnvironment(signal));
   try {
-    const [request, environment] = [{ ...defaultRequest, ...requested }, libraryEnvironment(signal)];
+    const request = { ...defaultRequest, ...requested };
     const { disk } = requested;
     const { value: result, diagnostics } =
       disk === undefined
-        ? { value: await checkJob(job, request, environment), diagnostics: [] }
-        : await checkJobOnDisk(job, { ...request, disk }, environment);
+        ? { value: await checkJob(job, request, watch.child(request)), diagnostics: [] }
+        : await checkJobOnDisk(job, { ...request, disk }, watch);
     if (!result) throw diagnosticsError(caller, diagnostics);
     signal?.throwIfAborted();
     const checks = checksOfResult(result);
@@ -238,6 +240,8 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
     if (error instanceof DisagreementError) throw new DisagreementError(error.disagreement, "options");
     const limit = limitOf(error);
     throw limit === undefined ? error : diagnosticsError(caller, [stoppedDiagnostic(limit)]);
+  } finally {
+    watch.end();
   }
 }
 

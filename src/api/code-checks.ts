@@ -1,6 +1,7 @@
 /** Shared by `lockstep` and `simulate`: time limits, warnings, and the `checks` on their results and errors. */
 
 import type { Stop } from "../base/row-search/index.ts";
+import type { CheckerSupervisor } from "../checker/driver/index.ts";
 import type { ProtocolWarning } from "../conformance/compare/index.ts";
 import type { CodeWarning } from "../instrumentation/interception/index.ts";
 import { stoppedWhileLoading, warningDetailLines } from "../output/report/conformance/index.ts";
@@ -14,7 +15,7 @@ import {
 } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { libraryEnvironment } from "./environment.ts";
-import { LimitedRunner } from "./internal/runner.ts";
+import { codeSupervisor } from "./internal/code-supervisor.ts";
 import { paint, width } from "./model-file.ts";
 
 /** The `checks` property of the results and errors of `lockstep` and `simulate`. */
@@ -48,5 +49,5 @@ export function errorWhileLoading(caller: Caller, suite: string, file: string, s
 }
 
 /** Creates the runner for one library call. The caller must call its `end` afterwards. */
-export const libraryRunner = (signal: AbortSignal | undefined, maxTime: number | undefined): LimitedRunner =>
-  new LimitedRunner(libraryEnvironment(signal), { maxTime });
+export const librarySupervisor = (signal: AbortSignal | undefined, maxTime: number | undefined): CheckerSupervisor =>
+  codeSupervisor(libraryEnvironment(signal), { maxTime });

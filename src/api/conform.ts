@@ -1,8 +1,8 @@
 /** The `conform` function: checks logs against a model from programs and tests. */
 
 import { fileURLToPath } from "node:url";
-import { isRecord } from "../base/support/index.ts";
-import { parseSettings, Supervisor, settingTexts } from "../checker/driver/index.ts";
+import { isRecord, Supervisor } from "../base/support/index.ts";
+import { parseSettings, settingTexts } from "../checker/driver/index.ts";
 import {
   type AssumedFaultItem,
   type KeyFailures,

@@ -26,7 +26,7 @@ import {
 } from "../output/report/conformance/index.ts";
 import { printableLines } from "../output/report/index.ts";
 import { type Caller, callerOf, errorAt } from "./caller.ts";
-import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";
+import { emittedWarnings, errorWhileLoading, librarySupervisor, type WithChecks, withChecks } from "./code-checks.ts";
 import { libraryEnvironment } from "./environment.ts";
 import { suitedSearches } from "./internal/inherited-settings.ts";
 import { compareSearches } from "./internal/searches.ts";
@@ -107,7 +107,7 @@ async function compare(
   const { config, set, maxStates, partial, ...others } = options;
   const strict =
     options.strict ?? isStrict(given, path, { ...options, processes, replay, maxTime, maxMemory, warnings }, files);
-  const runner = libraryRunner(signal, maxTime);
+  const runner = librarySupervisor(signal, maxTime);
   const searched = await compareSearches({
     protocol: {
       ...given,
@@ -121,7 +121,7 @@ async function compare(
     maxMemory: memoryFor({ maxMemory }, libraryEnvironment(signal)),
     syntax: "options",
     ...{ names, path, files, replay, runner, engine },
-  }).finally(() => runner.end());
+  }).finally(runner.end);
   if ("limit" in searched) throw errorWhileLoading(caller, "lockstep", path, searched);
   if ("problem" in searched) throw fail(searched.problem);
   if ("diagnostics" in searched) throw diagnosticsError(caller, searched.diagnostics);

@@ -1,6 +1,7 @@
 /** The `prove` function: proofs by induction from programs and tests. */
 
 import { type Diagnostic, reportableDiagnostics } from "../base/source/index.ts";
+import { Supervisor } from "../base/support/index.ts";
 import { parseSettings, settingTexts } from "../checker/driver/index.ts";
 import { createLibrary } from "../host/files.ts";
 import { disk } from "../host/host.ts";
@@ -81,8 +82,10 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
       throw diagnosticsError(caller, [{ rule: "unreadable-file", message: `cannot write \`${path}\`: ${failure}` }]);
   };
   const onQuery = request.smt2 === undefined ? undefined : queryWriter(request.smt2, save)(job);
-  const environment = { ...libraryEnvironment(signal), solver, onQuery, findLemmas };
-  const result = await proveJob(job, request, environment).finally(solver.close);
+  const watch = new Supervisor(libraryEnvironment(signal), request);
+  const result = await proveJob(job, request, { watch, solver, onQuery, findLemmas })
+    .finally(watch.end)
+    .finally(solver.close);
   signal?.throwIfAborted();
   const summary = summaryOf(result);
   const checks = checksOfProof(result, summary);

@@ -15,7 +15,7 @@ import {
 } from "../output/report/conformance/index.ts";
 import { allHold, printableLines } from "../output/report/index.ts";
 import { callerOf, errorAt } from "./caller.ts";
-import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";
+import { emittedWarnings, errorWhileLoading, librarySupervisor, type WithChecks, withChecks } from "./code-checks.ts";
 import { prepareCampaign } from "./internal/simulation.ts";
 import { isStrict } from "./internal/strictness.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
@@ -92,12 +92,12 @@ export async function simulate(
   signal?.throwIfAborted();
   const definition = { model: path, protocol: { ...sized, runs: { ...protocol.runs, ...set } }, file: caller.file };
   const strict = given.strict ?? isStrict(protocol, path, { ...given, warnings }, files);
-  const runner = libraryRunner(signal, maxTime);
+  const runner = librarySupervisor(signal, maxTime);
   try {
     const wanted = {
       ...{ config, set: [], fault: [], validate, strict, pinned: Object.keys(set ?? {}) },
       isOneRun: given.seed !== undefined && seeds === 1,
-      isTimeUp: () => runner.isTimeUp,
+      watch: runner,
     };
     const prepared = runner.runBriefly(() => prepareCampaign(definition, wanted, files));
     if ("stop" in prepared) throw errorWhileLoading(caller, "simulate", path, prepared.stop);

@@ -3,7 +3,7 @@
  * terminate a script on a timeout or SIGINT, even inside WebAssembly. So the work runs as such a script.
  */
 import { Script } from "node:vm";
-import type { CancellableResult } from "../checker/driver/index.ts";
+import type { CancellableResult } from "../base/support/index.ts";
 
 const name = Symbol.for("lockstep.cancellable");
 const script = new Script(`globalThis[Symbol.for("lockstep.cancellable")]()`);

@@ -4,10 +4,8 @@
  * terminates it through the inspector.
  */
 import { Worker } from "node:worker_threads";
-import type { CancellableResult } from "../checker/driver/index.ts";
+import { type CancellableResult, graceMilliseconds } from "../base/support/index.ts";
 
-/** Work gets this much time beyond the limit, as it does in a `Supervisor`. */
-export const graceMilliseconds = 500;
 /** If the main thread's timer is this late, the thread is busy. */
 const overdueMilliseconds = 250;
 const maxTimeout = 2 ** 31 - 1;

@@ -5,9 +5,10 @@
  */
 
 import { Worker } from "node:worker_threads";
+import { graceMilliseconds } from "../base/support/index.ts";
 import type { CheckerEnvironment } from "../checker/driver/index.ts";
 import { exitCodes } from "../output/report/index.ts";
-import { exitAfterVerdict, graceMilliseconds, terminateMainThread, type withDeadline } from "./deadline.ts";
+import { exitAfterVerdict, terminateMainThread, type withDeadline } from "./deadline.ts";
 import { addressSpaceLimit } from "./kernel-limits.ts";
 
 /** The functions of the host through which work is stopped. */

@@ -6,7 +6,7 @@ import { isAbsolute, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Jiti, JitiOptions } from "jiti";
 import { type Diagnostic, lineStarts, lineText, type Span } from "../base/source/index.ts";
-import { type Cancellable, Cancelled } from "../checker/search/index.ts";
+import { type Cancellable, Cancelled } from "../base/support/index.ts";
 import { loadingWithHooks } from "../instrumentation/interception/index.ts";
 import { readSource } from "./files.ts";
 import type { Host } from "./host.ts";

@@ -1,8 +1,7 @@
 /** Checks a protocol's code against a model file. Shared by the `lockstep` function and the `compare` command. */
 
 import type { OptionSyntax } from "../../base/options/index.ts";
-import type { Job } from "../../checker/driver/index.ts";
-import { settingTexts } from "../../checker/driver/index.ts";
+import { type CheckerSupervisor, type Job, settingTexts } from "../../checker/driver/index.ts";
 import {
   type ComparisonInput,
   compareWithModel,
@@ -22,10 +21,9 @@ import { emptySearchOf, mayModelReach } from "./empty-search.ts";
 import { hasAdaptedDesign, validateSequences, withSuitedSettings } from "./inherited-settings.ts";
 import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";
 import { compareRelaxed } from "./relaxed-comparison.ts";
-import type { LimitedRunner } from "./runner.ts";
 
 export interface ComparisonRequest extends Pick<ComparisonInput, "legacy" | "onCalls"> {
-  readonly runner: ComparisonInput["runner"] & Partial<Pick<LimitedRunner, "secondsLeft">>;
+  readonly runner: CheckerSupervisor;
   readonly protocol: Protocol;
   /** The named search to run, instead of one with the definition's own settings. */
   readonly search?: NamedSearch | undefined;
@@ -88,7 +86,7 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
   return {
     job,
     async run() {
-      const compared = await (protocol.strict ? run(new StrictRules()) : compareRelaxed(run, () => runner.secondsLeft));
+      const compared = await (protocol.strict ? run(new StrictRules()) : compareRelaxed(run, runner));
       if (!("result" in compared) || compared.result.kind !== "holds") return compared;
       const isAdapted = hasAdaptedDesign(protocol, path, selection, files);
       return { ...compared, result: await withDesignCheck(compared.result, job, protocol, runner, isAdapted) };

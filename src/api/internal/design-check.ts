@@ -2,9 +2,14 @@
  * Checks the invariants and assertions of the model to which code has been found to conform, with the same settings.
  * Lock-step itself runs without them, and without the ghosts that they read.
  */
-import type { Runner, Stop } from "../../base/row-search/index.ts";
 import { explainFinding } from "../../checker/counterexample/index.ts";
-import { checkInvariants, fairRefinements, isListed, type Job } from "../../checker/driver/index.ts";
+import {
+  type CheckerSupervisor,
+  checkInvariants,
+  fairRefinements,
+  isListed,
+  type Job,
+} from "../../checker/driver/index.ts";
 import { createMachine, isEvaluatorLimit } from "../../checker/interpreter/index.ts";
 import { isCutStep } from "../../conformance/compare/index.ts";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
@@ -20,7 +25,7 @@ import {
 } from "../../output/report/conformance/index.ts";
 import { splitTemporalProperty } from "../../traces/logs/index.ts";
 import { choicesOf, isLarge } from "../../traces/matching/index.ts";
-import { nestedEnvironment } from "./nested-environment.ts";
+import { modelSupervisor } from "./code-supervisor.ts";
 
 /** The limits on model states. */
 const minStates = { whole: 1_000_000, partial: 20_000 };
@@ -43,7 +48,7 @@ export async function withDesignCheck(
   result: ComparisonResult,
   job: Job,
   { maxStates = 0, unchecked = [], partialDesign = false }: Protocol,
-  runner: Runner,
+  runner: CheckerSupervisor,
   isAdapted: boolean,
 ): Promise<ComparisonResult> {
   const { statistics, asked } = result;
@@ -52,7 +57,6 @@ export async function withDesignCheck(
   const scope: DesignResult = { ...names, mayBeUnfinished: isPartial && !isAdapted };
   if (scope.properties.length === 0 && !scope.hasAssertions) return comparisonResult({ ...result, design: scope });
 
-  let stop: Stop | undefined;
   const machine = createMachine(model);
   const search = {
     maxStates: Math.max(
@@ -63,16 +67,14 @@ export async function withDesignCheck(
     mayBeTiny: statistics.pairs <= maxTinyProduct && !model.actions.flatMap(choicesOf).some(isLarge),
     isIgnored: isCutStep,
   };
-  const environment = nestedEnvironment(runner, (reached) => {
-    stop = reached;
-  });
-  const { findings, limit, found } = await checkInvariants(job, machine, search, environment);
+  const { findings, limit, found } = await checkInvariants(job, machine, search, modelSupervisor(runner));
+  const reached = limit === "time" ? limit : limit === "interrupted" ? (runner.limit ?? "memory") : "size";
   const finding = findings.find((one) => one.kind !== "error" || !isEvaluatorLimit(one.failure));
   const violation = finding && explainFinding(finding, machine);
   const design: DesignResult = {
     ...scope,
     violation: violation?.title ?? found?.[0],
-    limit: limit === undefined && (finding || findings.length === 0) ? undefined : (stop?.limit ?? "size"),
+    limit: limit === undefined && (finding || findings.length === 0) ? undefined : reached,
   };
   const warnings = designWarnings(result, design, violation);
   return comparisonResult({

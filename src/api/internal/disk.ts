@@ -1,15 +1,15 @@
 /** The options `disk` and `resume` of the `check` function. */
 import { fileURLToPath } from "node:url";
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
+import type { TimeLimit } from "../../base/support/index.ts";
 import {
-  type CheckerEnvironment,
+  type CheckerSupervisor,
   checkJob,
   identityOf,
   isResumable,
   type Job,
   type JobRequest,
   type JobResult,
-  Supervisor,
 } from "../../checker/driver/index.ts";
 import { openDiskFolder, storedSourcesIn } from "../../host/disk/disk-folder.ts";
 import type { IsStored } from "../../language/ir/index.ts";
@@ -35,18 +35,17 @@ export const resumedSources = ({ disk, resume }: DiskOptions): IsStored | undefi
 /** Checks one configuration in a folder. Returns diagnostics if the folder cannot be used. */
 export async function checkJobOnDisk(
   job: Job,
-  request: JobRequest & DiskOptions & { readonly disk: string | URL },
-  environment: CheckerEnvironment,
+  request: JobRequest & TimeLimit & DiskOptions & { readonly disk: string | URL },
+  watch: CheckerSupervisor,
 ): Promise<Phase<JobResult>> {
   const { disk, resume = false, checkpointEvery: checkpointSeconds } = request;
   const path = pathOf(disk);
   const wanted = { path, resume, checks: [identityOf(job, request)], checkpointSeconds, syntax: "options" as const };
-  const watch = new Supervisor(environment, request);
-  const { value: folder, diagnostics } = await openDiskFolder(wanted, watch).finally(() => watch.end());
+  const { value: folder, diagnostics } = await openDiskFolder(wanted, watch.child(request));
   if (!folder) return { diagnostics };
   let isFinished = false;
   try {
-    const result = await checkJob(job, { ...request, storageFolder: folder }, environment);
+    const result = await checkJob(job, { ...request, storageFolder: folder }, watch.child(request));
     isFinished = !isResumable(result.verdict.limit) && result.unfinished.length === 0;
     return { value: result, diagnostics };
   } finally {

@@ -1,18 +1,17 @@
 /** Decides whether the bounds of a lock-step search stopped the code so early that a pass would mean nothing. */
 
-import type { Runner } from "../../base/row-search/index.ts";
-import { reachesAny } from "../../checker/driver/index.ts";
+import { type CheckerSupervisor, reachesAny } from "../../checker/driver/index.ts";
 import { type ComparisonOutcome, type RaisedSettings, settingsThatAllow } from "../../conformance/compare/index.ts";
 import type { Model, Property } from "../../language/ir/index.ts";
 import type { EmptySearch } from "../../output/report/conformance/index.ts";
-import { nestedEnvironment } from "./nested-environment.ts";
+import { modelSupervisor } from "./code-supervisor.ts";
 
 /** `modelWith` loads the model with other values of its parameters and fault budgets. */
 export function emptySearchOf(
   { isComplete, isSearched, isActive, divergence, firstCut, claims }: ComparisonOutcome,
   model: Model,
   modelWith: (settings: RaisedSettings) => Model | undefined,
-  runner: Runner,
+  runner: CheckerSupervisor,
 ): EmptySearch | undefined {
   if (!isComplete || !isSearched || divergence || !firstCut) return undefined;
   if (isActive && !claims?.missed.length) return undefined;
@@ -25,6 +24,6 @@ export function emptySearchOf(
 export const mayModelReach = async (
   model: Model,
   [first, ...others]: readonly Property[],
-  runner: Runner,
+  runner: CheckerSupervisor,
 ): Promise<boolean> =>
-  first !== undefined && (await reachesAny(model, [first, ...others], nestedEnvironment(runner))) !== false;
+  first !== undefined && (await reachesAny(model, [first, ...others], modelSupervisor(runner))) !== false;

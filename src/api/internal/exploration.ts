@@ -3,7 +3,7 @@
 import { resolve } from "node:path";
 import type { OptionSyntax } from "../../base/options/index.ts";
 import type { Diagnostic } from "../../base/source/index.ts";
-import { type CheckerEnvironment, memoryFor } from "../../checker/driver/index.ts";
+import { type CheckerEnvironment, type CheckerSupervisor, memoryFor } from "../../checker/driver/index.ts";
 import { releaseServers } from "../../explore/databases/index.ts";
 import {
   exploreAsyncCode,
@@ -16,18 +16,19 @@ import {
 } from "../../explore/index.ts";
 import type { CaseSubject, FinishedCase, OperationSuite, SystemOutcome } from "../../explore/operations/index.ts";
 import { type Files, readSource, withTexts } from "../../host/files.ts";
+import { MemoryGuard } from "../../host/memory-guard.ts";
 import { pathOfModel } from "../../host/model-path.ts";
 import { roughDuration } from "../../output/report/index.ts";
 import type { FittedMachine } from "../../traces/logs/index.ts";
 import { sequencesProblem } from "../../traces/matching/index.ts";
+import { codeSupervisor } from "./code-supervisor.ts";
 import { fittedMachineOf, jobsOf } from "./jobs.ts";
-import { LimitedRunner } from "./runner.ts";
 
 /** A case of `operations` whose turn has come. */
 export interface DueCase {
   readonly subjects: readonly CaseSubject[];
   readonly index: number;
-  readonly runner: LimitedRunner;
+  readonly runner: CheckerSupervisor;
   explore(): Promise<FinishedCase>;
 }
 
@@ -44,8 +45,8 @@ export interface ExplorationHost {
   readonly scenario?: ScenarioSource;
   /** What `Date.now()` returned just after the options were built (default: now). */
   readonly realTime?: number;
-  /** The time limit that messages name, if `maxTime` is only the rest of it. */
-  readonly statedMaxTime?: number | undefined;
+  /** The reading of the clock from which `maxTime` counts (default: the start of the search). */
+  readonly started?: number;
   /** Covers the loading of the model. */
   readonly cancellable?: <T>(work: () => T) => T;
   /** How advice names options (default: `options`). */
@@ -61,7 +62,7 @@ export interface ExplorationHost {
 type Invalid = { readonly problem: string } | { readonly diagnostics: readonly Diagnostic[] };
 
 export async function runExploration(options: unknown, host: ExplorationHost): Promise<ExploredSystem | Invalid> {
-  const { scenario, statedMaxTime, realTime = Date.now(), cancellable = (work) => work() } = host;
+  const { scenario, started, realTime = Date.now(), cancellable = (work) => work() } = host;
   const settings = settingsOf(options, host.syntax ?? "options");
   if ("problem" in settings) return settings;
   const saved = settings.replay === undefined ? undefined : loadSavedFailure(settings.replay, host);
@@ -69,11 +70,11 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
   const { model } = settings;
   const machine = model === undefined ? undefined : cancellable(() => loadModel(model, settings, host));
   if (machine && !("take" in machine)) return machine;
-  let runner: LimitedRunner | undefined;
+  let runner: CheckerSupervisor | undefined;
   // All searches of `operations` share the time limit.
   const createRunner = () => {
-    runner ??= new LimitedRunner(host.environment, settings);
-    runner.limitMemory(memoryFor(settings, host.environment));
+    runner ??= codeSupervisor(host.environment, { maxTime: settings.maxTime, started });
+    runner.memory = new MemoryGuard(memoryFor(settings, host.environment));
     return runner;
   };
   const file = host.file ?? resolve("explore.js");
@@ -88,7 +89,7 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
     return releaseServers(settings.stores.values());
   };
   const source = { file, scenario, loadTools };
-  const input = { settings: { ...settings, statedMaxTime }, source, realTime, saved, machine, createRunner };
+  const input = { settings, source, realTime, saved, machine, createRunner };
   if (!settings.operations) {
     if (saved?.case) return { problem: "the saved failure is from a system with `operations`, and this one has none" };
     return exploreAsyncCode(input).finally(end);
@@ -100,7 +101,7 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
 /** Goes on after a failure, up to an interrupt or the time limit. */
 async function exploreCases(
   suite: OperationSuite,
-  runner: LimitedRunner,
+  runner: CheckerSupervisor,
   { environment, runCase = (due) => due.explore(), countTakenCases = () => 0 }: ExplorationHost,
 ): Promise<ExploredSystem> {
   const { subjects } = suite;

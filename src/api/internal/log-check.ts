@@ -1,8 +1,7 @@
 /** Reads a model and checks logs against it, for the command `conform` and for the library function. */
 
 import type { Diagnostic } from "../../base/source/index.ts";
-import type { Supervisor } from "../../checker/driver/index.ts";
-import { Cancelled } from "../../checker/search/index.ts";
+import type { Supervisor } from "../../base/support/index.ts";
 import { createLibrary, type Files } from "../../host/files.ts";
 import { type InputHost, openInput } from "../../host/open-input.ts";
 import { link, lower } from "../../language/ir/index.ts";
@@ -70,12 +69,7 @@ export async function checkLogs(
   const misuse = usageError(model, paths, options);
   if (misuse) return { kind: "refused", diagnostics: [{ rule: "usage", ...misuse }] };
   const name = model.unit.name.text;
-  const limitReached = () => watch.limit ?? (maxTime !== undefined && watch.seconds >= maxTime ? "time" : undefined);
-  const stopped = () => stoppedEarly({ limit: limitReached() ?? "time", phase: "reading" }, name, paths, maxTime);
-  const checkpoint = () => {
-    const limit = limitReached();
-    if (limit) throw new Cancelled(limit);
-  };
+  const stopped = () => stoppedEarly({ limit: watch.poll() ?? "time", phase: "reading" }, name, paths, maxTime);
   const files: (LogFile & { readonly close?: () => void })[] = [];
   try {
     for (const log of logs) {
@@ -83,7 +77,7 @@ export async function checkLogs(
         files.push(log);
         continue;
       }
-      const opened = await openInput(host, log, limitReached);
+      const opened = await openInput(host, log, watch.poll);
       if ("diagnostic" in opened) return { kind: "refused", diagnostics: [opened.diagnostic] };
       if ("stopped" in opened) return stopped();
       files.push({ path: log, open: opened.open, close: () => opened.close() });
@@ -94,7 +88,7 @@ export async function checkLogs(
     const request = {
       ...model,
       limits: { ...defaultLimits, places, work, gap },
-      checkpoint: maxTime === undefined ? undefined : checkpoint,
+      checkpoint: maxTime === undefined ? undefined : watch.throwIfStopped,
       cancellable: watch.cancellable,
     };
     const { path, open } = files[0]!;

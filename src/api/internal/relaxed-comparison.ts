@@ -2,6 +2,8 @@
  * Runs a search that is not strict. If it passes only without the strict rules, the result is that of the search without
  * them, with a warning for each rule that is responsible.
  */
+
+import type { Supervisor } from "../../base/support/index.ts";
 import {
   distinctWarnings,
   type ProtocolWarning,
@@ -22,16 +24,16 @@ const timeShare = 0.25;
 
 const passes = (outcome: Outcome): boolean => "result" in outcome && outcome.result.kind === "holds";
 
-export async function compareRelaxed(search: Search, secondsLeft: () => number | undefined): Promise<Outcome> {
+export async function compareRelaxed(search: Search, watch: Supervisor): Promise<Outcome> {
   const attempt = async (applied?: readonly StrictRule[]) => {
     const rules = new StrictRules(applied);
-    const reserve = (secondsLeft() ?? 0) * (1 - timeShare);
+    const clock = watch.child();
     let isAbandoned = false;
     const isOverBudget = (): boolean => {
-      isAbandoned ||= enlargingRules.some((rule) => rules.relevant.has(rule)) && secondsLeft()! < reserve;
+      isAbandoned ||= enlargingRules.some((rule) => rules.relevant.has(rule)) && clock.hasUsed(timeShare);
       return isAbandoned;
     };
-    const outcome = await search(rules, reserve > 0 ? isOverBudget : undefined);
+    const outcome = await search(rules, clock.secondsLeft ? isOverBudget : undefined);
     return { outcome, relevant: rules.relevant, finding: findingOf(outcome, isAbandoned) };
   };
 

@@ -1,7 +1,9 @@
 /** Runs lock-step searches one after another. Shared by the `lockstep` function and the `compare` command. */
 
 import type { Stop } from "../../base/row-search/index.ts";
+import type { CheckerSupervisor } from "../../checker/driver/index.ts";
 import type { LegacyOptions } from "../../conformance/compare/index.ts";
+import { MemoryGuard } from "../../host/memory-guard.ts";
 import type { SkippedSearch } from "../../output/report/conformance/index.ts";
 import {
   type ComparedFile,
@@ -11,13 +13,12 @@ import {
   prepareComparison,
 } from "./comparison.ts";
 import type { Definition } from "./definition.ts";
-import type { LimitedRunner } from "./runner.ts";
 
 export interface SearchesRequest extends Omit<ComparisonRequest, "search" | "runner"> {
   /** The names of the definition's searches to run. If empty, there is one search, with the definition's own settings. */
   readonly names: readonly string[];
   /** One runner serves all searches, so that its time limit covers them together. */
-  readonly runner: LimitedRunner;
+  readonly runner: CheckerSupervisor;
   /** The memory limit of each search, in bytes. */
   readonly maxMemory: number;
   /** Called when a search has ended, before the next one starts. */
@@ -85,12 +86,12 @@ export async function compareSearches(request: SearchesRequest): Promise<NotComp
   }
   const compared: ComparedFile[] = [];
   let cause: SkippedSearch["cause"] | undefined;
-  runner.limitMemory(maxMemory);
+  runner.memory = new MemoryGuard(maxMemory);
   for (const [at, search] of prepared.entries()) {
-    if (isOneOfSeveral) runner.beginPart(`search ${names[at]} (${at + 1} of ${names.length})`);
-    else if (names.length === 1) runner.beginPart(`search ${names[0]}`);
+    if (isOneOfSeveral) runner.enter(`search ${names[at]} (${at + 1} of ${names.length})`);
+    else if (names.length === 1) runner.enter(`search ${names[0]}`);
     const one = await runSearch(search, questions[at]!, at, prepared);
-    runner.clearProgress();
+    runner.clear();
     if ("diagnostics" in one) return one;
     if ("problem" in one) return isOneOfSeveral ? inSearch(one, names[at]!, at === 0) : one;
     if ("limit" in one) {

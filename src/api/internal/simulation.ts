@@ -1,7 +1,7 @@
 /** Sets up the campaign of `check simulate` and of the `simulate` function: its simulators, sizes and validation. */
 import type { Diagnostic } from "../../base/source/index.ts";
+import type { Supervisor } from "../../base/support/index.ts";
 import { parseSettings, settingTexts } from "../../checker/driver/index.ts";
-import { Cancelled } from "../../checker/search/index.ts";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import type { Campaign, ClusterSize, Simulator, ValidationMode } from "../../conformance/simulation/index.ts";
 import type { Files } from "../../host/files.ts";
@@ -19,7 +19,8 @@ export interface CampaignOptions extends RunOptions {
   readonly validate?: ValidationMode | undefined;
   /** Names of settings in the definition's `runs` that the user gave, like those in `set` and `fault`. */
   readonly pinned?: readonly string[];
-  isTimeUp(): boolean;
+  /** Stops the validation of a run. */
+  readonly watch?: Supervisor;
 }
 
 export interface PreparedCampaign extends Required<Pick<Campaign, "sizes" | "validate">> {
@@ -32,12 +33,12 @@ export function prepareCampaign(
   options: CampaignOptions,
   files: Files,
 ): PreparedCampaign | { readonly diagnostics: readonly Diagnostic[] } {
-  const { isOneRun, validate = isOneRun ? "all" : "sample", isTimeUp } = options;
+  const { isOneRun, validate = isOneRun ? "all" : "sample", watch } = options;
   const definition = { ...loaded, protocol: { ...loaded.protocol, strict: options.strict ?? loaded.protocol.strict } };
-  const checkpoint = () => {
-    if (isTimeUp()) throw new Cancelled("time");
+  const runOptions = {
+    ...options,
+    validation: validate === "none" ? undefined : { checkpoint: watch?.throwIfStopped },
   };
-  const runOptions = { ...options, validation: validate === "none" ? undefined : { checkpoint } };
   const own = prepareRuns(definition, runOptions, files);
   if ("diagnostics" in own) return own;
   const { simulator, model, models } = own;

@@ -4,8 +4,8 @@
 import { resolve } from "node:path";
 import { compareFile } from "../../api/internal/comparison.ts";
 import type { CodeResultEvent } from "../../api/internal/listener.ts";
-import { pollingRunner } from "../../base/row-search/index.ts";
 import { spanText, wordsOfText } from "../../base/source/index.ts";
+import { idleEnvironment } from "../../base/support/index.ts";
 import type { DivergenceContext } from "../../conformance/compare/index.ts";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import { canonicalText } from "../../conformance/protocol/runtime/index.ts";
@@ -108,10 +108,13 @@ function createValidator(
   const traces = replaySteps ? [replaySteps] : [];
   const resultsOf = (protocol: Protocol) => divergenceContext.calls.map((call) => resultOf(call, protocol));
   const before = resultsOf(question.protocol);
-  const runner = pollingRunner(() => {
+  const { supervisor } = watch;
+  // The copies end their own infinite loops, by counting the branches between two yields. Each yield reads the clock.
+  const now = (): number => {
     copies.resetBranchCount();
-    return watch.secondsLeft() <= 0;
-  });
+    return supervisor.environment.now();
+  };
+  const runner = supervisor.child({}, { ...supervisor.environment, cancellable: idleEnvironment.cancellable, now });
   const compare = async (protocol: Protocol, replay?: readonly string[]) => {
     // An edit can break the code in arbitrary ways, so treat any exception as a rejection.
     const compared = await compareFile({ ...question, protocol, replay, runner }).catch(() => undefined);

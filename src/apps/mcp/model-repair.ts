@@ -22,14 +22,13 @@ export function repairOfModel(
     const { job } = failure.result;
     const unit = link(job.path, library).value?.models.get(job.model.name);
     const select = selector(job.path, library, [...given, ...job.member], job);
-    return unit && ((watch) => repairModel(failure.result, unit, { ...watch, world: host, select }));
+    return unit && ((watch) => repairModel(failure.result, unit, { ...watch, select }));
   }
   if (failure.kind !== "diagnostics" || failure.diagnostics.some(({ fix }) => fix)) return undefined;
   const [error] = failure.diagnostics;
   const span = error?.span;
   if (!error || !span?.source.path.endsWith(".spec")) return undefined;
-  return (watch) =>
-    repairCompileError(error, span, { ...watch, world: host, select: selector(span.source.path, library, given) });
+  return (watch) => repairCompileError(error, span, { ...watch, select: selector(span.source.path, library, given) });
 }
 
 function selector(path: string, library: Library, given: readonly string[], job?: Job): RepairContext["select"] {

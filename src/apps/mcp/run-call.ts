@@ -5,6 +5,7 @@
 
 import type { CommandEvent, CommandListener } from "../../api/internal/listener.ts";
 import type { Fix } from "../../base/source/index.ts";
+import { Supervisor } from "../../base/support/index.ts";
 import type { Host } from "../../host/host.ts";
 import {
   createProgressLine,
@@ -39,19 +40,23 @@ export async function answerCall(
   const repair = implementation?.repair ?? (failure && repairOfModel(failure, call.settings, host));
   let latest = answer;
   if (repair && call.suggestSeconds > 0) {
-    const began = host.now();
     const line = createProgressLine(guardOutput(host.errors), "trying edits", host.now);
     const watch: RepairWatch = {
-      secondsLeft: () => call.suggestSeconds - (host.now() - began) / 1000,
+      supervisor: new Supervisor(host, { maxTime: call.suggestSeconds }),
       report(state) {
         line.show(`${state.tried} of ${state.candidates}`);
         latest = withSuggestions(answer, state);
         return send({ answer: latest, isFinal: false });
       },
     };
-    await repair(watch).catch((error) => {
-      latest = { ...latest, next: `${latest.next} The search for edits failed because of a bug in Lockstep: ${error}` };
-    });
+    await repair(watch)
+      .finally(watch.supervisor.end)
+      .catch((error) => {
+        latest = {
+          ...latest,
+          next: `${latest.next} The search for edits failed because of a bug in Lockstep: ${error}`,
+        };
+      });
   }
   await send({ answer: latest, isFinal: true });
 }

@@ -1,5 +1,7 @@
 /** Lets pausable work, which is synchronous, wait for an asynchronous result. */
-import type { Pausable, Runner, RunResult } from "./pausable.ts";
+
+import type { RunResult } from "../support/index.ts";
+import type { Pausable, Runner } from "./pausable.ts";
 
 export class Awaiting {
   #pending: (() => Promise<RunResult<unknown>>) | undefined;

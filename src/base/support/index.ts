@@ -1,5 +1,25 @@
-/** Assertions, memoization and tests of unknown values. Any other module may import this one. */
+/** Assertions, memoization, tests of unknown values and the supervisor. Any other module may import this one. */
 
 export { assert, InternalError, isOutOfMemoryError, unreachable } from "./assert.ts";
 export { cached } from "./cached.ts";
+export {
+  type CancellableResult,
+  type DiskProgress,
+  type Environment,
+  idleEnvironment,
+  type ProgressDisplay,
+  type ProgressStatistics,
+  type StopReason,
+} from "./environment.ts";
+export {
+  type Cancellable,
+  Cancelled,
+  graceMilliseconds,
+  millisecondsBetweenPauses,
+  type RunResult,
+  type SlicedWork,
+  type Stop,
+  Supervisor,
+  type TimeLimit,
+} from "./supervisor.ts";
 export { errorMessage, isRecord } from "./unknown-values.ts";

@@ -4,7 +4,7 @@
  * searches for a fair behaviour that does not meet it.
  */
 
-import { InternalError } from "../../base/support/index.ts";
+import { InternalError, type Supervisor } from "../../base/support/index.ts";
 import {
   type Fairness,
   type Model,
@@ -24,12 +24,10 @@ import {
 import type { Machine } from "../interpreter/index.ts";
 import {
   type AbstractBehaviour,
-  type Cancellable,
   type FairCore,
   findBehaviour,
   holdsByCore,
   type ParallelCaseSearch,
-  type Pause,
   planSearches,
   refinedGraph,
   type StateGraph,
@@ -44,8 +42,7 @@ interface RefinementContext {
   readonly graph: StateGraph;
   readonly core: FairCore;
   readonly numbering: Numbering;
-  readonly pause: Pause;
-  readonly cancellable: Cancellable;
+  readonly watch: Supervisor;
   readonly followed: TrackedMembers | undefined;
   readonly workersOn: (graph: StateGraph) => Promise<ParallelCaseSearch | undefined>;
 }
@@ -54,24 +51,24 @@ export async function decideAbstractFairness(
   machine: Machine,
   refinement: Property,
   abstract: AbstractBehaviour,
-  { graph, core, numbering, pause, cancellable, followed, workersOn }: RefinementContext,
+  { graph, core, numbering, watch, followed, workersOn }: RefinementContext,
 ): Promise<{ readonly verdict: PropertyResult; readonly finding?: Finding; readonly open?: "formula" }> {
   const { name } = refinement;
   const conditions = conditionsOf(refinement);
   const heldUp = new Set<string>();
-  const coreGraph = await core.stepsOf(graph, pause);
-  const refinedCore = coreGraph && cancellable(() => refinedGraph(coreGraph, abstract, conditions.length));
+  const coreGraph = await core.stepsOf(graph, watch);
+  const refinedCore = coreGraph && watch.cancellable(() => refinedGraph(coreGraph, abstract, conditions.length));
   const open: { readonly condition: Fairness; readonly formula: Formula }[] = [];
   const { members } = renamableParts(refinement.abstraction!.model.behaviours).fairness;
   for (const [at, condition] of conditions.entries()) {
     if (followed && !followed.has(members[at]!)) continue;
     const formula = fairnessFormula(condition, at);
-    if (!refinedCore || !(await holdsByCore(refinedCore.graph, formula, core, pause)))
+    if (!refinedCore || !(await holdsByCore(refinedCore.graph, formula, core, watch)))
       open.push({ condition, formula });
   }
   if (open.length === 0) return { verdict: { name, verdict: "holds" } };
-  const refined = cancellable(() => refinedGraph(graph, abstract, conditions.length));
-  const shared = { sideBySide: await workersOn(refined.graph), cancellable };
+  const refined = watch.cancellable(() => refinedGraph(graph, abstract, conditions.length));
+  const shared = { sideBySide: await workersOn(refined.graph) };
   planSearches(
     refined.graph,
     open.map(({ formula }) => [formula, true]),
@@ -79,15 +76,15 @@ export async function decideAbstractFairness(
   );
   for (const { condition, formula } of open) {
     const { fairness } = machine.model.behaviours;
-    const found = await findBehaviour(refined.graph, formula, true, fairness, pause, shared);
+    const found = await findBehaviour(refined.graph, formula, true, fairness, watch, shared);
     if (found.kind === "large") return { verdict: { name, verdict: "unknown" }, open: "formula" };
     if (found.kind === "stopped") return { verdict: { name, verdict: "unknown" } };
     if (found.kind === "none") {
       for (const one of found.heldUp) heldUp.add(one);
       continue;
     }
-    const trace = cancellable(() => traceOfLasso(refined.original(found.lasso), machine, numbering));
-    const problem = cancellable(() => validateFairnessViolation(trace, refinement, condition, machine));
+    const trace = watch.cancellable(() => traceOfLasso(refined.original(found.lasso), machine, numbering));
+    const problem = watch.cancellable(() => validateFairnessViolation(trace, refinement, condition, machine));
     if (problem !== undefined)
       throw new InternalError(`a behaviour was reported to violate the fairness of ${name}, but ${problem}`);
     const finding: Finding = {

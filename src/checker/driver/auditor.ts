@@ -3,10 +3,10 @@
  * repeat a whole search. So it compares a sample of states, with the user's own model and sizes. That makes the audit
  * an alarm for bugs in the engine, and not a proof that there are none (decision 0097).
  */
-import { isOutOfMemoryError } from "../../base/support/index.ts";
+import { isOutOfMemoryError, type SlicedWork, type Supervisor } from "../../base/support/index.ts";
 import type { Verdict } from "../counterexample/index.ts";
 import type { Label, Machine } from "../interpreter/index.ts";
-import { Cancelled, type PackedState, runInSlices, type SlicedWork } from "../search/index.ts";
+import type { PackedState } from "../search/index.ts";
 import type { AuditedSearch } from "./audit/audited-search.ts";
 import { Budget } from "./audit/budget.ts";
 import { GraphAudit } from "./audit/graph-audit.ts";
@@ -15,7 +15,6 @@ import { confirmWitnesses } from "./audit/witnesses.ts";
 import { atomsOf, type ImagedGraph } from "./graph.ts";
 import { stepLabelOf } from "./numbering.ts";
 import type { SearchRequest } from "./request.ts";
-import type { Supervisor } from "./supervisor.ts";
 
 /** This many states are compared even if they exceed the budget. In a family, each member gets at least one. */
 const minStates = 3;
@@ -78,15 +77,15 @@ export class Auditor {
     watch: Supervisor,
     work: (budget: Budget) => SlicedWork<T>,
   ): Promise<T> {
-    const budget = new Budget(transitions, this.#familySize, async () => {
+    const budget = new Budget(transitions, this.#familySize, () => {
       watch.show("auditing");
-      if (await watch.pause()) throw new Cancelled(watch.limit!);
+      return watch.pauseOrThrow();
     });
     const refinements = machine.model.properties.filter(({ abstraction }) => abstraction);
     const machines = [machine, ...refinements.map((refinement) => machine.image(refinement).machine)];
     for (const one of machines) one.watch(budget.observer);
     try {
-      return await runInSlices(work(budget), watch.cancellable);
+      return await watch.runInSlices(work(budget));
     } finally {
       for (const one of machines) one.watch(undefined);
     }

@@ -10,7 +10,7 @@ import type { PropertyDeclaration, Unit } from "../../language/syntax/tree.ts";
 import { couldFail, type Verdict, warningsOf } from "../counterexample/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
-import type { CheckerEnvironment } from "./environment.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import type { JobResult } from "./job-result.ts";
 import type { JobRequest, SearchRequest } from "./request.ts";
 import { checksProperty, isListed, type Job } from "./selection.ts";
@@ -54,7 +54,7 @@ export interface CheckedAxiom {
 type Search = Pick<JobResult, "verdict" | "warnings">;
 
 /**
- * Checks the axioms of `theories`. `jobs` are configurations of one model, and `environmentOf` gives the environment in
+ * Checks the axioms of `theories`. `jobs` are configurations of one model, and `supervisorOf` gives the supervisor under
  * which each is checked. After a violation, the remaining axioms are decided only with `continue`.
  * `withAllProperties` returns a job with the properties that its selection has left out.
  */
@@ -62,7 +62,7 @@ export async function checkAxioms(
   jobs: readonly Job[],
   theories: readonly Unit[],
   request: Omit<SearchRequest, "deadlock"> & Pick<JobRequest, "compares">,
-  environmentOf: (job: Job) => CheckerEnvironment,
+  supervisorOf: (job: Job) => CheckerSupervisor,
   withAllProperties: (job: Job) => Job | undefined,
 ): Promise<readonly CheckedAxiom[]> {
   const [first, ...others] = [...jobs].sort((a, b) => Number(isDefault(b)) - Number(isDefault(a)));
@@ -71,7 +71,7 @@ export async function checkAxioms(
   const search = oncePerJob(async (job): Promise<Search> => {
     const machine = createMachine(job.model);
     const asked = { ...request, deadlock: checksProperty("deadlock", job) };
-    const verdict = await checkModel(machine, asked, environmentOf(job));
+    const verdict = await checkModel(machine, asked, supervisorOf(job));
     // It is normal that one member of a family satisfies an axiom vacuously.
     const found = job.member.length > 0 ? [] : vacuityWarnings(machine, verdict, theories);
     return { verdict, warnings: [...job.warnings, ...found] };

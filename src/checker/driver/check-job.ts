@@ -4,14 +4,14 @@
  */
 
 import type { Diagnostic } from "../../base/source/index.ts";
+import { Cancelled } from "../../base/support/index.ts";
 import { defaultSampleAbove } from "../../language/ir/index.ts";
 import { type Finding, runScenario, verdictKind, warningsOf } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
-import { Cancelled } from "../search/index.ts";
 import { checkModel } from "./check-model.ts";
 import { measureCoverage } from "./coverage.ts";
-import type { CheckerEnvironment } from "./environment.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import { checkExpectation, countMismatch, missingViolation, unsoughtOutcomes, withoutCounts } from "./expectation.ts";
 import type { CounterexampleCache } from "./families/counterexamples.ts";
 import type { JobResult, UnfinishedTask } from "./job-result.ts";
@@ -21,10 +21,9 @@ import { withReleasedTexts } from "./released-checks.ts";
 import type { JobRequest, SearchRequest } from "./request.ts";
 import { continuesAfterViolation, identityOf } from "./search-identity.ts";
 import { checksProperty, type Job } from "./selection.ts";
-import { simulateModel } from "./simulate.ts";
+import { simulateModel, type WalkRequest } from "./simulate.ts";
 import { limitOf } from "./stopped.ts";
 import { type DiskUse, withDiskProgress } from "./storage-folder.ts";
-import { Supervisor } from "./supervisor.ts";
 import { planSymmetry } from "./symmetry.ts";
 import { type SearchWithWalks, withWalksAtLimit } from "./walks-at-limit.ts";
 
@@ -39,36 +38,33 @@ export const witnessesOf = ({ job, verdict }: JobResult): readonly Finding[] =>
     return property ? [{ kind: "liveness", property, trace: witness }] : [];
   });
 
-export async function checkJob(job: Job, request: JobRequest, environment: CheckerEnvironment): Promise<JobResult> {
-  const watch = new Supervisor(environment, request);
+export async function checkJob(
+  job: Job,
+  request: JobRequest & WalkRequest,
+  watch: CheckerSupervisor,
+): Promise<JobResult> {
+  const run = (checked: Job) => runWithAllProperties(checked, request, watch);
   try {
-    const result = await runWithAllProperties(job, request, environment, watch);
-    return await withReleasedTexts(result, (released) =>
-      runWithAllProperties(released, request, environment, watch, timeLeft(request, watch)),
-    );
+    return await withReleasedTexts(await run(job), run);
   } finally {
-    watch.end();
+    watch.clear();
   }
 }
 
-const timeLeft = ({ maxTime }: JobRequest, watch: Supervisor): number | undefined =>
-  maxTime && Math.max(0, maxTime - watch.seconds);
-
-async function runWithAllProperties(
-  job: Job,
-  request: JobRequest,
-  environment: CheckerEnvironment,
-  watch: Supervisor,
-  maxTime = request.maxTime,
-): Promise<JobResult> {
-  const result = await runJob(job, { ...request, maxTime }, environment, watch);
+async function runWithAllProperties(job: Job, request: JobRequest, watch: CheckerSupervisor): Promise<JobResult> {
+  const result = await runJob(job, request, watch);
   if (!isExpectedViolationAbsent(result, request)) return result;
   // The search looked only for the expected violation and did not find it, so the other properties still have to be
   // checked.
-  const whole = watch.cancellable(() => job.withAllProperties?.());
-  if (!whole || (request.engine === "compiled" && unsupportedFeaturesOfJobs([whole]).length > 0)) return result;
-  const second = await runJob(whole, { ...request, maxTime: timeLeft(request, watch) }, environment, watch);
-  return second.verdict.findings.length > 0 ? second : { ...second, mismatch: result.mismatch };
+  try {
+    const whole = watch.cancellable(() => job.withAllProperties?.());
+    if (!whole || (request.engine === "compiled" && unsupportedFeaturesOfJobs([whole]).length > 0)) return result;
+    const second = await runJob(whole, request, watch);
+    return second.verdict.findings.length > 0 ? second : { ...second, mismatch: result.mismatch };
+  } catch (error) {
+    if (!(error instanceof Cancelled)) throw error;
+    return { ...result, verdict: { ...result.verdict, limit: error.limit } };
+  }
 }
 
 /** Random walks cannot show that the expectation is stale, but they can still find another violation. */
@@ -90,12 +86,7 @@ export function refuteJob(job: Job, known: CounterexampleCache): JobResult | und
     : undefined;
 }
 
-async function runJob(
-  job: Job,
-  request: JobRequest,
-  environment: CheckerEnvironment,
-  watch: Supervisor,
-): Promise<JobResult> {
+async function runJob(job: Job, request: JobRequest, watch: CheckerSupervisor): Promise<JobResult> {
   const machine = watch.cancellable(() => createMachine(job.model));
   const renaming = watch.cancellable(() => planSymmetry(job, request));
   const { outcomes } = job.configuration;
@@ -110,14 +101,9 @@ async function runJob(
   const { sampleAbove = defaultSampleAbove } = request;
   const searched: Pick<JobResult, "guidedWalks" | "verdict" | "simulation" | "disk"> &
     Partial<Pick<JobResult, "machine">> = request.simulate
-    ? await simulateModel(machine, { ...asked, sampleAbove, job }, environment)
-    : await searchExhaustively(job, machine, asked, environment);
+    ? await simulateModel(machine, { ...asked, sampleAbove, job }, watch)
+    : await searchExhaustively(job, machine, asked, watch);
   const { verdict, simulation, disk, guidedWalks } = searched;
-  /** The request with its time limit reduced to the time that remains after the search. */
-  const remainingRequest = () => {
-    const { maxTime } = asked;
-    return { ...asked, ...(maxTime === undefined ? {} : { maxTime: Math.max(0, maxTime - watch.seconds) }) };
-  };
   const unfinished: UnfinishedTask[] = [];
   /** Runs a task that follows the search. If a limit ends it, the search's verdict stands and the task is listed as unfinished. */
   const runWithinLimit = async <T>(
@@ -125,7 +111,7 @@ async function runJob(
     work: () => T | Promise<T>,
   ): Promise<T | undefined> => {
     try {
-      if (verdict.limit === "interrupted" || watch.limit === "interrupted") throw new Cancelled("interrupted");
+      if (watch.limit === "interrupted") throw new Cancelled("interrupted");
       return await work();
     } catch (error) {
       const limit = limitOf(error);
@@ -135,12 +121,12 @@ async function runJob(
     }
   };
   const profiled = request.profile
-    ? await runWithinLimit("profile", () => profile(machine, verdict, remainingRequest(), environment))
+    ? await runWithinLimit("profile", () => profile(machine, verdict, asked, watch))
     : undefined;
   if (profiled?.limit === "time" || profiled?.limit === "interrupted")
     unfinished.push({ task: "profile", limit: profiled.limit });
   const measured = request.coverage
-    ? await runWithinLimit("coverage", () => measureCoverage(job.model, remainingRequest(), environment))
+    ? await runWithinLimit("coverage", () => measureCoverage(job.model, asked, watch))
     : undefined;
   if (measured?.limit) unfinished.push({ task: "coverage", limit: measured.limit });
   const runs =
@@ -164,7 +150,7 @@ async function runJob(
     job,
     machine: searched.machine ?? machine,
     // If time ran out before the scenarios finished, the verdict is inconclusive.
-    verdict: runs ? verdict : { ...verdict, limit: verdict.limit ?? "time" },
+    verdict: runs ? verdict : { ...verdict, limit: verdict.limit ?? watch.limit ?? "time" },
     simulation,
     ...(disk && { disk }),
     ...(guidedWalks && { guidedWalks }),
@@ -186,12 +172,18 @@ async function searchExhaustively(
   job: Job,
   machine: Machine,
   request: JobRequest & SearchRequest,
-  environment: CheckerEnvironment,
+  watch: CheckerSupervisor,
 ): Promise<Pick<JobResult, "verdict" | "guidedWalks" | "disk">> {
   const storage = request.storageFolder?.open(identityOf(job, request));
-  const shown = storage ? withDiskProgress(environment, storage) : environment;
+  const shown = watch.child({}, storage && withDiskProgress(watch.environment, storage));
   const search = () =>
-    withWalksAtLimit(machine, request, environment, (asked) => checkModel(machine, { ...asked, storage }, shown), job);
+    withWalksAtLimit(
+      machine,
+      request,
+      watch,
+      (asked) => checkModel(machine, { ...asked, storage }, shown).finally(shown.end),
+      job,
+    );
   if (!storage) return search();
   let result: SearchWithWalks;
   let disk: DiskUse;

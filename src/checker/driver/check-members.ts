@@ -4,11 +4,11 @@
  */
 import type { Phase } from "../../base/source/index.ts";
 import { checkJob, refuteJob, unsupportedFeaturesOfJobs } from "./check-job.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import { CounterexampleCache } from "./families/counterexamples.ts";
 import type { JobResult } from "./job-result.ts";
 import type { JobRequest } from "./request.ts";
 import type { Family, Job } from "./selection.ts";
-import type { Supervisor } from "./supervisor.ts";
 
 /**
  * Yields one result per member. If `mayRetrace` is set, replaying one member's counterexample may replace the search of
@@ -17,7 +17,7 @@ import type { Supervisor } from "./supervisor.ts";
 export async function* checkMembers(
   family: Family,
   request: JobRequest,
-  watch: Supervisor,
+  watch: CheckerSupervisor,
   mayRetrace: boolean,
   check = checkJob,
 ): AsyncGenerator<Phase<JobResult>> {
@@ -34,8 +34,7 @@ export async function* checkMembers(
     if (refuted) return { value: refuted, diagnostics };
     const errors = job && request.engine === "compiled" ? unsupportedFeaturesOfJobs([job]) : diagnostics;
     if (!job || errors.length > 0) return { diagnostics: errors };
-    const maxTime = request.maxTime && Math.max(0, request.maxTime - watch.seconds);
-    const result = await check(job, { ...request, maxTime, familySize: family.members.length }, watch.part(position));
+    const result = await check(job, { ...request, familySize: family.members.length }, watch.part(position));
     known?.keep(result.verdict, result.machine);
     return { value: result, diagnostics };
   }
@@ -58,7 +57,12 @@ interface Prepared extends Phase<Job> {
 const batchLimits = { seconds: 0.5, members: 64 };
 
 /** Prepares a batch of members starting at `from`, up to and including the first that needs a search. */
-function prepare(family: Family, from: number, known: CounterexampleCache | undefined, watch: Supervisor): Prepared[] {
+function prepare(
+  family: Family,
+  from: number,
+  known: CounterexampleCache | undefined,
+  watch: CheckerSupervisor,
+): Prepared[] {
   const until = watch.seconds + batchLimits.seconds;
   const prepared: Prepared[] = [];
   for (const member of family.members.slice(from, from + batchLimits.members)) {

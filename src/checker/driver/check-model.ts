@@ -5,24 +5,20 @@ import { stepClasses } from "../../language/ir/index.ts";
 import { type Verdict, verdictKind } from "../counterexample/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 import { Auditor } from "./auditor.ts";
-import type { CheckerEnvironment } from "./environment.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import { withInterpreterFallback } from "./fallback.ts";
 import { checkLiveness } from "./liveness.ts";
 import { needsGraph } from "./needs-graph.ts";
 import type { SearchRequest } from "./request.ts";
 import { checkSafety } from "./safety.ts";
 
-export async function checkModel(
-  machine: Machine,
-  request: SearchRequest,
-  environment: CheckerEnvironment,
-): Promise<Verdict> {
+export async function checkModel(machine: Machine, request: SearchRequest, watch: CheckerSupervisor): Promise<Verdict> {
   const classes = needsGraph(machine.model) ? stepClasses(machine.model) : undefined;
-  const result = await withInterpreterFallback(request, environment, async (asked) => {
+  const result = await withInterpreterFallback(request, watch, async (asked) => {
     const auditor = request.audit === "off" ? undefined : new Auditor(request.familySize);
     const audited = { ...asked, auditor };
-    const { verdict: safety, graph } = await checkSafety(machine, audited, environment, classes);
-    const verdict = classes ? await checkLiveness(machine, safety, graph, classes, audited, environment) : safety;
+    const { verdict: safety, graph } = await checkSafety(machine, audited, watch, classes);
+    const verdict = classes ? await checkLiveness(machine, safety, graph, classes, audited, watch) : safety;
     const isComplete = verdict.limit === undefined || verdict.limit === "bounds";
     if (isComplete && verdict.statistics.states === 0) return verdictWithoutStates(verdict);
     const audit = auditor ? auditor.counts : { states: 0, off: true };

@@ -28,7 +28,6 @@ import {
   type CompiledSearchOptions,
   type LevelObserver,
   type Outcome,
-  type Progress,
   type Resources,
   type SearchStorage,
   type StartWorker,
@@ -86,31 +85,22 @@ type Found = { readonly kind: "done" } & CompiledResult;
 const maxTableBytes = 4 * 2 ** 30;
 const maxTables = 4;
 
-export async function compileAndSearch(
-  machine: Machine,
-  request: CompiledRequest,
-  progress?: Progress,
-): Promise<CompiledResult> {
+export async function compileAndSearch(machine: Machine, request: CompiledRequest): Promise<CompiledResult> {
   // The search does not compute which steps are enabled in states just outside the constraints, so such models need a
   // second pass to build the graph. So does a disk-backed search.
   const isRecorded = !request.exact && !request.sorts && !request.disk && machine.model.constraints.length === 0;
   const classes = isRecorded ? request.classes : undefined;
-  let started: number | undefined;
-  let isRestarted = false;
-  /** All attempts share the time limit. */
-  const inRemainingTime = (layout: Layout, recorded: StepClasses | undefined): Promise<Found | CapacityOverflow> => {
-    isRestarted = started !== undefined;
-    const now = request.maxTime === undefined ? 0 : request.now();
-    started ??= now;
-    const maxTime = request.maxTime && Math.max(0, request.maxTime - (now - started) / 1000);
-    return attempt(machine, layout, { ...request, maxTime }, recorded, progress);
+  let attempts = 0;
+  const counted = (layout: Layout, recorded: StepClasses | undefined): Promise<Found | CapacityOverflow> => {
+    attempts += 1;
+    return attempt(machine, layout, request, recorded);
   };
   const search = async (layout: Layout): Promise<Found | CapacityOverflow> => {
-    const first = await inRemainingTime(layout, classes);
+    const first = await counted(layout, classes);
     if (!classes || !("outcome" in first) || first.outcome.kind === "holds" || first.outcome.limit !== "memory")
       return first;
     // Without the graph, the states alone may fit in memory.
-    const second = await inRemainingTime(layout, undefined);
+    const second = await counted(layout, undefined);
     if (!("outcome" in second)) return second;
     const { outcome } = second;
     const outOfMemoryAt = first.outcome.statistics.states;
@@ -123,7 +113,7 @@ export async function compileAndSearch(
   const saved = request.disk && savedAttempt(request.disk.storage);
   const slots = saved?.slots.map((count) => count ?? undefined);
   const found = await withSufficientCapacity(request.deadData?.model ?? machine.model, search, slots);
-  return { ...found, isRestarted };
+  return { ...found, isRestarted: attempts > 1 };
 }
 
 async function attempt(
@@ -131,7 +121,6 @@ async function attempt(
   layout: Layout,
   request: CompiledRequest,
   classes: StepClasses | undefined,
-  progress: Progress | undefined,
 ): Promise<Found | CapacityOverflow> {
   const { deadData, disk, sample } = request;
   const machine = deadData ? createMachine(deadData.model) : original;
@@ -158,8 +147,7 @@ async function attempt(
     deadData,
     recording: classes && recordingOf(model, classes),
   };
-  const make = () => assemble(model, layout, options);
-  const assembly = request.cancellable ? request.cancellable(make) : make();
+  const assembly = request.watch.cancellable(() => assemble(model, layout, options));
   const encode = (state: State) => layout.encode(toPlain(layout, state));
   const decode = (words: Uint32Array) => fromPlain(layout, machine, layout.decode(words));
   const engine = { assembly, encode, decode };
@@ -192,13 +180,8 @@ async function attempt(
   const trustsShortSignature = resumed && !hasUnhashedCorrection(original.model);
   const counting = withCutCounters(searchable, machine);
   const found = await (disk && saved
-    ? searchOnDisk(
-        counting,
-        engine,
-        { ...observed, storage: disk.storage, attempt: saved, trustsShortSignature },
-        progress,
-      )
-    : searchCompiled(counting, engine, observed, progress));
+    ? searchOnDisk(counting, engine, { ...observed, storage: disk.storage, attempt: saved, trustsShortSignature })
+    : searchCompiled(counting, engine, observed));
   if ("crowded" in found && found.crowded === needsDeadData) throw new ReductionAbandoned();
   if (!("outcome" in found)) return found;
   const { kind, outcome, resources, marks, graph: built } = found;

@@ -8,9 +8,8 @@ import type { Model } from "../../language/ir/index.ts";
 import { type Coverage, CoverageCounter, coverageOf } from "../counterexample/index.ts";
 import { asSearchable, createMachine, type Failure, type Label, type State, type Step } from "../interpreter/index.ts";
 import { search } from "../search/index.ts";
-import type { CheckerEnvironment } from "./environment.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import type { SearchRequest } from "./request.ts";
-import { Supervisor } from "./supervisor.ts";
 
 /** The maximum number of states to expand, unless `maxStates` asks for more. */
 const defaultMaxStates = 300_000;
@@ -23,7 +22,7 @@ interface MeasuredCoverage extends Coverage {
 export async function measureCoverage(
   model: Model,
   request: SearchRequest,
-  environment: CheckerEnvironment,
+  watch: CheckerSupervisor,
 ): Promise<MeasuredCoverage> {
   const counter = new CoverageCounter();
   const maxExpanded = Math.max(defaultMaxStates, request.maxStates ?? 0);
@@ -54,27 +53,17 @@ export async function measureCoverage(
       return expansion;
     },
   };
-  const watch = new Supervisor(environment, request);
   watch.enter("coverage");
-  const { continue: continueAfterViolation, maxStates, maxDepth, maxTime, deadlock } = request;
-  try {
-    const outcome = await search<State, Step, Label, Failure>(
-      limited,
-      {
-        continueAfterViolation,
-        maxStates,
-        maxDepth,
-        maxTime,
-        deadlock,
-        now: () => environment.now(),
-        cancellable: watch.cancellable,
-      },
-      watch.progress,
-    );
-    const limit = outcome.kind === "holds" ? undefined : outcome.limit;
-    const coverage = coverageOf(model, counter, expanded, isCut || limit !== undefined);
-    return limit === "time" || limit === "interrupted" ? { ...coverage, limit } : coverage;
-  } finally {
-    watch.end();
-  }
+  const { continue: continueAfterViolation, maxStates, maxDepth, deadlock } = request;
+
+  const outcome = await search<State, Step, Label, Failure>(limited, {
+    continueAfterViolation,
+    maxStates,
+    maxDepth,
+    deadlock,
+    watch,
+  });
+  const limit = outcome.kind === "holds" ? undefined : outcome.limit;
+  const coverage = coverageOf(model, counter, expanded, isCut || limit !== undefined);
+  return limit === "time" || limit === "interrupted" ? { ...coverage, limit } : coverage;
 }

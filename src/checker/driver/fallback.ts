@@ -1,7 +1,7 @@
 /** Checks a small model with the interpreter where the system does not let the compiled engine run. */
 import type { Verdict } from "../counterexample/index.ts";
 import { hasWebAssembly } from "../engine/index.ts";
-import type { CheckerEnvironment } from "./environment.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import type { SearchRequest } from "./request.ts";
 
 /** The interpreter has no memory budget, so it gets a number of states, before and instead of the compiled engine. */
@@ -13,22 +13,17 @@ const maxInterpretedStates = { before: 10_000, instead: 100_000 };
  */
 const ampleAddressSpace = 2 ** 38;
 
-/** Calls `check` with the request, or with one for the interpreter. All calls share the time limit. */
+/** Calls `check` with the request, or with one for the interpreter. */
 export async function withInterpreterFallback(
   request: SearchRequest,
-  environment: CheckerEnvironment,
+  watch: CheckerSupervisor,
   check: (request: SearchRequest) => Promise<Verdict>,
 ): Promise<Verdict> {
   if (request.engine === "interpreter") return check(request);
-  const started = request.maxTime ? environment.now() : 0;
-  const remaining = (): SearchRequest => ({
-    ...request,
-    maxTime: request.maxTime && Math.max(0, request.maxTime - (environment.now() - started) / 1000),
-  });
   const interpret = async (fallback: Verdict["fallback"], states: number): Promise<Verdict> => {
     const maxStates = Math.min(states, request.maxStates ?? states);
     const verdict = await check({
-      ...remaining(),
+      ...request,
       engine: "interpreter",
       maxStates,
       renaming: undefined,
@@ -40,10 +35,10 @@ export async function withInterpreterFallback(
   };
   const { before, instead } = maxInterpretedStates;
   if (!hasWebAssembly()) return interpret("no-webassembly", instead);
-  const isLimited = (environment.computer?.addressSpaceLimit?.() ?? ampleAddressSpace) < ampleAddressSpace;
+  const isLimited = (watch.environment.computer?.addressSpaceLimit?.() ?? ampleAddressSpace) < ampleAddressSpace;
   const first = isLimited && !request.storage ? await interpret("address-space", before) : undefined;
   if (first && !first.isAllocationRefused) return first;
-  const verdict = await check(first ? remaining() : request);
+  const verdict = await check(request);
   if (!verdict.isAllocationRefused || verdict.findings.length > 0 || verdict.statistics.states >= instead)
     return verdict;
   const second = await interpret(isLimited ? "address-space" : "allocation", instead);

@@ -1,11 +1,10 @@
 /** Converts the violations that a search reports into findings, each with its property and a trace. */
 
-import { assert } from "../../base/support/index.ts";
+import { assert, type Supervisor } from "../../base/support/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { type Finding, reorder, type Trace } from "../counterexample/index.ts";
 import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
 import type { Violation } from "../search/index.ts";
-import type { Supervisor } from "./supervisor.ts";
 
 /** Converts a violation to a finding, keeping the steps in the order in which the search found them. */
 export function findingOf(violation: Violation<State, Step, Label, Failure>, { model }: Machine): Finding {

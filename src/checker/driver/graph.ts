@@ -26,11 +26,10 @@ import {
   shiftFor,
 } from "../search/index.ts";
 import { fairRefinements } from "./abstract-fairness.ts";
-import type { CheckerEnvironment } from "./environment.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import type { Naming } from "./numbering.ts";
 import { fromPlain, toPlain } from "./plain-states.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
-import type { Supervisor } from "./supervisor.ts";
 import { renamingsAmong } from "./symmetry.ts";
 import { workerCount } from "./worker-count.ts";
 
@@ -63,8 +62,7 @@ export async function writeGraph(
   classes: StepClasses,
   { statistics, symmetry }: Verdict,
   request: SearchRequest,
-  environment: CheckerEnvironment,
-  watch: Supervisor,
+  watch: CheckerSupervisor,
 ): Promise<ImagedGraph | "memory" | undefined> {
   const { model } = machine;
   const known = graphSize(model, statistics);
@@ -81,7 +79,7 @@ export async function writeGraph(
       steps: known.steps * statesPerOrbit,
       hasMore: known.hasMore || sorts.length > 0,
     };
-    const result = await attempt(machine, classes, size, followed, request, environment, watch);
+    const result = await attempt(machine, classes, size, followed, request, watch);
     if (!("kind" in result)) return result;
     if (result.kind === "memory") return "memory";
     if (result.kind === "stopped") return undefined;
@@ -97,8 +95,7 @@ async function attempt(
   size: GraphSize,
   followed: TrackedMembers | undefined,
   request: SearchRequest,
-  environment: CheckerEnvironment,
-  { pause, cancellable }: Supervisor,
+  watch: CheckerSupervisor,
 ): Promise<ImagedGraph | { readonly kind: "memory" | "stopped" | "larger" | "names matter" }> {
   const { model } = machine;
   const refinements = fairRefinements(model);
@@ -106,7 +103,7 @@ async function attempt(
   const labels = labelsOf(model, classes);
   const { states } = size;
   const shift = shiftFor(states, labels.length);
-  const initial = cancellable(() => machine.initialStates().states);
+  const initial = watch.cancellable(() => machine.initialStates().states);
   return withSufficientCapacity(model, async (layout) => {
     const kept = request.exact ? states * layout.wordCount * 4 : 0;
     if (graphTableBytes(states) + kept > maxTableBytes) return { kind: "memory" } as const;
@@ -120,10 +117,10 @@ async function attempt(
         shift,
         exact: request.exact,
       });
-    const assembly = cancellable(() => assemble(states));
-    const bytesLeft = memoryFor(request, environment) - graphBuildBytes(assembly, size, shift === undefined);
+    const assembly = watch.cancellable(() => assemble(states));
+    const bytesLeft = memoryFor(request, watch.environment) - graphBuildBytes(assembly, size, shift === undefined);
     if (bytesLeft < 0) return { kind: "memory" } as const;
-    const { computer } = environment;
+    const { computer } = watch.environment;
     const workers = workerCount({ ...request, cores: computer?.cores }, bytesLeft, workerSettings.bytes);
     const from = request.spreadFrom ?? workerSettings.from;
     const help =
@@ -150,13 +147,13 @@ async function attempt(
         exchanges: naming.followed.adjacentSwaps(places.names),
       });
     const written = await buildCompiledGraph(
-      { assembly, encode, annotations, help, cancellable },
+      { assembly, encode, annotations, help },
       initial,
       size,
       labels,
       seed,
       atomCount,
-      pause,
+      watch,
     );
     if (written.kind !== "graph") return written;
     const representativeOf = (state: State): State => {

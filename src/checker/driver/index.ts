@@ -5,7 +5,7 @@ export { DisagreementError } from "./audit/disagreement.ts";
 export { type AxiomVerdict, axiomsOf, type CheckedAxiom, checkAxioms } from "./axioms.ts";
 export { checkJob, hasShortestTraces, unsupportedFeaturesOfJobs, witnessesOf } from "./check-job.ts";
 export { checkMembers } from "./check-members.ts";
-export type { CancellableResult, CheckerEnvironment, ProgressDisplay, ProgressStatistics } from "./environment.ts";
+export type { CheckerEnvironment, CheckerSupervisor } from "./environment.ts";
 export type { Expectation } from "./expectation.ts";
 export { checkInvariants } from "./invariants.ts";
 export type { JobResult } from "./job-result.ts";
@@ -34,7 +34,7 @@ export {
   uniqueDiagnostics,
 } from "./selection.ts";
 export { parseSettings, settingTexts } from "./settings.ts";
-export { type RemoteWalks, type Simulation, takeWalkBlocks, type WalkEnvironment } from "./simulate.ts";
+export { type RemoteWalks, type Simulation, takeWalkBlocks } from "./simulate.ts";
 export { LimitReached, limitOf, stoppedDiagnostic } from "./stopped.ts";
 export {
   type DiskUse,
@@ -43,5 +43,4 @@ export {
   type SearchIdentity,
   type StorageFolder,
 } from "./storage-folder.ts";
-export { Supervisor } from "./supervisor.ts";
 export { processBytes, workerCount } from "./worker-count.ts";

@@ -2,7 +2,7 @@
 import type { Finding, Verdict } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import type { Machine } from "../interpreter/index.ts";
-import type { CheckerEnvironment } from "./environment.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import { withInterpreterFallback } from "./fallback.ts";
 import { defaultRequest, type SearchRequest } from "./request.ts";
 import { checkSafety } from "./safety.ts";
@@ -28,16 +28,16 @@ export async function checkInvariants(
   job: Job,
   machine: Machine,
   { maxStates, mayBeTiny, isIgnored }: InvariantSearch,
-  environment: CheckerEnvironment,
+  watch: CheckerSupervisor,
 ): Promise<Verdict> {
   const { model } = machine;
   const search = async (options: Partial<SearchRequest>): Promise<Verdict> => {
     const verdict = await withInterpreterFallback(
       { engine: "compiled", continue: false, deadlock: false, exact: false, workers: 1, ...options },
-      environment,
+      watch,
       async (request) => {
         const limit = request.engine === "interpreter" ? Math.ceil(maxStates / interpreterSlowdown) : maxStates;
-        return (await checkSafety(machine, { maxStates: limit, ...request }, environment)).verdict;
+        return (await checkSafety(machine, { maxStates: limit, ...request }, watch)).verdict;
       },
     );
     const findings = verdict.findings.filter((finding) => !isIgnored(finding));

@@ -24,12 +24,11 @@ import {
 } from "../search/index.ts";
 import { decideAbstractFairness, fairRefinements } from "./abstract-fairness.ts";
 import type { AuditedRequest } from "./auditor.ts";
-import type { CheckerEnvironment } from "./environment.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import { atomsOf, graphSize, type ImagedGraph, labelsOf, writeGraph } from "./graph.ts";
 import { labelling, type Naming, numberingOf } from "./numbering.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
 import { limitOf } from "./stopped.ts";
-import { Supervisor } from "./supervisor.ts";
 import { withLivenessSymmetry } from "./symmetry.ts";
 import { pathToLast, TemporalChecker, unknown } from "./temporal.ts";
 import { workerCount } from "./worker-count.ts";
@@ -45,31 +44,29 @@ export async function checkLiveness(
   graph: ImagedGraph | undefined,
   classes: StepClasses,
   request: AuditedRequest,
-  environment: CheckerEnvironment,
+  watch: CheckerSupervisor,
 ): Promise<Verdict> {
   const { properties } = machine.model.behaviours;
   const stopped = verdict.limit !== undefined || (verdict.findings.length > 0 && !request.continue);
   if (stopped) return { ...verdict, properties: [...verdict.properties, ...properties.map(unknown)] };
-  const watch = new Supervisor(environment, request, verdict.statistics.seconds);
-  try {
-    watch.enter("building the state graph");
-    watch.show({ ...verdict.statistics, queue: 0 });
-    return await new LivenessChecker(machine, verdict, classes, request, watch, environment).run(graph);
-  } finally {
-    watch.end();
-  }
+
+  watch.enter("building the state graph");
+  watch.show({ ...verdict.statistics, queue: 0 });
+  return await new LivenessChecker(machine, verdict, classes, request, watch).run(graph);
 }
 
 class LivenessChecker {
   readonly #machine: Machine;
   readonly #verdict: Verdict;
   readonly #request: AuditedRequest;
-  readonly #watch: Supervisor;
-  readonly #environment: CheckerEnvironment;
+  readonly #watch: CheckerSupervisor;
+  /** The supervisor's time at which the safety search began. */
+  readonly #started: number;
   readonly #classes: StepClasses;
   readonly #findings: Finding[] = [];
   /** The results of the temporal properties so far, in order. */
   readonly #results: PropertyResult[] = [];
+  readonly #refined = new Map<string, PropertyResult>();
   #sideBySide: ParallelCaseSearch | undefined;
 
   constructor(
@@ -77,14 +74,13 @@ class LivenessChecker {
     verdict: Verdict,
     classes: StepClasses,
     request: AuditedRequest,
-    watch: Supervisor,
-    environment: CheckerEnvironment,
+    watch: CheckerSupervisor,
   ) {
     this.#machine = machine;
     this.#verdict = verdict;
     this.#request = request;
     this.#watch = watch;
-    this.#environment = environment;
+    this.#started = watch.seconds - verdict.statistics.seconds;
     this.#classes = classes;
   }
 
@@ -108,7 +104,7 @@ class LivenessChecker {
       recorded ??
       (this.#request.engine === "interpreter"
         ? await interpretedGraph(this.#machine, this.#classes, labelOf, this.#verdict, this.#watch)
-        : await writeGraph(this.#machine, this.#classes, this.#verdict, this.#request, this.#environment, this.#watch));
+        : await writeGraph(this.#machine, this.#classes, this.#verdict, this.#request, this.#watch));
     if (built === undefined) return this.#ended();
     if (built === "memory") return this.#ended("memory");
     const numbering = numberingOf(built, labelOf);
@@ -161,7 +157,6 @@ class LivenessChecker {
       if (decided.finding) findings.push({ ...decided.finding, property });
       open ??= decided.open;
     }
-    const refined = new Map<string, PropertyResult>();
     for (const [refinement, behaviour] of abstract) {
       const isOver = this.#watch.limit !== undefined || (findings.length > 0 && !this.#request.continue);
       const isRefused = this.#verdict.properties.some(
@@ -174,22 +169,21 @@ class LivenessChecker {
             graph,
             core: checker.core,
             numbering,
-            pause,
-            cancellable,
+            watch: this.#watch,
             followed: naming?.followed,
             workersOn: (seen) => this.#workersOn(seen),
           });
-      refined.set(refinement.name, this.#ofEach(decided.verdict, naming));
+      this.#refined.set(refinement.name, this.#ofEach(decided.verdict, naming));
       if (decided.finding) findings.push(decided.finding);
       open ??= decided.open;
     }
-    return this.#ended(this.#watch.limit ?? open, refined);
+    return this.#ended(this.#watch.limit ?? open);
   }
 
   /** Starts workers for `graph`, after stopping those for the previous graph. */
   async #workersOn(graph: StateGraph): Promise<ParallelCaseSearch | undefined> {
     await this.#sideBySide?.end();
-    const workers = caseWorkersFor(graph, this.#request, this.#environment);
+    const workers = caseWorkersFor(graph, this.#request, this.#watch);
     this.#sideBySide = workers && new ParallelCaseSearch(workers);
     return this.#sideBySide;
   }
@@ -206,27 +200,29 @@ class LivenessChecker {
     return { ...result, heldUp: [...new Set(names.filter((_name, at) => all.includes(at)))] };
   }
 
-  /** Marks each refinement with fairness as unknown, because only its safety half was checked. */
-  get #undecided(): ReadonlyMap<string, PropertyResult> {
-    return new Map(fairRefinements(this.#machine.model).map(({ name }) => [name, { name, verdict: "unknown" }]));
+  /** A refinement with fairness is unknown while only its safety half holds. */
+  #withFairness(result: PropertyResult): PropertyResult {
+    const { name, verdict } = result;
+    const isOpen = verdict === "holds" && fairRefinements(this.#machine.model).some((one) => one.name === name);
+    return this.#refined.get(name) ?? (isOpen ? { name, verdict: "unknown" } : result);
   }
 
-  #ended(
-    limit: Verdict["limit"] = this.#watch.limit,
-    refined: ReadonlyMap<string, PropertyResult> = this.#undecided,
-  ): Verdict {
+  #ended(limit: Verdict["limit"] = this.#watch.limit): Verdict {
     const { statistics } = this.#verdict;
     const verdicts = this.#machine.model.behaviours.properties.map((one, at) => this.#results[at] ?? unknown(one));
     return {
       ...this.#verdict,
       findings: [...this.#verdict.findings, ...this.#findings],
       ...(limit === undefined ? {} : { limit }),
-      properties: [...this.#verdict.properties.map((item) => refined.get(item.name) ?? item), ...verdicts],
+      properties: [...this.#verdict.properties.map((item) => this.#withFairness(item)), ...verdicts],
       statistics: {
         ...statistics,
-        seconds: this.#watch.seconds,
-        ...(this.#environment.computer
-          ? { cpuSeconds: this.#environment.computer.cpuSeconds(), peakMemory: this.#environment.computer.peakMemory() }
+        seconds: this.#watch.seconds - this.#started,
+        ...(this.#watch.environment.computer
+          ? {
+              cpuSeconds: this.#watch.environment.computer.cpuSeconds(),
+              peakMemory: this.#watch.environment.computer.peakMemory(),
+            }
           : {}),
       },
     };
@@ -240,15 +236,11 @@ const minStepsForWorkers = 1_000_000;
 const workerBytes = { ofWorker: 2 ** 25, ofState: 64 };
 
 /** Returns as many workers as cores and memory allow, or undefined if the graph is too small to benefit. */
-function caseWorkersFor(
-  graph: StateGraph,
-  request: SearchRequest,
-  environment: CheckerEnvironment,
-): CaseWorkers | undefined {
-  const { computer } = environment;
+function caseWorkersFor(graph: StateGraph, request: SearchRequest, watch: CheckerSupervisor): CaseWorkers | undefined {
+  const { computer } = watch.environment;
   if (!computer || graph.steps.length < (request.spreadFrom ?? minStepsForWorkers)) return undefined;
   // The graph may have to be copied into shared memory.
-  const left = memoryFor(request, environment) - 2 * graph.bytes;
+  const left = memoryFor(request, watch.environment) - 2 * graph.bytes;
   const ofEach = workerBytes.ofWorker + workerBytes.ofState * graph.size + (graph.orbits?.annotations.rows.bytes ?? 0);
   const count = workerCount({ ...request, cores: computer.cores }, left, ofEach);
   return count > 1 ? { count, start: computer.startWorker, sleep: computer.sleep } : undefined;
@@ -259,7 +251,7 @@ async function interpretedGraph(
   classes: StepClasses,
   labelOf: (label: Label) => number,
   { statistics }: Verdict,
-  { pause, cancellable }: Supervisor,
+  watch: CheckerSupervisor,
 ): Promise<ImagedGraph | undefined> {
   const { model } = machine;
   const atoms = atomsOf(model);
@@ -298,8 +290,7 @@ async function interpretedGraph(
     graphSize(model, statistics),
     all,
     images.length === 0 ? atoms.length : first + 32 * images.length,
-    pause,
-    cancellable,
+    watch,
   );
   if (!built) return undefined;
   const abstract = fairRefinements(machine.model).map((refinement, at) => {

@@ -13,9 +13,8 @@ import type { Failure, Label, Machine, State, Step } from "../interpreter/index.
 import { type ReducedResult, searchReduced } from "../partial-order/index.ts";
 import type { LevelObserver, Outcome, SearchStatistics, Violation } from "../search/index.ts";
 import { withCutCounters } from "./cut-bounds.ts";
-import type { CheckerEnvironment } from "./environment.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import type { PartialOrderPlan, SearchRequest } from "./request.ts";
-import type { Supervisor } from "./supervisor.ts";
 
 type Found = Outcome<State, Step, Label, Failure>;
 type Problem = Violation<State, Step, Label, Failure>;
@@ -32,51 +31,42 @@ export class PartialOrderAttempt {
   /** The full search may restart with fewer states before its next pause. */
   #mostStates = 0;
   #isMade = false;
-  #result: ReducedResult | undefined;
+  result: ReducedResult | undefined;
 
-  constructor(
-    machine: Machine,
-    plan: PartialOrderPlan,
-    request: SearchRequest,
-    environment: CheckerEnvironment,
-    watch: Supervisor,
-  ) {
+  constructor(machine: Machine, plan: PartialOrderPlan, request: SearchRequest, watch: CheckerSupervisor) {
     this.#plan = plan;
     this.#continues = request.continue;
     this.#search = () =>
-      searchReduced(
-        machine.model,
-        {
-          continueAfterViolation: request.continue,
-          deadlock: request.deadlock,
-          now: () => environment.now(),
-          cancellable: watch.cancellable,
-          counting: (searchable) => withCutCounters(searchable, machine),
-          work: plan.work,
-        },
-        async () => {
-          watch.show("trying partial-order reduction");
-          return (await watch.pause()) ? "stop" : "continue";
-        },
-      );
+      searchReduced(machine.model, {
+        continueAfterViolation: request.continue,
+        deadlock: request.deadlock,
+        watch,
+        counting: (searchable) => withCutCounters(searchable, machine),
+        work: plan.work,
+        onPause: async () => "trying partial-order reduction",
+      });
   }
 
   /** Observes the levels of the full search. */
   readonly observeLevel: LevelObserver = ({ total }) => {
     this.#mostStates = Math.max(this.#mostStates, total);
-    const [first] = this.#result ? tracedIn(this.#result.outcome) : [];
+    const [first] = this.result ? tracedIn(this.result.outcome) : [];
     // The violation that a configuration expects is the shallowest one, which the reduced search need not find first.
     const { expects = first?.kind, shortensUntil } = this.#plan;
     return first && total >= shortensUntil && (this.#continues || first.kind === expects) ? "stop" : "continue";
   };
 
-  /** Makes the attempt if it is due. Called in the pauses of the full search, and returns whether that should stop. */
-  async pause({ states }: SearchStatistics): Promise<boolean> {
+  /** Makes the attempt if it is due. Called in the pauses of the full search. */
+  async makeIfDue({ states }: SearchStatistics): Promise<void> {
     if (!this.#isMade && Math.max(this.#mostStates, states) >= this.#plan.startsAt) {
       this.#isMade = true;
-      this.#result = await this.#search();
+      this.result = await this.#search();
     }
-    return this.#result !== undefined && tracedIn(this.#result.outcome).length === 0;
+  }
+
+  /** Whether the full search has nothing left to find. */
+  get isFinal(): boolean {
+    return this.result !== undefined && tracedIn(this.result.outcome).length === 0;
   }
 
   /** Returns the result to report instead of the outcome of the full search, if any. */
@@ -85,8 +75,8 @@ export class PartialOrderAttempt {
     const limit = full.kind === "holds" ? undefined : full.limit;
     if (shortest.length > 0 && (limit === undefined || !this.#continues)) return undefined;
     // The full search may have ended before its next pause.
-    if (limit !== "time" && limit !== "interrupted") await this.pause(full.statistics);
-    const result = this.#result;
+    if (limit !== "time" && limit !== "interrupted") await this.makeIfDue(full.statistics);
+    const result = this.result;
     if (result?.outcome.kind !== "violated") return shortest.length === 0 ? result : undefined;
     const others = result.outcome.violations.filter((one) => !shortest.map(subjectOf).includes(subjectOf(one)));
     const [first, ...rest] = [...shortest, ...others];

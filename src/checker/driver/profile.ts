@@ -7,10 +7,9 @@ import type { Verdict } from "../counterexample/index.ts";
 import { withSufficientCapacity } from "../engine/index.ts";
 import { asSearchable, type Machine } from "../interpreter/index.ts";
 import { type Profile, profileStates } from "../search/index.ts";
-import type { CheckerEnvironment } from "./environment.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import { toPlain } from "./plain-states.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
-import { Supervisor } from "./supervisor.ts";
 
 /** Returns limits that make the profiling pass stop where the search did. */
 function extentOf(verdict: Verdict, continues: boolean): { readonly maxDepth?: number; readonly maxStates?: number } {
@@ -24,11 +23,10 @@ export async function profile(
   machine: Machine,
   verdict: Verdict,
   request: SearchRequest & { readonly stepsOnly?: boolean },
-  environment: CheckerEnvironment,
+  watch: CheckerSupervisor,
 ): Promise<Profile> {
   const { model } = machine;
   const searchable = asSearchable(machine);
-  const watch = new Supervisor(environment, request);
   watch.enter("profile");
   const kinds = model.properties.map(({ kind }) => kind);
   const options = {
@@ -36,30 +34,23 @@ export async function profile(
     properties: [...kinds.keys()],
     stepProperties: [...kinds.keys()].filter((at) => kinds[at] === "step invariant" || kinds[at] === "refinement"),
     stepsOnly: request.stepsOnly,
-    memoryBytes: memoryFor(request, environment),
-    now: () => environment.now(),
-    cancellable: watch.cancellable,
+    memoryBytes: memoryFor(request, watch.environment),
+    watch,
   };
-  try {
-    const states = watch.cancellable(() =>
-      machine.initialStates().states.filter((state) => {
-        const inside = searchable.inside(state);
-        return "value" in inside && inside.value;
-      }),
-    );
-    return await withSufficientCapacity(model, async (layout) => {
-      const initial: Uint32Array[] = [];
-      for (const state of states) {
-        const words = layout.encode(toPlain(layout, state));
-        if ("crowded" in words) return words;
-        initial.push(words);
-      }
-      return profileStates({ ...options, layout, initial }, async (statistics) => {
-        watch.show(statistics);
-        return (await watch.pause()) ? "stop" : "continue";
-      });
-    });
-  } finally {
-    watch.end();
-  }
+
+  const states = watch.cancellable(() =>
+    machine.initialStates().states.filter((state) => {
+      const inside = searchable.inside(state);
+      return "value" in inside && inside.value;
+    }),
+  );
+  return await withSufficientCapacity(model, async (layout) => {
+    const initial: Uint32Array[] = [];
+    for (const state of states) {
+      const words = layout.encode(toPlain(layout, state));
+      if ("crowded" in words) return words;
+      initial.push(words);
+    }
+    return profileStates({ ...options, layout, initial });
+  });
 }

@@ -2,7 +2,7 @@
 import { bool, type Expr, type Model, type Property } from "../../language/ir/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import { createMachine } from "../interpreter/index.ts";
-import type { CheckerEnvironment } from "./environment.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import { withInterpreterFallback } from "./fallback.ts";
 import { checkSafety } from "./safety.ts";
 
@@ -13,7 +13,7 @@ const maxStates = { compiled: 1_000_000, interpreter: 20_000 } as const;
 export async function reachesAny(
   model: Model,
   claims: readonly [Property, ...Property[]],
-  environment: CheckerEnvironment,
+  watch: CheckerSupervisor,
 ): Promise<boolean | undefined> {
   // As an invariant that no claim holds, the search ends at the first state in which one does.
   const [{ span, formula: first }] = claims;
@@ -27,8 +27,8 @@ export async function reachesAny(
   for (const continues of [false, true]) {
     const verdict = await withInterpreterFallback(
       { ...request, continue: continues },
-      environment,
-      async (asked) => (await checkSafety(createMachine(searched), asked, environment)).verdict,
+      watch,
+      async (asked) => (await checkSafety(createMachine(searched), asked, watch)).verdict,
     );
     if (verdict.findings.some(({ kind }) => kind === "violated")) return true;
     if (verdict.limit !== undefined) return undefined;

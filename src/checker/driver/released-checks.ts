@@ -4,6 +4,8 @@
  * the clause is used instead, with a warning. Without such a clause, a counterexample always stands. So does one that a
  * released text misses because of an error that has since been corrected.
  */
+
+import { Cancelled } from "../../base/support/index.ts";
 import { type ReleasedText, releasedTextWarning } from "../../language/ir/index.ts";
 import { type Finding, verdictKind } from "../counterexample/index.ts";
 import { checkExpectation } from "./expectation.ts";
@@ -26,9 +28,11 @@ export async function withReleasedTexts(result: JobResult, run: (job: Job) => Pr
       if (verdict.findings.some(({ kind }) => kind !== "unreached"))
         return withWarning(result, text, `does not have \`${gained}\``);
     }
-    const other = await run(released);
-    if (failureOf(other) !== undefined) continue;
-    if (verdictKind(other.verdict) === "inconclusive")
+    const other = await run(released).catch((error) => {
+      if (!(error instanceof Cancelled)) throw error;
+    });
+    if (other && failureOf(other) !== undefined) continue;
+    if (!other || verdictKind(other.verdict) === "inconclusive")
       return withWarning(result, text, "was also tried, but is undecided");
     return text.hasError && unexpectedFinding(result)
       ? withWarning(result, text, "misses this problem, because of an error that has been corrected")

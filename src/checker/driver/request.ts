@@ -2,7 +2,7 @@
 import type { Sort } from "../../language/ir/index.ts";
 import type { SymmetryUse } from "../counterexample/index.ts";
 import type { ReducedOptions } from "../partial-order/index.ts";
-import type { Progress, SearchStorage } from "../search/index.ts";
+import type { SearchStatistics, SearchStorage } from "../search/index.ts";
 import type { CheckerEnvironment } from "./environment.ts";
 import type { StorageFolder } from "./storage-folder.ts";
 
@@ -14,8 +14,6 @@ export interface SearchRequest {
   /** See `CompiledSearchOptions`. */
   readonly maxTransitions?: number;
   readonly maxDepth?: number;
-  /** The time limit, in seconds. */
-  readonly maxTime?: number;
   /** Whether to check for deadlock. */
   readonly deadlock: boolean;
   readonly engine: "compiled" | "interpreter";
@@ -40,7 +38,7 @@ export interface SearchRequest {
   /** When to try partial-order reduction. By default, never. */
   readonly partialOrder?: PartialOrderPlan;
   /** Other work, for which the compiled safety search pauses regularly. */
-  readonly meanwhile?: Progress;
+  readonly meanwhile?: (statistics: SearchStatistics) => Promise<void>;
   /** Where the search spills its data and saves checkpoints. Without it, everything stays in memory. */
   readonly storage?: SearchStorage;
 }

@@ -3,15 +3,15 @@
  * the interpreter, and visits either all states or one per orbit.
  */
 
+import { Cancelled } from "../../base/support/index.ts";
 import { type DeadData, deadDataOf, type Sort, type StepClasses } from "../../language/ir/index.ts";
 import { type Finding, isTraced, minimizeQuickly, recordMarks, type Verdict } from "../counterexample/index.ts";
 import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
 import {
   type Attempt,
-  Cancelled,
   type Outcome,
-  type Progress,
   type Resources,
+  type SearchStatistics,
   savedAttempt,
   search,
 } from "../search/index.ts";
@@ -21,13 +21,12 @@ import { compileAndSearch } from "./compiled.ts";
 import { cutsByBound, withCutCounters } from "./cut-bounds.ts";
 import { ReductionAbandoned } from "./dead-data/reduced-machine.ts";
 import { DeadDataSample } from "./dead-data/sample.ts";
-import type { CheckerEnvironment } from "./environment.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import { findingOf, reordered } from "./findings.ts";
 import type { ImagedGraph } from "./graph.ts";
 import { PartialOrderAttempt } from "./partial-order.ts";
 import { memoryFor } from "./request.ts";
-import { limitOf } from "./stopped.ts";
-import { Supervisor } from "./supervisor.ts";
+import { LimitReached, limitOf } from "./stopped.ts";
 import { fewStates, skippedForOrderDependence, skippedForPartialOrder, skippedForSmallModel } from "./symmetry.ts";
 
 interface SafetyResult {
@@ -40,13 +39,13 @@ interface SafetyResult {
 export async function checkSafety(
   machine: Machine,
   request: AuditedRequest,
-  environment: CheckerEnvironment,
+  parent: CheckerSupervisor,
   classes?: StepClasses,
 ): Promise<SafetyResult> {
-  const watch = new Supervisor(environment, request);
+  const watch = parent.child();
   try {
     watch.enter("searching");
-    const found = await runWithPartialOrder(machine, request, environment, watch, classes);
+    const found = await runWithPartialOrder(machine, request, watch, classes);
     const { resources, marks, symmetry, graph } = found;
     const outcome = await auditedOutcome(found, request, watch);
     const { statistics } = outcome;
@@ -80,9 +79,9 @@ export async function checkSafety(
         cut: statistics.cut + statistics.constrained,
         cutBy: cutsByBound(machine.model, statistics),
         collision: resources?.collision,
-        bytesPerState: environment.computer && resources?.bytesPerState,
-        cpuSeconds: environment.computer?.cpuSeconds(),
-        peakMemory: environment.computer?.peakMemory(),
+        bytesPerState: watch.environment.computer && resources?.bytesPerState,
+        cpuSeconds: watch.environment.computer?.cpuSeconds(),
+        peakMemory: watch.environment.computer?.peakMemory(),
       },
     };
     return graph ? { verdict, graph } : { verdict };
@@ -99,7 +98,7 @@ export async function checkSafety(
 async function auditedOutcome(
   { outcome, audited }: SearchResult,
   { auditor }: AuditedRequest,
-  watch: Supervisor,
+  watch: CheckerSupervisor,
 ): Promise<SearchResult["outcome"]> {
   if (!audited || !auditor) return outcome;
   const started = watch.seconds;
@@ -147,23 +146,21 @@ const sampleBytes = 2 ** 26;
 /** A request for the full search, during which partial-order reduction may be tried. */
 type FullRequest = AuditedRequest & { readonly attempt?: PartialOrderAttempt };
 
-const inRemainingTime = (request: FullRequest, watch: Supervisor): FullRequest => ({
-  ...request,
-  maxTime: request.maxTime && Math.max(0, request.maxTime - watch.seconds),
-});
-
 async function runWithPartialOrder(
   machine: Machine,
   request: AuditedRequest,
-  environment: CheckerEnvironment,
-  watch: Supervisor,
+  watch: CheckerSupervisor,
   classes: StepClasses | undefined,
 ): Promise<SearchResult> {
   const { partialOrder: plan } = request;
-  const attempt = plan && new PartialOrderAttempt(machine, plan, request, environment, watch);
-  const full = await runFull(machine, { ...request, attempt }, environment, watch, classes);
-  const reduced = await attempt?.resultAfter(full.outcome);
-  if (!reduced) return full;
+  const attempt = plan && new PartialOrderAttempt(machine, plan, request, watch);
+  const search = (own: CheckerSupervisor) => runFull(machine, { ...request, attempt }, own, classes);
+  const full = await watch.attempt(search, { stopsIf: () => attempt?.isFinal === true });
+  const reduced = "value" in full ? await attempt?.resultAfter(full.value.outcome) : attempt?.result;
+  if (!reduced) {
+    if ("stop" in full) throw new LimitReached(full.stop.limit);
+    return full.value;
+  }
   const { outcome, marks, searches } = reduced;
   const mayHaveShorterTrace = outcome.kind === "violated" && outcome.violations[0].kind !== "unreached";
   const symmetry = request.renaming && skippedForPartialOrder;
@@ -177,8 +174,7 @@ async function runWithPartialOrder(
 async function runFull(
   machine: Machine,
   request: FullRequest,
-  environment: CheckerEnvironment,
-  watch: Supervisor,
+  watch: CheckerSupervisor,
   classes: StepClasses | undefined,
 ): Promise<SearchResult> {
   const { storage, renaming, deadlock, removesDeadData, maxStates = Number.POSITIVE_INFINITY } = request;
@@ -186,7 +182,7 @@ async function runFull(
   const decidesAt = renaming?.sorts.length && renaming.fewStates > 0 ? fewStates : statesWorthRestart;
   const runSampled = async (sampled: FullRequest, firstDecisionAt?: number) => {
     const sample = new DeadDataSample(deadlock, firstDecisionAt);
-    const result = await runWithSymmetry(machine, sampled, environment, watch, { sample });
+    const result = await runWithSymmetry(machine, sampled, watch, { sample });
     const isStopped = result.outcome.kind !== "holds" && result.outcome.limit === "states";
     return { result, worthwhile: isStopped ? sample.worthwhile : undefined };
   };
@@ -194,7 +190,7 @@ async function runFull(
   if (resumed ? resumed.stage === "dead-data" : removesDeadData === "always")
     deadData = watch.cancellable(() => deadDataOf(machine.model, deadlock));
   else if (resumed ? !resumed.isSampled : !removesDeadData || (maxStates <= decidesAt && !storage))
-    return runWithSymmetry(machine, request, environment, watch, { classes });
+    return runWithSymmetry(machine, request, watch, { classes });
   else if (!storage) {
     const { result, worthwhile } = await runSampled(request, decidesAt);
     if (!worthwhile) return result;
@@ -204,14 +200,14 @@ async function runFull(
     const inMemory = { ...request, storage: undefined, maxStates: decidesAt, workers: 1, maxMemory: sampleBytes };
     if (!resumed) deadData = (await runSampled(inMemory, decidesAt)).worthwhile;
     if (!deadData) {
-      const { result, worthwhile } = await runSampled(inRemainingTime(request, watch));
+      const { result, worthwhile } = await runSampled(request);
       if (!worthwhile) return { ...result, isRestarted: !resumed };
       deadData = worthwhile;
     }
   }
-  const found = deadData && (await runWithoutDeadData(machine, request, environment, watch, deadData));
+  const found = deadData && (await runWithoutDeadData(machine, request, watch, deadData));
   return {
-    ...(found ?? (await runWithSymmetry(machine, inRemainingTime(request, watch), environment, watch, {}))),
+    ...(found ?? (await runWithSymmetry(machine, request, watch, {}))),
     isRestarted: true,
   };
 }
@@ -220,15 +216,14 @@ async function runFull(
 async function runWithoutDeadData(
   machine: Machine,
   request: FullRequest,
-  environment: CheckerEnvironment,
-  watch: Supervisor,
+  watch: CheckerSupervisor,
   deadData: DeadData,
 ): Promise<SearchResult | undefined> {
   const { renaming, maxStates = maxShorteningStates } = request;
   const sorts = renaming?.sorts.length ? renaming.sorts : undefined;
   let found: SearchResult;
   try {
-    found = await run(machine, inRemainingTime(request, watch), environment, watch, {
+    found = await run(machine, request, watch, {
       sorts,
       deadData,
       stage: "dead-data",
@@ -237,14 +232,14 @@ async function runWithoutDeadData(
     if (error instanceof ReductionAbandoned) return undefined;
     throw error;
   }
-  if (found.mayHaveShorterTrace && watch.limit === undefined) {
+  if (found.mayHaveShorterTrace && !watch.poll()) {
     const limited = {
-      ...inRemainingTime(request, watch),
+      ...request,
       storage: undefined,
       maxStates: Math.min(maxStates, maxShorteningStates),
     };
     try {
-      const whole = await runWithSymmetry(machine, limited, environment, watch, {});
+      const whole = await runWithSymmetry(machine, limited, watch, {});
       if (whole.outcome.kind === "violated" && whole.outcome.limit === undefined) return whole;
     } catch (error) {
       if (limitOf(error) === undefined) throw error;
@@ -267,18 +262,17 @@ async function runWithoutDeadData(
 async function runWithSymmetry(
   machine: Machine,
   request: FullRequest,
-  environment: CheckerEnvironment,
-  watch: Supervisor,
+  watch: CheckerSupervisor,
   { classes, sample }: RunOptions,
 ): Promise<SearchResult> {
   const { renaming, maxStates = Number.POSITIVE_INFINITY } = request;
   if (!renaming || renaming.sorts.length === 0) {
-    return { ...(await run(machine, request, environment, watch, { classes, sample })), symmetry: renaming?.use };
+    return { ...(await run(machine, request, watch, { classes, sample })), symmetry: renaming?.use };
   }
   const { sorts, use, fewStates } = renaming;
   const resumed = (request.storage && savedAttempt(request.storage)?.stage) ?? "unreduced";
   if (fewStates > 0 && resumed === "unreduced") {
-    const first = await run(machine, { ...request, maxStates: Math.min(fewStates, maxStates) }, environment, watch, {
+    const first = await run(machine, { ...request, maxStates: Math.min(fewStates, maxStates) }, watch, {
       classes,
       sample,
     });
@@ -286,14 +280,11 @@ async function runWithSymmetry(
     if (outcome.kind === "holds" || outcome.limit !== "states" || maxStates <= fewStates || sample?.worthwhile)
       return { ...first, symmetry: skippedForSmallModel };
   }
-  const rest = () => inRemainingTime(request, watch);
   const found =
-    resumed === "fallback"
-      ? undefined
-      : await run(machine, fewStates > 0 ? rest() : request, environment, watch, { sorts, sample, stage: "reduced" });
+    resumed === "fallback" ? undefined : await run(machine, request, watch, { sorts, sample, stage: "reduced" });
   if (!found || found.resources?.orderShows)
     return {
-      ...(await run(machine, rest(), environment, watch, { classes, stage: "fallback" })),
+      ...(await run(machine, request, watch, { classes, stage: "fallback" })),
       symmetry: skippedForOrderDependence,
       isRestarted: true,
     };
@@ -311,33 +302,27 @@ interface RunOptions {
 async function run(
   machine: Machine,
   request: FullRequest,
-  environment: CheckerEnvironment,
-  watch: Supervisor,
+  watch: CheckerSupervisor,
   { stage = "unreduced", ...more }: RunOptions,
 ): Promise<SearchResult> {
-  const { computer } = environment;
+  const { computer } = watch.environment;
   const options = {
     continueAfterViolation: request.continue,
     maxStates: request.maxStates,
     maxDepth: request.maxDepth,
-    maxTime: request.maxTime,
     deadlock: request.deadlock,
-    now: () => environment.now(),
-    cancellable: watch.cancellable,
-    show: (text: string) => watch.show(text),
-  };
-  const progress: Progress = async (statistics) => {
-    if (request.engine === "compiled" && (await request.meanwhile?.(statistics)) === "stop")
-      watch.limit = "interrupted";
-    if (await request.attempt?.pause(statistics)) return "stop";
-    const shown = { ...statistics, canWalk: true };
-    return watch.progress(shown);
+    watch,
+    async onPause(statistics: SearchStatistics) {
+      if (request.engine === "compiled") await request.meanwhile?.(statistics);
+      await request.attempt?.makeIfDue(statistics);
+      return { ...statistics, canWalk: true };
+    },
   };
   if (request.engine === "interpreter") {
     const { searchable, seen, end } = recordMarks(machine);
     try {
       const counting = withCutCounters(searchable, machine);
-      return { outcome: await search<State, Step, Label, Failure>(counting, options, progress), marks: seen };
+      return { outcome: await search<State, Step, Label, Failure>(counting, options), marks: seen };
     } finally {
       end();
     }
@@ -349,14 +334,13 @@ async function run(
     exact: request.exact,
     isAudited: request.auditor !== undefined,
     seed: request.seed ?? 0,
-    memoryBytes: memoryFor(request, environment),
+    memoryBytes: memoryFor(request, watch.environment),
     workers: request.workers,
     cores: computer?.cores,
     spreadFrom: request.spreadFrom,
     startWorker: computer?.startWorker,
-    sleep: computer?.sleep,
     disk: request.storage && { storage: request.storage, stage },
     ...more,
   };
-  return compileAndSearch(machine, compiled, progress);
+  return compileAndSearch(machine, compiled);
 }

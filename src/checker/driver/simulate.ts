@@ -37,17 +37,16 @@ import {
   type WalkStatistics,
   walkBlocks,
 } from "../search/index.ts";
-import type { CheckerEnvironment } from "./environment.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import { findingOf, reordered } from "./findings.ts";
 import { toPlain } from "./plain-states.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
 import { checkSafety, maxShorteningStates } from "./safety.ts";
 import type { Job } from "./selection.ts";
 import { SmallerConfigurations, type SmallerViolation } from "./smaller-configurations.ts";
-import { Supervisor } from "./supervisor.ts";
 import { threadsWithin } from "./worker-count.ts";
 
-interface SimulationRequest extends SearchRequest {
+interface SimulationRequest extends SearchRequest, WalkRequest {
   readonly walks?: number;
   readonly depth?: number;
   readonly guided?: boolean;
@@ -91,13 +90,13 @@ interface WalkPlan {
   readonly walks: number;
   readonly depth: number;
   /** The limits and the progress line of the simulation. */
-  readonly watch: Supervisor;
+  readonly watch: CheckerSupervisor;
 }
 
 /** Has the walks taken elsewhere, by `takeWalkBlocks`. */
 export type RemoteWalks = (plan: WalkPlan) => WalkSource;
 
-export interface WalkEnvironment extends CheckerEnvironment {
+export interface WalkRequest {
   readonly remoteWalks?: RemoteWalks;
 }
 
@@ -112,32 +111,18 @@ export interface SimulatedModel {
 }
 
 export async function simulateModel(
-  machine: Machine,
-  request: SimulationRequest,
-  environment: WalkEnvironment,
-): Promise<SimulatedModel> {
-  const watch = new Supervisor(environment, request);
-  try {
-    return await simulate(machine, request, environment, watch);
-  } finally {
-    watch.end();
-  }
-}
-
-async function simulate(
   whole: Machine,
   request: SimulationRequest,
-  environment: WalkEnvironment,
-  watch: Supervisor,
+  watch: CheckerSupervisor,
 ): Promise<SimulatedModel> {
   const { walks, depth, seed } = { ...(request.guided ? guidedDefaults : defaults), ...defined(request) };
   const model = request.sampleAbove === undefined ? whole.model : withSampling(whole.model, request.sampleAbove);
   const walked = model.sampling ? createMachine(model) : whole;
-  const result = await takeWalks(walked, { ...request, walks, depth, seed }, environment, watch);
+  const result = await takeWalks(walked, { ...request, walks, depth, seed }, watch);
   const { outcome, statistics, routed, smaller } = result;
   const first = outcome.kind === "violated" ? findingOf(outcome.violations[0], whole) : undefined;
   const machine = first && isTraced(first) && isSampled(first, walked) ? walked : whole;
-  const shorter = first && isTraced(first) ? await shorten(first, machine, request, environment, watch) : undefined;
+  const shorter = first && isTraced(first) ? await shorten(first, machine, request, watch) : undefined;
   const finding = shorter?.finding ?? first;
   const follower = finding && isTraced(finding) ? followerOf(finding, machine) : machine;
   const { sampling } = model;
@@ -154,8 +139,8 @@ async function simulate(
         depth: outcome.statistics.depth,
         seconds: statistics.seconds,
         cut: outcome.statistics.cut,
-        cpuSeconds: environment.computer?.cpuSeconds(),
-        peakMemory: environment.computer?.peakMemory(),
+        cpuSeconds: watch.environment.computer?.cpuSeconds(),
+        peakMemory: watch.environment.computer?.peakMemory(),
       },
     },
     simulation: {
@@ -205,8 +190,7 @@ type Done = Extract<SimulationResult<State, Step, Label, Failure>, { readonly ki
 async function takeWalks(
   machine: Machine,
   request: SimulationRequest & typeof defaults,
-  environment: WalkEnvironment,
-  watch: Supervisor,
+  watch: CheckerSupervisor,
 ): Promise<Done & { readonly smaller?: SmallerViolation }> {
   const { model } = machine;
   const { job, walks, depth } = request;
@@ -216,16 +200,11 @@ async function takeWalks(
     smaller = request.guided && job?.modelWith ? new SmallerConfigurations(job, depth, watch) : undefined;
     const compiled = watch.cancellable(() => walkable(layout, request.guided));
     const options = {
-      ...walkOptions(request, environment, compiled.probe.pages),
-      cancellable: watch.cancellable,
-      source: environment.remoteWalks?.({ model, slots: layout.slots, walks, depth, watch }),
+      ...walkOptions(request, watch, compiled.probe.pages),
+      source: request.remoteWalks?.({ model, slots: layout.slots, walks, depth, watch }),
       smaller,
     };
-    return randomWalks<State, Step, Label, Failure>(asSearchable(machine), compiled, options, async (seen) => {
-      watch.show(seen);
-      await watch.pause();
-      return watch.limit ?? "continue";
-    });
+    return randomWalks<State, Step, Label, Failure>(asSearchable(machine), compiled, options);
   });
   return { ...result, smaller: smaller?.violation };
 }
@@ -239,20 +218,19 @@ const walkable = (layout: Layout, isGuided = false) => ({
   encode: (state: State) => layout.encode(toPlain(layout, state)),
 });
 
-const walkOptions = (request: SimulationRequest & typeof defaults, environment: CheckerEnvironment, pages: number) => ({
+const walkOptions = (request: SimulationRequest & typeof defaults, watch: CheckerSupervisor, pages: number) => ({
   walks: request.walks,
   depth: request.depth,
   seed: request.seed,
   deadlock: request.deadlock,
   countsStates: request.countsStates,
   workers: threadsWithin(
-    { ...request, cores: environment.computer?.cores },
-    memoryFor(request, environment),
+    { ...request, cores: watch.environment.computer?.cores },
+    memoryFor(request, watch.environment),
     pages * pageBytes,
   ).workers,
-  startWorker: environment.computer?.startWorker,
-  sleep: environment.computer?.sleep,
-  now: () => environment.now(),
+  startWorker: watch.environment.computer?.startWorker,
+  watch,
 });
 
 /** Takes the walks in `[from, to)` for a simulation that runs elsewhere. Returns the reports of each block. */
@@ -260,15 +238,11 @@ export function takeWalkBlocks(
   whole: Model,
   request: SimulationRequest,
   { from, to, slots }: { readonly from: number; readonly to: number; readonly slots: Layout["slots"] },
-  environment: CheckerEnvironment,
+  watch: CheckerSupervisor,
 ): Promise<readonly (readonly WalkReport[])[]> {
   const model = withSampling(whole, request.sampleAbove ?? defaultSampleAbove);
   const compiled = walkable(layOut(model, { slots }));
-  const options = walkOptions(
-    { ...request, ...defaults, ...defined(request), walks: to },
-    environment,
-    compiled.probe.pages,
-  );
+  const options = walkOptions({ ...request, ...defaults, ...defined(request), walks: to }, watch, compiled.probe.pages);
   return walkBlocks(asSearchable(createMachine(model)), compiled, options, from);
 }
 
@@ -279,8 +253,7 @@ async function shorten(
   finding: Traced,
   machine: Machine,
   request: SimulationRequest,
-  environment: CheckerEnvironment,
-  watch: Supervisor,
+  watch: CheckerSupervisor,
 ): Promise<{ readonly finding: Finding; readonly shortest: boolean }> {
   watch.enter("shrinking the trace");
   watch.show(`${finding.trace.steps.length} steps`);
@@ -298,17 +271,19 @@ async function shorten(
   watch.clear();
   const search = {
     ...request,
-    maxTime: watch.secondsLeft,
     continue: false,
     // A failing step has no target state, so a trace to an error has one more step than its states account for.
     maxDepth: finding.kind === "error" ? states : states - 1,
     maxStates: maxShorteningStates,
     exact: false,
   };
-  const { showProgress } = environment;
+  const { showProgress } = watch.environment;
   const shown = showProgress && ((phase: string) => showProgress(`looking for a shorter trace, ${phase}`));
-  const { verdict } = await checkSafety(machine, search, { ...environment, showProgress: shown });
-  if (verdict.limit === "interrupted") watch.limit = verdict.limit;
+  const { verdict } = await checkSafety(
+    machine,
+    search,
+    watch.child({}, { ...watch.environment, showProgress: shown }),
+  );
   const other = verdict.findings.find((item) => isSame(item, finding));
   if (other && isTraced(other) && other.trace.steps.length < minimal.trace.steps.length)
     return { finding: other, shortest: true };

@@ -16,13 +16,13 @@ import type { Finding, Verdict } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
 import type { SmallerSearch } from "../search/index.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import { settingsOfMember } from "./families/members.ts";
 import { defaultRequest } from "./request.ts";
 import { checkSafety } from "./safety.ts";
 import type { Job } from "./selection.ts";
 import { isLarger, type StaticSizes, staticSizesOf } from "./static-sizes.ts";
 import { limitOf } from "./stopped.ts";
-import type { Supervisor } from "./supervisor.ts";
 import { planSymmetry } from "./symmetry.ts";
 
 /** A violation in a smaller configuration. An exhaustive check of the job with `set` and `only` finds it again. */
@@ -68,7 +68,7 @@ export class SmallerConfigurations {
   violation: SmallerViolation | undefined;
   readonly #job: Job;
   readonly #depth: number;
-  readonly #watch: Supervisor;
+  readonly #watch: CheckerSupervisor;
   readonly #dimensions: Dimension[] = [];
   readonly #unprobed: Dimension[];
   /** The lowest valid values that the probes have reached. */
@@ -78,7 +78,7 @@ export class SmallerConfigurations {
   readonly #seen = new Set<string>();
 
   /** `depth` is the maximum number of states in a trace. */
-  constructor(job: Job, depth: number, watch: Supervisor) {
+  constructor(job: Job, depth: number, watch: CheckerSupervisor) {
     this.#job = job;
     this.#depth = depth;
     this.#watch = watch;
@@ -193,8 +193,8 @@ export class SmallerConfigurations {
       deadlock: model.properties.length === 0,
     };
     const renaming = watch.cancellable(() => planSymmetry({ ...this.#job, model, isAsWritten: false }, request));
-    const environment = watch.part("searching a smaller configuration");
-    return (await checkSafety(machine, { ...request, renaming, maxTime: watch.secondsLeft }, environment)).verdict;
+    const part = watch.part("searching a smaller configuration");
+    return (await checkSafety(machine, { ...request, renaming }, part)).verdict;
   }
 
   /** Adds a candidate for each of `raised`. */

@@ -1,9 +1,8 @@
 /** The diagnostics for a run that hit a time or memory limit, or was interrupted, before reaching any verdict. */
 
 import type { Diagnostic } from "../../base/source/index.ts";
-import { isOutOfMemoryError } from "../../base/support/index.ts";
+import { Cancelled, isOutOfMemoryError } from "../../base/support/index.ts";
 import { hasWebAssembly } from "../engine/index.ts";
-import { Cancelled } from "../search/index.ts";
 
 const texts = {
   time: "the time limit was reached before a verdict",

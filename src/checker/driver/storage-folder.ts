@@ -1,8 +1,9 @@
 /** The host's side of `--disk`: a folder that gives each search its own storage, and reports how that was used. */
 import type { Source } from "../../base/source/index.ts";
+import type { DiskProgress } from "../../base/support/index.ts";
 import type { Verdict } from "../counterexample/index.ts";
 import type { Limit, SearchStorage } from "../search/index.ts";
-import type { CheckerEnvironment, DiskProgress } from "./environment.ts";
+import type { CheckerEnvironment } from "./environment.ts";
 
 export interface StorageFolder {
   /** Opens the storage of a search, with its last checkpoint if it has one. */

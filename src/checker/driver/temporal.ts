@@ -5,7 +5,7 @@
  */
 
 import type { Span } from "../../base/source/index.ts";
-import { assert, InternalError } from "../../base/support/index.ts";
+import { assert, InternalError, type Supervisor } from "../../base/support/index.ts";
 import { symmetricSwaps, type TemporalProperty } from "../../language/ir/index.ts";
 import {
   conditionsOf,
@@ -24,7 +24,6 @@ import {
 } from "../counterexample/index.ts";
 import type { Machine, State } from "../interpreter/index.ts";
 import {
-  type Cancellable,
   FairCore,
   type FinitePrefix,
   findBehaviour,
@@ -34,7 +33,6 @@ import {
   isSatisfiedByStates,
   type Lasso,
   type ParallelCaseSearch,
-  type Pause,
   planSearches,
   Reachability,
   type StateGraph,
@@ -43,7 +41,6 @@ import {
 } from "../search/index.ts";
 import { fairRefinements } from "./abstract-fairness.ts";
 import { atomsOf } from "./graph.ts";
-import type { Supervisor } from "./supervisor.ts";
 
 interface Decided {
   readonly verdict: PropertyResult;
@@ -66,8 +63,7 @@ export class TemporalChecker {
   readonly core: FairCore;
   readonly #machine: Machine;
   readonly #numbering: Numbering;
-  readonly #pause: Pause;
-  readonly #cancellable: Cancellable;
+  readonly #watch: Supervisor;
   /** Whether any step leads out of the graph, because a bound cut it. */
   readonly #isCut: boolean;
   readonly #shared: NonNullable<Parameters<typeof findBehaviour>[5]>;
@@ -78,7 +74,7 @@ export class TemporalChecker {
     machine: Machine,
     graph: StateGraph,
     numbering: Numbering,
-    { pause, cancellable }: Supervisor,
+    watch: Supervisor,
     isCut: boolean,
     sideBySide?: ParallelCaseSearch,
   ) {
@@ -87,8 +83,7 @@ export class TemporalChecker {
     this.#inside = machine.model.constraints.length > 0 ? atoms.length : undefined;
     this.#machine = machine;
     this.#numbering = numbering;
-    this.#pause = pause;
-    this.#cancellable = cancellable;
+    this.#watch = watch;
     this.#isCut = isCut;
     // Reachability of goals is computed per state, without regard to which members are interchangeable, so exchanges
     // cannot be used with it.
@@ -115,7 +110,7 @@ export class TemporalChecker {
 
   #decide(property: TemporalProperty): Promise<Decided> | Decided {
     if (property.kind === "possible") return this.#decidePossible(property);
-    if (property.kind === "invariant") return this.#cancellable(() => this.#decideInvariant(property));
+    if (property.kind === "invariant") return this.#watch.cancellable(() => this.#decideInvariant(property));
     return this.#decideForAll(property);
   }
 
@@ -137,7 +132,7 @@ export class TemporalChecker {
     if (found.kind === "stopped") return { verdict: unknown(property) };
     if (found.kind === "large") return { verdict: unknown(property), open: "formula" };
     if (found.kind !== "none") {
-      const trace = this.#cancellable(() => this.#traceOf(found, property));
+      const trace = this.#watch.cancellable(() => this.#traceOf(found, property));
       if (!trace) return { verdict: unknown(property), open: "bounds" };
       return { verdict: { name, verdict: "violated" }, finding: { kind: "liveness", property, trace } };
     }
@@ -156,7 +151,7 @@ export class TemporalChecker {
     const found = await this.#find(property, false, false);
     if (found.kind === "stopped") return { verdict: unknown(property) };
     if (found.kind === "large") return { verdict: unknown(property), open: "formula" };
-    const witness = found.kind === "none" ? undefined : this.#cancellable(() => this.#traceOf(found, property));
+    const witness = found.kind === "none" ? undefined : this.#watch.cancellable(() => this.#traceOf(found, property));
     if (witness) return { verdict: { name, verdict: "holds", witness } };
     if (this.#isCut) return { verdict: unknown(property), open: "bounds" };
     return { verdict: { name, verdict: "violated" }, finding: { kind: "impossible", property } };
@@ -200,7 +195,7 @@ export class TemporalChecker {
     const { graph } = this.reach;
     for (const formula of formulas) {
       const isSatisfied =
-        this.#cancellable(() => isSatisfiedByStates(graph, this.reach.formula(formula, true))) ??
+        this.#watch.cancellable(() => isSatisfiedByStates(graph, this.reach.formula(formula, true))) ??
         (await this.#find({ formula }, false, true)).kind !== "none";
       if (isSatisfied) return true;
     }
@@ -223,7 +218,7 @@ export class TemporalChecker {
   /** The graph without the states just outside the constraints, whose successors are unknown. */
   get #insideOnly(): StateGraph {
     const { graph } = this.reach;
-    return this.#inside === undefined ? graph : this.#cancellable(() => subgraphWhere(graph, this.#inside!));
+    return this.#inside === undefined ? graph : this.#watch.cancellable(() => subgraphWhere(graph, this.#inside!));
   }
 
   /**
@@ -239,12 +234,9 @@ export class TemporalChecker {
     const { fairness } = this.#machine.model.behaviours;
     const read = this.reach.formula(formula, doubt);
     const shared = graph === this.reach.graph ? this.#shared : {};
-    const found = await findBehaviour(graph, read, negated, fairness, this.#pause, {
-      ...shared,
-      cancellable: this.#cancellable,
-    });
+    const found = await findBehaviour(graph, read, negated, fairness, this.#watch, shared);
     if (found.kind !== "none" || !this.#isCut) return found;
-    const beginning = await findDecidingPrefix(graph, read, negated, this.#pause);
+    const beginning = await findDecidingPrefix(graph, read, negated, this.#watch);
     if (beginning === "stopped" || beginning === "large") return { kind: beginning };
     return beginning === "none" ? found : { kind: "begun", beginning };
   }

@@ -5,7 +5,7 @@
 import type { Verdict } from "../counterexample/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 import type { SearchStatistics } from "../search/index.ts";
-import type { CheckerEnvironment } from "./environment.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import type { SearchRequest } from "./request.ts";
 import type { Job } from "./selection.ts";
 import { guidedDefaults, type SimulatedModel, type Simulation, simulateModel } from "./simulate.ts";
@@ -30,44 +30,38 @@ export interface SearchWithWalks {
 export async function withWalksAtLimit(
   machine: Machine,
   request: SearchRequest,
-  environment: CheckerEnvironment,
+  watch: CheckerSupervisor,
   search: (request: SearchRequest) => Promise<Verdict>,
   job?: Job,
 ): Promise<SearchWithWalks> {
   if (request.engine === "interpreter") return { verdict: await search(request) };
-  const { maxTime, maxDepth = guidedDefaults.depth } = request;
-  const started = maxTime === undefined ? 0 : environment.now();
-  const secondsLeft = () => maxTime && Math.max(0, maxTime - (environment.now() - started) / 1000);
+  const { maxDepth = guidedDefaults.depth } = request;
+  const clock = watch.child();
   let walked: Partial<SimulatedModel> | undefined;
-  let isInterrupted = false;
-  const walk = async (walks: number, seconds = Infinity): Promise<void> => {
+  const walk = async (walks: number, maxTime?: number): Promise<void> => {
     const depth = Math.min(maxDepth, guidedDefaults.depth);
-    const limits = { walks, depth, maxTime: Math.min(secondsLeft() ?? Infinity, seconds) };
+    const share = watch.child({ maxTime });
     walked = {};
     try {
       // The search still has its threads and its memory.
       walked = await simulateModel(
         machine,
-        { ...request, ...limits, guided: true, workers: 1, countsStates: false, job },
-        environment,
-      );
-      isInterrupted = walked.verdict?.limit === "interrupted";
+        { ...request, walks, depth, guided: true, workers: 1, countsStates: false, job },
+        share,
+      ).finally(share.end);
     } catch (error) {
       if (limitOf(error) === undefined) throw error;
-      isInterrupted = limitOf(error) === "interrupted";
     }
   };
   const backlog = new Backlog();
   const meanwhile: SearchRequest["meanwhile"] = async (statistics) => {
-    const left = secondsLeft()!;
+    const left = clock.secondsLeft!;
     const isHopeless = backlog.secondsFor(statistics) > left;
-    if (!walked && isHopeless && left <= timeShare * maxTime! && left >= minSeconds) await walk(guidedDefaults.walks);
-    return isInterrupted ? "stop" : "continue";
+    if (!walked && isHopeless && clock.hasUsed(1 - timeShare) && left >= minSeconds) await walk(guidedDefaults.walks);
   };
-  const verdict = await search(maxTime ? { ...request, meanwhile } : request);
+  const verdict = await search(clock.secondsLeft ? { ...request, meanwhile } : request);
   // With marks, all states were explored, and only temporal properties are undecided.
-  if (verdict.findings.length > 0 || verdict.marks || (verdict.limit !== "time" && verdict.limit !== "memory"))
-    return { verdict };
+  if (verdict.findings.length > 0 || verdict.marks || !verdict.limit) return { verdict };
   if (!walked && verdict.limit === "memory" && !verdict.isAllocationRefused && verdict.statistics.states > 0)
     await walk(
       Math.max(minWalks, Math.ceil(verdict.statistics.transitions / transitionsPerWalk)),
@@ -75,7 +69,7 @@ export async function withWalksAtLimit(
     );
   const combined = walked?.verdict ? withFindings(verdict, walked.verdict) : verdict;
   return {
-    verdict: isInterrupted ? { ...combined, limit: "interrupted" } : combined,
+    verdict: watch.limit === "interrupted" ? { ...combined, limit: "interrupted" } : combined,
     ...(walked?.simulation && { guidedWalks: walked.simulation }),
   };
 }

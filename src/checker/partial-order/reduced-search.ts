@@ -2,7 +2,7 @@
  * Searches a model with stubborn sets. The first search decides the properties, deadlocks and model errors. An early
  * delivery can hide an overflow from it, so each capacity at risk gets one more search.
  */
-import { cached } from "../../base/support/index.ts";
+import { Cancelled, cached } from "../../base/support/index.ts";
 import { canFail, coverageMarksOf, type Expr, type Model } from "../../language/ir/index.ts";
 import { recordMarks } from "../counterexample/index.ts";
 import {
@@ -15,15 +15,7 @@ import {
   type State,
   type Step,
 } from "../interpreter/index.ts";
-import {
-  addCutCounts,
-  Cancelled,
-  type Outcome,
-  type Progress,
-  type SearchOptions,
-  type SearchStatistics,
-  search,
-} from "../search/index.ts";
+import { addCutCounts, type Outcome, type SearchOptions, type SearchStatistics, search } from "../search/index.ts";
 import { Budget, GaveUp } from "./budget.ts";
 import { Constants } from "./constants.ts";
 import { Dependencies, type Goal } from "./dependencies.ts";
@@ -34,8 +26,8 @@ import { type Rules, StubbornSets } from "./stubborn-sets.ts";
 
 type Searchable = ReturnType<typeof asSearchable>;
 
-export interface ReducedOptions extends Pick<SearchOptions, "continueAfterViolation" | "deadlock" | "now"> {
-  readonly cancellable: NonNullable<SearchOptions["cancellable"]>;
+export interface ReducedOptions
+  extends Pick<SearchOptions, "continueAfterViolation" | "deadlock" | "watch" | "onPause"> {
   /** Adds what the caller counts, such as the steps that each bound cuts. */
   readonly counting?: (searchable: Searchable) => Searchable;
   /** The most work (see `Budget`): `total` while the search leaves out a good share of the steps, else `trial`. */
@@ -53,14 +45,10 @@ export interface ReducedResult {
 const maxShareOfSteps = 0.6;
 
 /** Returns undefined if the reduction does not decide the model within its budget, or if it is stopped. */
-export async function searchReduced(
-  model: Model,
-  options: ReducedOptions,
-  progress?: Progress,
-): Promise<ReducedResult | undefined> {
+export async function searchReduced(model: Model, options: ReducedOptions): Promise<ReducedResult | undefined> {
   if (!hasFootprints(model)) return undefined;
   try {
-    return await options.cancellable(() => new ReducedSearch(model, options)).run(progress);
+    return await options.watch.cancellable(() => new ReducedSearch(model, options)).run();
   } catch (error) {
     if (error instanceof GaveUp || error instanceof Cancelled) return undefined;
     throw error;
@@ -105,15 +93,15 @@ class ReducedSearch {
     this.#risks = new OverflowRisks(model, dependencies, budget, this.#searchable.key);
   }
 
-  async run(progress: Progress | undefined): Promise<ReducedResult | undefined> {
+  async run(): Promise<ReducedResult | undefined> {
     const options = this.#options;
-    let outcome = await search(this.#reduced(undefined), options, progress);
+    let outcome = await search(this.#reduced(undefined), options);
     let searches = 1;
     for (const pool of this.#risks.pools) {
       if (!this.#isConclusive(outcome)) return undefined;
       if (outcome.kind === "violated" && outcome.violations[0].kind !== "unreached" && !options.continueAfterViolation)
         break;
-      const next = await search(this.#reduced(pool), { ...options, only: [], deadlock: false }, progress);
+      const next = await search(this.#reduced(pool), { ...options, only: [], deadlock: false });
       const statistics = sumOf(outcome.statistics, next.statistics);
       const properties = outcome.properties.map((one) => ({ ...one, verdict: "unknown" as const }));
       outcome = next.kind === "holds" ? { ...outcome, statistics } : { ...next, properties, statistics };

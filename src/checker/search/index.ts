@@ -18,9 +18,8 @@ export { type SearchStorage, StorageError } from "./disk/storage.ts";
 export { addCutCounts } from "./generic/cut-counts.ts";
 export { failureAt } from "./generic/orbits.ts";
 export type { Limit, Outcome, Path, SearchStatistics, Violation } from "./generic/outcome.ts";
-export { type Progress, type SearchOptions, search } from "./generic/search.ts";
+export { type SearchOptions, search } from "./generic/search.ts";
 export type { Evaluation, PropertyOutline, Searchable } from "./generic/searchable.ts";
-export { type Cancellable, Cancelled, runInSlices, type SlicedWork } from "./generic/time-slices.ts";
 export type { Worker } from "./generic/worker.ts";
 export {
   type AbstractBehaviour,
@@ -46,7 +45,6 @@ export {
   type Lasso,
   outside,
   ParallelCaseSearch,
-  type Pause,
   type Permutation,
   planSearches,
   Reachability,

@@ -58,8 +58,6 @@ export interface Settings {
   readonly maxStates?: number;
   readonly maxDepth?: number;
   readonly maxTime?: number;
-  /** The limit that messages name, if the caller has already used part of it. */
-  readonly statedMaxTime?: number | undefined;
   readonly maxMemory?: number;
   readonly signal?: AbortSignal;
   readonly model?: string | URL | { readonly file: string; readonly text?: string };

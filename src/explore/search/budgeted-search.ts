@@ -3,6 +3,7 @@
  * of its budget goes to long ones.
  */
 import type { Pausable } from "../../base/row-search/index.ts";
+import type { Supervisor } from "../../base/support/index.ts";
 import type { CoveredBound } from "../outcome/outcome.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { CheckedSystem } from "../system/checked-system.ts";
@@ -21,24 +22,24 @@ export class BudgetedSearch implements Search {
   readonly #polling: LongPolling;
   readonly #settings: Settings;
   readonly #newSystem: (seed: number, omitsAdded?: boolean) => CheckedSystem;
-  readonly #seconds: () => number;
+  readonly #watch: Supervisor;
   #runs: RandomRuns | undefined;
   #active: Search;
 
-  /** `newSystem` creates a system without reductions, and `seconds` returns the time that has been used. */
+  /** `newSystem` creates a system without reductions. */
   constructor(
     exhaustive: Search,
     polling: LongPolling,
     settings: Settings,
     newSystem: (seed: number, omitsAdded?: boolean) => CheckedSystem,
-    seconds: () => number,
+    watch: Supervisor,
   ) {
     this.#exhaustive = exhaustive;
     this.#active = exhaustive;
     this.#polling = polling;
     this.#settings = settings;
     this.#newSystem = newSystem;
-    this.#seconds = seconds;
+    this.#watch = watch;
   }
 
   get counts(): Counts {
@@ -62,34 +63,26 @@ export class BudgetedSearch implements Search {
   }
 
   *run(): Pausable<Finding | undefined> {
-    const { maxTime = Number.POSITIVE_INFINITY } = this.#settings;
     const search = this.#exhaustive.run();
     let next = search.next();
     for (; !next.done; next = search.next()) {
       yield* this.#polling.look(this.#exhaustive);
-      const isDue =
-        !this.#runs &&
-        Number.isFinite(maxTime) &&
-        !this.found &&
-        !this.refusal &&
-        this.#seconds() > timeShare.from * maxTime;
-      const found = isDue && (yield* this.#sample(Number.POSITIVE_INFINITY, timeShare.to * maxTime));
+      const isDue = !this.#runs && !this.found && !this.refusal && this.#watch.hasUsed(timeShare.from);
+      const found = isDue && (yield* this.#sample(Number.POSITIVE_INFINITY, timeShare.to));
       if (found) return found;
       yield;
     }
     const finding = next.value;
     if (finding) yield* this.#polling.look(this.#exhaustive, finding);
     if (!finding || "failure" in finding || finding.cause !== "maxStates" || this.#runs) return finding;
-    return (
-      (yield* this.#sample(Math.min(stepBudget.perState * this.counts.states, stepBudget.most), maxTime)) ?? finding
-    );
+    return (yield* this.#sample(Math.min(stepBudget.perState * this.counts.states, stepBudget.most), 1)) ?? finding;
   }
 
   current(): Pausable<Run | undefined> {
     return this.#active.current();
   }
 
-  *#sample(steps: number, endSeconds: number): Pausable<Violated | undefined> {
+  *#sample(steps: number, endShare: number): Pausable<Violated | undefined> {
     const { maxDepth = defaultMaxDepth, maxStates = maxDepth } = this.#settings;
     const runs = new RandomRuns(this.#newSystem, {
       ...this.#settings,
@@ -100,7 +93,7 @@ export class BudgetedSearch implements Search {
     this.#active = runs;
     const work = runs.runByPriority();
     let next = work.next();
-    for (; !next.done && (runs.found || this.#seconds() < endSeconds); next = work.next()) yield;
+    for (; !next.done && (runs.found || !this.#watch.hasUsed(endShare)); next = work.next()) yield;
     this.#active = this.#exhaustive;
     return next.done ? next.value : undefined;
   }

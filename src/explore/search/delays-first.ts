@@ -4,6 +4,7 @@
  */
 
 import type { Pausable } from "../../base/row-search/index.ts";
+import type { Supervisor } from "../../base/support/index.ts";
 import { ModelLimit } from "../../traces/logs/index.ts";
 import type { CoveredBound } from "../outcome/outcome.ts";
 import type { Settings } from "../scenario/options.ts";
@@ -37,17 +38,16 @@ export class DelaysFirst implements Search {
   readonly #checked: CheckedSystem;
   readonly #settings: Settings;
   readonly #plan: SearchPlan;
-  readonly #seconds: () => number;
+  readonly #watch: Supervisor;
   #bounded: DelaySearch;
   readonly #exhaustive: ExhaustiveSearch;
   #active: DelaySearch | ExhaustiveSearch;
 
-  /** `seconds` returns the time that has been used. */
-  constructor(checked: CheckedSystem, settings: Settings, plan: SearchPlan, seconds: () => number) {
+  constructor(checked: CheckedSystem, settings: Settings, plan: SearchPlan, watch: Supervisor) {
     this.#checked = checked;
     this.#settings = settings;
     this.#plan = plan;
-    this.#seconds = seconds;
+    this.#watch = watch;
     const bound = plan.foldsPolls ? Number.POSITIVE_INFINITY : settings.delays;
     this.#bounded = new DelaySearch(checked, settings, bound === undefined ? opening : { bound });
     this.#exhaustive = new ExhaustiveSearch(checked, settings);
@@ -88,13 +88,13 @@ export class DelaysFirst implements Search {
 
   /** A search that is small enough to be repeated without folding needs no assumption about polls. */
   *#runBounded(): Pausable<Finding | undefined> {
-    const { delays: bound, reduce, maxTime = Number.POSITIVE_INFINITY } = this.#settings;
+    const { delays: bound, reduce } = this.#settings;
     const { polling } = this.#checked;
     const folded = this.#bounded;
     const finding = yield* folded.run();
     if (finding || bound === undefined || reduce || !(polling.hasFolded || polling.hasSkipped)) return finding;
     this.#bounded = this.#active = new DelaySearch(this.#checked, this.#settings, { bound, folds: false });
-    const ended = yield* this.#turn(this.#bounded.run(), unfolding.effort, unfolding.timeShare * maxTime);
+    const ended = yield* this.#turn(this.#bounded.run(), unfolding.effort, unfolding.timeShare);
     if (ended && (!ended.value || "failure" in ended.value)) return this.#unfolded(ended.value);
     this.#bounded = this.#active = folded;
     return undefined;
@@ -107,12 +107,11 @@ export class DelaysFirst implements Search {
   }
 
   *#runBoth(): Pausable<Finding | undefined> {
-    const { maxTime = Number.POSITIVE_INFINITY } = this.#settings;
     const [bounded, exhaustive] = [this.#bounded.run(), this.#exhaustive.run()];
     for (let isFirst = true; this.#plan.makesWholeRuns; isFirst = false) {
       this.#active = this.#bounded;
       const opened = isFirst
-        ? yield* this.#turn(bounded, headStart.effort, headStart.timeShare * maxTime)
+        ? yield* this.#turn(bounded, headStart.effort, headStart.timeShare)
         : yield* this.#turn(bounded, effortPerTurn);
       if (opened?.value && "failure" in opened.value) return opened.value;
       if (opened) {
@@ -128,14 +127,14 @@ export class DelaysFirst implements Search {
     return this.#unfolded(yield* exhaustive);
   }
 
-  /** Continues the work of the active search for some effort, or until a time. Returns its result if it has ended. */
+  /** Continues the work of the active search for some effort, or until a share of the time. Returns its result if it has ended. */
   *#turn<Result>(
     work: Pausable<Result>,
     effort: number,
-    endSeconds = Number.POSITIVE_INFINITY,
+    endShare?: number,
   ): Pausable<{ readonly value: Result } | undefined> {
     const spent = (): number => effortOf(this.#checked.system, this.counts.states);
-    for (const end = spent() + effort; spent() < end && this.#seconds() < endSeconds; ) {
+    for (const end = spent() + effort; spent() < end && !(endShare && this.#watch.hasUsed(endShare)); ) {
       const next = work.next();
       if (next.done) return next;
       yield;

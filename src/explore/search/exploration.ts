@@ -1,6 +1,6 @@
 /** Prepares the user's code, makes attempts at the search until one has a verdict, and turns that into an outcome. */
 
-import type { Runner } from "../../base/row-search/index.ts";
+import type { Supervisor } from "../../base/support/index.ts";
 import type { FittedMachine } from "../../traces/logs/index.ts";
 import { maxStepSeconds, serverOf } from "../databases/index.ts";
 import { ModelFollower } from "../model/follower.ts";
@@ -38,7 +38,7 @@ export interface ExplorationInput {
   /** What `Date.now()` returned just after the options were built. */
   readonly realTime: number;
   /** Called when the search begins, which may be after other searches in this thread have ended. */
-  createRunner(): Runner;
+  createRunner(): Supervisor;
 }
 
 export interface Explored {
@@ -88,7 +88,7 @@ class Exploration {
   }
 
   async run(): Promise<Explored> {
-    const verdict = await this.#decide(this.#input.createRunner())
+    const verdict = await this.#decide(this.#input.createRunner().child())
       .then((found) => {
         const refusal = strayRefusal();
         if (refusal && found.verdict !== "error") throw refusal;
@@ -165,14 +165,12 @@ class Exploration {
         ...(this.#mode === "bounded" ? { schedules: runs } : {}),
         ...(search?.priorityRuns ? { priorityRuns: search.priorityRuns } : {}),
       },
-      seconds: this.#seconds(),
+      seconds: (this.#runtime.realNow() - this.#began) / 1000,
     };
     return { outcome, thrown: verdict.verdict === "violated" ? thrown : undefined };
   }
 
-  readonly #seconds = (): number => (this.#runtime.realNow() - this.#began) / 1000;
-
-  async #decide(runner: Runner): Promise<Verdict> {
+  async #decide(runner: Supervisor): Promise<Verdict> {
     const { settings, saved } = this.#input;
     await testNodeInternals(this.#runtime);
     await this.#code.prepare();
@@ -189,7 +187,7 @@ class Exploration {
    * In earlier releases, the nodes shared the first evaluation of a scenario that reads files asynchronously. So a saved
    * failure may lack the timers and random values of its top level. The `first` verdict stays unless sharing fits better.
    */
-  async #replayShared(runner: Runner, first: Verdict): Promise<Verdict> {
+  async #replayShared(runner: Supervisor, first: Verdict): Promise<Verdict> {
     const [attempt, start, warningCount] = [this.#attempt, this.#start, this.#code.warnings.length];
     this.#code.useFirstEvaluation("the saved failure fits only in that way");
     const verdict = await this.#search(runner);
@@ -208,7 +206,7 @@ class Exploration {
     );
   }
 
-  async #search(runner: Runner): Promise<Verdict> {
+  async #search(runner: Supervisor): Promise<Verdict> {
     const { settings, saved, realTime } = this.#input;
     const [first, second] = await this.#retrying(() =>
       this.#runtime.turn(() => startTimesOf(this.#code, settings, saved, realTime)),
@@ -226,7 +224,7 @@ class Exploration {
    * may or may not last until then. If the search has made such a comparison, this repeats it with requests that do.
    * Returns undefined if that finds nothing.
    */
-  async #searchWithElapsedTime(runner: Runner): Promise<Verdict | undefined> {
+  async #searchWithElapsedTime(runner: Supervisor): Promise<Verdict | undefined> {
     const servers = [...this.#code.servers.values()];
     if (!servers.some(({ omissions }) => omissions.has("clientTime"))) return undefined;
     const { onLeftOut } = this.#input.settings.staging ?? {};
@@ -248,7 +246,7 @@ class Exploration {
    * A failure that was saved when `now()` had no microseconds may need a new row to satisfy `run_at <= new Date()`.
    * If the replay has made such a comparison, this tries that clock, and returns the failure if it occurs again.
    */
-  async #replayWithCoarseClocks(runner: Runner): Promise<Verdict | undefined> {
+  async #replayWithCoarseClocks(runner: Supervisor): Promise<Verdict | undefined> {
     const servers = [...this.#code.servers.values()].filter(({ omissions }) => omissions.has("clientTime"));
     if (servers.length === 0) return undefined;
     const [start, attempt] = [this.#start, this.#attempt];
@@ -260,7 +258,7 @@ class Exploration {
     return undefined;
   }
 
-  async #searchFrom(wanted: StartTime, runner: Runner): Promise<Verdict> {
+  async #searchFrom(wanted: StartTime, runner: Supervisor): Promise<Verdict> {
     const [mode, code, plan, follower] = [this.#mode, this.#code, this.#plan, this.#follower];
     return this.#retrying(async () => {
       let start = wanted;
@@ -270,8 +268,8 @@ class Exploration {
       plan.startTime = start.now ?? epoch;
       setStartTime(plan.startTime);
       for (const server of code.servers.values()) await server.begin(plan.startTime);
-      this.#attempt = new SearchAttempt({ ...this.#input, mode, code, plan, follower, start, seconds: this.#seconds });
-      return this.#attempt.decide(runner);
+      this.#attempt = new SearchAttempt({ ...this.#input, mode, code, plan, follower, start, watch: runner });
+      return this.#attempt.decide();
     });
   }
 

@@ -1,5 +1,6 @@
 /** One attempt at the search that the options select, with tables of its own. It ends with a verdict or with `Restart`. */
-import type { Pausable, Runner, Stop } from "../../base/row-search/index.ts";
+import type { Pausable, Stop } from "../../base/row-search/index.ts";
+import type { Supervisor } from "../../base/support/index.ts";
 import { type ModelFollower, modelAdvice, SlowModelSearch } from "../model/follower.ts";
 import type { CoveredBound, ExploreOutcome, SavedFailure, TraceStep } from "../outcome/outcome.ts";
 import { sourceOf } from "../outcome/violations.ts";
@@ -49,8 +50,8 @@ export interface AttemptInput {
   readonly code: UserCode;
   readonly plan: SearchPlan;
   readonly start: StartTime;
-  /** The time that all attempts have used. */
-  seconds(): number;
+  /** Shared by all attempts. */
+  readonly watch: Supervisor;
 }
 
 type OwnFields<Outcome> = Outcome extends unknown ? Omit<Outcome, Exclude<keyof ExploreOutcome, "verdict">> : never;
@@ -87,8 +88,8 @@ export class SearchAttempt {
     this.activity = new ActivitySummary(input.settings, this.#runtime.hosts);
   }
 
-  async decide(runner: Runner): Promise<Verdict> {
-    const verdict = await this.#search(runner).catch((problem: unknown) => this.#verdictOf(problem, runner));
+  async decide(): Promise<Verdict> {
+    const verdict = await this.#search().catch((problem: unknown) => this.#verdictOf(problem));
     // A package may have left one instance in a global, and that instance reaches its table.
     for (const checked of [this.#reduced, this.#exact])
       for (const { table } of checked?.system.nodes ?? []) table.dropInstances();
@@ -103,9 +104,9 @@ export class SearchAttempt {
     return vacuity ? { verdict: "inconclusive", ...vacuity } : verdict;
   }
 
-  async #search(runner: Runner): Promise<Verdict> {
+  async #search(): Promise<Verdict> {
     const { code } = this.#input;
-    const result = await runner.run(this.#find(), this.#progress, (slice) =>
+    const result = await this.#input.watch.run(this.#find(), this.#progress, (slice) =>
       this.#runtime.turn(() => this.#follower?.timed(slice) ?? slice()),
     );
     if ("stop" in result && this.search?.refusal) throw this.search.refusal;
@@ -136,10 +137,10 @@ export class SearchAttempt {
     ].join(", ");
   };
 
-  async #verdictOf(problem: unknown, runner: Runner): Promise<Verdict> {
+  async #verdictOf(problem: unknown): Promise<Verdict> {
     if (problem instanceof SlowModelSearch) {
-      const result = await runner.run(problem.rest).catch((error: unknown) => ({ error }));
-      if ("error" in result) return this.#verdictOf(result.error, runner);
+      const result = await this.#input.watch.run(problem.rest).catch((error: unknown) => ({ error }));
+      if ("error" in result) return this.#verdictOf(result.error);
       if ("stop" in result) return { verdict: "inconclusive", ...this.#stopped(result.stop), advice: modelAdvice };
     }
     const modelLimit = this.#follower?.limitBehind(problem);
@@ -158,7 +159,7 @@ export class SearchAttempt {
   }
 
   *#find(): Pausable<Finding | undefined> {
-    const { settings, saved, mode, code, plan, seconds } = this.#input;
+    const { settings, saved, mode, code, plan, watch } = this.#input;
     const nextSystem = (seed: number, omitsAdded = precedesFourthFormat(saved)) => {
       this.#exact?.system.verify();
       if (this.#exact) this.activity.add(this.#exact);
@@ -172,10 +173,10 @@ export class SearchAttempt {
       this.#reduced = this.#newSystem(settings.staging?.seed ?? 0, true);
       const search =
         mode === "bounded" || code.servers.size > 0 || settings.faults.pause || plan.foldsPolls
-          ? new DelaysFirst(this.#reduced, settings, plan, seconds)
+          ? new DelaysFirst(this.#reduced, settings, plan, watch)
           : new ExhaustiveSearch(this.#reduced, settings);
       const polling = new LongPolling(this.#reduced, settings);
-      const budgeted = new BudgetedSearch(search, polling, settings, nextSystem, seconds);
+      const budgeted = new BudgetedSearch(search, polling, settings, nextSystem, watch);
       this.search = mode === "bounded" ? search : new SlowWaitsLast(budgeted, this.#reduced, settings);
     }
     const finding = yield* this.search.run();
@@ -350,7 +351,7 @@ export class SearchAttempt {
     if (limit === "time")
       return {
         cause: "maxTime",
-        reason: `the time limit of ${settings.statedMaxTime ?? settings.maxTime} s was reached`,
+        reason: `the time limit of ${settings.maxTime} s was reached`,
         advice: `raise ${settings.option("maxTime")}, ${smaller}`,
       };
     const raise = isHeapFull

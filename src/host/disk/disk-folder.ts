@@ -7,8 +7,8 @@ import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { type OptionSyntax, optionNamer } from "../../base/options/index.ts";
 import type { Phase } from "../../base/source/index.ts";
-import type { SearchIdentity, StorageFolder, Supervisor } from "../../checker/driver/index.ts";
-import { Cancelled } from "../../checker/search/index.ts";
+import type { Supervisor } from "../../base/support/index.ts";
+import type { SearchIdentity, StorageFolder } from "../../checker/driver/index.ts";
 import {
   holderText,
   type LockHolder,
@@ -167,7 +167,7 @@ async function resume(
     for (const read of verifyCheckpoint(folder, verified)) {
       bytes += read;
       watch.show(`${byteSize(bytes)} read`);
-      if (await watch.pause()) throw new Cancelled(watch.limit ?? "interrupted");
+      await watch.pauseOrThrow();
     }
   return manifest;
 }

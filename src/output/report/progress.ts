@@ -2,7 +2,8 @@
  * Displays the progress of a search. On a terminal, a single line is redrawn in place. In a pipe, a plain line is
  * written occasionally, so that a log shows activity without being flooded.
  */
-import type { ProgressDisplay, ProgressStatistics } from "../../checker/driver/index.ts";
+
+import type { ProgressDisplay, ProgressStatistics } from "../../base/support/index.ts";
 import { printable } from "./text/escape.ts";
 import { byteSize, count, duration, plural } from "./text/numbers.ts";
 import type { Output } from "./text/output.ts";

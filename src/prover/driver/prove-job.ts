@@ -4,7 +4,7 @@
  * real violation.
  */
 import { assert } from "../../base/support/index.ts";
-import { limitOf, Supervisor } from "../../checker/driver/index.ts";
+import { type CheckerSupervisor, limitOf } from "../../checker/driver/index.ts";
 import { isEvaluatorLimit } from "../../checker/interpreter/index.ts";
 import {
   type ClaimResult,
@@ -17,6 +17,7 @@ import {
 import { isAuxiliary } from "./claims.ts";
 import { type FoundLemmas, findAndProve, stoppedSearch } from "./found-lemmas.ts";
 import type { ProofJob, Values } from "./job.ts";
+import type { LemmaSearch, LemmaSearchEnvironment } from "./lemma-search.ts";
 import {
   deepSearch,
   quickSearch,
@@ -27,20 +28,27 @@ import {
   type Violation,
   violationAtStart,
 } from "./searches.ts";
-import { inductionEnvironment, type ProverEnvironment, pause, searchEnvironment } from "./supervision.ts";
+
+export interface ProverEnvironment extends Pick<InductionEnvironment, "onQuery"> {
+  readonly watch: CheckerSupervisor;
+  readonly solver: Pick<LemmaSearchEnvironment, "solve" | "openSession"> & {
+    /** Stops the current `solve`, or the current `run` of a session. */
+    cancel(): void;
+  };
+  /** Without it, a failed induction is final. */
+  readonly findLemmas?: LemmaSearch;
+}
 
 export interface ProofRequest {
   readonly seed?: number;
   readonly effort?: number;
-  /** The time limit, in seconds. */
-  readonly maxTime?: number;
   /** `false` turns off the search for lemmas. */
   readonly search?: boolean;
 }
 
 export interface ProofResult {
   readonly job: ProofJob;
-  /** Absent if the induction did not run to its end. */
+  /** Absent if the induction did not start, or the solver failed. */
   readonly induction?: Induction;
   /** Set if a search for lemmas has started, and no violation is known. */
   readonly lemmaSearch?: FoundLemmas;
@@ -66,8 +74,9 @@ export async function proveJob(
   environment: ProverEnvironment,
   induceClaims = induce,
 ): Promise<ProofResult> {
-  const { seed = 0, effort = 1, maxTime = Number.POSITIVE_INFINITY } = request;
-  const watch = new Supervisor(environment, request);
+  const { seed = 0, effort = 1 } = request;
+  const { watch } = environment;
+  const supervised = supervisedSolver(environment);
   const names = new Set([...job.requested, ...job.provable.filter(isAuxiliary)].map(({ name }) => name));
   const searches: Search[] = [];
   const findLemmas = request.search === false || job.actions ? undefined : environment.findLemmas;
@@ -80,10 +89,16 @@ export async function proveJob(
     const onQuery = findLemmas && environment.onQuery ? (query: Query) => void own.push(query) : environment.onQuery;
     queries.set(undefined, own);
     watch.enter("proving");
-    const done = await induceClaims(
-      inductionRequest(proved, request),
-      inductionEnvironment(proved, { ...environment, onQuery }, watch),
-    );
+    const done = await induceClaims(inductionRequest(proved, request), {
+      solve: supervised.solve,
+      instantiate: (values) => proved.instantiate(values, true),
+      onProgress: ({ claim, step, done, total }) => watch.show(`${done} of ${total} claims; ${claim}, ${step}`),
+      onQuery,
+      onStop(decided) {
+        queries.set(decided, own);
+        induction ??= decided;
+      },
+    });
     queries.set(done, own);
     return done;
   };
@@ -93,15 +108,14 @@ export async function proveJob(
     return whole;
   };
   const search = async (values: Values, budget: SearchBudget): Promise<Search | undefined> => {
-    await pause(watch);
+    await watch.pauseOrThrow();
     watch.enter("searching");
-    const seconds = Math.min(budget.seconds, maxTime - watch.seconds);
     const part = watch.part(
       values.size === 0 ? "the default size" : [...values].map((one) => one.join("=")).join(", "),
     );
-    const found = await searchSize(job, values, names, { ...budget, seconds, seed }, part);
+    const found = await searchSize(job, values, names, { ...budget, seed }, part);
     if (found) searches.push(found);
-    if (!found?.violation) await pause(watch);
+    if (!found?.violation) await watch.pauseOrThrow();
     return found;
   };
   try {
@@ -113,15 +127,13 @@ export async function proveJob(
     if (!first?.states) return result({ obstacle: "the search of the default size found no initial state" });
     const plain = await prove(job);
     induction = plain;
-    const [violation] = failuresOf(plain).flatMap(
-      (one) => (one.isInitial && violationAtStart(one.finding, one.values, job)) || [],
-    );
-    if (violation) return result({ violation: consistent(violation, plain.claims) });
+    const violation = initialViolationOf(plain, job);
+    if (violation) return result({ violation });
     if (findLemmas && plain.claims.some(mayLackLemma)) {
       lemmaSearch = stoppedSearch;
       watch.enter("finding lemmas");
       watch.show("");
-      const find = () => findLemmas({ job, claims: plain.claims, seed, effort }, searchEnvironment(environment, watch));
+      const find = () => findLemmas({ job, claims: plain.claims, seed, effort }, supervised);
       ({ induction = plain, ...lemmaSearch } = await findAndProve(job, plain, find, prove));
     }
     if (job.actions || induction.claims.every(({ status }) => status === "proved")) return result();
@@ -135,12 +147,39 @@ export async function proveJob(
     return result();
   } catch (error) {
     const limit = watch.limit ?? limitOf(error);
-    if (limit !== undefined) return result({ limit });
+    if (limit !== undefined) return result({ limit, violation: induction && initialViolationOf(induction, job) });
     if (error instanceof SolverError) return result({ obstacle: `the solver failed: ${error.message}` });
     throw error;
   } finally {
-    watch.end();
+    watch.clear();
   }
+}
+
+/** Returns a solver whose calls throw `Cancelled` at a limit. */
+function supervisedSolver({ solver, watch }: ProverEnvironment): LemmaSearchEnvironment {
+  const answerOf = async (ask: () => Promise<string>): Promise<string> => {
+    await watch.pauseOrThrow();
+    return watch.wait(ask()).catch((error) => {
+      solver.cancel();
+      throw error;
+    });
+  };
+  return {
+    solve: (script) => answerOf(() => solver.solve(script)),
+    openSession() {
+      const session = solver.openSession();
+      return { run: (script) => answerOf(() => session.run(script)), close: () => session.close() };
+    },
+    pause: watch.pauseOrThrow,
+    show: (progress) => watch.show(progress),
+  };
+}
+
+function initialViolationOf(induction: Induction, job: ProofJob): Violation | undefined {
+  const [violation] = failuresOf(induction).flatMap(
+    (one) => (one.isInitial && violationAtStart(one.finding, one.values, job)) || [],
+  );
+  return violation && consistent(violation, induction.claims);
 }
 
 const failuresOf = ({ claims }: Induction) =>

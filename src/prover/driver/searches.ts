@@ -1,7 +1,7 @@
 /** Searches single sizes of a model for a real run that violates a claim, with the model checker. */
 import type { Finding, Verdict } from "../../checker/counterexample/index.ts";
 import {
-  type CheckerEnvironment,
+  type CheckerSupervisor,
   checkJob,
   defaultRequest,
   hasShortestTraces,
@@ -70,21 +70,20 @@ export async function searchSize(
   values: Values,
   names: ReadonlySet<string>,
   { seed, ...budget }: SearchBudget & { readonly seed: number },
-  environment: CheckerEnvironment,
+  parent: CheckerSupervisor,
 ): Promise<Search | undefined> {
   const packed = job.instantiate(values, false, names);
   const instance = packed ?? job.instantiate(values, true, names);
   if (!instance) return undefined;
   const model = safetyPartOf(instance, names);
-  const deadline = environment.now() + budget.seconds * 1000;
+  const watch = parent.child({ maxTime: budget.seconds });
   const explore = async (explored: Model): Promise<JobResult> => {
     const checked = checkerJob(job, explored);
     const isCompiled = packed !== undefined && unsupportedFeaturesOfJobs([checked]).length === 0;
     const run = (request: Partial<JobRequest>) => {
-      const maxTime = Math.max(0.1, (deadline - environment.now()) / 1000);
       // A proof does not rest on a search that finds nothing, so that needs no audit.
-      const common = { ...defaultRequest, audit: "off", seed, workers: 1, maxMemory, maxTime } as const;
-      return checkJob(checked, { ...common, ...request }, environment);
+      const common = { ...defaultRequest, audit: "off", seed, workers: 1, maxMemory } as const;
+      return checkJob(checked, { ...common, ...request }, watch);
     };
     const result = await run(
       isCompiled ? { maxStates: budget.states } : { maxStates: budget.states / interpreterCost, engine: "interpreter" },

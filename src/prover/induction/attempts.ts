@@ -88,6 +88,8 @@ export class Attempts {
     open: readonly Obligation[],
     usable: Usable,
     onProof: (proof: Proof) => void,
+    /** Receives each counterexample before it is minimized, which a limit may prevent. */
+    onRefuted: (outcome: ClaimOutcome) => void,
   ): Promise<ClaimOutcome | undefined> {
     const { instances } = this.#counterexamples;
     const tried = new Map(open.map((one) => [one, new Map<string, Values>()]));
@@ -96,7 +98,9 @@ export class Attempts {
       for (const values of sizes) {
         const found = await this.#counterexamples.find(obligation, hypotheses, values);
         if (found === "none") tried.get(obligation)!.set(keyOf(values), values);
-        if (typeof found !== "string") return this.#counterexamples.smallest(obligation, hypotheses, found);
+        if (typeof found === "string") continue;
+        onRefuted({ status: "not inductive", step: nameOfPlace(obligation.place), counterexample: found });
+        return this.#counterexamples.smallest(obligation, hypotheses, found);
       }
       return undefined;
     };

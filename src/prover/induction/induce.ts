@@ -2,6 +2,8 @@
  * Proves claims by induction over the steps of a model, for all values of its arbitrary parameters. A claim is proved
  * only if its own obligations hold, and every claim that they assume is proved too.
  */
+
+import { Cancelled } from "../../base/support/index.ts";
 import type { Action } from "../../language/ir/index.ts";
 import { Unsupported } from "../encoding/index.ts";
 import { withTerms } from "../logic/index.ts";
@@ -45,6 +47,17 @@ class Prover {
   }
 
   async run(): Promise<Induction> {
+    const decided = (): Induction => ({ claims: this.#results(), obligations: this.#attempts?.count ?? 0 });
+    try {
+      await this.#proveAll();
+    } catch (error) {
+      if (error instanceof Cancelled) this.#environment.onStop?.({ ...decided(), isUnfinished: true });
+      throw error;
+    }
+    return decided();
+  }
+
+  async #proveAll(): Promise<void> {
     await this.#proveNeeded();
     // A claim may have assumed a failed one without needing it.
     const retried = new Set<string>();
@@ -61,7 +74,6 @@ class Prover {
       this.#progress.set(claim.name, again);
       await this.#proveNeeded();
     }
-    return { claims: this.#results(), obligations: this.#attempts?.count ?? 0 };
   }
 
   /** The requested claims, and all that their proofs have assumed so far. A failed proof needs nothing. */
@@ -85,7 +97,12 @@ class Prover {
 
   /** The claims that have failed, or that assume one that is not proved. */
   #unproved(): ReadonlySet<string> {
-    const names = new Set([...this.#progress].filter(([, { failure }]) => failure).map(([name]) => name));
+    return this.#withDependents([...this.#progress].filter(([, { failure }]) => failure).map(([name]) => name));
+  }
+
+  /** These claims, and all that assume one of them, directly or not. */
+  #withDependents(claims: readonly string[]): ReadonlySet<string> {
+    const names = new Set(claims);
     for (const name of names)
       for (const [other, { assumed }] of this.#progress) if (assumed.has(name)) names.add(other);
     return names;
@@ -93,16 +110,18 @@ class Prover {
 
   #results(): readonly ClaimResult[] {
     const [needed, unproved] = [this.#needed(), this.#unproved()];
+    const undecided = this.#withDependents(needed.map(({ name }) => name).filter((name) => !this.#progress.has(name)));
     const progressOf = ({ name }: Claim) => this.#progress.get(name)!;
     return this.#claims.flatMap((claim): ClaimResult[] => {
       const { name, kind, span, subject, partOf } = claim;
       const isPart = (one: Claim) =>
         one.partOf === name || (subject.kind === "errors" && needed.includes(claim) && !!one.partOf);
       const parts = needed.filter((one) => one === claim || isPart(one)).reverse();
-      const failure = parts.map(progressOf).find((one) => one.failure)?.failure;
+      const failure = parts.map((one) => this.#progress.get(one.name)?.failure).find(Boolean);
       // A part may be needed although the whole is not. The whole is then listed only if that part has failed.
       if (partOf || (!failure && !needed.includes(claim))) return [];
       if (failure) return [{ name, kind, span, ...failure }];
+      if (parts.some((part) => undecided.has(part.name))) return [];
       if (!parts.some((part) => unproved.has(part.name)))
         return [{ name, kind, span, status: this.#request.actions ? "partial" : "proved" }];
       const causes = new Set(parts);
@@ -145,7 +164,8 @@ class Prover {
         if (this.#request.isQuick) return { assumed, failure: attempts.unknown(obligation, usable, []) };
         open.push(obligation);
       }
-      return { assumed, failure: await attempts.thoroughly(open, usable, record) };
+      const keep = (failure: ClaimOutcome) => this.#progress.set(claim.name, { assumed, failure });
+      return { assumed, failure: await attempts.thoroughly(open, usable, record, keep) };
     } catch (problem) {
       if (!(problem instanceof Unsupported)) throw problem;
       const at = problem.span ?? claim.span ?? this.#request.model.variables[0]!.span;

@@ -30,6 +30,8 @@ export interface InductionEnvironment {
   onProgress?(progress: { claim: string; step: string; done: number; total: number }): void;
   /** Called once for each obligation, with a standard script: the one that was `unsat`, or else the most complete. */
   onQuery?(query: { claim: string; step: string; script: string; isProved: boolean }): void;
+  /** Called with the claims that are decided if `solve` throws `Cancelled`, which the induction then rethrows. */
+  onStop?(decided: Induction): void;
 }
 
 export type ClaimKind =
@@ -81,6 +83,8 @@ export interface Induction {
   readonly claims: readonly ClaimResult[];
   /** The number of obligations that were sent to the solver. */
   readonly obligations: number;
+  /** Set if a limit ended it. `claims` then lacks those that are undecided, or that assume an undecided one. */
+  readonly isUnfinished?: boolean;
 }
 
 /** The solver reported an error, or its output cannot be read. Nothing is proved. */

@@ -5,7 +5,7 @@
  */
 
 import type { Diagnostic } from "../../base/source/index.ts";
-import { type Cancellable, Cancelled } from "../../checker/search/index.ts";
+import { type Cancellable, Cancelled } from "../../base/support/index.ts";
 import { declaredSizeOf } from "../../language/ir/index.ts";
 import { InputError, showJson } from "../input/index.ts";
 import { Advisor } from "./advisor.ts";

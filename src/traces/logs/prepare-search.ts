@@ -1,8 +1,7 @@
 /** Sets up one search through a log. Any assumptions beyond the log's contents are passed in as parameters. */
 
-import { assert } from "../../base/support/index.ts";
+import { assert, type Cancellable } from "../../base/support/index.ts";
 import { ImmutableMap, type List, type Machine } from "../../checker/interpreter/index.ts";
-import type { Cancellable } from "../../checker/search/index.ts";
 import type { Program } from "../../language/ir/index.ts";
 import type { Setting, Unit } from "../../language/syntax/index.ts";
 import type { ByteSource } from "../input/index.ts";

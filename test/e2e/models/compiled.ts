@@ -7,10 +7,11 @@ import { toPlain } from "../../../src/checker/driver/plain-states.ts";
 import { layOut } from "../../../src/checker/engine/index.ts";
 import type { Machine } from "../../../src/checker/interpreter/index.ts";
 import { profileStates } from "../../../src/checker/search/index.ts";
+import { realTime, supervised } from "../../supervised.ts";
 import { type Explored, machineOf, nameOf, type Variation } from "./model.ts";
 
 const memoryBytes = 2 ** 31;
-const now = () => performance.now();
+const watch = supervised(realTime);
 
 /** The verdict is `holds`, `violates P`, `does not reach P`, `deadlocks`, or the message of a model error. */
 export async function exploreFast(
@@ -19,7 +20,7 @@ export async function exploreFast(
   only?: readonly string[],
 ): Promise<Omit<Explored, "fired">> {
   const machine = machineOf(path, variation);
-  const { outcome } = await compileAndSearch(machine, { now, memoryBytes, seed: 1, workers: 1, exact: false, only });
+  const { outcome } = await compileAndSearch(machine, { watch, memoryBytes, seed: 1, workers: 1, exact: false, only });
   const { states, transitions } = outcome.statistics;
   const report = (verdict: string) => ({ verdict, states, transitions });
   if (outcome.kind !== "violated") return report(outcome.kind);
@@ -37,8 +38,8 @@ export async function firedFast(machine: Machine): Promise<ReadonlySet<string>> 
     const words = layout.encode(toPlain(layout, state));
     return "length" in words ? [words] : [];
   });
-  const options = { layout, initial, properties: [], stepProperties: [], memoryBytes, now };
-  const found = await profileStates(options, () => "continue");
+  const options = { layout, initial, properties: [], stepProperties: [], memoryBytes, watch };
+  const found = await profileStates(options);
   if ("crowded" in found) throw new Error("the model's network needs a capacity");
   return new Set(model.actions.filter((_, at) => (found.actions[at]?.fired ?? 0) > 0).map(nameOf));
 }

@@ -21,6 +21,7 @@ import {
   type Program,
 } from "../../../src/language/ir/index.ts";
 import { type File, parse, type Setting, type Unit } from "../../../src/language/syntax/index.ts";
+import { realTime, supervised } from "../../supervised.ts";
 
 export const root = fileURLToPath(new URL("../../../", import.meta.url));
 
@@ -165,7 +166,7 @@ export async function exploreMachine(
         return expansion;
       },
     },
-    { now: () => performance.now(), ...options },
+    { watch: supervised(realTime), ...options },
   );
   const { states, transitions } = outcome.statistics;
   const report = (verdict: string): Explored => ({ verdict, states, transitions, fired });

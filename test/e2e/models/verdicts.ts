@@ -3,6 +3,7 @@
  * summarizes the result as `holds`, `violates P`, `deadlocks` or the message of a model error.
  */
 
+import { Supervisor } from "../../../src/base/support/index.ts";
 import type { Verdict } from "../../../src/checker/counterexample/index.ts";
 import { checkModel } from "../../../src/checker/driver/check-model.ts";
 import { needsGraph } from "../../../src/checker/driver/needs-graph.ts";
@@ -48,7 +49,7 @@ export async function verdictOf(whole: Model, { only, maxStates, symmetry = true
     renaming:
       !symmetry || needsGraph(machine.model) ? undefined : { ...allSymmetry(machine.model), fewStates: 500_000 },
   } as const;
-  return checkModel(machine, request, host);
+  return checkModel(machine, request, new Supervisor(host));
 }
 
 export async function judge(model: Model, limits?: Limits): Promise<string> {

@@ -17,6 +17,7 @@ import {
 } from "../../../src/language/ir/index.ts";
 import { type File, parse, type Unit } from "../../../src/language/syntax/index.ts";
 import type { Found } from "../../fuzz/soundness/examine.ts";
+import { realTime, supervised } from "../../supervised.ts";
 
 export interface Exploration {
   readonly model: Model;
@@ -47,12 +48,18 @@ export function configurationsOf(name: string, text: string): readonly Configura
 
 type Evaluator = (machine: Machine) => Promise<Found>;
 
-const now = () => performance.now();
+const watch = supervised(realTime);
 const compiled: Evaluator = async (machine) => {
-  const { outcome } = await compileAndSearch(machine, { now, memoryBytes: 2 ** 30, seed: 1, workers: 1, exact: false });
+  const { outcome } = await compileAndSearch(machine, {
+    watch,
+    memoryBytes: 2 ** 30,
+    seed: 1,
+    workers: 1,
+    exact: false,
+  });
   return outcome;
 };
-const interpreted: Evaluator = (machine) => search(asSearchable(machine), { now });
+const interpreted: Evaluator = (machine) => search(asSearchable(machine), { watch });
 
 /** Explores a configuration of the model in `text` with the compiled engine. */
 export const explore = (name: string, text: string, config?: string) => exploreWith(compiled, name, text, config);

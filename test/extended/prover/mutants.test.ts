@@ -5,6 +5,7 @@
 import { describe, expect, it } from "vitest";
 import { libraryEnvironment } from "../../../src/api/environment.ts";
 import { spanText } from "../../../src/base/source/index.ts";
+import { Supervisor } from "../../../src/base/support/index.ts";
 import { lower, lowerForProof, proofsOf } from "../../../src/language/ir/index.ts";
 import type { Expression, Unit } from "../../../src/language/syntax/index.ts";
 import { quickSearch, searchSize } from "../../../src/prover/driver/searches.ts";
@@ -69,7 +70,13 @@ async function violatedClaim(job: ProofJob) {
   );
   const names = new Set(job.requested.map(({ name }) => name));
   for (const values of [defaults, ...neighbours].filter((one) => instances.isAllowed(one))) {
-    const found = await searchSize(job, values, names, { ...quickSearch, seed: 0 }, libraryEnvironment(undefined));
+    const found = await searchSize(
+      job,
+      values,
+      names,
+      { ...quickSearch, seed: 0 },
+      new Supervisor(libraryEnvironment(undefined)),
+    );
     if (found?.violation) return found.violation.claim;
   }
   return undefined;

@@ -1,5 +1,6 @@
 /** Checks a model with and without dead-data removal, and compares the results. */
 import { deepStrictEqual, ok } from "node:assert/strict";
+import { Supervisor } from "../../../src/base/support/index.ts";
 import { type Finding, findingKind, type Verdict } from "../../../src/checker/counterexample/index.ts";
 import type { CheckerEnvironment } from "../../../src/checker/driver/index.ts";
 import { checkSafety } from "../../../src/checker/driver/safety.ts";
@@ -44,10 +45,14 @@ export async function compareRemoval(model: Model, run: number, reducing = check
     deadlock: run % 5 !== 4,
     renaming: run % 3 === 2 ? { sorts, fewStates: 0, use: { types: [], refused: [], exact: true } } : undefined,
   } as const;
-  const { verdict: whole } = await checkSafety(createMachine(model), { ...request, maxStates: 5000 }, idle);
+  const { verdict: whole } = await checkSafety(
+    createMachine(model),
+    { ...request, maxStates: 5000 },
+    new Supervisor(idle),
+  );
   if (whole.limit) throw new NothingCompared("the model is too large");
   const forced = { ...request, removesDeadData: "always" } as const;
-  const { verdict: reduced } = await reducing.checkSafety(reducing.createMachine(model), forced, idle);
+  const { verdict: reduced } = await reducing.checkSafety(reducing.createMachine(model), forced, new Supervisor(idle));
   const findingsOf = ({ findings }: Verdict) => findings.map(summaryOf).sort();
   deepStrictEqual(findingsOf(reduced), findingsOf(whole));
   if (request.continue) deepStrictEqual(reduced.properties, whole.properties);

@@ -1,4 +1,6 @@
 /** Compares the verdicts of a model with those of its transformed texts. */
+
+import { Supervisor } from "../../../src/base/support/index.ts";
 import { checkModel } from "../../../src/checker/driver/check-model.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import { link, lower } from "../../../src/language/ir/index.ts";
@@ -32,7 +34,11 @@ async function resultsOf(text: string, maxStates: number, checker: Checker): Pro
     const model = verified(unverifiedModelIn(text, checker));
     const clash = model.deprecations.find(({ rename }) => rename !== undefined);
     if (clash) return ["rejected", clash.message];
-    const verdict = await checker.checkModel(checker.createMachine(model), request, createFakeHost(new Map()));
+    const verdict = await checker.checkModel(
+      checker.createMachine(model),
+      request,
+      new Supervisor(createFakeHost(new Map())),
+    );
     const { properties, findings, statistics, limit } = verdict;
     if (limit === "states" || limit === "memory") return ["too large"];
     // Which of several errors is found depends on the order of evaluation.

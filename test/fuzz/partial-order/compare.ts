@@ -1,5 +1,6 @@
 /** Checks a model with and without partial-order reduction, and compares the results. */
 import { deepStrictEqual, ok } from "node:assert/strict";
+import { Supervisor } from "../../../src/base/support/index.ts";
 import { type Finding, findingKind, type Verdict } from "../../../src/checker/counterexample/index.ts";
 import { partialOrderDefaults } from "../../../src/checker/driver/reduction-plan.ts";
 import type { SearchRequest } from "../../../src/checker/driver/request.ts";
@@ -10,6 +11,7 @@ import { hasFootprints } from "../../../src/checker/partial-order/groups.ts";
 import { searchReduced } from "../../../src/checker/partial-order/index.ts";
 import { type Model, symmetryOf } from "../../../src/language/ir/index.ts";
 import { NothingCompared } from "../../comparisons.ts";
+import { supervised } from "../../supervised.ts";
 import { idle } from "../dead-data/compare.ts";
 
 const work = { trial: 3e6, total: 3e6 };
@@ -17,7 +19,7 @@ const subjectOf = (finding: Finding) =>
   `${findingKind(finding)} ${"property" in finding ? finding.property?.name : ""}`;
 
 async function fullVerdict(model: Model, request: SearchRequest): Promise<Verdict> {
-  const { verdict } = await checkSafety(createMachine(model), { ...request, maxStates: 2000 }, idle);
+  const { verdict } = await checkSafety(createMachine(model), { ...request, maxStates: 2000 }, new Supervisor(idle));
   if (verdict.limit) throw new NothingCompared("the model is too large");
   return verdict;
 }
@@ -25,7 +27,7 @@ async function fullVerdict(model: Model, request: SearchRequest): Promise<Verdic
 /** Compares the reduced search alone with the interpreter's full search. `search` may have a planted bug. */
 export async function compareSearches(model: Model, deadlock: boolean, search = searchReduced) {
   const full = await fullVerdict(model, { engine: "interpreter", exact: true, continue: false, deadlock });
-  const reduced = await search(model, { deadlock, work, now: () => 0, cancellable: (run) => run() });
+  const reduced = await search(model, { deadlock, work, watch: supervised() });
   if (!reduced) return { isDecided: false, isReduced: false, holds: false };
   const { outcome, marks, searches } = reduced;
   deepStrictEqual(outcome.kind === "holds", full.findings.length === 0, "one search finds a violation");
@@ -62,7 +64,11 @@ export async function compareChecks(model: Model, run: number) {
   let clock = 0;
   const machine = createMachine(model);
   const partialOrder = { ...partialOrderDefaults, startsAt: 0, shortensUntil: 0, work };
-  const { verdict } = await checkSafety(machine, { ...request, partialOrder }, { ...idle, now: () => (clock += 100) });
+  const { verdict } = await checkSafety(
+    machine,
+    { ...request, partialOrder },
+    new Supervisor({ ...idle, now: () => (clock += 100) }),
+  );
   deepStrictEqual(verdict.limit, undefined);
   deepStrictEqual(verdict.findings.length > 0, full.findings.length > 0, "one check finds a violation");
   if (request.continue || full.findings.length === 0) {

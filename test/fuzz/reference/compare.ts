@@ -1,6 +1,7 @@
 /** Compares the checker's results for a generated model with those of its independent reference model (its "twin"). */
 
 import { traceDocument } from "../../../src/apps/cli/check/trace-document.ts";
+import { Supervisor } from "../../../src/base/support/index.ts";
 import { readDocument, replay, type Verdict, verdictKind } from "../../../src/checker/counterexample/index.ts";
 import { checkModel } from "../../../src/checker/driver/check-model.ts";
 import type { SearchRequest } from "../../../src/checker/driver/request.ts";
@@ -89,7 +90,7 @@ async function check(lowered: () => Job, mode: Mode): Promise<Verdict> {
       ? { renaming: { ...allSymmetry(model), fewStates: model.actions.length % 3 === 0 ? 10 : 0 } }
       : {}),
   };
-  return checkModel(createMachine(model), request, createFakeHost(new Map()));
+  return checkModel(createMachine(model), request, new Supervisor(createFakeHost(new Map())));
 }
 
 /** Loss is invalid on a `set` network, where sent messages stay forever. Duplication is only deprecated there. */

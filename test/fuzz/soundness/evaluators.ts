@@ -6,6 +6,7 @@
 import { type CompiledRequest, compileAndSearch } from "../../../src/checker/driver/compiled.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import type { StartWorker } from "../../../src/checker/search/index.ts";
+import { realTime, supervised } from "../../supervised.ts";
 import { bundleWorker } from "../../unit/checker/search/worker-bundle.ts";
 import { type Examiner, interpretedFormatted } from "./compare.ts";
 import { findingsOf, modelIn } from "./examine.ts";
@@ -16,7 +17,7 @@ const compiled =
     const machine = createMachine(modelIn(text));
     const { outcome } = await compileAndSearch(machine, {
       ...limits,
-      now: () => performance.now(),
+      watch: supervised(realTime, limits),
       memoryBytes: 2 ** 28,
       seed: 1,
       workers: 1,
@@ -46,7 +47,6 @@ export async function withWorkers(): Promise<{
     workers: 3,
     spreadFrom: 20,
     startWorker,
-    sleep: (milliseconds: number) => new Promise<void>((resolve) => setTimeout(resolve, milliseconds)),
   };
   return { workers: { workers: compiled(several) }, startWorker, end };
 }

@@ -14,6 +14,7 @@ import {
 import { type Outcome, search, type Violation } from "../../../src/checker/search/index.ts";
 import { configurations, type Library, link, lower, type Model } from "../../../src/language/ir/index.ts";
 import { parse, print } from "../../../src/language/syntax/index.ts";
+import { realTime, supervised } from "../../supervised.ts";
 import { verified } from "../lowering/verifier.ts";
 
 /** The results of a search that must be equal for all evaluators. */
@@ -111,7 +112,7 @@ export const limitsOf = (run: number, limits: Limits): Limits => ({
 
 export async function interpret(model: Model, limits: Limits): Promise<Findings> {
   const machine = createMachine(model);
-  const outcome = await search(asSearchable(machine), { ...limits, now: () => performance.now() });
+  const outcome = await search(asSearchable(machine), { ...limits, watch: supervised(realTime, limits) });
   return findingsOf(outcome, machine);
 }
 

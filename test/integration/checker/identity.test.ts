@@ -3,6 +3,7 @@
  * layout, and that it recognizes one value in different spellings.
  */
 import { describe, expect, it } from "vitest";
+import { Supervisor } from "../../../src/base/support/index.ts";
 import { verdictKind } from "../../../src/checker/counterexample/index.ts";
 import { checkJob, defaultRequest } from "../../../src/checker/driver/index.ts";
 import { jobIn } from "../../fuzz/soundness/examine.ts";
@@ -12,7 +13,11 @@ import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 async function expectVerdict(text: string, expected: ReturnType<typeof verdictKind>): Promise<void> {
   for (const options of [{ engine: "interpreter" }, { symmetry: "auto" }] as const) {
     const request = { ...defaultRequest, workers: 1, ...options };
-    const { verdict } = await checkJob(jobIn(`model M ${text}`, "M"), request, createFakeHost(new Map()));
+    const { verdict } = await checkJob(
+      jobIn(`model M ${text}`, "M"),
+      request,
+      new Supervisor(createFakeHost(new Map())),
+    );
     expect(verdictKind(verdict), JSON.stringify(options)).toBe(expected);
   }
 }

@@ -1,4 +1,6 @@
 /** Runs everything that precedes the search: parsing, lowering, compiling and preparing the properties. */
+
+import { Supervisor } from "../../../src/base/support/index.ts";
 import { checkModel } from "../../../src/checker/driver/check-model.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import { unverifiedModelIn } from "../../fuzz/soundness/examine.ts";
@@ -9,6 +11,6 @@ export async function prepare(text: string): Promise<void> {
   await checkModel(
     createMachine(unverifiedModelIn(text)),
     { ...usualRequest, maxStates: 2 },
-    createFakeHost(new Map()),
+    new Supervisor(createFakeHost(new Map())),
   );
 }

@@ -4,6 +4,7 @@ import { resolve } from "node:path";
 import { afterAll } from "vitest";
 import { libraryEnvironment } from "../../../src/api/environment.ts";
 import { files } from "../../../src/api/model-file.ts";
+import { Supervisor } from "../../../src/base/support/index.ts";
 import { parseSettings, settingTexts } from "../../../src/checker/driver/index.ts";
 import { createLibrary, withTexts } from "../../../src/host/files.ts";
 import { openSolver, type Solver } from "../../../src/host/solver/solver.ts";
@@ -17,6 +18,7 @@ type Options = Omit<ProveOptions, "z3" | "smt2"> &
   Pick<ProverEnvironment, "onQuery" | "findLemmas"> & {
     /** Replaces parts of the packaged solver. */
     readonly solver?: Partial<ProverEnvironment["solver"]>;
+    readonly watch?: Supervisor;
     readonly induce?: Parameters<typeof proveJob>[3];
     /** Replaces the texts of the files with these paths. */
     readonly texts?: Readonly<Record<string, string>>;
@@ -64,7 +66,12 @@ export function proofJob(model: string, { set = {}, only = [], action = [], ...c
 export async function proveModel(model: string, options: Options = {}) {
   const { onQuery, findLemmas, signal } = options;
   const solver = { solve, openSession, cancel: () => shared?.cancel(), ...options.solver };
-  const environment = { ...libraryEnvironment(signal), solver, onQuery, findLemmas };
+  const environment = {
+    watch: options.watch ?? new Supervisor(libraryEnvironment(signal), options),
+    solver,
+    onQuery,
+    findLemmas,
+  };
   const result = await proveJob(proofJob(model, options), options, environment, options.induce);
   const summary = summaryOf(result);
   const checks = checksOfProof(result, summary);

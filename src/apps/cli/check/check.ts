@@ -6,7 +6,10 @@
 
 import { ignoredOptions } from "../../../base/options/index.ts";
 import { type Diagnostic, reportableDiagnostics } from "../../../base/source/index.ts";
+import { Supervisor } from "../../../base/support/index.ts";
 import {
+  type CheckerEnvironment,
+  type CheckerSupervisor,
   checkJob,
   DisagreementError,
   type Family,
@@ -15,7 +18,6 @@ import {
   limitOf,
   type NameMatches,
   parseSettings,
-  Supervisor,
   selectJobs,
   skippedWarning,
   stoppedDiagnostic,
@@ -48,7 +50,7 @@ import { checkOfTypes, checkTheories, printWellTyped, reportWarnings, type WellT
 import { wrongInputError } from "./wrong-input.ts";
 
 export async function runCheck(request: CheckRequest, context: CommandContext): Promise<ExitCode> {
-  const watch = new Supervisor(context.host, request);
+  const watch = new Supervisor<CheckerEnvironment>(context.host);
   try {
     return await checkAll(request, context, watch);
   } catch (error) {
@@ -61,7 +63,9 @@ export async function runCheck(request: CheckRequest, context: CommandContext): 
   }
 }
 
-async function checkAll(request: CheckRequest, context: CommandContext, watch: Supervisor): Promise<ExitCode> {
+async function checkAll(request: CheckRequest, context: CommandContext, watch: CheckerSupervisor): Promise<ExitCode> {
+  // Loading has the whole time limit, and so has each configuration.
+  const loading = watch.child(request);
   const settings = parseSettings(request.set, request.fault);
   if (!settings.value) return concludeWithErrors(request, context, settings.diagnostics, exitCodes.usage);
   if (request.paths.length === 0) {
@@ -90,7 +94,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
   for (const path of expanded.files) {
     const before = library.diagnostics.length;
     const choice = { ...request, settings: settings.value, skips: true, families: true, isStored };
-    const selected = watch.cancellable(() => selectJobs(path, library, choice));
+    const selected = loading.cancellable(() => selectJobs(path, library, choice));
     const syntax = library.diagnostics.slice(before);
     const wrongInput =
       syntax.some(({ span }) => span?.source.path === path) && wrongInputError(path, context.host.command);
@@ -102,7 +106,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
     if (found.length > 0) continue;
     const jobsHere = selected.value?.jobs ?? [];
     const impossible =
-      request.engine === "compiled" ? watch.cancellable(() => unsupportedFeaturesOfJobs(jobsHere)) : [];
+      request.engine === "compiled" ? loading.cancellable(() => unsupportedFeaturesOfJobs(jobsHere)) : [];
     errors.push(...impossible);
     faulty += impossible.length > 0 ? 1 : 0;
     if (impossible.length > 0) continue;
@@ -135,16 +139,17 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
   context.printDiagnostics(errors);
   if (errors.length === 0) context.warn(ignoredOptions("check", request.given, { input: "without an axiom table" }));
   context.warn(skipped.map(skippedWarning));
-  const scenarios = watch.cancellable(() => scenarioJobs.flatMap((job) => runScenarios(job, request, context)));
-  watch.end();
+  const scenarios = loading.cancellable(() => scenarioJobs.flatMap((job) => runScenarios(job, request, context)));
   const verdicts: ExitCode[] = [];
   const results = new Results(request, context);
-  const checkEach = async (asked: CheckRequest, within: CommandContext, check = checkJob) => {
+  const checkEach = async (asked: CheckRequest, check = checkJob) => {
     for (const job of jobs) {
       const first = results.checks.length;
-      if (verdicts.includes(exitCodes.interrupted)) results.checks.push(unchecked(job, "interrupted"));
+      if (verdicts.includes(exitCodes.interrupted) || (verdicts.length > 0 && (await watch.pause())))
+        results.checks.push(unchecked(job, "interrupted"));
       else {
-        await checkOne(job, asked, within, results, check);
+        const shown = withProgressLine(context.host, job.name, hidesProgress(request, context.host));
+        await checkOne(job, asked, context, results, check, watch.child(request, shown));
         verdicts.push(conclusionOf(results.checks.slice(first)).exit);
       }
     }
@@ -152,17 +157,17 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
   let resume: Continuation | undefined;
   if (request.queue !== undefined && jobs.length > 0) {
     const { checkInQueue } = await import("./queued.ts");
-    const work = (check: typeof checkJob) => checkEach(request, context, check);
+    const work = (check: typeof checkJob) => checkEach(request, check);
     const failure = await checkInQueue(request.queue, jobs, library, request, context.host, work);
     if (failure) {
       context.printDiagnostics([failure]);
       errors.push(failure);
       results.checks.push(...jobs.slice(verdicts.length).map((job) => unchecked(job, "queue")));
     }
-  } else if (request.disk === undefined || jobs.length === 0) await checkEach(request, context);
+  } else if (request.disk === undefined || jobs.length === 0) await checkEach(request);
   else {
     const { checkOnDisk } = await import("./disk.ts");
-    const outcome = await checkOnDisk(request.disk, jobs, request, context, results, checkEach);
+    const outcome = await checkOnDisk(request.disk, jobs, request, context.host, watch, results, checkEach);
     context.printDiagnostics(outcome.errors);
     if (outcome.errors.length > 0) return conclude(request, context, { errors: [...errors, ...outcome.errors] });
     resume = outcome.resume;
@@ -221,11 +226,11 @@ async function checkOne(
   context: CommandContext,
   results: Results,
   check: typeof checkJob,
+  watch: CheckerSupervisor,
 ): Promise<void> {
-  if (!isJob(job)) return checkFamily(job, request, context, results, check);
+  if (!isJob(job)) return checkFamily(job, request, context, results, check, watch);
   try {
-    const world = withProgressLine(context.host, job.name, hidesProgress(request, context.host));
-    const result = await check(job, jobRequest(request), world);
+    const result = await check(job, jobRequest(request), watch);
     results.add(result, checksOfResult(result, request));
   } catch (error) {
     if (error instanceof DisagreementError) return results.addDisagreement(error, job);

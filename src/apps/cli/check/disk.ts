@@ -2,16 +2,15 @@
 import { shellQuote } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import {
+  type CheckerSupervisor,
   type Family,
   identityOf,
   identityOfFamily,
   isJob,
   type Job,
-  Supervisor,
 } from "../../../checker/driver/index.ts";
 import { openDiskFolder } from "../../../host/disk/disk-folder.ts";
 import type { Host } from "../../../host/host.ts";
-import type { CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
 import { type CheckRequest, hidesProgress, jobRequest } from "./requests.ts";
 import type { Results } from "./results.ts";
@@ -34,61 +33,36 @@ export async function checkOnDisk(
   path: string,
   checks: readonly (Job | Family)[],
   request: CheckRequest,
-  context: CommandContext,
+  host: Host,
+  watch: CheckerSupervisor,
   results: Results,
-  work: (request: CheckRequest, context: CommandContext) => Promise<void>,
+  work: (request: CheckRequest) => Promise<void>,
 ): Promise<DiskOutcome> {
-  const { host, release } = withLastingInterrupt(context.host);
+  const opening = watch.child(request, withProgressLine(host, "checkpoint", hidesProgress(request, host)));
+  const { value: folder, diagnostics } = await open(path, checks, request, opening).finally(opening.end);
+  if (!folder) return { errors: diagnostics };
+  let isFinished = false;
   try {
-    const { value: folder, diagnostics } = await open(path, checks, request, host);
-    if (!folder) return { errors: diagnostics };
-    let isFinished = false;
-    try {
-      await work({ ...request, storageFolder: folder }, { ...context, host });
-      isFinished = results.limits.size === 0;
-    } finally {
-      folder.close(isFinished);
-    }
-    // The same command would only run out of memory again.
-    if ([...results.limits].every((limit) => limit === "memory")) return { errors: [] };
-    const command = resumeCommand(host.command, request.args, results.limits);
-    const remedy = results.hasDamagedFile ? "check the disk for faults" : "free some disk space";
-    const note = `To continue, ${results.limits.has("disk") ? `${remedy} and run` : "run"}:\n  ${command}`;
-    return { errors: [], resume: { command, note } };
+    await work({ ...request, storageFolder: folder });
+    isFinished = results.limits.size === 0;
   } finally {
-    release();
+    folder.close(isFinished);
   }
+  // The same command would only run out of memory again.
+  if ([...results.limits].every((limit) => limit === "memory")) return { errors: [] };
+  const command = resumeCommand(host.command, request.args, results.limits);
+  const remedy = results.hasDamagedFile ? "check the disk for faults" : "free some disk space";
+  const note = `To continue, ${results.limits.has("disk") ? `${remedy} and run` : "run"}:\n  ${command}`;
+  return { errors: [], resume: { command, note } };
 }
 
-async function open(path: string, checks: readonly (Job | Family)[], request: CheckRequest, host: Host) {
-  const watch = new Supervisor(withProgressLine(host, "checkpoint", hidesProgress(request, host)), request);
-  try {
-    const asked = jobRequest(request);
-    const identities = watch.cancellable(() =>
-      checks.map((check) => (isJob(check) ? identityOf(check, asked) : identityOfFamily(check, asked))),
-    );
-    const { resume = false, checkpointEvery: checkpointSeconds } = request;
-    return await openDiskFolder({ path, resume, checks: identities, checkpointSeconds, syntax: "flags" }, watch);
-  } finally {
-    watch.end();
-  }
-}
-
-/** Returns a host whose interrupts also reach handlers that are added later, so that a search always saves its work. */
-function withLastingInterrupt(given: Host): { readonly host: Host; readonly release: () => void } {
-  const handlers = new Set<() => void>();
-  let isInterrupted = false;
-  const interrupt = () => {
-    isInterrupted = true;
-    for (const handler of handlers) handler();
-  };
-  const release = given.onInterrupt(interrupt);
-  const onInterrupt = (handler: () => void) => {
-    if (isInterrupted) handler();
-    handlers.add(handler);
-    return () => handlers.delete(handler);
-  };
-  return { host: { ...given, onInterrupt }, release };
+async function open(path: string, checks: readonly (Job | Family)[], request: CheckRequest, watch: CheckerSupervisor) {
+  const asked = jobRequest(request);
+  const identities = watch.cancellable(() =>
+    checks.map((check) => (isJob(check) ? identityOf(check, asked) : identityOfFamily(check, asked))),
+  );
+  const { resume = false, checkpointEvery: checkpointSeconds } = request;
+  return await openDiskFolder({ path, resume, checks: identities, checkpointSeconds, syntax: "flags" }, watch);
 }
 
 /** Returns the command line with `--resume`, and without the limits that were reached, except that on memory. */

@@ -6,13 +6,8 @@
 import { jobsOf } from "../../../api/internal/jobs.ts";
 import { shellQuote } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import {
-  type Job,
-  limitOf,
-  Supervisor,
-  stoppedDiagnostic,
-  unsupportedFeaturesOfJobs,
-} from "../../../checker/driver/index.ts";
+import { Supervisor } from "../../../base/support/index.ts";
+import { type Job, limitOf, stoppedDiagnostic, unsupportedFeaturesOfJobs } from "../../../checker/driver/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
 import { expandPaths } from "../../../host/files.ts";
 import { count, type ExitCode, exitCodeOfLimit, exitCodes, worstExitCode } from "../../../output/report/index.ts";

@@ -5,12 +5,12 @@
  */
 
 import {
+  type CheckerSupervisor,
   type checkJob,
   checkMembers,
   DisagreementError,
   type Family,
   limitOf,
-  Supervisor,
 } from "../../../checker/driver/index.ts";
 import {
   allHold,
@@ -23,9 +23,8 @@ import {
   worstExitCode,
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { withProgressLine } from "../invocation/progress-host.ts";
 import { printOtherConfigurations } from "./print-result.ts";
-import { type CheckRequest, hidesProgress, memberRequest } from "./requests.ts";
+import { type CheckRequest, memberRequest } from "./requests.ts";
 import type { Results } from "./results.ts";
 
 export async function checkFamily(
@@ -34,13 +33,12 @@ export async function checkFamily(
   context: CommandContext,
   results: Results,
   check: typeof checkJob,
+  watch: CheckerSupervisor,
 ): Promise<void> {
-  const { host, paint, print, width } = context;
-  const world = withProgressLine(host, family.name, hidesProgress(request, host));
+  const { paint, print, width } = context;
   const asked = memberRequest(request);
   const showsEach = asked.profile || asked.coverage || request.asRun;
   const summary = new FamilySummary(family);
-  const watch = new Supervisor(world, request);
 
   // A member that is listed on its own line must report the same result as when it is checked alone.
   const mayRetrace = !showsEach && !summary.listsEach;

@@ -7,15 +7,9 @@
 import { dirname, isAbsolute, join } from "node:path";
 import { shellQuote } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
+import { Supervisor } from "../../../base/support/index.ts";
 import { asRun, explainFinding, modelToReplay, readDocument, replay } from "../../../checker/counterexample/index.ts";
-import {
-  type Job,
-  limitOf,
-  parseSettings,
-  Supervisor,
-  selectJobs,
-  stoppedDiagnostic,
-} from "../../../checker/driver/index.ts";
+import { type Job, limitOf, parseSettings, selectJobs, stoppedDiagnostic } from "../../../checker/driver/index.ts";
 import { createMachine, type Machine } from "../../../checker/interpreter/index.ts";
 import { createLibrary, readSource } from "../../../host/files.ts";
 import {

@@ -7,19 +7,18 @@
 
 import { dirname, join } from "node:path";
 import type { Diagnostic, Phase, Span } from "../../../base/source/index.ts";
+import { Supervisor } from "../../../base/support/index.ts";
 import {
   type CheckedAxiom,
   checkAxioms,
   type Job,
   type NameMatches,
   parseSettings,
-  Supervisor,
   selectJobs,
   skippedWarning,
   uniqueDiagnostics,
   unknownNames,
 } from "../../../checker/driver/index.ts";
-import { Cancelled } from "../../../checker/search/index.ts";
 import { expandPaths, type SpecLibrary } from "../../../host/files.ts";
 import { type Configuration, configurations } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
@@ -73,9 +72,9 @@ export async function traceTheories(
     };
     const check = async (jobs: readonly Job[], units: readonly Unit[], label: string, continues = true) => {
       watch.show(label);
-      if (await watch.pause()) throw new Cancelled("interrupted");
+      await watch.pauseOrThrow();
       const asked = { ...request, continue: continues, compares: request.all };
-      const checked = await checkAxioms(jobs, units, asked, () => watch.part(label), withAllProperties);
+      const checked = await checkAxioms(jobs, units, asked, () => watch.part(label, request), withAllProperties);
       warnings.push(...checked.flatMap((one) => one.warnings));
       return checked;
     };

@@ -4,9 +4,9 @@
  */
 
 import { dirname } from "node:path";
+import { commandSupervisor } from "../../../api/internal/code-supervisor.ts";
 import type { Definition } from "../../../api/internal/definition.ts";
 import { suitedSearches } from "../../../api/internal/inherited-settings.ts";
-import { commandRunner } from "../../../api/internal/runner.ts";
 import { commandComparison, compareSearches, type SearchesRequest } from "../../../api/internal/searches.ts";
 import { againLine } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
@@ -89,7 +89,7 @@ async function compare(
   const results: ComparisonResult[] = [];
   let started = host.now();
   host.tuneForConformance?.();
-  const runner = commandRunner(host, name, request, began);
+  const runner = commandSupervisor(host, name, request, began);
   const searches: SearchesRequest = {
     ...commandComparison(found, { ...request, strict }),
     names,
@@ -111,7 +111,7 @@ async function compare(
       started = host.now();
     },
   };
-  const outcome = await runSearches(found, searches, { ...request, strict }, context).finally(() => runner.end());
+  const outcome = await runSearches(found, searches, { ...request, strict }, context).finally(runner.end);
   if ("diagnostic" in outcome) {
     context.printDiagnostics([outcome.diagnostic]);
     return conclude(request, context, { checks: results.flatMap(checksWithDetails), errors: [outcome.diagnostic] });

@@ -2,8 +2,8 @@
 
 import { type MappedModel, readLogModel } from "../../../api/internal/log-check.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { parseSettings, Supervisor } from "../../../checker/driver/index.ts";
-import { Cancelled } from "../../../checker/search/index.ts";
+import { Cancelled, Supervisor } from "../../../base/support/index.ts";
+import { parseSettings } from "../../../checker/driver/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { readMapping } from "../../../traces/logs/index.ts";
@@ -42,12 +42,13 @@ export async function loadModel(
     const read = watch.cancellable(() => readModel(request, host));
     if ("exit" in read) return read;
     const { model, ...loaded } = read;
-    const { map, maxTime = Infinity } = request;
-    const secondsLeft = maxTime - watch.seconds;
-    if (secondsLeft <= 0) return { ended: "time" };
+    const { map } = request;
+    watch.throwIfStopped();
     if (map === undefined) return { ...loaded, mapping: {} };
     const load = () => loadMapping(host, map, watch.cancellable);
-    const done = host.withDeadline ? await host.withDeadline(load, secondsLeft * 1000) : { value: await load() };
+    const done = host.withDeadline
+      ? await host.withDeadline(load, (watch.secondsLeft ?? Infinity) * 1000)
+      : { value: await load() };
     if ("ended" in done) return done;
     const exported = done.value;
     if ("diagnostic" in exported) return failed([exported.diagnostic]);

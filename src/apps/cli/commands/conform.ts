@@ -4,7 +4,7 @@
  */
 
 import { checkLogs, type LogOptions, stoppedEarly } from "../../../api/internal/log-check.ts";
-import { Supervisor } from "../../../checker/driver/index.ts";
+import { Supervisor } from "../../../base/support/index.ts";
 import { type LogReport, logSummary } from "../../../output/report/conformance/index.ts";
 import { allHold, createPaint, type ExitCode, exitCodes, jsonDocument } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
@@ -49,7 +49,7 @@ async function conformLog(request: ConformRequest, context: CommandContext): Pro
     return report(request, context, stopped, seconds());
   }
   if (!request.json && !request.quiet) context.printDiagnostics(model.deprecations, "warning");
-  const watch = new Supervisor(host, request, seconds());
+  const watch = new Supervisor(host, { maxTime: request.maxTime, started });
   host.tuneForConformance?.();
   try {
     const outcome = await checkLogs(model, request.logs, { ...request, movesToKeep: context.shownMoves }, watch, host);

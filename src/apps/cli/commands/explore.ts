@@ -5,8 +5,8 @@ import { savedFailureText, showPath } from "../../../api/exploration-report.ts";
 import { runExploration } from "../../../api/internal/exploration.ts";
 import { againLine, ignoredOptions, optionsOf } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
+import { Cancelled } from "../../../base/support/index.ts";
 import { stoppedDiagnostic } from "../../../checker/driver/index.ts";
-import { Cancelled } from "../../../checker/search/index.ts";
 import type { Counterexample, ExploreOutcome } from "../../../explore/index.ts";
 import type { OperationCase } from "../../../explore/operations/index.ts";
 import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
@@ -182,7 +182,7 @@ class ExploreRun {
         file: system.file,
         scenario: system.scenario,
         realTime: system.realTime,
-        statedMaxTime: this.#request.maxTime,
+        started: this.#request.maxTime === undefined ? undefined : this.#began,
         syntax: "flags",
         files: host,
         environment,
@@ -222,7 +222,7 @@ class ExploreRun {
       const failing = failingCases(subject, cases)[shown];
       if (!failing || this.#request.json) return finished;
       shown++;
-      due.runner.clearProgress();
+      due.runner.clear();
       this.#print(failureText(failing, paint, width, host.output.isTerminal)!);
       return finished;
     };
@@ -230,12 +230,11 @@ class ExploreRun {
 
   #overrides(options: unknown): Overrides {
     const { fault, seeds, seed, maxTime, replay } = this.#request;
-    const elapsed = (this.#context.host.now() - this.#began) / 1000;
     const overrides = {
       ...Object.fromEntries(Object.entries(this.#request).filter(([name]) => forwardedFlags.includes(name))),
       faults: fault && { ...Object(options).faults, ...fault },
       seeds: seed === undefined ? seeds : Array.from({ length: seeds ?? 1 }, (_, at) => seed + at),
-      maxTime: maxTime && Math.max(0, maxTime - elapsed),
+      maxTime,
       replay: replay && resolve(replay),
     };
     return Object.fromEntries(Object.entries(overrides).filter(([, value]) => value !== undefined));

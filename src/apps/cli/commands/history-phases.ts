@@ -5,9 +5,7 @@
 
 import { guessObject, loadObject } from "../../../api/internal/objects.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { assert } from "../../../base/support/index.ts";
-import { Supervisor } from "../../../checker/driver/index.ts";
-import { Cancelled } from "../../../checker/search/index.ts";
+import { assert, Cancelled, Supervisor } from "../../../base/support/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { openInput } from "../../../host/open-input.ts";
 import type { HistoryReport } from "../../../output/report/conformance/index.ts";
@@ -103,9 +101,7 @@ class Phases {
 
   async run(): Promise<Decision> {
     const watch = this.#watch;
-    const settings = this.#settings;
-    const isLate = () => settings.maxTime !== undefined && watch.seconds >= settings.maxTime;
-    const opened = await openInput(this.#host, this.#path, () => watch.limit ?? (isLate() ? "time" : undefined));
+    const opened = await openInput(this.#host, this.#path, watch.poll);
     if ("diagnostic" in opened) {
       const isMissing = opened.diagnostic.message.endsWith("there is no such file");
       return { diagnostics: [isMissing ? { ...opened.diagnostic, rule: "missing-file" } : opened.diagnostic] };

@@ -1,7 +1,7 @@
 /** Loads the user's module that maps a log's names to a model's, and returns its `mapping` or default export. */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import type { Cancellable } from "../../../checker/search/index.ts";
+import type { Cancellable } from "../../../base/support/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { loadModule } from "../../../host/user-module.ts";
 

@@ -3,12 +3,13 @@
 import { findLemmas, queryWriter, solverFor } from "../../../api/internal/proofs.ts";
 import { againLine } from "../../../base/options/index.ts";
 import { type Diagnostic, reportableDiagnostics } from "../../../base/source/index.ts";
+import { Supervisor, type TimeLimit } from "../../../base/support/index.ts";
 import { encodeTrace, type Finding, findingKind } from "../../../checker/counterexample/index.ts";
 import {
+  type CheckerSupervisor,
   isListed,
   type NameMatches,
   parseSettings,
-  Supervisor,
   skippedWarning,
   unknownNames,
 } from "../../../checker/driver/index.ts";
@@ -41,7 +42,7 @@ import type { ReportRequest } from "../invocation/reports.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
 import { saveProof } from "./prove-save.ts";
 
-interface ProveRequest extends ProofRequest, ReportRequest {
+interface ProveRequest extends TimeLimit, ProofRequest, ReportRequest {
   readonly paths: readonly string[];
   readonly model?: readonly string[];
   readonly config?: readonly string[];
@@ -91,9 +92,19 @@ interface Results {
   proved: number;
 }
 
-async function proveAll(request: ProveRequest, context: CommandContext): Promise<ExitCode> {
+function proveAll(request: ProveRequest, context: CommandContext): Promise<ExitCode> {
+  const watch: CheckerSupervisor = new Supervisor(context.host);
+  return proveAndReport(request, context, watch).finally(watch.end);
+}
+
+/** Loading has the whole time limit, and so has each proof. */
+async function proveAndReport(
+  request: ProveRequest,
+  context: CommandContext,
+  watch: CheckerSupervisor,
+): Promise<ExitCode> {
   const { host, paint } = context;
-  const { jobs, skipped, errors } = selectAll(request, context);
+  const { jobs, skipped, errors } = selectAll(request, context, watch.child(request));
   const opened = jobs.length > 0 ? solverFor(request.z3, host.packageFolder, host.environment) : undefined;
   errors.push(...(opened?.diagnostics ?? []));
   context.printDiagnostics(errors);
@@ -102,7 +113,7 @@ async function proveAll(request: ProveRequest, context: CommandContext): Promise
   const results: Results = { checks: [], json: [], errors, proved: 0 };
   const solver = opened?.value;
   try {
-    if (solver) await proveEach(jobs, solver, request, context, results);
+    if (solver) await proveEach(jobs, solver, request, context, results, watch);
   } finally {
     solver?.close();
   }
@@ -140,7 +151,7 @@ async function proveAll(request: ProveRequest, context: CommandContext): Promise
   });
 }
 
-function selectAll(request: ProveRequest, { host }: CommandContext) {
+function selectAll(request: ProveRequest, { host }: CommandContext, watch: Supervisor) {
   const jobs: ProofJob[] = [];
   const files: NameMatches[] = [];
   const { value: settings, diagnostics } = parseSettings(request.set, request.fault);
@@ -148,20 +159,17 @@ function selectAll(request: ProveRequest, { host }: CommandContext) {
   const expanded = expandPaths(host, request.paths);
   const errors = new Set(expanded.diagnostics);
   const library = createLibrary({ ...host, onFallback: undefined });
-  const watch = new Supervisor(host, request);
-  try {
-    for (const path of expanded.files) {
-      const before = library.diagnostics.length;
-      const selected = watch.cancellable(() => selectProofs(path, library, { ...request, settings }));
-      const found = reportableDiagnostics(library.diagnostics.slice(before), selected.diagnostics);
-      for (const error of found) errors.add(error);
-      if (found.length > 0) continue;
-      jobs.push(...(selected.value?.jobs ?? []));
-      if (selected.value) files.push(selected.value);
-    }
-  } finally {
-    watch.end();
+
+  for (const path of expanded.files) {
+    const before = library.diagnostics.length;
+    const selected = watch.cancellable(() => selectProofs(path, library, { ...request, settings }));
+    const found = reportableDiagnostics(library.diagnostics.slice(before), selected.diagnostics);
+    for (const error of found) errors.add(error);
+    if (found.length > 0) continue;
+    jobs.push(...(selected.value?.jobs ?? []));
+    if (selected.value) files.push(selected.value);
   }
+
   const unknown = unknownNames(files, request, jobs.length > 0);
   if (unknown.length > 0) return { jobs: [], skipped: [], errors: [...errors, ...unknown] };
   return { jobs, skipped: files.flatMap((file) => file.skipped), errors: [...errors] };
@@ -173,6 +181,7 @@ async function proveEach(
   request: ProveRequest,
   context: CommandContext,
   results: Results,
+  watch: CheckerSupervisor,
 ): Promise<void> {
   const { host, paint, width } = context;
   const unwritten: Diagnostic[] = [];
@@ -184,18 +193,16 @@ async function proveEach(
           if (unwritten.length === 0) unwritten.push(...[saveText(text, path, host) ?? []].flat());
         });
   const hidesProgress = request.quiet === true || (request.json === true && !host.errors.isTerminal);
-  let isInterrupted = false;
   for (const job of jobs) {
-    if (isInterrupted) {
+    if (watch.limit) {
       const subject = { suite: job.name, name: "all claims", file: job.path };
       results.checks.push({ ...subject, verdict: "undecided", reason: limitTexts.interrupted, cause: "interrupt" });
       continue;
     }
     context.printDiagnostics(job.warnings, "warning");
     const shown = withProgressLine(host, job.name, hidesProgress);
-    const environment = { ...shown, solver, findLemmas, onQuery: onQueryOf?.(job) };
+    const environment = { watch: watch.child(request, shown), solver, findLemmas, onQuery: onQueryOf?.(job) };
     const result = await proveJob(job, request, environment);
-    isInterrupted = result.limit === "interrupted";
     const summary = summaryOf(result);
     const checks = checksOfProof(result, summary);
     results.checks.push(...checks);

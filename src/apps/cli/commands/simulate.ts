@@ -3,12 +3,13 @@
  * violates a property or the model. The exit code reflects the verdict.
  */
 
+import { commandSupervisor } from "../../../api/internal/code-supervisor.ts";
 import type { Definition } from "../../../api/internal/definition.ts";
 import type { RunOptions } from "../../../api/internal/protocol-runs.ts";
-import { commandRunner, type LimitedRunner } from "../../../api/internal/runner.ts";
 import { atSize, prepareCampaign } from "../../../api/internal/simulation.ts";
 import { againLine, ignoredOptions } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
+import type { CheckerSupervisor } from "../../../checker/driver/index.ts";
 import {
   endPrograms,
   hasRules,
@@ -81,7 +82,7 @@ async function start(wanted: string, request: SimulateRequest, context: CommandC
   if ("limit" in definition) return concludeWhileLoading("simulate", wanted, definition, request, context);
   if ("diagnostic" in definition) return concludeWithErrors(request, context, [definition.diagnostic], exitCodes.usage);
   host.tuneForConformance?.();
-  const runner = commandRunner(host, definition.name, request, began);
+  const runner = commandSupervisor(host, definition.name, request, began);
   try {
     return await simulate(wanted, definition, runner, request, context);
   } finally {
@@ -93,7 +94,7 @@ async function start(wanted: string, request: SimulateRequest, context: CommandC
 async function simulate(
   wanted: string,
   definition: Definition,
-  runner: LimitedRunner,
+  runner: CheckerSupervisor,
   request: SimulateRequest,
   context: CommandContext,
 ): Promise<ExitCode> {
@@ -101,7 +102,7 @@ async function simulate(
   const { seed: from = 1, seeds, maxTime, traceOut } = request;
   if (isOneRun(request)) context.warn(ignoredOptions("simulate", request, { input: "on a single run" }));
   const strict = isStrictCommand(definition, request, context);
-  const options = { ...request, strict, isOneRun: isOneRun(request), isTimeUp: () => runner.isTimeUp };
+  const options = { ...request, strict, isOneRun: isOneRun(request), watch: runner };
   const prepared = runner.runBriefly(() => prepareCampaign(definition, options, host));
   if ("stop" in prepared) return concludeWhileLoading("simulate", wanted, prepared.stop, request, context);
   if ("diagnostics" in prepared.value) return concludeWithErrors(request, context, prepared.value.diagnostics);

@@ -1,5 +1,6 @@
 /** Runs one synchronous phase of a command under its time limit and Ctrl-C. */
-import { Supervisor } from "../../../checker/driver/index.ts";
+
+import { Supervisor } from "../../../base/support/index.ts";
 import type { Host } from "../../../host/host.ts";
 
 /** Throws `Cancelled` if `work` is stopped. */

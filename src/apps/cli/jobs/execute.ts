@@ -1,6 +1,7 @@
 /** Runs one job from the queue in a worker's runner process. Everything in a job is data, and is validated first. */
 import * as z from "zod/v4";
-import type { CheckerEnvironment, ProgressStatistics } from "../../../checker/driver/index.ts";
+import type { ProgressStatistics } from "../../../base/support/index.ts";
+import type { CheckerEnvironment } from "../../../checker/driver/index.ts";
 import { cancellable } from "../../../host/cancellable.ts";
 import type { Host } from "../../../host/host.ts";
 import { plural } from "../../../output/report/index.ts";

@@ -41,7 +41,7 @@ export function withCaseWorkers<T>(
   const runCase: CaseRunner = async (due) => {
     current = due;
     const ending = started.get(due.index);
-    const waited = ending && (await due.runner.waitFor((watch) => endingOf(ending, watch)));
+    const waited = ending && (await due.runner.attempt((watch) => endingOf(ending, watch)));
     const found = waited && "value" in waited ? waited.value.found : undefined;
     return found ? { found } : due.explore();
   };

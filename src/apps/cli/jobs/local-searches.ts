@@ -70,7 +70,7 @@ export function compareOnAllCores(
       search.worker.kill();
       return run();
     }
-    const waited = await runner.waitFor((watch) => endingOf(search.ending, watch), graceSeconds);
+    const waited = await runner.attempt((watch) => endingOf(search.ending, watch), { graceSeconds });
     return "stop" in waited ? waited.stop : (waited.value.compared ?? run());
   };
   return withLocalWorkers(definition, options, host, work, () => compareSearches({ ...request, runSearch }));

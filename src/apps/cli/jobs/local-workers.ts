@@ -3,11 +3,10 @@
  * whatever they have not done, so a worker that fails costs only time. A short command starts none and loads no more code.
  */
 import { type Definition, usesPrograms } from "../../../api/internal/definition.ts";
-import { processBytes, type Supervisor, workerCount } from "../../../checker/driver/index.ts";
-import { Cancelled } from "../../../checker/search/index.ts";
+import type { Supervisor } from "../../../base/support/index.ts";
+import { processBytes, workerCount } from "../../../checker/driver/index.ts";
 import type { Host } from "../../../host/host.ts";
 import type { Runner } from "../../../queue/runner.ts";
-import { within } from "../../../queue/waiting.ts";
 import type { SearchBatch, SeedBatch } from "./protocol-jobs.ts";
 
 export interface LocalOptions {
@@ -46,16 +45,10 @@ export const minIntervalsLeft = 4;
 /** The command keeps its own memory limit, so the workers together get only this fraction of it. */
 const memoryShare = 0.25;
 
-const pollMilliseconds = 100;
-
 /** Waits for a worker's result. Throws `Cancelled` at the limits of `watch`. */
 export async function endingOf<T extends object>(ending: Promise<T>, watch: Supervisor): Promise<T> {
-  for (;;) {
-    const ended = await within(pollMilliseconds, ending);
-    if (ended) return ended;
-    watch.show("running in another process");
-    if (await watch.pause()) throw new Cancelled(watch.limit!);
-  }
+  watch.show("running in another process");
+  return watch.wait(ending);
 }
 
 /** `withWorkerProcesses` for the work on a protocol. */

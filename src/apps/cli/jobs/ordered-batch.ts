@@ -3,8 +3,7 @@
  * sequential loop and only waits where it would have worked, so its output does not depend on when jobs finish.
  */
 import * as z from "zod/v4";
-import type { Supervisor } from "../../../checker/driver/index.ts";
-import { Cancelled } from "../../../checker/search/index.ts";
+import { Cancelled, type Supervisor } from "../../../base/support/index.ts";
 import { count, plural } from "../../../output/report/index.ts";
 import {
   type Batch,
@@ -134,7 +133,7 @@ export class OrderedBatch {
       // The last outcome may have arrived during the pause, so the end counts only after the lookup above.
       if (hasEnded && !outcome) return undefined;
       watch.show(this.#progressText(index));
-      if (await watch.pause()) throw new Cancelled(watch.limit!);
+      await watch.pauseOrThrow();
       const event = await this.#receive();
       hasEnded = event === "end";
       if (event === "timeout" && ++polls >= pollsBeforeCancelling) {

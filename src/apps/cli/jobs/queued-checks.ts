@@ -3,8 +3,9 @@
  * walks of a configuration are divided into jobs instead. `check` replaces `checkJob`, and returns the same result.
  */
 import * as z from "zod/v4";
+import { Cancelled } from "../../../base/support/index.ts";
 import {
-  type CheckerEnvironment,
+  type CheckerSupervisor,
   checkJob,
   DisagreementError,
   type Family,
@@ -14,11 +15,9 @@ import {
   type JobResult,
   LimitReached,
   type RemoteWalks,
-  Supervisor,
-  type WalkEnvironment,
 } from "../../../checker/driver/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
-import { Cancelled, type WalkReport, walksPerBlock } from "../../../checker/search/index.ts";
+import { type WalkReport, walksPerBlock } from "../../../checker/search/index.ts";
 import type { Library } from "../../../language/ir/index.ts";
 import { bundleModels } from "./model-bundle.ts";
 import {
@@ -79,15 +78,13 @@ export class QueuedChecks {
   }
 
   /** Like `checkJob`. Jobs must be asked for in the planned order, and those that are passed over are cancelled. */
-  readonly check = async (job: Job, request: JobRequest, environment: CheckerEnvironment): Promise<JobResult> => {
-    if (dividesWalks(request) && job.member.length === 0) {
-      const remote: WalkEnvironment = { ...environment, remoteWalks: this.#walksOf(job) };
-      return checkJob(job, request, remote);
-    }
+  readonly check = async (job: Job, request: JobRequest, parent: CheckerSupervisor): Promise<JobResult> => {
+    if (dividesWalks(request) && job.member.length === 0)
+      return checkJob(job, { ...request, remoteWalks: this.#walksOf(job) }, parent);
     const batch = this.#batch!;
     while (!this.#isNext(job)) batch.skip(String(this.#passed++));
     // The worker enforces the time limit of a configuration. That of a family covers all its members, so it is kept here.
-    const watch = new Supervisor(environment, job.member.length > 0 ? request : {});
+    const watch = parent.child({ graceSeconds: job.member.length > 0 ? 0 : Infinity });
     watch.enter("queued");
     try {
       const name = [job.name, ...job.member].join(", ");
@@ -118,7 +115,7 @@ export class QueuedChecks {
       let batch: OrderedBatch | undefined;
       let blocks: (readonly WalkReport[])[] = [];
       return {
-        run: async (from, _to, shouldStop) => {
+        run: async (from) => {
           batch ??= this.#session.submit({
             shared,
             jobs: jobs(),
@@ -130,8 +127,6 @@ export class QueuedChecks {
           } catch (error) {
             if (!(error instanceof Cancelled)) throw error;
           }
-          // The caller learns of a limit through this call.
-          if (watch.limit) await shouldStop();
           return blocks.shift() ?? [];
         },
         terminate: async () => batch?.close(),

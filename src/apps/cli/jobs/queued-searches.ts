@@ -1,13 +1,13 @@
 /** The client's side of `compare --queue`: each named search is a job, and the results are taken in their order. */
 import { isDeepStrictEqual } from "node:util";
 import * as z from "zod/v4";
+import { codeSupervisor } from "../../../api/internal/code-supervisor.ts";
 import {
   type ComparedFile,
   type ComparisonRequest,
   compareFile,
   type PreparedComparison,
 } from "../../../api/internal/comparison.ts";
-import { LimitedRunner } from "../../../api/internal/runner.ts";
 import { type CommandOptions, compareSearches, type SearchesRequest } from "../../../api/internal/searches.ts";
 import type { DivergenceExplanation } from "../../../conformance/compare/index.ts";
 import { sumOfCoverage } from "../../../host/coverage/sum.ts";
@@ -90,7 +90,7 @@ export async function compareInQueue(
       const name = [definition.name, ...(question.search ? [`search ${question.search.name}`] : [])].join(", ");
       batch ??= submit();
       const jobs = batch;
-      const waited = await runner.waitFor((watch) => jobs.take(String(at), name, watch, decode), graceSeconds);
+      const waited = await runner.attempt((watch) => jobs.take(String(at), name, watch, decode), { graceSeconds });
       if ("stop" in waited) return waited.stop;
       const { outcome } = waited.value;
       for (const { portablePath, text, functions } of waited.value.coverage)
@@ -113,7 +113,7 @@ const drawnOf = ({ explanation, statistics }: ComparisonResult): DivergenceExpla
 async function withCourse(compared: ComparedFile, question: ComparisonRequest, host: Host): Promise<ComparedFile> {
   const wanted = drawnOf(compared.result);
   if (!wanted) return compared;
-  const runner = new LimitedRunner(host, {});
+  const runner = codeSupervisor(host);
   try {
     for (const replay of new Set([compared.replaySteps, undefined])) {
       const again = await compareFile({ ...question, replay, runner });

@@ -4,9 +4,9 @@
  * client itself shrinks and explains a failure, validates the sample, and makes any run that no job covers.
  */
 
-import type { LimitedRunner } from "../../../api/internal/runner.ts";
 import { Awaiting, type Pausable, type Runner, type Stop } from "../../../base/row-search/index.ts";
-import type { Supervisor } from "../../../checker/driver/index.ts";
+import type { Supervisor } from "../../../base/support/index.ts";
+import type { CheckerSupervisor } from "../../../checker/driver/index.ts";
 import { type Campaign, type CampaignResult, runSeeds, type Simulator } from "../../../conformance/simulation/index.ts";
 import type { Host } from "../../../host/host.ts";
 import type { LoadedCode } from "../invocation/load-code.ts";
@@ -30,7 +30,7 @@ export interface QueuedSeedOptions extends Omit<SeedBatch["options"], "set" | "f
   readonly uncompared?: readonly string[];
 }
 
-type LimitedCampaign = Campaign & { readonly runner: LimitedRunner };
+type LimitedCampaign = Campaign & { readonly runner: CheckerSupervisor };
 
 /** At the time limit, a job that shows no progress for this long is taken to be in a step that never returns. */
 const stuckSeconds = 5;
@@ -83,7 +83,7 @@ class QueuedCampaign {
   async #confirm(stop: Stop, key: string): Promise<Stop> {
     if (stop.limit !== "time") return stop;
     const wait = (watch: Supervisor) => this.#batch.lastProgressIfStuck(key, watch);
-    const waited = await this.#campaign.runner.waitFor(wait, stuckSeconds);
+    const waited = await this.#campaign.runner.attempt(wait, { graceSeconds: stuckSeconds });
     if ("stop" in waited) return waited.stop;
     this.#stuckSeed = waited.value?.seed;
     // A job that is stuck before its first seed is still loading the code, which has succeeded here.
@@ -101,7 +101,7 @@ class QueuedCampaign {
     const name = `${this.#protocol.definition.name}, from seed ${from}`;
     const key = keyOfSeeds(size, from);
     return this.#awaiting.result(async () => {
-      const waited = await this.#campaign.runner.waitFor((watch) => this.#batch.take(key, name, watch, this.#decode));
+      const waited = await this.#campaign.runner.attempt((watch) => this.#batch.take(key, name, watch, this.#decode));
       return "stop" in waited ? { stop: await this.#confirm(waited.stop, key) } : waited;
     });
   }

@@ -1,5 +1,6 @@
 /** Runs the jobs of `check` on a worker, with the functions that a local run uses. */
 import * as z from "zod/v4";
+import { Supervisor } from "../../../base/support/index.ts";
 import {
   type CheckerEnvironment,
   checkJob,
@@ -40,11 +41,13 @@ export class ModelJobRunner {
       const { from, to, slots } = wanted.walks;
       const range = { from, to, slots: slots.map((count) => count ?? undefined) };
       const asked = { ...request, deadlock: checksProperty("deadlock", job) };
-      const blocks = await takeWalkBlocks(job.model, asked, range, environment);
+      const watch = new Supervisor(environment);
+      const blocks = await takeWalkBlocks(job.model, asked, range, watch).finally(watch.end);
       return z.encode(walksResultSchema, blocks as z.output<typeof walksResultSchema>);
     }
+    const watch = new Supervisor(environment, request);
     try {
-      const { job: checked, machine: _machine, ...result } = await checkJob(job, request, environment);
+      const { job: checked, machine: _machine, ...result } = await checkJob(job, request, watch).finally(watch.end);
       const hasAllProperties = job.wanted !== undefined && checked.wanted === undefined;
       return {
         hasAllProperties,

@@ -1,10 +1,12 @@
 /** Runs one search of `compare` on a worker, with the functions that a local run uses. */
+
+import { codeSupervisor } from "../../../api/internal/code-supervisor.ts";
 import { type ComparedFile, prepareComparison } from "../../../api/internal/comparison.ts";
-import { LimitedRunner } from "../../../api/internal/runner.ts";
 import { commandComparison, questionsOf } from "../../../api/internal/searches.ts";
 import { type CheckerEnvironment, memoryFor } from "../../../checker/driver/index.ts";
 import type { DivergenceExplanation } from "../../../conformance/compare/index.ts";
 import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
+import { MemoryGuard } from "../../../host/memory-guard.ts";
 import { encodeGraph } from "./object-graph.ts";
 import { type ProtocolResult, type SearchBatch, searchJobSchema } from "./protocol-jobs.ts";
 import { portablePath, type WorkerProtocol } from "./protocol-reference.ts";
@@ -17,7 +19,7 @@ export async function runSearchJob(
   environment: CheckerEnvironment,
 ): Promise<ProtocolResult> {
   const { search, maxTime = batch.maxTime } = searchJobSchema.parse(given);
-  const runner = new LimitedRunner(environment, { maxTime });
+  const runner = codeSupervisor(environment, { maxTime });
   const shared = { ...commandComparison(definition, batch.options), files, runner, onCalls: recorder?.add };
   const question = questionsOf(shared, batch.names)[search];
   if (!question) throw new Error("the batch has no such search");
@@ -25,9 +27,9 @@ export async function runSearchJob(
   if ("limit" in prepared) return { graph: encodeGraph({ outcome: prepared, coverage: [] }) };
   if (!("run" in prepared))
     throw new Error("problem" in prepared ? prepared.problem : prepared.diagnostics[0]?.message);
-  runner.limitMemory(memoryFor(batch.options, environment));
+  runner.memory = new MemoryGuard(memoryFor(batch.options, environment));
   const started = environment.now();
-  const found = await prepared.run().finally(() => runner.end());
+  const found = await prepared.run().finally(runner.end);
   const outcome = "result" in found ? asData(found, (environment.now() - started) / 1000) : found;
   const measured = recorder?.measure(Object.values(definition.protocol.processes), definition.file) ?? [];
   const coverage = measured.map(({ source, functions }) => ({

@@ -1,5 +1,6 @@
 /** Runs a range of seeds of `simulate` on a worker, with the simulators that a local run uses. */
-import { LimitedRunner } from "../../../api/internal/runner.ts";
+
+import { codeSupervisor } from "../../../api/internal/code-supervisor.ts";
 import { type PreparedCampaign, prepareCampaign } from "../../../api/internal/simulation.ts";
 import type { Pausable } from "../../../base/row-search/index.ts";
 import type { CheckerEnvironment } from "../../../checker/driver/index.ts";
@@ -35,8 +36,8 @@ export class SeedJobRunner {
     const runs: SeedRun[] = [];
     let hasFailedLate = false;
     if (typeof simulator !== "string") {
-      const runner = new LimitedRunner(environment, {});
-      await runner.run(this.#runSeeds(simulator, job, runs, onSeed)).finally(() => runner.end());
+      const runner = codeSupervisor(environment);
+      await runner.run(this.#runSeeds(simulator, job, runs, onSeed)).finally(runner.end);
       hasFailedLate = await simulator.hasFailedLate();
     }
     const graph = encodeGraph(seedRunsSchema.parse({ runs, hasFailedLate }));
@@ -45,7 +46,7 @@ export class SeedJobRunner {
 
   #prepare(): PreparedCampaign {
     const { definition, files } = this.#protocol;
-    const campaign = prepareCampaign(definition, { ...this.#batch.options, isTimeUp: () => false }, files);
+    const campaign = prepareCampaign(definition, this.#batch.options, files);
     if ("diagnostics" in campaign) throw new Error(campaign.diagnostics[0]?.message);
     return campaign;
   }

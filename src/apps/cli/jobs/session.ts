@@ -1,7 +1,6 @@
 /** A command's connection to the queue, from its first job until its keys are deleted. */
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { Cancelled } from "../../../checker/search/index.ts";
-import { graceMilliseconds } from "../../../host/deadline.ts";
+import { Cancelled, graceMilliseconds } from "../../../base/support/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { connectToQueue } from "../../../queue/connect.ts";
 import { QueueError } from "../../../queue/job-queue.ts";

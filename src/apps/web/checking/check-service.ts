@@ -1,12 +1,8 @@
 /** The checker service, which runs in a worker. It checks models and answers queries about the results. */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import {
-  DisagreementError,
-  limitOf,
-  type ProgressStatistics,
-  stoppedDiagnostic,
-} from "../../../checker/driver/index.ts";
+import type { ProgressStatistics } from "../../../base/support/index.ts";
+import { DisagreementError, limitOf, stoppedDiagnostic } from "../../../checker/driver/index.ts";
 import { createPaint, diagnosticText, plural, printable } from "../../../output/report/index.ts";
 import { lineRange, textLibrary } from "../../../output/view/index.ts";
 import { type LiveSpace, liveSpace } from "../../../output/view/space/index.ts";

@@ -2,6 +2,7 @@
 
 import { againLine } from "../../../base/options/index.ts";
 import { type Diagnostic, type Phase, reportableDiagnostics } from "../../../base/source/index.ts";
+import { Supervisor, type TimeLimit } from "../../../base/support/index.ts";
 import {
   type CheckerEnvironment,
   checkJob,
@@ -14,7 +15,6 @@ import {
   type JobResult,
   parseSettings,
   profile,
-  Supervisor,
   selectJobs,
   unsupportedFeaturesOfJobs,
 } from "../../../checker/driver/index.ts";
@@ -109,18 +109,20 @@ function commandFor(
 
 async function checkConfiguration(
   job: Job,
-  request: JobRequest,
+  request: JobRequest & TimeLimit,
   world: CheckerEnvironment,
   again: string | undefined,
 ): Promise<Phase<CheckedTarget>> {
   const diagnostics = unsupportedFeaturesOfJobs([job]);
   if (diagnostics.length > 0) return { diagnostics };
-  const subject = await checkJob(job, request, world);
+  const watch = new Supervisor(world, request);
+  const subject = await checkJob(job, request, watch).finally(watch.end);
   const { machine, verdict } = subject;
   const options = { again, failedScenariosOnly: true };
   async function count() {
     const asked = { ...request, ...counting.limits, deadlock: false, stepsOnly: true };
-    const counted = await profile(machine, verdict, asked, world);
+    const later = new Supervisor(world, asked);
+    const counted = await profile(machine, verdict, asked, later).finally(later.end);
     return counted.limit ? undefined : liveResult({ ...subject, profile: counted }, options);
   }
   const { states } = verdict.statistics;
@@ -139,7 +141,7 @@ const isUnexpected = ({ expectation, verdict }: JobResult): boolean =>
 
 async function checkWholeFamily(
   family: Family,
-  request: JobRequest,
+  request: JobRequest & TimeLimit,
   world: CheckerEnvironment,
   againOf: (member: Job) => string | undefined,
 ): Promise<Phase<CheckedTarget>> {

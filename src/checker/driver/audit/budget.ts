@@ -2,8 +2,9 @@
  * Limits the work of an audit. The unit is about one evaluated expression. It counts work rather than time, so that
  * the sample does not depend on the speed of the machine.
  */
+
+import type { SlicedWork } from "../../../base/support/index.ts";
 import { type Failure, isEvaluatorLimit, type Observer } from "../../interpreter/index.ts";
-import type { SlicedWork } from "../../search/index.ts";
 
 /** Each pass gets `base`, and one unit for every few transitions of its search, up to `max`. */
 const allowance = { base: 30_000, transitionsPerUnit: 400, max: 1_000_000 };

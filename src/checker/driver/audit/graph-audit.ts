@@ -4,6 +4,7 @@
  * each refined model. It reads the graph itself, so it does not matter which module or how many workers built that.
  */
 import { spanText } from "../../../base/source/index.ts";
+import type { SlicedWork } from "../../../base/support/index.ts";
 import { type Expr, labelKey, type Property, type StepLabel } from "../../../language/ir/index.ts";
 import { AbstractMachine, conditionsOf, oneLine } from "../../counterexample/index.ts";
 import { asSearchable, type Label, type Machine, type State } from "../../interpreter/index.ts";
@@ -13,7 +14,6 @@ import {
   createGenerator,
   type GraphStep,
   outside,
-  type SlicedWork,
 } from "../../search/index.ts";
 import { abandonAtLimit, type Budget } from "./budget.ts";
 import { disagree, evaluationText, stepText } from "./disagreement.ts";

@@ -10,6 +10,8 @@
  * - **Mixtures.** An invariant that was compiled as `True` would agree in nearly every reachable state. So invariants
  *   are also compared in mixtures of two states, which are usually unreachable, and in which they can be false.
  */
+
+import type { SlicedWork } from "../../../base/support/index.ts";
 import type { Property } from "../../../language/ir/index.ts";
 import { asSearchable, type Evaluation, type Expansion, type State, type Step } from "../../interpreter/index.ts";
 import {
@@ -17,7 +19,6 @@ import {
   type PackedExpansion,
   type PackedState,
   type Generator as Random,
-  type SlicedWork,
   Stepper,
 } from "../../search/index.ts";
 import type { AuditedSearch } from "./audited-search.ts";

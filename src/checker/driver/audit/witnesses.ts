@@ -1,5 +1,6 @@
 /** Confirms with the interpreter that each `reachable` claim is true in the state in which the engine found it so. */
-import type { SlicedWork } from "../../search/index.ts";
+
+import type { SlicedWork } from "../../../base/support/index.ts";
 import type { AuditedSearch } from "./audited-search.ts";
 import { abandonAtLimit, type Budget } from "./budget.ts";
 import { disagree, evaluationText } from "./disagreement.ts";

@@ -45,8 +45,6 @@ export interface CompiledSearchOptions extends SearchOptions {
   readonly seed: number;
   readonly workers: number;
   readonly startWorker?: StartWorkerFor<SearchTask>;
-  /** Resolves after the given delay. */
-  readonly sleep?: (milliseconds: number) => Promise<void>;
   /** The minimum number of states in a level for it to be expanded in parallel. */
   readonly spreadFrom?: number;
   /** The maximum size of one visited table, in pages. For tests. */

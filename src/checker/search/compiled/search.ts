@@ -7,14 +7,13 @@
  * the search fails with an internal error instead of a verdict.
  */
 
-import { assert, isOutOfMemoryError } from "../../../base/support/index.ts";
+import { assert, Cancelled, isOutOfMemoryError, type SlicedWork } from "../../../base/support/index.ts";
 import { pageBytes } from "../../engine/index.ts";
 import { addCutCounts, type CutCounts } from "../generic/cut-counts.ts";
 import { Findings } from "../generic/findings.ts";
 import type { Limit, SearchStatistics } from "../generic/outcome.ts";
-import type { Progress } from "../generic/search.ts";
+import { pauseSearch } from "../generic/search.ts";
 import type { Edge, Searchable } from "../generic/searchable.ts";
-import { Cancelled, runInSlices, runToCompletion, type SlicedWork } from "../generic/time-slices.ts";
 import { confirmEvents, type LevelEvent, namesOfProblems } from "./confirm-events.ts";
 import { ControlBlock } from "./control-block.ts";
 import {
@@ -33,7 +32,6 @@ import { PredecessorLog } from "./predecessor-log.ts";
 import { prepare } from "./prepare.ts";
 import { RecordedGraph } from "./recorded-graph.ts";
 
-const millisecondsBetweenPauses = 100;
 const sliceMilliseconds = 20;
 const maxStatesPerSlice = 1024;
 
@@ -41,16 +39,14 @@ export async function searchCompiled<State, Step extends Edge<State>, Label, Fai
   machine: Searchable<State, Step, Label, Failure>,
   engine: Engine<State>,
   options: CompiledSearchOptions,
-  progress?: Progress,
 ): Promise<CompiledOutcome<State, Step, Label, Failure>> {
   // A single instance would already exceed the memory budget.
   if (engine.assembly.addresses.pages * pageBytes > options.memoryBytes)
     return emptyOutcome(machine, options, "memory");
-  const { cancellable = runToCompletion } = options;
-  const started = options.now();
+  const watch = options.watch.child();
   const attempt = async (searchOptions: CompiledSearchOptions) => {
     try {
-      const search = cancellable(() => new CompiledSearch(machine, engine, searchOptions, progress, started));
+      const search = watch.cancellable(() => new CompiledSearch(machine, engine, { ...searchOptions, watch }));
       const result = await search.run();
       return result === "again" ? { kind: result, depth: search.depth, found: search.detectedProblems } : result;
     } catch (error) {
@@ -92,11 +88,9 @@ function emptyOutcome<State, Step extends Edge<State>, Label, Failure>(
 }
 
 class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
-  readonly started: number;
   readonly #machine: Searchable<State, Step, Label, Failure>;
   readonly #engine: Engine<State>;
   readonly #options: CompiledSearchOptions;
-  readonly #progress: Progress | undefined;
   readonly #findings: Findings<State, Step, Label, Failure>;
   readonly #control: ControlBlock;
   readonly #explorer: Explorer;
@@ -107,7 +101,6 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   /** The events to confirm, each with its level. */
   readonly #events: LevelEvent[] = [];
   readonly #witnesses: Event[] = [];
-  #paused: number;
   #depth = 0;
   /** The number of initial states that fail the constraints. */
   #constrained = 0;
@@ -120,18 +113,9 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   /** The number of states found before the current level was expanded. */
   #statesBeforeLevel = 0;
 
-  constructor(
-    machine: Searchable<State, Step, Label, Failure>,
-    engine: Engine<State>,
-    options: CompiledSearchOptions,
-    progress: Progress | undefined,
-    started: number,
-  ) {
+  constructor(machine: Searchable<State, Step, Label, Failure>, engine: Engine<State>, options: CompiledSearchOptions) {
     this.#engine = engine;
     this.#options = options;
-    this.#progress = progress;
-    this.started = started;
-    this.#paused = options.now();
     const { program, shared } = prepare(engine.assembly, options);
     this.#control = new ControlBlock(shared.control);
     const stopAtViolation = !options.continueAfterViolation;
@@ -157,11 +141,10 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
    * repeat the search.
    */
   async run(): Promise<CompiledOutcome<State, Step, Label, Failure> | "again"> {
-    const { cancellable = runToCompletion } = this.#options;
     try {
-      return await runInSlices(this.#run(), cancellable);
+      return await this.#options.watch.runInSlices(this.#run());
     } catch (error) {
-      if (error instanceof Cancelled) return this.#cancelledOutcome(error.limit);
+      if (error instanceof Cancelled) return this.#stoppedOutcome(error.limit);
       if (!isOutOfMemoryError(error)) throw error;
       this.#control.set("refused", 1);
       return this.#cancelledOutcome("memory");
@@ -173,6 +156,14 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   /** Describes the problems detected so far. Their traces may not be available. */
   get detectedProblems(): readonly string[] {
     return namesOfProblems(this.#machine, this.#events);
+  }
+
+  /** After a cancellation, the problems of the finished levels get a moment for their traces. */
+  #stoppedOutcome(limit: Limit): CompiledOutcome<State, Step, Label, Failure> | "again" {
+    const untraced = this.#cancelledOutcome(limit);
+    if (!this.#hasProblems) return untraced;
+    const traced = this.#options.watch.runBriefly(() => this.#finish(limit, this.#statisticsSoFar(0)));
+    return "value" in traced ? traced.value : untraced;
   }
 
   /**
@@ -251,9 +242,10 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     if (parallel && size >= spreadFrom) {
       // The predecessor log is not kept once a level runs in parallel.
       this.#explorer.onLog = undefined;
-      const meanwhile = (idle: Promise<unknown>) => {
+      const meanwhile = async (idle: Promise<unknown>) => {
         this.#recorded.mergePendingLevel();
-        return this.#pause(idle);
+        await this.#options.watch.untilPause(idle);
+        return this.#pause();
       };
       const limit = yield () => parallel.expand(queue, this.#recorded.beginParallelLevel(), meanwhile);
       this.#recordEvents(parallel.takeEvents());
@@ -268,13 +260,13 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   }
 
   *#expandHere(queue: 0 | 1): SlicedWork<Limit | undefined> {
-    const { now } = this.#options;
+    const { environment } = this.#options.watch;
     while (this.#explorer.claim(queue)) {
       for (;;) {
-        const started = now();
+        const started = environment.now();
         if (!this.#explorer.explore(true, this.#statesPerSlice)) break;
         // Expanding a state can take a microsecond or a minute. Adapt the slice size to stay responsive in both cases.
-        const elapsed = now() - started;
+        const elapsed = environment.now() - started;
         if (elapsed > sliceMilliseconds) this.#statesPerSlice = Math.max(1, this.#statesPerSlice >> 2);
         else if (elapsed < sliceMilliseconds / 4)
           this.#statesPerSlice = Math.min(maxStatesPerSlice, this.#statesPerSlice << 1);
@@ -290,21 +282,12 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
 
   *#pauseWhenDue(): SlicedWork<Limit | undefined> {
     if (this.#hasTooManyTransitions) return "memory";
-    if (this.#options.now() - this.#paused < millisecondsBetweenPauses) return undefined;
-    return (yield () => this.#pause(undefined)) as Limit | undefined;
+    if (!this.#options.watch.isPauseDue) return undefined;
+    return (yield () => this.#pause()) as Limit | undefined;
   }
 
-  /**
-   * Checks the time limit and reports progress, which lets the user interrupt. If `idle` is given, first waits for it
-   * or for the pause interval, whichever ends first.
-   */
-  async #pause(idle: Promise<unknown> | undefined): Promise<Limit | undefined> {
-    const { maxTime, now, sleep } = this.#options;
-    if (idle && sleep) await Promise.race([idle, sleep(millisecondsBetweenPauses)]);
-    if (maxTime !== undefined && now() - this.started >= maxTime * 1000) return "time";
-    const answer = await this.#progress?.(this.#statisticsSoFar(this.#states - this.#statesBeforeLevel));
-    this.#paused = now();
-    return answer === "stop" ? "interrupted" : undefined;
+  #pause(): Promise<Limit | undefined> {
+    return pauseSearch(this.#options, this.#statisticsSoFar(this.#states - this.#statesBeforeLevel));
   }
 
   #recordEvents(events: readonly Event[]): void {
@@ -371,7 +354,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     const isComplete = limit === undefined && (continueAfterViolation || !this.#findings.any);
     assert(!isComplete || !this.#hasLostStates, "a complete search has stored every state");
     if (isComplete) this.#findings.finish(statisticsSoFar, this.#sum("expanded"));
-    const statistics = { ...statisticsSoFar, seconds: this.#seconds };
+    const statistics = { ...statisticsSoFar, seconds: this.#options.watch.seconds };
     const ended =
       this.#findings.any && !continueAfterViolation && (limit === "states" || limit === "depth") ? undefined : limit;
     const outcome = this.#findings.outcome(this.#predecessors, statistics, ended, continueAfterViolation);
@@ -414,10 +397,6 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     return this.#counts.reduce((sum, counts) => sum + counts[name], 0);
   }
 
-  get #seconds(): number {
-    return (this.#options.now() - this.started) / 1000;
-  }
-
   /** `waiting` is the number of states that have been discovered but not expanded. */
   #statisticsSoFar(waiting: number): SearchStatistics {
     const constrained = this.#sum("constrained") + this.#constrained;
@@ -429,7 +408,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
       constrained,
       cutBy: this.#counts.reduce((sum, { cutBy }) => addCutCounts(sum, cutBy), this.#initialCutBy),
       queue: waiting,
-      seconds: this.#seconds,
+      seconds: this.#options.watch.seconds,
     };
   }
 }

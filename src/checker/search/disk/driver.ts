@@ -6,15 +6,16 @@
  * absorbed outside it, so that an interrupt finds the search in a state that can be saved. That would cost too much for
  * narrow levels. If an interrupt hits one of those in mid-update, the previous checkpoint stands.
  */
+
+import { Cancelled, type StopReason, type Supervisor } from "../../../base/support/index.ts";
 import type { CapacityOverflow } from "../../engine/index.ts";
 import { type CompiledSearchOptions, defaultParallelThreshold } from "../compiled/engine.ts";
 import type { Limit, SearchStatistics } from "../generic/outcome.ts";
-import { Cancelled, runToCompletion } from "../generic/time-slices.ts";
+import { pauseSearch } from "../generic/search.ts";
 import type { Expansion } from "./expander.ts";
 import type { Exploration } from "./exploration.ts";
-import type { Pacer } from "./pacer.ts";
 import type { Pipeline, Slot } from "./pipeline.ts";
-import { StorageError } from "./storage.ts";
+import { type SearchStorage, StorageError } from "./storage.ts";
 
 export type Ending =
   | CapacityOverflow
@@ -25,7 +26,7 @@ export type Ending =
       readonly isPartial?: boolean;
     };
 
-type DriverOptions = Omit<CompiledSearchOptions, "startWorker">;
+type DriverOptions = Omit<CompiledSearchOptions, "startWorker"> & { readonly storage: SearchStorage };
 
 /** An expanded chunk, whose candidates before `from` have been absorbed. Initial states have no slot. */
 interface Unabsorbed {
@@ -36,11 +37,14 @@ interface Unabsorbed {
 
 /** Up to this many candidates are absorbed, or suspects resolved, inside `cancellable`. */
 const smallUpdate = 1024;
+const minSecondsBetweenCheckpoints = 1;
+/** The time between checkpoints, as a multiple of the time that the last one took. */
+const workPerCheckpoint = 10;
 
 export class LevelDriver {
   readonly #exploration: Exploration;
   readonly #pipeline: Pipeline;
-  readonly #pacer: Pacer;
+  readonly #watch: Supervisor;
   readonly #options: DriverOptions;
   readonly #hasInitialProblems: boolean;
   /** False if the rest of the level is only checked, after which the search ends. */
@@ -48,49 +52,45 @@ export class LevelDriver {
   /** The state or depth limit that the current level has reached. */
   #limit: Limit | undefined;
   #ending: Ending | undefined;
+  #nextCheckpoint: number;
   /** True while cancelling would leave the exploration inconsistent. */
   #isUpdating = false;
 
-  constructor(
-    exploration: Exploration,
-    pipeline: Pipeline,
-    pacer: Pacer,
-    options: DriverOptions,
-    hasInitialProblems: boolean,
-  ) {
+  constructor(exploration: Exploration, pipeline: Pipeline, options: DriverOptions, hasInitialProblems: boolean) {
     this.#exploration = exploration;
     this.#pipeline = pipeline;
-    this.#pacer = pacer;
+    this.#watch = options.watch;
+    this.#nextCheckpoint = options.watch.seconds + (options.storage.checkpointSeconds ?? minSecondsBetweenCheckpoints);
     this.#options = options;
     this.#hasInitialProblems = hasInitialProblems;
   }
 
   async start(initial: Expansion): Promise<Ending> {
-    await this.#pacer.finish(this.#exploration.visited.open());
+    await this.#finish(this.#exploration.visited.open());
     await this.#absorb({ slot: undefined, expansion: initial, from: 0 });
-    await this.#pacer.finish(this.#exploration.resolve());
+    await this.#finish(this.#exploration.resolve());
     this.#finishLevel();
     return this.#run();
   }
 
   async resume(): Promise<Ending> {
-    await this.#pacer.attempt(this.#exploration.visited.open());
-    if (this.#pacer.stop) return this.#stopped();
+    await this.#attempt(this.#exploration.visited.open());
+    if (this.#watch.limit) return this.#stopped();
     this.#enterLevel();
     return this.#run();
   }
 
   async #run(): Promise<Ending> {
-    const [exploration, pacer] = [this.#exploration, this.#pacer];
-    while (!this.#ending && !pacer.stop) {
+    const [exploration, watch] = [this.#exploration, this.#watch];
+    while (!this.#ending && !watch.limit) {
       if (this.#pipeline.isEmpty) {
-        if (this.#isExpanding) await pacer.finish(exploration.resolve());
+        if (this.#isExpanding) await this.#finish(exploration.resolve());
         this.#finishLevel();
       } else if (this.#isParallel) await this.#expandInWorkers();
       else await this.#expandHere();
-      if (this.#ending || pacer.stop || !pacer.isCheckpointDue) continue;
+      if (this.#ending || watch.limit || !this.#isCheckpointDue) continue;
       await this.#checkpoint();
-      await pacer.attempt(exploration.visited.compact());
+      await this.#attempt(exploration.visited.compact());
     }
     const ending = this.#ending;
     if (ending && "crowded" in ending) return ending;
@@ -105,25 +105,24 @@ export class LevelDriver {
   }
 
   async #expandInWorkers(): Promise<void> {
-    const result = await this.#pacer.wait(this.#pipeline.expandInWorkers(this.#isExpanding));
+    const pending = this.#pipeline.expandInWorkers(this.#isExpanding);
+    let result = await this.#watch.untilPause(pending);
+    while (!result && !(await this.#pause())) result = await this.#watch.untilPause(pending);
     if (!result) return;
     const { slot, response: expansion } = result;
     this.#exploration.observe(expansion.observations);
     if (this.#examine(slot, expansion)) await this.#absorb({ slot, expansion, from: 0 });
-    if (this.#pacer.isPauseDue) await this.#pacer.pause();
+    if (this.#watch.isPauseDue) await this.#pause();
   }
 
   async #expandHere(): Promise<void> {
-    const { cancellable = runToCompletion } = this.#options;
     // A signal that is still pending when `cancellable` starts would be lost.
-    await this.#pacer.pause();
-    if (this.#pacer.stop) return;
+    if (await this.#pause()) return;
     let rest: Unabsorbed | undefined;
     try {
-      rest = cancellable(() => this.#expandForOneSlice());
+      rest = this.#watch.cancellable(() => this.#expandForOneSlice());
     } catch (error) {
       if (!(error instanceof Cancelled) || this.#isUpdating) throw error;
-      this.#pacer.stop = error.limit;
     }
     if (rest) await this.#absorb(rest);
     this.#isUpdating = false;
@@ -131,7 +130,7 @@ export class LevelDriver {
 
   /** Expands chunks, also across levels, until a pause or a long update is due. */
   #expandForOneSlice(): Unabsorbed | undefined {
-    const [exploration, pipeline, pacer] = [this.#exploration, this.#pipeline, this.#pacer];
+    const [exploration, pipeline, watch] = [this.#exploration, this.#pipeline, this.#watch];
     do {
       const slot = pipeline.read();
       const expansion = pipeline.expandHere(slot, this.#isExpanding);
@@ -148,7 +147,7 @@ export class LevelDriver {
         }
       }
       this.#isUpdating = false;
-    } while (!this.#ending && !pipeline.isEmpty && !this.#isParallel && !pacer.isPauseDue && !pacer.isCheckpointDue);
+    } while (!this.#ending && !pipeline.isEmpty && !this.#isParallel && !watch.isPauseDue && !this.#isCheckpointDue);
     return undefined;
   }
 
@@ -167,11 +166,11 @@ export class LevelDriver {
   }
 
   async #absorb({ slot, expansion, from }: Unabsorbed): Promise<void> {
-    const [exploration, pacer] = [this.#exploration, this.#pacer];
+    const exploration = this.#exploration;
     for (let at = exploration.absorb(expansion, from, slot); at < expansion.count; ) {
-      await pacer.finish(exploration.resolve());
-      await pacer.finish(exploration.visited.makeRoom());
-      await pacer.attempt(exploration.visited.compact());
+      await this.#finish(exploration.resolve());
+      await this.#finish(exploration.visited.makeRoom());
+      await this.#attempt(exploration.visited.compact());
       at = exploration.absorb(expansion, at, slot);
     }
     this.#advance(slot, expansion);
@@ -214,18 +213,41 @@ export class LevelDriver {
 
   #stopped(): Ending {
     const isPartial = !this.#options.continueAfterViolation && !this.#hasShortestCounterexample;
-    return { statistics: this.#exploration.statistics, limit: this.#pacer.stop, isPartial };
+    return { statistics: this.#exploration.statistics, limit: this.#watch.limit, isPartial };
   }
 
-  #checkpoint(): Promise<void> {
+  #pause(): Promise<StopReason | undefined> {
+    return pauseSearch(this.#options, { ...this.#exploration.statistics, seconds: this.#watch.seconds });
+  }
+
+  /** Runs work to its end, even if the search must stop. */
+  async #finish(work: Iterable<void>): Promise<void> {
+    for (const _step of work) if (this.#watch.isPauseDue) await this.#pause();
+  }
+
+  /** Runs work, and abandons it if the search must stop. */
+  async #attempt(work: Iterable<void>): Promise<void> {
+    if (this.#watch.limit) return;
+    for (const _step of work) if (this.#watch.isPauseDue && (await this.#pause())) return;
+  }
+
+  get #isCheckpointDue(): boolean {
+    return this.#watch.seconds >= this.#nextCheckpoint;
+  }
+
+  async #checkpoint(): Promise<void> {
     this.#exploration.observe(this.#pipeline.expander.observations);
-    return this.#pacer.checkpoint(this.#exploration.checkpoint(this.#pacer.seconds));
+    const started = this.#watch.seconds;
+    await this.#finish(this.#exploration.checkpoint(started));
+    const ended = this.#watch.seconds;
+    const adaptive = Math.max(minSecondsBetweenCheckpoints, workPerCheckpoint * (ended - started));
+    this.#nextCheckpoint = ended + (this.#options.storage.checkpointSeconds ?? adaptive);
   }
 
   #complete(statistics: SearchStatistics): void {
     this.#exploration.observe(this.#pipeline.expander.observations);
     try {
-      this.#exploration.complete({ ...statistics, seconds: this.#pacer.seconds });
+      this.#exploration.complete({ ...statistics, seconds: this.#watch.seconds });
     } catch (error) {
       // The verdict is known, and does not depend on this last checkpoint.
       if (!(error instanceof StorageError)) throw error;

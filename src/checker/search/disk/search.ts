@@ -2,7 +2,7 @@
  * Breadth-first search over a compiled model with its data on disk. It has the same outcome as `compiled/search.ts`, and
  * can be resumed from a checkpoint. This file starts the search and turns its end into an outcome.
  */
-import { isOutOfMemoryError } from "../../../base/support/index.ts";
+import { Cancelled, isOutOfMemoryError } from "../../../base/support/index.ts";
 import { confirmEvents, namesOfProblems } from "../compiled/confirm-events.ts";
 import {
   type CompiledOutcome,
@@ -14,16 +14,13 @@ import { checkInitialStates } from "../compiled/initial-states.ts";
 import type { Event } from "../compiled/instance.ts";
 import { Findings } from "../generic/findings.ts";
 import type { Limit, Outcome, SearchStatistics } from "../generic/outcome.ts";
-import type { Progress } from "../generic/search.ts";
 import type { Edge, Searchable } from "../generic/searchable.ts";
-import { Cancelled, runToCompletion } from "../generic/time-slices.ts";
 import type { StartWorkerFor } from "../generic/worker.ts";
 import { budgetOf } from "./budget.ts";
 import { type Attempt, type Checkpoint, checkpointFor, signatureOf } from "./checkpoint.ts";
 import { type Ending, LevelDriver } from "./driver.ts";
 import type { ExpanderTask } from "./expander.ts";
 import { Exploration } from "./exploration.ts";
-import { Pacer } from "./pacer.ts";
 import { Pipeline } from "./pipeline.ts";
 import { type SearchStorage, StorageError } from "./storage.ts";
 
@@ -42,9 +39,8 @@ export async function searchOnDisk<State, Step extends Edge<State>, Label, Failu
   machine: Searchable<State, Step, Label, Failure>,
   engine: Engine<State>,
   options: DiskSearchOptions,
-  progress?: Progress,
 ): Promise<CompiledOutcome<State, Step, Label, Failure>> {
-  return new DiskSearch(machine, engine, options, progress).run();
+  return new DiskSearch(machine, engine, { ...options, watch: options.watch.child() }).run();
 }
 
 class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
@@ -52,22 +48,15 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
   #findings: Findings<State, Step, Label, Failure>;
   readonly #engine: Engine<State>;
   readonly #options: DiskSearchOptions;
-  readonly #pacer: Pacer;
   #exploration: Exploration | undefined;
   #pipeline: Pipeline | undefined;
   #isComplete = false;
 
-  constructor(
-    machine: Searchable<State, Step, Label, Failure>,
-    engine: Engine<State>,
-    options: DiskSearchOptions,
-    progress: Progress | undefined,
-  ) {
+  constructor(machine: Searchable<State, Step, Label, Failure>, engine: Engine<State>, options: DiskSearchOptions) {
     this.#machine = machine;
     this.#findings = new Findings(machine, options.only);
     this.#engine = engine;
     this.#options = options;
-    this.#pacer = new Pacer(options, async () => progress?.(this.#statistics));
   }
 
   async run(): Promise<CompiledOutcome<State, Step, Label, Failure>> {
@@ -86,7 +75,7 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
 
   async #search(): Promise<Ending> {
     const options = this.#options;
-    const { storage, attempt, seed, continueAfterViolation, cancellable = runToCompletion } = options;
+    const { storage, attempt, seed, continueAfterViolation, watch } = options;
     const { assembly } = this.#engine;
     const identity = { attempt, signature: signatureOf(assembly, seed) };
     const saved = checkpointFor(storage, identity, options.trustsShortSignature === true);
@@ -99,10 +88,12 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
     this.#pipeline = pipeline;
     this.#machine = withSymmetryReduction(this.#machine, this.#engine, pipeline.expander.instance);
     this.#findings = new Findings(this.#machine, options.only);
-    const { overflow, constrained, excluded, cutBy } = cancellable(() => this.#checkInitialStates(pipeline, saved));
+    const { overflow, constrained, excluded, cutBy } = watch.cancellable(() =>
+      this.#checkInitialStates(pipeline, saved),
+    );
     if (overflow) return overflow;
     if (saved?.isComplete) return { statistics: saved.statistics };
-    const driver = new LevelDriver(exploration, pipeline, this.#pacer, options, this.#findings.any);
+    const driver = new LevelDriver(exploration, pipeline, options, this.#findings.any);
     if (saved) return driver.resume();
     const { counts, ...initial } = pipeline.expander.finish();
     return driver.start({
@@ -123,7 +114,7 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
     statistics,
     isPartial,
   }: Exclude<Ending, { kind: "crowded" }>): Outcome<State, Step, Label, Failure> {
-    const { continueAfterViolation = false, deadlock, cancellable = runToCompletion } = this.#options;
+    const { continueAfterViolation = false, deadlock, watch } = this.#options;
     const { log, problems, expanded } = this.#exploration!;
     if (limit && isPartial) return this.#inconclusive(limit);
     const findings = this.#findings;
@@ -136,9 +127,14 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
       confirmEvents(this.#machine, this.#engine, findings, arrivals, problems, deadlock !== false);
       this.#isComplete = !limit && (continueAfterViolation || !findings.any);
       if (this.#isComplete) findings.finish(statistics, expanded);
-      return findings.outcome(log, { ...statistics, seconds: this.#pacer.seconds }, limit, continueAfterViolation);
+      return findings.outcome(
+        log,
+        { ...statistics, seconds: this.#options.watch.seconds },
+        limit,
+        continueAfterViolation,
+      );
     };
-    return problems.length > 0 ? cancellable(conclude) : conclude();
+    return problems.length > 0 ? watch.cancellable(conclude) : conclude();
   }
 
   /** The outcome of a search that was stopped, and whose problems, if any, have no traces. */
@@ -165,7 +161,7 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
 
   get #statistics(): SearchStatistics {
     const none = { states: 0, transitions: 0, depth: 0, cut: 0, constrained: 0, queue: 0 };
-    return { ...(this.#exploration?.statistics ?? none), seconds: this.#pacer.seconds };
+    return { ...(this.#exploration?.statistics ?? none), seconds: this.#options.watch.seconds };
   }
 
   #result(

@@ -3,12 +3,19 @@
  * contains a violation is completed, so that the statistics and the reported violation do not depend on exploration
  * order. States that fail the constraints are checked and counted as transitions, but neither stored nor expanded.
  */
+
+import {
+  Cancelled,
+  type ProgressStatistics,
+  type SlicedWork,
+  type StopReason,
+  type Supervisor,
+} from "../../../base/support/index.ts";
 import { countCut } from "./cut-counts.ts";
 import { Findings } from "./findings.ts";
 import type { Limit, Outcome, SearchStatistics } from "./outcome.ts";
 import type { Arrival } from "./path.ts";
 import type { Edge, Searchable } from "./searchable.ts";
-import { type Cancellable, Cancelled, runInSlices, runToCompletion, type SlicedWork } from "./time-slices.ts";
 import { Visited } from "./visited.ts";
 
 export interface SearchOptions {
@@ -19,23 +26,19 @@ export interface SearchOptions {
   /** Checked between levels. */
   readonly maxStates?: number;
   readonly maxDepth?: number;
-  /** The time limit in seconds. */
-  readonly maxTime?: number;
   /** Set to false to allow states that have no step. */
   readonly deadlock?: boolean;
-  /** Returns the time in milliseconds since an arbitrary origin. */
-  readonly now: () => number;
-  /** Shows a status line during phases that do not report progress. */
-  readonly show?: (text: string) => void;
-  /** Lets the host cancel a time slice. */
-  readonly cancellable?: Cancellable;
+  readonly watch: Supervisor;
+  /** Other work to do in each pause. Resolves to the progress to show (default: the statistics). */
+  readonly onPause?: (statistics: SearchStatistics) => Promise<ProgressStatistics | string>;
 }
 
-/** Called and awaited about ten times a second, so that the caller can show statistics and handle interrupts. */
-export type Progress = (statistics: SearchStatistics) => ProgressDecision | Promise<ProgressDecision>;
-type ProgressDecision = "continue" | "stop" | undefined;
-
-const millisecondsBetweenPauses = 100;
+export async function pauseSearch(
+  { watch, onPause }: SearchOptions,
+  statistics: SearchStatistics,
+): Promise<StopReason | undefined> {
+  return watch.pause(onPause && !watch.poll() ? await onPause(statistics) : statistics);
+}
 
 interface QueuedState<State> {
   readonly state: State;
@@ -45,19 +48,15 @@ interface QueuedState<State> {
 export async function search<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
   options: SearchOptions,
-  progress?: Progress,
 ): Promise<Outcome<State, Step, Label, Failure>> {
-  return new Search(machine, options, progress).run();
+  return new Search(machine, { ...options, watch: options.watch.child() }).run();
 }
 
 class Search<State, Step extends Edge<State>, Label, Failure> {
   readonly #machine: Searchable<State, Step, Label, Failure>;
   readonly #options: SearchOptions;
-  readonly #progress: Progress | undefined;
   readonly #visited = new Visited();
   readonly #findings: Findings<State, Step, Label, Failure>;
-  readonly #started: number;
-  #paused: number;
   #transitions = 0;
   #depth = 0;
   #cut = 0;
@@ -68,22 +67,15 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
   #expanded = 0;
   #totalExpanded = 0;
 
-  constructor(
-    machine: Searchable<State, Step, Label, Failure>,
-    options: SearchOptions,
-    progress: Progress | undefined,
-  ) {
+  constructor(machine: Searchable<State, Step, Label, Failure>, options: SearchOptions) {
     this.#machine = machine;
     this.#options = options;
-    this.#progress = progress;
     this.#findings = new Findings(machine, options.only);
-    this.#started = options.now();
-    this.#paused = this.#started;
   }
 
   async run(): Promise<Outcome<State, Step, Label, Failure>> {
     try {
-      return await runInSlices(this.#run(), this.#options.cancellable ?? runToCompletion);
+      return await this.#options.watch.runInSlices(this.#run());
     } catch (error) {
       if (!(error instanceof Cancelled)) throw error;
       return this.#outcome(error.limit);
@@ -110,7 +102,7 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
   }
 
   #start(): void {
-    const { states, failures } = this.#machine.initial((count) => this.#options.show?.(`${count} initial states`));
+    const { states, failures } = this.#machine.initial((count) => this.#options.watch.show(`${count} initial states`));
     for (const failure of failures) this.#findings.fail(failure, 1, undefined);
     for (const [ordinal, state] of states.entries()) this.#arrive(state, undefined, 1, { parent: undefined, ordinal });
   }
@@ -119,8 +111,8 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
   *#expandLevel(): SlicedWork<Limit | undefined> {
     for (const [position, queued] of this.#level.entries()) {
       this.#expanded = position;
-      if (this.#options.now() - this.#paused >= millisecondsBetweenPauses) {
-        const limit = (yield () => this.#pause()) as Limit | undefined;
+      if (this.#options.watch.isPauseDue) {
+        const limit = (yield () => pauseSearch(this.#options, this.#statistics())) as Limit | undefined;
         if (limit) return limit;
       }
       this.#expand(queued);
@@ -128,14 +120,6 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
     }
     this.#expanded = this.#level.length;
     return undefined;
-  }
-
-  async #pause(): Promise<Limit | undefined> {
-    const { maxTime, now } = this.#options;
-    if (maxTime !== undefined && now() - this.#started >= maxTime * 1000) return "time";
-    const answer = await this.#progress?.(this.#statistics());
-    this.#paused = now();
-    return answer === "stop" ? "interrupted" : undefined;
   }
 
   #expand({ state, number }: QueuedState<State>): void {
@@ -180,7 +164,7 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
       constrained: this.#constrained,
       cutBy: this.#cutBy?.slice(),
       queue: this.#level.length - this.#expanded + this.#next.length,
-      seconds: (this.#options.now() - this.#started) / 1000,
+      seconds: this.#options.watch.seconds,
     };
   }
 

@@ -2,15 +2,19 @@
  * A fixed-size pool of worker threads. It starts the workers, sends them requests, waits for their responses, turns an
  * unexpected exit into an error, and terminates them.
  */
-import { InternalError, isOutOfMemoryError } from "../../../base/support/index.ts";
-import { Cancelled } from "./time-slices.ts";
+import {
+  Cancelled,
+  InternalError,
+  isOutOfMemoryError,
+  millisecondsBetweenPauses,
+} from "../../../base/support/index.ts";
 import type { Worker } from "./worker.ts";
 
 /**
  * How many polls a broadcast waits for workers that were asked to stop. A worker stuck in one long step never sees the
  * request.
  */
-const maxPollsWhileStopping = 10;
+const maxPollsWhileStopping = 1000 / millisecondsBetweenPauses;
 
 /**
  * The result of polling during a broadcast:

@@ -3,7 +3,7 @@
  * (disjuncts), and each is searched for a fair behaviour, which is returned as a lasso.
  */
 
-import { type Cancellable, runToCompletion } from "../generic/time-slices.ts";
+import type { Supervisor } from "../../../base/support/index.ts";
 import { productOf } from "./automata/product.ts";
 import type { FairCore } from "./fairness/fair-core.ts";
 import type { FairCondition } from "./fairness/fairness-checker.ts";
@@ -13,7 +13,6 @@ import { constantsIn } from "./formulas/constants.ts";
 import { type Formula, normalForm } from "./formulas/formula.ts";
 import { type MemberSwap, representatives } from "./formulas/symmetric-cases.ts";
 import type { StateGraph } from "./graph/graph.ts";
-import type { Pause } from "./graph/pause.ts";
 import type { ParallelCaseSearch } from "./parallel-cases.ts";
 import { searchCase } from "./search-case.ts";
 
@@ -26,7 +25,6 @@ export interface DecisionContext {
   /** The number of formulas that use the core (default: 1). */
   readonly formulas?: number;
   readonly sideBySide?: ParallelCaseSearch;
-  readonly cancellable?: Cancellable;
 }
 
 /** The minimum number of cases, over all formulas, for which computing the fair core pays off. */
@@ -41,12 +39,12 @@ export async function holdsByCore(
   graph: StateGraph,
   formula: Formula,
   core: FairCore,
-  stop: Pause,
+  watch: Supervisor,
 ): Promise<boolean | undefined> {
   for (const disjunct of casesOf(normalForm(formula, true, constantsIn(graph)))) {
-    const product = await productOf(graph, disjunct, stop);
+    const product = await productOf(graph, disjunct, watch);
     if (product === "large") return false;
-    const isExcluded = product && (await core.excludes(product, stop));
+    const isExcluded = product && (await core.excludes(product, watch));
     if (!isExcluded) return isExcluded;
   }
   return true;
@@ -69,18 +67,17 @@ export async function findBehaviour(
   formula: Formula,
   negated: boolean,
   conditions: readonly FairCondition[],
-  stop: Pause,
+  watch: Supervisor,
   shared: DecisionContext = {},
 ): Promise<Behaviour> {
   const heldUp = new Set<string>();
-  const { cancellable = runToCompletion } = shared;
-  const cases = cancellable(() => casesToSearch(graph, formula, negated, shared));
+  const cases = watch.cancellable(() => casesToSearch(graph, formula, negated, shared));
   const hasMany = cases.length * (shared.formulas ?? 1) >= minCasesForCore;
-  const fair = { graph, conditions, core: hasMany ? await shared.core?.states(stop) : undefined };
+  const fair = { graph, conditions, core: hasMany ? await shared.core?.states(watch) : undefined };
   shared.sideBySide?.plan(cases.map(({ example }) => example));
   let isLarge = false;
   for (const { example, images } of cases) {
-    const found = await (shared.sideBySide?.search(fair, example, stop) ?? searchCase(fair, example, stop));
+    const found = await (shared.sideBySide?.search(fair, example, watch) ?? searchCase(fair, example, watch));
     if (found.kind === "stopped" || found.kind === "violated") return found;
     if (found.kind === "large") isLarge = true;
     else

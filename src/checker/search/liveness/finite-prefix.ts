@@ -8,11 +8,11 @@
  * resulting behaviour is both weakly and strongly fair.
  */
 
+import type { Supervisor } from "../../../base/support/index.ts";
 import type { Product } from "./automata/product.ts";
 import { type Formula, normalForm } from "./formulas/formula.ts";
 import { BitSet } from "./graph/bit-set.ts";
 import type { GraphStep, StateGraph } from "./graph/graph.ts";
-import type { Pause } from "./graph/pause.ts";
 import { type Monitor, monitorOf } from "./monitors.ts";
 
 export interface FinitePrefix {
@@ -25,16 +25,16 @@ export async function findDecidingPrefix(
   graph: StateGraph,
   formula: Formula,
   negated: boolean,
-  stop: Pause,
+  watch: Supervisor,
 ): Promise<FinitePrefix | "none" | "large" | "stopped"> {
-  const opposite = await monitorOf(graph, normalForm(formula, !negated), stop);
+  const opposite = await monitorOf(graph, normalForm(formula, !negated), watch);
   if (opposite === "never") return "none";
   if (opposite === "large" || opposite === "stopped") return opposite;
   let shortest: FinitePrefix | undefined;
   // Refuting one conjunct is enough. Search each separately to avoid the product of their automaton states.
   for (const part of opposite.kind === "and" ? opposite.parts : [opposite]) {
     const maxLength = shortest ? shortest.steps.length - 1 : Number.POSITIVE_INFINITY;
-    const found = await new PrefixSearch(graph, part).run(maxLength, stop);
+    const found = await new PrefixSearch(graph, part).run(maxLength, watch);
     if (found === "stopped") return found;
     if (found !== "none") shortest = found;
   }
@@ -67,7 +67,7 @@ class PrefixSearch {
     this.#products = productsIn(monitor);
   }
 
-  async run(maxLength: number, stop: Pause): Promise<FinitePrefix | "none" | "stopped"> {
+  async run(maxLength: number, watch: Supervisor): Promise<FinitePrefix | "none" | "stopped"> {
     const { initial, valuation, offsets } = this.#graph;
     const start = this.#numberOf(this.#products.map(({ automaton }) => [automaton.initial].filter((own) => own >= 0)));
     const levels: Level[] = [{ states: [], residualIds: [] }];
@@ -78,7 +78,7 @@ class PrefixSearch {
       if (states.length === 0) return "none";
       const next: Level = { states: [], residualIds: [] };
       for (let at = 0; at < states.length; at++) {
-        if (++visited % pauseAfter === 0 && (await stop())) return "stopped";
+        if (++visited % pauseAfter === 0 && (await watch.pause())) return "stopped";
         const [state, residualId] = [states[at] as number, residualIds[at] as number];
         const values = valuation[state] as number;
         // A behaviour may stutter here. If that decides the formula, every continuation does.

@@ -13,7 +13,6 @@ export { type BuiltGraph, buildGraph } from "./graph/build.ts";
 export { buildCompiledGraph, graphBuildBytes } from "./graph/compiled-graph.ts";
 export { GraphDraft, type GraphSize, type GraphStep, outside, StateGraph, shiftFor } from "./graph/graph.ts";
 export { createGraphHandler, type GraphTask } from "./graph/graph-worker.ts";
-export type { Pause } from "./graph/pause.ts";
 export { type RecordedPiece, Recording } from "./graph/recording.ts";
 export { subgraphWhere } from "./graph/subgraph.ts";
 export { type CasesTask, type CaseWorkers, createCaseHandler, ParallelCaseSearch } from "./parallel-cases.ts";

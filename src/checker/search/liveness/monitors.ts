@@ -9,13 +9,12 @@
  * satisfies all.
  */
 
-import { unreachable } from "../../../base/support/index.ts";
+import { type Supervisor, unreachable } from "../../../base/support/index.ts";
 import { Alphabet } from "./automata/alphabet.ts";
 import { type Automaton, automatonOverAllLetters } from "./automata/automaton.ts";
 import { Product, propositionalParts } from "./automata/product.ts";
 import { conjunction, type NormalFormula } from "./formulas/formula.ts";
 import type { StateGraph } from "./graph/graph.ts";
-import type { Pause } from "./graph/pause.ts";
 
 export type Monitor =
   | { readonly kind: "automaton"; readonly product: Product }
@@ -27,12 +26,12 @@ export type Monitor =
 export async function monitorOf(
   graph: StateGraph,
   formula: NormalFormula,
-  stop: Pause,
+  watch: Supervisor,
 ): Promise<Monitor | "never" | "large" | "stopped"> {
   if (formula.kind === "or") {
     const parts: Monitor[] = [];
     for (const operand of formula.operands) {
-      const part = await monitorOf(graph, operand, stop);
+      const part = await monitorOf(graph, operand, watch);
       if (typeof part === "string") return part;
       parts.push(part);
     }
@@ -43,7 +42,7 @@ export async function monitorOf(
     if (groups.length > 1) {
       const parts: Monitor[] = [];
       for (const group of groups) {
-        const part = await monitorOf(graph, conjunction(group), stop);
+        const part = await monitorOf(graph, conjunction(group), watch);
         if (part === "large" || part === "stopped") return part;
         if (part !== "never") parts.push(part);
       }
@@ -51,7 +50,7 @@ export async function monitorOf(
     }
   }
   const letters = new Alphabet(graph, propositionalParts(formula));
-  const automaton = await automatonOverAllLetters(formula, letters, stop);
+  const automaton = await automatonOverAllLetters(formula, letters, watch);
   if (automaton === undefined) return "stopped";
   if (automaton === "large") return automaton;
   return isIrrefutable(automaton) ? "never" : { kind: "automaton", product: new Product(letters, automaton, [], []) };

@@ -3,12 +3,12 @@
  * and gets what a sequential search would find, so verdicts and lassos do not depend on timing.
  */
 
+import { idleEnvironment, millisecondsBetweenPauses, Supervisor } from "../../../base/support/index.ts";
 import type { StartWorkerFor } from "../generic/worker.ts";
 import { WorkerPool } from "../generic/worker-pool.ts";
 import type { FairCondition } from "./fairness/fairness-checker.ts";
 import { caseKey, type Disjunct } from "./formulas/cases.ts";
 import { BitSet } from "./graph/bit-set.ts";
-import type { Pause } from "./graph/pause.ts";
 import { receiveGraph, type SharedGraph, shareGraph } from "./graph/shared-graph.ts";
 import { type CaseOutcome, type FairGraph, searchCase } from "./search-case.ts";
 
@@ -29,7 +29,7 @@ export function createCaseHandler({
   core,
 }: CasesTask): (disjunct: Disjunct) => Promise<CaseOutcome> {
   const fair = { graph: receiveGraph(graph), conditions, core: core && new BitSet(core) };
-  return (disjunct) => searchCase(fair, disjunct, async () => false);
+  return (disjunct) => searchCase(fair, disjunct, new Supervisor(idleEnvironment));
 }
 
 export interface CaseWorkers {
@@ -37,8 +37,6 @@ export interface CaseWorkers {
   readonly start: StartWorkerFor<CasesTask>;
   readonly sleep: (milliseconds: number) => Promise<unknown>;
 }
-
-const millisecondsBetweenPauses = 20;
 
 export class ParallelCaseSearch {
   readonly #workers: CaseWorkers;
@@ -59,11 +57,11 @@ export class ParallelCaseSearch {
   }
 
   /** Returns the outcome of a planned case. Every call must pass the same graph and conditions. */
-  async search(fair: FairGraph, disjunct: Disjunct, stop: Pause): Promise<CaseOutcome> {
+  async search(fair: FairGraph, disjunct: Disjunct, watch: Supervisor): Promise<CaseOutcome> {
     const key = caseKey(disjunct);
     if (!this.#pool && this.#planned.size <= 1) {
       this.#planned.delete(key);
-      return searchCase(fair, disjunct, stop);
+      return searchCase(fair, disjunct, watch);
     }
     this.#pool ??= this.#start(fair);
     this.#dispatch(this.#pool);
@@ -71,7 +69,7 @@ export class ParallelCaseSearch {
       const slept = this.#workers.sleep(millisecondsBetweenPauses).then(() => undefined);
       const outcome = await Promise.race([this.#outcomes.get(key) ?? slept, slept]);
       if (outcome) return outcome;
-      if (await stop()) return { kind: "stopped" };
+      if (await watch.pause()) return { kind: "stopped" };
     }
   }
 

@@ -1,4 +1,6 @@
 /** Searches one case (disjunct) of a formula for a fair behaviour. Cases are independent, so any thread can run one. */
+
+import type { Supervisor } from "../../../base/support/index.ts";
 import { productOf } from "./automata/product.ts";
 import { type FairCondition, FairnessChecker } from "./fairness/fairness-checker.ts";
 import { type Lasso, lassoIn } from "./fairness/lasso.ts";
@@ -6,7 +8,6 @@ import { findRegion, isEmptyWithin } from "./fairness/region.ts";
 import type { Disjunct } from "./formulas/cases.ts";
 import type { BitSet } from "./graph/bit-set.ts";
 import type { StateGraph } from "./graph/graph.ts";
-import type { Pause } from "./graph/pause.ts";
 
 export interface FairGraph {
   readonly graph: StateGraph;
@@ -25,14 +26,14 @@ export type CaseOutcome =
 export async function searchCase(
   { graph, conditions, core }: FairGraph,
   disjunct: Disjunct,
-  stop: Pause,
+  watch: Supervisor,
 ): Promise<CaseOutcome> {
-  const product = await productOf(graph, disjunct, stop);
+  const product = await productOf(graph, disjunct, watch);
   if (!product || product === "large") return { kind: product ?? "stopped" };
-  const isExcluded = core ? await isEmptyWithin(core, product, conditions, stop) : false;
+  const isExcluded = core ? await isEmptyWithin(core, product, conditions, watch) : false;
   if (isExcluded === undefined) return { kind: "stopped" };
   if (isExcluded) return { kind: "none", heldUp: [] };
-  const region = await findRegion(product, conditions, stop);
+  const region = await findRegion(product, conditions, watch);
   if (!region) return { kind: "stopped" };
   if (region.isEmpty) return { kind: "none", heldUp: region.heldUp };
   return { kind: "violated", lasso: lassoIn(product, region, new FairnessChecker(product, conditions)) };

@@ -2,6 +2,8 @@
  * Profiles a search: where its time goes and where its states come from. The compiled model revisits the states on one
  * thread, calling and timing each action and property separately. All statistics except the times are exact.
  */
+
+import { Cancelled, type SlicedWork, type Supervisor } from "../../../base/support/index.ts";
 import { TupleSet } from "../../../base/tuples/index.ts";
 import {
   assembleProbe,
@@ -12,8 +14,6 @@ import {
   type Probe,
 } from "../../engine/index.ts";
 import type { Limit } from "../generic/outcome.ts";
-import type { Progress } from "../generic/search.ts";
-import { type Cancellable, Cancelled, runInSlices, runToCompletion, type SlicedWork } from "../generic/time-slices.ts";
 import { DistinctValues } from "./distinct-values.ts";
 
 interface ActionProfile {
@@ -72,16 +72,13 @@ export interface ProfileOptions {
   readonly memoryBytes: number;
   /** Only count steps, without timing or checking anything. Reading the clock takes longer than a step. */
   readonly stepsOnly?: boolean;
-  readonly now: () => number;
-  /** Lets the host cancel a time slice. */
-  readonly cancellable?: Cancellable;
+  readonly watch: Supervisor;
 }
 
 const statesBetweenLimitChecks = 256;
-const millisecondsBetweenPauses = 100;
 
-export async function profileStates(options: ProfileOptions, progress: Progress): Promise<Profile | CapacityOverflow> {
-  return new Profiler(options).run(progress);
+export async function profileStates(options: ProfileOptions): Promise<Profile | CapacityOverflow> {
+  return new Profiler(options).run();
 }
 
 class Profiler {
@@ -106,7 +103,7 @@ class Profiler {
     this.#options = options;
     const { layout, stepProperties, stepsOnly } = options;
     const properties = stepsOnly ? [] : options.properties;
-    this.#stopwatch = stepsOnly ? () => 0 : options.now;
+    this.#stopwatch = stepsOnly ? () => 0 : options.watch.environment.now;
     this.#probe = openProbe(assembleProbe(layout, properties), {
       emit: () => this.#emit(),
       reached: (property) => void this.#reached.add(property),
@@ -124,19 +121,17 @@ class Profiler {
     this.#parts = { variables: variables.map(counted), networks: networks.map(counted) };
   }
 
-  async run(progress: Progress): Promise<Profile | CapacityOverflow> {
+  async run(): Promise<Profile | CapacityOverflow> {
     try {
-      return await runInSlices(this.#run(progress), this.#options.cancellable ?? runToCompletion);
+      return await this.#options.watch.runInSlices(this.#run());
     } catch (error) {
       if (!(error instanceof Cancelled)) throw error;
       return this.#profile(error.limit);
     }
   }
 
-  *#run(progress: Progress): SlicedWork<Profile | CapacityOverflow> {
-    const { initial, maxDepth, maxStates, memoryBytes, now } = this.#options;
-    const started = now();
-    let paused = started;
+  *#run(): SlicedWork<Profile | CapacityOverflow> {
+    const { initial, maxDepth, maxStates, memoryBytes, watch } = this.#options;
     let limit: Limit | undefined;
     for (const words of initial) {
       this.#transitions += 1;
@@ -151,18 +146,10 @@ class Profiler {
       }
       if (at % statesBetweenLimitChecks === 0) {
         if (this.#visited.bytes > memoryBytes) limit = "memory";
-        if (now() - paused >= millisecondsBetweenPauses) {
-          const statistics = {
-            states: this.#visited.size,
-            transitions: this.#transitions,
-            depth,
-            cut: 0,
-            constrained: 0,
-          };
-          const queue = this.#visited.size - at;
-          const answer = yield async () => progress({ ...statistics, queue, seconds: (now() - started) / 1000 });
-          if (answer === "stop") limit = "interrupted";
-          paused = now();
+        else if (watch.isPauseDue) {
+          const states = this.#visited.size;
+          const progress = { states, transitions: this.#transitions, depth, queue: states - at };
+          limit = (yield () => watch.pause(progress)) as Limit | undefined;
         }
       }
       if (maxStates !== undefined && this.#visited.size >= maxStates && depth > 1) limit = "states";

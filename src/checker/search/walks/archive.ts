@@ -33,14 +33,12 @@ export class GuidedWalks implements WalkSource {
     this.#assignment = assignment;
   }
 
-  async run(from: number, to: number, shouldStop: () => Promise<boolean>): Promise<readonly WalkReport[]> {
+  async run(from: number, to: number): Promise<readonly WalkReport[]> {
     const reports: WalkReport[] = [];
-    let isStopped = false;
-    const poll = async () => (isStopped ||= await shouldStop());
-    for (let first = from; first < to && !isStopped; first += walksPerRound) {
+    for (let first = from; first < to && !this.#runner.watch.limit; first += walksPerRound) {
       const guides = Array.from({ length: Math.min(walksPerRound, to - first) }, (_none, at) => this.#plan(first + at));
       const guideOf = (walk: number) => guides[walk - first]!;
-      const round = await this.#runner.run(first, first + guides.length, poll, guideOf);
+      const round = await this.#runner.run(first, first + guides.length, guideOf);
       reports.push(...round);
       if (round.some(({ failures, crowded }) => failures.length > 0 || crowded !== undefined)) break;
       this.#merge(

@@ -54,19 +54,19 @@ export class RoutedWalks {
   }
 
   /** Does the work that a block of the other walks allows, up to the first failure. Returns its walks' reports. */
-  async runAfter(block: readonly WalkReport[], shouldStop: () => Promise<boolean>): Promise<readonly WalkReport[]> {
+  async runAfter(block: readonly WalkReport[]): Promise<readonly WalkReport[]> {
     const others = this.#others;
     others.work += workOf(block);
     for (const { walks } of block) others.walks += walks;
     const reports: WalkReport[] = [];
     // A route is evidence of a bug, so it doubles the allowance.
-    while (!(await shouldStop()) && this.#work < (this.#route ? 2 : 1) * allowanceAfter(others.work)) {
+    while (!(await this.#options.watch.pause()) && this.#work < (this.#route ? 2 : 1) * allowanceAfter(others.work)) {
       if (!this.#attempt) {
         if (await this.#search()) continue;
         break;
       }
       if (this.walks + walksPerRound > others.walks) break;
-      const round = await this.#walk(this.#attempt, shouldStop);
+      const round = await this.#walk(this.#attempt);
       reports.push(...round);
       if (round.some(({ failures }) => failures.length > 0)) break;
     }
@@ -87,8 +87,8 @@ export class RoutedWalks {
     return true;
   }
 
-  async #walk(attempt: GuidedWalks, shouldStop: () => Promise<boolean>): Promise<readonly WalkReport[]> {
-    const round = await attempt.run(this.walks, this.walks + walksPerRound, shouldStop);
+  async #walk(attempt: GuidedWalks): Promise<readonly WalkReport[]> {
+    const round = await attempt.run(this.walks, this.walks + walksPerRound);
     this.#work += workOf(round);
     for (const { walks } of round) this.walks += walks;
     // A larger layout could change the other walks, so an overflow only ends the attempt.

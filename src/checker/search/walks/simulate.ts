@@ -4,15 +4,14 @@
  * is reported, so the statistics and the trace depend on the seed but not on the number of workers.
  */
 
-import { assert } from "../../../base/support/index.ts";
+import { assert, type Supervisor } from "../../../base/support/index.ts";
 import type { CapacityOverflow, ProbeAssembly, ViewLayout } from "../../engine/index.ts";
 import { confirmEvents, type Levels, namesOfProblems } from "../compiled/confirm-events.ts";
 import type { Engine } from "../compiled/engine.ts";
 import { Findings } from "../generic/findings.ts";
-import type { Limit, Outcome } from "../generic/outcome.ts";
+import type { Outcome } from "../generic/outcome.ts";
 import type { Arrival } from "../generic/path.ts";
 import type { Edge, Searchable } from "../generic/searchable.ts";
-import { type Cancellable, Cancelled, runToCompletion } from "../generic/time-slices.ts";
 import type { StartWorkerFor } from "../generic/worker.ts";
 import { GuidedWalks } from "./archive.ts";
 import { randomsOf } from "./randoms.ts";
@@ -31,11 +30,7 @@ export interface SimulationOptions {
   readonly countsStates?: boolean;
   readonly workers: number;
   readonly startWorker?: StartWorkerFor<WalkTask>;
-  /** Resolves after the given delay. */
-  readonly sleep?: (milliseconds: number) => Promise<void>;
-  readonly now: () => number;
-  /** Lets the host cancel a walk that runs on the current thread. */
-  readonly cancellable?: Cancellable;
+  readonly watch: Supervisor;
   /** Supplies the reports of the walks, if they are taken elsewhere. */
   readonly source?: WalkSource;
   /** Supplies routes for further guided walks. */
@@ -55,9 +50,6 @@ export interface WalkStatistics extends WalkCounts {
   /** How often each action was taken, in the model's order. */
   readonly taken: readonly number[];
 }
-
-/** Resolves to the limit that ends the walks, if one is reached. */
-export type WalkProgress = (counts: WalkCounts) => Promise<"continue" | "time" | "interrupted">;
 
 export type SimulationResult<State, Step, Label, Failure> =
   | {
@@ -136,7 +128,7 @@ export async function walkBlocks<State, Step extends Edge<State>, Label, Failure
   const blocks: (readonly WalkReport[])[] = [];
   try {
     for (let from = first; from < options.walks; from += walksPerBlock) {
-      const reports = await runner.run(from, Math.min(options.walks, from + walksPerBlock), async () => false);
+      const reports = await runner.run(from, Math.min(options.walks, from + walksPerBlock));
       blocks.push(reports);
       if (reports.some(({ failures, crowded }) => failures.length > 0 || crowded !== undefined)) break;
     }
@@ -150,41 +142,30 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
   plain: Searchable<State, Step, Label, Failure>,
   { probe, encode, views }: WalkableModel<State>,
   options: SimulationOptions,
-  progress?: WalkProgress,
 ): Promise<SimulationResult<State, Step, Label, Failure>> {
-  const started = options.now();
-  const { cancellable = runToCompletion } = options;
-  const prepared = cancellable(() => prepareWalks(plain, { probe, encode, views }, options));
+  const { watch } = options;
+  const started = watch.seconds;
+  const prepared = watch.cancellable(() => prepareWalks(plain, { probe, encode, views }, options));
   if (!("assignment" in prepared)) return prepared;
   const { findings, starts, assignment, machine, followed } = prepared;
   const local = () => new WalkRunner(assignment, options);
   const runner = views ? new GuidedWalks(local(), assignment) : (options.source ?? local());
-  const total = new Totals(probe.actionCount, () => (options.now() - started) / 1000);
+  const total = new Totals(probe.actionCount, () => watch.seconds - started);
   const routed = options.smaller && new RoutedWalks(options.smaller, assignment, options);
   let hasFailed = false;
-  let limit: Limit | undefined = "walks";
   let walkFailure: WalkFailure | undefined;
   try {
     const last = findings.any || starts.length === 0 ? 0 : options.walks;
-    for (let from = 0; from < last && walkFailure === undefined; from += walksPerBlock) {
-      let stopped: Limit | undefined;
-      const shouldStop = async () => {
-        const answer = (await progress?.(total.counts)) ?? "continue";
-        if (answer !== "continue") stopped = answer;
-        return stopped !== undefined;
-      };
-      const reports = await runner.run(from, Math.min(last, from + walksPerBlock), shouldStop);
+    for (let from = 0; from < last && !walkFailure && !watch.limit; from += walksPerBlock) {
+      watch.show(total.counts);
+      const reports = await runner.run(from, Math.min(last, from + walksPerBlock));
       const crowded = reports.find((report) => report.crowded !== undefined)?.crowded;
       if (crowded !== undefined) return { kind: "crowded", crowded };
       walkFailure = total.add(reports);
-      if (routed && !walkFailure && !stopped) {
-        const more = await routed.runAfter(reports, shouldStop);
+      if (routed && !walkFailure && !watch.limit) {
+        const more = await routed.runAfter(reports);
         walkFailure = total.add(more.map((report) => ({ ...report, walks: 0 })));
         hasFailed = walkFailure !== undefined;
-      }
-      if (stopped) {
-        limit = stopped;
-        break;
       }
     }
   } finally {
@@ -214,16 +195,16 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
     if ("crowded" in ordinals) return ordinals;
     const levels = new WalkPath([starts[origin.index]?.ordinal ?? 0, ...ordinals.slice(1)]);
     if (walkFailure) confirmEvents(machine, { encode }, findings, levels, events, options.deadlock);
-    return findings.outcome(levels, counts, findings.any ? undefined : limit, false);
+    return findings.outcome(levels, counts, findings.any ? undefined : (watch.limit ?? "walks"), false);
   };
-  let outcome: ReturnType<typeof replay>;
-  try {
-    outcome = walkFailure ? cancellable(replay) : replay();
-  } catch (error) {
-    if (!(error instanceof Cancelled)) throw error;
-    const found = namesOfProblems(machine, events);
-    outcome = { kind: "inconclusive", limit: error.limit, statistics: counts, properties, found };
-  }
+  let replayed = walkFailure ? watch.runBriefly(replay) : { value: replay() };
+  // Unlike the time limit, an interrupt cancels the replay without a grace period.
+  if ("stop" in replayed && watch.limit === "interrupted") replayed = watch.runBriefly(replay);
+  const unconfirmed = { kind: "inconclusive", statistics: counts, properties } as const;
+  const outcome =
+    "value" in replayed
+      ? replayed.value
+      : { ...unconfirmed, limit: replayed.stop.limit, found: namesOfProblems(machine, events) };
   if (outcome.kind === "crowded") return outcome;
   return {
     kind: "done",

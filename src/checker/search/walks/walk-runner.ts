@@ -2,7 +2,8 @@
  * Runs random walks, on a worker pool or on the current thread. Walks are assigned to workers in advance (round-robin),
  * so the results do not depend on timing.
  */
-import { type Cancellable, Cancelled, runInSlices, runToCompletion, type SlicedWork } from "../generic/time-slices.ts";
+
+import { Cancelled, millisecondsBetweenPauses, type SlicedWork, type Supervisor } from "../../../base/support/index.ts";
 import type { StartWorkerFor } from "../generic/worker.ts";
 import { WorkerPool } from "../generic/worker-pool.ts";
 import {
@@ -17,17 +18,12 @@ import {
 export interface WalkRunnerOptions {
   readonly workers: number;
   readonly startWorker?: StartWorkerFor<WalkTask>;
-  /** Resolves after the given delay. */
-  readonly sleep?: (milliseconds: number) => Promise<void>;
-  readonly now: () => number;
-  /** Lets the host cancel a walk that runs on the current thread. */
-  readonly cancellable?: Cancellable;
+  readonly watch: Supervisor;
 }
 
 /** The number of walks in one report of the current thread. It polls after each report, and during a slow one. */
 const walksPerReport = 8;
 const guidedWalksPerReport = 32;
-const pollMilliseconds = 100;
 /** Reading the clock can cost as much as a step, so it is read less often while steps take under a millisecond. */
 const maxStepsPerReading = 16;
 
@@ -40,20 +36,22 @@ function requestFor(from: number, to: number, stride: number, guideOf: GuideOf |
 }
 
 export interface WalkSource {
-  /** Runs the walks with numbers in `[from, to)`, polling `shouldStop` periodically. */
-  run(from: number, to: number, shouldStop: () => Promise<boolean>): Promise<readonly WalkReport[]>;
+  /** Runs the walks with numbers in `[from, to)`, or as many as the supervisor allows. */
+  run(from: number, to: number): Promise<readonly WalkReport[]>;
   terminate(): Promise<void>;
 }
 
 export class WalkRunner implements WalkSource {
-  readonly #options: WalkRunnerOptions;
+  readonly watch: Supervisor;
+  readonly #workers: number;
   /** A flag in shared memory that asks the workers to stop. */
   readonly #stop: Int32Array;
   readonly #executor: Walker | WorkerPool<WalkRequest, WalkReport>;
 
   constructor(assignment: WalkAssignment, options: WalkRunnerOptions) {
     const { workers, startWorker } = options;
-    this.#options = options;
+    this.watch = options.watch;
+    this.#workers = workers;
     this.#stop = new Int32Array(assignment.stop);
     this.#executor =
       workers < 2 || !startWorker
@@ -61,27 +59,19 @@ export class WalkRunner implements WalkSource {
         : new WorkerPool(workers, () => startWorker<WalkRequest, WalkReport>({ kind: "walks", assignment }));
   }
 
-  async run(
-    from: number,
-    to: number,
-    shouldStop: () => Promise<boolean>,
-    guideOf?: GuideOf,
-  ): Promise<readonly WalkReport[]> {
-    if (this.#executor instanceof Walker) return this.#runHere(this.#executor, from, to, shouldStop, guideOf);
-    const { workers, sleep } = this.#options;
+  async run(from: number, to: number, guideOf?: GuideOf): Promise<readonly WalkReport[]> {
+    if (this.#executor instanceof Walker) return this.#runHere(this.#executor, from, to, guideOf);
     const reports: WalkReport[] = [];
     const responses = this.#executor.broadcast({
-      request: (index) => requestFor(from + index, to, workers, guideOf),
+      request: (index) => requestFor(from + index, to, this.#workers, guideOf),
       onResponse: (report, index) => {
         reports[index] = report;
       },
       poll: async (done) => {
-        if (sleep) await Promise.race([done, sleep(pollMilliseconds)]);
-        const isStopping = await shouldStop();
-        if (isStopping) Atomics.store(this.#stop, 0, 1);
-        // Without a timer, poll only once.
-        if (!sleep) await done;
-        return isStopping ? "stopping" : "continue";
+        await this.watch.untilPause(done);
+        if (!(await this.watch.pause())) return "continue";
+        Atomics.store(this.#stop, 0, 1);
+        return "stopping";
       },
     });
     try {
@@ -97,33 +87,26 @@ export class WalkRunner implements WalkSource {
     if (this.#executor instanceof WorkerPool) await this.#executor.terminate();
   }
 
-  async #runHere(
-    walker: Walker,
-    from: number,
-    to: number,
-    shouldStop: () => Promise<boolean>,
-    guideOf?: GuideOf,
-  ): Promise<WalkReport[]> {
-    const { cancellable = runToCompletion } = this.#options;
+  async #runHere(walker: Walker, from: number, to: number, guideOf?: GuideOf): Promise<WalkReport[]> {
     const reports: WalkReport[] = [];
     const count = guideOf ? guidedWalksPerReport : walksPerReport;
     for (let at = from; at < to; at += count) {
       const request = requestFor(at, Math.min(to, at + count), 1, guideOf);
       try {
-        await runInSlices(this.#slices(walker, request, shouldStop), cancellable);
+        await this.watch.runInSlices(this.#slices(walker, request));
       } catch (error) {
         // The finished walks still count.
-        if (!(error instanceof Cancelled && (await shouldStop()))) throw error;
+        if (!(error instanceof Cancelled)) throw error;
       }
       reports.push(walker.takeReport());
-      if (await shouldStop()) break;
+      if (await this.watch.pause()) break;
     }
     return reports;
   }
 
   /** The clock decides only when to poll. It never divides a report, so the results do not depend on it. */
-  *#slices(walker: Walker, request: WalkRequest, shouldStop: () => Promise<boolean>): SlicedWork<void> {
-    const { now } = this.#options;
+  *#slices(walker: Walker, request: WalkRequest): SlicedWork<void> {
+    const { now } = this.watch.environment;
     let polled = now();
     let lastReading = polled;
     let stepsPerReading = 1;
@@ -134,8 +117,8 @@ export class WalkRunner implements WalkSource {
       stepsPerReading = reading - lastReading < 1 ? Math.min(maxStepsPerReading, 2 * stepsPerReading) : 1;
       steps = 0;
       lastReading = reading;
-      if (reading - polled < pollMilliseconds) continue;
-      if (yield shouldStop) Atomics.store(this.#stop, 0, 1);
+      if (reading - polled < millisecondsBetweenPauses) continue;
+      if (yield this.watch.pause) Atomics.store(this.#stop, 0, 1);
       polled = now();
     }
   }

@@ -155,7 +155,7 @@ function noteTexts({ searches, violation, limit, induction }: ProofResult, summa
   const isOpen = induction?.claims.some(({ status }) => status !== "proved" && status !== "partial");
   return [
     ...(isOpen ? [`searches found no violation for ${searched.map(searchText).join("; ")}`] : []),
-    ...(limit && induction ? [`the searches ended early: ${limitTexts[limit]}`] : []),
+    ...(limit && induction && !induction.isUnfinished ? [`the searches ended early: ${limitTexts[limit]}`] : []),
     ...(searches[0]?.fillsNetwork
       ? ["a network overflows at the default size, which `check` reports as an error"]
       : []),

@@ -4,7 +4,8 @@
  * properties, deadlock and model errors.
  */
 
-import { explainFinding, type Finding, type RunResult, type Verdict } from "../../../checker/counterexample/index.ts";
+import type { RunResult } from "../../../base/support/index.ts";
+import { explainFinding, type Finding, type Verdict } from "../../../checker/counterexample/index.ts";
 import { checksProperty, hasShortestTraces, type Job, type JobResult } from "../../../checker/driver/index.ts";
 import {
   type Checked,

@@ -4,8 +4,7 @@
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { assert } from "../../../base/support/index.ts";
-import { type Cancellable, Cancelled } from "../../../checker/search/index.ts";
+import { assert, type Cancellable, Cancelled } from "../../../base/support/index.ts";
 import { InputError } from "../../input/index.ts";
 import { fixedLimitText } from "../model/enumerated-limits.ts";
 import { type FittedModel, ModelFitter } from "../model/fitted-model.ts";

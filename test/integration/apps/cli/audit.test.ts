@@ -9,6 +9,7 @@ import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { QueuedChecks } from "../../../../src/apps/cli/jobs/queued-checks.ts";
 import { ModelJobRunner } from "../../../../src/apps/cli/jobs/run-model-job.ts";
 import { main } from "../../../../src/apps/cli/main.ts";
+import { Supervisor } from "../../../../src/base/support/index.ts";
 import { fairRefinements } from "../../../../src/checker/driver/abstract-fairness.ts";
 import { SearchAudit } from "../../../../src/checker/driver/audit/search-audit.ts";
 import { Auditor } from "../../../../src/checker/driver/auditor.ts";
@@ -243,7 +244,7 @@ describe("a disagreement", () => {
     };
     const planned = [{ check: job, position: 0, compares: false }];
     const queued = (request) =>
-      new QueuedChecks(session, planned, library, { selection, request }).check(job, request, host);
+      new QueuedChecks(session, planned, library, { selection, request }).check(job, request, new Supervisor(host));
     await expect(queued(defaultRequest)).rejects.toThrow(DisagreementError);
     expect((await queued({ ...defaultRequest, audit: "off" })).verdict.audit).toEqual({ states: 0, off: true });
   });
@@ -307,12 +308,20 @@ describe("an audit that is stopped leaves the check inconclusive", () => {
   it.each(["time", "interrupted"] as const)("within a state: %s", async (limit) => {
     const started = vi.spyOn(SearchAudit.prototype, "run");
     const cancellable = (work) => (started.mock.calls.length > 0 ? { ended: limit } : { value: work() });
-    const { verdict } = await checkJob(job, defaultRequest, { ...createFakeHost(new Map()), cancellable });
+    const { verdict } = await checkJob(
+      job,
+      defaultRequest,
+      new Supervisor({ ...createFakeHost(new Map()), cancellable }),
+    );
     expect(verdict).toMatchObject({ ...undecided, limit });
   });
 
   it("between two states", async () => {
-    const { verdict } = await checkJob(job, defaultRequest, createFakeHost(new Map(), { interruptAfter: 1 }));
+    const { verdict } = await checkJob(
+      job,
+      defaultRequest,
+      new Supervisor(createFakeHost(new Map(), { interruptAfter: 1 })),
+    );
     expect(verdict).toMatchObject({ ...undecided, limit: "interrupted" });
   });
 });

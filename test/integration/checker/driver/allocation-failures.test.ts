@@ -1,5 +1,6 @@
 /** Fails each allocation of a check in turn, once and from then on. The verdict must be right or inconclusive. */
 import { afterEach, describe, expect, it, vi } from "vitest";
+import { Supervisor } from "../../../../src/base/support/index.ts";
 import { type Verdict, verdictKind } from "../../../../src/checker/counterexample/index.ts";
 import { checkModel } from "../../../../src/checker/driver/check-model.ts";
 import type { SearchRequest } from "../../../../src/checker/driver/request.ts";
@@ -62,7 +63,7 @@ function check(text: string, request: Partial<SearchRequest> = {}, addressSpace?
   return checkModel(
     createMachine(modelIn(text)),
     { ...usualRequest, continue: false, ...request },
-    { ...createFakeHost(new Map()), computer },
+    new Supervisor({ ...createFakeHost(new Map()), computer }),
   );
 }
 

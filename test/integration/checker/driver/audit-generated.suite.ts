@@ -1,5 +1,6 @@
 /** The audit raises no false alarm on generated models, with any reduction. */
 import { expect, it } from "vitest";
+import { Supervisor } from "../../../../src/base/support/index.ts";
 import { checkModel } from "../../../../src/checker/driver/check-model.ts";
 import { needsGraph } from "../../../../src/checker/driver/needs-graph.ts";
 import { limitsOf } from "../../../../src/checker/engine/index.ts";
@@ -30,7 +31,7 @@ async function auditedStates(text: string, run: number): Promise<number> {
     renaming: run % 4 === 3 ? undefined : { sorts, fewStates: 0, use },
     removesDeadData: run % 3 === 2 || needsGraph(model) ? undefined : "always",
   } as const;
-  const verdict = await checkModel(createMachine(model), request, idle).catch((cause) => {
+  const verdict = await checkModel(createMachine(model), request, new Supervisor(idle)).catch((cause) => {
     throw new Error(`run ${run}:\n${text}`, { cause });
   });
   return verdict.audit?.states ?? 0;

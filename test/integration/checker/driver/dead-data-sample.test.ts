@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { Supervisor } from "../../../../src/base/support/index.ts";
 import { toPlain } from "../../../../src/checker/driver/plain-states.ts";
 import { checkSafety } from "../../../../src/checker/driver/safety.ts";
 import { liveDataHasher, withSufficientCapacity } from "../../../../src/checker/engine/index.ts";
@@ -56,7 +57,7 @@ it.each([
     const { verdict } = await checkSafety(
       machine,
       { ...request, removesDeadData: "if worthwhile" },
-      { ...idle, computer },
+      new Supervisor({ ...idle, computer }),
     );
     const { states, transitions, depth } = verdict.statistics;
     const traces = verdict.findings.map((one) => "trace" in one && one.trace?.steps.map(({ target }) => key(target)));

@@ -2,6 +2,7 @@
 import { resolve } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { libraryEnvironment } from "../../../../src/api/environment.ts";
+import { Supervisor } from "../../../../src/base/support/index.ts";
 import type { Verdict } from "../../../../src/checker/counterexample/index.ts";
 import { simulateModel } from "../../../../src/checker/driver/simulate.ts";
 import { withWalksAtLimit } from "../../../../src/checker/driver/walks-at-limit.ts";
@@ -62,8 +63,13 @@ it("takes the same walks with any number of workers", async () => {
   onTestFinished(end);
   const computer = { ...libraryEnvironment(undefined).computer!, startWorker };
   const run = async (workers: number) =>
-    (await simulateModel(machineOf(text), { ...usualRequest, guided: true, workers }, { ...idle, computer }))
-      .simulation;
+    (
+      await simulateModel(
+        machineOf(text),
+        { ...usualRequest, guided: true, workers },
+        new Supervisor({ ...idle, computer }),
+      )
+    ).simulation;
   const alone = await run(1);
   expect(alone.found?.walk).toBeGreaterThan(128);
   expect(await run(3)).toEqual(alone);
@@ -84,6 +90,8 @@ it.each<CheckOptions>([{ maxStates: 1000 }, { maxDepth: 3 }, { maxDepth: 12, max
 
 it.each([
   { seconds: 9, queue: 500, limit: "time", findings: 1 },
+  { seconds: 9, queue: 500, limit: "interrupted", findings: 1 },
+  { seconds: 9, queue: 500, limit: "states", findings: 1 },
   { seconds: 5, queue: 500, limit: "time", findings: 0 },
   { seconds: 9, queue: 5, limit: "time", findings: 0 },
   { seconds: 9, queue: 500, limit: undefined, findings: 0 },
@@ -94,8 +102,8 @@ it.each([
     const statistics = { states: 1000, transitions: 1000, depth: 3, cut: 0, constrained: 0, queue, seconds };
     const { verdict } = await withWalksAtLimit(
       machineOf(text),
-      { ...usualRequest, maxTime: 10 },
-      { ...idle, now: () => now },
+      usualRequest,
+      new Supervisor({ ...idle, now: () => now }, { maxTime: 10 }),
       async ({ meanwhile }): Promise<Verdict> => {
         now = 1000 * seconds;
         await meanwhile?.(statistics);

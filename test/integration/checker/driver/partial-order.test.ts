@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
+import { Supervisor } from "../../../../src/base/support/index.ts";
 import { PartialOrderAttempt } from "../../../../src/checker/driver/partial-order.ts";
 import { partialOrderDefaults } from "../../../../src/checker/driver/reduction-plan.ts";
 import { checkSafety } from "../../../../src/checker/driver/safety.ts";
@@ -123,7 +124,7 @@ it("takes each trace from the search that has the shorter one, if it continues a
   const { verdict } = await checkSafety(
     machineOf(`${leaderless}invariant Late: ¬n20.started`, 20),
     { engine: "compiled", exact: false, continue: true, deadlock: true, partialOrder: partialOrderDefaults },
-    timed,
+    new Supervisor(timed),
   );
   expect(verdict.properties.map((one) => one.verdict)).toEqual(["holds", "violated", "violated"]);
   expect(verdict.findings).toMatchObject([
@@ -174,7 +175,7 @@ it.each([
     const { verdict } = await checkSafety(
       machine,
       { ...request, workers, partialOrder: partialOrderDefaults },
-      { ...timed, computer },
+      new Supervisor({ ...timed, computer }),
     );
     const { states, transitions, depth } = verdict.statistics;
     const traces = verdict.findings.map(

@@ -3,9 +3,9 @@ import { expect, it, onTestFinished } from "vitest";
 import { callerOf } from "../../../../src/api/caller.ts";
 import { libraryEnvironment } from "../../../../src/api/environment.ts";
 import { jobOf } from "../../../../src/api/model-file.ts";
+import { Supervisor } from "../../../../src/base/support/index.ts";
 import { type CheckerEnvironment, checkJob, defaultRequest, type Job } from "../../../../src/checker/driver/index.ts";
 import { SmallerConfigurations } from "../../../../src/checker/driver/smaller-configurations.ts";
-import { Supervisor } from "../../../../src/checker/driver/supervisor.ts";
 import { check } from "../../../../src/index.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
 import { idle } from "../../../fuzz/dead-data/compare.ts";
@@ -31,7 +31,7 @@ invariant Closed: not isOpen`;
 
 const guided = { ...defaultRequest, simulate: true, guided: true, workers: 1, walks: 1024 };
 const walk = (job: Job, more = {}, environment: CheckerEnvironment = idle) =>
-  checkJob(job, { ...guided, ...more }, environment);
+  checkJob(job, { ...guided, ...more }, new Supervisor(environment, more));
 const withoutSmaller = (job: Job): Job => ({ ...job, modelWith: undefined });
 
 it("finds a bug that the other walks miss, with a trace at the given size", async () => {
@@ -46,7 +46,11 @@ it("is also used by the walks after a search has reached its limit", async () =>
   const dials = `process Dial as d[1..(if Turns = 20 then 8 else 1)] ordered {
     durable x: 0..99 = 0 action turn(k in 1..9) { x := (x + k) mod 100 } }`;
   const job = jobFor(`${vault(20)} ${dials}`);
-  const { verdict, guidedWalks } = await checkJob(job, { ...defaultRequest, workers: 1, maxMemory: 2 ** 24 }, idle);
+  const { verdict, guidedWalks } = await checkJob(
+    job,
+    { ...defaultRequest, workers: 1, maxMemory: 2 ** 24 },
+    new Supervisor(idle),
+  );
   expect(verdict).toMatchObject({ limit: "memory", findings: [{ kind: "violated" }] });
   expect(guidedWalks).toMatchObject({ found: { followsSmaller: true }, smaller: { set: { Turns: 1 } } });
 });

@@ -1,5 +1,6 @@
 /** Stops the phases that follow a search. The clock counts the interpreter's expansions, so nothing depends on timing. */
 import { expect, it } from "vitest";
+import { Supervisor } from "../../../../src/base/support/index.ts";
 import { checkModel } from "../../../../src/checker/driver/check-model.ts";
 import type { CheckerEnvironment } from "../../../../src/checker/driver/environment.ts";
 import { simulateModel } from "../../../../src/checker/driver/simulate.ts";
@@ -26,18 +27,25 @@ it.each(["time", "interrupted"])("shrinking a walk stops, and keeps the violatio
     return machine.expand(state);
   };
   const request = { ...usualRequest, walks: 1, maxTime: limit === "time" ? 5 : undefined };
-  const { verdict, simulation } = await simulateModel({ ...machine, expand }, request, {
-    ...idle,
-    now: () => 1000 * expansions,
-    onInterrupt(handler) {
-      handlers.push(handler);
-      return () => {};
-    },
-    showProgress(phase) {
-      isShrinking ||= phase === "shrinking the trace";
-      return display;
-    },
-  });
+  const { verdict, simulation } = await simulateModel(
+    { ...machine, expand },
+    request,
+    new Supervisor(
+      {
+        ...idle,
+        now: () => 1000 * expansions,
+        onInterrupt(handler) {
+          handlers.push(handler);
+          return () => {};
+        },
+        showProgress(phase) {
+          isShrinking ||= phase === "shrinking the trace";
+          return display;
+        },
+      },
+      request,
+    ),
+  );
   expect([verdict.findings[0]?.kind, simulation.found?.shortest]).toEqual(["violated", false]);
   // Reordering the trace takes one more swap, of two expansions.
   expect(expansions).toBe(7);
@@ -56,7 +64,7 @@ it.each([false, true])("a slow walk yields before each step, and stops there (gu
   const { verdict, simulation } = await simulateModel(
     machine,
     { ...usualRequest, guided },
-    {
+    new Supervisor({
       ...slow(),
       onInterrupt(handler) {
         handlers.push(handler);
@@ -65,7 +73,7 @@ it.each([false, true])("a slow walk yields before each step, and stops there (gu
       async yieldToEventLoop() {
         if (++yields === 3) for (const handler of handlers) handler();
       },
-    },
+    }),
   );
   expect([verdict.limit, simulation.walks]).toEqual(["interrupted", 1]);
   expect(simulation.steps).toBeLessThanOrEqual(4);
@@ -77,7 +85,11 @@ it.each([false, true])("cancelling a walk keeps the violation of an earlier one 
   // The violation takes at most five steps, so the tenth slice lies in the first few walks.
   const cancellable: CheckerEnvironment["cancellable"] = (work) =>
     ++slices === 10 ? { ended: "interrupted" } : { value: work() };
-  const { verdict, simulation } = await simulateModel(machine, { ...usualRequest, guided }, { ...slow(), cancellable });
+  const { verdict, simulation } = await simulateModel(
+    machine,
+    { ...usualRequest, guided },
+    new Supervisor({ ...slow(), cancellable }),
+  );
   expect([verdict.limit, verdict.findings[0]?.kind, simulation.found?.walk]).toEqual(["interrupted", "violated", 1]);
   expect(simulation.walks).toBeLessThan(8);
 });
@@ -90,7 +102,11 @@ it.each([
 ])("the speed of walks does not change their result (guided: %s, x < %i)", async (guided, limit, findings) => {
   const machine = createMachine(modelIn(`${dials} invariant P: ∃ p ∈ Dial: p.x < ${limit}`));
   const resultWith = async (environment: CheckerEnvironment) => {
-    const { verdict, simulation } = await simulateModel(machine, { ...usualRequest, guided, walks: 600 }, environment);
+    const { verdict, simulation } = await simulateModel(
+      machine,
+      { ...usualRequest, guided, walks: 600 },
+      new Supervisor(environment),
+    );
     expect(verdict.findings).toHaveLength(findings);
     return { ...simulation, seconds: 0 };
   };
@@ -114,7 +130,11 @@ it("an interrupt is reported as one if the workers of a simulation are stuck", a
     handlers.push(handler);
     return () => {};
   };
-  const { verdict } = await simulateModel(machine, { ...usualRequest, workers: 2 }, { ...idle, computer, onInterrupt });
+  const { verdict } = await simulateModel(
+    machine,
+    { ...usualRequest, workers: 2 },
+    new Supervisor({ ...idle, computer, onInterrupt }),
+  );
   expect(verdict).toMatchObject({ limit: "interrupted", findings: [] });
 });
 
@@ -126,14 +146,14 @@ it.each(["building the state graph", "behaviours"])("cancelling %s keeps the res
   const verdict = await checkModel(
     machine,
     { ...usualRequest, exact: true },
-    {
+    new Supervisor({
       ...idle,
       cancellable: (work) => (isStopped ? { ended: "time" } : { value: work() }),
       showProgress(phase) {
         isStopped ||= phase === stopped;
         return display;
       },
-    },
+    }),
   );
   expect(verdict).toMatchObject({ limit: "time", properties: [{ verdict: "holds" }, { verdict: "unknown" }] });
 });
@@ -163,12 +183,12 @@ function watched(text: string, cancels: boolean) {
 
 it("cancelling the replay of a walk names the violation", async () => {
   const { machine, environment } = watched("invariant P: ∀ p ∈ Dial: p.x < 9", true);
-  const { verdict } = await simulateModel(machine, { ...usualRequest, walks: 1 }, environment);
+  const { verdict } = await simulateModel(machine, { ...usualRequest, walks: 1 }, new Supervisor(environment));
   expect(verdict).toMatchObject({ limit: "time", found: ["P"], findings: [] });
 });
 
 it("can cancel building and validating a behaviour", async () => {
   const { machine, environment, seen } = watched("property Q: always eventually (∀ p ∈ Dial: p.x = 0)", false);
-  const { findings } = await checkModel(machine, usualRequest, environment);
+  const { findings } = await checkModel(machine, usualRequest, new Supervisor(environment));
   expect([findings[0]?.kind, seen.uncancellable]).toEqual(["liveness", 0]);
 });

@@ -1,5 +1,6 @@
 /** Tests models whose states are small, but whose intermediate values have very large types. */
 import { expect, it } from "vitest";
+import { Supervisor } from "../../../../src/base/support/index.ts";
 import { verdictKind } from "../../../../src/checker/counterexample/index.ts";
 import { checkJob, defaultRequest } from "../../../../src/checker/driver/index.ts";
 import { jobIn } from "../../../fuzz/soundness/examine.ts";
@@ -7,7 +8,7 @@ import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 
 async function check(claims: string) {
   const job = jobIn(`model M state x: 0..2 = 0 action rise when x < 2 { x += 1 } ${claims}`, "M");
-  const { verdict } = await checkJob(job, { ...defaultRequest, workers: 1 }, createFakeHost(new Map()));
+  const { verdict } = await checkJob(job, { ...defaultRequest, workers: 1 }, new Supervisor(createFakeHost(new Map())));
   return { kind: verdictKind(verdict), fallback: verdict.fallback };
 }
 

@@ -7,6 +7,7 @@ import { describe, expect, it } from "vitest";
 import { searchCompiled } from "../../../../src/checker/search/index.ts";
 import { compare } from "../../../fuzz/soundness/compare.ts";
 import { evaluators } from "../../../fuzz/soundness/evaluators.ts";
+import { supervised } from "../../../supervised.ts";
 import { type Toy, toyEngine, toyMachine } from "../../../unit/checker/engine/toy.ts";
 
 const limits = { maxStates: 1000 };
@@ -70,7 +71,7 @@ it("an instance that needs more memory than is available is inconclusive", async
   const toy: Toy = { counters: 2, limit: 2 };
   const { assembly, ...rest } = toyEngine(toy);
   const large = { ...rest, assembly: { ...assembly, addresses: { ...assembly.addresses, pages: 2 ** 15 } } };
-  const options = { now: () => 0, memoryBytes: 2 ** 30, seed: 1, workers: 1 };
+  const options = { watch: supervised(), memoryBytes: 2 ** 30, seed: 1, workers: 1 };
   const result = await searchCompiled(toyMachine(toy), large, options);
   expect(result).toMatchObject({ kind: "done", outcome: { kind: "inconclusive", limit: "memory" } });
 });

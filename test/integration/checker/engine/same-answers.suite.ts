@@ -13,6 +13,7 @@ import type { Model } from "../../../../src/language/ir/index.ts";
 import { modelOf, root, type Variation } from "../../../e2e/models/model.ts";
 import { type Found, findingsOf } from "../../../fuzz/soundness/examine.ts";
 import type { Sample } from "../../../sample.ts";
+import { realTime, supervised } from "../../../supervised.ts";
 import { bundleWorker, type WorkerBundle } from "../../../unit/checker/search/worker-bundle.ts";
 
 interface Case {
@@ -102,7 +103,7 @@ const cases: readonly Case[] = [
   { path: "test/fixtures/models/partitioned-register.spec", least: 0 },
 ];
 
-const now = () => performance.now();
+const watch = supervised(realTime);
 
 /** The statistics, the verdict, each property's result, and every step and state of the counterexample. */
 const answerOf = (outcome: Found, machine: Machine) => ({
@@ -112,7 +113,7 @@ const answerOf = (outcome: Found, machine: Machine) => ({
 
 async function interpret(model: Model, maxStates?: number) {
   const machine = createMachine(model);
-  return answerOf(await search(asSearchable(machine), { now, maxStates }), machine);
+  return answerOf(await search(asSearchable(machine), { watch, maxStates }), machine);
 }
 
 /** About as many states as the interpreter visits in a few seconds. */
@@ -134,14 +135,13 @@ export function sameAnswerTests(sample: Sample): void {
   async function compiled(model: Model, workers: number, maxStates?: number) {
     const machine = createMachine(model);
     const { outcome } = await compileAndSearch(machine, {
-      now,
+      watch,
       maxStates,
       memoryBytes: 2 ** 29,
       seed: workers,
       workers,
       exact: false,
       startWorker: bundle.startWorker,
-      sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
       spreadFrom: 50,
     });
     return answerOf(outcome, machine);

@@ -7,12 +7,13 @@ import { compileAndSearch } from "../../../../src/checker/driver/compiled.ts";
 import { asSearchable, createMachine, type Machine } from "../../../../src/checker/interpreter/index.ts";
 import { search } from "../../../../src/checker/search/index.ts";
 import type { Found } from "../../../fuzz/soundness/examine.ts";
+import { supervised } from "../../../supervised.ts";
 import { modelOf, modelOfText } from "../../../unit/checker/engine/differential.ts";
 
-const compiled = { memoryBytes: 2 ** 28, workers: 1, exact: false, seed: 0, now: () => 0 };
+const compiled = { memoryBytes: 2 ** 28, workers: 1, exact: false, seed: 0, watch: supervised() };
 
 async function compare(machine: Machine, options: { readonly continueAfterViolation?: boolean } = {}): Promise<Found> {
-  const reference: Found = await search(asSearchable(machine), { now: () => 0, ...options });
+  const reference: Found = await search(asSearchable(machine), { watch: supervised(), ...options });
   const { outcome } = await compileAndSearch(machine, { ...compiled, ...options });
   expect(described(outcome, machine)).toEqual(described(reference, machine));
   return outcome;

@@ -9,13 +9,14 @@ import {
   search,
   searchCompiled,
 } from "../../../../src/checker/search/index.ts";
+import { realTime, supervised } from "../../../supervised.ts";
 import { type Counters, type Step, type Toy, toyEngine, toyMachine } from "../../../unit/checker/engine/toy.ts";
 
 type Options = Partial<CompiledSearchOptions>;
 
 async function compiled(toy: Toy, options: Options = {}, engine = toyEngine(toy)) {
   const all: CompiledSearchOptions = {
-    now: () => performance.now(),
+    watch: supervised(realTime),
     memoryBytes: 2 ** 30,
     seed: 1,
     workers: 1,
@@ -33,7 +34,7 @@ const withoutTime = (outcome: Outcome<Counters, Step, number, string>) => ({
 
 async function compare(toy: Toy, options: Options = {}) {
   const { outcome } = await compiled(toy, options);
-  const reference = await search(toyMachine(toy), { now: () => 0, ...options });
+  const reference = await search(toyMachine(toy), { watch: supervised(), ...options });
   expect(withoutTime(outcome)).toEqual(withoutTime(reference));
   return outcome;
 }
@@ -103,15 +104,20 @@ describe("a compiled search", () => {
   it("can be interrupted", async () => {
     const toy = { counters: 7, limit: 9 };
     let time = 0;
-    const options: CompiledSearchOptions = { now: () => (time += 60), memoryBytes: 2 ** 30, seed: 1, workers: 1 };
-    const result = await searchCompiled(toyMachine(toy), toyEngine(toy), options, () => "stop");
+    const options: CompiledSearchOptions = {
+      watch: supervised({ now: () => (time += 60) }, { stopsIf: () => true }),
+      memoryBytes: 2 ** 30,
+      seed: 1,
+      workers: 1,
+    };
+    const result = await searchCompiled(toyMachine(toy), toyEngine(toy), options);
     expect(result).toMatchObject({ kind: "done", outcome: { kind: "inconclusive", limit: "interrupted" } });
   });
 
   it("throws if the interpreter does not confirm a violation", async () => {
     const { outcome } = await compiled({ ...grid, badSum: 5 });
     expect(outcome.kind).toBe("violated");
-    const options: CompiledSearchOptions = { now: () => 0, memoryBytes: 2 ** 30, seed: 1, workers: 1 };
+    const options: CompiledSearchOptions = { watch: supervised(), memoryBytes: 2 ** 30, seed: 1, workers: 1 };
     await expect(
       searchCompiled(toyMachine({ ...grid, badSum: 6 }), toyEngine({ ...grid, badSum: 5 }), options),
     ).rejects.toThrow(/disagree/);

@@ -10,6 +10,7 @@ import {
   searchCompiled,
   type Task,
 } from "../../../../src/checker/search/index.ts";
+import { realTime, supervised } from "../../../supervised.ts";
 import { type Toy, toyEngine, toyMachine } from "../../../unit/checker/engine/toy.ts";
 import { bundleWorker, type WorkerBundle } from "../../../unit/checker/search/worker-bundle.ts";
 
@@ -21,8 +22,7 @@ afterAll(() => bundle.end());
 
 async function run(toy: Toy, workers: number, options: Partial<CompiledSearchOptions> = {}) {
   const result = await searchCompiled(toyMachine(toy), toyEngine(toy), {
-    now: () => performance.now(),
-    sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
+    watch: supervised(realTime),
     memoryBytes: 2 ** 30,
     seed: 7,
     workers,
@@ -66,7 +66,7 @@ describe("several workers", () => {
         });
       return { ...worker, onReport };
     };
-    const outcome = await run(toy, 2, { now, startWorker, maxTime: 5 });
+    const outcome = await run(toy, 2, { startWorker, watch: supervised({ ...realTime, now }, { maxTime: 5 }) });
     expect(outcome).toMatchObject({ kind: "inconclusive", limit: "time", found: ["Good"] });
   });
 
@@ -79,16 +79,13 @@ describe("several workers", () => {
     let paused = 0;
     const toy = { counters: 8, limit: 9 };
     const options = {
-      now: () => performance.now(),
+      watch: supervised(realTime, { stopsIf: () => ++paused > 6 }),
       memoryBytes: 2 ** 31,
       seed: 1,
       workers: 2,
       startWorker: bundle.startWorker,
-      sleep: (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms)),
     };
-    const result = await searchCompiled(toyMachine(toy), toyEngine(toy), options, () =>
-      ++paused > 3 ? "stop" : "continue",
-    );
+    const result = await searchCompiled(toyMachine(toy), toyEngine(toy), options);
     expect(result).toMatchObject({ kind: "done", outcome: { kind: "inconclusive", limit: "interrupted" } });
     expect("outcome" in result && result.outcome.statistics.states, "of 10⁸").toBeLessThan(5e7);
   });

@@ -5,6 +5,7 @@
 
 import { describe, expect, test } from "vitest";
 import { positionAt, spanText } from "../../../../src/base/source/index.ts";
+import { Supervisor } from "../../../../src/base/support/index.ts";
 import { measureCoverage } from "../../../../src/checker/driver/coverage.ts";
 import { profile } from "../../../../src/checker/driver/profile.ts";
 import { checkSafety } from "../../../../src/checker/driver/safety.ts";
@@ -29,8 +30,8 @@ describe("a profile", () => {
   test.each(models)("of %s adds up to the statistics of its search", async (name) => {
     const machine = createMachine(modelOf(`models/from-tla/${name}.spec`));
     const host = createFakeHost(new Map());
-    const { verdict } = await checkSafety(machine, request, host);
-    const found = await profile(machine, verdict, request, host);
+    const { verdict } = await checkSafety(machine, request, new Supervisor(host));
+    const found = await profile(machine, verdict, request, new Supervisor(host));
     const sum = (key: "fired" | "fresh" | "cut") => found.actions.reduce((total, action) => total + action[key], 0);
     const { states, transitions, cut } = verdict.statistics;
     const initial = machine.initialStates().states.length;
@@ -41,7 +42,7 @@ describe("a profile", () => {
     });
     expect(sum("cut")).toBe(cut);
     for (const { enabled, fired } of found.actions) expect(enabled).toBeLessThanOrEqual(Math.max(fired, states));
-    const coverage = await measureCoverage(machine.model, request, host);
+    const coverage = await measureCoverage(machine.model, request, new Supervisor(host));
     expect(coverage.isPartial).toBe(false);
     expect(coverage.states).toBe(states);
     const taken = coverage.points
@@ -58,8 +59,8 @@ invariant Low: forall p in P: p.n < 3
 `;
     const machine = createMachine(modelOfText(text));
     const host = createFakeHost(new Map());
-    const { verdict } = await checkSafety(machine, request, host);
-    const found = await profile(machine, verdict, request, host);
+    const { verdict } = await checkSafety(machine, request, new Supervisor(host));
+    const found = await profile(machine, verdict, request, new Supervisor(host));
     expect(verdict.findings.length).toBe(1);
     expect(found.states).toBe(verdict.statistics.states);
     expect(found.transitions).toBe(verdict.statistics.transitions);
@@ -78,7 +79,7 @@ test("distinct values are counted as rows", () => {
 
 describe("coverage", () => {
   const gapsOf = async (text: string): Promise<readonly string[]> => {
-    const { gaps } = await measureCoverage(modelOfText(text), request, createFakeHost(new Map()));
+    const { gaps } = await measureCoverage(modelOfText(text), request, new Supervisor(createFakeHost(new Map())));
     return gaps.map(({ kind, span, name }) => {
       const { line, column } = positionAt(span.source, span.start);
       return `${line}:${column} ${kind}${name ? ` ${name}` : ""}`;
@@ -135,7 +136,7 @@ process P as p[1..1] { durable seen: Set<Key> = {}
   action all when len(seen) = 0 { for k in Key { seen := seen union {k} } } }
 terminal when True
 `;
-    const found = await measureCoverage(modelOfText(text), request, createFakeHost(new Map()));
+    const found = await measureCoverage(modelOfText(text), request, new Supervisor(createFakeHost(new Map())));
     const inLoop = found.points.filter(
       ({ kind, span }) => kind === "statement" && spanText(span) === "seen := seen union {k}",
     );

@@ -1,5 +1,6 @@
 /** Tests random walks over ranges that are too large to enumerate, against exhaustive expansion of small ones. */
 import { describe, expect, it } from "vitest";
+import { Supervisor } from "../../../../src/base/support/index.ts";
 import { encodeTrace, modelToReplay, replay, runScenario } from "../../../../src/checker/counterexample/index.ts";
 import { toPlain } from "../../../../src/checker/driver/plain-states.ts";
 import { simulateModel } from "../../../../src/checker/driver/simulate.ts";
@@ -88,7 +89,7 @@ describe.each(actions)("%s", (action, isDecisive) => {
 async function walk(text: string, options: object = {}) {
   const request = { ...usualRequest, deadlock: true, walks: 256, sampleAbove: defaultSampleAbove, ...options };
   const model = modelOf(text);
-  const result = await simulateModel(createMachine(model), request, createFakeHost(new Map()));
+  const result = await simulateModel(createMachine(model), request, new Supervisor(createFakeHost(new Map())));
   return { ...result, model, finding: result.verdict.findings[0] };
 }
 

@@ -18,6 +18,7 @@ import {
 import { randomWalks, type SimulationOptions } from "../../../../src/checker/search/index.ts";
 import { createGenerator } from "../../../../src/checker/search/walks/generator.ts";
 import { SeenStates } from "../../../../src/checker/search/walks/seen.ts";
+import { supervised } from "../../../supervised.ts";
 import { machineOf } from "../../../unit/checker/interpreter/spec.ts";
 import { resultOf } from "../../../unit/checker/result-of.ts";
 import { bundleWorker, type WorkerBundle } from "../../../unit/checker/search/worker-bundle.ts";
@@ -41,7 +42,7 @@ async function walk(machine: Machine, options: Partial<SimulationOptions> = {}) 
       seed: 7,
       deadlock: true,
       workers: 1,
-      now: () => 0,
+      watch: supervised(),
       ...options,
     });
   });

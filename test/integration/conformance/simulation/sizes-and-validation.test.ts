@@ -9,12 +9,12 @@ import { afterAll, describe, expect, it } from "vitest";
 import { prepareCampaign } from "../../../../src/api/internal/simulation.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { main } from "../../../../src/apps/cli/main.ts";
-import { pollingRunner } from "../../../../src/base/row-search/index.ts";
 import { runSeeds } from "../../../../src/conformance/simulation/index.ts";
 import { ValidationSample } from "../../../../src/conformance/simulation/validation-sample.ts";
 import { disk } from "../../../../src/host/host.ts";
 import { simulatedChecks } from "../../../../src/output/report/conformance/index.ts";
 import { loadEdited } from "../../../fuzz/mutation/load.ts";
+import { supervised } from "../../../supervised.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 import { ballot, majorities } from "../../../unit/conformance/simulation/ballot.mjs";
 import { lease } from "../../../unit/conformance/simulation/lease.ts";
@@ -75,7 +75,7 @@ describe("cluster sizes", () => {
   ])("derives sizes for %s, whose nodes are not counted by one parameter", async (name, expected) => {
     const { default: bundled } = await import(`../../../../src/protocols/${name}/index.ts`);
     const protocol = { ...bundled, sizes: undefined };
-    const options = { set: [], fault: [], isOneRun: false, isTimeUp: () => false };
+    const options = { set: [], fault: [], isOneRun: false };
     const { sizes } = prepareCampaign({ model: modelPathOf(protocol), protocol }, options, files);
     expect(sizes.map(({ set }) => set)).toEqual(expected);
   });
@@ -174,10 +174,14 @@ describe("validation", () => {
     const protocol = ballot();
     const model = fileURLToPath(protocol.model);
     let checkpoints = 0;
-    const isTimeUp = () => checkpoints >= 5;
-    const options = { set: [], fault: [], isOneRun: true, isTimeUp: () => ++checkpoints >= 5 };
+    const runner = supervised({ now: () => 1000 * checkpoints }, { maxTime: 5 });
+    const throwIfStopped = () => {
+      checkpoints++;
+      runner.throwIfStopped();
+    };
+    const options = { set: [], fault: [], isOneRun: true, watch: { throwIfStopped } };
     const { simulator, ...campaign } = prepareCampaign({ model, protocol }, options, files);
-    const stopped = await runSeeds(simulator, { ...campaign, from: 1, seeds: 1, runner: pollingRunner(isTimeUp) });
+    const stopped = await runSeeds(simulator, { ...campaign, from: 1, seeds: 1, runner });
     expect([stopped.stop, stopped.runs, stopped.validated.seeds, checkpoints]).toEqual([
       { limit: "time", isForced: false },
       1,
@@ -192,7 +196,7 @@ describe("validation", () => {
         return { verdict: { kind: "undecided", reason: "too many search nodes" }, work: 0 };
       },
     };
-    const result = await runSeeds(limited, { ...campaign, from: 1, seeds: 2, runner: pollingRunner() });
+    const result = await runSeeds(limited, { ...campaign, from: 1, seeds: 2, runner: supervised() });
     const facts = { ...campaign, code: "ballot", file: model, from: 1, result, missing: [], syntax: "flags" as const };
     expect(simulatedChecks(facts)[1]).toMatchObject({
       verdict: "undecided",

@@ -5,6 +5,7 @@ import { search } from "../../../../src/checker/search/index.ts";
 import { allCodeIn, eachStatement, type Model, proofsOf, type Stmt } from "../../../../src/language/ir/index.ts";
 import { parse } from "../../../../src/language/syntax/index.ts";
 import { leanModel } from "../../../../src/traces/logs/model/lean-model.ts";
+import { supervised } from "../../../supervised.ts";
 import { diagnose, modelOf } from "../../../unit/language/ir/program.ts";
 
 const base = `model B
@@ -30,7 +31,7 @@ const variant = (inProcess: string, more = "") =>
 
 /** The number of states, or what is wrong. */
 async function outcomeOf(model: Model): Promise<number | string> {
-  const outcome = await search(asSearchable(createMachine(model)), { now: () => 0 });
+  const outcome = await search(asSearchable(createMachine(model)), { watch: supervised() });
   if (outcome.kind !== "violated") return outcome.statistics.states;
   const [violation] = outcome.violations;
   return "failure" in violation ? violation.failure.message : "property" in violation ? violation.property : "deadlock";

@@ -7,11 +7,11 @@ import { describe, expect, test } from "vitest";
 import { compareFile } from "../../../../src/api/internal/comparison.ts";
 import { prepareRuns } from "../../../../src/api/internal/protocol-runs.ts";
 import { files } from "../../../../src/api/model-file.ts";
-import { pollingRunner } from "../../../../src/base/row-search/index.ts";
 import { disk } from "../../../../src/host/host.ts";
 import { comparisonData, logData, maxMovesShown, simulatedData } from "../../../../src/output/view/conform/index.ts";
 import { conform } from "../../../../src/traces/logs/index.ts";
 import { load, loadEdited } from "../../../fuzz/mutation/load.ts";
+import { supervised } from "../../../supervised.ts";
 import { modelPathOf, runs } from "../../../unit/conformance/simulation/simulators.ts";
 import { expectDrawable } from "../../../unit/output/view/runs.ts";
 import { subjects } from "../../../unit/protocols/subjects.ts";
@@ -44,7 +44,7 @@ describe("code", () => {
         protocol,
         path: modelPathOf(protocol),
         files,
-        runner: pollingRunner(),
+        runner: supervised(),
       });
       if (!("result" in compared)) throw new Error(JSON.stringify(compared));
       const { rows, calm } = compared.result.explanation!;

@@ -1,6 +1,7 @@
 /** Checks state spaces against the checker's counts and the interpreter, and tests manual walks and `--dot`. */
 import { describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
+import { Supervisor } from "../../../../src/base/support/index.ts";
 import { checkJob, type Job } from "../../../../src/checker/driver/index.ts";
 import { readExpression } from "../../../../src/output/view/run/index.ts";
 import {
@@ -44,7 +45,7 @@ const texts: Record<string, string> = { flawed, crowded, refining };
 function check(job: Job, symmetry: "off" | "auto" = "off") {
   const without = { exact: false, simulate: false, coverage: false, compares: false };
   const request = { ...without, continue: true, engine: "compiled", profile: symmetry === "off", symmetry } as const;
-  return checkJob({ ...job, withRuns: false }, request, createFakeHost(new Map()));
+  return checkJob({ ...job, withRuns: false }, request, new Supervisor(createFakeHost(new Map())));
 }
 
 const look = (space: LiveSpace, route: Route) => space.situation(route, 100, "");

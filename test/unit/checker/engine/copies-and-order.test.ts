@@ -3,6 +3,7 @@
  * the errors for the places that reject them.
  */
 import { describe, expect, test } from "vitest";
+import { Supervisor } from "../../../../src/base/support/index.ts";
 import { checkSafety } from "../../../../src/checker/driver/safety.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { idle } from "../../../fuzz/dead-data/compare.ts";
@@ -103,7 +104,7 @@ test("dead data keeps the messages that `copies` counts", async () => {
   const { verdict: found } = await checkSafety(
     machineOf(text),
     { engine: "compiled", exact: false, continue: true, deadlock: true, removesDeadData: "always" },
-    idle,
+    new Supervisor(idle),
   );
   expect(found.findings).toEqual([]);
   // The initial state, and every subset of the Words. The Ping is removed.

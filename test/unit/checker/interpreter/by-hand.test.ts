@@ -6,6 +6,7 @@ import { asSearchable, createMachine } from "../../../../src/checker/interpreter
 import { search } from "../../../../src/checker/search/index.ts";
 import { integer } from "../../../../src/language/ir/index.ts";
 import type { Model } from "../../../../src/language/ir/model/model.ts";
+import { supervised } from "../../../supervised.ts";
 import {
   action,
   assign,
@@ -26,7 +27,7 @@ import {
   variable,
 } from "./build.ts";
 
-const explore = (subject: Model) => search(asSearchable(createMachine(subject)), { now: () => 0 });
+const explore = (subject: Model) => search(asSearchable(createMachine(subject)), { watch: supervised() });
 
 test("a constrained counter has the same statistics as in TLC", async () => {
   const x = variable("x", integer(0, 10), number(0));

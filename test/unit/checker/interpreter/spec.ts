@@ -7,6 +7,7 @@ import { search } from "../../../../src/checker/search/index.ts";
 import { configurations, type Library, link, lower } from "../../../../src/language/ir/index.ts";
 import { parse } from "../../../../src/language/syntax/index.ts";
 import { verified } from "../../../fuzz/lowering/verifier.ts";
+import { supervised } from "../../../supervised.ts";
 
 /** The machine of the first model in `text`, under its configuration `name`. */
 export function machineOf(text: string, name = "default"): Machine {
@@ -28,7 +29,7 @@ export function machineOf(text: string, name = "default"): Machine {
 }
 
 export const explore = (text: string, options: Partial<SearchOptions> = {}) =>
-  search(asSearchable(machineOf(text)), { now: () => 0, ...options });
+  search(asSearchable(machineOf(text)), { watch: supervised(), ...options });
 
 /** Summarizes a search in one line, such as `5 states, 6 transitions, depth 5` or `P violated at depth 3`. */
 export async function verdict(text: string, options: Partial<SearchOptions> = {}): Promise<string> {

@@ -4,6 +4,7 @@
  * state or step inside the grid.
  */
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
+import { Supervisor } from "../../../../src/base/support/index.ts";
 import { checkModel } from "../../../../src/checker/driver/check-model.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import type { StartWorker } from "../../../../src/checker/search/index.ts";
@@ -102,7 +103,12 @@ export async function checkRandomGrid(seed: number, run: number, print: boolean,
   const { statistics, findings, properties } = await checkModel(
     createMachine(modelIn(text)),
     { ...usualRequest, ...request, deadlock: true, spreadFrom: 500 },
-    { ...createFakeHost(new Map()), now: () => performance.now(), yieldToEventLoop: setImmediate, computer },
+    new Supervisor({
+      ...createFakeHost(new Map()),
+      now: () => performance.now(),
+      yieldToEventLoop: setImmediate,
+      computer,
+    }),
   );
   const found: Readonly<Record<string, unknown>> = {
     ...statistics,

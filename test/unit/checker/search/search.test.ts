@@ -3,10 +3,11 @@
  */
 import { expect, test } from "vitest";
 import { type SearchOptions, search } from "../../../../src/checker/search/index.ts";
+import { supervised } from "../../../supervised.ts";
 import { type Graph, graph } from "./graph.ts";
 
 const find = (description: Graph, options: Partial<SearchOptions> = {}) =>
-  search(graph(description), { now: () => 0, ...options });
+  search(graph(description), { watch: supervised(), ...options });
 
 const ring = { a: ["b"], b: ["c"], c: ["a"] };
 
@@ -190,10 +191,14 @@ test("a timeout or an interrupt ends the search and keeps the statistics so far"
   const now = () => (clock += 60);
   const seen: number[] = [];
   const endless: Graph = { edges: new Proxy({}, { get: (_, state) => [`${String(state)}x`] }) };
-  expect(await find(endless, { now, maxTime: 2 })).toMatchObject({ kind: "inconclusive", limit: "time" });
-  const stopped = await search(graph(endless), { now }, async ({ states }) =>
-    seen.push(states) < 3 ? "continue" : "stop",
-  );
+  expect(await find(endless, { watch: supervised({ now }, { maxTime: 2 }) })).toMatchObject({
+    kind: "inconclusive",
+    limit: "time",
+  });
+  const stopped = await search(graph(endless), {
+    watch: supervised({ now }, { stopsIf: () => seen.length === 3 }),
+    onPause: async ({ states }) => `pause ${seen.push(states)}`,
+  });
   expect(stopped).toMatchObject({ kind: "inconclusive", limit: "interrupted", statistics: { states: seen[2] } });
   expect(seen).toHaveLength(3);
 });

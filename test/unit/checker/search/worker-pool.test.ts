@@ -1,6 +1,6 @@
 /** Tests `WorkerPool` with fake workers that respond only when the test says so. */
 import { describe, expect, it } from "vitest";
-import { Cancelled } from "../../../../src/checker/search/generic/time-slices.ts";
+import { Cancelled } from "../../../../src/base/support/index.ts";
 import type { Worker } from "../../../../src/checker/search/generic/worker.ts";
 import { type PollResult, WorkerPool } from "../../../../src/checker/search/generic/worker-pool.ts";
 

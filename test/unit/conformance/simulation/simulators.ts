@@ -3,13 +3,13 @@
 import { objectOfProtocol } from "../../../../src/api/internal/objects.ts";
 import { prepareRuns, protocolModels } from "../../../../src/api/internal/protocol-runs.ts";
 import { files } from "../../../../src/api/model-file.ts";
-import { pollingRunner } from "../../../../src/base/row-search/index.ts";
 import { createSimulationConfig } from "../../../../src/conformance/simulation/config.ts";
 import { type CampaignResult, runSeeds, type Simulator } from "../../../../src/conformance/simulation/index.ts";
 import type { SimulationConfig } from "../../../../src/conformance/simulation/run-types.ts";
 import { disk } from "../../../../src/host/host.ts";
 import { pathOfModel } from "../../../../src/host/model-path.ts";
 import type { Protocol } from "../../../../src/index.ts";
+import { supervised } from "../../../supervised.ts";
 
 const reach = { ...files, ...disk };
 
@@ -29,7 +29,7 @@ export function simulatorOf(protocol: Protocol): Simulator {
 }
 
 export const runs = (protocol: Protocol, seeds: number): Promise<CampaignResult> =>
-  runSeeds(simulatorOf(protocol), { from: 1, seeds, runner: pollingRunner() });
+  runSeeds(simulatorOf(protocol), { from: 1, seeds, runner: supervised() });
 
 /** Returns the rule that the first failing seed violates, with its message. */
 export function firstViolationOf(protocol: Protocol, seeds: number): string {

@@ -1,6 +1,7 @@
 /** Builds view data for small models, and checks the invariants of all run data. */
 import { existsSync, readFileSync } from "node:fs";
 import { expect } from "vitest";
+import { Supervisor } from "../../../../src/base/support/index.ts";
 import { checkJob, type JobRequest, selectJobs } from "../../../../src/checker/driver/index.ts";
 import { liveResult, type MessageData, type RunData, textLibrary } from "../../../../src/output/view/index.ts";
 import { createFakeHost } from "../../apps/cli/fake-host.ts";
@@ -14,7 +15,11 @@ export async function resultOf(text: string, more: Partial<JobRequest> = {}, fil
   expect([...library.diagnostics, ...diagnostics].map(({ message }) => message)).toEqual([]);
   const off = { continue: false, exact: false, simulate: false, profile: false, coverage: false, compares: false };
   const result = liveResult(
-    await checkJob(value!.jobs.at(-1)!, { ...off, engine: "interpreter", ...more }, createFakeHost(new Map())),
+    await checkJob(
+      value!.jobs.at(-1)!,
+      { ...off, engine: "interpreter", ...more },
+      new Supervisor(createFakeHost(new Map())),
+    ),
   );
   result.data.runs.forEach(expectDrawable);
   return result;

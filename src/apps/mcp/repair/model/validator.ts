@@ -11,7 +11,6 @@ import {
   verdictKind,
 } from "../../../../checker/counterexample/index.ts";
 import {
-  type CheckerEnvironment,
   checkJob,
   defaultRequest,
   type Job,
@@ -29,7 +28,6 @@ import { effectiveActions, jaccardDistance, type StateSample, sampleOf, stepText
 import { isUserAction } from "./suspects.ts";
 
 export interface RepairContext extends RepairWatch {
-  readonly world: CheckerEnvironment;
   /**
    * Compiles `text` as the model's file. Returns the requested configuration, with all its properties or `only` some,
    * or with `all` every configuration.
@@ -53,16 +51,14 @@ export async function checkCandidate(
   isOther = false,
 ): Promise<JobResult | undefined> {
   if (unsupportedFeaturesOfJobs([job]).length > 0) return undefined;
-  const limits = {
-    maxTime: Math.max(0.1, context.secondsLeft() / 2),
-    maxStates: isOther ? maxStatesOfOtherConfigurations : undefined,
-  };
+  const { supervisor } = context;
+  const maxStates = isOther ? maxStatesOfOtherConfigurations : undefined;
   try {
     // An edit is a fix only if it works with the text of the bundled models that has the failure.
     return await checkJob(
       { ...job, releasedTexts: () => [] },
-      { ...defaultRequest, ...limits, compares: isOther, workers: 1 },
-      context.world,
+      { ...defaultRequest, maxStates, compares: isOther, workers: 1 },
+      supervisor.child({ maxTime: supervisor.secondsLeft! / 2 }),
     );
   } catch (error) {
     if (limitOf(error) === undefined) throw error;
@@ -187,7 +183,7 @@ export class ModelValidator {
     const { context, original, structure } = this;
     const jobs = context.select(text, { all: true }).value;
     const misses = async (job: Job | undefined) => {
-      const result = job && context.secondsLeft() > 0 ? await checkCandidate(job, context, true) : undefined;
+      const result = job && !context.supervisor.poll() ? await checkCandidate(job, context, true) : undefined;
       const met = result?.runs.some(({ failure }) => failure) ? false : result?.expectation?.met;
       return typeof met === "boolean" ? !met : undefined;
     };

@@ -1,5 +1,6 @@
 /** Generate-and-validate search: tries candidates, most likely first, until enough have passed or time runs out. */
 import { type Fix, replace, type Span, spanText } from "../../../../base/source/index.ts";
+import type { CheckerSupervisor } from "../../../../checker/driver/index.ts";
 
 export interface CandidateFix extends Fix {
   /** How unlikely the edit is to be the intended fix. Changing an operator in the failing step costs 1. */
@@ -23,7 +24,7 @@ export type Validation =
   | undefined;
 
 export interface RepairWatch {
-  secondsLeft(): number;
+  readonly supervisor: CheckerSupervisor;
   /** Called once at the start and after each candidate. */
   report(state: RepairState): Promise<void>;
 }
@@ -68,7 +69,7 @@ export async function searchFixes(
   async function tryEach(list: readonly CandidateFix[]): Promise<void> {
     for (const candidate of list) {
       const [best] = suggestions;
-      if (tried >= last || watch.secondsLeft() <= 0 || (best && candidate.cost > best.cost)) return;
+      if (tried >= last || watch.supervisor.poll() || (best && candidate.cost > best.cost)) return;
       const found = await validate(candidate);
       tried += 1;
       if (found && "checked" in found) {

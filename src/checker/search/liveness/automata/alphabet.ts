@@ -3,10 +3,9 @@
  * evaluated on a state and a step from it. All states and steps with the same assignment share a letter, so the
  * alphabet stays small however large the graph is.
  */
-import { assert } from "../../../../base/support/index.ts";
+import { assert, type Supervisor } from "../../../../base/support/index.ts";
 import { evaluatePropositional, type Literal, type NormalFormula } from "../formulas/formula.ts";
 import { outside, type StateGraph } from "../graph/graph.ts";
-import type { Pause } from "../graph/pause.ts";
 
 /** The event combination of a step that takes none of the events in the formulas, such as a stuttering step. */
 const noEvents = 0;
@@ -116,7 +115,7 @@ export class Alphabet {
   }
 
   /** Computes which letters can follow which, in one pass over all steps. Returns undefined if stopped. */
-  async ordered(stop: Pause): Promise<LetterGraph | undefined> {
+  async ordered(watch: Supervisor): Promise<LetterGraph | undefined> {
     const { graph, eventCount } = this;
     const numbers = new Map<string, number>();
     const groupOf = Uint32Array.from(graph.valuations, (_row, valuation) => {
@@ -145,7 +144,7 @@ export class Alphabet {
       }
       untilPause -= end - (graph.offsets[state] as number) + 1;
       if (untilPause > 0) continue;
-      if (await stop()) return undefined;
+      if (await watch.pause()) return undefined;
       untilPause = stepsBetweenPauses;
     }
     const initial = new Set(graph.initial.map((state) => groupOf[graph.valuation[state] as number] as number));

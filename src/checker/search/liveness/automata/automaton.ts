@@ -7,8 +7,9 @@
  * An automaton is specialized to one graph. It reads only letters that occur in the graph and, if it would still have
  * many states, only in orders that occur there.
  */
+
+import type { Supervisor } from "../../../../base/support/index.ts";
 import type { NormalFormula } from "../formulas/formula.ts";
-import type { Pause } from "../graph/pause.ts";
 import type { Alphabet, LetterGraph } from "./alphabet.ts";
 import { Tableau, TooManyBranches } from "./tableau.ts";
 import { stronglyConnectedComponents } from "./tarjan.ts";
@@ -50,19 +51,19 @@ type BuildResult = Promise<Automaton | "large" | undefined>;
 /**
  * Builds the automaton for the graph of `letters`. Returns "large" if it exceeds the limits, or undefined if stopped.
  */
-export const automatonOf = (formula: NormalFormula, letters: Alphabet, stop: Pause): BuildResult =>
+export const automatonOf = (formula: NormalFormula, letters: Alphabet, watch: Supervisor): BuildResult =>
   withinLimits(formula, async () => {
-    const small = await buildAutomaton(formula, letters, letters.unordered, smallAutomatonStates, stop);
+    const small = await buildAutomaton(formula, letters, letters.unordered, smallAutomatonStates, watch);
     if (small !== "large") return small;
-    const outline = await letters.ordered(stop);
-    return outline && (await buildAutomaton(formula, letters, outline, maxStates, stop));
+    const outline = await letters.ordered(watch);
+    return outline && (await buildAutomaton(formula, letters, outline, maxStates, watch));
   });
 
 /** Builds the automaton over all possible letters, including those that do not occur in the graph. */
-export const automatonOverAllLetters = (formula: NormalFormula, letters: Alphabet, stop: Pause): BuildResult =>
+export const automatonOverAllLetters = (formula: NormalFormula, letters: Alphabet, watch: Supervisor): BuildResult =>
   withinLimits(formula, async () => {
     const outline = letters.allLetters;
-    return outline ? buildAutomaton(formula, letters, outline, maxStates, stop) : "large";
+    return outline ? buildAutomaton(formula, letters, outline, maxStates, watch) : "large";
   });
 
 /** Handles the constant formulas directly, and turns a tableau with too many branches into "large". */
@@ -105,7 +106,7 @@ async function buildAutomaton(
   letters: Alphabet,
   outline: LetterGraph,
   stateLimit: number,
-  stop: Pause,
+  watch: Supervisor,
 ): Promise<Automaton | "large" | undefined> {
   const tableau = new Tableau(letters);
   const obligations: bigint[] = [];
@@ -127,7 +128,7 @@ async function buildAutomaton(
     const state = Math.floor(node / groups);
     for (const { letter, to } of outline.edges[node % groups] ?? []) {
       if (++work >= workBetweenPauses) {
-        if (await stop()) return undefined;
+        if (await watch.pause()) return undefined;
         work = 0;
       }
       let moves = drafts[state]?.get(letter);

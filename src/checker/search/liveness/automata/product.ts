@@ -5,10 +5,10 @@
  * for a while or forever.
  */
 
+import type { Supervisor } from "../../../../base/support/index.ts";
 import type { Disjunct, StreettPair } from "../formulas/cases.ts";
 import { isPropositional, type NormalFormula } from "../formulas/formula.ts";
 import type { StateGraph } from "../graph/graph.ts";
-import type { Pause } from "../graph/pause.ts";
 import { Alphabet } from "./alphabet.ts";
 import { type Automaton, automatonOf, type Transition } from "./automaton.ts";
 
@@ -20,11 +20,11 @@ const smallAutomatonStates = 50;
 export async function productOf(
   graph: StateGraph,
   { rest, recurring, pairs }: Disjunct,
-  stop: Pause,
+  watch: Supervisor,
 ): Promise<Product | "large" | undefined> {
   const ofPairs = pairs.flatMap(({ again, lasting }) => [again, lasting]);
   const letters = new Alphabet(graph, [...propositionalParts(rest), ...recurring, ...ofPairs]);
-  const automaton = await automatonOf(rest, letters, stop);
+  const automaton = await automatonOf(rest, letters, watch);
   if (automaton === undefined || automaton === "large") return automaton;
   const width = automaton.moves.length;
   if (width > smallAutomatonStates && width * graph.size > maxNodes) return "large";

@@ -4,16 +4,16 @@
  * caches, so it is several times faster than finding strongly connected components.
  */
 
+import type { Supervisor } from "../../../../base/support/index.ts";
 import { BitSet } from "../graph/bit-set.ts";
 import { outside, type StateGraph } from "../graph/graph.ts";
-import type { Pause } from "../graph/pause.ts";
 
 const sliceSize = 1 << 20;
 
 /** Returns undefined if stopped. */
-export async function acyclicStates(graph: StateGraph, stop: Pause): Promise<BitSet | undefined> {
+export async function acyclicStates(graph: StateGraph, watch: Supervisor): Promise<BitSet | undefined> {
   const search = new AcyclicSearch(graph);
-  while (!search.advance(sliceSize)) if (await stop()) return undefined;
+  while (!search.advance(sliceSize)) if (await watch.pause()) return undefined;
   return search.acyclic;
 }
 

@@ -5,11 +5,11 @@
  * uses loose fairness (see `Strictness`), so that cycles excluded only by cut-off steps are kept.
  */
 
+import type { Supervisor } from "../../../../base/support/index.ts";
 import { type Product, productOf } from "../automata/product.ts";
 import { trueFormula } from "../formulas/formula.ts";
 import type { BitSet } from "../graph/bit-set.ts";
 import { enablingLabels, outside, type StateGraph } from "../graph/graph.ts";
-import type { Pause } from "../graph/pause.ts";
 import { stepsFrom } from "../graph/steps-from.ts";
 import { acyclicStates } from "./acyclic.ts";
 import type { FairCondition } from "./fairness-checker.ts";
@@ -33,38 +33,38 @@ export class FairCore {
   }
 
   /** Returns the states of the core, or undefined if it is too large or the search was stopped. */
-  async states(stop: Pause): Promise<BitSet | undefined> {
-    this.#states ??= await this.#find(stop);
+  async states(watch: Supervisor): Promise<BitSet | undefined> {
+    this.#states ??= await this.#find(watch);
     return this.#states === "large" ? undefined : this.#states;
   }
 
   /** Returns `graph` restricted to the steps that start in the core. */
-  async stepsOf(graph: StateGraph, stop: Pause): Promise<StateGraph | undefined> {
-    const states = await this.states(stop);
+  async stepsOf(graph: StateGraph, watch: Supervisor): Promise<StateGraph | undefined> {
+    const states = await this.states(watch);
     return states && stepsFrom(states, graph);
   }
 
   /** Returns whether the core proves that the product has no fair accepting behaviour, or undefined if stopped. */
-  async excludes(product: Product, stop: Pause): Promise<boolean | undefined> {
-    const states = await this.states(stop);
-    return states !== undefined && isEmptyWithin(states, product, this.#conditions, stop);
+  async excludes(product: Product, watch: Supervisor): Promise<boolean | undefined> {
+    const states = await this.states(watch);
+    return states !== undefined && isEmptyWithin(states, product, this.#conditions, watch);
   }
 
-  async #find(stop: Pause): Promise<BitSet | "large" | undefined> {
+  async #find(watch: Supervisor): Promise<BitSet | "large" | undefined> {
     const graph = this.#graph;
-    const acyclic = await acyclicStates(graph, stop);
-    const core = acyclic && (await this.#amongCyclic(acyclic.complement(graph.size + 1), stop));
+    const acyclic = await acyclicStates(graph, watch);
+    const core = acyclic && (await this.#amongCyclic(acyclic.complement(graph.size + 1), watch));
     if (!acyclic || !core || core === "large") return core;
     addRestingStates(graph, acyclic, core);
     return core.size > graph.size * maxCoreFraction ? "large" : core;
   }
 
   /** Returns the part of the core among the states that can reach a cycle. */
-  async #amongCyclic(states: BitSet, stop: Pause): Promise<BitSet | "large" | undefined> {
+  async #amongCyclic(states: BitSet, watch: Supervisor): Promise<BitSet | "large" | undefined> {
     if (states.size === 0) return states;
-    const product = await productOf(this.#graph, { rest: trueFormula, recurring: [], pairs: [] }, stop);
+    const product = await productOf(this.#graph, { rest: trueFormula, recurring: [], pairs: [] }, watch);
     if (!product || product === "large") return product;
-    return (await findRegionWithin(states, product, this.#conditions, stop))?.good;
+    return (await findRegionWithin(states, product, this.#conditions, watch))?.good;
   }
 }
 

@@ -4,10 +4,10 @@
  * accepting one, the product's components are checked for fairness.
  */
 
+import type { Supervisor } from "../../../../base/support/index.ts";
 import type { Product } from "../automata/product.ts";
 import { BitSet } from "../graph/bit-set.ts";
 import { enablingLabels } from "../graph/graph.ts";
-import type { Pause } from "../graph/pause.ts";
 import { ComponentFinder, type Traversal } from "./components.ts";
 import { type Acceptance, type FairCondition, FairnessChecker } from "./fairness-checker.ts";
 
@@ -29,9 +29,9 @@ type Strictness = "strictly" | "loosely";
 export async function findRegion(
   product: Product,
   conditions: readonly FairCondition[],
-  stop: Pause,
+  watch: Supervisor,
 ): Promise<Region | undefined> {
-  const finder = new RegionFinder(product, conditions, stop, "strictly");
+  const finder = new RegionFinder(product, conditions, watch, "strictly");
   return (await finder.run()) ? finder.region : undefined;
 }
 
@@ -40,9 +40,9 @@ export async function findRegionWithin(
   states: BitSet,
   product: Product,
   conditions: readonly FairCondition[],
-  stop: Pause,
+  watch: Supervisor,
 ): Promise<Region | undefined> {
-  const finder = new RegionFinder(product, conditions, stop, "loosely");
+  const finder = new RegionFinder(product, conditions, watch, "loosely");
   return (await finder.runWithin(states)) ? finder.region : undefined;
 }
 
@@ -54,9 +54,9 @@ export async function isEmptyWithin(
   states: BitSet,
   product: Product,
   conditions: readonly FairCondition[],
-  stop: Pause,
+  watch: Supervisor,
 ): Promise<boolean | undefined> {
-  return (await findRegionWithin(states, product, conditions, stop))?.isEmpty;
+  return (await findRegionWithin(states, product, conditions, watch))?.isEmpty;
 }
 
 interface Exit {
@@ -67,7 +67,7 @@ interface Exit {
 class RegionFinder {
   readonly #product: Product;
   readonly #fairness: FairnessChecker;
-  readonly #stop: Pause;
+  readonly #watch: Supervisor;
   readonly #reached: BitSet;
   readonly #good: BitSet;
   readonly #inside: BitSet;
@@ -84,11 +84,11 @@ class RegionFinder {
   /** While a remainder is examined under loose fairness, the conditions that failed under strict fairness. */
   #heldUpHere: readonly number[] | undefined;
 
-  constructor(product: Product, conditions: readonly FairCondition[], stop: Pause, strictness: Strictness) {
+  constructor(product: Product, conditions: readonly FairCondition[], watch: Supervisor, strictness: Strictness) {
     const nodes = (product.graph.size + 1) * product.width;
     this.#product = product;
     this.#fairness = new FairnessChecker(product, conditions);
-    this.#stop = stop;
+    this.#watch = watch;
     this.#isLoose = strictness === "loosely";
     this.#reached = new BitSet(nodes);
     this.#good = new BitSet(nodes);
@@ -144,7 +144,7 @@ class RegionFinder {
     if (states.length === 1 && only === automaton.initial && automaton.initialLoops) {
       // The automaton can wait in its initial state, so every graph state is reached.
       for (let state = 1; state <= graph.size; state++) {
-        if (state % sliceSize === 0 && (await this.#stop())) return false;
+        if (state % sliceSize === 0 && (await this.#watch.pause())) return false;
         this.#leave(state, only);
       }
       return true;
@@ -154,7 +154,7 @@ class RegionFinder {
     const behind: number[] = [];
     let swept = -1;
     for (let count = 1; ; count++) {
-      if (count % sliceSize === 0 && (await this.#stop())) return false;
+      if (count % sliceSize === 0 && (await this.#watch.pause())) return false;
       const node = behind.pop() ?? this.#reached.next(swept + 1);
       if (node < 0) return true;
       swept = Math.max(swept, node);
@@ -232,7 +232,7 @@ class RegionFinder {
     const first = new ComponentFinder({ product, ...where, found });
     // Most steps lead to higher numbers, so starting from the end keeps traversals short and reads memory sequentially.
     for (let node = starts.before(), count = 1; node >= 0; node = starts.before(node), count++) {
-      if (count % sliceSize === 0 && (await this.#stop())) return false;
+      if (count % sliceSize === 0 && (await this.#watch.pause())) return false;
       if (where.region[node % product.width] === 0) continue;
       if (first.start(node) && !first.advance(sliceSize) && !(await this.#finishTraversal(first))) return false;
     }
@@ -255,7 +255,7 @@ class RegionFinder {
 
   /** Finishes a long traversal, pausing between slices. Returns false if stopped. */
   async #finishTraversal(components: ComponentFinder): Promise<boolean> {
-    do if (await this.#stop()) return false;
+    do if (await this.#watch.pause()) return false;
     while (!components.advance(sliceSize));
     return true;
   }

@@ -2,11 +2,9 @@
  * Builds a state graph with the interpreter, one state at a time. The size is known from an earlier search.
  * Construction stops at a state in which an atom fails to evaluate, which is a model error.
  */
-import { assert } from "../../../../base/support/index.ts";
-import { type Cancellable, runInSlices, runToCompletion, type SlicedWork } from "../../generic/time-slices.ts";
+import { assert, type SlicedWork, type Supervisor } from "../../../../base/support/index.ts";
 import type { Permutation } from "./annotations.ts";
 import { GraphDraft, type GraphSize, outside, type StateGraph, type StepLabel } from "./graph.ts";
-import type { Pause } from "./pause.ts";
 
 /** A transition system whose steps carry label numbers. */
 export interface LabelledSystem<State> {
@@ -41,17 +39,16 @@ export function buildGraph<State>(
   size: GraphSize,
   labels: readonly StepLabel[],
   atomCount: number,
-  stop: Pause,
-  cancellable: Cancellable = runToCompletion,
+  watch: Supervisor,
 ): Promise<BuiltGraph<State> | undefined> {
-  return runInSlices(fillDraft(source, new GraphDraft(size, labels, atomCount), atomCount, stop), cancellable);
+  return watch.runInSlices(fillDraft(source, new GraphDraft(size, labels, atomCount), atomCount, watch));
 }
 
 function* fillDraft<State>(
   source: LabelledSystem<State>,
   draft: GraphDraft,
   atomCount: number,
-  stop: Pause,
+  watch: Supervisor,
 ): SlicedWork<BuiltGraph<State> | undefined> {
   const numbers = new Map<string, number>();
   const waiting: State[] = [];
@@ -66,7 +63,7 @@ function* fillDraft<State>(
   for (const number of new Set(source.initial().map(enter))) draft.initial.push(number);
   let failed = false;
   for (let at = 0; at < waiting.length && !failed; at++) {
-    if (at % 256 === 255 && (yield stop)) return undefined;
+    if (at % 256 === 255 && (yield watch.pause)) return undefined;
     const state = waiting[at];
     assert(state !== undefined, "the queue has no gaps");
     draft.startState();

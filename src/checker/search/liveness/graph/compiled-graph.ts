@@ -2,9 +2,8 @@
  * Builds the state graph of a compiled model. States are expanded in number order, in chunks, on this thread or by
  * workers, and the results are merged in the same order. Full states are kept only until they have been expanded.
  */
-import { assert } from "../../../../base/support/index.ts";
+import { assert, millisecondsBetweenPauses, type Supervisor } from "../../../../base/support/index.ts";
 import { type CapacityOverflow, type GraphAssembly, pageBytes } from "../../../engine/index.ts";
-import { type Cancellable, runToCompletion } from "../../generic/time-slices.ts";
 import type { StartWorkerFor } from "../../generic/worker.ts";
 import { WorkerPool } from "../../generic/worker-pool.ts";
 import type { Annotations, Permutation } from "./annotations.ts";
@@ -12,15 +11,12 @@ import type { BuiltGraph } from "./build.ts";
 import { GraphDraft, type GraphSize, type StepLabel } from "./graph.ts";
 import { GraphInstance, type GraphPiece, TooManyStates } from "./graph-instance.ts";
 import type { ExpandedChunk, GraphTask } from "./graph-worker.ts";
-import type { Pause } from "./pause.ts";
 
 export interface GraphEngine<State> {
   readonly assembly: GraphAssembly;
   encode(state: State): Uint32Array | CapacityOverflow;
   /** The table that interns annotations, if the assembly produces any. */
   readonly annotations?: Annotations;
-  /** Lets the host cancel the expansion of a chunk. */
-  readonly cancellable?: Cancellable;
   /** Parallelism: `workers` workers run the module from `assemble` once `from` states have been expanded. */
   readonly help?: {
     readonly from: number;
@@ -42,7 +38,6 @@ export type CompiledGraph<State> =
   | { readonly kind: "names matter" };
 
 const chunksBetweenPauses = 8;
-const millisecondsBetweenPauses = 50;
 /** Making a smaller chunk cancellable would usually cost more than expanding it. */
 const minStatesToCancel = 256;
 /** The number of chunks queued per worker, so that no worker waits for input. */
@@ -57,11 +52,11 @@ export async function buildCompiledGraph<State>(
   labels: readonly StepLabel[],
   seed: number,
   atomCount: number,
-  stop: Pause,
+  watch: Supervisor,
 ): Promise<CompiledGraph<State>> {
   const builder = new GraphBuilder(engine, new GraphDraft(size, labels, atomCount, engine.annotations), seed);
   try {
-    return await builder.run(initial, stop);
+    return await builder.run(initial, watch);
   } catch (error) {
     if (error instanceof TooManyStates) return { kind: "larger" };
     throw error;
@@ -98,7 +93,7 @@ class GraphBuilder<State> {
     });
   }
 
-  async run(initial: readonly State[], stop: Pause): Promise<CompiledGraph<State>> {
+  async run(initial: readonly State[], watch: Supervisor): Promise<CompiledGraph<State>> {
     const instance = this.#instance;
     for (const state of initial) {
       const words = this.#engine.encode(state);
@@ -108,11 +103,11 @@ class GraphBuilder<State> {
     }
     for (let count = 1; this.#queuedWords + this.#dispatched.length > 0; count++) {
       this.#dispatch();
-      if (!(await this.#expandNext(stop))) return { kind: "stopped" };
+      if (!(await this.#expandNext(watch))) return { kind: "stopped" };
       if (instance.crowded !== undefined) return { kind: "crowded", crowded: instance.crowded };
       if (instance.namesMatter) return { kind: "names matter" };
       if (instance.hasFailed) break;
-      if (count % chunksBetweenPauses === 0 && (await stop())) return { kind: "stopped" };
+      if (count % chunksBetweenPauses === 0 && (await watch.pause())) return { kind: "stopped" };
     }
     assert(instance.hasFailed || this.#draft.size === this.#numberedStates, "every state of the graph was expanded");
     const numberOf = (state: State, renaming?: Permutation) => {
@@ -124,19 +119,20 @@ class GraphBuilder<State> {
   }
 
   /** Adds the next chunk to the graph. Returns false if it was stopped first. */
-  async #expandNext(stop: Pause): Promise<boolean> {
-    const { help, assembly, cancellable = runToCompletion } = this.#engine;
+  async #expandNext(watch: Supervisor): Promise<boolean> {
+    const { help, assembly } = this.#engine;
     const dispatched = this.#dispatched.shift();
     if (dispatched && help) {
       const done = dispatched.expanded.then(() => true);
-      while (!(await Promise.race([done, help.sleep(millisecondsBetweenPauses)]))) if (await stop()) return false;
+      while (!(await Promise.race([done, help.sleep(millisecondsBetweenPauses)])))
+        if (await watch.pause()) return false;
     }
     const expanded = await dispatched?.expanded;
     const chunk = dispatched?.chunk ?? this.#nextChunk();
     if (expanded) this.#mergeWorkerOutput(expanded);
     else if (chunk.length < minStatesToCancel * assembly.wordCount) this.#instance.expand(chunk);
-    else if (await stop()) return false;
-    else cancellable(() => this.#instance.expand(chunk));
+    else if (await watch.pause()) return false;
+    else watch.cancellable(() => this.#instance.expand(chunk));
     return true;
   }
 

@@ -6,11 +6,10 @@ import { compileAndSearch } from "../../../../../src/checker/driver/compiled.ts"
 import { asSearchable, createMachine } from "../../../../../src/checker/interpreter/index.ts";
 import { type StartWorker, search } from "../../../../../src/checker/search/index.ts";
 import type { Found as Searched } from "../../../../fuzz/soundness/examine.ts";
+import { realTime, supervised } from "../../../../supervised.ts";
 import { modelOf } from "../../../../unit/language/ir/program.ts";
 
-const now = () => performance.now();
-
-const sleep = (milliseconds: number) => new Promise<void>((resolve) => setTimeout(resolve, milliseconds));
+const watch = supervised(realTime);
 
 export interface Found {
   /** For example `holds`, `violates Upper at depth 3`, `range` or `deadlock`. */
@@ -25,15 +24,15 @@ export interface Found {
 export async function interpreted(text: string): Promise<Found> {
   const machine = createMachine(modelOf(text));
   const searchable = asSearchable(machine);
-  return foundIn(await search(searchable, { now, deadlock: false }));
+  return foundIn(await search(searchable, { watch, deadlock: false }));
 }
 
 export async function compiled(text: string, pool?: { readonly startWorker: StartWorker }): Promise<Found> {
   const machine = createMachine(modelOf(text));
-  const options = { now, memoryBytes: 2 ** 28, seed: 1, exact: false, deadlock: false };
+  const options = { watch, memoryBytes: 2 ** 28, seed: 1, exact: false, deadlock: false };
   const { outcome } = await compileAndSearch(machine, {
     ...options,
-    ...(pool ? { ...pool, workers: 2, spreadFrom: 1, sleep } : { workers: 1 }),
+    ...(pool ? { ...pool, workers: 2, spreadFrom: 1 } : { workers: 1 }),
   });
   return foundIn(outcome);
 }

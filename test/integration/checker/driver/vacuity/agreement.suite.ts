@@ -11,6 +11,7 @@ import { modelOf } from "../../../../e2e/models/model.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { modelOf as randomModel } from "../../../../fuzz/soundness/whole-model.ts";
 import type { Sample } from "../../../../sample.ts";
+import { realTime, supervised } from "../../../../supervised.ts";
 import { examine } from "../../../../unit/checker/driver/vacuity/examine.ts";
 import { bundleWorker, type WorkerBundle } from "../../../../unit/checker/search/worker-bundle.ts";
 import { livenessModel } from "../../search/liveness/random.ts";
@@ -68,8 +69,7 @@ export function coverageMarkTests(sample: Sample): void {
 
   async function marksWithWorkers(model: Model): Promise<Uint8Array> {
     const { marks } = await compileAndSearch(createMachine(model), {
-      now: () => performance.now(),
-      sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
+      watch: supervised(realTime),
       memoryBytes: 2 ** 30,
       seed: 3,
       exact: false,

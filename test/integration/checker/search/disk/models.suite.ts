@@ -7,6 +7,7 @@ import { modelOf } from "../../../../e2e/models/model.ts";
 import { findingsOf, interpret, limitsOf, modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { modelOf as randomModel } from "../../../../fuzz/soundness/whole-model.ts";
 import type { Sample } from "../../../../sample.ts";
+import { supervised } from "../../../../supervised.ts";
 import { bundleWorker, type WorkerBundle } from "../../../../unit/checker/search/worker-bundle.ts";
 import { MemoryStorage } from "./memory-storage.ts";
 
@@ -14,7 +15,7 @@ export const tiny = 2 ** 13;
 
 export async function searched(model: Model, options: Partial<CompiledRequest>) {
   const machine = createMachine(model);
-  const request = { now: () => 0, memoryBytes: 2 ** 28, seed: 1, workers: 1, exact: false, ...options };
+  const request = { watch: supervised(), memoryBytes: 2 ** 28, seed: 1, workers: 1, exact: false, ...options };
   const { outcome, marks } = await compileAndSearch(machine, request);
   return { ...findingsOf(outcome, machine), marks: outcome.kind === "holds" ? [...marks] : [] };
 }

@@ -3,6 +3,7 @@
  * limit so small that it spills all the time, with workers, and when it is stopped and resumed.
  */
 import { describe, expect, it } from "vitest";
+import { Supervisor } from "../../../../../src/base/support/index.ts";
 import { checkModel } from "../../../../../src/checker/driver/check-model.ts";
 import type { CheckerEnvironment } from "../../../../../src/checker/driver/environment.ts";
 import { toPlain } from "../../../../../src/checker/driver/plain-states.ts";
@@ -14,6 +15,7 @@ import { type Model, symmetryOf } from "../../../../../src/language/ir/index.ts"
 import { modelOf } from "../../../../e2e/models/model.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { standardSample } from "../../../../sample.ts";
+import { supervised } from "../../../../supervised.ts";
 import { MemoryStorage } from "./memory-storage.ts";
 import { diskSearchTests, onDisk, resumed, searched, tiny } from "./models.suite.ts";
 
@@ -35,7 +37,7 @@ describe("orbit fingerprints", () => {
     const assembly = assemble(model, layout, { sorts, wide: true, fingerprintMask: 0xfn << 60n });
     expect(assembly.symmetric).toBe(false);
     const encode = (state: State) => layout.encode(toPlain(layout, state));
-    const options = { now: () => 0, memoryBytes: tiny, seed: 1, workers: 1, maxStates: 500 };
+    const options = { watch: supervised(), memoryBytes: tiny, seed: 1, workers: 1, maxStates: 500 };
     const disk = { storage: new MemoryStorage(), attempt: { stage: "reduced", slots: [] } } as const;
     const found = await searchOnDisk(asSearchable(machine), { assembly, encode }, { ...options, ...disk });
     const { states, transitions } = await searched(model, { sorts, maxStates: 500 });
@@ -58,7 +60,7 @@ describe("a whole check", () => {
     const { statistics, properties, limit, symmetry, findings } = await checkModel(
       createMachine(model),
       request,
-      environment,
+      new Supervisor(environment),
     );
     const { states, transitions, depth, cut } = statistics;
     return { states, transitions, depth, cut, properties, limit, symmetry, findings: findings.map(({ kind }) => kind) };
@@ -83,7 +85,7 @@ describe("a whole check", () => {
     };
     const collision = async (options: Partial<SearchRequest>) => {
       const request = { ...plain, storage: new MemoryStorage(), ...options };
-      return (await checkModel(createMachine(model), request, environment)).statistics.collision;
+      return (await checkModel(createMachine(model), request, new Supervisor(environment))).statistics.collision;
     };
     expect(await collision({})).toBeLessThan(2 ** -80);
     expect(await collision({ renaming })).toBeGreaterThan(2 ** -65);

@@ -1,24 +1,18 @@
 /** Tests the disk-backed search on a toy model: against the interpreter's search, when it is stopped, and its fingerprints. */
 import { describe, expect, it } from "vitest";
-import {
-  Cancelled,
-  type DiskSearchOptions,
-  type Outcome,
-  type Progress,
-  search,
-  searchOnDisk,
-} from "../../../../../src/checker/search/index.ts";
+import { type DiskSearchOptions, type Outcome, search, searchOnDisk } from "../../../../../src/checker/search/index.ts";
+import { supervised } from "../../../../supervised.ts";
 import { type Counters, type Step, type Toy, toyEngine, toyMachine } from "../../../../unit/checker/engine/toy.ts";
 import { MemoryStorage } from "./memory-storage.ts";
 
-type Options = Partial<DiskSearchOptions> & { readonly progress?: Progress; readonly fingerprintMask?: bigint };
+type Options = Partial<DiskSearchOptions> & { readonly fingerprintMask?: bigint };
 
 /** With this budget, the table holds about a hundred states. */
 const tiny = 4096;
 
-async function onDisk(toy: Toy, { progress, fingerprintMask, ...options }: Options = {}) {
+async function onDisk(toy: Toy, { fingerprintMask, ...options }: Options = {}) {
   const all: DiskSearchOptions = {
-    now: () => 0,
+    watch: supervised(),
     memoryBytes: tiny,
     seed: 1,
     workers: 1,
@@ -26,7 +20,7 @@ async function onDisk(toy: Toy, { progress, fingerprintMask, ...options }: Optio
     attempt: { stage: "unreduced", slots: [] },
     ...options,
   };
-  const result = await searchOnDisk(toyMachine(toy), toyEngine(toy, { wide: true, fingerprintMask }), all, progress);
+  const result = await searchOnDisk(toyMachine(toy), toyEngine(toy, { wide: true, fingerprintMask }), all);
   if (result.kind !== "done") throw new Error("crowded");
   return { ...result, outcome: withoutTime(result.outcome) };
 }
@@ -37,7 +31,7 @@ const withoutTime = (outcome: Outcome<Counters, Step, number, string>) => ({
 });
 
 const reference = async (toy: Toy, options: Options = {}) =>
-  withoutTime(await search(toyMachine(toy), { now: () => 0, ...options }));
+  withoutTime(await search(toyMachine(toy), { watch: supervised(), ...options }));
 
 const grid: Toy = { counters: 4, limit: 6 };
 
@@ -119,9 +113,12 @@ describe("a resumed search", () => {
     let storage = new MemoryStorage();
     for (let round = 0; ; round++) {
       let pauses = 0;
-      const progress = () => (++pauses > 12 + 6 * round ? "stop" : "continue");
+      const watch = supervised(
+        { now: fastClock(), yieldToEventLoop: async () => void pauses++ },
+        { stopsIf: () => pauses > 12 + 6 * round },
+      );
       const memoryBytes = [tiny, 2 ** 14, 2 ** 20][round % 3];
-      const { outcome } = await onDisk(toy, { ...options, storage, now: fastClock(), memoryBytes, progress });
+      const { outcome } = await onDisk(toy, { ...options, storage, memoryBytes, watch });
       storage = storage.reopen();
       if (outcome.kind !== "holds" && outcome.limit === "interrupted") continue;
       expect(outcome).toEqual(expected);
@@ -157,12 +154,11 @@ describe("a resumed search", () => {
   it("saves a checkpoint when it is cancelled between updates", async () => {
     const storage = new MemoryStorage();
     let calls = 0;
-    const cancellable = <T>(work: () => T): T => {
-      const result = work();
-      if (++calls > 10 && result === undefined) throw new Cancelled("interrupted");
-      return result;
+    const cancellable = <T>(work: () => T) => {
+      const value = work();
+      return ++calls > 10 && value === undefined ? { ended: "interrupted" as const } : { value };
     };
-    const { outcome } = await onDisk(grid, { storage, cancellable, now: fastClock() });
+    const { outcome } = await onDisk(grid, { storage, watch: supervised({ cancellable, now: fastClock() }) });
     expect(outcome).toMatchObject({ limit: "interrupted" });
     expect(storage.committed).toMatchObject({ statistics: { states: outcome.statistics.states } });
     expect((await onDisk(grid, { storage: storage.reopen() })).outcome).toEqual(await reference(grid));

@@ -1,6 +1,7 @@
 /** Checks on random models that the order in which workers finish does not change a result. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
+import { Supervisor } from "../../../../../src/base/support/index.ts";
 import { checkModel } from "../../../../../src/checker/driver/check-model.ts";
 import type { CheckerEnvironment } from "../../../../../src/checker/driver/environment.ts";
 import { createMachine } from "../../../../../src/checker/interpreter/index.ts";
@@ -30,7 +31,7 @@ export async function decided(
   // Exact mode runs the safety search on one thread.
   const request = { ...usualRequest, workers, exact: true, spreadFrom: 10, renaming: allSymmetry(machine.model) };
   const environment = { ...createFakeHost(new Map()), computer, ...more };
-  const { properties, findings, limit } = await checkModel(machine, request, environment);
+  const { properties, findings, limit } = await checkModel(machine, request, new Supervisor(environment));
   const traces = findings.map((one) => "trace" in one && one.trace?.steps.map(({ target }) => machine.key(target)));
   return { verdicts: properties.map(({ name, verdict, heldUp }) => [name, verdict, heldUp]), traces, limit };
 }

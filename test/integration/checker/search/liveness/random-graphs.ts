@@ -6,6 +6,7 @@ import { type Formula, findBehaviour, GraphDraft } from "../../../../../src/chec
 import { NothingCompared } from "../../../../comparisons.ts";
 import { range } from "../../../../fuzz/reference/types.ts";
 import { type Dice, rolled } from "../../../../fuzz/soundness/dice.ts";
+import { supervised } from "../../../../supervised.ts";
 import {
   always,
   and,
@@ -127,7 +128,7 @@ export async function checkRandomFormulas(seed: number, run: number, print = fal
   let compared = 0;
   for (const { graph, holds, ...question } of rolled(run % 2 === 0 ? onLines : onGraph, seed, run)) {
     if (print) console.log(JSON.stringify(question));
-    const { kind } = await findBehaviour(graph, question.formula, true, question.fairness, async () => false);
+    const { kind } = await findBehaviour(graph, question.formula, true, question.fairness, supervised());
     if (kind === "large") continue;
     compared += 1;
     if ((kind === "none") !== holds)

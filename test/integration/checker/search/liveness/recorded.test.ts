@@ -7,17 +7,18 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
+import { Supervisor } from "../../../../../src/base/support/index.ts";
 import { compileAndSearch } from "../../../../../src/checker/driver/compiled.ts";
 import { writeGraph } from "../../../../../src/checker/driver/graph.ts";
 import { needsGraph } from "../../../../../src/checker/driver/needs-graph.ts";
 import type { SearchRequest } from "../../../../../src/checker/driver/request.ts";
 import { checkSafety } from "../../../../../src/checker/driver/safety.ts";
-import { Supervisor } from "../../../../../src/checker/driver/supervisor.ts";
 import { createMachine, type Machine } from "../../../../../src/checker/interpreter/index.ts";
 import type { StateGraph } from "../../../../../src/checker/search/index.ts";
 import { stepClasses } from "../../../../../src/language/ir/index.ts";
 import { compareGenerated, NothingCompared } from "../../../../comparisons.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
+import { supervised } from "../../../../supervised.ts";
 import { createFakeHost } from "../../../../unit/apps/cli/fake-host.ts";
 import { allSymmetry } from "../../../../unit/checker/engine/symmetry/behaviours.ts";
 import { check, summary, usualRequest } from "../../../../unit/checker/search/liveness/check.ts";
@@ -49,16 +50,9 @@ function contentOf(graph: StateGraph | undefined) {
 async function bothGraphs(machine: Machine, asked: SearchRequest) {
   const host = createFakeHost(new Map());
   const classes = stepClasses(machine.model);
-  const { verdict, graph } = await checkSafety(machine, asked, host, classes);
+  const { verdict, graph } = await checkSafety(machine, asked, new Supervisor(host), classes);
   if (verdict.limit !== undefined) return { verdict, recorded: graph };
-  const written = await writeGraph(
-    machine,
-    classes,
-    verdict,
-    asked,
-    host,
-    new Supervisor(createFakeHost(new Map()), {}),
-  );
+  const written = await writeGraph(machine, classes, verdict, asked, new Supervisor(host));
   return { verdict, recorded: graph, written: typeof written === "object" ? written : undefined };
 }
 
@@ -96,14 +90,19 @@ describe("a graph recorded during the search", () => {
     const random = Array.from({ length: 12 }, (_none, run) => livenessModel(78, run));
     for (const text of [large, ...random.filter((one) => !one.includes("constraint"))]) {
       const machine = createMachine(modelIn(text));
-      const alone = { now: () => 0, memoryBytes: 2 ** 28, seed: 1, exact: false, classes: stepClasses(machine.model) };
+      const alone = {
+        watch: supervised(),
+        memoryBytes: 2 ** 28,
+        seed: 1,
+        exact: false,
+        classes: stepClasses(machine.model),
+      };
       const { graph: one } = await compileAndSearch(machine, { ...alone, workers: 1 });
       const { graph: parallel } = await compileAndSearch(machine, {
         ...alone,
         workers: 3,
         spreadFrom: 10,
         startWorker,
-        sleep,
       });
       expect(one).toBeDefined();
       expect(contentOf(parallel?.graph)).toEqual(contentOf(one?.graph));
@@ -124,8 +123,8 @@ describe("a graph recorded during the search", () => {
     const outcomes = new Set<string>();
     for (let megabytes = 1; megabytes <= 24; megabytes += 1) {
       const asked = { ...usualRequest, maxMemory: megabytes * 2 ** 20 };
-      const { verdict, graph } = await checkSafety(machine, asked, host, classes);
-      const alone = await checkSafety(machine, asked, host);
+      const { verdict, graph } = await checkSafety(machine, asked, new Supervisor(host), classes);
+      const alone = await checkSafety(machine, asked, new Supervisor(host));
       expect(verdict.limit, `${megabytes} MiB`).toBe(alone.verdict.limit);
       if (verdict.limit === undefined) {
         expect(verdict.statistics.states).toBe(alone.verdict.statistics.states);
@@ -140,13 +139,19 @@ describe("a graph recorded during the search", () => {
     const machine = createMachine(modelIn(textOf("models/from-tla/ewd840.spec")));
     const host = createFakeHost(new Map());
     const classes = stepClasses(machine.model);
-    expect((await checkSafety(machine, { ...usualRequest, maxDepth: 3 }, host, classes)).graph).toBeUndefined();
-    expect((await checkSafety(machine, { ...usualRequest, maxStates: 20 }, host, classes)).graph).toBeUndefined();
-    expect((await checkSafety(machine, { ...usualRequest, exact: true }, host, classes)).graph).toBeUndefined();
-    expect((await checkSafety(machine, usualRequest, host, classes)).graph).toBeDefined();
+    expect(
+      (await checkSafety(machine, { ...usualRequest, maxDepth: 3 }, new Supervisor(host), classes)).graph,
+    ).toBeUndefined();
+    expect(
+      (await checkSafety(machine, { ...usualRequest, maxStates: 20 }, new Supervisor(host), classes)).graph,
+    ).toBeUndefined();
+    expect(
+      (await checkSafety(machine, { ...usualRequest, exact: true }, new Supervisor(host), classes)).graph,
+    ).toBeUndefined();
+    expect((await checkSafety(machine, usualRequest, new Supervisor(host), classes)).graph).toBeDefined();
     const constrained = createMachine(modelIn(textOf("models/from-tla/async-termination-detection.spec")));
     const others = stepClasses(constrained.model);
-    expect((await checkSafety(constrained, usualRequest, host, others)).graph).toBeUndefined();
+    expect((await checkSafety(constrained, usualRequest, new Supervisor(host), others)).graph).toBeUndefined();
   });
 
   it("gives the same violations as a second pass, with one worker and with two", async () => {
@@ -186,16 +191,9 @@ property Back: always eventually x = 0`;
       const machine = createMachine(modelIn(text));
       const classes = stepClasses(machine.model);
       const asked = { ...usualRequest, ...more, spreadFrom: 0, renaming: allSymmetry(machine.model) };
-      const { verdict } = await checkSafety(machine, asked, environment);
+      const { verdict } = await checkSafety(machine, asked, new Supervisor(environment));
       const by = async (workers: number) => {
-        const written = await writeGraph(
-          machine,
-          classes,
-          verdict,
-          { ...asked, workers },
-          environment,
-          new Supervisor(createFakeHost(new Map()), {}),
-        );
+        const written = await writeGraph(machine, classes, verdict, { ...asked, workers }, new Supervisor(environment));
         return typeof written === "object" ? [contentOf(written.graph), written.failed] : expect.unreachable();
       };
       expect(await by(2)).toEqual(await by(1));

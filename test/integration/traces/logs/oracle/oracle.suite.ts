@@ -1,6 +1,6 @@
 /** Compares the verdicts of `conform` with a brute-force search, on small random logs and on damaged copies of them. */
 import { expect, it } from "vitest";
-import { Cancelled } from "../../../../../src/checker/search/index.ts";
+import { Cancelled } from "../../../../../src/base/support/index.ts";
 import { createRandom } from "../../../../../src/conformance/simulation/random.ts";
 import { conform } from "../../../../../src/traces/logs/index.ts";
 import type { Sample } from "../../../../sample.ts";

@@ -1,6 +1,7 @@
 /** Checks a model with either engine and collects its vacuity warnings. */
 
 import { positionAt } from "../../../../../src/base/source/index.ts";
+import { Supervisor } from "../../../../../src/base/support/index.ts";
 import { type Verdict, warningsOf } from "../../../../../src/checker/counterexample/index.ts";
 import { checkModel } from "../../../../../src/checker/driver/check-model.ts";
 import type { SearchRequest } from "../../../../../src/checker/driver/request.ts";
@@ -26,7 +27,7 @@ export async function examine(model: Model, request: Partial<SearchRequest> = {}
     exact: false,
     ...request,
   };
-  const verdict = await checkModel(machine, asked, host);
+  const verdict = await checkModel(machine, asked, new Supervisor(host));
   const warnings = warningsOf(machine, verdict).map(({ rule, message, span }) => {
     const line = span ? positionAt(span.source, span.start).line : 0;
     return `${rule} ${line} ${message}`;

@@ -18,6 +18,7 @@ import type { Violation } from "../../../../../src/checker/search/index.ts";
 import { type Model, type Sort, symmetryOf } from "../../../../../src/language/ir/index.ts";
 import { NothingCompared } from "../../../../comparisons.ts";
 import type { Found } from "../../../../fuzz/soundness/examine.ts";
+import { realTime, supervised } from "../../../../supervised.ts";
 import { countOrbits } from "./orbits.ts";
 
 export interface Compared {
@@ -29,7 +30,7 @@ export interface Compared {
   readonly orbits?: number;
 }
 
-const options = { now: () => performance.now(), memoryBytes: 2 ** 28, seed: 1, workers: 1, exact: false };
+const options = { watch: supervised(realTime), memoryBytes: 2 ** 28, seed: 1, workers: 1, exact: false };
 
 /** Temporal properties need the state graph, and would prevent the reduction. */
 export const withoutTemporalProperties = (model: Model): Model => ({

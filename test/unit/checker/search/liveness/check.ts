@@ -1,5 +1,6 @@
 /** Helpers that check a model's temporal properties with either engine and summarize the results. */
 
+import { Supervisor } from "../../../../../src/base/support/index.ts";
 import type { Finding, Verdict } from "../../../../../src/checker/counterexample/index.ts";
 import { checkModel } from "../../../../../src/checker/driver/check-model.ts";
 import type { SearchRequest } from "../../../../../src/checker/driver/request.ts";
@@ -25,7 +26,7 @@ export const usualRequest: SearchRequest = {
 export async function check(model: string | Model, request: Partial<SearchRequest> = {}): Promise<Checked> {
   const machine = createMachine(typeof model === "string" ? modelIn(model) : model);
   const host = createFakeHost(new Map());
-  const verdict = await checkModel(machine, { ...usualRequest, ...request }, host);
+  const verdict = await checkModel(machine, { ...usualRequest, ...request }, new Supervisor(host));
   return { machine, verdict };
 }
 

@@ -9,8 +9,9 @@ import { BitSet } from "../../../../../src/checker/search/liveness/graph/bit-set
 import { GraphDraft } from "../../../../../src/checker/search/liveness/graph/graph.ts";
 import { range } from "../../../../fuzz/reference/types.ts";
 import { type Dice, rolled } from "../../../../fuzz/soundness/dice.ts";
+import { supervised } from "../../../../supervised.ts";
 
-const never = async () => false;
+const watch = supervised();
 const conditions = [
   { name: "weak", strength: "weak" },
   { name: "strong", strength: "strong" },
@@ -41,14 +42,14 @@ it("finds the acyclic states and the fair core", async () => {
     for (const _round of states)
       for (const state of states)
         if (targets[state]!.every((to) => to === state || expected.has(to))) expected.add(state);
-    const acyclic = (await acyclicStates(graph, never))!;
+    const acyclic = (await acyclicStates(graph, watch))!;
     expect(states.filter((state) => acyclic.has(state))).toEqual(states.filter((state) => expected.has(state)));
 
     const all = new BitSet(states.length + 1);
     for (const state of states) all.add(state);
-    const product = await productOf(graph, { rest: trueFormula, recurring: [], pairs: [] }, never);
-    const { good } = (await findRegionWithin(all, product, conditions, never))!;
-    const core = await new FairCore(graph, conditions).states(never);
+    const product = await productOf(graph, { rest: trueFormula, recurring: [], pairs: [] }, watch);
+    const { good } = (await findRegionWithin(all, product, conditions, watch))!;
+    const core = await new FairCore(graph, conditions).states(watch);
     expect(core?.words).toEqual(good.size > states.length / 4 ? undefined : good.words);
     if (core) compared += 1;
   }
