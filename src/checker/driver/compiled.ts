@@ -37,7 +37,7 @@ import {
 } from "../search/index.ts";
 import type { AuditedSearch } from "./audit/audited-search.ts";
 import { levelSampler } from "./audit/sample.ts";
-import { hasUnhashedCorrection } from "./corrected-constructs.ts";
+import { hasUnhashedCorrection, triesOnlySearchedSteps } from "./corrected-constructs.ts";
 import { needsCutCounters, withCutCounters } from "./cut-bounds.ts";
 import { ReductionAbandoned, withoutDeadData } from "./dead-data/reduced-machine.ts";
 import { restoredResult } from "./dead-data/restore.ts";
@@ -178,9 +178,17 @@ async function attempt(
     ...(skipsItems && { skipsItems }),
   };
   const trustsShortSignature = resumed && !hasUnhashedCorrection(original.model);
+  const earlierAssembly =
+    resumed && triesOnlySearchedSteps(model) ? assemble(model, layout, { ...options, legacyEnabled: true }) : undefined;
   const counting = withCutCounters(searchable, machine);
   const found = await (disk && saved
-    ? searchOnDisk(counting, engine, { ...observed, storage: disk.storage, attempt: saved, trustsShortSignature })
+    ? searchOnDisk(counting, engine, {
+        ...observed,
+        storage: disk.storage,
+        attempt: saved,
+        trustsShortSignature,
+        earlierAssembly,
+      })
     : searchCompiled(counting, engine, observed));
   if ("crowded" in found && found.crowded === needsDeadData) throw new ReductionAbandoned();
   if (!("outcome" in found)) return found;
