@@ -1,6 +1,8 @@
 /** The file `parameters.json` in a data folder: the values of the model's parameters under which the data was written. */
+
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { shellQuote } from "../../../base/options/index.ts";
 import { replaceFile } from "../../../files/index.ts";
 import { isObject, parseJson } from "../../../traces/input/index.ts";
 import { attempt, type Failure } from "../outside/failure.ts";
@@ -42,6 +44,6 @@ export function checkParameters(folder: string, parameters: DataParameters): Fai
   return {
     about: "data",
     failure: `\`${folder}\` was written with ${before.join(", ")}, not ${now.join(", ")}`,
-    hint: `use \`--set ${before.join(" --set ")}\` or a new data folder; if the data does not depend on a parameter, list it in the definition's \`tunable\``,
+    hint: `use \`--set ${before.map((one) => shellQuote(one)).join(" --set ")}\` or a new data folder; if the data does not depend on a parameter, list it in the definition's \`tunable\``,
   };
 }
