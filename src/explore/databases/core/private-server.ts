@@ -58,6 +58,13 @@ export const environmentOf = ({ PATH, LD_LIBRARY_PATH }: MachineOptions["env"]):
   LC_ALL: "C",
 });
 
+/** Why a server has ended, from its output. */
+function reasonIn(log: string): string {
+  const user = /could not look up effective user ID (\d+)/.exec(log)?.[1];
+  if (user === undefined) return log.trim().split("\n").slice(-3).join(" ") || "it has exited";
+  return `the user id ${user} has no entry in /etc/passwd; add one, or run as a user who has one, as with \`docker run --user node\``;
+}
+
 const running = new Set<PrivateServer>();
 
 export const stopServers = (): Promise<unknown> => Promise.all(Array.from(running, (server) => server.stop()));
@@ -97,7 +104,7 @@ export class PrivateServer {
       const fail = (reason: string) =>
         this.stop().then(() => reject(new ServerError(`${command.product} does not start: ${reason}`)));
       shell.on("error", ({ message }) => fail(message));
-      shell.stderr!.on("end", () => fail(log.trim().split("\n").slice(-3).join(" ") || "it has exited"));
+      shell.stderr!.on("end", () => fail(reasonIn(log)));
       shell.stderr!.on("data", (text) => {
         log = log.slice(-2000) + text;
         if (/ready to accept/i.test(log)) ready();
