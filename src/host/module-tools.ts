@@ -1,10 +1,21 @@
 /** Lends jiti's resolver and TypeScript compiler to the loader that gives each node of `explore` its own modules. */
+import { createRequire } from "node:module";
 import { pathToFileURL } from "node:url";
 import { createJiti } from "jiti";
 import { cached } from "../base/support/index.ts";
 import type { ModuleTools } from "../explore/index.ts";
 import { ownLibrary } from "./own-modules.ts";
 import { keepModuleSyntax, TypeScriptCompiler } from "./typescript/index.ts";
+
+/** Resolves an import under Yarn Plug'n'Play, where jiti would find only what a package exports to `require`. */
+function resolveWithYarn(specifier: string, from: string): string | undefined {
+  if (!process.versions.pnp) return undefined;
+  try {
+    return createRequire(from)("pnpapi").resolveRequest(specifier, from, { conditions: new Set(["node", "import"]) });
+  } catch {
+    return undefined;
+  }
+}
 
 /** The `paths` of the importing file's `tsconfig.json` apply, and then those of the one above `baseFile`. */
 export async function moduleTools(baseFile: string): Promise<ModuleTools> {
@@ -20,6 +31,7 @@ export async function moduleTools(baseFile: string): Promise<ModuleTools> {
           createJiti(baseFile, { fsCache: false, tsconfigPaths: config, jsx: true }),
         ).esmResolve(specifier, options);
       return (
+        resolveWithYarn(specifier, from) ??
         loader.esmResolve(specifier, options) ??
         resolveWith(compiler.configs.of(from)?.file ?? true) ??
         resolveWith(true)
