@@ -2,6 +2,13 @@
  * The entry point of the command line; the logic is in `apps/cli/main.ts`. Modules are imported dynamically, so that a plain check
  * does not load the whole program, and a process that runs this file many times loads each only once.
  */
+// Without this function, the other modules fail while they load.
+if (!process.getBuiltinModule) {
+  const { runtimeAdvice, unsupportedRuntime } = await import("./base/source/index.ts");
+  console.error(`error[usage] ${unsupportedRuntime()} is not supported; ${runtimeAdvice}`);
+  process.exit(151);
+}
+
 const args = process.argv.slice(2);
 const { tryPlainCheck } = await import("./apps/cli/fast-start.ts");
 

@@ -1,7 +1,9 @@
 /** The `asyncProcess` function: a process implemented by an unchanged async class or function. */
+
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { requireNode } from "../base/source/index.ts";
 import type { Process } from "../conformance/protocol/definition/index.ts";
 import type { Reading } from "../conformance/protocol/runtime/index.ts";
 import { serviceProcess } from "../explore/async-process/index.ts";
@@ -42,6 +44,7 @@ export interface AsyncProcessOptions {
  * await lockstep("lock.spec", { Server: asyncProcess("./server.mjs") });
  */
 export function asyncProcess(file: string | URL, options: AsyncProcessOptions = {}): Process {
+  requireNode("`asyncProcess`");
   const caller = callerOf(asyncProcess);
   if (typeof file !== "string" && typeof Object(file).href !== "string")
     throw errorAt(caller, "`asyncProcess` takes the path of a module that exports `{ start, receive, shows }`");

@@ -1,7 +1,9 @@
 /** The `explore` function: searches the orders of calls, answers, timers, failures and crashes in async code. */
 
+import { requireNode } from "../base/source/index.ts";
 import type { ExploreOutcome, SavedFailure } from "../explore/index.ts";
 import type { OperationResult, OperationsOutcome } from "../explore/operations/index.ts";
+import { preloadFetchClasses } from "../host/fetch-classes.ts";
 import { printableLines } from "../output/report/index.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import type { WithChecks } from "./code-checks.ts";
@@ -304,6 +306,8 @@ export async function explore<
   Shown = unknown,
   Operations extends PropertyKey = never,
 >(options: ExploreOptions<Stores, Names, Results, Shown, Operations>): Promise<ExploreResult> {
+  requireNode("`explore`");
+  preloadFetchClasses();
   const caller = callerOf(explore);
   // An invalid signal is reported together with the other options.
   const signal = typeof options?.signal?.throwIfAborted === "function" ? options.signal : undefined;

@@ -2,9 +2,11 @@
  * The entry point of the child process in which `asyncProcess` runs a service. Its arguments are the service's file, the
  * name of its export, and whether idle states are merged. It answers each line of its input with one line.
  */
+
 import { pathToFileURL } from "node:url";
 import { type AsyncService, ServiceServer, validateService } from "../explore/async-process/index.ts";
 import { NodeError, withRuntime } from "../explore/runtime/index.ts";
+import { preloadFetchClasses } from "./fetch-classes.ts";
 
 const [file = "", name = "default", mergesIdle] = process.argv.slice(2);
 const write = process.stdout.write.bind(process.stdout);
@@ -33,6 +35,7 @@ async function load(): Promise<AsyncService | string> {
   return problem === undefined ? (found as AsyncService) : `its ${what} is not a service: ${problem}`;
 }
 
+preloadFetchClasses();
 const service = await load();
 if (typeof service === "string") {
   console.error(service);

@@ -2,6 +2,7 @@
 
 export { codePointsOf, confusablePairs, mixesConfusableScripts } from "./confusables.ts";
 export type { Diagnostic, Guidance, Phase } from "./diagnostic.ts";
+export { EnvironmentError, requireNode, runtimeAdvice, unsupportedRuntime } from "./environment.ts";
 export { applyEdits, type Fix, replace, type SourceEdit, spanAfter, spanBefore, withLineEndingsOf } from "./fix.ts";
 export { foreignWordGuidance, foreignWordHint } from "./foreign-words.ts";
 export { deprecation, removedKeywordHint } from "./legacy.ts";

@@ -3,7 +3,7 @@
  * with the inputs since then that have changed anything.
  */
 import { createHash } from "node:crypto";
-import { promiseHooks } from "node:v8";
+import v8 from "node:v8";
 import { cached } from "../../base/support/index.ts";
 import type { Step } from "../../conformance/protocol/definition/index.ts";
 import type { TypedData } from "../../conformance/protocol/runtime/index.ts";
@@ -136,7 +136,7 @@ function isPassive(steps: readonly InstanceStep[]): boolean {
 function touchesOlderPromises(run: () => void): boolean {
   const created = new Set<unknown>();
   let isTouched = false;
-  const stop = promiseHooks.createHook({
+  const stop = v8.promiseHooks.createHook({
     init(promise, parent) {
       created.add(promise);
       isTouched ||= parent !== undefined && !created.has(parent);

@@ -5,9 +5,10 @@
 
 import { basename, resolve } from "node:path";
 import { withExploreHandler } from "../../../api/internal/explore-calls.ts";
-import { closest, type Diagnostic } from "../../../base/source/index.ts";
+import { closest, type Diagnostic, requireNode } from "../../../base/source/index.ts";
 import { createdStores } from "../../../explore/databases/index.ts";
 import type { ExploreOutcome, ScenarioSource } from "../../../explore/index.ts";
+import { preloadFetchClasses } from "../../../host/fetch-classes.ts";
 import { readSource } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
 import { ownProtocol } from "../../../host/own-modules.ts";
@@ -57,6 +58,8 @@ export async function loadSystems(
   host: Host,
   run: (system: AsyncSystem) => Promise<ExploreOutcome | undefined>,
 ): Promise<Found> {
+  requireNode("`explore`");
+  preloadFetchClasses();
   const refusal = refusalOf(path, host);
   if (refusal) return { diagnostic: refusal };
   const knownGlobals = new Set(Reflect.ownKeys(globalThis));

@@ -1,5 +1,7 @@
 /** What surrounds the work of every command: its inputs are never overwritten, and its reports are written if it is stopped. */
+
 import type { Command } from "commander";
+import { EnvironmentError } from "../../../base/source/index.ts";
 import { limitOf, stoppedDiagnostic } from "../../../checker/driver/index.ts";
 import { InputFiles, refusalOfSource } from "../../../host/input-files.ts";
 import { exitCodeOfLimit } from "../../../output/report/index.ts";
@@ -51,6 +53,7 @@ function withReportsOnStop(command: Command, work: Work): Work {
     try {
       return await work(context);
     } catch (error) {
+      if (error instanceof EnvironmentError) return concludeWithErrors(options, context, [error.diagnostic]);
       const limit = limitOf(error);
       if (limit === undefined) throw error;
       return concludeWithErrors(options, context, [stoppedDiagnostic(limit)], exitCodeOfLimit(limit));

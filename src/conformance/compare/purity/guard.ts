@@ -4,6 +4,7 @@
  */
 
 import type { RuleId } from "../../../base/source/index.ts";
+import { requireNode } from "../../../base/source/index.ts";
 import {
   type CodeWarning,
   hookCaptured,
@@ -117,6 +118,7 @@ function wrapped<Definition extends Omit<Protocol, "model">>(protocol: Definitio
    * recorded.
    */
   const watched: typeof synchronous = (fn, name, self) => {
+    if (!isProgramCall(fn)) requireNode("checking JavaScript code");
     const call = (...given: never[]) => {
       if (observer.lateUse) throw new ImpureCodeError(observer.lateUse.message);
       return observed(observer, () => Reflect.apply(fn, self, given));

@@ -5,7 +5,7 @@ import type { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { inspect } from "node:util";
-import { promiseHooks } from "node:v8";
+import v8 from "node:v8";
 import { ServerError, type ServerKind } from "../core/server.ts";
 import { setupVariables, textAt } from "./environment.ts";
 import {
@@ -63,7 +63,7 @@ function trackPromises(setup: GuardedSetup, sockets: readonly Socket[]): () => v
   const startTime = uptime();
   const pending = new Set<Promise<unknown>>();
   // The hooks slow down every promise of the process, so they end with `setup`.
-  const stopHooks = promiseHooks.createHook({
+  const stopHooks = v8.promiseHooks.createHook({
     init: (promise) => context!.getStore() === setup && pending.add(promise),
     settled: (promise) => pending.delete(promise),
   });

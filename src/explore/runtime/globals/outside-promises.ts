@@ -3,7 +3,7 @@
  * module's pending promise. The callback would run outside the search, and no async resource would announce it.
  */
 import { inspect, types } from "node:util";
-import { promiseHooks } from "node:v8";
+import v8 from "node:v8";
 import { currentActivity, outsideActivity } from "../step/activity.ts";
 
 const isPending = (value: unknown): boolean =>
@@ -14,7 +14,7 @@ const isPending = (value: unknown): boolean =>
 export function watchOutsidePromises(shared: readonly unknown[]): (() => void) | undefined {
   const pending = new Set(shared.filter(isPending));
   if (pending.size === 0) return undefined;
-  return promiseHooks.onInit((_, parent) => {
+  return v8.promiseHooks.onInit((_, parent) => {
     if (pending.has(parent) && outsideActivity(() => isPending(parent)))
       currentActivity()?.refuse(
         "io",

@@ -5,7 +5,7 @@
  */
 import { createHook, executionAsyncResource } from "node:async_hooks";
 import { types } from "node:util";
-import { promiseHooks } from "node:v8";
+import v8 from "node:v8";
 import { type CallSite, fileOf } from "../../../instrumentation/interception/index.ts";
 import { callerSite, currentFrames, isOwn } from "../errors/source-lines.ts";
 import { currentActivity, type NodeServices, outsideActivity } from "../step/activity.ts";
@@ -61,7 +61,7 @@ export class StatementLines {
     const creations = createHook({
       init: (_id, type, _trigger, resource) => this.#noteCreation(resource, type === "PROMISE"),
     }).enable();
-    const stop = promiseHooks.onSettled((promise) => {
+    const stop = v8.promiseHooks.onSettled((promise) => {
       correct?.(promise);
       this.#pending.delete(promise);
       this.#noteResolution(promise);
