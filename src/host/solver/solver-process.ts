@@ -1,8 +1,11 @@
 /** The two ways to run Z3, each in processes that can be killed: the `z3-solver` package, and a native program. */
+
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { createRequire } from "node:module";
+import { EnvironmentError } from "../../base/source/index.ts";
 import { SolverError, type SolverSession } from "../../prover/index.ts";
 import { parentWatchdog } from "../exit-with-parent.ts";
+import { addressSpaceLimit } from "../kernel-limits.ts";
 
 export interface SolverProcess {
   /** Names the solver and its version. */
@@ -24,14 +27,28 @@ export const stopped = (): SolverError => new SolverError("the solver was stoppe
 /** In a process group of its own, Z3 does not receive the terminal's Ctrl-C, to which it would answer `unknown`. */
 const isolated = { detached: process.platform !== "win32", windowsHide: true };
 
-/** Collects the last line that a process writes to stderr, and returns a function that describes its end. */
+/** The line of a process's stderr that says what failed. Node follows it with a stack trace and its version. */
+function errorLineOf(errors: string): string | undefined {
+  const line = /^(?:\w*Error\b|FATAL ERROR|# Fatal).*/m.exec(errors)?.[0] ?? errors.trim().split("\n").at(-1);
+  return line?.slice(0, 200);
+}
+
+function startError(failure: SolverError): EnvironmentError {
+  const remedy = addressSpaceLimit() === undefined ? "install z3-solver again" : "raise `ulimit -v`";
+  return new EnvironmentError(
+    failure.message.replace("ended without an answer", "cannot start"),
+    `${remedy}, or name a native Z3 with \`--z3\` or the option \`z3\``,
+  );
+}
+
+/** Collects what a process writes to stderr, and returns a function that describes its end. */
 function watchFailure(child: ChildProcess): (how: string | number | null) => SolverError {
   let errors = "";
   child.stderr?.setEncoding("utf8").on("data", (text) => {
-    errors = (errors + text).slice(-2000);
+    errors = (errors + text).slice(-20_000);
   });
   return (how) => {
-    const line = errors.trim().split("\n").at(-1)?.slice(0, 200);
+    const line = errorLineOf(errors);
     const reason = typeof how === "number" ? `exit code ${how}` : how;
     return new SolverError(`the solver ended without an answer (${reason})${line ? `: ${line}` : ""}`);
   };
@@ -40,12 +57,13 @@ function watchFailure(child: ChildProcess): (how: string | number | null) => Sol
 /**
  * The program of the child process. The package's own wrapper would start a thread for each script, and pass the script on
  * the stack. `set-option` changes global parameters, which outlive a context. A request with a `session` keeps its
- * context, until one without a script deletes it.
+ * context, until one without a script deletes it. The first message, `true`, says that Z3 has loaded.
  */
 const server = (module: string): string => `
   new (require("node:worker_threads").Worker)(${JSON.stringify(parentWatchdog(process.pid, "process.pid"))}, { eval: true }).unref();
-  const fail = (error) => { console.error(String(error?.message ?? error)); process.exit(1); };
-  const loaded = require(${JSON.stringify(module)})();
+  const fail = (error) => { console.error(String(error?.message ?? error).split("\\n")[0]); process.exit(1); };
+  const loaded = Promise.resolve().then(() => require(${JSON.stringify(module)})());
+  loaded.then(() => process.send(true), fail);
   process.on("disconnect", () => process.exit());
   const sessions = new Map();
   process.on("message", ({ script, session }) => loaded.then((z3) => {
@@ -88,7 +106,14 @@ export function packagedSolver(): SolverProcess {
     waiting?.reject(stopped());
   };
   const start = () => {
-    const started = spawn(process.execPath, ["--input-type=commonjs", "-e", server(module)], {
+    const flags = [
+      // Yarn Plug'n'Play keeps packages in archives, which only its hook can read.
+      ...(process.versions.pnp ? ["--require", load.resolve("pnpapi")] : []),
+      // With the trap handler, V8 reserves 10 GB of address space for each WebAssembly memory.
+      ...(addressSpaceLimit() === undefined ? [] : ["--disable-wasm-trap-handler"]),
+    ];
+    let hasLoaded = false;
+    const started = spawn(process.execPath, [...flags, "--input-type=commonjs", "-e", server(module)], {
       ...isolated,
       env: { ...process.env, NODE_OPTIONS: undefined, NODE_EXTRA_CA_CERTS: undefined },
       stdio: ["ignore", "ignore", "pipe", "ipc"],
@@ -97,11 +122,15 @@ export function packagedSolver(): SolverProcess {
     const failure = watchFailure(started);
     const end = (how: string | number | null) => {
       if (child !== started) return;
-      waiting?.reject(failure(how));
+      // SIGKILL comes from outside, so another process may start.
+      waiting?.reject(hasLoaded || how === "SIGKILL" ? failure(how) : startError(failure(how)));
       kill();
     };
     return started
-      .on("message", (output) => child === started && waiting?.resolve(String(output)))
+      .on("message", (output) => {
+        if (output === true) hasLoaded = true;
+        else if (child === started) waiting?.resolve(String(output));
+      })
       .on("error", (error) => end(error.message))
       .on("close", (code, signal) => end(signal ?? code));
   };
@@ -109,7 +138,8 @@ export function packagedSolver(): SolverProcess {
     new Promise<string>((resolve, reject) => {
       waiting = { resolve, reject };
       child ??= start();
-      child.send({ script, session });
+      // If the process has ended, `close` reports why.
+      child.send({ script, session }, () => {});
     });
   let sessions = 0;
   return {
@@ -136,8 +166,9 @@ export function nativeSolver(program: string): SolverProcess {
   try {
     printed = execFileSync(program, ["--version"], { encoding: "utf8", stdio: "pipe", timeout: 30_000 });
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    throw new MissingSolverError(`cannot run ${program}${code === "ENOENT" ? ": no such program" : ""}`);
+    const { code, stderr, signal } = error as NodeJS.ErrnoException & { stderr?: string; signal?: string };
+    const reason = code === "ENOENT" ? "no such program" : errorLineOf(stderr ?? "") || code || signal;
+    throw new MissingSolverError(`cannot run ${program}${reason ? `: ${reason}` : ""}`);
   }
   const version = /^Z3 version (\S+)/.exec(printed)?.[1];
   if (version === undefined) throw new MissingSolverError(`${program} is not Z3`);

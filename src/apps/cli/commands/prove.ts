@@ -2,7 +2,7 @@
 
 import { findLemmas, queryWriter, solverFor } from "../../../api/internal/proofs.ts";
 import { againLine } from "../../../base/options/index.ts";
-import { type Diagnostic, reportableDiagnostics } from "../../../base/source/index.ts";
+import { type Diagnostic, EnvironmentError, reportableDiagnostics } from "../../../base/source/index.ts";
 import { Supervisor, type TimeLimit } from "../../../base/support/index.ts";
 import { encodeTrace, type Finding, findingKind } from "../../../checker/counterexample/index.ts";
 import {
@@ -114,6 +114,10 @@ async function proveAndReport(
   const solver = opened?.value;
   try {
     if (solver) await proveEach(jobs, solver, request, context, results, watch);
+  } catch (error) {
+    if (!(error instanceof EnvironmentError)) throw error;
+    errors.push(error.diagnostic);
+    context.printDiagnostics([error.diagnostic]);
   } finally {
     solver?.close();
   }
