@@ -28,8 +28,8 @@ export async function findAndProve(
   induce: Induce,
 ): Promise<Outcome> {
   try {
-    const { lemmas, end, obstacle, guess, suspects, states } = await search();
-    const found = { end, obstacle, guess, suspects, states };
+    const { lemmas, end, obstacle, guess, suspects, states, leftOut } = await search();
+    const found = { end, obstacle, guess, suspects, states, leftOut };
     if (!lemmas) return found;
     // Only a proof without lists also claims the properties that the model gains after the proof is saved.
     const claimsAll = end === "found" && job.uses.size === 0 && job.requested.length === job.provable.length;

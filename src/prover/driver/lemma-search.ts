@@ -31,6 +31,8 @@ export interface LemmaSearchResult {
   /** After any other end than `found`, these may still prove some of the claims. */
   readonly lemmas?: Lemmas;
   readonly guess?: Guess;
+  /** The parts of the state that its lemmas cannot mention, as noun phrases. */
+  readonly leftOut?: readonly string[];
   /** The sizes at which a real violation is most likely. */
   readonly suspects: readonly Values[];
   /** The number of sampled states. */
