@@ -3,7 +3,7 @@
 import { type Diagnostic, reportableDiagnostics } from "../base/source/index.ts";
 import { Supervisor } from "../base/support/index.ts";
 import { parseSettings, settingTexts } from "../checker/driver/index.ts";
-import { createLibrary } from "../host/files.ts";
+import { createLibrary, writeTexts } from "../host/files.ts";
 import { disk } from "../host/host.ts";
 import { allHold, type CheckItem, checkItems, printableLines } from "../output/report/index.ts";
 import { checksOfProof, type ProofSummary, proofText, summaryOf } from "../output/report/proof/index.ts";
@@ -76,10 +76,9 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
   ]);
   const { value: solver, diagnostics } = solverFor(request.z3, files.packageFolder, process.env);
   if (!solver) throw diagnosticsError(caller, diagnostics);
+  let unwritten: Diagnostic | undefined;
   const save = (path: string, text: string) => {
-    const { failure } = disk.write(path, text);
-    if (failure)
-      throw diagnosticsError(caller, [{ rule: "unreadable-file", message: `cannot write \`${path}\`: ${failure}` }]);
+    unwritten ??= writeTexts(new Map([[path, text]]), "output", disk);
   };
   const onQuery = request.smt2 === undefined ? undefined : queryWriter(request.smt2, save)(job);
   const watch = new Supervisor(libraryEnvironment(signal), request);
@@ -89,6 +88,7 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
   signal?.throwIfAborted();
   const summary = summaryOf(result);
   const checks = checksOfProof(result, summary);
+  if (unwritten) throw diagnosticsError(caller, [{ ...unwritten, hint: `the verdict was "${summary.verdict}"` }]);
   if (request.strict && allHold(checks)) rejectWarnings(caller, checks, [...warnings, ...job.warnings]);
   const { finding, machine } = result.violation ?? {};
   return {

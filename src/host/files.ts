@@ -234,7 +234,11 @@ export function saveTexts(texts: ReadonlyMap<string, string>, host: Host): Diagn
 }
 
 /** Writes all of `texts` to their paths, or none. */
-export function writeTexts(texts: ReadonlyMap<string, string>, kind: WriteKind, host: Host): Diagnostic | undefined {
+export function writeTexts(
+  texts: ReadonlyMap<string, string>,
+  kind: WriteKind,
+  host: Pick<Host, "write" | "writeAll">,
+): Diagnostic | undefined {
   const failed =
     host.writeAll && texts.size > 1
       ? host.writeAll(texts, kind)

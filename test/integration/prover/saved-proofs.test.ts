@@ -88,3 +88,8 @@ describe("saving", () => {
     });
   });
 });
+
+it("the library names the verdict if it cannot write `smt2`", async () => {
+  const file = join(project({ "a.spec": tickets + drawn }), "a.spec");
+  await expect(prove(file, { z3: "z3", smt2: file })).rejects.toThrow(/cannot write.*the verdict was "proved"/s);
+});
