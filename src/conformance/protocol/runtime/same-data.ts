@@ -15,6 +15,8 @@ export function isSame(one: unknown, other: unknown): boolean {
     return one.length === other.length && one.every((item, at) => isSame(item, other[at]));
   if (!isPlain(one) || !isPlain(other))
     return canonicalText(one, "an argument of `isSame`") === canonicalText(other, "an argument of `isSame`");
+  // Every object inherits a `__proto__` that looks like `{}`.
+  if (Object.hasOwn(one, "__proto__") !== Object.hasOwn(other, "__proto__")) return false;
   for (const name in one) if (!isSame(one[name as keyof object], other[name as keyof object])) return false;
   for (const name in other) if (other[name as keyof object] !== undefined && !Object.hasOwn(one, name)) return false;
   return true;
