@@ -154,6 +154,9 @@ export default {
   //   },
   // },
 
+  // The fields of each request. A cluster refuses what does not match, before `step` sees it.
+  // requests: (is) => ({ Server: { Request: {}, Release: {}, inspect: { limit: is.optional(is.integer(1)) } } }),
+
   // The parameters that may change while a cluster keeps its data folders.
   // tunable: ["Clients"],
 

@@ -23,6 +23,7 @@ import { byzantineSetsOf, endProgram, nodesOf, validateCode } from "../../../con
 import type { Protocol } from "../../../conformance/protocol/definition/index.ts";
 import { objectKindOf } from "../../../conformance/protocol/runtime/index.ts";
 import type { Host } from "../../../host/host.ts";
+import { bundledOriginalOf } from "../../../host/model-path.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { isAnsweredInModel } from "./answered-messages.ts";
@@ -89,7 +90,11 @@ export async function loadSystem(
   if (refusal) return { diagnostics: [refusal] };
   const object = objectKindOf(protocol.object) ? undefined : objectOfProtocol(definition, host);
   if (object && !object.value) return object;
-  const system = systemOf(protocol, { ...found, specification: object?.value }, byzantine);
+  const system = systemOf(
+    fitsRequests(loaded.protocol) ? protocol : withoutRequests(protocol),
+    { ...found, specification: object?.value },
+    byzantine,
+  );
   const sizes = found.model.parameters.filter(
     ({ name, shown }) => found.usual.parameters.find((usual) => usual.name === name)?.shown !== shown,
   );
@@ -197,3 +202,12 @@ function modelOf(definition: Definition, { config, set, nodes, addresses }: Syst
   const found = protocolModels(definition, { ...overrides, nodes: wanted, nodesInAll: addresses }, host);
   return "model" in found ? { ...found, usual: usual.model } : found;
 }
+
+/** Other code or other clients may use requests that a bundled protocol does not declare. */
+function fitsRequests(protocol: Protocol): boolean {
+  const original = bundledOriginalOf(protocol);
+  if (!original || original.requests !== protocol.requests) return true;
+  return (["processes", "workload", "commands"] as const).every((name) => protocol[name] === original[name]);
+}
+
+const withoutRequests = ({ requests: _, ...protocol }: Protocol): Protocol => protocol;

@@ -93,7 +93,7 @@ export class ClientTransport {
 
   /**
    * Returns whether the request was handed to the network; if not, nothing has happened. With an `id`, the node reports
-   * the request's progress. With an `attempt`, a node that limits its data says if the request had no effect.
+   * the request's progress. With an `attempt`, a node that may refuse it says if the request had no effect.
    */
   send({ to, message }: Outgoing, { id, attempt }: { readonly id?: number; readonly attempt?: number } = {}): boolean {
     const { system, traceOf } = this.#settings;
@@ -110,7 +110,7 @@ export class ClientTransport {
       message: system.codec.send(message),
       ...clock,
       ...(id === undefined ? {} : { confirm: true, id }),
-      ...(system.capacity ? { attempt } : {}),
+      ...(system.capacity || system.requests ? { attempt } : {}),
     });
   }
 

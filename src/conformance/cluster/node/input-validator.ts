@@ -5,6 +5,7 @@
 import type { VectorClock } from "../../../base/log/index.ts";
 import { isRecord, type TypedData } from "../../protocol/runtime/index.ts";
 import { fields, natural, optional, record, type Shape, shortText, truth } from "../outside/shape.ts";
+import { DeclaredRequests, maxNameLength } from "./declared-requests.ts";
 import type { System, SystemNode } from "./system.ts";
 
 export interface ReceivedInput {
@@ -18,10 +19,10 @@ export interface ReceivedInput {
   readonly attempt?: number | undefined;
   /** From a peer: the size of its data, if the protocol has a `capacity`. */
   readonly size?: number | undefined;
+  /** Why the definition's `requests` do not allow this request. The code must not see it. */
+  readonly mismatch?: string;
 }
 
-/** The maximum length of a client name. */
-const maxNameLength = 200;
 const anything: Shape<unknown> = (value) => value;
 const requestShape = record({ client: shortText(maxNameLength), request: anything });
 const envelopeOf = (processes: readonly string[]) =>
@@ -38,12 +39,14 @@ export class InputValidator {
   readonly #system: System;
   readonly #own: SystemNode;
   readonly #envelope: ReturnType<typeof envelopeOf>;
+  readonly #declared: DeclaredRequests | undefined;
 
-  constructor(system: System, own: SystemNode) {
+  constructor(system: System, own: SystemNode, maxMessageSize = Infinity) {
     const allProcesses = Object.values<readonly string[]>(own.me.nodes).flat();
     this.#system = system;
     this.#own = own;
     this.#envelope = envelopeOf(allProcesses);
+    this.#declared = system.requests && new DeclaredRequests(system.requests, system, own, maxMessageSize);
   }
 
   /**
@@ -66,17 +69,19 @@ export class InputValidator {
     const { client, request } = asked;
     if (this.#system.nodeCalled(client)) return { client, problem: `${client} is the name of a node` };
     const received = this.#read(request);
-    const problem =
-      typeof received === "string" || received.input.from !== client
-        ? "it is not a valid request from this client"
-        : this.#system.outside.validateRequest(this.#own.kinds, received.input);
-    return problem === undefined ? (received as ReceivedInput) : { client, problem };
+    if (typeof received === "string" || received.input.from !== client)
+      return { client, problem: "it is not a valid request from this client" };
+    const input = this.#declared?.read(received.input) ?? received.input;
+    if (typeof input === "string") return { ...received, mismatch: input };
+    const problem = this.#system.outside.validateRequest(this.#own.kinds, input);
+    return problem === undefined ? { ...received, input } : { client, problem };
   }
 
   #read(value: unknown): ReceivedInput | string {
     const found = this.#envelope(value);
     const message = found && this.#system.codec.read(found.message as never);
-    if (!isRecord(message) || typeof message.type !== "string") return "it is not a valid message";
+    if (!isRecord(message) || typeof message.type !== "string" || typeof message.from === "object")
+      return "it is not a valid message";
     return {
       input: { ...message, type: message.type, from: String(message.from) },
       clock: found?.clock,

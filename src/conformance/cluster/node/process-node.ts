@@ -77,11 +77,12 @@ export class ProcessNode implements NodeBackend {
 
   /** Throws an `ImplementationError` if the log cannot be decoded. */
   constructor(resources: NodeResources) {
-    const { own, identity, key, system, log, trace, maxData, printLine } = resources;
+    const { own, identity, key, system, log, trace, maxData, maxMessageSize, printLine } = resources;
     this.#resources = resources;
     this.#name = own.me.name;
-    this.#live = new LiveNode(own.code, own.me, this, trace && own.names, own.senders);
-    this.#validator = new InputValidator(system, own);
+    const me = { ...own.me, maxMessageSize };
+    this.#live = new LiveNode(own.code, me, this, trace && own.names, own.senders);
+    this.#validator = new InputValidator(system, own, maxMessageSize);
     this.#data = new DurableData(log, system.codec, system.dataVersion);
     const capacity = own.names.parts.length > 0 ? system.capacity : undefined;
     const hasRestarted = log.starts.length > 0;
@@ -131,7 +132,7 @@ export class ProcessNode implements NodeBackend {
       size: () => this.#limit?.size,
       printLine,
     };
-    this.#entrance = new NodeServer(identity, key, handlers, quotasFor(resources.maxMessageSize));
+    this.#entrance = new NodeServer(identity, key, handlers, quotasFor(maxMessageSize));
   }
 
   /** Whether this is the first start since `wipe` erased the node's data. */
@@ -218,10 +219,14 @@ export class ProcessNode implements NodeBackend {
   }
 
   #onClientRequest(received: ReceivedInput, answer: Answer): void {
-    const { input, confirm, id } = received;
+    const { input, confirm, id, attempt, mismatch } = received;
     this.#clients.remember(input.from, answer);
     const isMessage = this.#resources.system.outside.isMessage(input.type);
-    const step = () => this.#take(received, isMessage, (call) => this.#admit(call, received, answer));
+    if (mismatch !== undefined && !confirm) {
+      const refusal: Refusal = { reason: mismatch, isTemporary: false };
+      answer({ client: input.from, answer: attempt === undefined ? { problem: mismatch } : { attempt, refusal } });
+    }
+    const step = () => mismatch ?? this.#take(received, isMessage, (call) => this.#admit(call, received, answer));
     const report = (progress: object) => {
       if (confirm && !this.#stopped)
         this.#batch.send(() => answer({ client: input.from, answer: { taken: true, id, ...progress } }));
@@ -393,6 +398,12 @@ export class ProcessNode implements NodeBackend {
     if (system.mayLose(message.type) && !(isPeer && this.#links.reportsResets(receiver))) return;
     this.#batch.commit();
     flushChannels();
+  }
+
+  /** A request that was stored before `requests` were declared may name no client, and is replayed at every start. */
+  misaddressed(error: ImplementationError): void {
+    if (!this.#resources.system.requests) throw error;
+    this.#reportOnce(this.#withoutNodeName(error));
   }
 
   later({ key, input }: Timer, after: unknown): void {

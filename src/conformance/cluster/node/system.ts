@@ -40,6 +40,7 @@ export interface System {
   readonly dataParameters: DataParameters;
   readonly dataVersion: number | undefined;
   readonly capacity: Capacity | undefined;
+  readonly requests: Protocol["requests"];
   readonly waits: { readonly [name: string]: Wait };
   readonly object: ClientObject | undefined;
   readonly codec: Codec;
@@ -108,6 +109,7 @@ export function systemOf(
     name: model.name,
     dataVersion: protocol.dataVersion,
     capacity: protocol.capacity,
+    requests: protocol.requests,
     dataParameters: Object.fromEntries(fixed.map(({ name, shown }) => [name, shown])),
     mayLose: (type) => !reliableTypes.has(type),
     nodes,

@@ -9,6 +9,7 @@ export { clientMessageOf, type OutputViolation, outputViolationOf } from "./outp
 export { protocolFunctions } from "./own-functions.ts";
 export type * from "./process.ts";
 export type * from "./protocol.ts";
+export type * from "./requests.ts";
 export { isLateUse, type Rules, ruleNamesOf, ruleNamesProperty, rules, type Turn } from "./rules.ts";
 export { allSearches, selectSearches, withSearch } from "./searches.ts";
 export type { Model, ProcessesOf, UntypedKinds } from "./typed-model.ts";

@@ -122,6 +122,8 @@ export interface NodeContext<K extends Kind = Untyped> {
    * `"Merge"`.
    */
   readonly parameters: { readonly [name: string]: any };
+  /** In a cluster: the size limit of a message to another node, in bytes. Lock-step and simulation have none. */
+  readonly maxMessageSize?: number;
 }
 
 /** Options of {@link lockstep}. */

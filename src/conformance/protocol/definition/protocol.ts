@@ -3,6 +3,7 @@
 import type { Workload } from "./client.ts";
 import type { Command, Membership } from "./commands.ts";
 import type { NodeContext, Options, Step } from "./process.ts";
+import type { Requests } from "./requests.ts";
 import type { Model, ProcessesOf, UntypedKinds } from "./typed-model.ts";
 
 /**
@@ -115,6 +116,11 @@ export interface Protocol<Kinds = UntypedKinds>
   readonly properties?: (parameters: NodeContext["parameters"]) => {
     readonly [name: string]: (states: ReadonlyMap<string, any>) => string | undefined;
   };
+  /**
+   * The requests that a cluster accepts from clients (default: any that the model allows). A definition that spreads a
+   * bundled protocol inherits them only along with its `processes`, `workload` and `commands`.
+   */
+  readonly requests?: Requests;
   /** Additional commands for the shell of `check cluster`, by name. One may replace an operation of the `object`. */
   readonly commands?: { readonly [name: string]: Command };
   /** How `join NODE` and `leave NODE` change the members of a cluster. By default, the membership is fixed. */

@@ -98,6 +98,7 @@ export const protocolProperties: { readonly [name in Exclude<keyof Protocol, key
   clockDrift: { isValid: (value) => typeof value === "number" && value > 0, what: "a number above 0, such as 0.1" },
   timing: { isValid: isFunction, what: "a function" },
   properties: { isValid: isFunction, what: "a function" },
+  requests: { isValid: isFunction, what: "a function that returns the requests of each process type" },
   commands: { isValid: isRecord, what: "an object with `usage`, `help` and `run` for each command" },
   membership: {
     isValid: (value) =>

@@ -79,6 +79,8 @@ export interface NodeBackend {
   /** Logs the event of a step that does not write to the disk. */
   note(note: TraceNote): void;
   send(outgoing: Outgoing): void;
+  /** Receives the error for a message whose recipient is not a name, which is then lost. By default, it is thrown. */
+  misaddressed?(error: ImplementationError): void;
   /** Starts a timer, or stops it when `after` is null. */
   later(timer: Timer, after: unknown): void;
 }
@@ -254,13 +256,18 @@ export class LiveNode {
     const from = isOwnSender ? (message.from as string) : (senders.get(message.type as string) ?? me.name);
     // Spreading and then adding a field would give each message its own hidden class, which slows down every reader.
     const sent = Object.assign(message as TypedData, { from });
-    return receivers.map((receiver) => {
-      if (typeof receiver !== "string")
-        throw new ImplementationError(
+    const outgoing: Outgoing[] = [];
+    for (const receiver of receivers) {
+      if (typeof receiver === "string") outgoing.push({ to: receiver, message: sent });
+      else {
+        const error = new ImplementationError(
           `${from} sends ${message.type} to ${canonicalText(receiver, "`to`")}, which is not a node name`,
         );
-      return { to: receiver, message: sent };
-    });
+        if (!this.#backend.misaddressed) throw error;
+        this.#backend.misaddressed(error);
+      }
+    }
+    return outgoing;
   }
 
   #guarded<Answer>(name: "recover" | "step", given: object, call: () => Answer): Answer {
