@@ -3,6 +3,7 @@
  * an order despite m traitors.
  */
 import type { Process, Protocol, Workload } from "lockstep";
+import { accepted } from "./accepted.ts";
 import type { Order } from "./calls.ts";
 import { contract } from "./contract.ts";
 import { type Own, recover, type State, step } from "./general.ts";
@@ -98,6 +99,7 @@ const byzantineGenerals: Protocol = {
     },
   },
   workload,
+  requests: accepted,
   /**
    * §6: a round must be longer than the maximum delay, plus the time to send `begin` to every general, plus one
    * retransmission round trip.

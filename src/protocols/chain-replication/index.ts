@@ -1,5 +1,6 @@
 /** Chain replication (van Renesse and Schneider, OSDI 2004): a linearizable key–value store on fail-stop servers. */
 import type { NodeContext, Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { contract } from "./contract.ts";
 import { master } from "./master.ts";
 import { ChainReplication } from "./model.ts";
@@ -30,6 +31,7 @@ const chainReplication: Protocol = {
   model: { ...ChainReplication, config: "small" },
   strict: true,
   partialDesign: true,
+  dataVersion: 2,
   searches: {
     small: {},
     // A client's second update, another key, and a compare-and-set that fails.
@@ -63,6 +65,7 @@ const chainReplication: Protocol = {
     missing,
   },
   workload,
+  requests: accepted,
   object: "kv",
   waits: { repeat: [200, 300] },
   properties,

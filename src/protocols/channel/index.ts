@@ -4,6 +4,7 @@
  */
 import type { NodeContext, Protocol } from "lockstep";
 import { forgery, messages, shows } from "./abstraction.ts";
+import { accepted } from "./accepted.ts";
 import { output, workload } from "./client.ts";
 import { commands } from "./commands.ts";
 import { contract } from "./contract.ts";
@@ -114,6 +115,7 @@ const channel: Protocol = {
   goal: { missing },
   output,
   workload,
+  requests: accepted,
   commands,
   waits: { retry: [400, 600], receipt: [1500, 2000] },
 };

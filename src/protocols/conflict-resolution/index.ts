@@ -4,6 +4,7 @@
  * resolved.
  */
 import type { NodeContext, Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { contract } from "./contract.ts";
 import { ConflictResolution } from "./model.ts";
 import { missing, properties } from "./properties.ts";
@@ -56,6 +57,7 @@ const conflictResolution: Protocol = {
   contract,
   goal: { missing },
   workload,
+  requests: accepted,
   waits: { gossip: [200, 300] },
   properties,
 };

@@ -3,6 +3,7 @@
  * Distributed Systems", JACM 1996, §9.1), extended to nodes that can restart.
  */
 import { isSame, type NodeContext, type Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { contract } from "./contract.ts";
 import { FailureDetector } from "./model.ts";
 import { monitor, type Peer, type State, suspectsOf } from "./monitor.ts";
@@ -55,6 +56,7 @@ const failureDetector: Protocol = {
   contract,
   goal: { missing },
   workload,
+  requests: accepted,
   waits: { period: [period, period] },
   timing,
 };

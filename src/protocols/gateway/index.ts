@@ -3,6 +3,7 @@
  * stateless backends and a store that holds a counter.
  */
 import type { NodeContext, Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { backend } from "./backend.ts";
 import { commands } from "./clients.ts";
 import { contract } from "./contract.ts";
@@ -171,6 +172,7 @@ const protocol: Protocol = {
     missing,
   },
   workload,
+  requests: accepted,
   commands,
   object: "counter",
 };

@@ -1,5 +1,6 @@
 /** A master and workers that run batch, MapReduce and graph jobs in stages (Dean and Ghemawat, OSDI 2004). */
 import type { Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { commands } from "./commands.ts";
 import { contract } from "./contract.ts";
 import { master } from "./master.ts";
@@ -80,6 +81,7 @@ const jobs: Protocol = {
   goal: { missing },
   output,
   workload,
+  requests: accepted,
   commands,
   waits: { dispatch: [1, 2], heartbeat: [400, 500], resend: [700, 900], backup: [1000, 1200], silence: [2000, 2400] },
 };

@@ -66,7 +66,9 @@ export function storedJobs(disk: Partial<Disk>): readonly Job[] {
   for (let number = 1; ; number++) {
     const header: Header | undefined = disk[`header ${number}`] ?? disk.jobs?.[number - 1];
     if (!header) return jobs;
-    jobs.push(jobOf(header, number, disk));
+    // An earlier release stored any id, but the tasks of a job are matched only by a scalar one.
+    const isStuck = header.status === "Running" && typeof (header.id ?? null) === "object";
+    jobs.push(jobOf(isStuck ? { ...header, status: "Aborted", error: "its id is invalid" } : header, number, disk));
   }
 }
 

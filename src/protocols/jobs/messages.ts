@@ -1,4 +1,5 @@
 /** The messages between nodes, with the data that the model omits, and the messages between clients and the master. */
+import type { NodeContext } from "lockstep";
 import type { Master, Worker } from "./model.ts";
 import { compareText } from "./program.ts";
 
@@ -63,6 +64,16 @@ export function pieceOf(text: string, offset: number, length = pieceBytes): stri
   const bytes = new TextEncoder().encode(JSON.stringify(piece)).length;
   return bytes <= pieceBytes ? piece : pieceOf(text, offset, Math.floor((0.9 * piece.length * pieceBytes) / bytes));
 }
+
+/** Says why data does not fit in a message between nodes, if so. Its task would occupy a slot forever. */
+export function whyTooLarge(what: string, data: unknown, { maxMessageSize }: Pick<NodeContext, "maxMessageSize">) {
+  if (maxMessageSize === undefined) return undefined;
+  const [size, limit] = [new TextEncoder().encode(JSON.stringify(data)).length, maxMessageSize - maxHeaderSize];
+  return size > limit ? `${what} has ${size} bytes, and the limit is ${limit}; raise \`--max-data\`` : undefined;
+}
+
+/** An upper bound for the other fields of a message, in bytes. */
+const maxHeaderSize = 4096;
 
 export const pack = (parts: readonly string[]): Packed => ({
   lengths: parts.map(({ length }) => length),

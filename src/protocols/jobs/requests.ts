@@ -2,7 +2,7 @@
 import type { Rules } from "lockstep";
 import { type Job, jobOf, nextStored } from "./job.ts";
 import { type MasterExtensions, type MasterKind, type MasterTurn, saveJob, stageOf } from "./master-state.ts";
-import { pieceOf, totalLength, unpack } from "./messages.ts";
+import { pieceOf, totalLength, unpack, whyTooLarge } from "./messages.ts";
 import { programs } from "./programs.ts";
 import { schedule } from "./scheduler.ts";
 
@@ -40,6 +40,8 @@ export const requests: Rules<MasterKind, MasterExtensions> = {
     }
 
     const [context, ...splits] = unpack({ lengths, text: received });
+    const excess = splits.map((split) => whyTooLarge("a split", split, turn.me)).find(Boolean);
+    if (excess) return refuse(turn, from, excess);
     const number = jobs.length + 1;
     const fields = { [`input ${number}`]: { context: context!, splits } };
     turn.action("submit");

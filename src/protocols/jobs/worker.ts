@@ -1,6 +1,6 @@
 /** A worker. It fetches the blocks of its tasks, runs them, and serves their output. It has no disk. */
 import { type Process, rules, type Turn } from "lockstep";
-import { isSameWork, keyOf, sorted, sourceOf, type WithPayloads, type Work } from "./messages.ts";
+import { isSameWork, keyOf, sorted, sourceOf, type WithPayloads, type Work, whyTooLarge } from "./messages.ts";
 import type { Worker } from "./model.ts";
 import { isStored, type Kind, type TaskOutput } from "./program.ts";
 import { programs } from "./programs.ts";
@@ -118,6 +118,9 @@ export const worker: Process<WorkerKind, Extensions> = {
       } catch (error) {
         return fail(turn, execution, (error as Error).message);
       }
+      const payloads = isStored(execution.kind, work.stage) ? [output.blocks] : output.blocks;
+      const excess = payloads.map((payload) => whyTooLarge("its output", payload, turn.me)).find(Boolean);
+      if (excess) return fail(turn, execution, excess);
       finish(turn, execution, output);
     },
 

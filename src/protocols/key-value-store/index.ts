@@ -3,6 +3,7 @@
  * guarantees of Terry et al. ("Session Guarantees for Weakly Consistent Replicated Data", PDIS 1994).
  */
 import type { NodeContext, Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { contract } from "./contract.ts";
 import { KeyValueStore } from "./model.ts";
 import { missing, properties } from "./properties.ts";
@@ -91,6 +92,7 @@ const keyValueStore: Protocol = {
   contract,
   goal: { missing },
   workload,
+  requests: accepted,
   object: "kv",
   linearizable: ({ level }) => level === "Strong",
   waits: { gossip: [250, 300], timeout: [200, 300] },

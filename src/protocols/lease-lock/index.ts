@@ -3,6 +3,7 @@
  * OSDI 2006): the service, its clients, and the storage that the lock protects.
  */
 import type { Call, NodeContext, Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { client, type State } from "./client.ts";
 import { contract } from "./contract.ts";
 import { LeaseLock } from "./model.ts";
@@ -97,6 +98,7 @@ const leaseLock: Protocol = {
     missing: (states) => (states.get("service")?.holder ? "the lock has not been released" : undefined),
   },
   workload,
+  requests: accepted,
   object: "counter",
   // One tick of drift in a term of two ticks, as in the model.
   clockDrift: 0.5,

@@ -42,7 +42,7 @@ export const storage: Process<Names, Own> = {
     if (input.type !== "Access") return undefined;
     const { token, application: to, sequence, value } = input;
     if (parameters.Fencing && token < before.highest) return { send: { type: "lost", to, token } };
-    const isNew = value !== null && sequence > (before.sessions[to] ?? 0);
+    const isNew = value !== null && sequence > (Object.hasOwn(before.sessions, to) ? before.sessions[to]! : 0);
     // A read also raises the fence, so that an earlier holder cannot change the value after it was read.
     const store = { highest: token, ...(isNew && { value, sessions: { ...before.sessions, [to]: sequence } }) };
     const state = { ...before, ...store };

@@ -35,7 +35,9 @@ export function* workload({ kind, value }: { kind: string; value: number }, clie
     let done = yield* call(to, request, "read");
     if (done && kind === "add") {
       if (client.isSimulated && random() < 0.1) yield { within: longWork };
-      done = yield* call(to, { ...request, value: done.value! + value }, "written");
+      // An earlier release stored any value.
+      const count = typeof done.value === "number" ? done.value : 0;
+      done = yield* call(to, { ...request, value: count + value }, "written");
     }
     yield* call(to, { type: "release", token: answer.token }, "lost");
     if (done) return kind === "add" || done.value;

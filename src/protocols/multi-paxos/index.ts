@@ -1,5 +1,6 @@
 /** Multi-Paxos (Lamport, "Paxos Made Simple", 2001, §3): a replicated key–value store. */
 import type { Goal, Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { commandOf } from "./commands.ts";
 import { contract } from "./contract.ts";
 import { MultiPaxosService } from "./model.ts";
@@ -37,6 +38,7 @@ const multiPaxos: Protocol = {
   model: MultiPaxosService,
   strict: true,
   partialDesign: true,
+  dataVersion: 2,
   /** A node implements two processes of the model, so one node failure counts as two. */
   set: { Acceptors: 1, Slots: 1, Commands: 2, "restart.total": 2 },
   searches,
@@ -50,6 +52,7 @@ const multiPaxos: Protocol = {
   contract,
   goal,
   workload,
+  requests: accepted,
   object: "kv",
   /** §2.4: the election timeout is randomized, so that two proposers do not keep preempting each other. */
   waits: { election: [300, 500], heartbeat: [100, 100] },

@@ -2,7 +2,7 @@
  * The replicated state machine: a key–value store with one session per client. A client retries when it gets no reply,
  * so a command may be chosen for several slots. The session ensures that it is executed only once.
  */
-import { type PersistentMap, persistentMap } from "lockstep";
+import { isSame, type PersistentMap, persistentMap } from "lockstep";
 
 export type Operation =
   | { readonly kind: "get"; readonly key: string }
@@ -33,10 +33,19 @@ export const isExecuted = ({ sessions }: Store, { client, sequence }: Command): 
 export function execute(store: Store, command: Command): Store {
   if (isExecuted(store, command)) return store;
   const { client, sequence, operation } = command;
+  // A log from before data version 2 may hold a command without an operation.
+  if (operation === undefined || operation === null) return store;
   const current = store.values.get(operation.key, null);
-  const writes = operation.kind === "put" || (operation.kind === "cas" && operation.expected === current);
+  const writes = operation.kind === "put" || (operation.kind === "cas" && matches(operation, current));
   return {
     values: writes ? store.values.set(operation.key, operation.value) : store.values,
     sessions: store.sessions.set(client, { sequence, result: operation.kind === "get" ? current : writes }),
   };
 }
+
+/**
+ * Whether a `cas` finds its expected value. One that was logged before data version 2 lacks `structural`. It never
+ * matched a list or an object, and must keep that result when it is replayed.
+ */
+const matches = (cas: { readonly expected?: unknown; readonly structural?: boolean }, current: unknown): boolean =>
+  cas.structural ? isSame(cas.expected, current) : cas.expected === current;

@@ -2,7 +2,7 @@
  * The database that writes are executed on. It is a persistent data structure, so a rollback just returns to an earlier
  * version.
  */
-import { type PersistentMap, persistentMap } from "lockstep";
+import { isSame, type PersistentMap, persistentMap } from "lockstep";
 
 export interface Request {
   readonly client: string;
@@ -34,11 +34,18 @@ export const idOf = ({ client, sequence }: Request): string => `${client} ${sequ
 export function execute(database: Database, { request }: { readonly request: Request }): Database {
   const { values, results } = database;
   if (results.has(idOf(request))) return database;
-  const { kind, key, value, expected } = request;
+  const { kind, key, value } = request;
   const current = values.get(key, null);
-  const writes = kind === "put" || (kind === "cas" && expected === current);
+  const writes = kind === "put" || (kind === "cas" && matches(request, current));
   return {
     values: writes ? values.set(key, value) : values,
     results: results.set(idOf(request), kind === "get" ? current : writes),
   };
 }
+
+/**
+ * Whether a `cas` finds its expected value. One that was logged before data version 2 lacks `structural`. It never
+ * matched a list or an object, and must keep that result when it is replayed.
+ */
+const matches = (cas: { readonly expected?: unknown; readonly structural?: boolean }, current: unknown): boolean =>
+  cas.structural ? isSame(cas.expected, current) : cas.expected === current;

@@ -4,6 +4,7 @@
  * stable ones.
  */
 import type { NodeContext, Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { contract } from "./contract.ts";
 import { MultiPrimary } from "./model.ts";
 import { type News, primary, type State } from "./primary.ts";
@@ -36,6 +37,7 @@ const multiPrimary: Protocol = {
   model: { ...MultiPrimary, config: "small" },
   strict: true,
   partialDesign: true,
+  dataVersion: 2,
   set: { "partition.total": 0, "restart.total": 0 },
   searches: {
     small: {},
@@ -55,6 +57,7 @@ const multiPrimary: Protocol = {
   contract,
   goal: { missing },
   workload,
+  requests: accepted,
   object: "kv",
   linearizable: ({ Waits }) => Waits,
   waits: { antiEntropy: [150, 250] },

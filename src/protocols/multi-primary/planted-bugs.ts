@@ -8,7 +8,7 @@ export const plantedBugs = {
   },
   "a write skips its dependency check": {
     rule: "§4.2: dependency checks",
-    edits: [["database.ts", " && expected === current", ""]],
+    edits: [["database.ts", " && matches(request, current)", ""]],
     shows: "p2 replies with [near p2 1 stable true]",
   },
   "tentative writes are not rolled back": {

@@ -3,6 +3,7 @@
  * are sharded across several stores. The model tracks page versions, but not page contents.
  */
 import type { NodeContext, Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { accepts, operators } from "./conditions.ts";
 import { contract } from "./contract.ts";
 import { type CoordinatorState, coordinator } from "./coordinator.ts";
@@ -137,6 +138,7 @@ const optimisticTransactions: Protocol = {
   contract,
   goal,
   workload,
+  requests: accepted,
   object: "kv",
   waits: { resend: [80, 120], patience: [250, 300], backoff: [5, 150] },
   properties,

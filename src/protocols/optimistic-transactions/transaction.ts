@@ -49,7 +49,7 @@ export function execute(transaction: Transaction, copies: Pages, me: NodeContext
   const met =
     Object.entries(expect).every(([key, value]) => orderOf(read(key), value) === "Same") &&
     comparisonsOf(transaction, copies).every(({ operator, order }) => accepts(operator, order));
-  const sums = Object.entries(add).map(([key, amount]) => [key, (Number(read(key)) || 0) + amount]);
+  const sums = Object.entries(add).map(([key, amount]) => [key, numberOf(read(key)) + amount]);
   const changes: Values = met ? { ...put, ...Object.fromEntries(sums) } : {};
   const writes: { [page: string]: { version: number; changes: [string, unknown][] } } = {};
   for (const key of Object.keys(changes).sort()) {
@@ -59,3 +59,6 @@ export function execute(transaction: Transaction, copies: Pages, me: NodeContext
   }
   return { result: { met, values: get.map(read) }, writes };
 }
+
+/** Converting an object could throw, and the transaction would then be retried forever. */
+const numberOf = (value: unknown): number => (typeof value === "object" ? 0 : Number(value) || 0);

@@ -74,6 +74,8 @@ const paxos: Protocol = {
     },
   },
   workload,
+  // No request has fields.
+  requests: () => ({}),
   /** A long, randomized timeout, so that two proposers do not keep preempting each other (§2.4). */
   waits: { patience: [100, 700] },
   properties,

@@ -4,6 +4,7 @@
  */
 import type { Protocol, Workload } from "lockstep";
 import { forgery, messages, shows } from "./abstraction.ts";
+import { accepted } from "./accepted.ts";
 import { within } from "./bounds.ts";
 import { byzantineReplica } from "./byzantine-replica.ts";
 import { type Client, client } from "./client.ts";
@@ -33,7 +34,7 @@ const pbft: Protocol = {
   sequences: "prepare commit execute stabilize suspect startView prePrepare"
     .split(" ")
     .map((name) => ["suspect:", name]),
-  dataVersion: 2,
+  dataVersion: 3,
   set: { Requests: 1, MaxView: 0 },
   searches,
   /** `Sequences` bounds the length of a trace. The implementation does not use it. */
@@ -68,6 +69,7 @@ const pbft: Protocol = {
   goal: { missing },
   properties,
   workload,
+  requests: accepted,
   object: "kv",
   waits: { resend: [150, 150], patience: [400, 400] },
   capacity: {

@@ -105,7 +105,9 @@ export const execute: InternalAction = (turn) => {
     const service = apply(state.service, request, executed);
     const pending = state.pending.filter((one) => !outcomeSince(service, one.request));
     turn.update({ executed, service, pending, attempts: 0 });
-    if (service !== state.service) reply(turn, outcomeSince(service, request)!);
+    // A request from before data version 3 has no outcome if its client or its timestamp is malformed.
+    const latest = service !== state.service && outcomeSince(service, request);
+    if (latest) reply(turn, latest);
     if (executed % turn.me.parameters.Period === 0) takeCheckpoint(turn);
   };
 };

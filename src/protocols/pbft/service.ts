@@ -2,6 +2,7 @@
  * The replicated service: a key–value store, plus the last reply to each client, which prevents duplicate execution
  * (§4.1).
  */
+import { isSame } from "lockstep";
 import { type Archive, extended, segmentLength } from "./archive.ts";
 
 export interface Invocation {
@@ -13,6 +14,7 @@ export interface Invocation {
     readonly key: string;
     readonly value?: unknown;
     readonly expected?: unknown;
+    readonly structural?: boolean;
   };
 }
 
@@ -21,12 +23,16 @@ export type Request = string;
 /** §4.4: a no-op that fills a gap in the sequence numbers. */
 export const nullRequest = "NullRequest";
 
-export const requestOf = ({ client, timestamp, operation: { kind, key, value, expected } }: Invocation): Request =>
-  JSON.stringify([client, timestamp, kind, key, value, expected]);
+export const requestOf = ({
+  client,
+  timestamp,
+  operation: { kind, key, value, expected, structural },
+}: Invocation): Request =>
+  JSON.stringify([client, timestamp, kind, key, value, expected, ...(structural ? [true] : [])]);
 
 export function invocationOf(request: Request): Invocation {
-  const [client, timestamp, kind, key, value, expected] = JSON.parse(request);
-  return { client, timestamp, operation: { kind, key, value, expected } };
+  const [client, timestamp, kind, key, value, expected, structural] = JSON.parse(request);
+  return { client, timestamp, operation: { kind, key, value, expected, ...(structural && { structural }) } };
 }
 
 export type Outcome = readonly [request: Request, sequence: number, value: unknown];
@@ -54,21 +60,31 @@ const put = <Item>(table: Table<Item>, key: string, item: Item): Table<Item> => 
 export function outcomeSince([, outcomes]: Service, request: Request): Outcome | undefined {
   const { client, timestamp } = invocationOf(request);
   const last = lookUp(outcomes, client);
-  return last && invocationOf(last[0]).timestamp >= timestamp ? last : undefined;
+  const latest = last && invocationOf(last[0]).timestamp;
+  // Before data version 3, a timestamp could be an object. Comparing one may throw.
+  if (!last || [latest, timestamp].some((one) => Object(one) === one)) return undefined;
+  return latest! >= timestamp ? last : undefined;
 }
 
 export function apply(service: Service, request: Request, sequence: number): Service {
   if (request === nullRequest || outcomeSince(service, request)) return service;
   const [values, outcomes, ...archived] = service;
   const { client, operation } = invocationOf(request);
-  const { kind, key, value, expected } = operation;
+  const { kind, key, value } = operation;
   const recent = lookUp(values, key);
   const old = (recent === undefined ? archived[0]?.values.get(key) : recent) ?? null;
   const replied = (result: unknown) => put(outcomes, client, [request, sequence, result]);
   if (kind === "get") return [values, replied(old), ...archived];
-  const writes = kind === "put" || old === expected;
+  const writes = kind === "put" || matches(operation, old);
   const written = writes ? put(values, key, value) : values;
   const segment = JSON.stringify(written);
   if (segment.length <= segmentLength) return [written, replied(writes), ...archived];
   return [[], replied(writes), extended(archived[0] ?? null, [segment])!];
 }
+
+/**
+ * Whether a `cas` finds its expected value. One that was logged before data version 3 lacks `structural`. It never
+ * matched a list or an object, and must keep that result when it is replayed.
+ */
+const matches = (cas: { readonly expected?: unknown; readonly structural?: boolean }, current: unknown): boolean =>
+  cas.structural ? isSame(cas.expected, current) : cas.expected === current;

@@ -3,6 +3,7 @@
  * Replicated Data Types", INRIA RR-7506, 2011): a counter that can be incremented and decremented at any replica.
  */
 import type { NodeContext, Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { contract } from "./contract.ts";
 import type { Counter } from "./counter.ts";
 import { PnCounter } from "./model.ts";
@@ -52,6 +53,7 @@ const pnCounter: Protocol = {
   contract,
   goal: { missing },
   workload,
+  requests: accepted,
   waits: { retry: [200, 300] },
   properties,
 };

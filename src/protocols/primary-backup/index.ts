@@ -1,5 +1,6 @@
 /** Primary–backup replication with failover (Lin, Yang, Zhang and Zhou, "PacificA", 2008): a linearizable key–value store. */
 import { isSame, type NodeContext, type Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { contract } from "./contract.ts";
 import { manager } from "./manager.ts";
 import { PrimaryBackup } from "./model.ts";
@@ -42,6 +43,7 @@ const primaryBackup: Protocol = {
   model: { ...PrimaryBackup, config: "small" },
   strict: true,
   partialDesign: true,
+  dataVersion: 2,
   searches: {
     small: {},
     // Every kind of request, a client's second request, and a new primary that inherits four requests.
@@ -71,6 +73,7 @@ const primaryBackup: Protocol = {
     missing,
   },
   workload,
+  requests: accepted,
   object: "kv",
   waits: { beacon: [150, 200], silence: [500, 700] },
   properties,

@@ -100,7 +100,7 @@ export const plantedBugs = {
     search: 1,
   },
   "a compare-and-set succeeds whatever the current value is": {
-    edits: [["service.ts", '(kind === "cas" && expected === current)', 'kind === "cas"']],
+    edits: [["service.ts", '(kind === "cas" && matches(request, current))', 'kind === "cas"']],
     shows: "r1 responds to c2 with the wrong sequence number or result",
   },
 } as const;

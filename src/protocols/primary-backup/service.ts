@@ -1,5 +1,5 @@
 /** The state machine for committed requests: a key–value store that records its last response to each client. */
-import { type PersistentMap, persistentMap } from "lockstep";
+import { isSame, type PersistentMap, persistentMap } from "lockstep";
 
 /** A client numbers its requests 1, 2, …, and has one request outstanding at a time. */
 export interface Request {
@@ -18,14 +18,19 @@ export interface Service {
 
 export const emptyService: Service = { values: persistentMap(), sessions: persistentMap() };
 
-export function apply(
-  { values, sessions }: Service,
-  { client, sequence, kind, key, value, expected }: Request,
-): Service {
+export function apply({ values, sessions }: Service, request: Request): Service {
+  const { client, sequence, kind, key, value } = request;
   const current = values.get(key, null);
-  const writes = kind === "put" || (kind === "cas" && expected === current);
+  const writes = kind === "put" || (kind === "cas" && matches(request, current));
   return {
     values: writes ? values.set(key, value) : values,
     sessions: sessions.set(client, { sequence, result: kind === "get" ? current : writes }),
   };
 }
+
+/**
+ * Whether a `cas` finds its expected value. One that was logged before data version 2 lacks `structural`. It never
+ * matched a list or an object, and must keep that result when it is replayed.
+ */
+const matches = (cas: { readonly expected?: unknown; readonly structural?: boolean }, current: unknown): boolean =>
+  cas.structural ? isSame(cas.expected, current) : cas.expected === current;

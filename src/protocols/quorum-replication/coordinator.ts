@@ -79,6 +79,8 @@ export const coordinator: Omit<Process<Names, Own>, "shows"> = {
       operation: null,
       sessions: {},
       ...disk,
+      // An earlier release stored all fields of a request, even a `chosen` that is no copy.
+      ...(disk.operation?.chosen && disk.operation.chosen.version === undefined && { operation: null }),
       replies: {},
       informed: [],
     };

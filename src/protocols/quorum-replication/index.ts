@@ -3,6 +3,7 @@
  * parameters `reads` and `writes` set the quorum sizes.
  */
 import type { NodeContext, Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { membership } from "./commands.ts";
 import { contract } from "./contract.ts";
 import { coordinator, currentOf, newestOf, type State } from "./coordinator.ts";
@@ -110,6 +111,7 @@ const quorumReplication: Protocol = {
   properties: () => ({ ConfirmationsAreCurrent: confirmationsAreCurrent }),
   goal: { missing },
   workload,
+  requests: accepted,
   object: "register",
   waits: { retry: [150, 300] },
 };

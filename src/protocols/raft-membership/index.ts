@@ -10,6 +10,7 @@ import { obligations as raftDues } from "../raft/obligations.ts";
 import { baseServer, serverOf } from "../raft/server.ts";
 import { waits as raftWaits, timingOf } from "../raft/timing.ts";
 import type { ServerMe } from "../raft/types.ts";
+import { accepted } from "./accepted.ts";
 import { goal, membership, workload } from "./clients.ts";
 import { contract, withMembershipObligations } from "./contract.ts";
 import { searches } from "./searches.ts";
@@ -51,6 +52,7 @@ const raftMembership: Protocol = {
   contract: { ...contractOf(obligations), ...contract },
   goal,
   workload,
+  requests: accepted,
   membership,
   waits,
   timing: timingOf(obligations, waits),

@@ -3,6 +3,7 @@
  * Search of an Understandable Consensus Algorithm", 2014).
  */
 import type { Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { contractOf } from "./contract.ts";
 import { isAnswer, missing, requests } from "./goal.ts";
 import { command } from "./inputs.ts";
@@ -18,6 +19,7 @@ const raft: Protocol = {
   model: { ...Raft, config: "small" },
   strict: true,
   partialDesign: true,
+  dataVersion: 2,
   /** With `Heartbeats`, a leader sends AppendEntries even if it has no new entries. */
   set: { Heartbeats: true, Servers: 2 },
   searches,
@@ -29,6 +31,7 @@ const raft: Protocol = {
   contract: contractOf(obligations),
   goal: { requests, isAnswer, missing },
   workload,
+  requests: accepted,
   object: "kv",
   waits,
   timing: timingOf(obligations),

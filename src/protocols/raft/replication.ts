@@ -1,4 +1,5 @@
 /** §5.3: log replication, from a client's command to an entry in every server's log. */
+import { pageOf } from "lockstep";
 import { advanceCommitIndex, commitUpTo } from "./commitment.ts";
 import { entriesAfter, entriesUpTo, hasEntry, lastIndexOf, termAt } from "./log.ts";
 import { follows, observeTerm, otherMembers } from "./state.ts";
@@ -21,6 +22,14 @@ export function limitsOf({ parameters }: Pick<ServerMe, "parameters">): Limits {
   const isFixed =
     BatchSize === undefined || SingleSteps === undefined || added.some((name) => Object.hasOwn(fixedLimits, name));
   return isFixed ? fixedLimits : { BatchSize, SingleSteps };
+}
+
+/** Upper bounds in bytes: for an entry, which a client sends in at most 256 KiB, and for the rest of a message. */
+const [maxEntrySize, maxHeaderSize] = [2 ** 19, 2 ** 12];
+
+/** The first entries of a batch that fit in a message. They are measured only if they might not. */
+function fitting(batch: readonly Entry[], { maxMessageSize = Infinity }: ServerMe): readonly Entry[] {
+  return batch.length * maxEntrySize <= maxMessageSize ? batch : pageOf(batch, 0, maxMessageSize - maxHeaderSize);
 }
 
 export const replication: Rules = {
@@ -47,7 +56,8 @@ export const replication: Rules = {
     const { currentTerm: term, commitIndex: leaderCommit } = state;
     const prevLogIndex = state.nextIndex[follower]! - 1;
     const prevLogTerm = termAt(state, prevLogIndex);
-    const entries = entriesAfter(state, prevLogIndex, limitsOf(turn.me).BatchSize);
+    const batch = entriesAfter(state, prevLogIndex, limitsOf(turn.me).BatchSize);
+    const entries = fitting(batch, turn.me);
     send({ type: "AppendEntries", to: follower, term, prevLogIndex, prevLogTerm, entries, leaderCommit });
     later({ type: "appendEntries", follower, after: "retry" });
   },

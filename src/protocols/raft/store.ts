@@ -3,7 +3,7 @@
  * gets the stored result and changes nothing (Ongaro's dissertation, §6.3). A client numbers its commands 1, 2, … and
  * waits for each before sending the next.
  */
-import { type PersistentMap, persistentMap } from "lockstep";
+import { isSame, type PersistentMap, persistentMap } from "lockstep";
 
 export type Operation =
   | { readonly kind: "get"; readonly key: string }
@@ -38,6 +38,8 @@ export const emptyStore: Store = { values: persistentMap(), sessions: persistent
 
 /** Applies a command. The store is unchanged if this command, or a later one of its client, was already applied. */
 export function applyCommand(store: Store, { client, sequence, operation }: Command): Store {
+  // A log from before data version 2 may hold anything that a client has sent.
+  if (!["get", "put", "cas"].includes(operation?.kind)) return store;
   const session = store.sessions.get(client);
   if (session && sequence <= session.sequence) return store;
   const { values, result } = execute(store.values, operation);
@@ -61,7 +63,7 @@ function execute(values: Store["values"], operation: Operation): { values: Store
     case "put":
       return { values: write(values, operation), result: { kind: "written" } };
     case "cas": {
-      const swapped = current === operation.expected;
+      const swapped = matches(operation, current);
       return {
         values: swapped ? write(values, operation) : values,
         result: { kind: "swapped", swapped },
@@ -69,3 +71,10 @@ function execute(values: Store["values"], operation: Operation): { values: Store
     }
   }
 }
+
+/**
+ * Whether a `cas` finds its expected value. One that was logged before data version 2 lacks `structural`. It never
+ * matched a list or an object, and must keep that result when it is replayed.
+ */
+const matches = (cas: { readonly expected?: unknown; readonly structural?: boolean }, current: unknown): boolean =>
+  cas.structural ? isSame(cas.expected, current) : cas.expected === current;

@@ -59,7 +59,7 @@ function withEntries(
 ): Checkpoint {
   const groups: { values: string[]; sessions: string[]; length: number }[] = [];
   for (const table of ["values", "sessions"] as const)
-    for (const name of [...new Set(names[table])].sort()) {
+    for (const name of [...new Set(names[table])].filter(isName).sort()) {
       const entry = JSON.stringify([name, service[table].get(name)]);
       if ((groups.at(-1)?.length ?? size) + entry.length > size) groups.push({ values: [], sessions: [], length: 0 });
       groups.at(-1)![table].push(entry);
@@ -103,4 +103,12 @@ export function decode(segments: readonly Segment[], earlier = emptyService): Se
 }
 
 /** The default is the model's, for a text of it that lacks the parameter. */
-export const chunkSizeOf = ({ parameters }: Pick<NodeContext, "parameters">): number => parameters.ChunkSize ?? 500_000;
+export const chunkSizeOf = ({
+  parameters,
+  maxMessageSize = Infinity,
+}: Pick<NodeContext, "parameters" | "maxMessageSize">): number =>
+  // A piece may have two chunks, and a character three bytes.
+  Math.min(parameters.ChunkSize ?? 500_000, maxMessageSize / 12);
+
+/** Before data version 3, a key or a client could be an object. No request can find it again, and sorting it may throw. */
+const isName = (name: unknown): boolean => Object(name) !== name;

@@ -1,5 +1,6 @@
 /** Crash recovery after PostgreSQL: a linearizable key–value store with a log, checkpoints, state transfer and standbys. */
 import type { NodeContext, Process, Protocol } from "lockstep";
+import { accepted } from "../primary-backup/accepted.ts";
 import type { Request } from "../primary-backup/service.ts";
 import { commands } from "./commands.ts";
 import { contract } from "./contract.ts";
@@ -30,7 +31,7 @@ const recovery: Protocol = {
   model: { ...Recovery, config: "small" },
   strict: true,
   partialDesign: true,
-  dataVersion: 2,
+  dataVersion: 3,
   set: { Disks: 6 },
   searches,
   tunable: ["Interval", "ChunkSize"],
@@ -54,6 +55,7 @@ const recovery: Protocol = {
     missing,
   },
   workload,
+  requests: accepted,
   commands,
   object: "kv",
   waits: { heartbeat: [150, 200], silence: [500, 600] },

@@ -4,6 +4,7 @@
  */
 import type { Protocol } from "lockstep";
 import { timingOf } from "../raft/timing.ts";
+import { accepted } from "./accepted.ts";
 import { agent } from "./agent.ts";
 import { capacity } from "./capacity.ts";
 import { commands } from "./commands.ts";
@@ -21,7 +22,7 @@ const registry: Protocol = {
   strict: true,
   sequences: [["appendEntries:", "installSnapshot"]],
   partialDesign: true,
-  dataVersion: 2,
+  dataVersion: 3,
   config: "small",
   set: { Heartbeats: true, Watches: false },
   searches,
@@ -51,6 +52,7 @@ const registry: Protocol = {
   contract,
   goal,
   workload,
+  requests: accepted,
   object: "kv",
   commands,
   waits,

@@ -2,7 +2,7 @@
  * The replicated state machine. As in etcd, everything is a key: settings, rights, members and audit events. Raft's
  * snapshots therefore cover it as they cover any key–value store.
  */
-import { type PersistentMap, persistentMap } from "lockstep";
+import { isSame, type PersistentMap, persistentMap } from "lockstep";
 
 export type Value = string | number | boolean;
 
@@ -114,7 +114,7 @@ function isAllowed({ values }: Machine, { user, type }: Request): boolean {
 /** Every server judges a request against the same state: the one just before the request's place in the log. */
 function judge(machine: Machine, request: Request): Outcome {
   if (!isAllowed(machine, request)) return "Denied";
-  return request.type === "cas" && settingOf(machine, request.key) !== request.expected ? "Conflict" : "Done";
+  return request.type === "cas" && !matches(request, settingOf(machine, request.key)) ? "Conflict" : "Done";
 }
 
 function perform(values: Machine["values"], operation: Operation): Machine["values"] {
@@ -145,3 +145,10 @@ function record(machine: Machine, change: Change, outcome: Outcome, retain: numb
   }
   return { values, sessions: machine.sessions };
 }
+
+/**
+ * Whether a `cas` finds its expected value. One that was logged before data version 3 lacks `structural`. It never
+ * matched a list or an object, and must keep that result when it is replayed.
+ */
+const matches = (cas: { readonly expected?: unknown; readonly structural?: boolean }, current: unknown): boolean =>
+  cas.structural ? isSame(cas.expected, current) : cas.expected === current;

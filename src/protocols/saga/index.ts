@@ -1,5 +1,6 @@
 /** Sagas (Garcia-Molina and Salem, 1987): a trip books a seat at each of several services, or at none. */
 import type { NodeContext, Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { contract } from "./contract.ts";
 import { coordinator } from "./coordinator.ts";
 import { Saga } from "./model.ts";
@@ -49,6 +50,7 @@ const saga: Protocol = {
   contract,
   goal: { requests: [{ type: "beginSaga", to: "Coordinator", once: true }], missing },
   workload,
+  requests: accepted,
   waits: { retry: [40, 120], deadline: [600, 900] },
   properties,
 };

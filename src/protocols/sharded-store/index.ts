@@ -1,5 +1,6 @@
 /** A sharded key–value store on a consistent-hash ring. It stays linearizable while nodes join, leave and fail. */
 import type { NodeContext, Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { commands, membership } from "./commands.ts";
 import { contract } from "./contract.ts";
 import { controller } from "./controller.ts";
@@ -28,7 +29,7 @@ const shardedStore: Protocol = {
   model: { ...ShardedStore, config: "small" },
   strict: true,
   partialDesign: true,
-  dataVersion: 2,
+  dataVersion: 3,
   searches,
   tunable: ["Replicas", "PartSize"],
   runs: { Nodes: 5, Founders: 3, Shards: 8, PartSize: 500_000, "restart.total": 1 },
@@ -54,6 +55,7 @@ const shardedStore: Protocol = {
     missing,
   },
   workload,
+  requests: accepted,
   object: "kv",
   waits: { heartbeat: [450, 550], silence: [1200, 1400], startup: [2500, 3000], resend: [450, 550] },
   properties,

@@ -199,7 +199,9 @@ function checkpoint(turn: NodeTurn, shard: number): void {
 function sendPart(turn: NodeTurn, shard: number, first: number, recipients: readonly Name[]): void {
   const { epoch, store, sortedKeys } = turn.state.replicas[shard]!;
   const keys = sortedKeys ?? [...store.values.keys()].sort();
-  const part = partOf(store, keys, first, turn.me.parameters.PartSize);
+  const { parameters, maxMessageSize = Infinity } = turn.me;
+  // A character may have three bytes, and the message also needs room for one more value and the sessions.
+  const part = partOf(store, keys, first, Math.min(parameters.PartSize, maxMessageSize / 12));
   if (part.type === "Part") change(turn, shard, { sortedKeys: keys });
   for (const to of recipients) if (to !== turn.me.name) turn.send({ ...part, to, shard, epoch });
 }

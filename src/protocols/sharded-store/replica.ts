@@ -65,11 +65,14 @@ export function recoverReplica(disk: Partial<Disk>, shard: number, me: Context):
   const { epoch, group, phase } = newer ?? checkpoint;
   const role = { epoch, group, phase };
   const values = [...(disk[`parts${shard}_${slot}`] ?? []), ...snapshot.values];
-  const log = disk[`log${shard}`] ?? [];
-  const pending = newer ? log.slice(newer.logged) : [...checkpoint.pending, ...log];
+  const log = (disk[`log${shard}`] ?? []).map(identified);
+  const sessions = snapshot.sessions.map(
+    ([client, last]) => [nameOf(client), { ...last, sequence: last.sequence ?? 0 }] as const,
+  );
+  const pending = newer ? log.slice(newer.logged) : [...checkpoint.pending.map(identified), ...log];
   return {
     ...role,
-    store: log.reduce(apply, restore({ ...snapshot, values })),
+    store: log.reduce(apply, restore({ ...snapshot, values, sessions })),
     pending: isPrimary(role, me.name) && role.group.length > 1 ? pending : [],
     acked: ackedBy(me, [], 0),
     logged: log.length,
@@ -98,3 +101,12 @@ export const logEntryOf = (shard: number, command: Command) => ({ [`log${shard}`
 /** A checkpoint is due when the log is as long as the store is large, which keeps the cost per command constant. */
 export const isCheckpointDue = ({ store, logged }: Replica): boolean =>
   logged >= store.values.size + store.sessions.size;
+
+/** Before data version 3, a request could lack its client or its sequence number, which messages between nodes need. */
+const identified = ({ client, sequence = 0, operation }: Command): Command => ({
+  client: nameOf(client),
+  sequence,
+  operation,
+});
+
+const nameOf = (client: unknown): string => (typeof client === "string" ? client : JSON.stringify(client ?? null));

@@ -2,7 +2,7 @@
  * The contents of one shard: its keys, and each client's last command on it. The sessions move with the keys, so a
  * command that is retried after a move is not executed again.
  */
-import { type PersistentMap, persistentMap } from "lockstep";
+import { isSame, type PersistentMap, persistentMap } from "lockstep";
 
 export type Operation =
   | { readonly kind: "get"; readonly key: string }
@@ -53,7 +53,7 @@ export const restore = ({ version, values, sessions }: Snapshot): Store => ({
 
 export function apply({ version, values, sessions }: Store, { client, sequence, operation }: Command): Store {
   const current = values.get(operation.key, null);
-  const writes = operation.kind === "put" || (operation.kind === "cas" && operation.expected === current);
+  const writes = operation.kind === "put" || (operation.kind === "cas" && matches(operation, current));
   const result = operation.kind === "get" ? current : writes;
   return {
     version: version + 1,
@@ -61,3 +61,10 @@ export function apply({ version, values, sessions }: Store, { client, sequence, 
     sessions: sessions.set(client, { sequence, version: version + 1, result }),
   };
 }
+
+/**
+ * Whether a `cas` finds its expected value. One that was logged before data version 3 lacks `structural`. It never
+ * matched a list or an object, and must keep that result when it is replayed.
+ */
+const matches = (cas: { readonly expected?: unknown; readonly structural?: boolean }, current: unknown): boolean =>
+  cas.structural ? isSame(cas.expected, current) : cas.expected === current;

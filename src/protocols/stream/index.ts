@@ -3,6 +3,7 @@
  * aligned checkpoints with a transactional sink (Carbone et al., "State Management in Apache Flink", VLDB 2017).
  */
 import type { NodeContext, Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { capacity } from "./capacity.ts";
 import { commands } from "./commands.ts";
 import { contract } from "./contract.ts";
@@ -146,6 +147,7 @@ const stream: Protocol = {
   goal: { requests: [{ type: "close", to: "Source", once: true }], missing: unfinished },
   output,
   workload,
+  requests: accepted,
   commands,
   capacity,
 };

@@ -3,6 +3,7 @@
  * one site survives.
  */
 import type { NodeContext, Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { workload } from "./application.ts";
 import { contract } from "./contract.ts";
 import { ThreePhase } from "./model.ts";
@@ -40,6 +41,7 @@ const threePhaseCommit: Protocol = {
   contract,
   goal: { requests: [{ type: "begin", to: "s1", once: true }], missing },
   workload,
+  requests: accepted,
   waits: { repeat: [100, 300] },
   properties,
 };

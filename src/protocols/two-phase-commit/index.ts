@@ -28,6 +28,8 @@ const twoPhaseCommit: Protocol = {
     missing,
   },
   workload,
+  // No request has fields.
+  requests: () => ({}),
   waits,
   timing,
   properties,

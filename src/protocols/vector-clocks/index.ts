@@ -3,6 +3,7 @@
  * IEEE TSE 1983): sites that share a file, order their events, and detect conflicting updates.
  */
 import type { NodeContext, Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { contract } from "./contract.ts";
 import { VectorClocks } from "./model.ts";
 import { missing, properties } from "./properties.ts";
@@ -68,6 +69,7 @@ const vectorClocks: Protocol = {
   contract,
   goal: { missing },
   workload,
+  requests: accepted,
   waits: { gossip: [200, 300] },
   properties,
 };

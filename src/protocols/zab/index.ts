@@ -3,6 +3,7 @@
  * key–value store.
  */
 import type { Protocol } from "lockstep";
+import { accepted } from "./accepted.ts";
 import { contract } from "./contract.ts";
 import { goal } from "./goal.ts";
 import { Zab } from "./model.ts";
@@ -26,6 +27,7 @@ const zab: Protocol = {
   model: Zab,
   strict: true,
   partialDesign: true,
+  dataVersion: 2,
   config: "losses",
   /** Two servers, one transaction, a crash and a loss. */
   set: { MaxLog: 1, InFlight: 1, MaxGivingUp: 0, MaxHeartbeats: 0, "restart.total": 1 },
@@ -37,6 +39,7 @@ const zab: Protocol = {
   contract,
   goal,
   workload,
+  requests: accepted,
   object: "kv",
   /**
    * The election timeout is longer than a heartbeat interval, and randomized so that two servers rarely time out

@@ -2,7 +2,7 @@
  * The state machine that transactions are delivered to: a key–value store with one session per client. A client numbers
  * its commands and waits for each. A retried command may appear in the history twice, but is executed once.
  */
-import { type PersistentMap, persistentMap } from "lockstep";
+import { isSame, type PersistentMap, persistentMap } from "lockstep";
 
 export type Operation = { readonly key: string } & (
   | { readonly kind: "get" }
@@ -32,6 +32,8 @@ export const emptyStore: Store = { values: persistentMap(), sessions: persistent
 export function execute(store: Store, { client, sequence, operation }: Command): Store {
   const session = store.sessions.get(client);
   if (session && sequence <= session.sequence) return store;
+  // A history from before data version 2 may hold a command without an operation.
+  if (operation === undefined || operation === null) return store;
   const gives = (result: Result, values = store.values) => ({
     values,
     sessions: store.sessions.set(client, { sequence, result }),
@@ -40,7 +42,7 @@ export function execute(store: Store, { client, sequence, operation }: Command):
   if (operation.kind === "get") return gives({ kind: "value", value });
   const written = store.values.set(operation.key, operation.value);
   if (operation.kind === "put") return gives({ kind: "written" }, written);
-  const swapped = value === operation.expected;
+  const swapped = matches(operation, value);
   return gives({ kind: "swapped", swapped }, swapped ? written : store.values);
 }
 
@@ -49,3 +51,10 @@ export function resultOf({ sessions }: Store, { client, sequence }: Command): Re
   const session = sessions.get(client);
   return session?.sequence === sequence ? session.result : undefined;
 }
+
+/**
+ * Whether a `cas` finds its expected value. One that was logged before data version 2 lacks `structural`. It never
+ * matched a list or an object, and must keep that result when it is replayed.
+ */
+const matches = (cas: { readonly expected?: unknown; readonly structural?: boolean }, current: unknown): boolean =>
+  cas.structural ? isSame(cas.expected, current) : cas.expected === current;
