@@ -4,9 +4,12 @@
 import { Worker as Thread } from "node:worker_threads";
 import type { StartWorker, Task, Worker } from "../checker/search/index.ts";
 
+/** By default, short-lived objects may take 48 MiB or more in each thread. */
+const resourceLimits = { maxYoungGenerationSizeMb: 6 };
+
 export function createWorkerStarter(file: string | URL): StartWorker {
   return <Order, Report>(task: Task): Worker<Order, Report> => {
-    const thread = new Thread(file, { workerData: task });
+    const thread = new Thread(file, { workerData: task, resourceLimits });
     let isEnding = false;
     return {
       send: (order) => thread.postMessage(order),

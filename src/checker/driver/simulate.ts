@@ -224,11 +224,11 @@ const walkOptions = (request: SimulationRequest & typeof defaults, watch: Checke
   seed: request.seed,
   deadlock: request.deadlock,
   countsStates: request.countsStates,
-  workers: threadsWithin(
+  ...threadsWithin(
     { ...request, cores: watch.environment.computer?.cores },
     memoryFor(request, watch.environment),
     pages * pageBytes,
-  ).workers,
+  ),
   startWorker: watch.environment.computer?.startWorker,
   watch,
 });

@@ -35,7 +35,7 @@ it.each(["--reduce off", "--reduce off --workers 64", "--reduce off --disk searc
     const program = join(await installedProject(), "node_modules/lockstep/dist/cli.js");
     const args = ["--require", "./container.cjs", program, "dials.spec", ...options.split(" ")];
     const { status, stdout } = spawnSync(process.execPath, args, { cwd, encoding: "utf8" });
-    expect(status, stdout).toBe(0);
+    expect(status, stdout).toBe(options.includes("--simulate") ? 3 : 0);
     const { threads, peak } = JSON.parse(stdout.trim().split("\n").at(-1));
     expect(threads).toBeGreaterThan(2);
     expect(peak).toBeLessThan(limit);

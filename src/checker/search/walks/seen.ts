@@ -1,6 +1,9 @@
 /**
  * The set of states that random walks have visited, stored as pairs of 32-bit hashes in an open-addressing table. It is
  * used only for counting, so a collision can lower a statistic by one but never affects a verdict.
+ *
+ * A table that may not grow keeps a sample instead: only the states whose hash starts with a zero bit, then with two, and
+ * so on. The count is then an estimate, which does not depend on the order of the states.
  */
 
 const initialSlots = 1 << 12;
@@ -9,20 +12,28 @@ export class SeenStates {
   /** Pairs of hashes. (0, 0) marks an empty slot. */
   #slots = new Uint32Array(2 * initialSlots);
   #size = 0;
+  /** The number of leading zero bits that the hash of a kept state has. */
+  #zeros = 0;
+  readonly #maxBytes: number;
 
-  get size(): number {
-    return this.#size;
+  constructor(maxBytes = Infinity) {
+    this.#maxBytes = maxBytes;
   }
 
-  /** Adds a state's hashes and returns whether they are new. */
+  get size(): number {
+    return this.#size * 2 ** this.#zeros;
+  }
+
+  /** Adds a state's hashes and returns whether they are new and kept. */
   add(high: number, low: number): boolean {
+    if (Math.clz32(high) < this.#zeros) return false;
     const safe = (high | low) === 0 ? 1 : low >>> 0;
     const slot = this.#find(high >>> 0, safe);
     if (this.#slots[slot] !== 0 || this.#slots[slot + 1] !== 0) return false;
     this.#slots[slot] = high;
     this.#slots[slot + 1] = safe;
     this.#size += 1;
-    if (this.#size * 4 > this.#slots.length) this.#grow();
+    if (this.#size * 4 > this.#slots.length) this.#rebuild();
     return true;
   }
 
@@ -34,15 +45,16 @@ export class SeenStates {
     }
   }
 
-  #grow(): void {
+  #rebuild(): void {
     const before = this.#slots;
-    this.#slots = new Uint32Array(before.length * 2);
+    // Two tables of the new size exist while it is rebuilt.
+    const mayGrow = 4 * before.byteLength <= this.#maxBytes;
+    if (!mayGrow) this.#zeros += 1;
+    this.#slots = new Uint32Array(before.length * (mayGrow ? 2 : 1));
+    this.#size = 0;
     for (let at = 0; at < before.length; at += 2) {
       const [high = 0, low = 0] = [before[at], before[at + 1]];
-      if (high === 0 && low === 0) continue;
-      const slot = this.#find(high, low);
-      this.#slots[slot] = high;
-      this.#slots[slot + 1] = low;
+      if (high !== 0 || low !== 0) this.add(high, low);
     }
   }
 }

@@ -28,6 +28,8 @@ export interface SimulationOptions {
   readonly deadlock: boolean;
   /** False saves the memory for counting distinct states. */
   readonly countsStates?: boolean;
+  /** The memory for counting them. */
+  readonly memoryBytes?: number;
   readonly workers: number;
   readonly startWorker?: StartWorkerFor<WalkTask>;
   readonly watch: Supervisor;
@@ -150,7 +152,7 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
   const { findings, starts, assignment, machine, followed } = prepared;
   const local = () => new WalkRunner(assignment, options);
   const runner = views ? new GuidedWalks(local(), assignment) : (options.source ?? local());
-  const total = new Totals(probe.actionCount, () => watch.seconds - started);
+  const total = new Totals(probe.actionCount, new SeenStates(options.memoryBytes), () => watch.seconds - started);
   const routed = options.smaller && new RoutedWalks(options.smaller, assignment, options);
   let hasFailed = false;
   let walkFailure: WalkFailure | undefined;
@@ -240,12 +242,13 @@ class Totals {
   readonly reached = new Set<number>();
   longest = 0;
   cut = 0;
-  readonly #seen = new SeenStates();
+  readonly #seen: SeenStates;
   readonly #seconds: () => number;
   #walks = 0;
   #steps = 0;
 
-  constructor(actions: number, seconds: () => number) {
+  constructor(actions: number, seen: SeenStates, seconds: () => number) {
+    this.#seen = seen;
     this.taken = new Array<number>(actions).fill(0);
     this.#seconds = seconds;
   }

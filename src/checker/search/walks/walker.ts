@@ -21,6 +21,9 @@ import { type Route, routeFollower } from "./route.ts";
 import { hashes, SeenStates } from "./seen.ts";
 import { type Sighting, ViewTracker } from "./view-tracker.ts";
 
+/** A walker remembers states only to keep its reports short. The receiver removes the remaining duplicates. */
+const maxRememberedStates = 2 ** 16;
+
 /** The data that a `Walker` is created from. It survives structured cloning. */
 export interface WalkAssignment {
   readonly assembly: ProbeAssembly;
@@ -130,7 +133,7 @@ type Steps<Result> = IterableIterator<void, Result>;
 export class Walker {
   readonly #assignment: WalkAssignment;
   readonly #probe: Probe;
-  readonly #seen = new SeenStates();
+  #seen = new SeenStates();
   /** The abstract model of each refinement, by property index. */
   readonly #abstract: ReadonlyMap<number, AbstractSteps>;
   readonly #stop: Int32Array;
@@ -391,6 +394,7 @@ export class Walker {
       if (!this.#tally.reached.has(position)) this.#probe.properties.get(position)?.();
     }
     if (this.#assignment.countsStates === false) return;
+    if (this.#seen.size >= maxRememberedStates) this.#seen = new SeenStates();
     const [high, low] = hashes(words);
     // Most states of guided walks are new, so filtering them here would not pay.
     if (this.#views || this.#seen.add(high, low)) this.#tally.fresh.push(high, low);

@@ -17,7 +17,7 @@ import {
 } from "../../../../src/checker/interpreter/index.ts";
 import { randomWalks, type SimulationOptions } from "../../../../src/checker/search/index.ts";
 import { createGenerator } from "../../../../src/checker/search/walks/generator.ts";
-import { SeenStates } from "../../../../src/checker/search/walks/seen.ts";
+import { hashes, SeenStates } from "../../../../src/checker/search/walks/seen.ts";
 import { supervised } from "../../../supervised.ts";
 import { machineOf } from "../../../unit/checker/interpreter/spec.ts";
 import { resultOf } from "../../../unit/checker/result-of.ts";
@@ -202,4 +202,16 @@ describe("visited states", () => {
     expect(pairs.filter(([high, low]) => seen.add(high, low)).length).toBe(0);
     expect(seen.size).toBe(pairs.length);
   });
+});
+
+it("estimates the number of states that do not fit in memory, in any order", () => {
+  const states = Array.from({ length: 200_000 }, (_, at) => hashes(Uint32Array.of(at)));
+  const count = (visited) => {
+    const seen = new SeenStates(2 ** 19);
+    for (const state of visited) seen.add(...state);
+    return seen.size;
+  };
+  expect(count(states)).not.toBe(states.length);
+  expect(count(states) / states.length).toBeCloseTo(1, 1);
+  expect(count([...states.toReversed(), ...states])).toBe(count(states));
 });
