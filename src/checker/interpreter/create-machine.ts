@@ -9,7 +9,7 @@ import { itemsOf } from "./expressions/bind.ts";
 import { rangeError } from "./expressions/checked.ts";
 import type { Observer } from "./expressions/observer.ts";
 import { evaluate, holds, type Memo, Scope } from "./expressions/scope.ts";
-import { initialStates } from "./initial.ts";
+import { chosenInitialState, initialStates } from "./initial.ts";
 import type { Bindings, Evaluation, Machine } from "./machine.ts";
 import { Refinement } from "./refinement.ts";
 import { applyChanges, changesOf } from "./states/changes.ts";
@@ -76,7 +76,8 @@ export function createMachine(model: Model, observer?: Observer): Machine {
 
   return {
     model,
-    initialStates(onProgress) {
+    initialStates(onProgress, choose) {
+      if (choose) return chosenInitialState(evaluator, choose);
       if (!initial || evaluator.observer) initial = initialStates(evaluator, onProgress);
       return initial;
     },

@@ -45,9 +45,13 @@ export interface Machine {
   readonly model: Model;
   /**
    * Returns every initial state. Duplicates are kept, because each counts as a transition. `onProgress` is called
-   * periodically with the number found so far.
+   * periodically with the number found so far. With `choose`, which selects one of `count` values, it tries only one
+   * candidate, and reports no failure if `initially` rejects that.
    */
-  initialStates(onProgress?: (count: number) => void): {
+  initialStates(
+    onProgress?: (count: number) => void,
+    choose?: (count: number) => number,
+  ): {
     readonly states: readonly State[];
     readonly failures: readonly Failure[];
   };

@@ -1,11 +1,9 @@
 /**
  * Runs one proof. A quick search of the default size comes first, because it finds most false lemmas and shows that there is
- * an initial state. Then comes the induction. If that fails, a search for lemmas follows, and then longer searches for a
- * real violation.
+ * an initial state. Then comes the induction. If that fails, a search for lemmas follows. Short searches at other sizes
+ * test what is proved, and longer ones look for a real violation of the rest.
  */
-import { assert } from "../../base/support/index.ts";
 import { type CheckerSupervisor, limitOf } from "../../checker/driver/index.ts";
-import { isEvaluatorLimit } from "../../checker/interpreter/index.ts";
 import {
   type ClaimResult,
   type Induction,
@@ -18,6 +16,7 @@ import { isAuxiliary } from "./claims.ts";
 import { type FoundLemmas, findAndProve, stoppedSearch } from "./found-lemmas.ts";
 import type { ProofJob, Values } from "./job.ts";
 import type { LemmaSearch, LemmaSearchEnvironment } from "./lemma-search.ts";
+import { contradicts, otherSizesOf, provedIn, searchOtherSize } from "./other-sizes.ts";
 import {
   deepSearch,
   quickSearch,
@@ -53,7 +52,11 @@ export interface ProofResult {
   /** Set if a search for lemmas has started, and no violation is known. */
   readonly lemmaSearch?: FoundLemmas;
   readonly violation?: Violation;
+  /** Set if the violation is of a claim that the induction has proved. Nothing of that induction is kept. */
+  readonly isWithdrawn?: boolean;
   readonly searches: readonly Search[];
+  /** The searches that have tested the proved claims. */
+  readonly otherSizes: readonly Search[];
   /** The limit that ended the induction, or the searches after it. */
   readonly limit?: "time" | "memory" | "interrupted";
   /** Why nothing is proved, if that is neither a violation nor a limit. */
@@ -79,6 +82,7 @@ export async function proveJob(
   const supervised = supervisedSolver(environment);
   const names = new Set([...job.requested, ...job.provable.filter(isAuxiliary)].map(({ name }) => name));
   const searches: Search[] = [];
+  const otherSizes: Search[] = [];
   const findLemmas = request.search === false || job.actions ? undefined : environment.findLemmas;
   let induction: Induction | undefined;
   let lemmaSearch: FoundLemmas | undefined;
@@ -103,9 +107,14 @@ export async function proveJob(
     return done;
   };
   const result = (more: Partial<ProofResult> = {}): ProofResult => {
-    const whole = { job, induction, lemmaSearch, searches, seconds: watch.seconds, ...more };
+    const whole = { job, induction, lemmaSearch, searches, otherSizes, seconds: watch.seconds, ...more };
     for (const query of queries.get(whole.induction)?.splice(0) ?? []) environment.onQuery!(query);
     return whole;
+  };
+  /** Lemmas are of no use for a model that has a bug, so this reports the `plain` induction without them. */
+  const violated = (violation: Violation, plain: Induction): ProofResult => {
+    const isWithdrawn = contradicts(violation.finding, violation.machine.model, job, induction!);
+    return result({ violation, isWithdrawn, induction: isWithdrawn ? undefined : plain, lemmaSearch: undefined });
   };
   const search = async (values: Values, budget: SearchBudget): Promise<Search | undefined> => {
     await watch.pauseOrThrow();
@@ -128,7 +137,7 @@ export async function proveJob(
     const plain = await prove(job);
     induction = plain;
     const violation = initialViolationOf(plain, job);
-    if (violation) return result({ violation });
+    if (violation) return violated(violation, plain);
     if (findLemmas && plain.claims.some(mayLackLemma)) {
       lemmaSearch = stoppedSearch;
       watch.enter("finding lemmas");
@@ -136,13 +145,20 @@ export async function proveJob(
       const find = () => findLemmas({ job, claims: plain.claims, seed, effort }, supervised);
       ({ induction = plain, ...lemmaSearch } = await findAndProve(job, plain, find, prove));
     }
-    if (job.actions || induction.claims.every(({ status }) => status === "proved")) return result();
+    if (job.actions) return result();
+    for (const values of provedIn(induction).length > 0 ? otherSizesOf(job.model) : []) {
+      await watch.pauseOrThrow();
+      watch.enter("searching");
+      watch.show("other sizes");
+      const found = searchOtherSize(job, values, induction, seed);
+      if (found) otherSizes.push(found);
+      if (found?.violation) return violated(found.violation, plain);
+    }
+    if (induction.claims.every(({ status }) => status === "proved")) return result();
     for (const { name } of [...plain.claims, ...induction.claims]) names.add(name);
     for (const [values, budget] of plannedSearches(job, induction, lemmaSearch)) {
       const found = (await search(values, budget))?.violation;
-      // Lemmas are of no use for a model that has a bug.
-      if (found)
-        return result({ violation: consistent(found, induction.claims), induction: plain, lemmaSearch: undefined });
+      if (found) return violated(found, plain);
     }
     return result();
   } catch (error) {
@@ -179,7 +195,7 @@ function initialViolationOf(induction: Induction, job: ProofJob): Violation | un
   const [violation] = failuresOf(induction).flatMap(
     (one) => (one.isInitial && violationAtStart(one.finding, one.values, job)) || [],
   );
-  return violation && consistent(violation, induction.claims);
+  return violation;
 }
 
 const failuresOf = ({ claims }: Induction) =>
@@ -215,16 +231,4 @@ function plannedSearches(
     ...sampled.map((values) => [values, deepSearch] as const),
     ...distinct([...suspects, ...failing, defaultSize]).map((values) => [values, thoroughSearch] as const),
   ];
-}
-
-function consistent(violation: Violation, claims: readonly ClaimResult[]): Violation {
-  const {
-    finding,
-    claim: { name },
-  } = violation;
-  // A search also evaluates the lemmas that are not claimed, and has limits that a proof lacks.
-  if (finding.kind === "error" && (finding.property || isEvaluatorLimit(finding.failure))) return violation;
-  const isProved = claims.some((claim) => claim.name === name && claim.status === "proved");
-  assert(!isProved, `${name} was proved, but a search has violated it`);
-  return violation;
 }

@@ -61,7 +61,7 @@ const maxMemory = 2 ** 28;
 /** How many times slower the interpreter is than the compiled engine. */
 const interpreterCost = 100;
 
-const isFullNetwork = (finding: Finding | undefined): boolean =>
+export const isFullNetwork = (finding: Finding | undefined): boolean =>
   finding?.kind === "error" && finding.failure.overflow !== undefined;
 
 /** Searches for violations of the properties in `names`, of loop invariants, and for model errors. */
@@ -96,7 +96,7 @@ export async function searchSize(
   const first = await explore(model);
   const fillsNetwork = isFullNetwork(first.verdict.findings[0]);
   const isExhausted = first.verdict.findings.length === 0 && first.verdict.limit === undefined;
-  const larger = withLargerNetworks(model);
+  const larger = withLargerNetworks(model, "bound");
   const enlarged = larger.networks.filter((network) => !model.networks.includes(network));
   const retries = enlarged.length > 0 && (fillsNetwork || (isExhausted && budget.enlarges));
   const result = retries ? await explore(larger) : first;
@@ -131,7 +131,7 @@ export function violationAtStart(finding: Finding, values: Values, job: ProofJob
 }
 
 /** A search evaluates a loop invariant as an assertion that names it. */
-function claimOf(finding: Finding, { provable }: ProofJob): Claim {
+export function claimOf(finding: Finding, { provable }: ProofJob): Claim {
   const failure = finding.kind === "error" ? finding.failure : undefined;
   const isFalse = ({ name, kind }: Claim) =>
     failure
@@ -141,7 +141,7 @@ function claimOf(finding: Finding, { provable }: ProofJob): Claim {
 }
 
 /** The model with only these properties, and nothing that is decided on the state graph. */
-function safetyPartOf(model: Model, names: ReadonlySet<string>): Model {
+export function safetyPartOf(model: Model, names: ReadonlySet<string>): Model {
   const withoutFairness = (property: Property): Property => {
     const abstract = property.abstraction?.model;
     if (!abstract) return property;
@@ -157,8 +157,8 @@ function safetyPartOf(model: Model, names: ReadonlySet<string>): Model {
   };
 }
 
-/** Gives each network room for at least a broadcast more, and cuts the steps that would overflow it. */
-function withLargerNetworks(model: Model): Model {
+/** Gives each network room for at least a broadcast more. `whenFull` replaces `overflow error`. */
+export function withLargerNetworks(model: Model, whenFull: Network["overflow"]): Model {
   const members = model.processes.reduce((sum, kind) => sum + kind.members.length, 0);
   const networks = model.networks.map((network): Network => {
     const { capacity, each, handshake, overflow } = network;
@@ -166,7 +166,7 @@ function withLargerNetworks(model: Model): Model {
     return {
       ...network,
       capacity: capacity + Math.max(capacity, each ? 1 : members),
-      overflow: overflow === "error" ? "bound" : overflow,
+      overflow: overflow === "error" ? whenFull : overflow,
     };
   });
   return { ...model, networks };

@@ -45,6 +45,9 @@ lemma NotOne: ∀ p ∈ Node: p.count ≠ 1
 reachable Four: ∃ p ∈ Node: p.count = 4
 `;
 
+/** Its claims are true at every size. */
+const safeCounter = `${counter}assume Step ≥ 2 ∧ Step ≤ 4\n`;
+
 const names = (items: readonly { readonly name: string }[]) => items.map(({ name }) => name);
 const parameters = (text: string, options = {}) =>
   proofJob(text, options).model.sizes!.parameters.map(({ name, kind }) => `${name} ${kind}`);
@@ -89,7 +92,7 @@ describe("the claims", () => {
 describe("nothing is proved", () => {
   const never = () => Promise.reject(new Error("the induction must not run"));
   it.each([
-    ["for a `reachable`", counter, { only: ["Small", "Four"] }, "Four: induction cannot prove a `reachable`"],
+    ["for a `reachable`", safeCounter, { only: ["Small", "Four"] }, "Four: induction cannot prove a `reachable`"],
     ["for deadlock", counter, { only: ["deadlock"], induce: never }, "the absence of deadlocks"],
     ["for some actions", counter, { action: ["add"] }, "selected actions hold"],
     ["without a property", "model A state x: Bool = True action a { }", {}, "no invariant"],
@@ -151,9 +154,10 @@ invariant Small: ∀ p ∈ Node: p.total < 3`;
     expect([exit, result.searches.length]).toEqual([12, 1]);
   });
 
-  it("of a proved claim is an internal error", async () => {
+  it("of a proved claim withdraws the proof", async () => {
     const induce = inducing({ Grows: stepFrom(5, new Map([["Step", 5]])) });
-    await expect(proveModel(counter, { induce })).rejects.toThrow("Small was proved, but a search has violated it");
+    const { exit, isWithdrawn, statuses } = await proveModel(counter, { induce });
+    expect([exit, isWithdrawn, statuses.noModelError]).toEqual([12, true, "undecided"]);
   });
 
   const flood = (most: number) => `model Flood
@@ -208,6 +212,8 @@ describe("the text", () => {
         for    any N, Step
                where N ≥ 1
         with   no faults
+        tested by short searches for N=1, Step=0; N=3, Step=2; N=3, Step=4; N=4,
+               Step=3; N=8, Step=8
         searches found no violation for the default size (all states); N=1 (all
           states)
         not requested: Four, deadlock"
@@ -250,13 +256,16 @@ proof default { loss.total = any } proves Small`;
                networks of any capacity
         within bound pings < Max
                constraint ∀ p ∈ Node: p.pings < 2
+        tested by short searches for F=1, Max=0; F=2, Max=2; F=2, Max=4; F=3, Max=3
         not requested: noModelError, deadlock"
     `);
   });
 
   it("says all sizes only if every size is arbitrary", async () => {
     const first = async (set: Record<string, number>) =>
-      /proved for [a-z ]+\w/.exec((await proveModel(counter, { set, induce: inducing() })).text)?.[0].split("  ")[0];
+      /proved for [a-z ]+\w/
+        .exec((await proveModel(safeCounter, { set, induce: inducing() })).text)?.[0]
+        .split("  ")[0];
     expect([await first({}), await first({ N: 2 }), await first({ N: 2, Step: 2 })]).toEqual([
       "proved for all sizes",
       "proved for the sizes below",

@@ -6,7 +6,7 @@
  */
 import { Map as ImmutableMap, List } from "immutable";
 import { type Span, spanText } from "../../../base/source/index.ts";
-import { type Action, conjunctsOf, type Expr, mentions } from "../../../language/ir/index.ts";
+import { type Action, cardinality, conjunctsOf, type Expr, mentions } from "../../../language/ir/index.ts";
 import { assignments, bind, itemsOf } from "../expressions/bind.ts";
 import { contains } from "../expressions/membership.ts";
 import { holds, type Scope } from "../expressions/scope.ts";
@@ -107,6 +107,9 @@ function rowsOf(action: Action, scope: Scope, known: InstanceFilter["parameters"
   return rows;
 }
 
+/** An observer is told before more contents of a forged message are listed. */
+const manyContents = 10_000;
+
 function eachDelivery(subject: Instance, plan: Plan, scope: Scope, visit: Visit, known: InstanceFilter): void {
   const { action, self } = subject;
   const { message, sender, content } = action.receives!;
@@ -126,8 +129,12 @@ function eachDelivery(subject: Instance, plan: Plan, scope: Scope, visit: Visit,
     receive({ action, self, parameters: subject.parameters, forged: false, envelope, position });
   }
   const forgery = scope.universe.model.attacker?.forgeries.get(message.id);
-  const candidates = () =>
-    forgery ? assignments(forgery.binders, undefined, scope) : contentsOf(message, scope.universe);
+  const candidates = () => {
+    if (forgery) return assignments(forgery.binders, undefined, scope);
+    const count = cardinality({ kind: "record", fields: message.fields });
+    if (count > manyContents) scope.evaluator.observer?.working?.(count);
+    return contentsOf(message, scope.universe);
+  };
   for (const from of forgery ? membersOf(message.from) : forgersOf(scope.universe, scope.view, message)) {
     if (self === undefined || byzantineMembers(scope.universe, scope.view).has(self)) break;
     const given = known.forgeries?.filter((one) => one.message.id === message.id).map(({ fields }) => [...fields]);

@@ -32,6 +32,9 @@ export function checksOfProof(result: ProofResult, summary: ProofSummary): reado
     ...claims,
     ...job.refused.map(({ name, unprovable }) => undecided(name, `induction cannot prove ${unprovable}`)),
     ...(job.isEmpty ? [undecided("at least one property", nothingToProve)] : []),
+    ...(limit && limit !== "interrupted" && claims.every(({ verdict }) => verdict === "holds")
+      ? [undecided("the searches at other sizes", limitTexts[limit])]
+      : []),
     ...(limit === "interrupted"
       ? [
           {

@@ -68,6 +68,14 @@ export interface ProofSummary {
   /** What `check` would decide, but this proof does not claim. */
   readonly notRequested: readonly string[];
   readonly scope: ProofScope;
+  /** The sizes at which short searches have tested the proved claims, if there are any. `isComplete`: in every state. */
+  readonly otherSizes?: readonly {
+    readonly values: { readonly [parameter: string]: number };
+    readonly states: number;
+    readonly isComplete: boolean;
+  }[];
+  /** Set if a search has violated a claim that the induction had proved, which is a bug in Lockstep. */
+  readonly isWithdrawn?: boolean;
   /** Set if the claims were not inductive, and a search for lemmas ran. */
   readonly lemmaSearch?: ProofLemmaSearch;
   /** The limit that ended the proof early: `time`, `memory` or `interrupted`. */
@@ -94,6 +102,11 @@ export function summaryOf(result: ProofResult): ProofSummary {
     ...statusOf(claim, outcomes.get(claim.name), result),
   }));
   const isProved = claims.every(({ status }) => status === "proved") && job.refused.length === 0 && !job.isEmpty;
+  const otherSizes = result.otherSizes.map((one) => ({
+    values: Object.fromEntries(one.values),
+    states: one.states,
+    isComplete: !one.limit && !one.violation,
+  }));
   const failure = violation?.claim.kind === "no model error" ? "error" : "violated";
   return {
     model: job.model.name,
@@ -102,6 +115,8 @@ export function summaryOf(result: ProofResult): ProofSummary {
     claims,
     notRequested: job.notRequested.map(({ name }) => name).filter((name) => !claims.some((one) => one.name === name)),
     scope: scopeOf(job),
+    ...(otherSizes.length > 0 && { otherSizes }),
+    ...(result.isWithdrawn && { isWithdrawn: true }),
     ...(result.lemmaSearch && { lemmaSearch: lemmaSearchOf(result) }),
     ...(limit && { limit }),
     obligations: induction?.obligations ?? 0,
@@ -126,7 +141,7 @@ function lemmaSearchOf({ lemmaSearch, induction, limit }: ProofResult): ProofLem
     states,
     lemmas: variant?.lemmas ?? [],
     declarations: variant?.declarations ?? "",
-    ...(file?.value !== undefined && { variant: file.value }),
+    ...(file?.value !== undefined && !limit && { variant: file.value }),
     ...(isOpen && guess && { guess: { ...guess, sizes: guess.sizes.map((size) => Object.fromEntries(size)) } }),
   };
 }

@@ -19,6 +19,9 @@ export type ProofTextOptions = LemmaTextOptions;
 const maxExplained = 3;
 const maxNamed = 8;
 
+const withdrawal =
+  "the induction had proved a claim that this run violates, so the whole proof is withdrawn. That is a bug in Lockstep; please report it with the model";
+
 export function proofText(
   result: ProofResult,
   summary: ProofSummary,
@@ -53,7 +56,9 @@ export function proofText(
           ...section("fixed", fixedTexts(summary.scope)),
           ...section("with", environmentTexts(summary.scope)),
           ...section("within", summary.scope.bounds),
+          ...section("tested", violation ? [] : testedTexts(result)),
         ]),
+    ...section("note", result.isWithdrawn ? [withdrawal] : []),
     ...footnoteLines(notes, paint, width),
     ...section("hint", lemmaHints(summary, options)),
     ...(job.isEmpty ? section("hint", ["to claim only that it has no model error, select `noModelError`"]) : []),
@@ -144,6 +149,9 @@ const environmentTexts = ({ faults, anyCapacity }: ProofScope): readonly string[
   faults.length > 0 ? faults.join("; ") : "no faults",
   ...(anyCapacity ? ["networks of any capacity"] : []),
 ];
+
+const testedTexts = ({ otherSizes }: ProofResult): readonly string[] =>
+  otherSizes.length > 0 ? [`by short searches for ${otherSizes.map(({ values }) => sizeText(values)).join("; ")}`] : [];
 
 const searchText = ({ values, states, limit }: Search): string =>
   `${sizeText(values)} (${limit ? plural(states, "state") : "all states"})`;
