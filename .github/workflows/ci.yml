@@ -56,28 +56,24 @@ jobs:
       - run: npm test
       - run: npm run test:node
 
-  # Runs each command once, and installs the packed package. The other tiers need Linux.
-  smoke:
+  # Runs the README's commands in each system's default shell, and installs the packed package. The other tiers need Linux.
+  platforms:
     runs-on: ${{ matrix.os }}
     strategy:
       fail-fast: false
       matrix:
         os: [macos-latest, windows-latest]
     timeout-minutes: 20
-    defaults:
-      run:
-        shell: bash
     steps:
-      # The tests compare text, so Windows must not convert line endings.
-      - run: git config --global core.autocrlf false
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
           node-version: 22
       - run: npm ci
+      - run: npm test
       - run: npx --no check models/raft.spec --strict
-      - run: npm test -- test/smoke
       - name: Use the package in an empty project
+        shell: bash
         run: |
           mkdir "$RUNNER_TEMP/project"
           npm pack --pack-destination "$RUNNER_TEMP/project"
