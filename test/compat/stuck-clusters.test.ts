@@ -24,7 +24,7 @@ it.each(["raft", "zab"])("%s recovers, and keeps the result of its `cas`", async
   cpSync(join(import.meta.dirname, `fca27e01/clusters/stuck-${name}`), join(cwd, "data"), { recursive: true });
   const script = "get x; cas x [1] 3; get x";
   const ended = await runProgram(["cluster", name, "--nodes", "2", "--data", "data", "--do", script], { cwd });
-  expect(ended).toMatchObject({ exit: 0, answers: ["[1]", "swapped", "3"] });
+  expect(ended).toMatchObject({ exit: 0, answers: ["1", "swapped", "3"] });
 });
 
 it("a definition that extends the code of a bundled protocol gets its own requests", async () => {

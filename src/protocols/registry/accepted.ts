@@ -21,7 +21,7 @@ export const accepted: Requests = (is, me) => {
         query: is.cases("of", {
           setting: { key: is.scalar },
           members: {},
-          audit: { count: is.integer(0, Number.MAX_VALUE), upTo: is.optional(is.integer()) },
+          audit: { count: is.integer(), upTo: is.optional(is.integer()) },
         }),
       },
       probe: { peer: is.oneOf(me.nodes.Server) },

@@ -53,3 +53,16 @@ export function valueOfWord(word: string): unknown {
     return word;
   }
 }
+
+/** Encoding a value is recursive, so a much deeper one would overflow the stack. */
+const maxNesting = 1000;
+
+/** Returns an error message if a word has too many levels of JSON. */
+export function whyTooDeep(words: readonly string[]): string | undefined {
+  let level: unknown[] = words.map((word) => valueOfWord(word.replace(/^[\p{L}\p{N}_]+=/u, "")));
+  for (let depth = 0; level.length > 0; depth++) {
+    if (depth > maxNesting) return `a value is nested more than ${maxNesting} levels deep`;
+    level = level.flatMap((value) => (typeof value === "object" ? Object.values(value ?? {}) : []));
+  }
+  return undefined;
+}

@@ -18,7 +18,7 @@ import { OpenRequests, type RequestKind } from "./open-requests.ts";
 import { commandsOf, operationOf } from "./operations.ts";
 import { OutputVerifier } from "./output-verifier.ts";
 import { acceptsCount, type CommandCall, feedbackOf, type OutputCheck, ProtocolCommands } from "./protocol-commands.ts";
-import { requestOf } from "./requests.ts";
+import { requestOf, whyTooDeep } from "./requests.ts";
 import type { FailedRequest, Feedback, Shell, ShellSettings } from "./shell.ts";
 import { Worker } from "./worker.ts";
 import { WorkerPool } from "./worker-pool.ts";
@@ -127,6 +127,8 @@ class SystemShell implements Shell {
     const [verb, ...numbers] = words;
     const command = this.#performCommand(words);
     if (command) return command;
+    const tooDeep = whyTooDeep(words);
+    if (tooDeep) return refuse(tooDeep);
     const operation = workload && object && operationOf(words, object);
     if (operation) return this.#guarded(() => this.#operate(operation));
     if (workload && object && verb === "load" && numbers.length > 0) {
@@ -338,11 +340,13 @@ const refuse = async (problem: string, hint?: string): Promise<Feedback> => ({
  */
 function resultText(result: Json): string {
   if (result === null) return "-";
-  if (typeof result !== "object" || Array.isArray(result)) return String(result);
+  if (typeof result !== "object") return String(result);
+  if (Array.isArray(result))
+    return result.some((item) => item && typeof item === "object") ? JSON.stringify(result) : String(result);
   const { kind, ...rest } = result as { readonly [name: string]: Json };
   const [first, ...others] = Object.entries(rest);
   if (others.length > 0) return JSON.stringify(result);
-  if (!first) return String(kind);
+  if (!first) return typeof kind === "string" ? kind : JSON.stringify(result);
   const [name, value] = first;
   if (name === kind && name !== "value" && typeof value === "boolean") return value ? name : `not ${name}`;
   return resultText(value);

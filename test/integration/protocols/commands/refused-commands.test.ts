@@ -59,3 +59,17 @@ it("counts a message to another client as an effect, but not an answer", async (
     "its earlier requests may have taken effect",
   ]);
 });
+
+it("says why an operation or a request is malformed, and goes on", async () => {
+  const nested = (depth: number) => "[".repeat(depth) + "]".repeat(depth);
+  const input = `put x [{"toString":1}]
+a: clientRequest value={"client":"a","sequence":1,"operation":{"kind":"delete","key":"x"}} s1
+put x ${nested(100)}
+put x ${nested(20_000)}
+get x
+`;
+  const { output, errors } = await runProgram(["cluster", "raft", "--nodes", "2"], { cwd: project({}), input });
+  expect(output).toContain('`value.operation.kind` must be one of "get", "put", "cas", but is "delete"');
+  expect(output).toContain('nested more than 80 levels deep\nnothing was changed\n[{"toString":1}]\n');
+  expect(errors).toContain("nested more than 1000 levels deep");
+});
