@@ -9,7 +9,8 @@ export const localShell = (): ShellKind => (globalThis.process?.platform === "wi
 export function shellQuote(text: string, shell: ShellKind = localShell()): string {
   if (shell === "posix") return /^[\w./=,:+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
   if (/^[\w./=,:+~\\-]+$/.test(text)) return text;
-  // `cmd.exe` expands `%NAME%` even in quotes, and takes `\"` for their end. The program halves backslashes before a quote.
+  // `cmd.exe` expands `"%NAME%"` but not `%"NAME"%`, and ends a quoted text at `\"`.
+  // The program halves backslashes before a quote.
   const quote = (part: string): string => `"${part.replace(/\\+(?="|$)/g, "$&$&").replaceAll('"', '""')}"`;
-  return text.replace(/[^%]+|^$/g, quote).replaceAll("%", "^%");
+  return text.replace(/[^%]+|^$/g, quote);
 }

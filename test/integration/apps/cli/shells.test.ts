@@ -64,7 +64,7 @@ it.each([
   ["my model.spec", '"my model.spec"'],
   ["my models\\", '"my models\\\\"'],
   ['{"a":"b&c"}', '"{""a"":""b&c""}"'],
-  ["a%PATH%", '"a"^%"PATH"^%'],
+  ["a%PATH%", '"a"%"PATH"%'],
   ["", '""'],
 ])("quotes %j for cmd.exe", (text, quoted) => expect(shellQuote(text, "cmd")).toBe(quoted));
 
