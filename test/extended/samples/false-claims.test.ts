@@ -1,0 +1,4 @@
+import { falseClaimTests } from "../../integration/prover/false-claims/false-claims.suite.ts";
+import { extendedSample } from "../../sample.ts";
+
+falseClaimTests(extendedSample);

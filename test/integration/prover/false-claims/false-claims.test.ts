@@ -1,0 +1,4 @@
+import { standardSample } from "../../../sample.ts";
+import { falseClaimTests } from "./false-claims.suite.ts";
+
+falseClaimTests(standardSample);
