@@ -1,4 +1,6 @@
 /** Finds the caller of a library function. Models are resolved relative to its file, and errors point at its line. */
+
+import { normalize } from "node:path";
 import { fileURLToPath } from "node:url";
 
 export interface Caller {
@@ -12,10 +14,10 @@ export function callerOf(called: (...given: never[]) => unknown): Caller {
   const holder = { stack: "" };
   Error.captureStackTrace(holder, called);
   const lines = holder.stack.split("\n").filter((line) => /^\s+at /.test(line));
-  const file = /(?:\(|at (?:async )?)((?:file:\/\/|\/|[A-Za-z]:\\).*?):\d+:\d+\)?$/.exec(lines[0] ?? "")?.[1];
+  const file = /(?:\(|at (?:async )?)((?:file:\/\/|(?:[A-Za-z]:)?[\\/]).*?):\d+:\d+\)?$/.exec(lines[0] ?? "")?.[1];
   return {
     frames: lines.join("\n"),
-    ...(file === undefined ? {} : { file: file.startsWith("file:") ? fileURLToPath(file) : file }),
+    ...(file === undefined ? {} : { file: file.startsWith("file:") ? fileURLToPath(file) : normalize(file) }),
   };
 }
 

@@ -3,11 +3,10 @@
  * `import "lockstep"` resolves to the running program, whether or not it is installed in their project.
  */
 import { isAbsolute, relative, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
 import type { Jiti, JitiOptions } from "jiti";
 import { type Diagnostic, lineStarts, lineText, type Span } from "../base/source/index.ts";
 import { type Cancellable, Cancelled } from "../base/support/index.ts";
-import { loadingWithHooks } from "../instrumentation/interception/index.ts";
+import { loadingWithHooks, packageOf, pathOfScript } from "../instrumentation/interception/index.ts";
 import { readSource } from "./files.ts";
 import type { Host } from "./host.ts";
 import { isOwn, ownLibrary } from "./own-modules.ts";
@@ -77,7 +76,7 @@ function messageOf(problem: unknown): string {
 }
 
 /** Whether a file belongs to this program or to the loader. */
-const isInternal = (file: string) => isOwn(file) || file.includes("/node_modules/jiti/");
+const isInternal = (file: string) => isOwn(file) || packageOf(file) === "jiti";
 
 /** The innermost stack frame that is in a user's file. */
 function errorLocation(host: Host, problem: unknown): Span | undefined {
@@ -87,10 +86,10 @@ function errorLocation(host: Host, problem: unknown): Span | undefined {
   const lines = `${problem.message}\n${problem.stack ?? ""}`.split("\n");
   const frames = lines.flatMap((line) => {
     const [, file = "", number] = /^\s*(?:at (?:.*? \()?)?(\S.*?):(\d+):\d+\)?$/.exec(line) ?? [];
-    const path = file.startsWith("file:") ? fileURLToPath(file) : file;
+    const path = pathOfScript(file);
     return isAbsolute(path) && !isInternal(path) ? [{ path, number: Number(number) }] : [];
   });
-  const frame = frames.find(({ path }) => !path.includes("/node_modules/")) ?? frames[0];
+  const frame = frames.find(({ path }) => packageOf(path) === undefined) ?? frames[0];
   return frame && spanOf(host, frame.path, (_, number) => number === frame.number);
 }
 

@@ -1,9 +1,9 @@
 /** Locates the functions of an implementation in their original files, and attaches V8's counts to them. */
 import type { Debugger } from "node:inspector";
 import { relative, sep } from "node:path";
-import { fileURLToPath } from "node:url";
 import type { Source } from "../../base/source/index.ts";
 import { cached } from "../../base/support/index.ts";
+import { pathOfScript } from "../../instrumentation/interception/index.ts";
 import { contains, parseFile, type Range, type Syntax } from "../../instrumentation/javascript/index.ts";
 import type { CoveredFile, Hits } from "../../output/report/conformance/index.ts";
 import { isOwnProtocolSource, isOwnSource } from "../own-modules.ts";
@@ -56,7 +56,7 @@ export class ImplementationCode {
   includeFiles(counts: Counts): void {
     for (const scriptId of counts.keys()) {
       const url = this.#profiler.scriptOf(scriptId)?.url ?? "";
-      const script = this.#isReported(url.startsWith("file:") ? fileURLToPath(url) : url) && this.#scriptOf(scriptId);
+      const script = this.#isReported(pathOfScript(url)) && this.#scriptOf(scriptId);
       for (const file of script ? script.files : [])
         if (this.#isReported(file.path) && this.#parsed(file))
           this.#add(script as Script, file, { start: 0, end: file.text.length });

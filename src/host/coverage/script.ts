@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { SourceMap, type SourceMapPayload, type SourceMapping } from "node:module";
 import { isAbsolute } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathOfScript } from "../../instrumentation/interception/index.ts";
 import type { Range } from "../../instrumentation/javascript/index.ts";
 import type { LoadedScript } from "./profiler.ts";
 
@@ -46,7 +47,7 @@ export class Script {
 
   /** Returns undefined for a script that is not a file, such as one of Node's own. */
   static of(id: string, { url, sourceMapUrl }: LoadedScript, textOf: () => string): Script | undefined {
-    const path = url.startsWith("file:") ? fileURLToPath(url) : url;
+    const path = pathOfScript(url);
     return isAbsolute(path) ? new Script(id, path, textOf(), sourceMapUrl) : undefined;
   }
 
@@ -125,7 +126,9 @@ function readSourceMap(url: string | undefined, script: string) {
     const root = payload.sourceRoot ? payload.sourceRoot.replace(/\/?$/, "/") : "";
     const files = new Map(
       payload.sources.map((name, at) => {
-        const path = isAbsolute(root + name) ? root + name : fileURLToPath(new URL(root + name, location));
+        const path = isAbsolute(root + name)
+          ? pathOfScript(root + name)
+          : fileURLToPath(new URL(root + name, location));
         return [name, { path, text: payload.sourcesContent?.[at] ?? readFileSync(path, "utf8") }];
       }),
     );

@@ -51,15 +51,21 @@ export function userFrame(frames: readonly NodeJS.CallSite[]): NodeJS.CallSite |
 export function siteOf(frame: NodeJS.CallSite | undefined): CallSite {
   if (!frame) return {};
   const formatted: unknown = Error.prepareStackTrace?.(new Error(), [frame]);
-  const mapped = /(?:\(|at )((?:file:|\/|[A-Za-z]:\\).*?):(\d+):\d+\)?$/.exec(String(formatted).trimEnd());
+  const mapped = /(?:\(|at )((?:file:|(?:[A-Za-z]:)?[\\/]).*?):(\d+):\d+\)?$/.exec(String(formatted).trimEnd());
   const file = mapped?.[1] ?? fileOf(frame);
   const line = mapped ? Number(mapped[2]) : frame.getLineNumber();
   return { file: shortPath(file), ...(line === null ? {} : { line }) };
 }
 
+/** The path of a script that V8 names by a URL or a path. On Windows, Vitest and jiti write paths with forward slashes. */
+export function pathOfScript(name: string): string {
+  if (name.startsWith("file:")) return builtin("node:url")?.fileURLToPath(name) ?? name;
+  return /^[A-Za-z]:\//.test(name) ? name.replaceAll("/", "\\") : name;
+}
+
 /** Makes a path relative to the working directory, if the file is inside it. */
 export function shortPath(file: string): string {
-  const path = file.startsWith("file:") ? (builtin("node:url")?.fileURLToPath(file) ?? file) : file;
+  const path = pathOfScript(file);
   const folder = process.cwd();
   return path.startsWith(folder) && /[\\/]/.test(path.charAt(folder.length)) ? path.slice(folder.length + 1) : path;
 }

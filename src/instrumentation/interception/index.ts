@@ -1,6 +1,16 @@
 /** Hooks the clocks, timers and I/O functions of Node, and inspects the closures of user code. */
 
-export { type CallSite, fileOf, framesAbove, hasFrame, packageOf, shortPath, siteOf, userFrame } from "./call-site.ts";
+export {
+  type CallSite,
+  fileOf,
+  framesAbove,
+  hasFrame,
+  packageOf,
+  pathOfScript,
+  shortPath,
+  siteOf,
+  userFrame,
+} from "./call-site.ts";
 export { hookCaptured, hookPrivateFields, hookVariables } from "./captured.ts";
 export { addedProcessKeys, type GlobalKey, isGlobalObject, isPlatformGlobal } from "./global-variables.ts";
 export { arrowsWithHiddenThis, arrowsWithThis, unwatchedFields } from "./hidden-receivers.ts";

@@ -69,7 +69,7 @@ export const callerFile = (): string =>
 export function errorSite(error: unknown): CallSite {
   const stack: unknown = (error as { stack?: unknown } | null | undefined)?.stack;
   if (typeof stack !== "string") return {};
-  const position = /^\s+at (?:async )?(?:.*? \()?((?:file:|\/|[A-Za-z]:\\).*?):(\d+):\d+\)?$/gm;
+  const position = /^\s+at (?:async )?(?:.*? \()?((?:file:|(?:[A-Za-z]:)?[\\/]).*?):(\d+):\d+\)?$/gm;
   const found = Array.from(stack.matchAll(position), ([, file, line]) => ({
     file: shortPath(file!),
     line: Number(line),
