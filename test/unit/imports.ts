@@ -4,6 +4,7 @@
  */
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { withSlashes } from "../paths.ts";
 
 export interface SourceFile {
   /** The path relative to `src`. */
@@ -36,7 +37,7 @@ function read(root: string, name: string): SourceFile {
   ];
   const imports = specifiers.map(([, named, to = ""]): Import => {
     const external = !to.startsWith(".");
-    const target = external ? to : path.join(path.dirname(name), to);
+    const target = external ? to : path.posix.join(path.posix.dirname(name), to);
     return { from: name, to: target, external, unnamed: named === undefined };
   });
   return { name, text, body, imports };
@@ -45,6 +46,7 @@ function read(root: string, name: string): SourceFile {
 export const filesBelow = (root: string): readonly SourceFile[] =>
   readdirSync(root, { recursive: true, encoding: "utf8" })
     .filter((name) => /\.tsx?$/.test(name))
+    .map(withSlashes)
     .sort()
     .map((name) => read(root, name));
 

@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { main } from "../../../src/apps/cli/main.ts";
 import type { Host } from "../../../src/host/host.ts";
+import { withSlashes } from "../../paths.ts";
 
 export interface Session {
   readonly files: Map<string, string>;
@@ -16,7 +17,7 @@ const repository = process.cwd();
 
 export function createSession(columns = 80): Session {
   const files = new Map<string, string>();
-  const known = (path: string) => files.get(path.replace(/^\.\//, ""));
+  const known = (path: string) => files.get(withSlashes(path).replace(/^\.\//, ""));
   const real = (path: string) => (existsSync(join(repository, path)) ? join(repository, path) : undefined);
   return {
     files,
@@ -61,7 +62,7 @@ export function createSession(columns = 80): Session {
           return found ? [...new Set([...own, ...readdirSync(found)])].sort() : own.sort();
         },
         write(path, written) {
-          files.set(path, written);
+          files.set(withSlashes(path), written);
           return {};
         },
         now: () => performance.now(),

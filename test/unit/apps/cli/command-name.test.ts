@@ -1,4 +1,5 @@
 /** Tests that hints spell the command the way the user started it, and suggest `npx check` only in a clone. */
+import { join, resolve } from "node:path";
 import { expect, it } from "vitest";
 import { commandAsStarted, withCommand } from "../../../../src/host/command-name.ts";
 
@@ -7,7 +8,8 @@ const installed = { isClone: false, packageFolder: "/app/node_modules/lockstep",
 const clone = { isClone: true, packageFolder: "/src/lockstep", workingFolder: "/src/lockstep" };
 const npxCache = "/home/u/.npm/_npx/1f/node_modules/.bin";
 
-it.each([
+// npm creates links only on POSIX systems.
+it.skipIf(process.platform === "win32").each([
   [installed, "/app/node_modules/.bin/lockstep", npm, "npx lockstep"],
   [installed, "/app/node_modules/.bin/check", npm, "npx lockstep"],
   [installed, "/app/node_modules/.bin/check", {}, "npx lockstep"],
@@ -24,6 +26,18 @@ it.each([
   [{ ...clone, workingFolder: "/other" }, `${npxCache}/check`, npm, `${npxCache}/check`],
 ])("%#: %j %s", (where, script, environment, expected) => {
   expect(commandAsStarted({ ...where, script, environment })).toBe(expected);
+});
+
+it("names the runner or the script if there is no link, as on Windows", () => {
+  const packageFolder = resolve("/app/node_modules/lockstep");
+  const start = {
+    isClone: false,
+    packageFolder,
+    workingFolder: resolve("/app"),
+    script: join(packageFolder, "dist/cli.js"),
+  };
+  expect(commandAsStarted({ ...start, environment: npm })).toBe("npx lockstep");
+  expect(commandAsStarted({ ...start, environment: {} })).toBe(`node ${join("node_modules", "lockstep/dist/cli.js")}`);
 });
 
 it("replaces the command name in a text, but not the keyword `check`", () => {

@@ -9,6 +9,7 @@ import { rules } from "lockstep";
 import { afterAll, describe, expect, it } from "vitest";
 import { loadDefinition } from "../../../../src/api/internal/definition.ts";
 import { disk } from "../../../../src/host/host.ts";
+import { withSlashes } from "../../../paths.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-definition-"));
@@ -24,8 +25,9 @@ async function load(files: Readonly<Record<string, string>>, wanted = "my-lock")
   }
   const found = await loadDefinition(host, path.join(folder, wanted));
   if ("diagnostic" in found)
-    return `${found.diagnostic.message} (${found.diagnostic.hint})`.replaceAll(`${folder}/`, "");
-  return { ...found, file: path.relative(folder, found.file), model: path.relative(folder, found.model) };
+    return withSlashes(`${found.diagnostic.message} (${found.diagnostic.hint})`.replaceAll(folder + path.sep, ""));
+  const inFolder = (file: string) => withSlashes(path.relative(folder, file));
+  return { ...found, file: inFolder(found.file), model: inFolder(found.model) };
 }
 
 const spec = { "lock.spec": "" };
@@ -49,8 +51,12 @@ describe("a definition", () => {
 
   it("starts its programs in its own folder", async () => {
     const definition = `import { program } from "lockstep";
-export default { model: "lock.spec", processes: { Server: program("sh where.sh") } };\n`;
-    const files = { ...spec, "my-lock/index.ts": definition, "my-lock/where.sh": `read line; echo '"here"'\n` };
+export default { model: "lock.spec", processes: { Server: program("node where.cjs") } };\n`;
+    const files = {
+      ...spec,
+      "my-lock/index.ts": definition,
+      "my-lock/where.cjs": `process.stdin.once("data", () => console.log('"here"'));`,
+    };
     const found = await load(files);
     const { protocol } = found as Exclude<typeof found, string>;
     expect(protocol.processes.Server?.recover({}, {})).toBe("here");

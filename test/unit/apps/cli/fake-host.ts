@@ -1,7 +1,8 @@
 /** A host with in-memory files and a fake clock, so that the whole CLI can run inside a test. */
 import { readdirSync, readFileSync } from "node:fs";
-import { normalize, posix, sep } from "node:path";
+import { normalize, posix } from "node:path";
 import type { Host } from "../../../../src/host/host.ts";
+import { withSlashes } from "../../../paths.ts";
 
 export interface FakeHost extends Host {
   readonly files: Map<string, string | Uint8Array>;
@@ -28,7 +29,7 @@ const objects = new Map(
 );
 
 /** The key of a path in `files`, which has forward slashes on every platform. */
-const keyOf = (path: string): string => normalize(path).replaceAll(sep, "/");
+const keyOf = (path: string): string => withSlashes(normalize(path));
 
 export function createFakeHost(files: Map<string, string | Uint8Array>, settings: FakeSettings = {}): FakeHost {
   const written: FakeHost["written"] = [];

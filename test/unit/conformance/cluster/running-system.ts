@@ -150,7 +150,12 @@ export class RunningSystem {
   /** Stops the system and deletes its files. A link that stayed open would go on reconnecting during other tests. */
   async remove(): Promise<void> {
     await this.#stop();
-    rmSync(this.folder, { recursive: true, force: true });
+    try {
+      rmSync(this.folder, { recursive: true, force: true });
+    } catch (problem) {
+      // A crashed node leaves its files open, and Windows may keep them until this process ends.
+      if (process.platform !== "win32") throw problem;
+    }
   }
 
   async #stop(): Promise<void> {

@@ -2,6 +2,7 @@
  * Tests that JUnit and SARIF reports are complete, valid and consistent with the exit code, for every outcome of a
  * check.
  */
+import { sep } from "node:path";
 import { describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { type Checked, conclusionOf, junitText, sarifText } from "../../../../src/output/report/index.ts";
@@ -165,7 +166,7 @@ describe("a check's reports", () => {
   it("escape names and messages", async () => {
     const { code, xml, results } = await run("odd name/läuft ≤ 3 & <so>.spec");
     expect(code).toBe(12);
-    expect(firstProblem(xml)?.text).toContain("odd name/läuft ≤ 3 & <so>.spec:5");
+    expect(firstProblem(xml)?.text).toContain(`odd name${sep}läuft ≤ 3 & <so>.spec:5`);
     const uri = results[0]?.locations[0]?.physicalLocation.artifactLocation.uri ?? "";
     expect(uri).toMatch(/^[\x21-\x7e]+$/);
     expect(decodeURIComponent(uri)).toBe("odd name/läuft ≤ 3 & <so>.spec");

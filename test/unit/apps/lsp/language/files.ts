@@ -1,14 +1,14 @@
 /** Opens the bundled models and theories, and inline test sources, as editor documents. */
 import { readdirSync, readFileSync } from "node:fs";
-import path from "node:path";
 import { EditedFile } from "../../../../../src/apps/lsp/language/document.ts";
 import type { FileEdit } from "../../../../../src/apps/lsp/language/index.ts";
 import type { Source } from "../../../../../src/base/source/index.ts";
 import { textLibrary } from "../../../../../src/output/view/site.ts";
+import { withSlashes } from "../../../../paths.ts";
 
 export const packaged: readonly Source[] = ["models", "spec", "examples"]
   .flatMap((folder) =>
-    readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => path.posix.join(folder, name)),
+    readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => `${folder}/${withSlashes(name)}`),
   )
   .filter((name) => name.endsWith(".spec"))
   .sort()
