@@ -2,6 +2,8 @@
  * Reads a level from the queue in chunks and has them expanded, on this thread or by workers. Results come back in queue
  * order. The size of a chunk adapts to the model, so that its successors fit in the budget and it takes milliseconds.
  */
+
+import type { Supervisor } from "../../../base/support/index.ts";
 import { candidateFields } from "../../engine/index.ts";
 import type { StartWorkerFor } from "../generic/worker.ts";
 import { WorkerPool } from "../generic/worker-pool.ts";
@@ -23,7 +25,7 @@ export interface Slot extends Chunk {
 export interface PipelineOptions {
   readonly workers: number;
   readonly startWorker?: StartWorkerFor<ExpanderTask>;
-  readonly now: () => number;
+  readonly watch: Supervisor;
 }
 
 const chunksPerWorker = 3;
@@ -81,9 +83,9 @@ export class Pipeline {
   }
 
   expandHere(slot: Slot, isExpanding: boolean): Expansion {
-    const started = this.#options.now();
+    const started = this.#options.watch.environment.now();
     const expansion = this.expander.expand(requestOf(slot, isExpanding));
-    this.#adapt(slot, expansion, this.#options.now() - started);
+    this.#adapt(slot, expansion, this.#options.watch.environment.now() - started);
     return expansion;
   }
 
