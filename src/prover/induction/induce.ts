@@ -89,7 +89,9 @@ class Prover {
 
   async #proveNeeded(): Promise<void> {
     for (;;) {
-      const claim = this.#needed().find(({ name }) => !this.#progress.has(name));
+      const open = this.#needed().filter(({ name }) => !this.#progress.has(name));
+      // Nearly every claim assumes this one, so a limit would otherwise leave them all undecided.
+      const claim = open.find(({ name }) => name === criticalErrors) ?? open[0];
       if (!claim) return;
       this.#progress.set(claim.name, await this.#prove(claim));
     }

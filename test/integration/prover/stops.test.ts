@@ -1,0 +1,53 @@
+/** Stops an induction at each of its queries in turn. It keeps the claims that are decided, and only those. */
+import { expect, it } from "vitest";
+import { cached } from "../../../src/base/support/index.ts";
+import { supervised } from "../../supervised.ts";
+import { closeSolverAfterAll, proveModel, solve } from "./support.ts";
+
+closeSolverAfterAll();
+
+const answers = new Map<string, Promise<string>>();
+
+// `NotFive` is true but not inductive, and the proof of `Unflagged` assumes it.
+const model = `model Steps
+state x: 0..9 = 0
+state y: 0..1 = 0
+state flag: Bool = False
+action add when x < 6 { x += 2 }
+action mark when x = 5 { flag := True }
+action clear { y := 0 }
+invariant Zero: y = 0
+invariant Unflagged: ¬flag
+invariant NotFive: x ≠ 5
+invariant Small: x < 8
+`;
+
+it.each([
+  ["time", 3],
+  ["interrupted", 130],
+] as const)("keeps decided claims and counterexamples (%s)", async (limit, exit) => {
+  async function run(last: number) {
+    let queries = 0;
+    const watch =
+      limit === "time"
+        ? supervised({ now: () => (queries >= last ? 1e9 : 0) }, { maxTime: 1000 })
+        : supervised({}, { stopsIf: () => queries >= last });
+    const counted = (script: string) => {
+      queries++;
+      return cached(answers, script, () => solve(script));
+    };
+    return { ...(await proveModel(model, { watch, solver: { solve: counted } })), queries };
+  }
+  const whole = await run(Infinity);
+  expect(whole.statuses).toMatchObject({ Zero: "proved", Unflagged: "depends", NotFive: "not inductive" });
+  const kept = new Set<string>();
+  for (let last = 1; last < whole.queries; last++) {
+    const stopped = await run(last);
+    expect(stopped).toMatchObject({ verdict: "not proved", limit, exit });
+    for (const { name, status } of stopped.claims) {
+      if (status === "proved" || status === "not inductive") kept.add(name);
+      if (kept.has(name)) expect(status, `${name} after query ${last}`).toBe(whole.statuses[name]);
+    }
+  }
+  expect([...kept]).toEqual(expect.arrayContaining(["Zero", "NotFive"]));
+});
