@@ -122,7 +122,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
       const message = `\`${request.disk === undefined ? "--queue" : "--disk"}\` applies to models, not to theories`;
       return concludeWithErrors(request, context, [{ rule: "usage", message }]);
     }
-    const code = await checkTheories(theories, library, request, context);
+    const code = await checkTheories(theories, library, request, context, watch);
     if (code !== undefined) return code;
     context.warn(ignoredOptions("check", request.given, { input: "on theories without models" }));
   }

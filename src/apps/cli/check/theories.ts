@@ -5,7 +5,7 @@
 
 import { ignoredOptions } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { uniqueDiagnostics } from "../../../checker/driver/index.ts";
+import { type CheckerSupervisor, stoppedDiagnostic, uniqueDiagnostics } from "../../../checker/driver/index.ts";
 import type { SpecLibrary } from "../../../host/files.ts";
 import {
   auditOffNote,
@@ -18,6 +18,7 @@ import {
   isProblem,
   jsonDiagnostic,
   jsonDocument,
+  limitTexts,
   type TracedTheory,
   traceabilityHtml,
   traceabilityJson,
@@ -62,18 +63,33 @@ export async function checkTheories(
   library: SpecLibrary,
   request: CheckRequest,
   context: CommandContext,
+  watch: CheckerSupervisor,
 ): Promise<ExitCode | undefined> {
   const paths = [...new Set(theories.map(({ path }) => path))];
   const folders = modelFolders(paths, request, context);
   if (folders.length === 0) return undefined;
   const reports = { ...request, json: request.json || request.format === "json" };
-  const { value: table, diagnostics } = await traceTheories(paths, folders, library, request, context);
+  const { value: table, diagnostics } = await traceTheories(paths, folders, library, request, context, watch);
   if (!table) return concludeWithErrors(reports, context, diagnostics);
-  const { rows } = table;
-  context.printDiagnostics(diagnostics);
+  const { rows, limit } = table;
+  context.printDiagnostics([...diagnostics, ...(limit ? [stoppedDiagnostic(limit)] : [])]);
+  const rest: readonly Checked[] = limit
+    ? [
+        {
+          suite: "models",
+          name: "the rest of the table",
+          file: "",
+          verdict: "undecided",
+          reason: limitTexts[limit],
+          cause: limit === "interrupted" ? "interrupt" : undefined,
+        },
+      ]
+    : [];
   const hasModels = rows.some(({ axioms }) => axioms.some(({ claims }) => claims.length > 0));
   const input =
-    hasModels || diagnostics.length + table.warnings.length > 0 ? "on the axiom table" : "on theories without models";
+    hasModels || limit || diagnostics.length + table.warnings.length > 0
+      ? "on the axiom table"
+      : "on theories without models";
   context.warn(ignoredOptions("check", request.given, { input }));
   if (request.json && request.format && request.format !== "json")
     context.warn([replacedWarning(`--format ${request.format}`, "--json")]);
@@ -88,7 +104,7 @@ export async function checkTheories(
     errors: diagnostics,
     errorCode: diagnostics.some(({ rule }) => rule === "usage") ? exitCodes.usage : exitCodes.input,
     warnings: request.strict ? [] : warnings.map((warning) => checkedWarning(warning, { suite: "models", file: "" })),
-    checks: [...theories.map(checkOfTypes), ...rows.flatMap(checksOfTheory), ...warned.checks],
+    checks: [...theories.map(checkOfTypes), ...rows.flatMap(checksOfTheory), ...rest, ...warned.checks],
     json: (conclusion) =>
       jsonDocument([], diagnostics, conclusion, {
         theories: traceabilityJson(rows),

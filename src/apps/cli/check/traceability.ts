@@ -7,9 +7,10 @@
 
 import { dirname, join } from "node:path";
 import type { Diagnostic, Phase, Span } from "../../../base/source/index.ts";
-import { Supervisor } from "../../../base/support/index.ts";
+import { Cancelled, type StopReason } from "../../../base/support/index.ts";
 import {
   type CheckedAxiom,
+  type CheckerSupervisor,
   checkAxioms,
   type Job,
   type NameMatches,
@@ -25,7 +26,6 @@ import type { Unit } from "../../../language/syntax/index.ts";
 import type { TracedTheory } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
-import { withinLimit } from "../invocation/within-limit.ts";
 import { claimantsIn, theoriesIn } from "./claimants.ts";
 import { Examples, expectsFailure } from "./examples.ts";
 import { type CheckRequest, hidesProgress } from "./requests.ts";
@@ -42,18 +42,32 @@ export function modelFolders(
   return [...new Set(siblings)].filter((folder) => host.kind(folder) === "folder");
 }
 
+interface AxiomTable {
+  readonly rows: readonly TracedTheory[];
+  readonly warnings: readonly Diagnostic[];
+  /** Set if the table has only the verdicts from before this limit. */
+  readonly limit?: StopReason;
+}
+
 export async function traceTheories(
   paths: readonly string[],
   folders: readonly string[],
   library: SpecLibrary,
   request: CheckRequest,
   context: CommandContext,
-): Promise<Phase<{ readonly rows: readonly TracedTheory[]; readonly warnings: readonly Diagnostic[] }>> {
+  parent: CheckerSupervisor,
+): Promise<Phase<AxiomTable>> {
   const theories = theoriesIn(paths, library);
   const warnings: Diagnostic[] = [];
   const expanded = expandPaths(context.host, folders);
   const diagnostics = [...expanded.diagnostics];
-  const watch = new Supervisor(withProgressLine(context.host, "axiom table", hidesProgress(request, context.host)), {});
+  const watch = parent.child({}, withProgressLine(context.host, "axiom table", hidesProgress(request, context.host)));
+  const rows = new Map<Unit, TheoryRow>();
+  const table = () => ({
+    rows: [...rows.values()].map((row) => row.traced()),
+    warnings: uniqueDiagnostics(warnings),
+    limit: watch.limit,
+  });
   try {
     watch.enter("theories");
     const claimants = expanded.files.flatMap((path, at) => {
@@ -68,7 +82,7 @@ export async function traceTheories(
     const examples = new Examples(isAsWritten ? claimants : [], library);
     const withAllProperties = ({ path, model, configuration }: Job): Job | undefined => {
       const choice = { model: model.name, config: configuration.name, only: [], settings, all: false, every: true };
-      return withinLimit(context.host, request, () => selectJobs(path, library, choice)).value?.jobs[0];
+      return watch.child(request).cancellable(() => selectJobs(path, library, choice)).value?.jobs[0];
     };
     const check = async (jobs: readonly Job[], units: readonly Unit[], label: string, continues = true) => {
       watch.show(label);
@@ -78,7 +92,6 @@ export async function traceTheories(
       warnings.push(...checked.flatMap((one) => one.warnings));
       return checked;
     };
-    const rows = new Map<Unit, TheoryRow>();
     for (const [at, { path, unit }] of theories.entries()) {
       const label = `${at + 1} of ${theories.length}, ${unit.name.text}`;
       const [good, bad] = [examples.satisfying(unit), examples.violating(unit)];
@@ -108,7 +121,7 @@ export async function traceTheories(
       if (open.length === 0) continue;
       const names = { model: unit.name.text, config: selection, only: [], settings, skips: !isAsWritten };
       const choice = { ...names, all: true, continue: true, families: config === undefined };
-      const selected = withinLimit(context.host, request, () => selectJobs(path, library, choice));
+      const selected = watch.child(request).cancellable(() => selectJobs(path, library, choice));
       diagnostics.push(...selected.diagnostics);
       if (!selected.value) continue;
       const { jobs, checks } = selected.value;
@@ -128,10 +141,10 @@ export async function traceTheories(
     const unknown = unknownNames(matches, {}, hasChecks);
     if (unknown.length > 0) return { diagnostics: [...diagnostics, ...unknown] };
     context.warn(matches.flatMap(({ skipped }) => skipped.map(skippedWarning)));
-    return {
-      value: { rows: [...rows.values()].map((row) => row.traced()), warnings: uniqueDiagnostics(warnings) },
-      diagnostics: uniqueDiagnostics([...diagnostics, ...examples.diagnostics]),
-    };
+    return { value: table(), diagnostics: uniqueDiagnostics([...diagnostics, ...examples.diagnostics]) };
+  } catch (error) {
+    if (!(error instanceof Cancelled) || rows.size === 0) throw error;
+    return { value: { ...table(), limit: error.limit }, diagnostics: uniqueDiagnostics(diagnostics) };
   } finally {
     watch.end();
   }

@@ -112,6 +112,8 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   #statesPerSlice = 16;
   /** The number of states found before the current level was expanded. */
   #statesBeforeLevel = 0;
+  /** Whether the explorer's pending events belong to the current level. */
+  #isExpandingHere = false;
 
   constructor(machine: Searchable<State, Step, Label, Failure>, engine: Engine<State>, options: CompiledSearchOptions) {
     this.#engine = engine;
@@ -158,8 +160,9 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     return namesOfProblems(this.#machine, this.#events);
   }
 
-  /** After a cancellation, the problems of the finished levels get a moment for their traces. */
+  /** After a cancellation, the problems found so far get a moment for their traces. */
   #stoppedOutcome(limit: Limit): CompiledOutcome<State, Step, Label, Failure> | "again" {
+    if (this.#isExpandingHere) this.#recordEvents(this.#explorer.takeEvents());
     const untraced = this.#cancelledOutcome(limit);
     if (!this.#hasProblems) return untraced;
     const traced = this.#options.watch.runBriefly(() => this.#finish(limit, this.#statisticsSoFar(0)));
@@ -253,7 +256,9 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     }
     this.#predecessors.startLevel(this.#states);
     this.#explorer.startLevel(target);
+    this.#isExpandingHere = true;
     const limit = yield* this.#expandHere(queue);
+    this.#isExpandingHere = false;
     this.#explorer.finishLevel();
     this.#recordEvents(this.#explorer.takeEvents());
     return limit ?? (this.#hasLostStates ? "memory" : undefined);

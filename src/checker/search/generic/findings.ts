@@ -110,7 +110,7 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
     continueAfterViolation: boolean,
   ): Outcome<State, Step, Label, Failure> {
     const stopped = this.any && !continueAfterViolation;
-    const properties = this.verdicts(this.#isComplete && !stopped);
+    const properties = this.verdicts(this.#isComplete && !stopped && !limit);
     const maxCount = continueAfterViolation ? Number.POSITIVE_INFINITY : 1;
     const [first, ...others] = this.violations(history, maxCount);
     if (first) return { kind: "violated", violations: [first, ...others], limit, statistics, properties };
