@@ -91,16 +91,16 @@ export class Pipeline {
 
   /** Keeps the workers busy, and returns the oldest chunk with its result. */
   async expandInWorkers(isExpanding: boolean): Promise<{ readonly slot: Slot; readonly response: ChunkResponse }> {
-    const { workers, startWorker, now } = this.#options;
+    const { workers, startWorker, watch } = this.#options;
     this.#pool ??= new WorkerPool(workers, () => startWorker!<ChunkRequest, ChunkResponse>(this.#task));
     while (this.#pending.length < chunksPerWorker * workers && this.#cursor.number < this.#end) {
       const slot = this.read();
       this.#pending.push({ slot, response: this.#pool.ask(requestOf(slot, isExpanding)) });
     }
-    const started = now();
+    const started = watch.environment.now();
     const { slot, response: promise } = this.#pending.shift()!;
     const response = await promise;
-    this.#adapt(slot, response, now() - started);
+    this.#adapt(slot, response, watch.environment.now() - started);
     return { slot, response };
   }
 
