@@ -1,0 +1,5 @@
+/** The standard sample of the commands on a full disk. */
+import { standardSample } from "../../sample.ts";
+import { fullDiskTests } from "./full-disk.suite.ts";
+
+fullDiskTests(standardSample);
