@@ -21,7 +21,7 @@ const ofFlags: Receivers = {
   prove: ["apps/cli/commands/prove.ts", "prover/driver/"],
   view: ["apps/cli/commands/view.ts"],
   fmt: ["apps/cli/commands/fmt.ts"],
-  eval: ["apps/cli/commands/eval.ts", "checker/driver/supervisor.ts"],
+  eval: ["apps/cli/commands/eval.ts", "base/support/supervisor.ts"],
   explore: ["apps/cli/commands/explore.ts"],
   compare: ["apps/cli/commands/compare.ts"],
   simulate: ["apps/cli/commands/simulate.ts"],
