@@ -44,7 +44,7 @@ export async function findAndProve(
 
 const unproved = "the lemmas that it found could not be proved";
 
-const provedIn = ({ claims }: Induction): readonly string[] =>
+export const provedIn = ({ claims }: Induction): readonly string[] =>
   claims.flatMap(({ name, status }) => (status === "proved" ? name : []));
 
 async function prove(job: ProofJob, lemmas: Lemmas, first: Induction, induce: Induce): Promise<Partial<Outcome>> {

@@ -4,6 +4,7 @@ import { isEvaluatorLimit } from "../../checker/interpreter/index.ts";
 import { createGenerator } from "../../checker/search/index.ts";
 import { allCodeIn, type Model } from "../../language/ir/index.ts";
 import { type Induction, Instances, keyOf } from "../induction/index.ts";
+import { provedIn } from "./found-lemmas.ts";
 import type { ProofJob, Values } from "./job.ts";
 import { claimOf, isFullNetwork, type Search, safetyPartOf, withLargerNetworks } from "./searches.ts";
 import { ShortSearch } from "./short-search.ts";
@@ -13,9 +14,6 @@ const maxConstant = 12;
 
 /** The work for each size, in evaluated expressions. It grows with the cost of the proof. */
 const workFor = ({ obligations }: Induction): number => 30_000 + 1000 * Math.min(obligations, 300);
-
-export const provedIn = ({ claims }: Induction): readonly string[] =>
-  claims.flatMap(({ name, status }) => (status === "proved" ? name : []));
 
 /** The least size, some just above the default, and one beyond the model's small constants, as far as the proof covers them. */
 export function otherSizesOf(model: Model): readonly Values[] {

@@ -13,10 +13,10 @@ import {
   SolverError,
 } from "../induction/index.ts";
 import { isAuxiliary } from "./claims.ts";
-import { type FoundLemmas, findAndProve, stoppedSearch } from "./found-lemmas.ts";
+import { type FoundLemmas, findAndProve, provedIn, stoppedSearch } from "./found-lemmas.ts";
 import type { ProofJob, Values } from "./job.ts";
 import type { LemmaSearch, LemmaSearchEnvironment } from "./lemma-search.ts";
-import { contradicts, otherSizesOf, provedIn, searchOtherSize } from "./other-sizes.ts";
+import { contradicts, otherSizesOf, searchOtherSize } from "./other-sizes.ts";
 import {
   deepSearch,
   quickSearch,
