@@ -17,8 +17,8 @@ import { type CommandName, optionsOf, optionTable } from "../../../src/base/opti
 type Receivers = Partial<Record<CommandName, readonly string[]>>;
 
 const ofFlags: Receivers = {
-  check: ["apps/cli/arguments.ts", "checker/driver/"],
-  prove: ["apps/cli/commands/prove.ts", "prover/driver/"],
+  check: ["base/support/supervisor.ts", "apps/cli/arguments.ts", "checker/driver/"],
+  prove: ["base/support/supervisor.ts", "apps/cli/commands/prove.ts", "prover/driver/"],
   view: ["apps/cli/commands/view.ts"],
   fmt: ["apps/cli/commands/fmt.ts"],
   eval: ["apps/cli/commands/eval.ts", "base/support/supervisor.ts"],
@@ -36,8 +36,8 @@ const ofFlags: Receivers = {
 };
 
 const ofLibraryOptions: Receivers = {
-  check: ["api/check.ts", "checker/driver/"],
-  prove: ["api/prove.ts", "prover/driver/"],
+  check: ["base/support/supervisor.ts", "api/check.ts", "checker/driver/"],
+  prove: ["base/support/supervisor.ts", "api/prove.ts", "prover/driver/"],
   load: ["api/load.ts"],
   explore: ["api/explore.ts", "explore/", "checker/driver/request.ts"],
   server: ["api/database-stores.ts"],
