@@ -1,6 +1,6 @@
 /**
  * Resumes finished searches of release fca27e01, each written by `check NAME.spec --model MODEL --disk NAME`. That
- * release reported a pass for all of them, which was right only for `unaffected`.
+ * release reported a pass for all of them, which was right only for `unaffected` and `enabled`.
  */
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -36,4 +36,9 @@ it.each([
 it("keeps the result of a model with a refinement and a quorum that no correction affects", async () => {
   const resume = resumer("unaffected", "Lock");
   expect(await resume()).toMatchObject({ code: 0, output: expect.stringContaining("resumed at 3 states") });
+});
+
+it("keeps the result of a model whose actions never fail under `enabled` or `urgent`", async () => {
+  const resume = resumer("enabled", "M");
+  expect(await resume()).toMatchObject({ code: 0, output: expect.stringContaining("resumed at 4 states") });
 });
