@@ -1,7 +1,6 @@
 /** The result of all checks for one configuration. */
 import type { Diagnostic } from "../../base/source/index.ts";
-import type { RunResult } from "../../base/support/index.ts";
-import type { Coverage } from "../counterexample/index.ts";
+import type { Coverage, RunResult } from "../counterexample/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 import type { Profile } from "../search/index.ts";
 import type { Expectation } from "./expectation.ts";

@@ -41,7 +41,6 @@ export class OrderedBatch {
   readonly #batch: Batch;
   readonly #outcomes: AsyncIterator<JobOutcome>;
   readonly #plan: BatchPlan;
-  readonly #isInterrupted: () => boolean;
   /** The position in the batch of each job that the queue has read, and that was neither taken nor skipped. */
   readonly #indices = new Map<string, number>();
   readonly #finished = new Map<number, JobOutcome>();
@@ -53,10 +52,9 @@ export class OrderedBatch {
   #next: Promise<boolean> | undefined;
   #progress: BatchProgress | undefined;
 
-  constructor(queue: JobQueue, plan: BatchPlan, isInterrupted: () => boolean) {
+  constructor(queue: JobQueue, plan: BatchPlan) {
     const { shared, jobs, refusalOf } = plan;
     this.#plan = plan;
-    this.#isInterrupted = isInterrupted;
     const onProgress = (progress: BatchProgress) => {
       this.#progress = progress;
     };
@@ -125,7 +123,6 @@ export class OrderedBatch {
     for (;;) {
       const index = this.#indices.get(key);
       const outcome = index === undefined ? undefined : this.#finished.get(index);
-      if (this.#isInterrupted()) watch.limit = "interrupted";
       if (outcome && watch.limit !== "interrupted") {
         this.skip(key);
         return outcome;

@@ -23,7 +23,6 @@ export async function withQueue<T>(
 ): Promise<{ readonly value: T } | { readonly diagnostic: Diagnostic }> {
   const stopping = new AbortController();
   const { signal } = stopping;
-  // Without a handler, Ctrl-C between two jobs would end the process and leave the other jobs running.
   const unsubscribe = host.onInterrupt(() => stopping.abort());
   const abandoning = new AbortController();
   try {
@@ -35,7 +34,7 @@ export async function withQueue<T>(
       throw new Cancelled(signal.aborted ? "interrupted" : "time");
     }
     try {
-      return { value: await work({ submit: (plan) => new OrderedBatch(queue, plan, () => signal.aborted) }) };
+      return { value: await work({ submit: (plan) => new OrderedBatch(queue, plan) }) };
     } finally {
       await queue.close();
     }

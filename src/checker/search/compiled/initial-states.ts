@@ -22,10 +22,10 @@ export function checkInitialStates<State, Step extends Edge<State>, Label, Failu
   machine: Searchable<State, Step, Label, Failure>,
   engine: Engine<State>,
   findings: Findings<State, Step, Label, Failure>,
-  { show }: SearchOptions,
+  { watch }: SearchOptions,
   offer: (words: Uint32Array, ordinal: number) => void,
 ): InitialStates<State> {
-  const { states, failures } = machine.initial((count) => show?.(`${count} initial states`));
+  const { states, failures } = machine.initial((count) => watch.show(`${count} initial states`));
   const initialKeys = new Set<string>();
   let constrained = 0;
   let failed = 0;

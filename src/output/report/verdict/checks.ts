@@ -4,8 +4,7 @@
  * properties, deadlock and model errors.
  */
 
-import type { RunResult } from "../../../base/support/index.ts";
-import { explainFinding, type Finding, type Verdict } from "../../../checker/counterexample/index.ts";
+import { explainFinding, type Finding, type RunResult, type Verdict } from "../../../checker/counterexample/index.ts";
 import { checksProperty, hasShortestTraces, type Job, type JobResult } from "../../../checker/driver/index.ts";
 import {
   type Checked,

@@ -1,8 +1,7 @@
 /** Converts findings and scenarios to runs for the web UI, with the same content as their text reports. */
 
 import { spanText } from "../../../base/source/index.ts";
-import type { RunResult } from "../../../base/support/index.ts";
-import { explainFinding, type Finding } from "../../../checker/counterexample/index.ts";
+import { explainFinding, type Finding, type RunResult } from "../../../checker/counterexample/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
 import { extentText, type Remark, remarksOf } from "../../report/index.ts";
 import { emptyRun } from "./blank.ts";

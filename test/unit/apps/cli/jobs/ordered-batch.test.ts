@@ -29,7 +29,7 @@ function takeWhenEndingIn(nthPause: number, outcomes: readonly JobOutcome[]) {
       return false;
     },
   };
-  const batch = new OrderedBatch(queue, { shared: {}, jobs: [["only", {}]] }, () => false);
+  const batch = new OrderedBatch(queue, { shared: {}, jobs: [["only", {}]] });
   return batch.take("only", "Counter", watch, (result) => result);
 }
 
