@@ -23,10 +23,9 @@ function takeWhenEndingIn(nthPause: number, outcomes: readonly JobOutcome[]) {
   let pauses = 0;
   const watch = {
     show() {},
-    async pause() {
+    async pauseOrThrow() {
       if (++pauses === nthPause) end();
       await setImmediate();
-      return false;
     },
   };
   const batch = new OrderedBatch(queue, { shared: {}, jobs: [["only", {}]] });
