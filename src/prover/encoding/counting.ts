@@ -164,12 +164,12 @@ function constantSizeAxioms(symbol: FunctionSymbol, item: Shape): readonly Axiom
   ];
 }
 
-/** A set of integers has at most as many items as the range from its least to its greatest, and fewer only by a gap. */
+/** A set of integers has as many items as the range from its least to its greatest, or fewer if it has a gap. */
 function spansItsSize(set: SetValue, size: Term): Term {
   const spans = (low: Term, high: Term) => {
     const [width, isInside] = [plus(minus(high, low), 1), (item: Value) => between(low, expect("term", item), high)];
     const hasGap = someValue(set.item, (item) => and(isInside(item), not(set.has(item))));
-    return and(every(set, isInside), atMost(size, width), or(same(size, width), hasGap));
+    return and(every(set, isInside), atMost(size, width), same(below(size, width), hasGap));
   };
   return some(set, (low) => some(set, (high) => spans(expect("term", low), expect("term", high))));
 }
@@ -234,13 +234,14 @@ function totalAxioms(symbol: FunctionSymbol, item: Shape): readonly Axiom[] {
       const includesEach = and(atMost(zero, total(box)), not(someItem((one) => below(total(box), weight(one)))));
       const exceedsWithAnother = (one: Value) =>
         someItem((other) => and(not(equal(one, other)), below(total(box), plus(weight(one), weight(other)))));
-      const coversAnyTwo = and(includesEach, not(someItem(exceedsWithAnother)));
+      // Pairs of items that have several parts, such as messages, are too many for the solver.
+      const coversAnyTwo = item.kind === "scalar" ? not(someItem(exceedsWithAnother)) : True;
       const isUneven = (one: Value) => someItem((other) => not(same(weight(one), weight(other))));
       const isMultiple = (one: Value) => same(total(box), calculate("*", weight(one), whole!));
       const ofEqualWeights = whole ? someItem((one) => or(isUneven(one), isMultiple(one))) : True;
       return {
         triggers: [[total(box)]],
-        body: and(addsUp(total(box), weight), or(hasNegative, coversAnyTwo), ofEqualWeights),
+        body: and(addsUp(total(box), weight), or(hasNegative, and(includesEach, coversAnyTwo)), ofEqualWeights),
       };
     }),
     axiom([sort, sort], (a, b) => {
@@ -249,7 +250,8 @@ function totalAxioms(symbol: FunctionSymbol, item: Shape): readonly Axiom[] {
         below(total(b), total(a)),
         someItem((one) => below(zero, change(one))),
       );
-      return { triggers: [[total(a), total(b)]], body: and(isMonotonic, addsUp(minus(total(a), total(b)), change)) };
+      const body = or(same(a, b), and(isMonotonic, addsUp(minus(total(a), total(b)), change)));
+      return { triggers: [[total(a), total(b)]], body };
     }),
   ];
 }
