@@ -7,3 +7,4 @@ export { induce } from "./induce.ts";
 export { Instances, keyOf } from "./instances.ts";
 export { actionName, maxWork, Obligations } from "./obligations.ts";
 export * from "./result.ts";
+export { unitsIn } from "./solver.ts";

@@ -29,6 +29,11 @@ const unitsPerCharacter = 10;
 export const standardScript = (assertions: readonly Term[]): string =>
   `(set-logic ALL)\n${smtlibOf(assertions)}\n(check-sat)\n`;
 
+const usedUnits = /\(:rlimit (\d+)\)\s*$/;
+
+/** The resource units that a query has used, according to its output. */
+export const unitsIn = (output: string): number => Number(usedUnits.exec(output)?.[1] ?? 0);
+
 export class Solver {
   readonly #solve: InductionEnvironment["solve"];
   readonly #request: Pick<InductionRequest, "seed" | "effort">;
@@ -40,7 +45,8 @@ export class Solver {
 
   /** Z3 skips a command that it cannot read, and still answers. So anything but the answer is an error. */
   async check(assertions: readonly Term[], effort: Effort): Promise<Answer> {
-    const output = (await this.#solve(this.#script(smtlibOf(assertions), effort))).trim();
+    const script = `${this.#script(smtlibOf(assertions), effort)}(get-info :rlimit)`;
+    const output = (await this.#solve(script)).replace(usedUnits, "").trim();
     if (output === "sat" || output === "unsat" || output === "unknown") return output;
     throw new SolverError(output.split("\n").find((line) => line.includes("(error")) ?? (output || "no answer"));
   }
