@@ -92,6 +92,7 @@ export class Circuit {
     const evaluate = (wire: Wire): boolean => {
       const node = wire >> 1;
       if (values[node] === unknown) {
+        this.#budget.spend("gate value", 1);
         values[node] = this.nodes[node]?.every(evaluate) ? isOn : isOff;
       }
       return (values[node] === isOn) !== ((wire & 1) === 1);

@@ -21,7 +21,7 @@ export class Dependencies {
     const transitions = this.#transitions;
     const first = this.#circuit.groupsOf(wires);
     let [second, third] = [first, first];
-    for (const relation of this.#readingAny(first))
+    for (const relation of this.#readingAny(first).filter(({ law }) => !law))
       for (const { state, isEnabled, place } of transitions.moves) {
         const cells = transitions.cellsIn(state, relation);
         if (cells === transitions.before(relation) || place === "the initial state") continue;

@@ -44,7 +44,14 @@ export class Transitions {
     this.#model = instance;
     this.#circuit = circuit;
     this.#budget = budget;
-    this.#wiring = new Wiring(circuit);
+    const { actions, properties, variables } = instance;
+    const code = allCodeIn([
+      actions,
+      properties.map(({ formula }) => formula),
+      variables.map(({ initial }) => initial.value),
+    ]);
+    const numbers = code.flatMap((one) => (one.kind === "literal" && typeof one.value === "number" ? one.value : []));
+    this.#wiring = new Wiring(circuit, numbers);
     this.#obligations = this.#encode(() => new Obligations(instance));
     const { system, before } = this.#obligations;
     const places = [...instance.actions, "the initial state" as const];

@@ -21,7 +21,7 @@ type Cases = ReadonlyMap<number, Wire>;
 /** The numbers of copies of a message, or of an item in a bag. */
 const counts = { low: 0, high: 2 };
 /**
- * A wider integer takes only its first values. That can hide a counterexample, which the proof for all sizes then
+ * A wider integer takes only some of its values. That can hide a counterexample, which the proof for all sizes then
  * finds.
  */
 const maxInputValues = 24;
@@ -32,6 +32,7 @@ const operations: Readonly<Record<string, ArithmeticOperator>> = { product: "*",
 
 export class Wiring {
   readonly #circuit: Circuit;
+  readonly #landmarks: readonly number[];
   readonly #wires = new Map<Term, Wire>();
   readonly #cases = new Map<Term, Cases>();
   readonly #bounds = new Map<string, Wire>();
@@ -39,7 +40,9 @@ export class Wiring {
   /** The inputs of one function are a group. */
   readonly #groups = new Map<FunctionSymbol, bigint>();
 
-  constructor(circuit: Circuit) {
+  /** `landmarks` are the integers near which the model's behaviour may change. */
+  constructor(circuit: Circuit, landmarks: readonly number[]) {
+    this.#landmarks = landmarks;
     this.#circuit = circuit;
   }
 
@@ -131,12 +134,22 @@ export class Wiring {
   #leaf(symbol: FunctionSymbol): Cases {
     const { low, high } = symbol.sort === Bool ? { low: 0, high: 1 } : (symbol.range ?? counts);
     const group = cached(this.#groups, symbol, () => 1n << BigInt(this.#groups.size));
-    return new Map(
-      this.#circuit
-        .oneOf(Math.max(1, Math.min(maxInputValues, high - low + 1)), group)
-        .map((wire, at) => [low + at, wire]),
-    );
+    const values = valuesIn(low, Math.max(low, high), this.#landmarks);
+    return new Map(this.#circuit.oneOf(values.length, group).map((wire, at) => [values[at]!, wire]));
   }
+}
+
+/** The values of a range that are closest to its ends and to the landmarks in it, in ascending order. */
+function valuesIn(low: number, high: number, landmarks: readonly number[]): readonly number[] {
+  const isInside = (value: number) => low <= value && value <= high;
+  const centres = [low, high, 0, ...landmarks].filter(isInside);
+  const values = new Set<number>();
+  for (let distance = 0; distance < maxInputValues; distance++)
+    for (const centre of centres) values.add(centre + distance).add(centre - distance);
+  return [...values]
+    .filter(isInside)
+    .slice(0, maxInputValues)
+    .sort((a, b) => a - b);
 }
 
 const truthCases = (wire: Wire): Cases =>

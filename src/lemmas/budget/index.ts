@@ -10,19 +10,24 @@ const prices = {
   step: 1000,
   /** Evaluating one cell of a sample. */
   cell: 20,
+  /** Evaluating one quantity of a law in the interpreter. */
+  quantity: 8000,
   /** An operation on a word of a bit set. */
   word: 3,
   /** Creating an atom, or evaluating one in a single state. */
   atom: 150,
   /** A value that the encoder lists. */
   "listed value": 10_000,
+  /** Creating a gate, and evaluating one. */
   gate: 3000,
+  "gate value": 40,
   /** A query of a session, one of Z3's resource units in it, and one input in its answer. */
   query: 1_000_000,
   "query unit": 350,
   input: 30_000,
-  /** A query for all sizes, and one unit of its limit if it fails. */
+  /** A query for all sizes, one character of its text, and one resource unit that it uses. */
   proof: 20_000_000,
+  character: 500,
   "proof unit": 2500,
 };
 
@@ -50,7 +55,7 @@ export class Budget {
   }
 
   /** Runs `work` with another limit. Returns whether it has ended before that. */
-  async within(limit: number, work: () => Promise<void>): Promise<boolean> {
+  async within(limit: number, work: () => Promise<unknown>): Promise<boolean> {
     const outer = this.limit;
     this.limit = limit;
     try {

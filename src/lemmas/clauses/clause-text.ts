@@ -1,7 +1,7 @@
 /** Writes a clause as an implication, such as `∀ p, q ∈ Node: p ∈ q.votes → q.term ≤ p.term`. */
 import { isPartial, sortOf } from "./atoms.ts";
 import { FormulaWriter, isAboutOptions } from "./formula-text.ts";
-import type { Clause, Literal, Term, Variable } from "./formulas.ts";
+import { type Clause, type Literal, lawOf, type Term, type Variable } from "./formulas.ts";
 import type { Names } from "./names.ts";
 
 export interface ClauseText {
@@ -12,7 +12,9 @@ export interface ClauseText {
   readonly conclusions: readonly string[];
 }
 
-export function clauseText({ excluded }: Clause, names: Names): ClauseText {
+export function clauseText(clause: Clause, names: Names): ClauseText {
+  const [{ excluded }, law] = [clause, lawOf(clause)];
+  if (law) return { prefix: "", premises: [], conclusions: [law.text] };
   // `p.term = t → P(t)` reads better as `P(p.term)`.
   const values = new Map<Variable, Term>();
   const literals = excluded.filter((literal) => {

@@ -53,6 +53,9 @@ export interface Clause {
 /** A clause has at most this many variables of one sort, including one that a quorum binds. */
 export const slotsPerSort = 5;
 
+/** Set if the clause states a law. */
+export const lawOf = ({ excluded }: Clause): Relation["law"] => excluded[0]!.atom.relations[0]?.law;
+
 export const weightOf = ({ variables, excluded }: Clause): number =>
   excluded.reduce((sum, { atom }) => sum + 1 + atom.weight / 4, variables.length);
 

@@ -3,6 +3,7 @@
 export { atomsOver, hiddenSortsOf, isExistential, needsQuantifier } from "./atoms.ts";
 export { clauseText } from "./clause-text.ts";
 export * from "./formulas.ts";
+export { nameOfLaw, namesOfClause } from "./lemma-names.ts";
 export { Names } from "./names.ts";
 export * from "./patterns.ts";
 export * from "./relation.ts";

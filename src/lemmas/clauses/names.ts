@@ -31,14 +31,19 @@ export class Names {
     return name;
   }
 
+  /** A name for a variable that a relation binds. Being a word, it differs from those of a clause. */
+  word(wanted: string): string {
+    return freeName(wanted, (one) => this.#visible.has(one));
+  }
+
   /**
    * Returns a function that names the variables of one formula. Each gets one of the `preferred` letters, the initial
-   * of its type, or a letter close to that: `v, w ∈ Value` and `n, m ∈ Number`.
+   * of its type, or a letter close to that: `v, w ∈ Value`, `n, m ∈ Number` and `t ∈ 1..MaxTerm`.
    */
   variables(): (type: { readonly name: string }, preferred?: string) => string {
     const used = new Set(this.#visible);
     return (type, preferred = "") => {
-      const initial = /^[a-z]+$/i.test(type.name) ? type.name[0]!.toLowerCase() : "i";
+      const initial = /^(?:\d+\.\.Max)?([a-z])\w*$/i.exec(type.name)?.[1]?.toLowerCase() ?? "i";
       const near = initial === "n" ? "mkj" : alphabet.slice(alphabet.indexOf(initial) + 1);
       let name = [...preferred, initial, ...near, ...alphabet].find((letter) => !used.has(letter));
       for (let count = 1; !name || used.has(name); count++) name = `${initial}_${count}`;

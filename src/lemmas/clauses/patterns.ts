@@ -23,6 +23,9 @@ export const joined = (parts: readonly Pattern[], format: (texts: string[]) => s
   },
 });
 
+export const about = (subject: Pattern, format: (text: string) => string): Pattern =>
+  joined([subject], ([text]) => format(text!));
+
 /** Each way to take one item from each list. The last changes fastest. */
 export const combinations = <T>(lists: readonly (readonly T[])[]): T[][] =>
   lists.reduce<T[][]>((rows, list) => rows.flatMap((row) => list.map((item) => [...row, item])), [[]]);

@@ -34,6 +34,14 @@ export interface Relation {
   readonly hasQuantifier?: boolean;
   /** Set if it reads a declaration that the search has added to the model. */
   readonly isDerived?: boolean;
+  /** Set for a linear law, which is a whole lemma. `subject` is the name of a field in it. */
+  readonly law?: {
+    readonly text: string;
+    readonly subject: string;
+    readonly isEquality: boolean;
+    /** Whether it is tried before any clause. */
+    readonly isPreferred: boolean;
+  };
 }
 
 /** The relation whose text `format` makes from those of the parts. */

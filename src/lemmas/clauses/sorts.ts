@@ -8,6 +8,7 @@ import {
   type Model,
   type ProcessKind,
   parametersIn,
+  type Size,
   showSize,
   type Type,
 } from "../../language/ir/index.ts";
@@ -79,8 +80,23 @@ export class Sorts {
   of(type: Type): Sort | undefined {
     if (type.kind === "process") return type.kinds.length === 1 ? this.ofProcess(type.kinds[0]!) : undefined;
     if (type.kind === "symmetric") return this.#add(type.name, "member", type, type.ordered);
-    const range = type.kind === "int" && this.#rangeText(type);
-    return range ? this.#add(this.#aliases.get(range) ?? range, "number", type, true) : undefined;
+    const range = type.kind === "int" && this.rangeOf(type);
+    return range ? this.#add(range, "number", type, true) : undefined;
+  }
+
+  /** The name or the bounds of a declared range, however wide it is. */
+  rangeOf(type: Type): string | undefined {
+    const range = this.#rangeText(type);
+    return range && (this.#aliases.get(range) ?? range);
+  }
+
+  /** The lengths of a sequence if `low` is 0, and its positions if it is 1. */
+  upToLengthOf(sequence: Type, low: 0 | 1): Sort | undefined {
+    const high = this.#model.sizes!.boundsOf(sequence)?.high;
+    if (high === undefined) return undefined;
+    const range = `${low}..${showSize(high)}`;
+    const type = itemTypeOf(this.#model, range);
+    return type && this.#add(this.#aliases.get(range) ?? range, "number", type, true, { low, high });
   }
 
   ofProcess(kind: ProcessKind): Sort | undefined {
@@ -92,9 +108,15 @@ export class Sorts {
     return bounds && `${showSize(bounds.low)}..${showSize(bounds.high)}`;
   }
 
-  #add(name: string, kind: Sort["kind"], type: Type, hasOrder: boolean): Sort | undefined {
+  #add(
+    name: string,
+    kind: Sort["kind"],
+    type: Type,
+    hasOrder: boolean,
+    given?: { low: Size; high: Size },
+  ): Sort | undefined {
     const sort = cached(this.#known, name, () => {
-      const bounds = this.#model.sizes!.boundsOf(type.kind === "process" ? type.kinds[0]! : type);
+      const bounds = given ?? this.#model.sizes!.boundsOf(type.kind === "process" ? type.kinds[0]! : type);
       const parameters = [...new Set(parametersIn(bounds?.high ?? 0))].sort();
       const count = cardinality(type);
       const named = itemTypeOf(this.#instance ?? this.#model, name);

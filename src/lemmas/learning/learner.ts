@@ -17,6 +17,8 @@ export interface LearnerOptions {
   readonly samples: Samples;
   readonly budget: Budget;
   isBanned(clause: Clause): boolean;
+  /** Whether all laws come before clauses. */
+  prefersLaws(): boolean;
 }
 
 /** How many earlier counterexamples decide between clauses of the same rank. */
@@ -62,6 +64,25 @@ export class Learner {
   async exclude(state: Snapshot, related: readonly (readonly Relation[])[]): Promise<Clause | undefined> {
     this.#recent.unshift(this.#blockOf(state));
     this.#recent.splice(maxRecent);
+    const isPreferred = ({ law }: Relation) => this.#options.prefersLaws() || law?.isPreferred;
+    return (
+      this.#lawAgainst(this.#recent[0]!, related[0]!.filter(isPreferred)) ??
+      (await this.#clauseAgainst(state, related)) ??
+      this.#lawAgainst(this.#recent[0]!, related.flat())
+    );
+  }
+
+  /** The first of the laws among these relations that is false in the state, and true in all evidence. */
+  #lawAgainst(state: Block, relations: readonly Relation[]): Clause | undefined {
+    const { formulas, isBanned } = this.#options;
+    return relations
+      .filter(({ law }) => law)
+      .map((relation) => formulas.atom({ kind: "holds", relation, operands: [] }))
+      .map((atom): Clause => ({ variables: [], excluded: [{ atom, isTrue: false }] }))
+      .find((clause) => excludes(clause, state) && !isBanned(clause) && !this.#evidence.violationOf(clause));
+  }
+
+  async #clauseAgainst(state: Snapshot, related: readonly (readonly Relation[])[]): Promise<Clause | undefined> {
     const slices = [...new Set(related.map((relations) => this.#sliceOf(relations)))];
     const whole = this.#sliceOf(this.#options.relations);
     const tries = slices.flatMap((slice, width) =>
@@ -101,7 +122,9 @@ export class Learner {
 
   #sliceOf(wanted: readonly Relation[]): Slice {
     const { formulas, quorums, level, relations: all } = this.#options;
-    const relations = wanted.filter(({ hasQuantifier }) => !hasQuantifier || level.existentials === "any");
+    const relations = wanted.filter(
+      ({ law, hasQuantifier }) => !law && (!hasQuantifier || level.existentials === "any"),
+    );
     const key = relations.map((relation) => all.indexOf(relation)).join();
     return cached(
       this.#slices,

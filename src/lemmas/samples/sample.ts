@@ -96,7 +96,7 @@ function tableText({ offsets }: Table): string {
 }
 
 /** A proof is for networks of any capacity, so the samples need more than a search usually has. */
-function forWalks(model: Model, checked: readonly string[]): Model {
+export function forWalks(model: Model, checked: readonly string[]): Model {
   const members = model.processes.reduce((sum, kind) => sum + kind.members.length, 0);
   const networks = model.networks.map((network): Network => {
     const { capacity, each, overflow } = network;

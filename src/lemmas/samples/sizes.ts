@@ -55,6 +55,15 @@ export class Sizes {
     ]);
   }
 
+  /** Sizes in which no parameter, and no product of two, is a linear function of the others. */
+  independent(): readonly Values[] {
+    const start = this.first()[0]!;
+    const grown = (by: (name: string) => number) => this.#instances.closest((name) => start.get(name)! + by(name));
+    const each = [...start.keys()].map((one) => grown((name) => (name === one ? 1 : 0)));
+    const uneven = grown((name) => 2 - ([...start.keys()].indexOf(name) % 2));
+    return distinct([start, ...each, grown(() => 1), uneven]);
+  }
+
   /** Where to look for a counterexample to lemmas about these sorts, cheapest first. Other types stay small. */
   further(sorts: readonly Sort[]): readonly Values[] {
     const own = sorts.flatMap(({ parameters }) => parameters);
@@ -89,6 +98,10 @@ export class Sizes {
         return mayGrow(name) ? Math.max(Math.min(1, start), start + (isCount ? members : numbers)) : start;
       }),
     );
-    return [...new Map(sizes.map((one) => [keyOf(one), one])).values()];
+    return distinct(sizes);
   }
 }
+
+const distinct = (sizes: readonly Values[]): readonly Values[] => [
+  ...new Map(sizes.map((one) => [keyOf(one), one])).values(),
+];

@@ -1,8 +1,8 @@
 /** Writes the lemmas that some goals need as declarations. Clauses with the same premises become one lemma. */
 import { cached } from "../../base/support/index.ts";
-import type { Lemmas } from "../../prover/index.ts";
+import { freeName, type Lemmas } from "../../prover/index.ts";
 import type { Statement } from "../bounded/index.ts";
-import { type Clause, clauseText } from "../clauses/index.ts";
+import { type Clause, clauseText, lawOf, nameOfLaw, namesOfClause } from "../clauses/index.ts";
 import { dearestFirst, type Supports } from "./supports.ts";
 import type { Workspace } from "./workspace.ts";
 
@@ -19,12 +19,12 @@ interface Group {
   readonly conclusions: (readonly string[])[];
 }
 
-/** The lemmas are named by `stem` and a number. */
+/** The name of each lemma starts with `stem`. */
 export function declarationsOf(
   goals: readonly Statement[],
   supports: Supports,
   { histories, names }: Workspace,
-  stem = "Lemma",
+  stem = "",
 ): Declarations {
   const needed = supports.neededBy(goals);
   const clauses = dearestFirst(needed)
@@ -39,11 +39,12 @@ export function declarationsOf(
     group.conclusions.push(conclusions);
   }
   const lemmas = new Map<string, Group>();
-  let count = 0;
+  const isTaken = (name: string) => names.isTaken(name) || lemmas.has(name);
   for (const group of groups.values()) {
-    do count++;
-    while (names.isTaken(`${stem}${count}`));
-    lemmas.set(`${stem}${count}`, group);
+    const law = lawOf(group.clauses[0]!);
+    const own = law ? [nameOfLaw(law)] : namesOfClause(clauseText(group.clauses[0]!, names));
+    const wanted = own.map((name) => stem + name);
+    lemmas.set(wanted.find((name) => !isTaken(name)) ?? freeName(wanted[0]!, isTaken), group);
   }
   /** The names that these statements use, in the order of the text. */
   const usedBy = (statements: readonly Statement[]) => {
@@ -71,6 +72,6 @@ function conclusionText({ conclusions }: Group): string {
   if (conclusions.length > 1)
     return conclusions.map((parts) => (parts.length > 1 ? `(${parts.join(" ∨ ")})` : parts[0])).join(" ∧ ");
   const parts = conclusions[0]!;
-  // An existential that is the whole conclusion needs no parentheses.
-  return parts.length === 1 && parts[0]!.startsWith("(∃") ? parts[0]!.slice(1, -1) : parts.join(" ∨ ");
+  // A quantifier that is the whole conclusion needs no parentheses.
+  return parts.length === 1 && /^\([∃∀]/.test(parts[0]!) ? parts[0]!.slice(1, -1) : parts.join(" ∨ ");
 }

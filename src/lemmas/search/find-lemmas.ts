@@ -26,18 +26,27 @@ export const findLemmas: LemmaSearch = (request, environment) =>
       environment.show(`${count} candidates, ${used}% of the budget`);
     };
     let states = 0;
+    let leftOut: readonly string[] = [];
     let search: Search | undefined;
     const result = (end: LemmaSearchResult["end"]): LemmaSearchResult => {
       const { lemmas, guess, suspects = [] } = search ?? {};
-      return { end, states, suspects, lemmas, guess };
+      return { end, states, suspects, lemmas, guess, leftOut };
     };
-    try {
+    const attempt = async (hasDetails: boolean): Promise<LemmaSearchResult> => {
       environment.show("sampling states");
-      const workspace = await prepare(request, goals, budget);
+      const workspace = await prepare(request, goals, budget, hasDetails);
       states = workspace.samples.blocks.reduce((sum, block) => sum + block.states.length, 0);
+      leftOut = workspace.leftOut;
       const scopes = new Scopes({ ...workspace, seed, openSession });
       search = new Search(request, workspace, scopes, new GeneralProof(request, environment, budget), onProgress);
       return result(await search.run(goals));
+    };
+    try {
+      // A detail may be too large to encode, although the proof does not need it.
+      return await attempt(true).catch((problem) => {
+        if (problem instanceof Unsupported) return attempt(false);
+        throw problem;
+      });
     } catch (problem) {
       if (problem instanceof BudgetSpent) return result("budget");
       if (problem instanceof SampledViolation) return { ...result("violation"), suspects: [problem.values] };

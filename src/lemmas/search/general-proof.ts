@@ -4,9 +4,12 @@
  */
 import { Unsupported } from "../../prover/encoding/index.ts";
 import type { LemmaSearchEnvironment, LemmaSearchRequest } from "../../prover/index.ts";
-import { definednessOf, type InductionEnvironment, induce } from "../../prover/induction/index.ts";
-import type { Budget } from "../budget/index.ts";
+import { definednessOf, type InductionEnvironment, induce, unitsIn } from "../../prover/induction/index.ts";
+import { type Budget, BudgetSpent } from "../budget/index.ts";
 import type { Declarations } from "./declarations.ts";
+
+/** How far a proof that has started may go beyond the limit of the budget, in seconds. */
+const graceSeconds = 12;
 
 /** Ends the induction at its first failure. */
 export class ProofFailure extends Error {
@@ -24,7 +27,7 @@ export class GeneralProof {
   readonly #request: LemmaSearchRequest;
   readonly #environment: LemmaSearchEnvironment;
   readonly #budget: Budget;
-  /** The solver answers these from its cache, so they cost nothing. */
+  /** The solver answers these from its cache, so only their text costs anything. */
   readonly #solved = new Set<string>();
 
   constructor(request: LemmaSearchRequest, environment: LemmaSearchEnvironment, budget: Budget) {
@@ -59,15 +62,15 @@ export class GeneralProof {
     }
   }
 
-  /** The budget is not checked here, so that a proof that has started can succeed. */
   async #solve(script: string): Promise<string> {
+    const budget = this.#budget;
+    budget.spend("character", script.length);
+    if (this.#solved.has(script)) return this.#environment.solve(script);
+    if (budget.spent > budget.limit + graceSeconds) throw new BudgetSpent();
     const output = await this.#environment.solve(script);
-    if (this.#solved.has(script)) return output;
     this.#solved.add(script);
-    this.#budget.spend("proof", 1);
-    // Without MBQI, a query that has no proof usually ends long before its limit.
-    const limit = Number(/:rlimit (\d+)/.exec(script)![1]) / (script.includes("mbqi false") ? 3 : 1);
-    if (!output.startsWith("unsat")) this.#budget.spend("proof unit", limit);
+    budget.spend("proof", 1);
+    budget.spend("proof unit", unitsIn(output));
     return output;
   }
 }

@@ -55,7 +55,9 @@ export class Search {
       .filter(({ name, kind }) => kind === "lemma" || available.includes(name))
       .filter(({ name }) => !request.claims.some((claim) => claim.name === name));
     const isBanned = (clause: Clause) => this.#banned.has(keyOfClause(clause));
-    this.#strengthening = new Strengthening(workspace, this.#candidates, { spare, isBanned, onProgress });
+    // Clauses that suffice only at small sizes often stand in for a law.
+    const prefersLaws = () => this.#banned.size > 0;
+    this.#strengthening = new Strengthening(workspace, this.#candidates, { spare, isBanned, prefersLaws, onProgress });
   }
 
   /** `found`: all goals are proved. */
@@ -71,7 +73,7 @@ export class Search {
       // The prover's longer attempts take a good part of the budget, so each level gets them only once.
       const { found, goals: covered = [] } = this.#undecided ?? {};
       if (found && covered.length > this.#proved.length && budget.spent < budget.limit)
-        await this.#prove(found, covered, false);
+        await budget.within(budget.limit, () => this.#prove(found, covered, false));
       this.#undecided = undefined;
       if (this.#proved.length === usable.length) return usable.length === goals.length ? "found" : "exhausted";
     }
@@ -119,7 +121,7 @@ export class Search {
 
   /** Its lemmas have other names than the proved ones, beside which a report shows them. */
   #guessOf(goals: readonly string[], found: Declarations, { claim, step }: ProofFailure): Guess {
-    const { declarations, clauses } = declarationsOf(goals, this.#candidates.supports, this.#workspace, "Guess");
+    const { declarations, clauses } = declarationsOf(goals, this.#candidates.supports, this.#workspace, "Maybe");
     const renamed = [...clauses.keys()][[...found.clauses.keys()].indexOf(claim)];
     return { declarations, sizes: this.#scopes.required.map(({ values }) => values), claim: renamed ?? claim, step };
   }

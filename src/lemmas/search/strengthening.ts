@@ -17,6 +17,7 @@ interface Options {
    */
   readonly spare: readonly Claim[];
   isBanned(clause: Clause): boolean;
+  prefersLaws(): boolean;
   onProgress(candidates: number): void;
 }
 
@@ -37,7 +38,7 @@ export class Strengthening {
 
   /** Keeps the candidates, but forgets the states that the last level could not exclude. */
   startLevel(level: Level): void {
-    this.#learner = new Learner({ ...this.#workspace, level, isBanned: this.#options.isBanned });
+    this.#learner = new Learner({ ...this.#workspace, ...this.#options, level });
     this.#spare = new Set(this.#options.spare);
   }
 

@@ -11,12 +11,12 @@ import {
   type Type,
 } from "../../language/ir/index.ts";
 import {
-  condition,
   formulaOf,
   hole,
   joined,
   type Pattern,
   type Relation,
+  relationOf,
   type Sort,
   type Sorts,
 } from "../clauses/index.ts";
@@ -72,31 +72,53 @@ export function relationsOfIndices({ actions }: Model, sorts: Sorts, ranges: rea
 
 const readsState = ({ kind }: Code): boolean => kind === "read" || kind === "sent";
 
-/** Comparisons such as `2 * len(p.votes) > Nodes` and `next < Max`, which the other atoms cannot express. */
+/**
+ * Comparisons that the other atoms cannot express, such as `2 * len(p.votes) > Nodes`, `next < Max`, and a property's
+ * `waiting ≠ Worker`.
+ */
 export function relationsOfComparisons({ actions, properties, sizes }: Model, sorts: Sorts): readonly Relation[] {
   const calculates = (code: Code) =>
     code.kind === "arithmetic" ||
     code.kind === "aggregate" ||
     (code.kind === "builtin" && code.name === "len") ||
     (code.kind === "literal" && typeof code.value === "number" && (code.value > 1 || !!sizes!.ofLiteral(code)));
+  const claimed = allCodeIn(properties.map(({ formula }) => formula));
+  const isFull = (comparison: Expr) => partsOf(comparison).some(({ kind }) => kind === "domain");
   const roots = [
     ...actions.map((action) => ({ process: action.process, code: allCodeIn([action.guard, action.body]) })),
-    ...properties.map(({ formula }) => ({ process: undefined, code: allCodeIn(formula) })),
+    { process: undefined, code: claimed },
   ];
   const found = roots.flatMap(({ process, code }) =>
     code.flatMap((one) => {
-      if (one.kind !== "compare" || one.left.type.kind !== "int" || canFail(one)) return [];
+      if (one.kind !== "compare" || canFail(one)) return [];
       const parts = allCodeIn(one);
-      if (!parts.some(calculates) || !parts.some(readsState) || parts.some(({ kind }) => kind === "old")) return [];
+      const isNew = one.left.type.kind === "int" ? parts.some(calculates) : claimed.includes(one) && isFull(one);
+      if (!isNew || !parts.some(readsState) || parts.some(({ kind }) => kind === "old")) return [];
       const owner = ownerOf(process, sorts);
       const pattern = owner && patternOf(one, owner, sorts);
-      return pattern && pattern.sorts.length <= maxHoles ? [condition(pattern, "case")] : [];
+      return pattern && pattern.sorts.length <= maxHoles
+        ? [relationOf("case", [pattern], ([text], isTrue) => (isTrue ? text! : negationOf(text!)))]
+        : [];
     }),
   );
   return [...new Map(found.map((relation) => [formulaOf(relation), relation])).values()];
 }
 
 const maxHoles = 3;
+
+export const opposites: Readonly<Record<string, string>> = {
+  "=": "≠",
+  "≠": "=",
+  "<": "≥",
+  "≥": "<",
+  ">": "≤",
+  "≤": ">",
+};
+
+function negationOf(comparison: string): string {
+  const operators = `${comparison.match(/[!=≠<≥>≤]/g)}`;
+  return opposites[operators] ? comparison.replace(operators, opposites[operators]) : `¬(${comparison})`;
+}
 
 /** The text of an expression, with holes for `self` and for its free locals. Undefined if one of those has no sort. */
 function patternOf(whole: Expr, owner: Pattern, sorts: Sorts): Pattern | undefined {

@@ -1,9 +1,12 @@
 /** Collects the relations of a model. */
 import type { Model } from "../../language/ir/index.ts";
-import { closedFormulaOf, lowered, type Relation, type Sorts } from "../clauses/index.ts";
+import { closedFormulaOf, lowered, type Names, type Relation, type Sorts } from "../clauses/index.ts";
 import { relationsOfComparisons, relationsOfDefines, relationsOfIndices } from "./code.ts";
 import { relationsOfMessage } from "./messages.ts";
+import type { Place } from "./places.ts";
+import { relationsOfSequences } from "./sequences.ts";
 import { relationsOfVariable } from "./variables.ts";
+import { relationsOfWideIntegers } from "./wide-integers.ts";
 
 /** A relation with more arguments has too many tuples. */
 const maxArity = 6;
@@ -23,5 +26,14 @@ export function relationsOf(model: Model, sorts: Sorts): readonly Relation[] {
     ...relationsOfDefines(model, sorts),
     ...relationsOfIndices(model, sorts, [...ranges]),
     ...relationsOfComparisons(model, sorts),
-  ].filter((relation) => relation.sorts.length <= maxArity && lowered(model, closedFormulaOf(relation)));
+  ].filter((relation) => isUsable(relation, model));
 }
+
+/** The further relations of the sequences and wide integers among these places. */
+export const detailsOf = (places: readonly Place[], model: Model, sorts: Sorts, names: Names): readonly Relation[] =>
+  [...relationsOfSequences(places, sorts), ...relationsOfWideIntegers(places, model, sorts, names)].filter((relation) =>
+    isUsable(relation, model),
+  );
+
+const isUsable = (relation: Relation, model: Model): boolean =>
+  relation.sorts.length <= maxArity && !!lowered(model, closedFormulaOf(relation));

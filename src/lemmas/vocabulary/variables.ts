@@ -1,6 +1,7 @@
 /** Describes the values of a model's variables as relations. */
 import type { ProcessKind, Type, Variable } from "../../language/ir/index.ts";
 import {
+  about,
   condition,
   fixed,
   hole,
@@ -22,7 +23,6 @@ export const ownerOf = (kind: ProcessKind | undefined, sorts: Sorts): Pattern | 
 export const qualified = (owner: string, name: string): string => (owner ? `${owner}.${name}` : name);
 
 export function relationsOfVariable({ name, process, type, role }: Variable, sorts: Sorts): readonly Relation[] {
-  const about = (subject: Pattern, format: (text: string) => string) => joined([subject], ([text]) => format(text!));
   if (role === "byzantine" && type.kind === "set")
     return patternsOf(type.item, sorts).map((one) => condition(about(one, (text) => `byzantine(${text})`)));
   const owner = ownerOf(process, sorts);

@@ -35,6 +35,13 @@ export function lemmaSections({ lemmaSearch, verdict }: ProofSummary, { width, p
 const indented = (declarations: string, width: number): string =>
   formatDeclarations(declarations, width - 2).replace(/^(?=.)/gm, "  ");
 
+/** Why the search has not completed the proof. */
+export function lemmaEndTexts({ lemmaSearch }: ProofSummary): string[] {
+  const { reason, leftOut = [] } = lemmaSearch ?? {};
+  if (reason === undefined) return [];
+  return [`the search ended without a proof: ${reason}`, ...leftOut.map((part) => `it left out ${part}`)];
+}
+
 /** What to do after the search. */
 export function lemmaHints({ lemmaSearch, verdict, limit }: ProofSummary, options: LemmaTextOptions): string[] {
   if (!lemmaSearch) return [];
@@ -51,6 +58,7 @@ export function lemmaHints({ lemmaSearch, verdict, limit }: ProofSummary, option
     case "violation":
       return [`a claim is probably false; look for the run with \`check\` at these sizes, or try another ${seed}`];
     case "exhausted":
+      if (lemmaSearch.leftOut) return ["write a lemma, perhaps about what the search left out; it then builds on that"];
       return [`write a lemma, which the search then builds on, or try another ${seed}`];
     default:
       return [`try ${effort} or another ${seed}, or write a lemma, which the search then builds on`];

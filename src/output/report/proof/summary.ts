@@ -40,6 +40,8 @@ export interface ProofLemmaSearch {
   readonly end: "found" | "exhausted" | "budget" | "violation" | "unsupported" | "stopped";
   /** Why it has not completed the proof. */
   readonly reason?: string;
+  /** If it is exhausted or has used up its budget: the parts of the state that its lemmas cannot mention. */
+  readonly leftOut?: readonly string[];
   /** The number of sampled states. */
   readonly states: number;
   /** The names of the lemmas that it found and that are proved. They are in `claims` too. */
@@ -125,7 +127,7 @@ export function summaryOf(result: ProofResult): ProofSummary {
 }
 
 function lemmaSearchOf({ lemmaSearch, induction, limit }: ProofResult): ProofLemmaSearch {
-  const { end, obstacle = "this model", failure, suspects, states, variant, file, guess } = lemmaSearch!;
+  const { end, obstacle = "this model", failure, suspects, states, variant, file, guess, leftOut = [] } = lemmaSearch!;
   const ending = {
     found: failure ? undefined : "the lemmas that it found do not prove every claim",
     exhausted: "no lemma within its limits excludes the state before a failing step",
@@ -138,6 +140,7 @@ function lemmaSearchOf({ lemmaSearch, induction, limit }: ProofResult): ProofLem
   return {
     end,
     ...(isOpen && { reason: [ending ?? [], failure ?? []].flat().join("; ") }),
+    ...(isOpen && (end === "exhausted" || end === "budget") && leftOut.length > 0 && { leftOut }),
     states,
     lemmas: variant?.lemmas ?? [],
     declarations: variant?.declarations ?? "",

@@ -9,7 +9,7 @@ import { labelled } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
 import { limitTexts } from "../verdict/verdict-line.ts";
 import { failureText } from "./failures.ts";
-import { type LemmaTextOptions, lemmaHints, lemmaSections } from "./lemmas.ts";
+import { type LemmaTextOptions, lemmaEndTexts, lemmaHints, lemmaSections } from "./lemmas.ts";
 import type { ProofScope } from "./scope.ts";
 import { nothingToProve, type ProofClaim, type ProofSummary, sizeText } from "./summary.ts";
 
@@ -37,7 +37,6 @@ export function proofText(
   const section = (label: string, texts: readonly string[]) =>
     texts.flatMap((text, at) => labelled(at === 0 ? label : "", text, width, paint.faint));
   const proved = summary.claims.filter(({ status }) => status === "proved");
-  const { reason } = summary.lemmaSearch ?? {};
   const notes = [
     ...(proved.length > 0 ? summary.scope.exemptions : []).map((text) => ({ text, style: "warning" as const })),
     ...noteTexts(result, summary).map((text) => ({ text, style: "faint" as const })),
@@ -47,7 +46,7 @@ export function proofText(
     ...lemmaSections(summary, options),
     ...headline(result, summary, verdictMark(checks, paint), options),
     ...section("open", violation ? [] : openTexts(result, summary)),
-    ...section("lemmas", reason === undefined ? [] : [`the search ended without a proof: ${reason}`]),
+    ...section("lemmas", lemmaEndTexts(summary)),
     ...(proved.length === 0
       ? []
       : [

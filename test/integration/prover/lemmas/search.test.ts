@@ -53,7 +53,7 @@ invariant Exclusive: ∀ p, q ∈ Node: p ≠ q → p.used ∩ q.used = {}`);
   it("completes a handwritten lemma whose `using` is too short", async () => {
     const once = "∀ n ∈ Node, v, w ∈ Value: (n, v) ∈ votes ∧ (n, w) ∈ votes → v = w";
     const { exit, lemmaSearch } = await search(`${consensus}lemma Trivial: True\nlemma Once using Trivial: ${once}`);
-    expect([exit, lemmaSearch?.variant]).toEqual([0, expect.stringMatching(/proves Once using Lemma\d/)]);
+    expect([exit, lemmaSearch?.variant]).toEqual([0, expect.stringMatching(/proves Once using InVotedIfInVotes/)]);
   });
 
   it("ignores a wide counter, also in a message", async () => {
@@ -93,9 +93,9 @@ invariant OneVote: ∀ p, q, r ∈ Node, t ∈ Term: (r, t) ∈ p.votes ∧ (r, 
 });
 
 describe("a failure", () => {
-  it("still proves the other goal", async () => {
+  it("still proves the other goal, and names what the search left out", async () => {
     // `NotLast` needs a lemma about remainders.
-    const { exit, statuses } = await search(`model Steps
+    const { exit, statuses, lemmaSearch, text } = await search(`model Steps
 param Workers = 2
 state free: Bool = True
 state count: 0..101 = 0
@@ -108,6 +108,8 @@ process Worker as w[1..Workers] {
 invariant Exclusive: ∀ p, q ∈ Worker: p.busy ∧ q.busy → p = q
 invariant NotLast: count ≠ 101`);
     expect([exit, statuses]).toMatchObject([3, { Exclusive: "proved", NotLast: "not inductive" }]);
+    expect(lemmaSearch?.leftOut).toEqual(["the exact value of `count`"]);
+    expect(text).toContain("it left out the exact value of `count`");
   });
 
   it("says that the budget is used up", async () => {
