@@ -152,13 +152,15 @@ export function timeSteps({ world, acts }: Environment, state: State, notes: Not
       .flatMap((kind) => kind.timers.map(({ name }) => `${member}.${name}`))
       .filter((name) => typeof state.at[name] === "number" && (state.at[name] as number) > 0);
   const running = allMembers(world.kinds).filter((member) => timers(member).length > 0);
-  if (running.length === 0 || isHurried(acts, state, notes)) return [];
+  const drift = world.faults.find(({ kind }) => kind === "drift");
+  // `drift` asks for urgent actions even if no timer is running.
+  if ((running.length > 0 || drift) && isHurried(acts, state, notes)) return [];
+  if (running.length === 0) return [];
   const passed = (from: State, late: readonly string[]) =>
     running
       .filter((member) => !late.includes(member))
       .flatMap(timers)
       .reduce((to, name) => having(to, name, (state.at[name] as number) - 1), from);
-  const drift = world.faults.find(({ kind }) => kind === "drift");
   const late = drift
     ? subsetsOf(running.filter((member) => allMembers(drift.of).includes(member))).filter(
         ({ length }) => length > 0 && length <= (drift.atOnce ?? length),
@@ -173,9 +175,14 @@ export function timeSteps({ world, acts }: Environment, state: State, notes: Not
   ];
 }
 
-/** Whether time cannot pass. If an urgent action only fails, so does `tick`. */
+/** Throws `Undecided` if all steps fail. That is a model error, which the reference's expressions cannot have. */
+export function someCompletes(steps: readonly Step[]): boolean {
+  if (steps.length > 0 && steps.every(({ kind }) => kind === "failed")) throw new Undecided();
+  return steps.length > 0;
+}
+
 export const isHurried = (acts: readonly Act[], state: State, notes: Notes): boolean =>
-  acts.some((act) => act.on && act.isUrgent && trying(act, state, notes).length > 0);
+  someCompletes(acts.flatMap((act) => (act.on && act.isUrgent ? trying(act, state, notes) : [])));
 
 /**
  * The steps of an action, for evaluating `enabled` or urgency. Throws `Undecided` if they depend on an iteration order.

@@ -20,13 +20,13 @@ import {
 } from "./declarations.ts";
 import { define, procedure } from "./definitions.ts";
 import { truth } from "./expressions.ts";
-import { type Environment, faultSteps, isHurried, timeSteps, trying } from "./faults.ts";
+import { type Environment, faultSteps, isHurried, someCompletes, timeSteps, trying } from "./faults.ts";
 import { withHandshakes } from "./handshakes.ts";
 import { read } from "./reads.ts";
 import { type RoundHandler, roundAct, roundHandlers } from "./rounds.ts";
 import { sending } from "./sending.ts";
 import { allStarts, declareGuardedStart, declareStarts, restored, type Starts } from "./starts.ts";
-import { type Expr, envIn, having, type Notes, type Run, type State, Undecided, type Value } from "./state.ts";
+import { type Expr, envIn, having, type Notes, type Run, type State, type Value } from "./state.ts";
 import { block, braced, change, doing, type Statement, textOf, timing } from "./statements.ts";
 import { valuesOf, write } from "./types.ts";
 import {
@@ -106,9 +106,7 @@ export function makeTwin(dice: Dice, style: ModelStyle): Twin {
     const steps = acts
       .flatMap((act) => (act.on && act.name === name ? trying(act, state, notes) : []))
       .filter(({ label }) => self === undefined || label.self === self);
-    // That is a model error, which the reference's expressions cannot have.
-    if (steps.length > 0 && steps.every(({ kind }) => kind === "failed")) throw new Undecided();
-    return steps.length > 0;
+    return someCompletes(steps);
   };
   const lines = () => [
     ...world.constants.map(({ text }) => `param ${text} = 7`),
