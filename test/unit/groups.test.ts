@@ -1,11 +1,16 @@
 /** Checks `turbo.jsonc` against the files of this repository. It is a unit test, so that it always runs. */
 import { readdirSync } from "node:fs";
-import { expect, it } from "vitest";
+import { expect, test } from "vitest";
 import { budgets } from "../groups/budgets.js";
 import { describeTasks, hasLargeCases } from "../groups/inputs.js";
 import { tierFolders } from "../tiers.ts";
 
-const [groups, subjects] = ["group", "large"].map((kind) => describeTasks(kind).flatMap(({ parts }) => parts));
+// The groups, and the code that lists their inputs, need a POSIX system.
+const hasGroups = process.platform !== "win32";
+const it = test.runIf(hasGroups);
+const [groups, subjects] = hasGroups
+  ? ["group", "large"].map((kind) => describeTasks(kind).flatMap(({ parts }) => parts))
+  : [];
 
 const files = tierFolders.integration
   .flatMap((folder) =>

@@ -171,7 +171,9 @@ describe("a folder", () => {
     log.append({ record: { n: 7 }, events: [] });
     log.sync();
     log.close();
-    expect(numbersOf(opened(openFile(file)))).toEqual([7]);
+    const reopened = opened(openFile(file));
+    expect(numbersOf(reopened)).toEqual([7]);
+    reopened.close();
   });
 
   it("is used by at most one live process", () => {
