@@ -11,10 +11,10 @@ permissions:
 jobs:
   shard:
     runs-on: ubuntu-latest
-    # ci.yml explains the image and its options.
+    # ci.yml explains the image and `--init`. `.ci/in-wine` needs privileges to create its namespaces.
     container:
       image: node:20.19-bookworm
-      options: --init
+      options: --init --privileged
     strategy:
       fail-fast: false
       matrix:
@@ -23,6 +23,8 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - run: .ci/install-programs
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .ci/install-wine
       - run: npm ci
       - run: npm run test:install
       # Each run chooses a fresh seed and prints it.
