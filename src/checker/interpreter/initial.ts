@@ -14,7 +14,7 @@ import {
 import { itemsOf } from "./expressions/bind.ts";
 import { requireFit, store } from "./expressions/checked.ts";
 import { type Evaluator, evaluate, holds, Scope } from "./expressions/scope.ts";
-import { type Choices, forEachBranch } from "./states/choices.ts";
+import { Choices, forEachBranch } from "./states/choices.ts";
 import { attempt, ModelFailure } from "./states/failure.ts";
 import { Branch, StoredState } from "./states/state.ts";
 import type { Failure, State } from "./states/steps.ts";
@@ -30,19 +30,18 @@ export function initialStates(
   return enumerate(evaluator, true, onProgress);
 }
 
-type Chooser = Pick<Choices, "among" | "fresh">;
-
 /** Tries the one candidate whose values `choose` selects. */
 export function chosenInitialState(
   evaluator: Evaluator,
   choose: (count: number) => number,
 ): ReturnType<typeof initialStates> {
-  const among = <T>(list: () => readonly T[]): T | undefined => {
+  const choices = new Choices();
+  choices.among = (list) => {
     const items = list();
     return items[choose(items.length)];
   };
   const filters = earlyFilters(evaluator.universe.model, true);
-  const result = attempt(() => buildInitialState(evaluator, { among, fresh: true }, filters, new RejectionTracker()));
+  const result = attempt(() => buildInitialState(evaluator, choices, filters, new RejectionTracker()));
   if ("failure" in result) return { states: [], failures: [result.failure] };
   return { states: result.value ? [result.value] : [], failures: [] };
 }
@@ -206,7 +205,7 @@ class RejectionTracker {
  */
 function buildInitialState(
   evaluator: Evaluator,
-  choices: Chooser,
+  choices: Choices,
   filters: ReadonlyMap<number, readonly Filter[]>,
   rejections: RejectionTracker,
 ): State | undefined {
@@ -245,7 +244,7 @@ function buildInitialState(
   return undefined;
 }
 
-function initialValue({ name, type, initial }: Variable, scope: Scope, choices: Chooser): Value | undefined {
+function initialValue({ name, type, initial }: Variable, scope: Scope, choices: Choices): Value | undefined {
   const { mode, value: expr } = initial;
   if (mode === "value") return expr.kind === "checked" ? store(expr, name, scope) : evaluate(expr, scope);
   const item = choices.among(() => itemsOf(expr, scope));
