@@ -22,6 +22,7 @@ export function namesOfClause({ prefix, premises, conclusions }: ClauseText): re
   const relation = conclusions[0]!.includes("=") ? "Unique" : conclusions[0]!.includes("≠") ? "Distinct" : "Ordered";
   return [1, 2].map((count) => {
     const [premise, conclusion] = [given.slice(0, count).join("And"), said.slice(0, count).join("Or")];
+    if (premise && conclusion.endsWith(premise)) return conclusion === premise ? `Consistent${premise}` : conclusion;
     // A conclusion about a variable of the premise has that premise as its subject: `VoteAtMostTerm`.
     if (/^(Matches|DiffersFrom|Below|AtMost|Above|AtLeast)\p{Lu}/u.test(conclusion)) return premise + conclusion;
     return conclusion
@@ -51,6 +52,7 @@ function phraseOf(formula: string, bound: ReadonlySet<string>, isPremise: boolea
   const [a, b] = [noun(left), noun(right)];
   if (!operator) return `${not}${a}`;
   if (/[∈∉a-z]/.test(operator)) return `${not}${operator === "is" ? "" : operator === "at" ? "At" : "In"}${b}`;
+  if (!a && right === "0" && not) return "NonZero";
   if (/^(None|\{\}|\[\]|0)\)?$/.test(right) && "=≠≤>".includes(operator))
     return `${(operator === ">") !== !!not ? "Has" : "No"}${noun(left.replace(/^len\(/, ""))}`;
   if (right.includes("[..")) return `${a}Is${not}Prefix`;
@@ -66,7 +68,7 @@ function phraseOf(formula: string, bound: ReadonlySet<string>, isPremise: boolea
 
 /** The last field that a term mentions: `Term` for `p.log[i].term`, and `LogLength` for `len(p.log)`. */
 function nounOf(term: string, bound: ReadonlySet<string>): string {
-  const words = term.replace(/\[[^\]]*\]|\.value\b|\bSome\b/g, "").match(/[\p{L}_][\p{L}\w]*/gu) ?? [];
+  const words = term.replace(/\[[^\]]*\]|(?<!\b\w)\.value\b|\bSome\b/g, "").match(/[\p{L}_][\p{L}\w]*/gu) ?? [];
   const word = words.findLast(
     (one) => !bound.has(one) && (one.length > 1 || one === words[0] || term.includes(`.${one}`)),
   );
