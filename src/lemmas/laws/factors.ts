@@ -57,15 +57,15 @@ function factorsOfPlace(
 }
 
 export const calculates = (code: Code): boolean =>
-  code.kind === "arithmetic" ||
-  code.kind === "aggregate" ||
-  (code.kind === "builtin" && (code.name === "len" || code.name === "sum"));
+  code.kind === "arithmetic" || code.kind === "aggregate" || (code.kind === "builtin" && code.name === "sum");
+
+const counts = (code: Code): boolean => calculates(code) || (code.kind === "builtin" && code.name === "len");
 
 /** The variables with which the model calculates, or that can overflow. Clauses suffice for the others. */
 export function countersOf({ actions, properties }: Model, places: readonly Place[]): ReadonlySet<Variable> {
   const used = allCodeIn([actions, properties.map(({ formula }) => formula)]).flatMap((code) => {
-    if (code.kind === "assign") return allCodeIn(code.value).some(calculates) ? code.place.root.variable : [];
-    return calculates(code) ? allCodeIn(code).flatMap((part) => (part.kind === "read" ? part.variable : [])) : [];
+    if (code.kind === "assign") return allCodeIn(code.value).some(counts) ? code.place.root.variable : [];
+    return counts(code) ? allCodeIn(code).flatMap((part) => (part.kind === "read" ? part.variable : [])) : [];
   });
   const counted = places.filter(({ variable, type }) => used.includes(variable) || ("max" in type && type.max));
   return new Set(counted.map(({ variable }) => variable));

@@ -32,12 +32,12 @@ export async function lawsOf(
 ): Promise<readonly Relation[]> {
   const { model } = request.job;
   const counters: ReadonlySet<Variable | Message | undefined> = countersOf(model, detailed);
-  if (counters.size === 0) return [];
-  const families = familiesOf(model, factorsOf(model, places, sorts), sorts, names);
-  const measurements = await measure(families, request);
-  // The solver proves clauses faster, so a law comes first only for a claim that calculates too.
+  // A law comes before clauses, and is worth measuring in a large model, only for a claim that calculates too.
   const claims = model.properties.filter(({ name }) => request.checked.includes(name));
   const isClaimNumeric = allCodeIn(claims.map(({ formula }) => formula)).some(calculates);
+  if (counters.size === 0 || (detailed.length < places.length && !isClaimNumeric)) return [];
+  const families = familiesOf(model, factorsOf(model, places, sorts), sorts, names);
+  const measurements = await measure(families, request);
   // A proof lets such a network drop any message, which a run seldom does.
   const isLossy = ({ quantity: { source } }: Summand) =>
     !!source && "network" in source && model.networks[source.network]!.overflow === "drop";
