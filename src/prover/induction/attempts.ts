@@ -24,6 +24,10 @@ export interface Usable {
 /** The hypotheses under which an obligation holds. */
 export type Proof = readonly Hypothesis[];
 
+/** Work that pauses before an expensive part, and yields the rank of its cost. */
+export type Staged<Result> = AsyncGenerator<number, Result>;
+export const costs = { triggers: 0, models: 1, thorough: 2 } as const;
+
 const short = (instances: Effort["instances"]): Effort => ({ units: 500_000, round: 0, instances });
 const long = (instances: Effort["instances"], round: number): Effort => ({ units: 1_500_000, round, instances });
 
@@ -72,14 +76,23 @@ export class Attempts {
   }
 
   /** The short attempts alone. */
-  async quickly(obligation: Obligation, usable: Usable): Promise<Proof | undefined> {
+  async *quickly(
+    obligation: Obligation,
+    usable: Usable,
+    isCapped: boolean,
+    onResume: () => void,
+  ): Staged<Proof | undefined> {
+    const byTriggers = { ...short("triggers"), isCapped };
     const tiers = this.#tiers(obligation, usable.named, usable);
     const lighter = withoutLargeGuards(obligation);
-    if (lighter) for (const tier of tiers) if (await this.#proves(lighter, tier, short("triggers"))) return tier;
+    if (lighter) for (const tier of tiers) if (await this.#proves(lighter, tier, byTriggers)) return tier;
     // A claim often does not follow from the earlier ones. Then the search for models would use its whole limit.
     const limit = obligation.place === "any state" ? { units: 100_000 } : {};
-    for (const effort of [short("triggers"), { ...short("models"), ...limit }])
+    for (const effort of [byTriggers, { ...short("models"), ...limit, isCapped }]) {
+      yield costs[effort.instances];
+      onResume();
       for (const tier of tiers) if (await this.#proves(obligation, tier, effort)) return tier;
+    }
     return undefined;
   }
 

@@ -3,11 +3,11 @@
  * only if its own obligations hold, and every claim that they assume is proved too.
  */
 
-import { Cancelled } from "../../base/support/index.ts";
+import { Cancelled, cached } from "../../base/support/index.ts";
 import type { Action } from "../../language/ir/index.ts";
 import { Unsupported } from "../encoding/index.ts";
 import { withTerms } from "../logic/index.ts";
-import { Attempts, type Proof, type Usable } from "./attempts.ts";
+import { Attempts, costs, type Proof, type Staged, type Usable } from "./attempts.ts";
 import { type Claim, criticalErrors, definednessOf, loopInvariantsIn, orderedClaimsOf, propertyOf } from "./claims.ts";
 import { isAboutSteps, nameOfPlace, type Obligation } from "./obligations.ts";
 import {
@@ -29,6 +29,13 @@ interface Progress {
   readonly failure?: ClaimOutcome | undefined;
   /** The names of the claims that they assume. */
   readonly assumed: ReadonlySet<string>;
+}
+
+async function finish<Result>(work: Staged<Result>): Promise<Result> {
+  for (;;) {
+    const { done, value } = await work.next();
+    if (done) return value;
+  }
 }
 
 class Prover {
@@ -69,7 +76,7 @@ class Prover {
       if (!claim) break;
       retried.add(claim.name);
       const failed = new Set([...unproved].filter((name) => this.#progress.get(name)!.failure || retried.has(name)));
-      const again = claim.uses ? undefined : await this.#prove(claim, failed);
+      const again = claim.uses ? undefined : await finish(this.#prove(claim, failed));
       if (!again || again.failure) continue;
       this.#progress.set(claim.name, again);
       await this.#proveNeeded();
@@ -87,13 +94,19 @@ class Prover {
     return this.#claims.filter(({ name }) => names.has(name));
   }
 
+  /** Always continues the proof whose next part is cheapest, so that a hard claim cannot use up the time of the easy ones. */
   async #proveNeeded(): Promise<void> {
+    const started = new Map<Claim, { readonly work: Staged<Progress>; cost: number }>();
+    const proofOf = (claim: Claim) => cached(started, claim, () => ({ work: this.#prove(claim), cost: 0 }));
     for (;;) {
       const open = this.#needed().filter(({ name }) => !this.#progress.has(name));
+      open.sort((a, b) => proofOf(a).cost - proofOf(b).cost);
       // Nearly every claim assumes this one, so a limit would otherwise leave them all undecided.
       const claim = open.find(({ name }) => name === criticalErrors) ?? open[0];
       if (!claim) return;
-      this.#progress.set(claim.name, await this.#prove(claim));
+      const { done, value } = await proofOf(claim).work.next();
+      if (done) this.#progress.set(claim.name, value);
+      else proofOf(claim).cost = value;
     }
   }
 
@@ -137,7 +150,7 @@ class Prover {
   }
 
   /** With `failed`, it makes only the short attempts, without those claims. */
-  async #prove(claim: Claim, failed?: ReadonlySet<string>): Promise<Progress> {
+  async *#prove(claim: Claim, failed?: ReadonlySet<string>): Staged<Progress> {
     const assumed = new Set(propertyOf(claim) ? [definednessOf(claim.name)] : []);
     const record = (proof: Proof) => {
       for (const hypothesis of proof) assumed.add(hypothesis.claim.name);
@@ -145,26 +158,33 @@ class Prover {
     try {
       const attempts = await this.#start();
       const usable = this.#usableBy(claim, failed);
-      const quickly = async (obligation: Obligation) => {
-        this.#report(claim, nameOfPlace(obligation.place));
-        const proof = await attempts.quickly(obligation, usable);
+      const startsCapped = this.#request.effort > 1 && !failed && !this.#request.isQuick;
+      const report = ({ place }: Obligation) => this.#report(claim, nameOfPlace(place));
+      async function* quickly(obligation: Obligation, isCapped = startsCapped): Staged<boolean> {
+        const proof = yield* attempts.quickly(obligation, usable, isCapped, () => report(obligation));
         if (proof) record(proof);
-        return proof;
-      };
-      if (this.#mayFollow(claim, usable)) {
-        const [whole] = attempts.obligations.at(claim, "any state");
-        if (!whole || (await quickly(whole))) return { assumed };
+        return !!proof;
       }
+      const mayFollow = this.#mayFollow(claim, usable);
+      const [whole] = mayFollow ? attempts.obligations.at(claim, "any state") : [];
+      if (mayFollow && (!whole || (yield* quickly(whole)))) return { assumed };
       // The encoding of a step relies on its loop invariants and critical checks, also where that makes an obligation trivial.
       const actions = this.#places().filter((place) => typeof place !== "string");
       for (const { name } of loopInvariantsIn(actions)) assumed.add(name);
       assumed.add(criticalErrors);
       const open: Obligation[] = [];
       for (const obligation of this.#places().flatMap((place) => attempts.obligations.at(claim, place))) {
-        if (await quickly(obligation)) continue;
+        if (yield* quickly(obligation)) continue;
         if (failed) return { assumed, failure: { status: "depends", on: [] } };
         if (this.#request.isQuick) return { assumed, failure: attempts.unknown(obligation, usable, []) };
         open.push(obligation);
+      }
+      if (open.length === 0) return { assumed };
+      yield costs.thorough;
+      report(open[0]!);
+      if (startsCapped) {
+        if (whole && (await finish(quickly(whole, false)))) return { assumed };
+        for (const obligation of open.splice(0)) if (!(await finish(quickly(obligation, false)))) open.push(obligation);
       }
       const keep = (failure: ClaimOutcome) => this.#progress.set(claim.name, { assumed, failure });
       return { assumed, failure: await attempts.thoroughly(open, usable, record, keep) };

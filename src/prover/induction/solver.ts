@@ -17,6 +17,8 @@ export interface Effort {
    * `models`, it also guesses them from candidate models (MBQI), which finds more proofs but often uses the whole limit.
    */
   readonly instances: "triggers" | "models";
+  /** Whether the limit stays the same if the user asks for more effort. */
+  readonly isCapped?: boolean;
 }
 
 /** Z3's automatic configuration would turn MBQI on again. The order of case splits is the one that Dafny uses. */
@@ -80,8 +82,9 @@ export class Solver {
     return /^unsat\s/.test(output) ? [...output.matchAll(/value\.(\d+)/g)].map(([, at]) => Number(at)) : undefined;
   }
 
-  #script(body: string, { units, round, instances }: Effort, command = "(check-sat)"): string {
-    const { seed, effort } = this.#request;
+  #script(body: string, { units, round, instances, isCapped }: Effort, command = "(check-sat)"): string {
+    const { seed } = this.#request;
+    const effort = isCapped ? Math.min(1, this.#request.effort) : this.#request.effort;
     return [
       `(set-option :smt.random_seed ${(Math.abs(seed) * 16 + round) % 2 ** 31})`,
       instances === "triggers" ? triggersOnly : "",

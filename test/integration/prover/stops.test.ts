@@ -51,3 +51,25 @@ it.each([
   }
   expect([...kept]).toEqual(expect.arrayContaining(["Zero", "NotFive"]));
 });
+
+const [easy, hard] = ["invariant Easy: x ≠ 1", "invariant Hard: x ≠ 77"];
+
+it.each([
+  [easy, hard, 1],
+  [hard, easy, 1],
+  [easy, hard, 1000],
+  [hard, easy, 1000],
+])("proves an easy claim before any long query (%s, %s, effort %i)", async (first, second, effort) => {
+  let isLate = false;
+  const watch = supervised({ now: () => (isLate ? 1e9 : 0) }, { maxTime: 1000 });
+  const failsOnHard = async (script: string) => {
+    if (!/ 77\b/.test(script)) return solve(script);
+    isLate ||= !script.includes("mbqi false") || Number(/:rlimit (\d+)/.exec(script)![1]) > 500_000;
+    return "unknown";
+  };
+  const text = `model Even\nstate x: 0..100 = 0\naction add when x < 99 { x += 2 }\n${first}\n${second}`;
+  expect(await proveModel(text, { watch, effort, solver: { solve: failsOnHard } })).toMatchObject({
+    limit: "time",
+    statuses: { Easy: "proved", Hard: "undecided", noModelError: "proved" },
+  });
+});
