@@ -1,5 +1,5 @@
 /**
- * Plants one bug at a time under the proofs of Raft and Paxos. The induction alone must then fail for the broken
+ * Plants one bug at a time under some of the bundled proofs. The induction alone must then fail for the broken
  * property, or for a lemma that it uses. Only the action with the bug is tried, because the others have not changed.
  */
 import { describe, expect, it } from "vitest";
@@ -105,4 +105,32 @@ plantedBugs("paxos", "Agreement", [
   ["a proposer keeps its own value", "accept", "Some(proposal): proposal.value, None", "Some(proposal): wanted, None"],
   ["two of five are a quorum", "accept", promised, `(${promised} ∨ (Acceptors = 5 ∧ len(promises) = 2))`],
   ["three of seven are a quorum", "accept", promised, `(${promised} ∨ (Acceptors = 7 ∧ len(promises) = 3))`],
+]);
+
+plantedBugs("quorum-replication", "NoStaleRead", [
+  ["a replica stores an older copy", "on Store", "if isNewer(msg.copy, copy) { copy := msg.copy }", "copy := msg.copy"],
+  [
+    "two of five are a read quorum",
+    "on Holds",
+    "isEnough(heard, reads, used)",
+    "isEnough(heard, reads, used) ∨ (Replicas = 5 ∧ len(heard) = 2)",
+  ],
+]);
+
+plantedBugs("vector-clocks", "ClockCondition", [
+  [
+    "only the sender's entry is merged",
+    "on Copy",
+    "clock := join(clock, msg.clock)",
+    "clock[sender] := max(clock[sender], msg.clock[sender])",
+  ],
+]);
+
+plantedBugs("vector-clocks", "VersionsAreExact", [
+  ["reconciling ignores the rival's version", "reconcile", "version := join(version, rival.value)", ""],
+]);
+
+plantedBugs("pn-counter", "Exact", [
+  ["a merge adds the entries", "on State", "max(P[r], msg.P[r])", "P[r] + msg.P[r]"],
+  ["a replica acknowledges its own version", "on State", "versionOf(msg.P, msg.N)", "versionOf(P, N)"],
 ]);

@@ -15,7 +15,15 @@ function listedParameters(name: string): readonly string[] {
   return row?.split("|")[3]?.match(/(?<=`)\w+(?=`)/g) ?? [];
 }
 
-const largeProofs = ["multi-paxos.spec", "pbft.spec", "raft.spec", "three-phase-commit.spec"];
+const largeProofs = [
+  "multi-paxos.spec",
+  "pbft.spec",
+  "pn-counter.spec",
+  "quorum-replication.spec",
+  "raft.spec",
+  "three-phase-commit.spec",
+  "vector-clocks.spec",
+];
 
 describe.each(readdirSync("models/proofs").filter((name) => name.endsWith(".spec")))("models/proofs/%s", (name) => {
   const path = `models/proofs/${name}`;
