@@ -1,5 +1,5 @@
 /** Runs each command once, as a process of the built program. These tests need nothing but Node. */
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, readFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
@@ -157,6 +157,16 @@ const commands: Readonly<Record<string, () => Promise<void>>> = {
 
 it("check FILE", async () => {
   expect(await run(".", "models/two-phase-commit.spec")).toEqual(ending(0, "288 states"));
+});
+
+it("expands a pattern, and prints a command that the system's shell can run", async () => {
+  const name = `Ann's model & its ${"long ".repeat(12)}name.spec`;
+  const folder = project({ [name]: "model Wrong\nstate x: Bool = False\ninvariant Set: x\n" });
+  const { text } = await run(".", join(folder, "A*.spec"));
+  const [again = ""] = /(?<=^ +again +)\S.*/m.exec(text) ?? [];
+  expect(again, text).toContain("name.spec");
+  const { status, stdout } = spawnSync(again, { shell: true, encoding: "utf8" });
+  expect({ exit: status, text: stdout }).toEqual(ending(12, "Wrong fails"));
 });
 
 for (const [name, test] of Object.entries(commands)) it(`check ${name}`, test);
