@@ -5,8 +5,7 @@ import { text } from "node:stream/consumers";
 import { expect, it } from "vitest";
 
 it("every command runs under Wine", async ({ signal }) => {
-  // File access is slow under Wine, and a hook runs the build.
-  const child = spawn(".ci/in-wine", ["npm test -- test/smoke --hookTimeout=1200000"], {
+  const child = spawn(".ci/in-wine", ["npm test -- test/smoke"], {
     signal,
     killSignal: "SIGKILL",
   });

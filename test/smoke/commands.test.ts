@@ -1,7 +1,9 @@
 /** Runs each command once, as a process of the built program. These tests need nothing but Node. */
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
+import { cp } from "node:fs/promises";
+import { get } from "node:http";
 import { type AddressInfo, createServer } from "node:net";
 import { join, resolve } from "node:path";
 import { beforeAll, expect, it, onTestFinished } from "vitest";
@@ -9,7 +11,8 @@ import { startEditor } from "../e2e/editors/client.ts";
 import { counter, eventually, program, project, variant } from "../e2e/editors/project.ts";
 import { connect } from "../unit/apps/mcp/client.ts";
 
-beforeAll(() => void execFileSync(process.execPath, ["build.js"]));
+// Under Wine on a busy machine, the build takes minutes.
+beforeAll(() => void execFileSync(process.execPath, ["build.js"]), 1_200_000);
 
 /** Starts the program. `text` returns its standard output and standard error so far. */
 function start(folder: string, ...args: readonly string[]) {
@@ -29,9 +32,10 @@ const run = (folder: string, ...args: readonly string[]) => start(folder, ...arg
 const ending = (exit: number, text: string) => ({ exit, text: expect.stringContaining(text) });
 const models = () => project({ "counter.spec": counter, "variant.spec": variant });
 
-function lockExample(): string {
+async function lockExample(): Promise<string> {
   const folder = project({});
-  cpSync("examples/lock", folder, { recursive: true });
+  // On Windows, `cpSync` of Node 22 garbles a name that is not ASCII.
+  await cp("examples/lock", folder, { recursive: true });
   return folder;
 }
 
@@ -55,8 +59,9 @@ const commands: Readonly<Record<string, () => Promise<void>>> = {
   async view() {
     const { text } = start(models(), "view", "counter.spec", "--no-open");
     await eventually(() => expect(text()).toMatch(/http:\S+\s/));
-    const response = await fetch(/http:\S+/.exec(text())![0]);
-    expect(await response.text()).toContain("<title>Lockstep");
+    // `fetch` cannot connect under Wine 8.
+    const [response] = await once(get(/http:\S+/.exec(text())![0], { agent: false }), "response");
+    expect((await response.toArray()).join("")).toContain("<title>Lockstep");
   },
   async fmt() {
     const folder = project({ "a.spec": "model   A\nstate x:Bool=True" });
@@ -96,10 +101,10 @@ const commands: Readonly<Record<string, () => Promise<void>>> = {
     expect(await run(".", "types", "examples/lock/lock.spec")).toEqual(ending(0, '"Request"'));
   },
   async compare() {
-    expect(await run(lockExample(), "compare", ".")).toEqual(ending(0, "product states"));
+    expect(await run(await lockExample(), "compare", ".")).toEqual(ending(0, "product states"));
   },
   async simulate() {
-    expect(await run(lockExample(), "simulate", ".", "--seeds", "3")).toEqual(ending(0, "3 simulated runs"));
+    expect(await run(await lockExample(), "simulate", ".", "--seeds", "3")).toEqual(ending(0, "3 simulated runs"));
   },
   async code() {
     const names = "--trace-point journal.step --persist disk.save --send network.post --variable votedFor=vote";
