@@ -2,18 +2,19 @@
  * Tests how `check compare ./my-lock` loads a protocol definition in each supported form, and the errors for invalid
  * ones.
  */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { rules } from "lockstep";
 import { afterAll, describe, expect, it } from "vitest";
 import { loadDefinition } from "../../../../src/api/internal/definition.ts";
 import { disk } from "../../../../src/host/host.ts";
-import { withSlashes } from "../../../paths.ts";
+import { removeBusyFolder, withSlashes } from "../../../paths.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-definition-"));
-afterAll(() => rmSync(home, { recursive: true }));
+// A definition's program goes on running in its folder.
+afterAll(() => removeBusyFolder(home));
 
 const host = { ...createFakeHost(new Map()), ...disk };
 

@@ -2,7 +2,7 @@
  * Runs all nodes of a system in this process, with real connections and disks. It starts quickly, and a node can be
  * killed between any two effects.
  */
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { protocolModels } from "../../../../src/api/internal/protocol-runs.ts";
@@ -22,6 +22,7 @@ import {
 import { ClientRecords } from "../../../../src/conformance/cluster/traces/client-records.ts";
 import { disk } from "../../../../src/host/host.ts";
 import type { Protocol } from "../../../../src/index.ts";
+import { removeBusyFolder } from "../../../paths.ts";
 import { checkLog, verdictOf } from "../../traces/logs/logs.ts";
 import { mergeTraces } from "./merge-files.ts";
 
@@ -150,12 +151,8 @@ export class RunningSystem {
   /** Stops the system and deletes its files. A link that stayed open would go on reconnecting during other tests. */
   async remove(): Promise<void> {
     await this.#stop();
-    try {
-      rmSync(this.folder, { recursive: true, force: true });
-    } catch (problem) {
-      // A crashed node leaves its files open, and Windows may keep them until this process ends.
-      if (process.platform !== "win32") throw problem;
-    }
+    // A crashed node leaves its files open.
+    removeBusyFolder(this.folder);
   }
 
   async #stop(): Promise<void> {
