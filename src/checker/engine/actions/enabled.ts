@@ -64,6 +64,7 @@ function enabledFunction(action: Action, { unit }: Routine): number {
       action,
       scope,
       {
+        checksDomainsFirst: !unit.legacyEnabled,
         cut: () => yes,
         failed: () => failed,
         ready: (instance, inner) => {

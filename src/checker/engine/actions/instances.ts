@@ -63,6 +63,8 @@ export interface Instance {
 interface Visitor {
   /** The index of the state whose instances are visited, if there is one. */
   readonly receivers?: ReceiverIndex;
+  /** Whether to visit no instance if a parameter's domain fails for any of them, as the interpreter does. */
+  readonly checksDomainsFirst?: boolean;
   /** Code for a branch that a bound cuts off before it starts. */
   readonly cut: (instance: Instance, scope: Scope) => Code;
   /** Code for a failure while evaluating whether the instance is enabled. */
@@ -110,8 +112,12 @@ function instancesOf(action: Action, scope: Scope, visitor: Visitor): Code {
   const required = action.receives ? [] : late;
   // The generated filter of `drift` cannot fail, although `canFail` cannot tell, so it needs no pass of its own.
   const mayStop = action.kind !== "drift";
+  const mayFailLater = mayStop && action.parameters.slice(1).some(({ domain }) => canFail(domain));
   return block(refused, [
     routine.trying(() => early.map((formula) => jumpIf(i32.eqz(holds(formula, scope)), refused)), failed),
+    visitor.checksDomainsFirst && mayFailLater
+      ? routine.trying(() => eachAssignment(action.parameters, undefined, scope, () => []), failed)
+      : [],
     action.parameters.length === 0
       ? each()
       : routine.trying(
