@@ -28,10 +28,10 @@ export function someCompletes(
       const scope = new Scope(trying, view, { self: actor, memo });
       eachInstance(action, actor, scope, (instance, status) => {
         if (found || status.kind === "cut") found = true;
-        else if (status.kind === "failed") failure ??= status.failure;
+        else if (status.kind === "failed") failure ??= inTrialOf(action, status.failure);
         else if (status.kind === "ready") {
           endings(instance, scope, (ending) => {
-            if (ending.kind === "failed") failure ??= ending.failure;
+            if (ending.kind === "failed") failure ??= inTrialOf(action, ending.failure);
             else if (ending.kind !== "blocked") found = true;
           });
         }
@@ -41,6 +41,12 @@ export function someCompletes(
   }
   if (failure) throw new ModelFailure(failure);
   return false;
+}
+
+/** Names the action, because its step is in no trace. */
+function inTrialOf({ name, process, urgent }: Action, failure: Failure): Failure {
+  const action = `${urgent ? "the urgent action " : ""}\`${process ? `${process.name}.` : ""}${name}\``;
+  return { ...failure, message: `${failure.message}, while evaluating whether ${action} is enabled` };
 }
 
 export function someUrgent(scope: Scope): boolean {

@@ -34,6 +34,11 @@ describe.each(["compiled", "interpreter"] as const)("%s", (engine) => {
     [asking("action a when x { x := table[2] }"), ["error"]],
     [asking("action a when x ∧ table[2] { }"), ["error"]],
     [asking("action a(b in {table[2]}) when x { }"), ["error"]],
+    [asking("action a(i in 1..2, b in {table[i]}) when x { }"), ["error"]],
+    [asking("action a(i in 1..2, b in {table[i]}) when x ∧ i = 1 { }"), ["error"]],
+    [asking("action a(i in 1..1, b in {table[i]}) when x { }"), []],
+    [asking("action a(i in { j for j in 1..2 where table[j] }) when x { }"), ["error"]],
+    [asking("action a when x { pick i in 1..2, b in {table[i]} }"), ["error"]],
     [asking('action a when x { assert False, "never" }'), ["error"]],
     [asking("action a when enabled(c) { }\naction c when x ∧ table[2] { }"), ["error"]],
     [asking("action a(i in 0..2) when x { x := table[i] }"), []],
@@ -43,6 +48,15 @@ describe.each(["compiled", "interpreter"] as const)("%s", (engine) => {
     const { verdict } = await check(model(text), { engine });
     expect([...new Set(verdict.findings.map(({ kind }) => kind))]).toEqual(kinds);
   });
+});
+
+it.each([
+  ["", "`a`"],
+  ["urgent ", "the urgent action `a`"],
+])("names the %saction that was only tried", async (modifier, name) => {
+  const { verdict } = await check(model(asking(`${modifier}action a when x { x := table[2] }`)));
+  const message = expect.stringContaining(`, while evaluating whether ${name} is enabled`);
+  expect(verdict.findings).toMatchObject([{ failure: { message } }]);
 });
 
 it("trusts an earlier checkpoint only if its search took each step that it tried", () => {
