@@ -82,6 +82,8 @@ export class System {
 
   /** A search takes steps only from states that satisfy these. */
   constraints(state: State): readonly Term[] {
+    // A failing ghost update would make it false, and so exclude the state in which a proof finds that failure.
+    refuseEnabled(this.#model.constraints, "a `constraint`");
     return this.#model.constraints.map((constraint) => this.evaluator.term(constraint, frameOf(state)));
   }
 
@@ -281,7 +283,8 @@ export class System {
   #canFail(action: Action, state: State, actor: Value | undefined): Term {
     return Run.forSomeChoices("collect", (run) => {
       this.#take(action, state, run, actor);
-      return any(run.errors);
+      const brokenInvariants = run.obligations.map(({ assumed, goal }) => all([...assumed, not(goal)]));
+      return any([...run.errors, ...brokenInvariants]);
     });
   }
 

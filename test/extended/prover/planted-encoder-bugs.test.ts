@@ -27,7 +27,7 @@ const bugs: readonly (PlantedBug & { readonly needs: RegExp })[] = [
   {
     what: "`enabled` never fails",
     file: "prover/encoding/system.ts",
-    replace: "return any(run.errors);",
+    replace: "return any([...run.errors, ...brokenInvariants]);",
     by: "return False;",
     needs: /Ready/,
   },

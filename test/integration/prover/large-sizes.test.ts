@@ -37,6 +37,17 @@ process Boss as boss { action dispatch { for p in Worker { if p.hot { ${first} }
 const lookUp = `state found: Bool = False
 action lookUp { found := [True][if N > 80 then «2|1» else 1] }`;
 
+const counted = (limit: string): string => `state x: 0..N = 0
+action fill when x < N { x += 1 }
+ghost fills: 0..${limit} = 0
+after fill { fills += 1 }
+lemma Counted: fills = x`;
+
+const clear = `state x: 0..1 = 0
+action clear { for i in 1..2 { x := 0 } }
+loop invariant Small in clear for i: «N ≤ 80|i ≥ 1»
+constraint N ≤ 80`;
+
 /** `«a|b»` is `a` in the wrong model, and `b` in the right one. The claim is `Claim`, or else `noModelError`. */
 const cases: Readonly<Record<string, string>> = {
   "`old` in the mapping for a state axiom": tank("axiom Claim: level «≤ 80|≥ 0»", "old(x)"),
@@ -49,7 +60,22 @@ const cases: Readonly<Record<string, string>> = {
   "a loop that `require` blocks and a network cuts": dispatch("require False"),
   "`enabled` of an action that fails": `${lookUp}\ninvariant Claim: enabled(lookUp)`,
   "`enabled` that fails outside the constraints": `${lookUp}\nconstraint N ≤ 80\ninvariant Claim: enabled(lookUp)`,
-  "`enabled` that fails in a constraint": `${lookUp}\nconstraint enabled(lookUp) ∧ N ≤ 80`,
+  "`enabled` that fails in a constraint": `${lookUp}\nconstraint «enabled(lookUp) ∧ |»N ≤ 80`,
+  "a ghost that overflows under `enabled` in a constraint": `${counted("80")}
+define canFill = «enabled(fill)|x < 80»
+constraint canFill
+invariant Claim: x ≤ 80`,
+  "a ghost that overflows under `enabled` in a guard": `${counted("«80|N»")}
+state isLate: Bool = False
+action notice when x ≥ «80|N» ∧ enabled(fill) { isLate := True }
+invariant Claim: ¬isLate`,
+  "a ghost that overflows under `enabled` outside the constraints": `${counted("«80|N»")}
+constraint x < 80
+invariant Claim: enabled(fill) → x < «80|N»`,
+  "a loop invariant that fails under `enabled`": `${clear}\ninvariant Claim: enabled(clear)`,
+  "a loop invariant that fails under two `enabled`": `${clear}
+action wait when enabled(clear) { }
+invariant Claim: enabled(wait)`,
   "maps with different keys": `state a: Map<1..N, Bool> = { i: False for i in 1..N }
 state b: Map<1..«min(N, 80)|N», Bool> = { i: False for i in 1..«min(N, 80)|N» }
 invariant Claim: a = b`,
@@ -81,7 +107,7 @@ it.each(Object.entries(cases))("%s", async (_, text) => {
     return claims.find(({ name }) => name === claim)?.status;
   };
   expect([await statusOf("$1"), await statusOf("$2")]).toEqual([
-    expect.stringMatching(/unknown|unsupported/),
+    expect.stringMatching(/unknown|unsupported|depends/),
     "proved",
   ]);
 });

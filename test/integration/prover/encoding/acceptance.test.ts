@@ -22,6 +22,7 @@ it.each([
     "type Key = Set<0..2, 1>\nstate table: Map<Key, Bool> = { key: False for key in Key }",
   ],
   ["`enabled` in an initial condition", `${failing}initially ¬enabled(fails)`],
+  ["`enabled` in a `constraint`", `${failing}constraint ¬enabled(fails)`],
   [
     "`enabled` in an abstract model",
     `${failing}action add when enabled(fails) { log := [True] }\nmodel Concrete\nrefines Example with { log = [] }`,
