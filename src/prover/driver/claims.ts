@@ -2,7 +2,7 @@
 import { closest, type Diagnostic, type Phase, type Span } from "../../base/source/index.ts";
 import { conditionsOf } from "../../checker/counterexample/index.ts";
 import { isListed } from "../../checker/driver/index.ts";
-import { type Model, noModelError, type ProofConfiguration } from "../../language/ir/index.ts";
+import { type Model, noModelError, type ProofConfiguration, propertyUsesHistory } from "../../language/ir/index.ts";
 import { type ClaimResult, provableClaimsOf } from "../induction/index.ts";
 
 export type Claim = Pick<ClaimResult, "name" | "kind" | "span">;
@@ -46,6 +46,17 @@ const unprovableIn = ({ properties, behaviours }: Model): readonly Omission[] =>
   ...(behaviours.timelock ? [{ name: "timelock", unprovable: "the absence of timelocks" }] : []),
 ];
 
+/** The model errors that only a search for other properties than `claims` can meet, since it runs a history's monitor. */
+function monitorErrorsIn(model: Model, claims: readonly Claim[]): readonly Omission[] {
+  const properties = [...model.properties, ...model.behaviours.properties];
+  return model.histories.flatMap((history) => {
+    const users = properties.filter((one) => propertyUsesHistory(one, history, model)).map(({ name }) => name);
+    if (users.length === 0 || claims.some(({ name }) => users.includes(name))) return [];
+    const unprovable = "the absence of errors in the arguments, responses and object of a history";
+    return [{ name: `model errors in the history ${history.name}`, span: history.span, unprovable }];
+  });
+}
+
 /** `proves` is the list of a `proof` declaration, and `checks` that of a `check`. */
 export function claimsOf(
   model: Model,
@@ -67,6 +78,7 @@ export function claimsOf(
   const uses = (proves ?? []).flatMap(({ name, uses }) =>
     uses ? fullNames([name]).map((full) => [full, fullNames(uses)] as const) : [],
   );
+  const claimsNoError = requested.some(({ kind }) => kind === "no model error");
   const value = {
     provable,
     requested,
@@ -77,6 +89,7 @@ export function claimsOf(
     notRequested: [
       ...provable.filter((claim) => !isAuxiliary(claim) && !requested.includes(claim)),
       ...unprovable.filter((item) => !refused.includes(item)),
+      ...(claimsNoError ? monitorErrorsIn(model, [...configured, ...requested]) : []),
     ],
     refused,
     isEmpty: only.length === 0 && !proves && requested.length === 1,

@@ -10,7 +10,7 @@
  */
 
 export type { Evaluator } from "./expressions.ts";
-export { Unsupported, withWorkLimit, workSoFar } from "./limits.ts";
+export { refuse, Unsupported, withWorkLimit, workSoFar } from "./limits.ts";
 export { valuesOf } from "./quantifiers.ts";
 export type { ErrorMode } from "./run.ts";
 export { frameOf, type State, slotOf, withLocal } from "./state.ts";

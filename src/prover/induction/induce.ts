@@ -4,8 +4,8 @@
  */
 
 import { Cancelled, cached } from "../../base/support/index.ts";
-import type { Action } from "../../language/ir/index.ts";
-import { Unsupported } from "../encoding/index.ts";
+import { type Action, propertyUsesHistory } from "../../language/ir/index.ts";
+import { refuse, Unsupported } from "../encoding/index.ts";
 import { withTerms } from "../logic/index.ts";
 import { Attempts, costs, type Proof, type Staged, type Usable } from "./attempts.ts";
 import { type Claim, criticalErrors, definednessOf, loopInvariantsIn, orderedClaimsOf, propertyOf } from "./claims.ts";
@@ -156,6 +156,7 @@ class Prover {
       for (const hypothesis of proof) assumed.add(hypothesis.claim.name);
     };
     try {
+      if (claim.subject.kind === "errors" && !claim.partOf) this.#refuseMonitors();
       const attempts = await this.#start();
       const usable = this.#usableBy(claim, failed);
       const startsCapped = this.#request.effort > 1 && !failed && !this.#request.isQuick;
@@ -192,6 +193,16 @@ class Prover {
       if (!(problem instanceof Unsupported)) throw problem;
       const at = problem.span ?? claim.span ?? this.#request.model.variables[0]!.span;
       return { assumed, failure: { status: "unsupported", construct: problem.message, at } };
+    }
+  }
+
+  /** A search for the same claims runs the monitor of a history, whose model errors the encoding lacks. */
+  #refuseMonitors(): void {
+    const { model, available } = this.#request;
+    for (const property of model.properties) {
+      if (!property.isLemma && !available.includes(property.name)) continue;
+      if (model.histories.some((history) => propertyUsesHistory(property, history, model)))
+        refuse("`linearizable`", property.span);
     }
   }
 
