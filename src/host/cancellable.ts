@@ -4,6 +4,7 @@
  */
 import { Script } from "node:vm";
 import type { CancellableResult } from "../base/support/index.ts";
+import { holdWatchdog, takeInterrupt } from "./interrupts.ts";
 
 const name = Symbol.for("lockstep.cancellable");
 const script = new Script(`globalThis[Symbol.for("lockstep.cancellable")]()`);
@@ -17,18 +18,19 @@ const reasons: Readonly<Record<string, "time" | "interrupted">> = {
  * Runs `work` until it returns, `milliseconds` elapse, or the user interrupts it. The library passes
  * `breakOnSigint: false` and leaves signals to its caller.
  *
- * While the script runs, the process's own SIGINT handlers are detached, and a signal pending for them is lost. So long
- * work belongs inside, with little in between calls.
- *
  * Scripts take no arguments, so `work` is passed through a global property. It is read at once, which allows nested
  * calls.
  */
 export function cancellable<T>(work: () => T, milliseconds?: number, breakOnSigint = true): CancellableResult<T> {
-  Object.defineProperty(globalThis, name, { value: work, configurable: true });
+  if (breakOnSigint) holdWatchdog();
+  // The end of the script would clear a signal that is pending at its start.
+  const run = (): CancellableResult<T> =>
+    breakOnSigint && takeInterrupt() ? { ended: "interrupted" } : { value: work() };
+  Object.defineProperty(globalThis, name, { value: run, configurable: true });
   const timeout =
     milliseconds === undefined ? {} : { timeout: Math.min(2 ** 31 - 1, Math.ceil(Math.max(1, milliseconds))) };
   try {
-    return { value: script.runInThisContext({ ...timeout, breakOnSigint }) as T };
+    return script.runInThisContext({ ...timeout, breakOnSigint });
   } catch (error) {
     const ended = error instanceof Error && "code" in error ? reasons[String(error.code)] : undefined;
     if (ended === undefined) throw error;

@@ -18,6 +18,7 @@ import { commandAsStarted } from "./command-name.ts";
 import { withDeadline } from "./deadline.ts";
 import { freeMemory } from "./free-memory.ts";
 import { type InputFiles, noteInput } from "./input-files.ts";
+import { onInterrupt } from "./interrupts.ts";
 import { addressSpaceLimit, cpuQuota } from "./kernel-limits.ts";
 import type { Snapshot } from "./spool.ts";
 import { standardStream } from "./standard-stream.ts";
@@ -129,10 +130,7 @@ export function createHost(entry: string): Host {
     ...disk,
     // Monotonic like `performance.now()`, whose module takes milliseconds to load.
     now: () => process.uptime() * 1000,
-    onInterrupt(handler) {
-      process.on("SIGINT", handler);
-      return () => process.off("SIGINT", handler);
-    },
+    onInterrupt,
     withTermination,
     yieldToEventLoop: () => new Promise((resolve) => setImmediate(resolve)),
     cancellable,

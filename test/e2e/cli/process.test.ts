@@ -85,12 +85,7 @@ test("Ctrl-C prints the statistics so far and exits with 130", async () => {
   await vi.waitFor(() => expect(output).toContain("Small holds"), { timeout: 60_000 });
   await new Promise((resolve) => setTimeout(resolve, 1000));
   child.kill("SIGINT");
-  // A known limit of `src/host/cancellable.ts`: a signal that arrives just before cancellable work is lost.
-  const again = setTimeout(() => child.kill("SIGINT"), 30_000);
-  onTestFinished(() => {
-    clearTimeout(again);
-    child.kill("SIGKILL");
-  });
+  onTestFinished(() => void child.kill("SIGKILL"));
   expect(await ended).toBe(130);
   expect(output).toMatch(/Large is inconclusive: interrupted/);
   expect(output).toMatch(/[\d,]+ states · [\d,]+ transitions · depth \d+/);
