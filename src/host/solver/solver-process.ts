@@ -3,6 +3,7 @@
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { createRequire } from "node:module";
 import { EnvironmentError } from "../../base/source/index.ts";
+import { reasonOf } from "../../files/index.ts";
 import { SolverError, type SolverSession } from "../../prover/index.ts";
 import { parentWatchdog } from "../exit-with-parent.ts";
 import { addressSpaceLimit } from "../kernel-limits.ts";
@@ -166,9 +167,15 @@ export function nativeSolver(program: string): SolverProcess {
   try {
     printed = execFileSync(program, ["--version"], { encoding: "utf8", stdio: "pipe", timeout: 30_000 });
   } catch (error) {
-    const { code, stderr, signal } = error as NodeJS.ErrnoException & { stderr?: string; signal?: string };
-    const reason = code === "ENOENT" ? "no such program" : errorLineOf(stderr ?? "") || code || signal;
-    throw new MissingSolverError(`cannot run ${program}${reason ? `: ${reason}` : ""}`);
+    const { code, stderr, signal, status } = error as {
+      code?: string;
+      stderr?: string;
+      signal?: string;
+      status?: number;
+    };
+    const ending = code ? reasonOf(error) : (signal ?? `exit code ${status}`);
+    const reason = code === "ENOENT" ? "no such program" : errorLineOf(stderr ?? "") || ending;
+    throw new MissingSolverError(`cannot run ${program}: ${reason}`);
   }
   const version = /^Z3 version (\S+)/.exec(printed)?.[1];
   if (version === undefined) throw new MissingSolverError(`${program} is not Z3`);
