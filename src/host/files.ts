@@ -11,7 +11,7 @@ import type { Library } from "../language/ir/index.ts";
 import { type File, parse } from "../language/syntax/index.ts";
 import { displayPath } from "./display-paths.ts";
 import type { Host } from "./host.ts";
-import { overwriteError } from "./input-files.ts";
+import { overwriteError, realPathOf } from "./input-files.ts";
 
 /** The part of the host that reading models needs. */
 export interface Files extends Pick<Host, "kind" | "read" | "packageFolder" | "onFallback"> {
@@ -125,8 +125,12 @@ export function filesBelow(
 ): { readonly files: readonly string[]; readonly diagnostics: readonly Diagnostic[] } {
   const files: string[] = [];
   const diagnostics: Diagnostic[] = [];
-  // The system's limit on the symbolic links in a path ends a cycle.
+  // Symbolic links may form cycles.
+  const visited = new Set<string>();
   const visit = (folder: string): void => {
+    const real = realPathOf(folder);
+    if (visited.has(real)) return;
+    visited.add(real);
     const folders: string[] = [];
     const report = (reason: string) =>
       diagnostics.push({ rule: "unreadable-file", message: `cannot read the folder \`${folder}\`: ${reason}` });

@@ -72,7 +72,7 @@ function identityOf(path: string): string | undefined {
   }
 }
 
-function realPathOf(path: string): string {
+export function realPathOf(path: string): string {
   try {
     return realpathSync(path);
   } catch {

@@ -2,6 +2,7 @@
 import { join, parse, sep } from "node:path";
 import type { Diagnostic } from "../base/source/index.ts";
 import type { Host } from "./host.ts";
+import { realPathOf } from "./input-files.ts";
 
 export type PatternHost = Pick<Host, "kind" | "list">;
 
@@ -18,10 +19,15 @@ export function expandPattern(
 ): { readonly paths: readonly string[]; readonly diagnostics: readonly Diagnostic[] } {
   if (!wildcard.test(pattern) || host.kind(pattern)) return { paths: [pattern], diagnostics: [] };
   const unreadable = new Map<string, string>();
+  // Symbolic links may form cycles.
+  const visited = new Set<string>();
   const matches = (path: string, parts: readonly string[]): readonly string[] => {
     const [part, ...rest] = parts;
     if (part === undefined) return [path];
     if (path !== "." && host.kind(path) !== "folder") return [];
+    const visit = `${parts.length} ${realPathOf(path)}`;
+    if (visited.has(visit)) return [];
+    visited.add(visit);
     if (host.kind(join(path, part))) return matches(join(path, part), rest);
     const names = host
       .list(path, (reason) => unreadable.set(path, reason))

@@ -1,7 +1,12 @@
 /** Tests what depends on the user's shell: patterns in arguments, and printed commands and paths that are copied. */
-import { expect, it } from "vitest";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { shellQuote } from "../../../../src/base/options/index.ts";
+import { filesBelow } from "../../../../src/host/files.ts";
+import { disk } from "../../../../src/host/host.ts";
 import { expandPattern } from "../../../../src/host/path-pattern.ts";
 import { wrap } from "../../../../src/output/report/index.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
@@ -30,6 +35,19 @@ it.each([
   ["w/**/?.spec", ["w/[id]/c.spec", "w/my (new)/b.spec"]],
   ["w/[z-a]*", []],
 ])("expands %s", (pattern, paths) => expect(expandPattern(createHost(), pattern).paths).toEqual(paths));
+
+it("visits a folder once, although links lead back to it", () => {
+  const root = mkdtempSync(join(tmpdir(), "lockstep-cycles-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  for (const name of ["a", "b"]) {
+    mkdirSync(join(root, name));
+    symlinkSync("..", join(root, name, "up"));
+  }
+  const file = join(root, "a/m.spec");
+  writeFileSync(file, "");
+  expect(expandPattern(disk, join(root, "**/*.spec")).paths).toEqual([file]);
+  expect(filesBelow(disk, root, () => true).files).toEqual([file]);
+});
 
 it("reports a folder that may hide a match", () => {
   const host = createHost();
