@@ -8,11 +8,16 @@ const command = /^\W?`(?:npx|npm|pnpm|yarn|node|check|lockstep) [^{]*$/;
 export const isUnbreakable = (word: string): boolean =>
   command.test(word) || extension.test(word) || (separator.test(word) && !/[{?]|\w\("/.test(word));
 
+/** A heading ends in a gap and a place, such as `My Models/lock.spec:4`. */
+const finalPlace = /(?<=\S {4})(?:[^\s,]+ )+\S+\.\w+:\d+\S*$/;
+
 /** The most spaces that are recognized in one name of a path that is not in backticks. */
 const maxSpaces = 3;
 
 /** Each word includes the space after it. */
 export function wordsOf(text: string): readonly string[] {
+  const place = finalPlace.exec(text);
+  if (place) return [...wordsOf(text.slice(0, place.index)), place[0]];
   const parts = (text.match(/(?:`[^`]*`|[^ ])+ ?| /g) ?? []).flatMap((part) =>
     isUnbreakable(part) ? part : part.split(/(?<= )/),
   );

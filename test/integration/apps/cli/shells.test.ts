@@ -96,3 +96,7 @@ it.each([
   for (let width = 8; width < 70; width++)
     expect(wrap(`first look at ${whole}, and then go on`, width).join("\n")).toContain(whole);
 });
+
+it("keeps the place of a heading whole", () => {
+  expect(wrap("0 steps    My Models/lock.spec:4", 24).at(-1)).toContain("My Models/lock.spec:4");
+});
