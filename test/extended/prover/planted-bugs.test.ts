@@ -134,3 +134,8 @@ plantedBugs("pn-counter", "Exact", [
   ["a merge adds the entries", "on State", "max(P[r], msg.P[r])", "P[r] + msg.P[r]"],
   ["a replica acknowledges its own version", "on State", "versionOf(msg.P, msg.N)", "versionOf(P, N)"],
 ]);
+
+plantedBugs("primary-backup", "CommitInvariant", [
+  ["a proposed candidate is not awaited", "request", "acked[r] for r in awaited", "acked[r] for r in config.backups"],
+  ["a candidate joins before it has caught up", "on Prepared", " ∧ msg.serial ≥ committed", ""],
+]);

@@ -19,6 +19,7 @@ const largeProofs = [
   "multi-paxos.spec",
   "pbft.spec",
   "pn-counter.spec",
+  "primary-backup.spec",
   "quorum-replication.spec",
   "raft.spec",
   "three-phase-commit.spec",
