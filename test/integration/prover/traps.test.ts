@@ -399,8 +399,11 @@ describe("a solver that misbehaves", () => {
     return { solve: (script: string) => (count++ === 0 ? solve(script) : answer(script)), cancel() {} };
   };
 
-  it("is believed if it only says `unsat`, which shows that the cases below reach the obligations", async () => {
-    expect((await proveModel(model, { solver: afterFirst(async () => "unsat\n") })).exit).toBe(0);
+  it("has its proof withdrawn if it only says `unsat`, which shows that the cases below reach the obligations", async () => {
+    expect(await proveModel(model, { solver: afterFirst(async () => "unsat\n") })).toMatchObject({
+      exit: 12,
+      isWithdrawn: true,
+    });
   });
 
   it.each([
