@@ -44,8 +44,8 @@ export function calculate(operator: ArithmeticOperator, left: Term, right: Term)
   });
 }
 
-/** Enough for proposal numbers of the form `round * Proposers + index`. */
-function productAxioms(symbol: FunctionSymbol): readonly Axiom[] {
+/** Enough for proposal numbers of the form `round * Proposers + index`, and for a sum of equal summands. */
+function productAxioms(symbol: FunctionSymbol, coefficients: readonly Term[] = []): readonly Axiom[] {
   const times = (a: Term, b: Term) => apply(symbol, [a, b]);
   const [zero, one] = [literal(0), literal(1)];
   return [
@@ -55,6 +55,7 @@ function productAxioms(symbol: FunctionSymbol): readonly Axiom[] {
         same(times(a, factor), times(factor, a)),
         implies(same(a, zero), same(times(a, factor), zero)),
         implies(same(a, one), same(times(a, factor), factor)),
+        ...coefficients.map((known) => implies(same(a, known), same(times(a, factor), arithmetic("*", known, factor)))),
         implies(and(atMost(one, a), atMost(zero, factor)), atMost(factor, times(a, factor))),
       ),
     })),

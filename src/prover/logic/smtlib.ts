@@ -3,7 +3,17 @@
  * the assertions, so it can be a key of a cache.
  */
 import { seen, seenValuesOf, withClauses } from "./clauses.ts";
-import { type Axiom, type FunctionSymbol, not, printedName, type Sort, type Term, True } from "./terms.ts";
+import {
+  type Axiom,
+  type FunctionSymbol,
+  isLiteral,
+  isSize,
+  not,
+  printedName,
+  type Sort,
+  type Term,
+  True,
+} from "./terms.ts";
 import { type Candidate, candidatesIn, triggersOf } from "./triggers.ts";
 
 /** A bound variable and its printed name. */
@@ -38,6 +48,7 @@ class Printer {
   readonly #symbols = new Map<FunctionSymbol, string>();
   readonly #closed = new Map<Term, string>();
   readonly #definitions: string[] = [];
+  readonly #coefficients = new Set<Term>();
   #variableCount = 0;
 
   formula(term: Term, names?: Names): string {
@@ -54,7 +65,7 @@ class Printer {
     for (let count = -1; count !== this.#symbols.size; ) {
       count = this.#symbols.size;
       for (const symbol of this.#symbols.keys()) {
-        if (!visited.has(symbol)) waiting.push(...(symbol.axioms?.(symbol) ?? []));
+        if (!visited.has(symbol)) waiting.push(...(symbol.axioms?.(symbol, [...this.#coefficients]) ?? []));
         visited.add(symbol);
       }
       const ready = waiting.filter(({ triggers }) => triggers.some((trigger) => trigger.every(occurs)));
@@ -97,6 +108,7 @@ class Printer {
     if (operator === "variable") return names.get(term)!;
     if (operator === "exists") return this.#exists(term, names);
     if (operator === "not" && operands[0]!.operator === "and") return list("or", texts(operands[0]!.operands.map(not)));
+    if (operator === "*" && isSize(term)) for (const one of operands.filter(isLiteral)) this.#coefficients.add(one);
     if (symbol && !this.#symbols.has(symbol)) this.#symbols.set(symbol, this.#unique(symbol.name));
     return list(symbol ? this.#symbols.get(symbol)! : operator, texts(operands));
   }

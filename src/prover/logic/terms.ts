@@ -32,8 +32,11 @@ export interface SymbolFacts {
   readonly role?: "parameter" | "message";
   /** The values that an integer has in a well-typed state, if they are listed. No proof assumes this. */
   readonly range?: { readonly low: number; readonly high: number } | undefined;
-  /** All that the solver knows about the symbol. Each must be true of the symbol's intended meaning. */
-  readonly axioms?: (symbol: FunctionSymbol) => readonly Axiom[];
+  /**
+   * All that the solver knows about the symbol. Each must be true of the symbol's intended meaning. `coefficients` are
+   * the literals by which the query multiplies parameters, as in `10 * N`.
+   */
+  readonly axioms?: (symbol: FunctionSymbol, coefficients?: readonly Term[]) => readonly Axiom[];
 }
 
 /** An uninterpreted function. A part of its name of the form `#12` only makes the name unique, and is not printed. */

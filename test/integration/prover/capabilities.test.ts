@@ -71,6 +71,12 @@ const models: Record<string, string> = {
     state balance: Map<Account, 0..N * Start> = { a: Start for a in Account }
     action transfer(a in Account, b in Account, k in 1..balance[a]) { balance[a] -= k; balance[b] += k }
     invariant Claim: sum(balance[a] for a in Account) = N * Start`,
+  "a sum of equal literals": `${nodes("durable balance: 0..10 = 10")}
+    invariant Claim: sum(p.balance for p in Node) = len(Node) * 10`,
+  "a transfer between balances that start at a literal": `${nodes()}
+    state balance: Map<Node, 0..10 * N> = { p: 10 for p in Node }
+    action transfer(a in Node, b in Node) when balance[a] > 0 { balance[a] -= 1; balance[b] += 1 }
+    invariant Claim: sum(balance[p] for p in Node) = 10 * N`,
   "a count of messages": `message Job from Client to Server
     process Client as client { durable asked: 0..N = 0  action ask when asked < N { asked += 1; send Job to server } }
     process Server as server { durable served: 0..N = 0  on Job { served += 1 } }

@@ -7,6 +7,7 @@ import {
   type Axiom,
   type FunctionSymbol,
   Int,
+  literal,
   not,
   printedName,
   type Sort,
@@ -55,7 +56,7 @@ function axiomsIn(terms: readonly Term[]): readonly { symbol: FunctionSymbol; ax
   const found = new Map<FunctionSymbol, readonly Axiom[]>();
   const visited = new Set(terms);
   for (const { symbol, operands } of visited) {
-    if (symbol?.axioms && !found.has(symbol)) found.set(symbol, symbol.axioms(symbol));
+    if (symbol?.axioms && !found.has(symbol)) found.set(symbol, symbol.axioms(symbol, [literal(-2), literal(3)]));
     for (const part of [...operands, ...(found.get(symbol!) ?? []).map(({ body }) => body)]) visited.add(part);
   }
   return [...found].flatMap(([symbol, axioms]) => axioms.map((axiom) => ({ symbol, axiom })));
