@@ -42,7 +42,7 @@ export function holdWatchdog(): void {
   process.off("SIGINT", dispatch);
   watchdog.startSigintWatchdog();
   held = { watchdog, timer: setInterval(() => takeInterrupt() && dispatch(), pollMilliseconds).unref() };
-  process.prependListener("newListener", releaseForListener);
+  (process as NodeJS.EventEmitter).prependListener("newListener", releaseForListener);
 }
 
 /** Returns whether a signal has arrived outside a script since the last call. */
