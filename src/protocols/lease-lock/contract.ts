@@ -70,8 +70,9 @@ export const contract = {
     if (input.type !== "Access") return undefined;
     const { application, token, sequence, value } = input;
     const isFenced = me.parameters.Fencing && token < before.highest;
-    const isExecuted = !isFenced && value !== null && !(sequence <= before.sessions[application]);
-    const expected = isExecuted ? { value, sessions: { ...before.sessions, [application]: sequence } } : before;
+    const isExecuted = !isFenced && value !== null && !((sequence ?? Infinity) <= before.sessions[application]);
+    const last = sequence ?? before.sessions[application] ?? 0;
+    const expected = isExecuted ? { value, sessions: { ...before.sessions, [application]: last } } : before;
     const { sent, written } = effectsOf(call);
     for (const kept of [after, { ...before, ...written[0] }])
       if (text([kept.value, kept.sessions]) !== text([expected.value, expected.sessions]))

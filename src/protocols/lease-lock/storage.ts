@@ -8,8 +8,8 @@ import type { Storage } from "./model.ts";
 export interface Access {
   readonly token: number;
   readonly application: string;
-  /** The application's sequence number for this operation, starting at 1. */
-  readonly sequence: number;
+  /** The application's sequence number for this operation, starting at 1. Without one, every copy of a write applies. */
+  readonly sequence: number | null;
   /** The value to write, or null for a read. */
   readonly value: number | null;
 }
@@ -31,7 +31,7 @@ interface Own {
   readonly disk: State;
   readonly sends: { readonly to: string; readonly token: number } & (
     | { readonly type: "lost" }
-    | { readonly type: "read" | "written"; readonly sequence: number; readonly value: number }
+    | { readonly type: "read" | "written"; readonly sequence: number | null; readonly value: number }
   );
 }
 
@@ -42,9 +42,10 @@ export const storage: Process<Names, Own> = {
     if (input.type !== "Access") return undefined;
     const { token, application: to, sequence, value } = input;
     if (parameters.Fencing && token < before.highest) return { send: { type: "lost", to, token } };
-    const isNew = value !== null && sequence > (Object.hasOwn(before.sessions, to) ? before.sessions[to]! : 0);
+    const last = Object.hasOwn(before.sessions, to) ? before.sessions[to]! : 0;
+    const isNew = value !== null && (sequence ?? Infinity) > last;
     // A read also raises the fence, so that an earlier holder cannot change the value after it was read.
-    const store = { highest: token, ...(isNew && { value, sessions: { ...before.sessions, [to]: sequence } }) };
+    const store = { highest: token, ...(isNew && { value, sessions: { ...before.sessions, [to]: sequence ?? last } }) };
     const state = { ...before, ...store };
     const send = { type: value === null ? "read" : "written", to, token, sequence, value: state.value } as const;
     return isNew || token !== before.highest ? { state, store, send } : { send };

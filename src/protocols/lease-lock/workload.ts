@@ -33,14 +33,16 @@ export function* workload({ kind, value }: { kind: string; value: number }, clie
     }
     const request = { type: "access", token: answer.token, sequence };
     let done = yield* call(to, request, "read");
+    let fits = true;
     if (done && kind === "add") {
       if (client.isSimulated && random() < 0.1) yield { within: longWork };
       // An earlier release stored any value.
       const count = typeof done.value === "number" ? done.value : 0;
-      done = yield* call(to, { ...request, value: count + value }, "written");
+      fits = Number.isFinite(count + value);
+      if (fits) done = yield* call(to, { ...request, value: count + value }, "written");
     }
     yield* call(to, { type: "release", token: answer.token }, "lost");
-    if (done) return kind === "add" || done.value;
+    if (done) return kind === "add" ? fits : done.value;
   }
   return undefined;
 }

@@ -51,8 +51,10 @@ export const primary: Process<Names, Own> = {
     /** A read that needs a stable result is ordered in the log, like a write. */
     request(turn, { type: _, from: client, ...fields }) {
       const { log, vector } = turn.state;
-      const { name: origin, parameters } = turn.me;
-      const request = { client, ...fields };
+      const { name: origin, nodes, parameters } = turn.me;
+      // A request without a sequence number is no retry. It gets one that no client and no other primary uses.
+      const sequence = fields.sequence ?? -1 - vector[origin]! * nodes.Primary.length - nodes.Primary.indexOf(origin);
+      const request = { client, ...fields, sequence };
       if (request.kind === "get" && !parameters.Waits) {
         const result = log.full.values.get(request.key, null);
         return turn.send({ type: "tentative", to: client, sequence: request.sequence, result });
