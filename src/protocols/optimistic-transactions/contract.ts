@@ -16,6 +16,7 @@ const of =
   };
 
 const sends = (call: Call, type: string) => effectsOf(call).sent.filter((message) => message.type === type);
+const replies = (call: Call) => [...sends(call, "done"), ...sends(call, "refused")];
 const starts = (call: Call, type: string, after: string | number) =>
   effectsOf(call).timers.some((timer) => timer.type === type && timer.after === after);
 const commits = ({ before, after }: CoordinatorCall) => !isSame(before.committed, after.committed);
@@ -40,7 +41,7 @@ export const contract = {
   "a transaction reports whether its conditions hold": of("Coordinator", (call: CoordinatorCall) => {
     if (!commits(call)) return false;
     const { where = [], expect = {} } = call.before.queue[0]!.transaction;
-    const values = new Map(Object.values(call.before.copies).flatMap(({ entries }) => entries));
+    const values = new Map(Object.values(call.before.copies).flatMap(({ entries }) => entries ?? []));
     const met =
       where.every(([key, operator, operand]) => holds(values.get(key) as number, operator, operand as number)) &&
       Object.entries(expect).every(([key, value]) => isSame(values.get(key), value));
@@ -62,9 +63,11 @@ export const contract = {
   "a request is either answered from its session or queued once": of("Coordinator", (call: CoordinatorCall) => {
     const { before, input, after } = call;
     if (input.type !== "transact") return false;
-    const isAnswered = sends(call, "done").length > 0;
+    const isAnswered = replies(call).length > 0;
     const session = before.sessions[input.from];
-    const isRepeated = isSame(sends(call, "done"), [{ type: "done", ...session, to: input.from }]);
+    const isRepeated = isSame(replies(call), [
+      { type: session?.reason ? "refused" : "done", ...session, to: input.from },
+    ]);
     if (session && input.sequence <= session.sequence && !isRepeated) return "does not repeat its earlier reply";
     const expected = new Set([...before.queue.map(({ client }) => client), ...(isAnswered ? [] : [input.from])]);
     if (`${after.queue.map(({ client }) => client)}` !== `${[...expected]}`)
@@ -80,7 +83,7 @@ export const contract = {
     (call: CoordinatorCall) => {
       if (!commits(call)) return false;
       const [first, ...others] = call.before.queue;
-      const { type, to, ...session } = sends(call, "done")[0] ?? {};
+      const { type, to, ...session } = replies(call)[0] ?? {};
       const sessions = { ...call.before.sessions, [first!.client]: session };
       if (to !== first!.client || !isSame(call.steps[0]!.store?.sessions, sessions))
         return "does not persist and send the result";

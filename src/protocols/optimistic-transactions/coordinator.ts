@@ -48,7 +48,7 @@ interface Own {
     | ToCoordinator
     | (Transaction & { readonly type: "transact"; readonly sequence: number })
     | { readonly type: "begin" | "resend" | "abort" };
-  readonly sends: (ToStore | (Session & { readonly type: "done" })) & { readonly to: OneOrMany<string> };
+  readonly sends: (ToStore | (Session & { readonly type: "done" | "refused" })) & { readonly to: OneOrMany<string> };
 }
 
 type Turning = Turn<Names<Coordinator>, Own>;
@@ -74,7 +74,7 @@ export const coordinator: Omit<Process<Names<Coordinator>, Own>, "shows"> = {
         );
       const { sessions, queue } = turn.state;
       const session = sessions[client];
-      if (session && sequence <= session.sequence) return turn.send({ type: "done", to: client, ...session });
+      if (session && sequence <= session.sequence) return turn.send(replyOf(session, client));
       if (readSetOf(transaction, turn.me).length === 0)
         return turn.send({ type: "done", to: client, sequence, met: true, values: [] });
       if (queue.some((request) => request.client === client)) return;
@@ -164,7 +164,7 @@ function commit(turn: Turning): void {
     committed: { ...committed, ...Object.fromEntries(stores.map((store) => [store, attempt])) },
     sessions: { ...sessions, [client]: session },
   });
-  turn.send({ type: "Decision", to: stores, attempt, commit: true }, { type: "done", to: client, ...session });
+  turn.send({ type: "Decision", to: stores, attempt, commit: true }, replyOf(session, client));
   turn.update({ ...idle, queue: queue.slice(1) });
   turn.later({ type: "begin", after: 0 });
 }
@@ -179,6 +179,12 @@ function abort(turn: Turning): void {
   turn.update({ ...idle, queue: [...queue.slice(1), queue[0]!] });
   turn.later({ type: "begin", after: "backoff" });
 }
+
+const replyOf = (session: Session, to: string): Own["sends"] => ({
+  type: session.reason ? "refused" : "done",
+  to,
+  ...session,
+});
 
 const participants = ({ state, me }: Turning): readonly string[] =>
   me.nodes.Store.filter((store) => Object.keys(state.copies).some((page) => homeOf(page, me) === store));

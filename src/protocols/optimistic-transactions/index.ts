@@ -71,7 +71,7 @@ const optimisticTransactions: Protocol = {
   strict: true,
   partialDesign: true,
   sequences: [["transact:", "begin", "read"]],
-  dataVersion: 2,
+  dataVersion: 3,
   set: { GoesOn: true, "restart.total": 1 },
   searches: {
     small: {},

@@ -1,6 +1,6 @@
 /** The messages between coordinators and stores: the model's messages, extended with page contents. */
 import type { Kind } from "lockstep";
-import type { Page, Writes } from "./pages.ts";
+import type { Copy, Writes } from "./pages.ts";
 
 /** One store's part of a transaction: the versions that were read, and the changes. */
 export interface Part {
@@ -15,7 +15,7 @@ export type ToStore = { readonly attempt: number } & (
 );
 
 export type ToCoordinator = { readonly attempt: number } & (
-  | ({ readonly type: "Copy"; readonly page: string } & Page)
+  | ({ readonly type: "Copy"; readonly page: string } & Copy)
   | { readonly type: "Vote"; readonly valid: boolean }
 );
 

@@ -4,15 +4,21 @@
  */
 import type { NodeContext } from "lockstep";
 
-/** A page, or a copy of the keys that a transaction needs from it. */
 export interface Page {
   /** The number of times that the page has been written. */
   readonly version: number;
   readonly entries: readonly (readonly [key: string, value: unknown])[];
 }
 
-/** Pages by name: `p1`, `p2`, … */
-export type Pages = { readonly [page: string]: Page };
+/** The keys that a transaction needs from a page. */
+export interface Copy {
+  readonly version: number;
+  /** Null if they do not fit in a message. */
+  readonly entries: Page["entries"] | null;
+}
+
+/** Copies by page name: `p1`, `p2`, … */
+export type Pages = { readonly [page: string]: Copy };
 
 /** A write of a page: its next version, and the keys that change. The value `null` deletes a key. */
 export interface Write {

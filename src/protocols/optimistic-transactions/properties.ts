@@ -22,7 +22,7 @@ export function properties() {
         const stale = Object.entries(copies).find(
           ([page, { version, entries }]) =>
             version !== (versions.get(page) ?? 0) ||
-            entries.some(([key, value]) => !isSame(value, values.get(key) ?? null)),
+            entries?.some(([key, value]) => !isSame(value, values.get(key) ?? null)),
         );
         if (stale) return `${name} commits with a stale copy of ${stale[0]}`;
         for (const [page, { version, changes }] of Object.entries(writes)) {

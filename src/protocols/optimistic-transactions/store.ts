@@ -3,6 +3,7 @@
  * executes their write phases. A successful validation remains binding until the decision arrives, even across a crash.
  */
 import { type Process, rules, type Turn } from "lockstep";
+import { fitsInMessage } from "./limits.ts";
 import type { Names, Part, ToCoordinator, ToStore } from "./messages.ts";
 import type { Store } from "./model.ts";
 import type { Write } from "./pages.ts";
@@ -36,10 +37,10 @@ export const store: Process<Names<Store>, Own> = {
 
   step: rules<Names<Store>, Own>({
     /** §2: reads never block. */
-    Read({ state, send }, { from, attempt, page, keys }) {
+    Read({ state, me, send }, { from, attempt, page, keys }) {
       const { version, values } = state.pages[page] ?? blank;
       const entries = keys.map((key) => [key, values.get(key, null)] as const);
-      send({ type: "Copy", to: from, attempt, page, version, entries });
+      send({ type: "Copy", to: from, attempt, page, version, entries: fitsInMessage(entries, me) ? entries : null });
     },
 
     Validate(turn, { from, attempt, copies, writes }) {

@@ -85,6 +85,17 @@ export class MemoryCluster {
     return received && (received.problem ?? received.mismatch ?? this.#take(node, received.input, "request"));
   }
 
+  /** Sends a request, and returns its error or the first answer. */
+  ask(to: string, message: Outgoing["message"]): unknown {
+    let first: unknown;
+    this.#onAnswer = (answer) => {
+      first ??= answer.message;
+    };
+    first = this.request({ to, message });
+    this.run(5000, () => first !== undefined);
+    return first;
+  }
+
   /** Runs the workload once, as a new client. Returns its result, or undefined if it has none within a minute. */
   perform(operation?: ObjectOperation): unknown {
     const { nodes, parameters } = this.#system.nodes[0]!.me;
