@@ -74,18 +74,26 @@ export function refusalOfCluster(cluster: ClusterFolder): Failure | undefined {
 }
 
 /** Refuses a locked folder that has lost data, or makes it ready for its journal to be opened. */
-export function prepareFolder(folder: string): Failure | undefined {
+export function prepareFolder(folder: string, printLine: (line: string) => void): Failure | undefined {
   const found = inspectFolder(folder);
   if (isFailure(found)) return found;
   const refusal = refusalOfLoss(folder, found);
   if (refusal) return refusal;
   const { loss, journal } = found;
   const path = join(folder, "log");
-  if (loss && journal) {
-    renameSync(path, `${path}.damaged`);
+  const kept = loss && journal && unusedPath(`${path}.damaged`);
+  if (kept) {
+    renameSync(path, kept);
     syncFolder(folder);
   } else if (journal?.end === 0) rmSync(path); // The first write of the first start was torn.
   if (loss || !journal?.starts) replaceMarker(folder, { starts: 0, length: 0 });
   rmSync(consentIn(folder), { force: true });
+  if (loss) printLine(`starts empty; its old journal is ${kept ? `kept as \`${kept}\`` : "missing"}`);
   return undefined;
+}
+
+function unusedPath(first: string): string {
+  let path = first;
+  for (let number = 2; existsSync(path); number++) path = `${first}.${number}`;
+  return path;
 }

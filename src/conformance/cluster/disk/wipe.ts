@@ -2,7 +2,7 @@
  * Erases the stored data of a stopped node. Its journal keeps only the record of its starts and a marker, so that the
  * node continues its log instead of starting a new one.
  */
-import { existsSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { replaceFile } from "../../../files/index.ts";
 import { isRecord } from "../../protocol/runtime/index.ts";
@@ -27,7 +27,7 @@ export function wipeFolder(folder: string): Failure | undefined {
       const starts = scanRecords(bytes).contents.filter((content) => isRecord(content) && "start" in content);
       const marker = { record: { wipedAfter: starts.length }, events: [] };
       rmSync(`${path}.legacy`, { force: true });
-      rmSync(`${path}.damaged`, { force: true });
+      for (const name of readdirSync(folder)) if (/^log\.damaged(\.\d+)?$/.test(name)) rmSync(join(folder, name));
       replaceMarker(folder, { starts: starts.length, length: 0 });
       if (identity) replaceFile(path, encodeRecords([{ ...identity, lockstep: logVersion }, ...starts, marker]));
       else rmSync(path, { force: true });

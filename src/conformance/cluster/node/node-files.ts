@@ -93,7 +93,7 @@ function open<R>(
   header: (about: string) => HeaderLine,
 ): Omit<NodeFiles<R>, "release"> | Failure {
   const path = join(folder, "log");
-  const loss = attempt("data", `cannot use \`${folder}\``, () => prepareFolder(folder));
+  const loss = attempt("data", `cannot use \`${folder}\``, () => prepareFolder(folder, printLine));
   if (loss) return loss;
   const migration =
     legacy && attempt("data", `cannot migrate \`${path}\``, () => migrateJournal(path, identity, legacy));

@@ -13,6 +13,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { prepareFolder } from "../../../../src/conformance/cluster/disk/journal-loss.ts";
 import { type Identity, logVersion } from "../../../../src/conformance/cluster/disk/node-log.ts";
 import { encodeRecord, encodeRecords } from "../../../../src/conformance/cluster/disk/record-format.ts";
 import { recordStartedNodes } from "../../../../src/conformance/cluster/disk/started-nodes.ts";
@@ -126,6 +127,21 @@ describe("a loss", () => {
       expect(intercept(() => wipeFolder(folder))).toBeUndefined();
       expect(restart(folder)).toBe(0);
     }
+  });
+
+  it("that is accepted twice leaves both journals, until the folder is wiped", () => {
+    const folder = usedFolder();
+    const names = ["log.damaged", "log.damaged.2"];
+    const lines: string[] = [];
+    for (const name of names) {
+      folderWith({ log: Buffer.from(name), "start-empty": Buffer.alloc(0) }, folder);
+      intercept(() => prepareFolder(folder, (line) => lines.push(line)));
+      restart(folder);
+    }
+    expect(lines).toEqual(names.map((name) => `starts empty; its old journal is kept as \`${join(folder, name)}\``));
+    expect(names.map((name) => readFileSync(join(folder, name), "utf8"))).toEqual(names);
+    intercept(() => wipeFolder(folder));
+    expect(readdirSync(folder).join()).not.toContain("damaged");
   });
 
   it("of the snapshot alone is detected", () => {
