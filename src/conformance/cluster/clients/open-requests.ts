@@ -98,7 +98,8 @@ export class OpenRequests {
 
   #failureOf(request: OpenRequest): string | undefined {
     const { outgoing, progress, isAnswered } = request;
-    if (progress?.problem !== undefined) return `${outgoing.to} failed to handle it: ${progress.problem}`;
+    if (progress?.problem !== undefined)
+      return `${outgoing.to} ${progress.refused ? "refused" : "failed to handle"} it: ${progress.problem}`;
     const isIgnored = progress?.ignored && !isAnswered && this.#kindOf(request) === "command";
     return isIgnored ? `${outgoing.to} ignored it: it had no effect and no answer` : undefined;
   }

@@ -57,11 +57,13 @@ export function valueOfWord(word: string): unknown {
 /** Encoding a value is recursive, so a much deeper one would overflow the stack. */
 const maxNesting = 1000;
 
-/** Returns an error message if a word has too many levels of JSON. */
-export function whyTooDeep(words: readonly string[]): string | undefined {
-  let level: unknown[] = words.map((word) => valueOfWord(word.replace(/^[\p{L}\p{N}_]+=/u, "")));
+/** Returns an error message if parsed data cannot be sent as it was typed. */
+export function whyUnsendable(fields: object): string | undefined {
+  let level: unknown[] = Object.values(fields);
   for (let depth = 0; level.length > 0; depth++) {
     if (depth > maxNesting) return `a value is nested more than ${maxNesting} levels deep`;
+    if (level.includes(Infinity) || level.includes(-Infinity))
+      return `a number is too large: the limit is ±${Number.MAX_VALUE}`;
     level = level.flatMap((value) => (typeof value === "object" ? Object.values(value ?? {}) : []));
   }
   return undefined;

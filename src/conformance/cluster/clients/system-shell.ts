@@ -18,7 +18,7 @@ import { OpenRequests, type RequestKind } from "./open-requests.ts";
 import { commandsOf, operationOf } from "./operations.ts";
 import { OutputVerifier } from "./output-verifier.ts";
 import { acceptsCount, type CommandCall, feedbackOf, type OutputCheck, ProtocolCommands } from "./protocol-commands.ts";
-import { requestOf, whyTooDeep } from "./requests.ts";
+import { requestOf, whyUnsendable } from "./requests.ts";
 import type { FailedRequest, Feedback, Shell, ShellSettings } from "./shell.ts";
 import { Worker } from "./worker.ts";
 import { WorkerPool } from "./worker-pool.ts";
@@ -127,10 +127,11 @@ class SystemShell implements Shell {
     const [verb, ...numbers] = words;
     const command = this.#performCommand(words);
     if (command) return command;
-    const tooDeep = whyTooDeep(words);
-    if (tooDeep) return refuse(tooDeep);
     const operation = workload && object && operationOf(words, object);
-    if (operation) return this.#guarded(() => this.#operate(operation));
+    if (operation) {
+      const problem = whyUnsendable(operation);
+      return problem === undefined ? this.#guarded(() => this.#operate(operation)) : refuse(problem);
+    }
     if (workload && object && verb === "load" && numbers.length > 0) {
       const load = parseLoad(numbers, object);
       if (typeof load === "string") return refuse(load, `write \`${loadUsage(object)}\``);
@@ -146,7 +147,9 @@ class SystemShell implements Shell {
     if (request === undefined) return undefined;
     if (typeof request === "string") return refuse(request);
     const { from } = request.message;
-    const problem = this.#workers.isBusy(from) ? this.#problemWithSender(from) : this.#transport.validate(request);
+    const problem = this.#workers.isBusy(from)
+      ? this.#problemWithSender(from)
+      : (whyUnsendable(request.message) ?? this.#transport.validate(request));
     return problem === undefined ? this.#ask(words.join(" "), request) : refuse(problem);
   }
 

@@ -226,12 +226,13 @@ export class ProcessNode implements NodeBackend {
       const refusal: Refusal = { reason: mismatch, isTemporary: false };
       answer({ client: input.from, answer: attempt === undefined ? { problem: mismatch } : { attempt, refusal } });
     }
-    const step = () => mismatch ?? this.#take(received, isMessage, (call) => this.#admit(call, received, answer));
+    const step = () => this.#take(received, isMessage, (call) => this.#admit(call, received, answer));
     const report = (progress: object) => {
       if (confirm && !this.#stopped)
         this.#batch.send(() => answer({ client: input.from, answer: { taken: true, id, ...progress } }));
     };
-    if (id !== undefined) this.#requests.runRequest(report, step);
+    if (mismatch !== undefined) report({ problem: mismatch, refused: true });
+    else if (id !== undefined) this.#requests.runRequest(report, step);
     else report({ problem: step() });
   }
 

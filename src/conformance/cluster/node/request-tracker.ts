@@ -13,6 +13,8 @@ export interface RequestProgress {
   readonly timer?: number | undefined;
   /** The error message, if the code threw while handling the request. */
   readonly problem?: string | undefined;
+  /** The `problem` is that the definition's `requests` do not allow the request. */
+  readonly refused?: boolean;
 }
 
 interface TrackedRequest {

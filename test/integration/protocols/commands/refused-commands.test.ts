@@ -66,10 +66,14 @@ it("says why an operation or a request is malformed, and goes on", async () => {
 a: clientRequest value={"client":"a","sequence":1,"operation":{"kind":"delete","key":"x"}} s1
 put x ${nested(100)}
 put x ${nested(20_000)}
+put x 1e999
+a: clientRequest value=[-1e999] s1
 get x
 `;
   const { output, errors } = await runProgram(["cluster", "raft", "--nodes", "2"], { cwd: project({}), input });
   expect(output).toContain('`value.operation.kind` must be one of "get", "put", "cas", but is "delete"');
   expect(output).toContain('nested more than 80 levels deep\nnothing was changed\n[{"toString":1}]\n');
   expect(errors).toContain("nested more than 1000 levels deep");
+  expect(errors.match(/a number is too large/g)).toHaveLength(2);
+  expect(output).toContain("s1 refused it: invalid clientRequest");
 });
