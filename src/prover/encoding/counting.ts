@@ -227,21 +227,31 @@ function totalAxioms(symbol: FunctionSymbol, item: Shape): readonly Axiom[] {
     const withFurther = someItem((one) => and(isFurther(one), addsUp(amount, weight, [...counted, one])));
     return or(and(same(amount, sum(counted.map(weight))), not(someItem(isFurther))), withFurther);
   };
+  const coversAnyTwo = () =>
+    axiom([sort], (box) => {
+      const weight = (one: Value) => weightOf(box, one, item);
+      const exceedsWithAnother = (one: Value) =>
+        someItem((other) => and(not(equal(one, other)), below(total(box), plus(weight(one), weight(other)))));
+      const body = or(
+        someItem((one) => below(weight(one), zero)),
+        not(someItem(exceedsWithAnother)),
+      );
+      return { triggers: [[total(box)]], body, isLazy: true };
+    });
+  // Pairs of items that have several parts, such as messages, are too many for the solver.
+  const hasSimpleItems = (item.kind === "sum" ? partsOfShape(item) : [item]).every(({ kind }) => kind === "scalar");
   return [
+    ...(hasSimpleItems ? [coversAnyTwo()] : []),
     axiom([sort], (box) => {
       const weight = (one: Value) => weightOf(box, one, item);
       const hasNegative = someItem((one) => below(weight(one), zero));
       const includesEach = and(atMost(zero, total(box)), not(someItem((one) => below(total(box), weight(one)))));
-      const exceedsWithAnother = (one: Value) =>
-        someItem((other) => and(not(equal(one, other)), below(total(box), plus(weight(one), weight(other)))));
-      // Pairs of items that have several parts, such as messages, are too many for the solver.
-      const coversAnyTwo = item.kind === "scalar" ? not(someItem(exceedsWithAnother)) : True;
       const isUneven = (one: Value) => someItem((other) => not(same(weight(one), weight(other))));
       const isMultiple = (one: Value) => same(total(box), calculate("*", weight(one), whole!));
       const ofEqualWeights = whole ? someItem((one) => or(isUneven(one), isMultiple(one))) : True;
       return {
         triggers: [[total(box)]],
-        body: and(addsUp(total(box), weight), or(hasNegative, and(includesEach, coversAnyTwo)), ofEqualWeights),
+        body: and(addsUp(total(box), weight), or(hasNegative, includesEach), ofEqualWeights),
       };
     }),
     axiom([sort, sort], (a, b) => {

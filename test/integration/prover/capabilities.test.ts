@@ -75,7 +75,7 @@ const models: Record<string, string> = {
     invariant Claim: sum(p.balance for p in Node) = len(Node) * 10`,
   "a transfer between balances that start at a literal": `${nodes()}
     state balance: Map<Node, 0..10 * N> = { p: 10 for p in Node }
-    action transfer(a in Node, b in Node) when balance[a] > 0 ∧ balance[b] < 10 * N { balance[a] -= 1; balance[b] += 1 }
+    action transfer(a in Node, b in Node) when balance[a] > 0 { balance[a] -= 1; balance[b] += 1 }
     invariant Claim: sum(balance[p] for p in Node) = 10 * N`,
   "a count of messages": `message Job from Client to Server
     process Client as client { durable asked: 0..N = 0  action ask when asked < N { asked += 1; send Job to server } }
