@@ -136,7 +136,7 @@ function lemmaSearchOf({ lemmaSearch, induction, limit }: ProofResult): ProofLem
     unsupported: `it does not support ${obstacle}`,
     stopped: failure ? undefined : limit && limitTexts[limit],
   }[end];
-  const isOpen = induction!.claims.some(({ status }) => status !== "proved");
+  const isOpen = induction!.claims.some(({ status }) => status !== "proved" && status !== "unsupported");
   return {
     end,
     ...(isOpen && { reason: [ending ?? [], failure ?? []].flat().join("; ") }),

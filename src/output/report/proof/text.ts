@@ -160,9 +160,12 @@ function noteTexts({ searches, violation, limit, induction }: ProofResult, summa
   // A later search of the same size replaces the quick one.
   const searched = [...new Map(searches.map((one) => [sizeText(one.values), one])).values()];
   const isOpen = induction?.claims.some(({ status }) => status !== "proved" && status !== "partial");
+  const isLimitNamed = summary.claims.some(({ status }) => status === "undecided");
   return [
     ...(isOpen ? [`searches found no violation for ${searched.map(searchText).join("; ")}`] : []),
-    ...(limit && induction && !induction.isUnfinished ? [`the searches ended early: ${limitTexts[limit]}`] : []),
+    ...(limit && induction && !isLimitNamed
+      ? [`the ${induction.isUnfinished ? "induction" : "searches"} ended early: ${limitTexts[limit]}`]
+      : []),
     ...(searches[0]?.fillsNetwork
       ? ["a network overflows at the default size, which `check` reports as an error"]
       : []),
