@@ -4,6 +4,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Formula, findBehaviour } from "../../../../../src/checker/search/index.ts";
 import { type Dice, madeWithDice } from "../../../../fuzz/soundness/dice.ts";
+import { supervised } from "../../../../supervised.ts";
 import {
   always,
   and,
@@ -68,7 +69,7 @@ function randomLine(dice: Dice, members: number, few: boolean): Line {
 async function answers(line: Line, members: number, formula: Formula): Promise<readonly string[]> {
   const graph = graphOf(line, 2 * members);
   const ask = (negated: boolean) =>
-    findBehaviour(graph, formula, negated, [{ name: "go", strength: "weak" }], () => Promise.resolve(false));
+    findBehaviour(graph, formula, negated, [{ name: "go", strength: "weak" }], supervised());
   return [(await ask(false)).kind, (await ask(true)).kind];
 }
 
