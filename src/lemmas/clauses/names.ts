@@ -1,5 +1,5 @@
 /** Chooses names for new declarations and for bound variables. */
-import type { Declaration, Unit } from "../../language/syntax/index.ts";
+import { type CaseNode, type Declaration, nodesIn, type Unit } from "../../language/syntax/index.ts";
 import { freeName, takenNamesOf } from "../../prover/index.ts";
 
 /** Without `l` and `o`, which look like digits. */
@@ -17,7 +17,10 @@ export class Names {
       ...("name" in node && node.name ? [node.name.text] : []),
       ...(node.kind === "process" ? [...(node.range ? [] : [node.alias.text]), ...node.body.flatMap(namesOf)] : []),
     ];
-    this.#visible = new Set(unit.declarations.flatMap(namesOf));
+    const cases = nodesIn(unit.declarations).flatMap((node) =>
+      node.kind === "variantType" ? (node.cases as CaseNode[]) : [],
+    );
+    this.#visible = new Set([...unit.declarations.flatMap(namesOf), ...cases.map(({ name }) => name.text)]);
   }
 
   isTaken(name: string): boolean {

@@ -44,3 +44,17 @@ invariant NotAhead: stored ≤ source`;
   const { exit, lemmaSearch } = await proveModel(model, { findLemmas });
   expect([exit, lemmaSearch?.declarations]).toEqual([0, "lemma FetchedAtMostSource: fetched ≤ source"]);
 });
+
+it("names no variable like a case", async () => {
+  const model = `model Writers
+param N = 2
+type Mode = w | idle
+state mode: Mode = idle
+process Writer as writer[1..N] {
+  durable busy: Bool = False
+  action enter when mode = idle { mode := w; busy := True }
+  action leave when busy { busy := False; mode := idle }
+}
+invariant Exclusive: ∀ p, q ∈ Writer: p.busy ∧ q.busy → p = q`;
+  expect(await proveModel(model, { findLemmas })).toMatchObject({ exit: 0 });
+});
