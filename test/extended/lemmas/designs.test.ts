@@ -1,6 +1,6 @@
 /**
- * Everyday designs, as an application engineer would write them. Those in `designs` measure the search for lemmas, so do
- * not change one to help it. Each model in `rules` needs one particular rule.
+ * Everyday designs, as an application engineer would write them. Those in `designs` and `unseen` measure the search for
+ * lemmas, so do not change one to help it. Each model in `rules` needs one particular rule.
  */
 import { expect, it } from "vitest";
 import { findLemmas } from "../../../src/lemmas/index.ts";
@@ -12,8 +12,11 @@ closeSolverAfterAll();
 const folder = "test/extended/lemmas";
 const pathOf = (name: string) => `${folder}/designs/${name}.spec`;
 
-const beyondReach = ["barrier", "handoff", "majority"].map(pathOf);
-const all = [...specsIn(`${folder}/designs`), ...specsIn(`${folder}/rules`)];
+const beyondReach = [
+  ...["barrier", "handoff", "majority"].map(pathOf),
+  ...["etag-edits", "invoice-run", "signing-key-rotation", "trip-saga"].map((name) => `${folder}/unseen/${name}.spec`),
+];
+const all = ["designs", "unseen", "rules"].flatMap((name) => specsIn(`${folder}/${name}`));
 
 it.each(all.filter((path) => !beyondReach.includes(path)))("%s is proved without a hint", async (path) => {
   expect(await proveModel(path, { findLemmas })).toMatchObject({ verdict: "proved", exit: 0 });
