@@ -1150,6 +1150,8 @@ export interface NodeContext<K extends Kind = Untyped> {
   readonly parameters: {
     readonly [name: string]: any;
   };
+  /** In a cluster: the size limit of a message to another node, in bytes. Lock-step and simulation have none. */
+  readonly maxMessageSize?: number;
 }
 /** A single value, or an ordered list of values. */
 export type OneOrMany<T> = T | readonly T[];
@@ -1418,6 +1420,11 @@ export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" |
   readonly properties?: (parameters: NodeContext["parameters"]) => {
     readonly [name: string]: (states: ReadonlyMap<string, any>) => string | undefined;
   };
+  /**
+   * The requests that a cluster accepts from clients (default: any that the model allows). A definition that spreads a
+   * bundled protocol inherits them only along with its `processes`, `workload` and `commands`.
+   */
+  readonly requests?: Requests;
   /** Additional commands for the shell of `check cluster`, by name. One may replace an operation of the `object`. */
   readonly commands?: {
     readonly [name: string]: Command;
@@ -1470,6 +1477,50 @@ export interface Report {
   /** The process types whose states were merged on an assumption. Absent if there are none. */
   readonly merged?: readonly MergedStates[];
 }
+/** What a value must be: one of {@link RequestShapes}, or an object with a shape for each field. */
+export type RequestShape = ((value: unknown, path: string) => unknown) | {
+  readonly [field: string]: RequestShape;
+};
+/** The shapes from which {@link Requests} are built. */
+export interface RequestShapes {
+  /** Any value, including null. */
+  readonly any: RequestShape;
+  readonly text: RequestShape;
+  readonly boolean: RequestShape;
+  readonly number: RequestShape;
+  /** A string, a number or a boolean. */
+  readonly scalar: RequestShape;
+  /** A scalar of at most 200 characters. */
+  readonly name: RequestShape;
+  /** A name to which a node can reply: a string of at most 200 characters that names no node. */
+  readonly client: RequestShape;
+  /** An integer from `min` (default 0) to `max` (default: the largest safe integer). */
+  integer(min?: number, max?: number): RequestShape;
+  oneOf(values: readonly unknown[]): RequestShape;
+  list(item: RequestShape): RequestShape;
+  /** An object with any keys. */
+  table(item: RequestShape): RequestShape;
+  /** An object whose `field` names one of the cases, and that has the fields of that case. */
+  cases(field: string, cases: {
+    readonly [name: string]: RequestShape;
+  }): RequestShape;
+  nullable(shape: RequestShape): RequestShape;
+  /** A field that may be absent. It then gets the value `otherwise`, if there is one. */
+  optional(shape: RequestShape, otherwise?: unknown): RequestShape;
+}
+/**
+ * The fields of each request, by process type and request type. A node of a cluster refuses a request that does not
+ * match before `step` sees it, and drops undeclared fields. One of the process's `inputs` that has no fields need not
+ * be listed.
+ *
+ * @example
+ * const requests: Requests = (is) => ({ Server: { add: { amount: is.integer(1), note: is.optional(is.text) } } });
+ */
+export type Requests = (is: RequestShapes, me: NodeContext) => {
+  readonly [kind: string]: {
+    readonly [type: string]: RequestShape;
+  };
+};
 /** A handler for each input type. An input that has no handler is ignored. */
 export type Rules<K extends Kind = Untyped, O extends Extensions = object> = {
   readonly [T in InputOf<K, O>["type"]]?: (turn: Turn<K, O>, input: OfType<StepInputOf<K, O>, T>) => void;
@@ -1844,6 +1895,8 @@ export interface ProofLemmaSearch {
   readonly end: "found" | "exhausted" | "budget" | "violation" | "unsupported" | "stopped";
   /** Why it has not completed the proof. */
   readonly reason?: string;
+  /** If it is exhausted or has used up its budget: the parts of the state that its lemmas cannot mention. */
+  readonly leftOut?: readonly string[];
   /** The number of sampled states. */
   readonly states: number;
   /** The names of the lemmas that it found and that are proved. They are in `claims` too. */
@@ -2078,6 +2131,16 @@ interface ProofSummary {
   /** What `check` would decide, but this proof does not claim. */
   readonly notRequested: readonly string[];
   readonly scope: ProofScope;
+  /** The sizes at which short searches have tested the proved claims, if there are any. `isComplete`: in every state. */
+  readonly otherSizes?: readonly {
+    readonly values: {
+      readonly [parameter: string]: number;
+    };
+    readonly states: number;
+    readonly isComplete: boolean;
+  }[];
+  /** Set if a search has violated a claim that the induction had proved, which is a bug in Lockstep. */
+  readonly isWithdrawn?: boolean;
   /** Set if the claims were not inductive, and a search for lemmas ran. */
   readonly lemmaSearch?: ProofLemmaSearch;
   /** The limit that ended the proof early: `time`, `memory` or `interrupted`. */
