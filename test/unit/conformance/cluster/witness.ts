@@ -8,6 +8,7 @@ import type { Json, OperationLine, TraceLine } from "../../../../src/base/log/in
 import { openFile, openNodeLog } from "../../../../src/conformance/cluster/index.ts";
 import { DurableData, writtenShape } from "../../../../src/conformance/cluster/node/durable-data.ts";
 import { codecOf } from "../../../../src/conformance/cluster/node/encoding.ts";
+import raft from "../../../../src/protocols/raft/index.ts";
 import { applyCommand, type Command, emptyStore, findResult } from "../../../../src/protocols/raft/store.ts";
 import type { Entry } from "../../../../src/protocols/raft/types.ts";
 
@@ -17,7 +18,7 @@ export function storedLog(folder: string, node: string, nodes: readonly string[]
   const log = openNodeLog(openFile(file), { lockstep: "log/1", protocol: "Raft", node, nodes }, writtenShape, file);
   if ("failure" in log) throw new Error(log.failure);
   log.close();
-  return (new DurableData(log, codecOf(undefined)).content.log ?? []) as readonly Entry[];
+  return (new DurableData(log, codecOf(undefined), raft.dataVersion).content.log ?? []) as readonly Entry[];
 }
 
 const nameOf = ({ client, sequence }: { client: string; sequence: number }) => `${client} ${sequence}`;
