@@ -45,20 +45,14 @@ state z: 1..Max = 1
 action put(a in 1..Max, b in 1..Max, c in 1..Max) { x := a  y := b  z := c }
 invariant Positive: x > 0
 invariant Fermat: x * x * x + y * y * y != z * z * z`,
-  "wide.spec": `model Wide
+  "slow.spec": `model Slow
 type Digit = 0..199
 process P as p {
   durable n: 0..1 = 0
   action raise { n := 1 }
-  action tune(a in Digit, b in Digit, c in Digit, d in Digit, e in Digit) when a + b + c + d + e = 9999 { n := 0 }
 }
-invariant Zero: p.n = 0`,
-  "wide.jsonl": logOf(
-    "Wide",
-    ["p"],
-    ["raise", "tune"].map((action) => ({ node: "p", action })),
-    { args: false },
-  ),
+invariant Costly: p.n = 0 or (forall a, b, c, d, e in Digit: a + b + c + d + e + p.n > 0)`,
+  "slow.jsonl": logOf("Slow", ["p"], [{ node: "p", action: "raise" }]),
   "queues.jsonl": queueHistory(40),
   "dials.mjs": `const step = ({ x }, { type }) => type === "turn" ? { state: { x: (x + 1) % 10 }, store: { x: (x + 1) % 10 } } : undefined;
 export default {
@@ -84,13 +78,13 @@ describe.each(["time", "interrupted"])("a stop (%s)", (reason) => {
     ]),
     ["early.spec --continue", "violated"],
     ["early.spec --continue --disk search", "violated"],
-    ["late.spec --simulate --walks 1000000000", "violated"],
+    ["late.spec dials.spec --simulate --walks 1000000000", "violated"],
     ["dials.spec --simulate --guided --walks 1000000000", "undecided"],
     ["prove cubes.spec --effort 1000", "holds"],
     ["compare dials.mjs", "holds"],
     ["simulate dials.mjs --seeds 1000000000", "undecided"],
     ["explore systems.mjs", "violated"],
-    ["conform wide.spec wide.jsonl", "violated"],
+    ["conform slow.spec slow.jsonl", "undecided"],
     ["history queues.jsonl --object queue", "undecided"],
   ])("of `%s` keeps the verdict %s", async (line, verdict) => {
     const program = join(await installedProject(), "node_modules/lockstep/dist/cli.js");
