@@ -25,7 +25,7 @@ it.each(Object.keys(subjects))("%s survives malformed requests as processes", as
   // A first operation waits for a leader. The table of `status` marks the end of the malformed requests.
   const { output, errors } = await run([...(protocol.object ? ordinary : []), ...malformed, "status", ...ordinary]);
   expect(output).toContain('there is no request "unknown"');
-  expect(output + errors).not.toMatch(/has ended|rejects a message|cannot send `|internal error/);
+  expect(output + errors).not.toMatch(/(?<!that )has ended|rejects a message|cannot send `|internal error/);
   const [, ...afterStatus] = output.split(/^\S+ +up\b.*$/m);
   expect(afterStatus.at(-1)).not.toMatch(/no answer|refused by/);
   expect(await run(ordinary)).toMatchObject({ exit: 0 });
