@@ -27,7 +27,11 @@ export function solverFor(
             message: `a proof needs a solver, but ${message}`,
             hint: "run `npm install --include=optional`, or name a native Z3 with the option `z3`",
           }
-        : { rule: "usage", message, hint: "name the program of a native Z3, or omit the option to use the packaged solver" };
+        : {
+            rule: "usage",
+            message,
+            hint: "name the program of a native Z3, or omit the option to use the packaged solver",
+          };
     return { diagnostics: [diagnostic] };
   }
 }
