@@ -43,7 +43,8 @@ export function standardStream(stream: NodeJS.WriteStream & { readonly fd?: numb
 
 function isFile(descriptor: number | undefined): boolean {
   try {
-    return descriptor !== undefined && fstatSync(descriptor).isFile();
+    // After a plain stat of a pipe, Node's `require` stops following symbolic links, because they share a buffer.
+    return descriptor !== undefined && fstatSync(descriptor, { bigint: true }).isFile();
   } catch {
     return false; // Windows has no status for some consoles.
   }
