@@ -107,8 +107,8 @@ function rowsOf(action: Action, scope: Scope, known: InstanceFilter["parameters"
   return rows;
 }
 
-/** An observer is told before more contents of a forged message are listed. */
-const manyContents = 10_000;
+/** If a forged message has more possible values than this, `observer.working` is called before they are enumerated. */
+const largeForgeryCount = 10_000;
 
 function eachDelivery(subject: Instance, plan: Plan, scope: Scope, visit: Visit, known: InstanceFilter): void {
   const { action, self } = subject;
@@ -132,7 +132,7 @@ function eachDelivery(subject: Instance, plan: Plan, scope: Scope, visit: Visit,
   const candidates = () => {
     if (forgery) return assignments(forgery.binders, undefined, scope);
     const count = cardinality({ kind: "record", fields: message.fields });
-    if (count > manyContents) scope.evaluator.observer?.working?.(count);
+    if (count > largeForgeryCount) scope.evaluator.observer?.working?.(count);
     return contentsOf(message, scope.universe);
   };
   for (const from of forgery ? membersOf(message.from) : forgersOf(scope.universe, scope.view, message)) {
