@@ -18,9 +18,20 @@ function copyOf(fixture: string) {
 }
 
 it("a folder with a sync marker opens", async () => {
-  const args = ["cluster", "two-phase-commit", "--nodes", "1", "--data", ".", "--do", "outcome r1"];
+  const args = [
+    "cluster",
+    "two-phase-commit",
+    "--nodes",
+    "1",
+    "--data",
+    ".",
+    "--do",
+    "outcome coordinator; outcome r1",
+  ];
   const ended = await runProgram(args, { cwd: copyOf("synced-1/data").folder });
-  expect(ended).toMatchObject({ exit: 0, answers: ['r1: outcome outcome="Committed"'] });
+  // The manager's journal ends with its vote, and the question races with the decision. Without it, r1 would be Working.
+  const ofManager = expect.stringMatching(/^r1: outcome outcome="(Prepared|Committed)"$/);
+  expect(ended).toMatchObject({ exit: 0, answers: ['coordinator: outcome outcome="Committed"', ofManager] });
 });
 
 it("it is refused without its last byte, and without all its nodes", () => {
