@@ -117,4 +117,5 @@ export { unusedSettings } from "./program/unused-settings.ts";
 export { collectImports, usedImports } from "./program/used-imports.ts";
 export type { DeclarationSlot, Derivation, ModelPart } from "./program/variant-parts.ts";
 export { canBeFair } from "./properties/fairness.ts";
+export { isAboutAllBehaviours } from "./properties/progress.ts";
 export { citations } from "./properties/properties.ts";

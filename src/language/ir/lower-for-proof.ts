@@ -7,25 +7,27 @@ import type { Program } from "./program/program.ts";
 import { SizeRecorder } from "./program/size-recorder.ts";
 import { unrecordedParameters } from "./proof/compare-sizes.ts";
 import { finishSizes } from "./proof/finish-sizes.ts";
+import type { ProgressRequest } from "./properties/progress.ts";
 
 export interface ProofLoweringOptions {
   /** Whether a setting fixes its parameter. Any other setting only chooses the value of an arbitrary parameter. */
   isFixed(setting: Setting): boolean;
   /** Whether a property will be proved, as for `lower`. */
   readonly looksAt?: (property: string) => boolean;
+  readonly progress?: ProgressRequest;
 }
 
-/** The model has no scenarios. `Sizes` does not cover its temporal properties, fairness and `reachable` properties. */
+/** The model has no scenarios. `Sizes` covers `progress`, but neither `behaviours` nor `reachable` properties. */
 export function lowerForProof(
   program: Program,
   unit: Unit,
   settings: readonly Setting[],
-  options: ProofLoweringOptions,
+  { isFixed, looksAt, progress }: ProofLoweringOptions,
 ): Phase<Model> {
-  const fixed = new Set(settings.filter((setting) => options.isFixed(setting)).map(({ value }) => value));
+  const fixed = new Set(settings.filter(isFixed).map(({ value }) => value));
   const lowerWith = (all: readonly Setting[]) => {
     const recorder = new SizeRecorder(fixed);
-    const lowered = lower(program, unit, all, { largeSets: true, looksAt: options.looksAt, sizes: recorder });
+    const lowered = lower(program, unit, all, { largeSets: true, looksAt, progress, sizes: recorder });
     const finish = () => lowered.value && { ...lowered.value, sizes: finishSizes(recorder, lowered.value) };
     return { lowered, recorder, finish };
   };

@@ -55,6 +55,7 @@ import { blameChanges } from "./program/variant-blame.ts";
 import { removals } from "./program/variant-parts.ts";
 import { lowerClaims, lowerFairnessOf } from "./properties/claims.ts";
 import { fairnessApplies } from "./properties/fairness-condition.ts";
+import { lowerProgress, type ProgressRequest } from "./properties/progress.ts";
 import { checkProofs } from "./properties/proofs.ts";
 import { type Claims, citations } from "./properties/properties.ts";
 import { warnOfUnmappedParameters } from "./properties/refinement.ts";
@@ -85,6 +86,7 @@ interface Options {
   readonly recordsAllForgeries?: boolean;
   /** Set by `lowerForProof`. */
   readonly sizes?: SizeRecorder;
+  readonly progress?: ProgressRequest;
 }
 
 /** Lowers `unit` under `settings`. Returns either a complete model or diagnostics, never a partial model. */
@@ -130,7 +132,16 @@ function lowerUnit(
   program: Program,
   unit: Unit,
   settings: readonly Setting[],
-  { largeSets = false, given, refining, skipsImportedAssumptions, listener, observesResets, sizes }: Options,
+  {
+    largeSets = false,
+    given,
+    refining,
+    skipsImportedAssumptions,
+    listener,
+    observesResets,
+    sizes,
+    progress: request,
+  }: Options,
   unmonitored: readonly string[],
   recorded: RecordPlan,
 ): Phase<Model> {
@@ -227,13 +238,14 @@ function lowerUnit(
   if (!given && !skipsImportedAssumptions) importedValues.checkAssumptions(context.imported);
   if (!given) checkConfigurations(context, unit, claims, adjustableSettings);
   if (!given) checkProofs(context, unit, declared, claims, adjustableSettings);
+  const progress = !given && lowerProgress(context, unit, state, claims, request);
   warnOfIgnoredText(context, program, whole);
   warnOfCapturedNames(context, program, whole);
   context.runPostponed();
   if (context.diagnostics.length === 0) warnOfIneffective(context, unit, model, environment.plans);
   return context.diagnostics.length > 0
     ? { diagnostics: blameChanges(reportableErrors(context, program), unit, variant, ofBase) }
-    : { value: model, diagnostics: [] };
+    : { value: progress ? { ...model, progress } : model, diagnostics: [] };
 }
 
 /** Matches the rules that report something as missing. */

@@ -34,12 +34,41 @@ export interface StepPattern {
   readonly where: readonly { readonly local: Local; readonly value: Expr }[];
 }
 
+/** The fairness conditions of one target of a `fair` declaration, at any size. There is one for each value of the keys. */
+export interface FairnessFamily {
+  /** `Client.enter`, `deliver Vote for each from, to`. */
+  readonly name: string;
+  readonly strength: "weak" | "strong";
+  /** All actions have equally many keys. A key is the process that takes the step, a parameter, or the sender. */
+  readonly steps: readonly { readonly action: Action; readonly keys: readonly (Local | "self")[] }[];
+}
+
+/** A temporal property as it is written, so that it describes all sizes. */
+export interface ProgressProperty {
+  readonly name: string;
+  readonly formula: Expr;
+  /** The expressions after `decreases`. */
+  readonly ranks: readonly Expr[];
+  readonly span: Span;
+}
+
+/** The claims of progress that a proof is asked for. */
+export interface Progress {
+  readonly properties: readonly ProgressProperty[];
+  /** Whether it claims that there is no deadlock. */
+  readonly deadlock: boolean;
+  readonly fairness: readonly FairnessFamily[];
+  /** The conditions of `fair … when`. The proof reads them, so their parameters are fixed. */
+  readonly switches: readonly Expr[];
+}
+
 export interface Fairness {
   /** `p1.eat`, `System`, `deliver Vote (from = s1)`. */
   readonly name: string;
   readonly strength: "weak" | "strong";
   /** Set for `fair weak model`. Its steps include ticks, but it does not guarantee that time advances. */
   readonly ofModel?: boolean;
+  readonly family: FairnessFamily;
   readonly patterns: readonly StepPattern[];
   readonly span: Span;
 }

@@ -11,7 +11,7 @@
 
 import type { Diagnostic, Phase, Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
-import type { Behaviours } from "./behaviours.ts";
+import type { Behaviours, Progress } from "./behaviours.ts";
 import type { Expr } from "./code.ts";
 import type { Action, Binder, Citation, Local, Message, Variable } from "./declarations.ts";
 import type { ModelHistory } from "./histories.ts";
@@ -49,6 +49,8 @@ export interface Model {
   readonly parameters: readonly Parameter[];
   /** Set if the model is lowered for a proof. It also covers the abstract models of refinements. */
   readonly sizes?: Sizes;
+  /** Set for a proof that claims temporal properties or the absence of deadlocks, and for its instances. */
+  readonly progress?: Progress;
   readonly widening?: Widening;
   /** Set for random walks and their traces. The evaluators then find only some of the steps of a state. */
   readonly sampling?: Sampling;

@@ -23,8 +23,12 @@ export function configurations(unit: Unit): readonly Configuration[] {
 export function proofsOf(unit: Unit): readonly ProofConfiguration[] {
   return unit.declarations.flatMap((node): ProofConfiguration[] => {
     if (node.kind !== "proof") return [];
-    const claims = node.clauses.flatMap(({ names, uses }) =>
-      names.map(({ text }) => ({ name: text, ...(uses && { uses: uses.map((used) => used.text) }) })),
+    const claims = node.clauses.flatMap(({ names, uses, ranks }) =>
+      names.map(({ text }) => ({
+        name: text,
+        ...(uses && { uses: uses.map((used) => used.text) }),
+        ...(ranks && { ranks }),
+      })),
     );
     return [{ name: node.name.text, settings: node.settings, ...(claims.length > 0 && { claims }), span: node.span }];
   });

@@ -3,7 +3,7 @@
  * and `lower` turns one of its models and a list of settings into a typed `Model`.
  */
 import type { Diagnostic, Span } from "../../../base/source/index.ts";
-import type { Comprehension, ExpectedOutcome, File, Setting, Text, Unit } from "../../syntax/tree.ts";
+import type { Comprehension, ExpectedOutcome, Expression, File, Setting, Text, Unit } from "../../syntax/tree.ts";
 import type { Derivation } from "./variant-parts.ts";
 
 export interface Program {
@@ -53,8 +53,12 @@ export interface Configuration {
 export interface ProofConfiguration {
   readonly name: string;
   readonly settings: readonly Setting[];
-  /** The names after `proves`, each with the names after its `using`. If absent, the proof claims everything. */
-  readonly claims?: readonly { readonly name: string; readonly uses?: readonly string[] }[];
+  /** The names after `proves`, each with its `using` and `decreases`. If absent, the proof claims all safety properties. */
+  readonly claims?: readonly {
+    readonly name: string;
+    readonly uses?: readonly string[];
+    readonly ranks?: readonly Expression[];
+  }[];
   readonly span: Span;
 }
 

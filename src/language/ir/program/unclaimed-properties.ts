@@ -24,7 +24,7 @@ export function unclaimedProperties(
     const sources = declarationsOf(property, unit);
     const isClaimedBy = (one: Unit): boolean =>
       sources.every(({ span }) => one.declarations.some((node) => node.span === span)) &&
-      (checksProperty(one, name, one !== unit) || (provable.has(name) && provesProperty(one, name)));
+      (checksProperty(one, name, one !== unit) || provesProperty(one, name, provable.has(name)));
     if (withBases(unit, program).some(isClaimedBy)) return [];
     const lists = provable.has(name) ? "a `checks` or `proves` list" : "a `checks` list";
     return [
@@ -58,14 +58,14 @@ const checksProperty = (unit: Unit, name: string, countsImplicit: boolean): bool
     .filter(({ outcomes }) => countsImplicit || outcomes.length > 0)
     .some((one) => (expectedViolations(one) ?? one.checks)?.includes(name) ?? true);
 
-/** A proof also proves whatever its claims and the lemmas name after `using`. */
-function provesProperty(unit: Unit, name: string): boolean {
+/** A proof also proves whatever its claims and the lemmas name after `using`. One without a list claims only safety. */
+function provesProperty(unit: Unit, name: string, isSafety: boolean): boolean {
   const inProcesses = unit.declarations.flatMap((node) => (node.kind === "process" ? node.body : []));
   const isUsed = [...unit.declarations, ...inProcesses].some(
     (node) =>
       (node.kind === "property" || node.kind === "loop invariant") && node.uses?.some(({ text }) => text === name),
   );
   return proofsOf(unit).some(
-    ({ claims }) => isUsed || !claims || claims.some((claim) => claim.name === name || claim.uses?.includes(name)),
+    ({ claims }) => isUsed || (claims?.some((claim) => claim.name === name || claim.uses?.includes(name)) ?? isSafety),
   );
 }

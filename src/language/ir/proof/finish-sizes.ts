@@ -8,13 +8,15 @@ import type { Type } from "../model/types.ts";
 import { parametersIn, substitute } from "../program/size-expressions.ts";
 import { excerpt, type SizeRecorder } from "../program/size-recorder.ts";
 
-/** The parts of a model that a proof of safety reads. */
+/** The parts of a model that a proof reads. */
 export const provedParts = (model: Model): readonly unknown[] => [
   model.variables,
   model.messages,
   model.actions,
   model.constraints,
   model.initially,
+  model.progress,
+  model.progress?.deadlock && model.terminal,
   model.properties.flatMap(({ kind, name, formula, abstraction }) =>
     kind === "reachable" ? [] : [[name, abstraction ? [mappingsIn(formula), provedParts(abstraction.model)] : formula]],
   ),
@@ -100,13 +102,17 @@ function pinUnrecorded(recorder: SizeRecorder, model: Model, nodes: readonly obj
     }
 }
 
-/** Whether a record at a span matters. It does not in a definition, property or fairness that the proof never reads. */
+/** Whether a record at a span matters. It does not in a definition, property, fairness or rank that the proof never reads. */
 function relevance({ units }: SizeRecorder, nodes: readonly Readonly<Record<string, unknown>>[]) {
   const spans = nodes.flatMap(({ span }) => (span ? [span as Span] : []));
-  const optional = [...units]
-    .flatMap(({ declarations }) => declarations)
+  const declarations = [...units].flatMap((unit) => unit.declarations);
+  const ranks = declarations.flatMap((node) =>
+    node.kind === "proof" ? node.clauses.flatMap(({ ranks = [] }) => ranks) : [],
+  );
+  const optional = declarations
     .flatMap((node): readonly { kind: string; span: Span }[] => (node.kind === "process" ? node.body : [node]))
-    .filter(({ kind }) => kind === "define" || kind === "property" || kind === "fair");
+    .filter(({ kind }) => kind === "define" || kind === "property" || kind === "fair")
+    .concat(ranks);
   const isIn = (outer: Span, inner: Span) => outer.source === inner.source && encloses(outer, inner);
   return (span: Span | undefined): boolean => {
     const home = span && optional.find((node) => isIn(node.span, span));

@@ -6,7 +6,7 @@
 import { closest, didYouMean, type Span, spanText } from "../../../base/source/index.ts";
 import type { FairAtom, FairDeclaration, FairTarget, Name } from "../../syntax/tree.ts";
 import { userActionKinds } from "../environment/step-names.ts";
-import type { Fairness, StepPattern } from "../model/behaviours.ts";
+import type { Fairness, FairnessFamily, StepPattern } from "../model/behaviours.ts";
 import type { Action, Expr, Local } from "../model/model.ts";
 import { compatible, join } from "../model/relations.ts";
 import { showConstant, valuesOf } from "../model/type-values.ts";
@@ -57,9 +57,13 @@ export function implicitTickFairness(names: Names, declared: readonly Fairness[]
   );
   const [first] = ticks;
   if (!first || isDeclared) return [];
-  return [
-    { name: "tick", strength: "weak", patterns: ticks.map((action) => ({ action, where: [] })), span: first.span },
-  ];
+  const family: FairnessFamily = {
+    name: "tick",
+    strength: "weak",
+    steps: ticks.map((action) => ({ action, keys: [] })),
+  };
+  const patterns = ticks.map((action) => ({ action, where: [] }));
+  return [{ name: "tick", strength: "weak", family, patterns, span: first.span }];
 }
 
 /** Whether `atom` is the keyword `model`. A process or action with that name takes precedence, which is deprecated. */
@@ -120,20 +124,40 @@ function instancesOf(
     if (further.some((list) => list === undefined)) return [];
     choices = further.flatMap((list) => list ?? []);
   }
+  const family = familyOf(node, span, actions, kind !== undefined);
   return choices.map(({ shown, patterns }) => {
     const self = kind ? patterns[0]?.self : undefined;
     const base = self === undefined ? name : kind?.single ? name : `${self}: ${name}`;
-    return { name: shown === "" ? base : `${base} (${shown})`, strength: node.strength, patterns, span };
+    return { name: shown === "" ? base : `${base} (${shown})`, strength: node.strength, family, patterns, span };
   });
 }
+
+function familyOf(
+  { strength, forEach }: FairDeclaration,
+  span: Span,
+  actions: readonly Action[],
+  isPerMember: boolean,
+): FairnessFamily {
+  const each = forEach.map(({ text }) => text);
+  const steps = actions.map((action) => {
+    const keys = each.map((name) => (isReceiver(name, actions) ? "self" : parameterOf(action, name)!));
+    return { action, keys: isPerMember ? ["self" as const, ...keys] : keys };
+  });
+  const target = spanText(span).replace(/\s+/g, " ");
+  return { name: each.length > 0 ? `${target} for each ${each.join(", ")}` : target, strength, steps };
+}
+
+const isReceiver = (name: string, actions: readonly Action[]): boolean =>
+  name === "to" && actions.every(({ receives }) => receives);
 
 /** Splits `choice` into one instance for each value of the parameter `each`. */
 function valuesFor(context: Context, each: Name, choice: Choice): readonly Choice[] | undefined {
   const [first] = choice.patterns;
   if (!first) return [];
   const shownWith = (value: string) => `${choice.shown === "" ? "" : `${choice.shown}, `}${each.text} = ${value}`;
-  if (each.text === "to" && choice.patterns.every(({ action }) => action.receives)) {
-    const members = [...new Set(choice.patterns.flatMap(({ action }) => action.process?.members ?? []))];
+  const actions = choice.patterns.map(({ action }) => action);
+  if (isReceiver(each.text, actions)) {
+    const members = [...new Set(actions.flatMap(({ process }) => process?.members ?? []))];
     return members.map((self) => ({
       shown: shownWith(self),
       patterns: choice.patterns

@@ -5,12 +5,21 @@ import type { Declared } from "../declarations/declare.ts";
 import type { Context } from "../names/context.ts";
 import { noModelError } from "../program/program.ts";
 import { type Adjustable, applySettings } from "../program/settings.ts";
+import { isAboutAllBehaviours } from "./progress.ts";
 import type { Claims } from "./properties.ts";
 
 /** The kinds of claims, as messages name them, that each keyword accepts. */
 const accepted = {
   using: ["an invariant", "a step invariant", "a lemma"],
-  proves: ["an invariant", "a step invariant", "a lemma", "a refinement", `\`${noModelError}\``],
+  proves: [
+    "an invariant",
+    "a step invariant",
+    "a lemma",
+    "a refinement",
+    "a temporal property",
+    "`deadlock`",
+    `\`${noModelError}\``,
+  ],
 };
 
 const nouns = {
@@ -33,8 +42,11 @@ export function checkProofs(
   const ofLoops = code.flatMap(({ node }) => (node.kind === "loop invariant" ? [node] : []));
   const kinds: Kinds = new Map([
     [noModelError, `\`${noModelError}\``],
+    ["deadlock", "`deadlock`"],
     ...ofLoops.map(({ name }) => [name.text, "a loop invariant"] as const),
-    ...claims.temporal.properties.map(({ name }) => [name, "a temporal property"] as const),
+    ...claims.temporal.properties.map(
+      (one) => [one.name, isAboutAllBehaviours(one) ? "a temporal property" : "a possibility property"] as const,
+    ),
     ...claims.properties.map(({ name, kind, isLemma }) => [name, isLemma ? "a lemma" : nouns[kind]] as const),
   ]);
   for (const { uses } of ofLoops) checkNames(context, kinds, "using", uses);
@@ -71,12 +83,21 @@ const isWithin = (part: Span, whole: Span): boolean =>
 /** `own` are the properties that the model does not inherit. A proof may replace the `using` of any other. */
 function checkClauses(context: Context, kinds: Kinds, own: Claims["properties"], { clauses }: ProofDeclaration): void {
   const seen = new Set<string>();
-  for (const { names, uses, span } of clauses) {
+  for (const { names, uses, ranks, span } of clauses) {
     checkNames(context, kinds, "proves", names);
     checkNames(context, kinds, "using", uses);
-    if (uses && names.length > 1)
-      context.report("property-form", span, "a `proves` with `using` must name one property", {
-        hint: "write one `proves` for each property",
+    if ((uses || ranks) && names.length > 1)
+      context.report(
+        "property-form",
+        span,
+        `a \`proves\` with \`${uses ? "using" : "decreases"}\` must name one property`,
+        {
+          hint: "write one `proves` for each property",
+        },
+      );
+    else if (ranks && (kinds.get(names[0]!.text) ?? "a temporal property") !== "a temporal property")
+      context.report("property-form", ranks[0]!.span, "only a temporal property can have `decreases`", {
+        hint: `remove it; the proof of \`${names[0]!.text}\` needs no rank`,
       });
     for (const { text, span } of names) {
       if (seen.has(text)) context.report("duplicate-name", span, `this proof names \`${text}\` twice`);

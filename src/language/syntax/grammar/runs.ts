@@ -230,7 +230,13 @@ export abstract class RunGrammar extends CodeGrammar {
     this.MANY(() => {
       const start = this.CONSUME(keywords.proves);
       const names = this.SUBRULE(this.names);
-      clauses.push({ names, uses: this.SUBRULE(this.using), span: this.spanFrom(start) });
+      const uses = this.SUBRULE(this.using);
+      const ranks: Expression[] = [];
+      this.OPTION(() => {
+        this.CONSUME(keywords.decreases);
+        this.AT_LEAST_ONE_SEP({ SEP: Comma, DEF: () => ranks.push(this.SUBRULE(this.expression)) });
+      });
+      clauses.push({ names, uses, ...(ranks.length > 0 && { ranks }), span: this.spanFrom(start) });
     });
     return { kind: "proof", name, settings, clauses, doc, span: this.spanFrom(first) };
   });

@@ -141,6 +141,7 @@ const contextualWords = [
   "using",
   "proof",
   "proves",
+  "decreases",
   "loop",
   "after",
 ] as const;

@@ -111,11 +111,17 @@ export class DeclarationPrinter extends StatementPrinter {
     const close = last + (/^(?:\/\/.*|[^}])*/.exec(d.span.source.text.slice(last, d.span.end))?.[0].length ?? 0);
     const settings = this.settings(d.settings, { ...d.span, start: d.name.span.end, end: close });
     const separator = d.clauses.length > 1 ? hardLine : line;
-    const clauses = d.clauses.map(({ names, uses, span }) => [
+    const clauses = d.clauses.map(({ names, uses, ranks = [], span }) => [
       this.#breakBefore(span, separator),
       "proves",
       indent(this.#wrapped(names)),
       this.#using(uses),
+      indent(
+        ranks.map((rank, at) => [
+          at > 0 ? "," : "",
+          group(this.#breakBefore(rank.span, line), at > 0 ? "" : "decreases ", this.expression(rank)),
+        ]),
+      ),
     ]);
     return ["proof ", d.name.text, " ", settings, group(indent(clauses))];
   }

@@ -297,6 +297,8 @@ export interface ProofDeclaration extends Declared {
 export interface ProvesClause {
   readonly names: readonly Name[];
   readonly uses?: readonly Name[];
+  /** The expressions after `decreases`. */
+  readonly ranks?: readonly Expression[];
   readonly span: Span;
 }
 
