@@ -29,6 +29,7 @@ import {
   sum,
   type Term,
   True,
+  whenever,
 } from "../logic/index.ts";
 import { isOfShape, lengthOf } from "./counting.ts";
 import { refuse } from "./limits.ts";
@@ -110,16 +111,19 @@ export class Networks {
 
   // States
 
-  /** The slots of empty networks, or of networks with arbitrary contents. */
-  slots(contents: "empty" | "arbitrary"): readonly (readonly [Slot, Value])[] {
+  /** The slots of empty networks, or of networks with arbitrary contents that depend on `operands`. */
+  slots(contents: "empty" | "arbitrary", operands: readonly Term[] = []): readonly (readonly [Slot, Value])[] {
     const isEmpty = contents === "empty";
-    const end = isEmpty || this.#types.isInstance ? literal(isEmpty ? 1 : listedPositions + 1) : call("end", Int);
+    const end =
+      isEmpty || this.#types.isInstance ? literal(isEmpty ? 1 : listedPositions + 1) : call("end", Int, operands);
     const messages = this.#model.messages.map((message) => {
       const discipline = this.disciplineOf(message);
       const isStored = (envelope: Value) =>
         discipline === "fifo" ? and(atMost(literal(1), positionOf(envelope)), below(positionOf(envelope), end)) : True;
       const stored = (envelope: Value) => {
-        const found = isEmpty ? this.#none(message) : this.arbitrary(message, envelope, `network.${message.name}`);
+        const found = isEmpty
+          ? this.#none(message)
+          : this.arbitrary(message, envelope, `network.${message.name}`, operands);
         return ite(isStored(envelope), found, this.#none(message));
       };
       return [slotOf(message), this.#contents(message, stored)] as const;
@@ -128,9 +132,9 @@ export class Networks {
   }
 
   /** The value of an uninterpreted function of the envelope, of the sort that the message's slot has. */
-  arbitrary(message: Message, envelope: Value, name: string): Term {
+  arbitrary(message: Message, envelope: Value, name: string, operands: readonly Term[]): Term {
     const { sort } = this.#none(message);
-    const found = withKey(envelope, this.shapeOf(message), { name, operands: [] }, (path) =>
+    const found = withKey(envelope, this.shapeOf(message), { name, operands }, (path) =>
       call(path.name, sort, path.operands, { role: sort === Bool ? "message" : undefined }),
     );
     return found.kind === "term" ? found : this.#none(message);
@@ -218,6 +222,37 @@ export class Networks {
       field ? isOfShape(field, this.#types.declared(message.fields[at]!.type)) : True,
     );
     return and(from ? isForger(from) : someValue(senders, isForger), ...fitting);
+  }
+
+  /**
+   * A condition under which a message fits for every capacity from 1: nothing else uses the capacity, or the message is
+   * the first that a handler sends, into the place that it has `vacated`.
+   */
+  hasRoom(state: State, sent: Pattern, isBroadcast: boolean, vacated?: { network: number; state: State }): Term {
+    const { id, capacity, each, discipline } = this.#model.networks[sent.message.network]!;
+    if (capacity === undefined) return True;
+    const rivals = each && discipline !== "fifo" ? [sent.message] : this.#sharing(id);
+    if (each) return not(someOf(rivals, (message) => this.someInFlight(state, { ...sent, message })));
+    if (isBroadcast) return False;
+    const isFirst =
+      vacated?.network === id && rivals.map(slotOf).every((slot) => vacated.state.get(slot) === state.get(slot));
+    const canExceed = this.#model.faults.some(({ kind }) => kind === "duplication" || kind === "disconnect");
+    return isFirst && !canExceed
+      ? True
+      : not(someOf(rivals, (message) => this.someInFlight(state, anyEnvelope(message))));
+  }
+
+  /** Each FIFO channel that holds a message has a first one. That is true, but the solver cannot derive it. */
+  haveHeads(state: State): readonly Term[] {
+    const hasHead = (message: Message) => (channel: Value) =>
+      whenever(this.someInFlight(state, { ...anyEnvelope(message), ...sameChannel(channel) }), () =>
+        this.#someInChannel(state, message, channel, (type, other) => this.isDeliverable(state, type, other)),
+      );
+    const channelsOf = (message: Message) =>
+      productShape([...this.shapeOf(message).fields].filter(([name]) => name === "from" || name === "to"));
+    return this.#model.messages
+      .filter((message) => this.disciplineOf(message) === "fifo")
+      .map((message) => everyValue(channelsOf(message), hasHead(message)));
   }
 
   /** Whether the receiver can take the envelope now. */

@@ -3,11 +3,12 @@
  * preserve. Each fact holds only under a path, the condition that control reaches the statement.
  */
 import type { Span } from "../../base/source/index.ts";
-import type { LoopInvariant } from "../../language/ir/index.ts";
+import type { Local, LoopInvariant, Message } from "../../language/ir/index.ts";
 import { all, and, implies, not, type Term, True, uniqueSuffix } from "../logic/index.ts";
 import { refuse } from "./limits.ts";
-import { arbitrary, someValue } from "./quantifiers.ts";
+import { arbitrary, everyValue, someValue, type Test } from "./quantifiers.ts";
 import type { Shape } from "./shapes.ts";
+import type { State } from "./state.ts";
 import type { Value } from "./values.ts";
 
 /**
@@ -23,8 +24,23 @@ export interface LoopObligation {
   readonly goal: Term;
 }
 
+/** How a proof of progress reads a step. */
+export interface StepReading {
+  /**
+   * `possibly`: the step may exist for some capacity of the networks. `surely`: it exists for every capacity, and needs
+   * no help from a Byzantine process. `surely or cut`: the same, but a full network may cut it.
+   */
+  readonly certainty: "possibly" | "surely" | "surely or cut";
+  /** Set for a step that counts for fairness or against a deadlock, which never receives a forged message. */
+  readonly isHonest: boolean;
+  /** The values that a fairness condition gives to the process, to parameters and to the sender. */
+  readonly keys?: ReadonlyMap<Local | "self", Value>;
+}
+
 /** The values of a run's choices. `site` is the piece of code that chooses. */
 type Chooser = (shape: Shape, name: string, site: object, isBoxed: boolean) => Value;
+
+const isDrop = (site: object): boolean => "kind" in site && site.kind === "send";
 
 export class Run {
   readonly assumed: Term[] = [];
@@ -36,40 +52,59 @@ export class Run {
   readonly approximatedLoops = new Set<Span>();
   /** Set if the result is used under a negation or a quantifier, where a superset of the steps would be wrong. */
   readonly mustBeExact: boolean;
+  /** Absent in a proof of safety. */
+  readonly reading: StepReading | undefined;
+  /** The envelopes that the step may send or receive outside its loops, unless they hold collections. `some` tests them. */
+  readonly envelopes: { readonly message: Message; some(test: Test): Term }[] = [];
+  /** The state directly after the handler has taken its message out of this network. */
+  vacated: { readonly network: number; readonly state: State } | undefined;
+  /** Set for an iteration that does not see what the other iterations send. */
+  isNested = false;
   readonly #choose: Chooser;
   #errorMode: ErrorMode;
 
-  constructor(errorMode: ErrorMode, mustBeExact: boolean, choose: Chooser) {
+  constructor(errorMode: ErrorMode, mustBeExact: boolean, choose: Chooser, reading?: StepReading) {
+    this.reading = reading;
     this.#errorMode = errorMode;
     this.mustBeExact = mustBeExact;
     this.#choose = choose;
   }
 
   /** A run whose choices are new constants. */
-  static withConstants(errorMode: ErrorMode): Run {
+  static withConstants(errorMode: ErrorMode, reading?: StepReading): Run {
     let count = 0;
-    return new Run(errorMode, false, (shape, name, _, isBoxed) =>
-      arbitrary(shape, { name: `${name}.${count++}`, operands: [] }, isBoxed),
-    );
+    const choose: Chooser = (shape, name, _, isBoxed) =>
+      arbitrary(shape, { name: `${name}.${count++}`, operands: [] }, isBoxed);
+    return new Run(errorMode, false, choose, reading);
   }
 
-  /** Whether `attempt` holds for some values of its choices. A first run finds their shapes. */
-  static forSomeChoices(errorMode: ErrorMode, attempt: (run: Run) => Term): Term {
+  /**
+   * Whether `attempt` holds for some values of its choices. A first run finds their shapes. A step that must surely exist
+   * cannot choose which messages a full network drops, so `attempt` must hold for all of those choices.
+   */
+  static forSomeChoices(errorMode: ErrorMode, attempt: (run: Run) => Term, reading?: StepReading): Term {
     const shapes = new Map<object, Shape>();
-    attempt(
-      new Run(errorMode, true, (shape, _, site) => {
-        if (shapes.has(site)) refuse("a repeated `pick` under `urgent`, `enabled` or `refines`");
-        shapes.set(site, shape);
-        return arbitrary(shape, { name: `sample${uniqueSuffix()}`, operands: [] }, true);
-      }),
-    );
-    const sites = [...shapes];
+    const runWith = (choose: Chooser) => new Run(errorMode, true, choose, reading);
+    const first: Run = runWith((shape, _, site) => {
+      if (shapes.has(site))
+        first.approximate(isDrop(site) ? "a repeated `send` with `overflow drop`" : "a repeated `pick`");
+      shapes.set(site, shape);
+      return arbitrary(shape, { name: `sample${uniqueSuffix()}`, operands: [] }, true);
+    });
+    attempt(first);
+    const sites = [...shapes].sort(([a], [b]) => Number(isDrop(a)) - Number(isDrop(b)));
     const from = (chosen: ReadonlyMap<object, Value>): Term => {
       const next = sites[chosen.size];
-      if (next) return someValue(next[1], (value) => from(new Map(chosen).set(next[0], value)));
-      return attempt(new Run(errorMode, true, (_shape, _name, site) => chosen.get(site)!));
+      if (!next) return attempt(runWith((_shape, _name, site) => chosen.get(site)!));
+      const quantifier = first.isSure && isDrop(next[0]) ? everyValue : someValue;
+      return quantifier(next[1], (value) => from(new Map(chosen).set(next[0], value)));
     };
     return from(new Map());
+  }
+
+  /** Whether the run may describe only steps that exist for every capacity. */
+  get isSure(): boolean {
+    return this.reading !== undefined && this.reading.certainty !== "possibly";
   }
 
   get errorMode(): ErrorMode {
@@ -90,7 +125,8 @@ export class Run {
 
   /** A run for one iteration of a loop, with the assumptions that are given. */
   nested(assumed: readonly Term[]): Run {
-    const run = new Run(this.errorMode, this.mustBeExact, this.#choose);
+    const run = new Run(this.errorMode, this.mustBeExact, this.#choose, this.reading);
+    run.isNested = true;
     run.assumed.push(...assumed);
     return run;
   }
@@ -115,7 +151,8 @@ export class Run {
   /** Like `check`, for a condition that later code relies on. No step continues after a model error. */
   enforce(path: Term, condition: Term): void {
     this.check(path, () => condition);
-    this.assume(path, condition);
+    // A proof of progress assumes `noModelError`, so it need not show again that the step gets past this.
+    if (!this.isSure) this.assume(path, condition);
   }
 
   /** Whether the step gets this far, and `condition` holds. */
@@ -125,6 +162,7 @@ export class Run {
 
   /** Records that the encoding has more steps than the model. */
   approximate(construct: string): void {
-    if (this.mustBeExact) refuse(`${construct} under \`urgent\`, \`enabled\` or \`refines\``);
+    const place = this.reading ? "in an action that progress depends on" : "under `urgent`, `enabled` or `refines`";
+    if (this.mustBeExact) refuse(`${construct} ${place}`);
   }
 }

@@ -1,19 +1,23 @@
 /** Executes statements symbolically. Both branches of a condition run, and their states are merged afterwards. */
 import { unreachable } from "../../base/support/index.ts";
 import type { Binder, Expr, Stmt } from "../../language/ir/index.ts";
-import { and, any, False, not, type Term, True } from "../logic/index.ts";
+import { and, any, False, not, or, type Term, True } from "../logic/index.ts";
 import { contains, hasPath, shapeAt, updated } from "./collections.ts";
 import { isWithinMaxima } from "./counting.ts";
 import { areRowsDefined, isDefined } from "./errors.ts";
 import type { Evaluator } from "./expressions.ts";
 import { within } from "./limits.ts";
 import { executeLoop, type Flow, type Interpreter } from "./loops.ts";
-import { equal, fits, itemsOf, someValue } from "./quantifiers.ts";
+import { equal, fits, itemsOf, some, someValue, type Test } from "./quantifiers.ts";
 import type { Run } from "./run.ts";
-import type { Shape } from "./shapes.ts";
+import { booleans, hasCollection, type Shape } from "./shapes.ts";
 import { type Frame, mergeFrames, slotOf, withLocal, withSlot } from "./state.ts";
 import { byName } from "./types.ts";
 import { type Collection, expect, nothing, product, type Value } from "./values.ts";
+
+type Send = Extract<Stmt, { kind: "send" }>;
+
+const someReceiver = (to: Value, test: Test): Term => (to.kind === "set" ? some(to, test) : test(to));
 
 export class Executor implements Interpreter {
   readonly evaluator: Evaluator;
@@ -79,8 +83,9 @@ export class Executor implements Interpreter {
   /** Binds the name to any item of its domain, or to `nothing` if that cannot have one. */
   choose(binder: Binder, flow: Flow): Frame {
     const items = itemsOf(this.value(binder.domain, flow) as Collection);
-    const isEmpty = someValue(items.item, () => True) === False;
-    const item = isEmpty ? nothing : this.run.choose(items.item, binder.local.name, binder);
+    const key = this.run.reading?.keys?.get(binder.local);
+    const isEmpty = (key ? contains(items, key) : someValue(items.item, () => True)) === False;
+    const item = isEmpty ? nothing : (key ?? this.run.choose(items.item, binder.local.name, binder));
     this.run.assume(flow.path, contains(items, item));
     return withLocal(flow.frame, binder.local, item);
   }
@@ -179,23 +184,44 @@ export class Executor implements Interpreter {
     }
   }
 
-  #send(statement: Extract<Stmt, { kind: "send" }>, flow: Flow): Frame {
-    const { networks, model, types } = this.evaluator;
+  #send(statement: Send, flow: Flow): Frame {
+    const { networks } = this.evaluator;
     const { message } = statement;
     const body = product(
       byName(statement.fields.map((field, at) => [message.fields[at]!.name, this.value(field, flow)])),
     );
     this.store(body, networks.bodyShapeOf(message), flow.path);
     const [from, to] = [this.value(statement.from, flow), this.value(statement.to, flow)];
-    const { capacity, overflow } = model.networks[message.network]!;
-    if (capacity !== undefined && overflow !== "error")
-      this.run.approximate(`a \`send\` with \`overflow ${overflow}\``);
-    // A full network drops the message, and the proof is for any capacity. So any message may be dropped.
-    const receivers: Shape = { kind: "set", item: types.declared(message.to), isListed: types.isInstance };
-    const reached = overflow === "drop" && expect("set", this.run.choose(receivers, "reached", statement, false));
-    const isReceiver = (one: Value) =>
-      and(to.kind === "set" ? to.has(one) : equal(one, to), reached ? reached.has(one) : True);
+    const isReached = this.#admit(statement, from, to, flow);
+    const envelopeTo = (one: Value) => product(Object.entries({ from, to: one, body }));
+    if (!hasCollection(networks.shapeOf(message)))
+      this.run.envelopes.push({ message, some: (test) => someReceiver(to, (one) => test(envelopeTo(one))) });
+    const isReceiver = (one: Value) => and(to.kind === "set" ? to.has(one) : equal(one, to), isReached(one));
     return { ...flow.frame, state: networks.send(flow.frame.state, message, from, isReceiver, body) };
+  }
+
+  /** Applies the `overflow` clause for a network of any capacity. Returns whether it keeps the message to a receiver. */
+  #admit(statement: Send, from: Value, to: Value, { frame, path }: Flow): Test {
+    const { run } = this;
+    const { networks, model, types } = this.evaluator;
+    const { message } = statement;
+    const { capacity, overflow } = model.networks[message.network]!;
+    if (!run.reading && capacity !== undefined && overflow !== "error")
+      run.approximate(`a \`send\` with \`overflow ${overflow}\``);
+    const hasRoom = (one: Value) =>
+      run.reading && !run.isNested
+        ? networks.hasRoom(frame.state, { message, fields: [], from, to: one }, to.kind === "set", run.vacated)
+        : False;
+    if (overflow === "block" ? run.isSure : overflow === "bound" && run.reading?.certainty === "surely")
+      run.assume(path, not(someReceiver(to, (one) => not(hasRoom(one)))));
+    if (overflow !== "drop") return () => True;
+    // The solver finds a Boolean more easily than a set.
+    const choices: Shape =
+      run.mustBeExact && to.kind !== "set"
+        ? booleans
+        : { kind: "set", item: types.declared(message.to), isListed: types.isInstance };
+    const kept = run.choose(choices, "reached", statement, false);
+    return (one) => or(kept.kind === "set" ? kept.has(one) : expect("term", kept), hasRoom(one));
   }
 }
 

@@ -11,15 +11,15 @@ import {
   type Property,
   type Variable,
 } from "../../language/ir/index.ts";
-import { all, any, False, ite, literal, not, or, type Term, True } from "../logic/index.ts";
+import { all, and, andThen, any, False, ite, literal, not, or, type Term, True } from "../logic/index.ts";
 import { contains } from "./collections.ts";
 import { isOfShape, isWithinMaxima } from "./counting.ts";
 import { isDefined } from "./errors.ts";
 import { Evaluator } from "./expressions.ts";
 import { refuse, within } from "./limits.ts";
 import { arbitrary, domainOf, equal, every, fits, someOf } from "./quantifiers.ts";
-import { type ErrorMode, Run } from "./run.ts";
-import { booleans, type Shape } from "./shapes.ts";
+import { type ErrorMode, Run, type StepReading } from "./run.ts";
+import { booleans, hasCollection, type Shape } from "./shapes.ts";
 import { type Frame, frameOf, type State, slotOf, withLocal } from "./state.ts";
 import { Executor } from "./statements.ts";
 import { Types } from "./types.ts";
@@ -52,10 +52,10 @@ export class System {
     return this.#model.sizes?.assumptions.map(({ condition }) => this.evaluator.types.size(condition)) ?? [];
   }
 
-  /** A state of which nothing is known. It is the same in each call. */
-  anyState(): State {
-    const variables = this.#model.variables.map((one) => [slotOf(one), this.#anyValue(one)] as const);
-    return new Map([...variables, ...this.evaluator.networks.slots("arbitrary")]);
+  /** A state of which nothing is known. It is the same in each call with the same operands. */
+  anyState(operands: readonly Term[] = []): State {
+    const variables = this.#model.variables.map((one) => [slotOf(one), this.#anyValue(one, operands)] as const);
+    return new Map([...variables, ...this.evaluator.networks.slots("arbitrary", operands)]);
   }
 
   /** What holds of each state of a run without model errors. */
@@ -93,9 +93,21 @@ export class System {
   }
 
   /** Any step of the action. Constants stand for `self`, the parameters, the message and each `pick`. */
-  step(action: Action, state: State, errorMode: ErrorMode): Transition {
-    const run = Run.withConstants(errorMode);
+  step(action: Action, state: State, errorMode: ErrorMode, reading?: StepReading): Transition {
+    const run = Run.withConstants(errorMode, reading);
     return { run, state: this.#take(action, state, run) };
+  }
+
+  /** Whether some step of the action satisfies `test`. With `surely or cut`, any step that is cut counts too. */
+  someStep(action: Action, state: State, reading: StepReading, test: (step: Transition) => Term): Term {
+    const self = reading.keys?.get("self");
+    if (self && fits(self, this.evaluator.types.processes([action.process!])) === False) return False;
+    const attempt = (run: Run) => {
+      const after = this.#take(action, state, run, self);
+      const completes = andThen(run.reached(), () => test({ run, state: after }));
+      return reading.certainty === "surely or cut" ? or(completes, ...run.cuts) : completes;
+    };
+    return within(action.span, () => Run.forSomeChoices("ignore", attempt, reading));
   }
 
   /** Whether a property holds in `state`, or of the step from `old`. */
@@ -162,9 +174,9 @@ export class System {
     };
   }
 
-  #anyValue(variable: Variable): Value {
+  #anyValue(variable: Variable, operands: readonly Term[] = []): Value {
     const name = `${variable.process?.name ?? "state"}.${variable.name}#${variable.id}`;
-    return arbitrary(this.evaluator.types.ofVariable(variable), { name, operands: [] });
+    return arbitrary(this.evaluator.types.ofVariable(variable), { name, operands });
   }
 
   /** Builds any initial state, or assumes that `given` is one. */
@@ -233,6 +245,11 @@ export class System {
       const taken = action.receives ? this.#receive(action.receives, frame, run) : this.#disturb(action, frame, run);
       frame = { ...taken, state };
       late.forEach(require);
+      if (run.isSure)
+        run.assume(
+          True,
+          and(isDefined(action.unaided, frame, this.evaluator), this.evaluator.term(action.unaided, frame)),
+        );
       if (action.bound) {
         run.cuts.push(run.reached(not(this.evaluator.term(action.bound, frame))));
         require(action.bound);
@@ -247,17 +264,20 @@ export class System {
     const { message, sender, content } = receives;
     const shape = networks.shapeOf(message);
     const chosen = expect("product", run.choose(shape, message.name, receives));
-    const envelope = product(new Map(chosen.fields).set("to", frame.self!));
-    const [from, body] = [fieldOf(envelope, "from"), fieldOf(envelope, "body")];
+    const [from, body] = [run.reading?.keys?.get(sender) ?? fieldOf(chosen, "from"), fieldOf(chosen, "body")];
+    const envelope = product(new Map(chosen.fields).set("from", from).set("to", frame.self!));
     const canForge = networks.canForge(frame.state, {
       message,
       from,
       fields: message.fields.map(({ name }) => fieldOf(body, name)),
     });
-    const isForged = canForge === False ? False : expect("term", run.choose(booleans, "isForged", content));
+    const isForged =
+      canForge === False || run.reading?.isHonest ? False : expect("term", run.choose(booleans, "isForged", content));
     run.assume(True, ite(isForged, canForge, networks.isDeliverable(frame.state, message, envelope)));
     const isKept = networks.disciplineOf(message) === "set";
     const state = isKept ? frame.state : networks.remove(frame.state, message, envelope, not(isForged));
+    if (!hasCollection(shape)) run.envelopes.push({ message, some: (test) => test(envelope) });
+    if (!isKept && isForged === False) run.vacated = { network: message.network, state };
     return withLocal(withLocal({ ...frame, state }, sender, from), content, body);
   }
 

@@ -1,0 +1,230 @@
+/**
+ * Encodes the tail of a fair behaviour that violates a temporal property. The tail starts so late that whatever happens
+ * in it happens infinitely often. Its positions are called moments. There, □ means "at all moments" and ◇ means "at some
+ * moment", so the order of the moments does not matter.
+ *
+ * For example, a violation of `∀ p ∈ Client: p.waits ⇝ p.served` has a witness p, and a position at which p waits. From
+ * there on, and so at all moments, p is not served. That p still waits in the tail needs a proof.
+ */
+import type { Action, FairnessFamily, Local, ProgressProperty } from "../../language/ir/index.ts";
+import { all, and, call, exists, not, or, type Sort, type Term, True, uniqueSuffix } from "../logic/index.ts";
+import { isDefined } from "./errors.ts";
+import { agree, type Fairness } from "./fairness.ts";
+import { refuse } from "./limits.ts";
+import { arbitrary } from "./quantifiers.ts";
+import {
+  type Condition,
+  guessedConditions,
+  guessedRanks,
+  partsOfState,
+  type Rank,
+  rankOfCondition,
+  writtenRank,
+} from "./ranks.ts";
+import { mapValues } from "./shapes.ts";
+import type { Frame, Slot, State } from "./state.ts";
+import type { System } from "./system.ts";
+import { type Atom, evaluate, type Formula, hasValues, lastingPartOf, negationOf } from "./temporal.ts";
+import type { Value } from "./values.ts";
+
+/** What a violation says of one position of its behaviour, which may be before the tail. */
+export interface Position {
+  readonly witnesses: readonly (readonly [Local, Value])[];
+  /** These hold at the position. */
+  readonly now: readonly Atom[];
+  /** These hold at the position, and at all later ones. */
+  readonly always: readonly Formula[];
+  /** Positions that are not before this one. */
+  readonly later: readonly Position[];
+}
+
+const anywhere: Position = { witnesses: [], now: [], always: [], later: [] };
+const maxCases = 64;
+
+const merged = (a: Position, b: Position): Position => ({
+  witnesses: [...a.witnesses, ...b.witnesses],
+  now: [...a.now, ...b.now],
+  always: [...a.always, ...b.always],
+  later: [...a.later, ...b.later],
+});
+
+/** One of the results describes any position at which the formula holds. */
+function casesOf(formula: Formula): readonly Position[] {
+  switch (formula.kind) {
+    case "atom":
+      return [{ ...anywhere, now: [formula] }];
+    case "always":
+      return [{ ...anywhere, always: [formula.body] }];
+    case "eventually":
+      return casesOf(formula.body).map((one) => ({ ...anywhere, later: [one] }));
+    case "or":
+      return formula.parts.flatMap(casesOf);
+    case "and":
+      return formula.parts.map(casesOf).reduce((some, others) => {
+        if (some.length * others.length > maxCases) refuse(`a formula that can fail in more than ${maxCases} ways`);
+        return some.flatMap((a) => others.map((b) => merged(a, b)));
+      });
+    case "exists": {
+      const value = arbitrary(formula.shape, { name: formula.local.name + uniqueSuffix(), operands: [] }, true);
+      const bound: Position = { ...anywhere, witnesses: [[formula.local, value]], now: [formula.member(value)] };
+      return casesOf(formula.at(value)).map((one) => merged(bound, one));
+    }
+    case "forall":
+      return [{ ...anywhere, later: [{ ...anywhere, always: [lastingPartOf(formula)] }] }];
+  }
+}
+
+const positionsFrom = (start: Position): readonly Position[] => [start, ...start.later.flatMap(positionsFrom)];
+
+/** What a formula says of the state in which it holds. In the tail, `◇ □ A` says as much as `□ A`. */
+const presentPartOf = (formula: Formula, state: State, isInTail: boolean): Term =>
+  evaluate(formula, state, ({ kind, body }) => {
+    if (kind === "always") return presentPartOf(body, state, isInTail);
+    return isInTail ? presentPartOf(lastingPartOf(body), state, isInTail) : True;
+  });
+
+/** The atoms directly under a ◇ that hold at some moment if the formula does. */
+function recurringIn(formula: Formula, isUnderEventually: boolean): readonly Atom[] {
+  if (formula.kind === "and") return formula.parts.flatMap((part) => recurringIn(part, isUnderEventually));
+  if ("body" in formula) return recurringIn(formula.body, formula.kind === "eventually");
+  return formula.kind === "atom" && isUnderEventually ? [formula] : [];
+}
+
+/** Each behaviour that violates the property has one of these tails. */
+export function tailsOf(system: System, fairness: Fairness, property: ProgressProperty): readonly Tail[] {
+  // The positions in a channel only grow, so a step would never seem to leave the state as it is.
+  const fifo = system.evaluator.model.networks.find(({ discipline }) => discipline === "fifo");
+  if (fifo) refuse("a FIFO network with a temporal property", fifo.span);
+  const negation = negationOf(property.formula, system.evaluator);
+  return casesOf(negation).map((start) => new Tail(system, fairness, start, property));
+}
+
+const Moment: Sort = { name: "Moment", role: "other" };
+
+/** Whether no part of the property is a model error in this state. */
+export function isPropertyDefined(system: System, { formula }: ProgressProperty, state: State): Term {
+  return hasValues(negationOf(formula, system.evaluator), state, (test) =>
+    exists(Moment, (moment) => and(...system.wellTyped(system.anyState([moment])), test(system.anyState([moment])))),
+  );
+}
+
+/** What is known of a tail. The caller changes `facts`, `settled`, `constant` and `moving` only as it has proved. */
+export class Tail {
+  readonly start: Position;
+  /** The conditions that hold at some position before or in the tail. */
+  readonly once: readonly Condition[];
+  /** Conditions that may last from such a position on. */
+  readonly guesses: readonly Condition[];
+  readonly ranks: readonly Rank[];
+  /** For some of the ranks: a condition that holds at some moment, and so at all if the rank is settled. */
+  readonly recurring: ReadonlyMap<Rank, Condition>;
+  /** For each family: the condition that none of its fairness conditions is surely enabled. */
+  readonly idle: ReadonlyMap<FairnessFamily, Condition>;
+
+  /** Conditions that hold at all moments. */
+  readonly facts = new Set<Condition>();
+  /** The ranks and the slots that have the same value at all moments. */
+  readonly settled = new Set<Rank>();
+  readonly constant = new Set<Slot>();
+  /** The actions that may change the state in the tail. */
+  readonly moving: Set<Action>;
+
+  readonly #system: System;
+  readonly #fairness: Fairness;
+  /** Holds at all moments. */
+  readonly #formula: Formula;
+  readonly #frameAt: (state: State) => Frame;
+
+  constructor(system: System, fairness: Fairness, start: Position, { ranks }: ProgressProperty) {
+    const { evaluator } = system;
+    const positions = positionsFrom(start);
+    const witnesses = new Map(positions.flatMap((one) => one.witnesses));
+    const locals = new Map([...witnesses].map(([{ id }, value]) => [id, value]));
+    const parts = partsOfState(evaluator, witnesses);
+    this.#system = system;
+    this.#fairness = fairness;
+    this.#formula = {
+      kind: "and",
+      parts: positions.flatMap(({ always, now }) => [...now.map(lastingPartOf), ...always]),
+    };
+    this.#frameAt = (state) => ({ state, old: state, locals });
+    this.start = start;
+    this.once = positions.flatMap(({ now }) => now.filter(({ isRigid }) => !isRigid));
+    this.guesses = parts.flatMap(guessedConditions);
+    this.recurring = new Map(recurringIn(this.#formula, false).map((atom) => [rankOfCondition(atom), atom]));
+    this.ranks = [
+      ...parts.flatMap((part) => guessedRanks(part, evaluator)),
+      ...ranks.map((rank) => writtenRank(rank, this.#frameAt, evaluator)),
+      ...this.recurring.keys(),
+    ];
+    this.idle = new Map(
+      evaluator.model.progress!.fairness.map((family) => [
+        family,
+        { name: `idle ${family.name}`, holds: (state) => fairness.isIdle(family, state) },
+      ]),
+    );
+    this.moving = new Set(evaluator.model.actions);
+  }
+
+  /** What the violation says of each state from this position on. */
+  from({ now, always }: Position): Condition {
+    const formula: Formula = { kind: "and", parts: [...now.map(lastingPartOf), ...always] };
+    return { name: "the violation", holds: (state) => presentPartOf(formula, state, false) };
+  }
+
+  /** What is known of the state at any moment. */
+  at(state: State): readonly Term[] {
+    return [presentPartOf(this.#formula, state, true), ...[...this.facts].map(({ holds }) => holds(state))];
+  }
+
+  /** What is known of the states at any two moments. */
+  between(a: State, b: State): readonly Term[] {
+    const mayDiffer = ({ slot }: Rank) => !slot || (a.get(slot) !== b.get(slot) && !this.constant.has(slot));
+    return [
+      ...this.at(a),
+      ...this.at(b),
+      ...[...this.settled].filter(mayDiffer).flatMap(({ isAtMost }) => [isAtMost(a, b), isAtMost(b, a)]),
+      agree(a, b, this.constant),
+    ];
+  }
+
+  areRanksDefined(state: State): Term {
+    return all(this.ranks.map(({ written }) => isDefined(written, this.#frameAt(state), this.#system.evaluator)));
+  }
+
+  /** Whether the tail can consist of this state alone, apart from fairness. */
+  canStayIn(state: State): Term {
+    const holds = (formula: Formula): Term => evaluate(formula, state, ({ body }) => holds(body));
+    return and(...this.at(state), holds(this.#formula));
+  }
+
+  /** Formulas that are satisfiable if the tail exists. `invariants` hold in every reachable state. */
+  description(families: readonly FairnessFamily[], invariants: (state: State) => readonly Term[]): readonly Term[] {
+    const [system, fairness] = [this.#system, this.#fairness];
+    const shared = system.anyState();
+    const stateAt = (moment: Term): State =>
+      mapValues(system.anyState([moment]), (value, slot) => (this.constant.has(slot) ? shared.get(slot)! : value));
+    const ever = (test: (state: State) => Term) => exists(Moment, (moment) => test(stateAt(moment)));
+    const throughout = (test: (state: State) => Term) => not(ever((state) => not(test(state))));
+    const holds = (formula: Formula, state: State): Term =>
+      evaluate(formula, state, ({ kind, body }) =>
+        (kind === "always" ? throughout : ever)((other) => holds(body, other)),
+      );
+    const first = stateAt(call("first", Moment));
+    const facts = (state: State) => [...invariants(state), ...this.between(first, state), holds(this.#formula, state)];
+
+    // This means the same as `ever`, but gives the solver the terms that it needs.
+    const sometime = (test: (state: State) => Term) => ever((state) => and(test(state), ...this.between(first, state)));
+    // A fair step leads to another moment. That is expensive, and matters only if it enables another condition.
+    const isMoment = (state: State) => (families.length > 1 ? ever((other) => agree(other, state)) : True);
+    const isMet = (family: FairnessFamily): Term =>
+      fairness.everyCondition(family, (key) => {
+        const steps = family.steps.filter(({ action }) => this.moving.has(action));
+        const isTaken = (state: State) =>
+          fairness.isTaken(steps, key, state, (after) => and(...this.between(state, after), isMoment(after)));
+        const isDisabled = (state: State) => not(fairness.isEnabled(family, key, state));
+        return or((family.strength === "weak" ? sometime : throughout)(isDisabled), sometime(isTaken));
+      });
+    return [...facts(first), throughout((state) => all(facts(state))), ...families.map(isMet)];
+  }
+}
