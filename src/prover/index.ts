@@ -1,4 +1,12 @@
-/** Proves safety properties for all sizes, by induction. It does no I/O: the caller supplies the solver. */
+/** Proves safety and progress for all sizes. It does no I/O: the caller supplies the solver. */
 
 export * from "./driver/index.ts";
-export { actionName, type ClaimResult, type InductionCounterexample, SolverError } from "./induction/index.ts";
+export {
+  actionName,
+  type ClaimResult,
+  type InductionCounterexample,
+  isProgress,
+  type ProgressExample,
+  type ProgressGap,
+  SolverError,
+} from "./induction/index.ts";

@@ -3,7 +3,7 @@
  * proof for all sizes. If that fails, the search adds a size at which the failed lemma is not inductive, or else bans
  * it.
  */
-import type { Guess, LemmaSearchRequest, Values } from "../../prover/index.ts";
+import { type Guess, isProgress, type LemmaSearchRequest, type Values } from "../../prover/index.ts";
 import type { Statement } from "../bounded/index.ts";
 import { type Clause, isExistential, keyOfClause } from "../clauses/index.ts";
 import { type Level, levelsFor } from "../learning/index.ts";
@@ -52,6 +52,7 @@ export class Search {
     this.#candidates = new Candidates(request.claims, scopes.required);
     const { provable, available } = request.job;
     const spare = provable
+      .filter((claim) => !isProgress(claim))
       .filter(({ name, kind }) => kind === "lemma" || available.includes(name))
       .filter(({ name }) => !request.claims.some((claim) => claim.name === name));
     const isBanned = (clause: Clause) => this.#banned.has(keyOfClause(clause));

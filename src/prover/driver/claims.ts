@@ -2,7 +2,13 @@
 import { closest, type Diagnostic, type Phase, type Span } from "../../base/source/index.ts";
 import { conditionsOf } from "../../checker/counterexample/index.ts";
 import { isListed } from "../../checker/driver/index.ts";
-import { type Model, noModelError, type ProofConfiguration, propertyUsesHistory } from "../../language/ir/index.ts";
+import {
+  isAboutAllBehaviours,
+  type Model,
+  noModelError,
+  type ProofConfiguration,
+  propertyUsesHistory,
+} from "../../language/ir/index.ts";
 import { type ClaimResult, provableClaimsOf } from "../induction/index.ts";
 
 export type Claim = Pick<ClaimResult, "name" | "kind" | "span">;
@@ -11,12 +17,12 @@ export type Claim = Pick<ClaimResult, "name" | "kind" | "span">;
 export interface Omission {
   readonly name: string;
   readonly span?: Span;
-  /** Set if no proof can claim it: what it is, such as "a temporal property". */
+  /** Set if no proof can claim it: what it is, such as "a possibility property". */
   readonly unprovable?: string;
 }
 
 export interface Claims {
-  /** Everything that a proof of this model can claim. */
+  /** The safety claims of the model, and the claims of progress that are requested. */
   readonly provable: readonly Claim[];
   readonly requested: readonly Claim[];
   /** The names of the claims, other than lemmas, that a proof may assume if it also proves them. */
@@ -32,17 +38,24 @@ export interface Claims {
 /** Whether a claim exists only for the sake of others. */
 export const isAuxiliary = ({ kind }: Claim): boolean => kind.endsWith("lemma") || kind === "loop invariant";
 
-const unprovableIn = ({ properties, behaviours }: Model): readonly Omission[] => [
+/** What no proof claims by default. */
+const omissionsIn = ({ properties, behaviours }: Model): readonly Omission[] => [
   ...properties.flatMap(({ name, kind, span }) =>
     kind === "reachable" ? [{ name, span, unprovable: "a `reachable` property" }] : [],
   ),
-  ...behaviours.properties.map(({ name, span }) => ({ name, span, unprovable: "a property of behaviours" })),
+  ...behaviours.properties.map((one) => ({
+    name: one.name,
+    span: one.span,
+    unprovable: isAboutAllBehaviours(one) ? undefined : "a possibility property",
+  })),
   ...properties.flatMap((property) =>
     property.kind === "refinement" && conditionsOf(property).length > 0
-      ? [{ name: `the fairness of ${property.name}`, span: property.span, unprovable: "a property of behaviours" }]
+      ? [{ name: `the fairness of ${property.name}`, span: property.span, unprovable: "the fairness of a refinement" }]
       : [],
   ),
-  { name: "deadlock", unprovable: "the absence of deadlocks" },
+  [...properties, ...behaviours.properties].some(({ name }) => name === "deadlock")
+    ? { name: "deadlock", unprovable: "the absence of deadlocks while a property has that name" }
+    : { name: "deadlock" },
   ...(behaviours.timelock ? [{ name: "timelock", unprovable: "the absence of timelocks" }] : []),
 ];
 
@@ -63,8 +76,11 @@ export function claimsOf(
   { proves, checks }: { readonly proves?: ProofConfiguration["claims"]; readonly checks?: readonly string[] },
   only: readonly string[],
 ): Phase<Claims> {
-  const [provable, unprovable] = [provableClaimsOf(model), unprovableIn(model)];
-  const names = [...provable, ...unprovable].map(({ name }) => name).filter((name) => !name.includes(" "));
+  const provable = provableClaimsOf(model);
+  const omissions = omissionsIn(model).filter(
+    ({ name, unprovable }) => unprovable || !provable.some((one) => one.name === name),
+  );
+  const names = [...provable, ...omissions].map(({ name }) => name).filter((name) => !name.includes(" "));
   const unknown = only.filter((wanted) => !names.some((name) => isListed(name, [wanted])));
   if (unknown.length > 0) return { diagnostics: unknown.map((name) => unknownClaim(name, names, model)) };
   const among = <Item extends { readonly name: string }>(items: readonly Item[], wanted: readonly string[]) =>
@@ -72,7 +88,7 @@ export function claimsOf(
   const listed = proves?.map(({ name }) => name) ?? (checks && [...checks, noModelError]);
   const configured = provable.filter((claim) => !listed || isAuxiliary(claim) || isListed(claim.name, listed));
   const requested = only.length > 0 ? among(provable, only) : configured;
-  const refused = among(unprovable, only.length > 0 ? only : proves ? listed! : []);
+  const refused = among(omissions, only.length > 0 ? only : proves ? listed! : []);
   const fullNames = (wanted: readonly string[]) =>
     wanted.flatMap((one) => among(provable, [one]).map(({ name }) => name));
   const uses = (proves ?? []).flatMap(({ name, uses }) =>
@@ -88,7 +104,7 @@ export function claimsOf(
     uses: new Map(uses),
     notRequested: [
       ...provable.filter((claim) => !isAuxiliary(claim) && !requested.includes(claim)),
-      ...unprovable.filter((item) => !refused.includes(item)),
+      ...omissions.filter((item) => !refused.includes(item)),
       ...(claimsNoError ? monitorErrorsIn(model, [...configured, ...requested]) : []),
     ],
     refused,
@@ -102,9 +118,11 @@ function unknownClaim(name: string, names: readonly string[], model: Model): Dia
   return {
     rule: "unknown-property",
     message: `${model.name} has no property or lemma \`${name}\``,
-    expected: provableClaimsOf(model)
-      .map((claim) => claim.name)
-      .join(", "),
+    expected: [
+      ...new Set(
+        [...provableClaimsOf(model), ...omissionsIn(model).filter((one) => !one.unprovable)].map((one) => one.name),
+      ),
+    ].join(", "),
     hint: near && `did you mean \`${near}\`?`,
   };
 }

@@ -1,7 +1,7 @@
 /** Defines a job: one proof of one model, which can be extended with lemmas. */
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import type { Action, Configuration, Model } from "../../language/ir/index.ts";
-import type { Setting, Unit } from "../../language/syntax/tree.ts";
+import type { Expression, Setting, Unit } from "../../language/syntax/tree.ts";
 import type { Claims } from "./claims.ts";
 
 /** Values of arbitrary parameters. The others keep those of the default size. */
@@ -25,6 +25,8 @@ export interface ProofJob extends Claims {
   readonly unit: Unit;
   /** The settings of the declaration and of the user. */
   readonly settings: readonly Setting[];
+  /** The `decreases` lists of the declaration, by claim. */
+  readonly ranks: ReadonlyMap<string, readonly Expression[]>;
   /** Set if `withLemmas` returned this job. */
   readonly variant?: Variant;
   /** The same proof of a variant that also has and claims these lemmas. Refuses whatever could narrow the proof. */

@@ -6,7 +6,7 @@ import { allCodeIn, type Model } from "../../language/ir/index.ts";
 import { type Induction, Instances, keyOf } from "../induction/index.ts";
 import { provedIn } from "./found-lemmas.ts";
 import type { ProofJob, Values } from "./job.ts";
-import { claimOf, isFullNetwork, type Search, safetyPartOf, withLargerNetworks } from "./searches.ts";
+import { claimedPartOf, claimOf, isFullNetwork, type Search, withLargerNetworks } from "./searches.ts";
 import { ShortSearch } from "./short-search.ts";
 
 /** A short search would not get far at a size beyond a larger constant. */
@@ -35,11 +35,20 @@ export function otherSizesOf(model: Model): readonly Values[] {
   return [...sizes.values()];
 }
 
+/** The sizes at which a temporal property or a deadlock is searched for, roughly smallest first. */
+export function progressSizesOf(model: Model, isProved: boolean): readonly Values[] {
+  const instances = new Instances(model);
+  const sizes = [...otherSizesOf(model), ...(isProved ? [] : [...instances.small(), ...instances.large()])];
+  const total = (values: Values) => [...values.values()].reduce((sum, value) => sum + value, 0);
+  return [...new Map(sizes.map((one) => [keyOf(one), one])).values()].sort((a, b) => total(a) - total(b));
+}
+
 /** The numbers in code and claims, and the upper bounds of variables, that are the same at every size. */
-function constantsOf({ actions, properties, variables, sizes }: Model): readonly number[] {
+function constantsOf({ actions, properties, variables, sizes, progress, terminal }: Model): readonly number[] {
   const code = allCodeIn([
     actions,
     properties.map(({ formula }) => formula),
+    progress ? [...terminal, ...progress.properties.map(({ formula }) => formula)] : [],
     variables.map((one) => one.initial.value),
   ]);
   return [
@@ -52,7 +61,7 @@ function constantsOf({ actions, properties, variables, sizes }: Model): readonly
 export function searchOtherSize(job: ProofJob, values: Values, induction: Induction, seed: number): Search | undefined {
   const instance = job.instantiate(values, true);
   if (!instance) return undefined;
-  const model = safetyPartOf(instance, new Set(provedIn(induction)));
+  const model = claimedPartOf(instance, new Set(provedIn(induction)));
   let fillsNetwork = false;
   const matters = (finding: Finding): boolean => {
     fillsNetwork ||= isFullNetwork(finding);

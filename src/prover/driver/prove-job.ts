@@ -10,15 +10,18 @@ import {
   type InductionEnvironment,
   type InductionRequest,
   induce,
+  isProgress,
   SolverError,
 } from "../induction/index.ts";
 import { isAuxiliary } from "./claims.ts";
 import { type FoundLemmas, findAndProve, provedIn, stoppedSearch } from "./found-lemmas.ts";
 import type { ProofJob, Values } from "./job.ts";
 import type { LemmaSearch, LemmaSearchEnvironment } from "./lemma-search.ts";
-import { contradicts, otherSizesOf, searchOtherSize } from "./other-sizes.ts";
+import { contradicts, otherSizesOf, progressSizesOf, searchOtherSize } from "./other-sizes.ts";
 import {
   deepSearch,
+  progressSearch,
+  progressTest,
   quickSearch,
   type Search,
   type SearchBudget,
@@ -127,6 +130,16 @@ export async function proveJob(
     if (!found?.violation) await watch.pauseOrThrow();
     return found;
   };
+  /** Only a complete search decides a temporal property, so this stops once the sizes are too large for that. */
+  const searchProgress = async (claims: readonly ClaimResult[]): Promise<Violation | undefined> => {
+    const isProved = claims.every(({ status }) => status === "proved");
+    let allowedMisses = isProved ? 0 : 2;
+    for (const values of claims.length > 0 ? progressSizesOf(job.model, isProved) : []) {
+      const found = await search(values, isProved ? progressTest : progressSearch);
+      if (found?.violation || (found?.limit && allowedMisses-- === 0)) return found.violation;
+    }
+    return undefined;
+  };
   try {
     if (job.requested.length === 0) return result();
     const first = await search(defaultSize, quickSearch);
@@ -142,7 +155,8 @@ export async function proveJob(
       lemmaSearch = stoppedSearch;
       watch.enter("finding lemmas");
       watch.show("");
-      const find = () => findLemmas({ job, claims: plain.claims, seed, effort }, supervised);
+      const find = () =>
+        findLemmas({ job, claims: plain.claims.filter((claim) => !isProgress(claim)), seed, effort }, supervised);
       ({ induction = plain, ...lemmaSearch } = await findAndProve(job, plain, find, prove));
     }
     if (job.actions) return result();
@@ -154,6 +168,8 @@ export async function proveJob(
       if (found) otherSizes.push(found);
       if (found?.violation) return violated(found.violation, plain);
     }
+    const stall = await searchProgress(induction.claims.filter(isProgress));
+    if (stall) return violated(stall, plain);
     if (induction.claims.every(({ status }) => status === "proved")) return result();
     for (const { name } of [...plain.claims, ...induction.claims]) names.add(name);
     for (const [values, budget] of plannedSearches(job, induction, lemmaSearch)) {
@@ -202,7 +218,8 @@ const failuresOf = ({ claims }: Induction) =>
   claims.flatMap((claim) => (claim.status === "not inductive" ? claim.counterexample : []));
 
 const mayLackLemma = (claim: ClaimResult): boolean =>
-  claim.status === "unknown" || (claim.status === "not inductive" && !claim.counterexample.isInitial);
+  (claim.status === "unknown" && !isProgress(claim)) ||
+  (claim.status === "not inductive" && !claim.counterexample.isInitial);
 
 function inductionRequest(job: ProofJob, { seed = 0, effort = 1 }: ProofRequest): InductionRequest {
   const { model, requested, available, uses, actions } = job;

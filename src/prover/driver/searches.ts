@@ -54,6 +54,10 @@ export interface SearchBudget {
 
 export const quickSearch: SearchBudget = { states: 50_000, walks: 0, seconds: 10, enlarges: false };
 export const thoroughSearch: SearchBudget = { states: 1_000_000, walks: 5000, seconds: 8, enlarges: true };
+/** For each of many sizes. Walks cannot refute a temporal property. */
+export const progressSearch: SearchBudget = { states: 200_000, walks: 0, seconds: 5, enlarges: true };
+/** For testing a claim of progress that is proved. */
+export const progressTest: SearchBudget = { states: 5000, walks: 0, seconds: 2, enlarges: false };
 /** For a size at which a sampled run has violated a claim. Most of its time goes to walks. */
 export const deepSearch: SearchBudget = { states: 300_000, walks: 500_000, seconds: 30, enlarges: true };
 
@@ -75,7 +79,7 @@ export async function searchSize(
   const packed = job.instantiate(values, false, names);
   const instance = packed ?? job.instantiate(values, true, names);
   if (!instance) return undefined;
-  const model = safetyPartOf(instance, names);
+  const model = claimedPartOf(instance, names);
   const watch = parent.child({ maxTime: budget.seconds });
   const explore = async (explored: Model): Promise<JobResult> => {
     const checked = checkerJob(job, explored);
@@ -112,7 +116,7 @@ export async function searchSize(
     machine: result.machine,
     values,
     isShortest: hasShortestTraces(result),
-    only: model.properties.map(({ name }) => name),
+    only: claimedIn(model),
     walks: result.simulation ?? result.guidedWalks,
     enlarged: retries ? enlarged : [],
   };
@@ -136,12 +140,14 @@ export function claimOf(finding: Finding, { provable }: ProofJob): Claim {
   const isFalse = ({ name, kind }: Claim) =>
     failure
       ? kind === "loop invariant" && failure.kind === "assertion" && failure.message.includes(`loop invariant ${name} `)
-      : "property" in finding && finding.property?.name === name;
+      : finding.kind === "deadlock"
+        ? kind === "no deadlock"
+        : finding.property?.name === name;
   return provable.find(isFalse) ?? provable.find(({ kind }) => kind === "no model error")!;
 }
 
-/** The model with only these properties, and nothing that is decided on the state graph. */
-export function safetyPartOf(model: Model, names: ReadonlySet<string>): Model {
+/** The model with only these claims. A proof never claims timelocks, or the fairness of a refinement. */
+export function claimedPartOf(model: Model, names: ReadonlySet<string>): Model {
   const withoutFairness = (property: Property): Property => {
     const abstract = property.abstraction?.model;
     if (!abstract) return property;
@@ -153,9 +159,24 @@ export function safetyPartOf(model: Model, names: ReadonlySet<string>): Model {
   return {
     ...model,
     properties: model.properties.filter(({ name }) => names.has(name)).map(withoutFairness),
-    behaviours: { ...model.behaviours, properties: [], timelock: undefined },
+    behaviours: {
+      ...model.behaviours,
+      properties: model.behaviours.properties.filter(({ name }) => names.has(name)),
+      timelock: undefined,
+    },
+    // A rank may tell members apart, which must not cost the search its symmetry.
+    progress: model.progress && {
+      ...model.progress,
+      properties: [],
+      deadlock: model.progress.deadlock && names.has("deadlock"),
+    },
   };
 }
+
+const claimedIn = ({ properties, behaviours, progress }: Model): readonly string[] => [
+  ...[...properties, ...behaviours.properties].map(({ name }) => name),
+  ...(progress?.deadlock ? ["deadlock"] : []),
+];
 
 /** Gives each network room for at least a broadcast more. `whenFull` replaces `overflow error`. */
 export function withLargerNetworks(model: Model, whenFull: Network["overflow"]): Model {
@@ -180,7 +201,7 @@ const checkerJob = ({ path, name, configuration }: ProofJob, model: Model): Job 
   sources: [],
   settings: [],
   member: [],
-  wanted: model.properties.map((property) => property.name),
+  wanted: claimedIn(model),
   excluded: [],
   isNarrowedByUser: true,
   releasedTexts: () => [],

@@ -2,6 +2,7 @@
 import { closest, type Diagnostic, type Phase, spanText } from "../../base/source/index.ts";
 import {
   blame,
+  isListed,
   type NameMatches,
   NameSelector,
   override,
@@ -97,8 +98,11 @@ function jobOf(
   const configuration = proof ?? check;
   const settings = override(configuration.settings, options.settings);
   const isFixed = (setting: Setting) => !check?.settings.includes(setting);
+  const wanted = options.only.length > 0 ? options.only : (proves ?? []).map(({ name }) => name);
+  const progress = (name: string) =>
+    isListed(name, wanted) ? (proves?.find((claim) => claim.name === name)?.ranks ?? []) : undefined;
   const lowered = (given: readonly Setting[], looksAt?: (name: string) => boolean) =>
-    lowerForProof(program, unit, override(configuration.settings, given), { isFixed, looksAt });
+    lowerForProof(program, unit, override(configuration.settings, given), { isFixed, looksAt, progress });
   const { value: whole, diagnostics } = lowered(options.settings);
   if (!whole) return { diagnostics: blame(diagnostics, options.settings, (some) => lowered(some).value !== undefined) };
   const { value: claims, diagnostics: unknown } = claimsOf(whole, { proves, checks: check?.checks }, options.only);
@@ -123,7 +127,8 @@ function jobOf(
         [],
       ).value!,
     );
-  const isOmitted = (name: string): boolean => claims.notRequested.some((one) => one.name === name && !one.unprovable);
+  const isOmitted = (name: string): boolean =>
+    claims.provable.some((one) => one.name === name && claims.notRequested.includes(one));
   const value: ProofJob = {
     ...claims,
     path,
@@ -142,6 +147,7 @@ function jobOf(
     ],
     unit,
     settings,
+    ranks: new Map(proves?.map(({ name, ranks = [] }) => [name, ranks])),
     withLemmas: (lemmas) =>
       withLemmas(
         value,
@@ -158,6 +164,7 @@ function jobOf(
         largeSets,
         looksAt: (name) => searched?.has(name) || looksAt(name),
         recordsAllForgeries: true,
+        progress,
       }).value,
     checkOptions(values, instance) {
       const standard = defaultConfiguration(configurations(unit));

@@ -3,7 +3,8 @@ import { spanText } from "../../base/source/index.ts";
 import { override } from "../../checker/driver/index.ts";
 import { configurations, defaultConfiguration, importedParameters, settingName } from "../../language/ir/index.ts";
 import { parse, print } from "../../language/syntax/index.ts";
-import type { Setting } from "../../language/syntax/tree.ts";
+import type { Expression, Setting } from "../../language/syntax/tree.ts";
+import { isProgress } from "../induction/index.ts";
 import { type Claim, isAuxiliary } from "./claims.ts";
 import type { ProofJob } from "./job.ts";
 
@@ -30,16 +31,19 @@ export function formatDeclarations(declarations: string, width?: number): string
 /** The text is not formatted. It ends with the `proof` and the `check`. */
 export function variantText(job: ProofJob, parts: VariantParts): string {
   const { name, declarations, claims, lemmas, uses } = parts;
-  const plain = claims.filter((claim) => !isAuxiliary(claim) && !uses.has(claim.name)).map((claim) => claim.name);
+  const listOf = (word: string, items: readonly string[] = []) =>
+    items.length > 0 ? ` ${word} ${items.join(", ")}` : "";
+  const hintsOf = (claim: Claim) =>
+    listOf("using", uses.get(claim.name)) + listOf("decreases", job.ranks.get(claim.name)?.map(rankText));
+  const plain = claims.filter((claim) => !isAuxiliary(claim) && !hintsOf(claim)).map((claim) => claim.name);
   const clauses = [
-    ...claims.flatMap((claim) =>
-      uses.has(claim.name) ? `${claim.name} using ${uses.get(claim.name)!.join(", ")}` : [],
-    ),
+    ...claims.filter(hintsOf).map((claim) => claim.name + hintsOf(claim)),
     ...(plain.length > 0 ? [plain.join(", ")] : []),
   ];
   const checked = [...claims.filter((claim) => isCheckable(claim, job)).map((claim) => claim.name), ...lemmas];
   // A proof without `proves` would claim everything.
   if (clauses.length === 0 && checked.length > 0) clauses.push(checked.join(", "));
+  const claimsAll = uses.size === 0 && claims.length === job.provable.length && !claims.some(isProgress);
   const fixed = job.settings.filter((setting) => !isArbitrary(setting, job));
   return [
     `use ${JSON.stringify(useOf(job.path))}`,
@@ -51,7 +55,7 @@ export function variantText(job: ProofJob, parts: VariantParts): string {
     declarations,
     "",
     `proof default { ${fixed.map((setting) => settingText(setting)).join(", ")} }`,
-    ...(uses.size === 0 && claims.length === job.provable.length ? [] : clauses).map((clause) => `  proves ${clause}`),
+    ...(claimsAll ? [] : clauses).map((clause) => `  proves ${clause}`),
     "",
     `check default { ${checkSettings(job).join(", ")} } ${checked.length > 0 ? `checks ${checked.join(", ")}` : ""} expect holds`,
     "",
@@ -63,6 +67,12 @@ const isCheckable = ({ name, kind }: Claim, { notRequested }: ProofJob): boolean
   kind !== "loop invariant" &&
   kind !== "no model error" &&
   !notRequested.some((one) => one.name === `the fairness of ${name}`);
+
+/** The rank keeps its column, on which a bulleted list in it depends. */
+function rankText({ span }: Expression): string {
+  const lineStart = span.source.text.lastIndexOf("\n", span.start) + 1;
+  return `\n${span.source.text.slice(lineStart, span.start).replace(/\S/gu, " ")}${spanText(span)}`;
+}
 
 const settingText = (setting: Setting, value = spanText(setting.value.span)): string =>
   `${settingName(setting)} = ${value}`;

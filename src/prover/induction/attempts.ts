@@ -61,18 +61,18 @@ export class Attempts {
   readonly obligations: Obligations;
   /** How many obligations have been sent to the solver. */
   count = 0;
+  readonly solver: Solver;
+  readonly counterexamples: Counterexamples;
   readonly #model: Model;
-  readonly #solver: Solver;
   readonly #environment: InductionEnvironment;
-  readonly #counterexamples: Counterexamples;
   #counting: Obligations | undefined;
 
   constructor(model: Model, solver: Solver, environment: InductionEnvironment) {
     this.obligations = new Obligations(model);
     this.#model = model;
-    this.#solver = solver;
+    this.solver = solver;
     this.#environment = environment;
-    this.#counterexamples = new Counterexamples(model, environment.instantiate, solver);
+    this.counterexamples = new Counterexamples(model, environment.instantiate, solver);
   }
 
   /** The short attempts alone. */
@@ -104,16 +104,16 @@ export class Attempts {
     /** Receives each counterexample before it is minimized, which a limit may prevent. */
     onRefuted: (outcome: ClaimOutcome) => void,
   ): Promise<ClaimOutcome | undefined> {
-    const { instances } = this.#counterexamples;
+    const { instances } = this.counterexamples;
     const tried = new Map(open.map((one) => [one, new Map<string, Values>()]));
     const search = async (obligation: Obligation, sizes: readonly Values[], claims: readonly Claim[]) => {
       const hypotheses = this.#tiers(obligation, claims, usable).at(-1)!;
       for (const values of sizes) {
-        const found = await this.#counterexamples.find(obligation, hypotheses, values);
+        const found = await this.counterexamples.find(obligation, hypotheses, values);
         if (found === "none") tried.get(obligation)!.set(keyOf(values), values);
         if (typeof found === "string") continue;
         onRefuted({ status: "not inductive", step: nameOfPlace(obligation.place), counterexample: found });
-        return this.#counterexamples.smallest(obligation, hypotheses, found);
+        return this.counterexamples.smallest(obligation, hypotheses, found);
       }
       return undefined;
     };
@@ -125,7 +125,7 @@ export class Attempts {
       return this.#failure(obligation, usable, { status: "not inductive", counterexample: better || found });
     };
 
-    const cheap = this.#counterexamples.cheap();
+    const cheap = this.counterexamples.cheap();
     for (const obligation of open) {
       const outcome = await refute(obligation, cheap);
       if (outcome) return outcome;
@@ -145,6 +145,24 @@ export class Attempts {
     return undefined;
   }
 
+  /** Whether an obligation holds whose context has all its hypotheses. A guess gets one short attempt. */
+  async holds(obligation: Obligation, isGuess: boolean): Promise<boolean> {
+    const query = this.obligations.query(obligation, []);
+    const efforts = isGuess
+      ? [{ ...short("triggers"), units: 100_000 }]
+      : [short("triggers"), short("models"), long("models", 1)];
+    for (const effort of efforts) {
+      const answer = await this.solver.check(query, effort);
+      if (answer !== "unknown") return answer === "unsat";
+    }
+    return false;
+  }
+
+  /** Records that a proof uses an obligation that `holds`. */
+  reportProved(obligation: Obligation): void {
+    this.#report(obligation, this.obligations.query(obligation, []), true);
+  }
+
   /** Gives up on an obligation. The instances in `tried` have no counterexample. */
   unknown(obligation: Obligation, usable: Usable, tried: readonly Values[]): ClaimOutcome {
     const approximatedLoops = [...(obligation.transition?.run.approximatedLoops ?? [])];
@@ -155,7 +173,7 @@ export class Attempts {
   async #retry(obligation: Obligation, usable: Usable, sample: Values | undefined): Promise<Proof | undefined> {
     const tiers = this.#tiers(obligation, usable.named, usable).slice(-2);
     const whole = tiers.at(-1)!;
-    const needed = sample && !obligation.claim.uses && (await this.#counterexamples.needed(obligation, whole, sample));
+    const needed = sample && !obligation.claim.uses && (await this.counterexamples.needed(obligation, whole, sample));
     const likely = needed ? [needed, ...tiers] : tiers;
     for (const effort of [long("models", 1), long("triggers", 2)])
       for (const tier of likely) if (await this.#proves(obligation, tier, effort)) return tier;
@@ -172,11 +190,11 @@ export class Attempts {
 
   /** The values of the parameters in the solver's candidate model. They find a bug that needs `N ≥ 20`, for example. */
   async #suggestedValues(obligation: Obligation, usable: Usable): Promise<readonly Values[]> {
-    const { instances } = this.#counterexamples;
+    const { instances } = this.counterexamples;
     const names = [...instances.defaults.keys()];
     const parameters = names.map((parameter) => this.obligations.system.evaluator.types.size({ parameter }));
     const query = this.obligations.query(obligation, this.#tiers(obligation, usable.named, usable).at(-1)!);
-    const found = await this.#solver.valuesOf(query, parameters, short("triggers"));
+    const found = await this.solver.valuesOf(query, parameters, short("triggers"));
     const values = found && new Map(names.map((name, at) => [name, found[at] as number]));
     return values && instances.isAllowed(values) ? [values] : [];
   }
@@ -193,7 +211,7 @@ export class Attempts {
     source = this.obligations,
   ): Promise<boolean> {
     const query = source.query(obligation, hypotheses);
-    const isProved = (await this.#solver.check(query, effort)) === "unsat";
+    const isProved = (await this.solver.check(query, effort)) === "unsat";
     if (isProved) this.#report(obligation, query, true);
     return isProved;
   }

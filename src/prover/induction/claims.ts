@@ -12,6 +12,7 @@ import {
   type LoopInvariant,
   type Model,
   noModelError,
+  type ProgressProperty,
   type Property,
 } from "../../language/ir/index.ts";
 import type { ClaimKind } from "./result.ts";
@@ -19,6 +20,8 @@ import type { ClaimKind } from "./result.ts";
 export type Subject =
   | { readonly kind: "property"; readonly property: Property }
   | { readonly kind: "loop" }
+  /** A temporal property, or without one, the absence of deadlocks. No other proof assumes it. */
+  | { readonly kind: "progress"; readonly property?: ProgressProperty }
   /** No step and no initial state has a model error: of any kind, or a critical one. */
   | { readonly kind: "errors"; readonly mode: "collect" | "critical" }
   /** A property or a constraint always has a value. */
@@ -47,7 +50,7 @@ export const loopInvariantsIn = (actions: readonly Action[]): readonly LoopInvar
 type Uses = ReadonlyMap<string, readonly string[]>;
 
 /** What a proof of this model can claim, in the order of the file. `uses` has the lists of a `proof` declaration. */
-export function provableClaimsOf({ properties, actions }: Model, uses: Uses = new Map()): readonly Claim[] {
+export function provableClaimsOf({ properties, actions, progress }: Model, uses: Uses = new Map()): readonly Claim[] {
   const ofProperties = properties.flatMap((property): Claim[] => {
     const { name, kind, isLemma, span } = property;
     if (kind === "reachable") return [];
@@ -63,7 +66,16 @@ export function provableClaimsOf({ properties, actions }: Model, uses: Uses = ne
       uses: own,
     }),
   );
-  const named = new Map([...ofProperties, ...ofLoops].map((claim) => [claim.name, claim]));
+  const ofProgress = (progress?.properties ?? []).map(
+    (property): Claim => ({
+      name: property.name,
+      kind: "property",
+      span: property.span,
+      subject: { kind: "progress", property },
+    }),
+  );
+  if (progress?.deadlock) ofProgress.push({ name: "deadlock", kind: "no deadlock", subject: { kind: "progress" } });
+  const named = new Map([...ofProperties, ...ofLoops, ...ofProgress].map((claim) => [claim.name, claim]));
   // A property may have this name too, and then keeps it.
   const name = named.has(noModelError) ? "no model error" : noModelError;
   const ofErrors: Claim = { name, kind: "no model error", subject: { kind: "errors", mode: "collect" } };
@@ -99,6 +111,7 @@ export function orderedClaimsOf(model: Model, uses?: Uses): readonly Claim[] {
     ...model.constraints.map((constraint, at) => definedness(`constraint ${at + 1}`, constraint)),
     critical,
     errors,
+    ...about("progress"),
   ];
 }
 

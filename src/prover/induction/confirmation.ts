@@ -71,7 +71,7 @@ export function breakInStep(
 
 /** Evaluates a property, or its definedness, after `step` or else in `initial`. */
 function breakOf(machine: Machine, { subject }: Claim, initial: State, step: Step | undefined): Finding | undefined {
-  if (subject.kind === "errors" || subject.kind === "loop") return undefined;
+  if (subject.kind !== "property" && subject.kind !== "definedness") return undefined;
   const about: Property | Expr = subject.kind === "property" ? subject.property : subject.of;
   const [state, old] = step ? [step.target, initial] : [initial, undefined];
   const property = "formula" in about ? about : undefined;

@@ -15,7 +15,7 @@ import type { InductionCounterexample, InductionEnvironment } from "./result.ts"
 import type { Effort, Solver } from "./solver.ts";
 import { type StateParts, StateReader } from "./state-reader.ts";
 
-const effort: Effort = { units: 10_000_000, round: 0, instances: "models" };
+export const instanceEffort: Effort = { units: 10_000_000, round: 0, instances: "models" };
 
 /** The number of distinct envelopes is what makes the query of an instance large. */
 const maxCheapEnvelopes = 3000;
@@ -56,7 +56,7 @@ export class Counterexamples {
   cheap(): readonly Values[] {
     const small = this.instances.small();
     const firstCostly = small.findIndex((values) => {
-      const instance = this.#instanceFor(values);
+      const instance = this.instanceFor(values);
       return (
         !instance || instance.model.messages.reduce((count, one) => count + envelopeCount(one), 0) > maxCheapEnvelopes
       );
@@ -74,7 +74,7 @@ export class Counterexamples {
     if (typeof found === "string") return found;
     const { instance, claim, place } = found;
     const assertions = [...found.assumed, ...found.assertions];
-    const answer = await this.#solver.check(assertions, effort);
+    const answer = await this.#solver.check(assertions, instanceEffort);
     if (answer !== "sat") return answer === "unsat" ? "none" : "skipped";
     const machine = instance.machine();
     if (typeof place === "string") {
@@ -84,7 +84,7 @@ export class Counterexamples {
     const reader = unlessUnsupported(
       () => new StateReader(instance.obligations.before, instance.obligations.system.evaluator),
     );
-    const answers = reader && (await this.#solver.valuesOf(assertions, reader.terms, effort));
+    const answers = reader && (await this.#solver.valuesOf(assertions, reader.terms, instanceEffort));
     if (!answers) return "skipped";
     const assumed = found.hypotheses.flatMap((one) => (one.when === "before" ? [one.claim] : []));
     const confirm = (parts: StateParts) => breakInStep(machine, claim, place, assumed, parts);
@@ -128,21 +128,18 @@ export class Counterexamples {
   ): Promise<readonly Hypothesis[] | undefined> {
     const found = this.#caseOf(open, hypotheses, values);
     const core =
-      typeof found === "string" ? undefined : await this.#solver.coreOf(found.assertions, found.assumed, effort);
+      typeof found === "string"
+        ? undefined
+        : await this.#solver.coreOf(found.assertions, found.assumed, instanceEffort);
     return core && hypotheses.filter((_, at) => core.includes(at));
   }
 
   #caseOf(open: Obligation, general: readonly Hypothesis[], values: Values): Case | "none" | "skipped" {
-    const instance = this.#instanceFor(values);
+    const instance = this.instanceFor(values);
     if (!instance) return "skipped";
     const { model, claims, obligations } = instance;
-    const isSame = (action: Action, other: Action) =>
-      action.name === other.name &&
-      action.process?.name === other.process?.name &&
-      action.span.start === other.span.start &&
-      action.repairs === other.repairs;
     const wanted = open.place;
-    const place = typeof wanted === "string" ? wanted : model.actions.find((action) => isSame(action, wanted));
+    const place = typeof wanted === "string" ? wanted : model.actions.find((action) => isSameAction(action, wanted));
     const claim = claims.get(open.claim.name);
     if (!place || !claim || !general.every((one) => claims.has(one.claim.name))) return "skipped";
     const hypotheses = general.map((one) => ({ ...one, claim: claims.get(one.claim.name)! }));
@@ -162,7 +159,7 @@ export class Counterexamples {
     return built ?? "skipped";
   }
 
-  #instanceFor(values: Values): Instance | false {
+  instanceFor(values: Values): Instance | false {
     return cached(this.#known, keyOf(values), () => {
       const lowered = this.#instantiate(values);
       if (!lowered) return false;
@@ -176,6 +173,13 @@ export class Counterexamples {
     });
   }
 }
+
+/** Whether two actions of different instances are the same. */
+export const isSameAction = (action: Action, other: Action): boolean =>
+  action.name === other.name &&
+  action.process?.name === other.process?.name &&
+  action.span.start === other.span.start &&
+  action.repairs === other.repairs;
 
 export function unlessUnsupported<T>(encode: () => T): T | undefined {
   try {

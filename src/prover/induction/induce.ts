@@ -9,7 +9,9 @@ import { refuse, Unsupported } from "../encoding/index.ts";
 import { withTerms } from "../logic/index.ts";
 import { Attempts, costs, type Proof, type Staged, type Usable } from "./attempts.ts";
 import { type Claim, criticalErrors, definednessOf, loopInvariantsIn, orderedClaimsOf, propertyOf } from "./claims.ts";
+import { unlessUnsupported } from "./counterexamples.ts";
 import { isAboutSteps, nameOfPlace, type Obligation } from "./obligations.ts";
+import { proveProgress } from "./progress.ts";
 import {
   type ClaimOutcome,
   type ClaimResult,
@@ -159,6 +161,10 @@ class Prover {
       if (claim.subject.kind === "errors" && !claim.partOf) this.#refuseMonitors();
       const attempts = await this.#start();
       const usable = this.#usableBy(claim, failed);
+      if (claim.subject.kind === "progress") {
+        yield costs.thorough;
+        return await this.#proveProgress(claim, usable, attempts);
+      }
       const startsCapped = this.#request.effort > 1 && !failed && !this.#request.isQuick;
       const report = ({ place }: Obligation) => this.#report(claim, nameOfPlace(place));
       async function* quickly(obligation: Obligation, isCapped = startsCapped): Staged<boolean> {
@@ -191,9 +197,32 @@ class Prover {
       return { assumed, failure: await attempts.thoroughly(open, usable, record, keep) };
     } catch (problem) {
       if (!(problem instanceof Unsupported)) throw problem;
-      const at = problem.span ?? claim.span ?? this.#request.model.variables[0]!.span;
+      const { variables, actions } = this.#request.model;
+      const at = problem.span ?? claim.span ?? (variables[0] ?? actions[0])!.span;
       return { assumed, failure: { status: "unsupported", construct: problem.message, at } };
     }
+  }
+
+  /** A property that is not requested may be hard to prove, so the first attempt does without those. */
+  async #proveProgress(claim: Claim, { named }: Usable, attempts: Attempts): Promise<Progress> {
+    const { actions, claims: requested } = this.#request;
+    if (actions) refuse("a selection of actions for a claim about whole behaviours");
+    this.#report(claim, "progress");
+    const all = named.filter((one) =>
+      unlessUnsupported(() => attempts.obligations.assume({ claim: one, when: "before" }, {})),
+    );
+    const few = all.filter((one) => claim.uses || propertyOf(one)!.isLemma || requested.includes(one.name));
+    // A model error ends a run, and the encoding of an enabled step ignores it.
+    const aboutSteps = this.#claims.filter(
+      ({ subject }) =>
+        ["errors", "loop"].includes(subject.kind) || (subject.kind === "definedness" && !("formula" in subject.of)),
+    );
+    const attempt = async (hypotheses: readonly Claim[]): Promise<Progress> => ({
+      assumed: new Set([...aboutSteps, ...hypotheses].map(({ name }) => name)),
+      failure: await proveProgress(claim, hypotheses, attempts),
+    });
+    const first = await attempt(few);
+    return first.failure && few.length < all.length ? attempt(all) : first;
   }
 
   /** A search for the same claims runs the monitor of a history, whose model errors the encoding lacks. */

@@ -1,5 +1,5 @@
 /** Turns a claim into the formulas whose validity proves it: one for the initial states, and one for each action. */
-import { cached } from "../../base/support/index.ts";
+import { assert, cached } from "../../base/support/index.ts";
 import type { Action, Model, Property } from "../../language/ir/index.ts";
 import {
   type ErrorMode,
@@ -64,7 +64,7 @@ export class Obligations {
   }
 
   /** The formula of a hypothesis. Throws `Unsupported` like `at`. */
-  assume({ claim, when }: Hypothesis, { transition }: Obligation): Term {
+  assume({ claim, when }: Hypothesis, { transition }: Partial<Obligation>): Term {
     const state = when === "after" && transition ? transition.state : this.before;
     return withWorkLimit(maxWork, () => this.#holds(propertyOf(claim)!, state, this.before));
   }
@@ -84,6 +84,7 @@ export class Obligations {
   #build(claim: Claim, place: Place): readonly Obligation[] {
     const { system, before } = this;
     const { subject } = claim;
+    assert(subject.kind !== "progress", "a claim of progress is not proved by induction");
     const isStep = typeof place !== "string";
     if (!isStep && isAboutSteps(claim)) return [];
     const isAboutErrors = claim.kind === "no model error";

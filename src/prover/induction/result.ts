@@ -1,6 +1,6 @@
 /** The request and the result of a proof by induction, and what the proof needs from its caller. */
 import type { Span } from "../../base/source/index.ts";
-import type { Finding } from "../../checker/counterexample/index.ts";
+import type { Finding, Trace } from "../../checker/counterexample/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 
 export interface InductionRequest {
@@ -38,6 +38,8 @@ export type ClaimKind =
   | "invariant"
   | "step invariant"
   | "refinement"
+  | "property"
+  | "no deadlock"
   | "lemma"
   | "step lemma"
   | "loop invariant"
@@ -57,6 +59,27 @@ export interface InductionCounterexample {
   readonly omitted: readonly string[];
 }
 
+/** A state of a small instance that satisfies the hypotheses, and perhaps one step. It may be unreachable. */
+export interface ProgressExample {
+  readonly values: ReadonlyMap<string, number>;
+  readonly trace: Trace;
+}
+
+/** Why a temporal property, or the absence of deadlocks, is not proved. */
+export type ProgressGap =
+  | { readonly kind: "undefined property" | "undefined rank" }
+  /** A behaviour may stop in this state. `cut`: at a bound or constraint. `full`: only if a network is full. */
+  | {
+      readonly kind: "stuck" | "cut" | "full";
+      readonly example: ProgressExample;
+      /** Set if the state is allowed only because an action may end a premise, such as the left side of ⇝. */
+      readonly ended?: { readonly condition: string; readonly by: string };
+    }
+  /** The step raises a written rank. */
+  | { readonly kind: "rises"; readonly example: ProgressExample; readonly rank: Span }
+  /** The step lowers no rank, and the same may be true of other `actions`. */
+  | { readonly kind: "repeats"; readonly example: ProgressExample; readonly actions: readonly string[] };
+
 /** `step` is the name of an action, such as `Server.on Vote`, or `the initial state` or `any state`. */
 export type ClaimOutcome =
   | { readonly status: "proved" }
@@ -72,11 +95,15 @@ export type ClaimOutcome =
       readonly tried: readonly ReadonlyMap<string, number>[];
       /** The loops in this step that the proof lets do anything to their variables, because they have no invariant. */
       readonly approximatedLoops: readonly Span[];
+      readonly gap?: ProgressGap | undefined;
     }
   /** `construct` is a noun phrase, such as "a recursive definition". */
   | { readonly status: "unsupported"; readonly construct: string; readonly at: Span };
 
 export type ClaimResult = { readonly name: string; readonly kind: ClaimKind; readonly span?: Span } & ClaimOutcome;
+
+export const isProgress = ({ kind }: Pick<ClaimResult, "kind">): boolean =>
+  kind === "property" || kind === "no deadlock";
 
 export interface Induction {
   /** The requested claims, and those that their proofs assume, in the order of the proof. */

@@ -3,6 +3,7 @@ import { explainFinding } from "../../../checker/counterexample/index.ts";
 import type { ProofResult } from "../../../prover/index.ts";
 import type { Checked } from "../checks/checked.ts";
 import { createPaint } from "../text/paint.ts";
+import { ruleOf } from "../verdict/checks.ts";
 import { limitTexts } from "../verdict/verdict-line.ts";
 import { failureText } from "./failures.ts";
 import { nothingToProve, type ProofSummary } from "./summary.ts";
@@ -12,12 +13,19 @@ export function checksOfProof(result: ProofResult, summary: ProofSummary): reado
   const subject = (name: string, place = job.configuration.span) => ({ suite: job.name, file: job.path, name, place });
   const claims = summary.claims.map(({ name, kind, status, reason = "" }): Checked => {
     const { span } = job.provable.find((claim) => claim.name === name) ?? {};
-    const about = subject(kind === "no model error" ? kind : `${kind} ${name}`, span);
+    const about = subject(kind === "no model error" || kind === "no deadlock" ? kind : `${kind} ${name}`, span);
     const details = () => failureText(name, result, { width: 100, paint: createPaint(false) });
     if (status === "proved") return { ...about, verdict: "holds" };
     if (status === "violated") {
       const { finding, machine } = violation!;
-      if (kind !== "no model error") return { ...about, details, verdict: "violated", rule: "safety", reason };
+      if (kind !== "no model error")
+        return {
+          ...about,
+          details,
+          verdict: "violated",
+          rule: finding.kind === "error" ? "safety" : ruleOf(finding),
+          reason,
+        };
       const { title, span: place = about.place } = explainFinding(finding, machine);
       return { ...about, place, details, verdict: "violated", rule: "model-error", reason: title };
     }

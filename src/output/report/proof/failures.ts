@@ -8,6 +8,7 @@ import { againLines, labelled } from "../text/table.ts";
 import { wrap } from "../text/width.ts";
 import { formatCounterexample } from "../verdict/counterexample.ts";
 import { boundTexts } from "../verdict/verdict-line.ts";
+import { exampleLines, gapText } from "./progress.ts";
 import { placeText, sizeText } from "./summary.ts";
 
 export interface FailureOptions {
@@ -19,7 +20,8 @@ export interface FailureOptions {
   checkCommand?(violation: Violation): string;
 }
 
-const titleOf = ({ kind, name }: Claim): string => (kind === "no model error" ? name : `${kind} ${name}`);
+const titleOf = ({ kind, name }: Claim): string =>
+  kind === "no model error" || kind === "no deadlock" ? name : `${kind} ${name}`;
 
 /** Empty if the claim has no failure of its own. */
 export function failureText(name: string, result: ProofResult, options: FailureOptions): string {
@@ -60,6 +62,16 @@ function outcomeLines(claim: ClaimResult, { job }: ProofResult, options: Failure
     const command = options.proveCommand?.({ only: [claim.name], action });
     return againLines(command, paint);
   };
+  if (claim.status === "unknown" && claim.gap) {
+    const { missing, problem, hints } = gapText(claim.gap, claim);
+    const shown = "example" in claim.gap ? exampleLines(claim.gap.example, job.path, options) : [];
+    return [
+      ...heading(`needs a ${missing}: ${problem}`),
+      ...shown,
+      ...hints.flatMap((hint) => line("hint", hint)),
+      ...again(claim.step),
+    ];
+  }
   if (claim.status === "unknown") {
     const loops = claim.approximatedLoops.map(placeText);
     const effort = options.proveCommand ? "`--effort 4` or another `--seed`" : "`effort: 4` or another `seed`";

@@ -33,6 +33,8 @@ export interface ProofScope {
   readonly anyCapacity: boolean;
   /** The `bound` clauses and constraints. The proof covers only the runs that they do not cut. */
   readonly bounds: readonly string[];
+  /** If a temporal property is claimed: the fairness that its proof assumes, such as `weak Client.enter`. */
+  readonly fairness?: readonly string[];
   /** The axioms that the model exempts itself from, and the parts that a variant removes. */
   readonly exemptions: readonly string[];
 }
@@ -71,6 +73,9 @@ export function scopeOf({ model, disabledFaults }: ProofJob): ProofScope {
     ],
     anyCapacity: model.networks.some(({ capacity, handshake }) => capacity !== undefined && !handshake),
     bounds: boundsOf(model),
+    ...(model.progress?.properties[0] && {
+      fairness: [...new Set(model.progress.fairness.map(({ strength, name }) => `${strength} ${name}`))],
+    }),
     exemptions: exemptionTexts(model),
   };
 }

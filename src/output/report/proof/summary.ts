@@ -3,12 +3,16 @@ import type { Span } from "../../../base/source/index.ts";
 import type { Claim, ClaimResult, ProofResult } from "../../../prover/index.ts";
 import { formatLocation } from "../text/diagnostics.ts";
 import { limitTexts } from "../verdict/verdict-line.ts";
+import { gapText } from "./progress.ts";
 import { type ProofScope, scopeOf } from "./scope.ts";
 
-/** A property, lemma or loop invariant that a proof claims, or `noModelError`. */
+/** A property, lemma or loop invariant that a proof claims, or `noModelError` or `deadlock`. */
 export interface ProofClaim {
   readonly name: string;
-  /** `invariant`, `step invariant`, `refinement`, `lemma`, `step lemma`, `loop invariant` or `no model error`. */
+  /**
+   * `invariant`, `step invariant`, `refinement`, `lemma`, `step lemma`, `loop invariant`, `no model error`, `property`
+   * (a temporal one) or `no deadlock`.
+   */
   readonly kind: string;
   /**
    * Only `violated` means that the claim is false. `depends`: its proof assumes claims that are not proved. `partial`:
@@ -27,7 +31,9 @@ export interface ProofClaim {
   readonly reason?: string;
   /** For `not inductive` and `unknown`: the action whose step fails, or `the initial state` or `any state`. */
   readonly step?: string;
-  /** For `violated` and `not inductive`: the values of arbitrary parameters in the counterexample, unless they are the defaults. */
+  /** For a temporal property or `deadlock` that is `unknown`: what its proof lacks, if the claim is true. */
+  readonly missing?: "lemma" | "rank";
+  /** The values of arbitrary parameters in the counterexample, unless they are the defaults. */
   readonly values?: { readonly [parameter: string]: number };
 }
 
@@ -179,8 +185,11 @@ function statusOf(
       return { status, reason, step, values: Object.fromEntries(counterexample.values) };
     }
     case "unknown": {
-      const { status, step } = outcome;
-      return { status, step, reason: `unknown for ${step}` };
+      const { status, step, gap } = outcome;
+      if (!gap) return { status, step, reason: `unknown for ${step}` };
+      const { missing, problem } = gapText(gap, outcome);
+      const values = "example" in gap && { values: Object.fromEntries(gap.example.values) };
+      return { status, step, missing, reason: `a ${missing} is missing: ${problem}`, ...values };
     }
     case "unsupported":
       return { status: "unsupported", reason: `a proof cannot use ${outcome.construct} (${placeText(outcome.at)})` };

@@ -54,6 +54,7 @@ export function proofText(
           ...section("for", parameterTexts(summary.scope)),
           ...section("fixed", fixedTexts(summary.scope)),
           ...section("with", environmentTexts(summary.scope)),
+          ...section("fair", fairnessTexts(proved, summary.scope)),
           ...section("within", summary.scope.bounds),
           ...section("tested", violation ? [] : testedTexts(result)),
         ]),
@@ -73,12 +74,27 @@ function headline(
   const hasFixedSize = scope.fixedTypes.length > 0 || scope.fixed.some(({ value }) => /^-?\d+$/.test(value));
   const sizes = scope.arbitrary.length === 0 ? "one size" : hasFixedSize ? "the sizes below" : "all sizes";
   const parameters = violation?.machine.model.parameters.map(({ name, shown }) => `${name}=${shown}`) ?? [];
-  const outcome = verdict === "proved" ? `is proved for ${sizes}` : "is not proved";
+  const caveat = verdict === "proved" ? caveatOf(job.model, scope) : "";
+  const outcome = verdict === "proved" ? `is proved for ${sizes}${caveat}` : "is not proved";
   const text = `${job.name} ${violation ? `fails${parameters.length > 0 ? ` for ${parameters.join(", ")}` : ""}` : outcome}`;
   const size = [...(obligations > 0 ? [plural(obligations, "obligation")] : []), duration(seconds)].join(" · ");
   if (displayWidth(`${text}  ${size}`) + 2 <= width) return [`${mark} ${text}  ${paint.faint(size)}`];
-  return [...wrap(text, width - 2).map((part, at) => `${at === 0 ? mark : " "} ${part}`), `  ${paint.faint(size)}`];
+  // The caveat stays in the first line, which is often all that a log shows.
+  return [
+    ...(caveat ? [text] : wrap(text, width - 2)).map((part, at) => `${at === 0 ? mark : " "} ${part}`),
+    `  ${paint.faint(size)}`,
+  ];
 }
+
+/** A spin lock starves no client if `bound` limits the number of requests, but the real one does. */
+function caveatOf({ progress }: Model, { bounds }: ProofScope): string {
+  if (!progress || bounds.length === 0) return "";
+  const limit = bounds.every((text) => text.startsWith("constraint ")) ? "constraint" : "bound";
+  return `, but a ${limit} may ${progress.properties.length > 0 ? "be why runs end" : "hide a deadlock"}`;
+}
+
+const fairnessTexts = (proved: readonly ProofClaim[], { fairness }: ProofScope): readonly string[] =>
+  fairness && proved.some(({ kind }) => kind === "property") ? [fairness.join("; ") || "no fairness is assumed"] : [];
 
 function listText(names: readonly string[]): string {
   if (names.length <= maxNamed) return names.join(", ");
@@ -110,7 +126,8 @@ function provedTexts(proved: readonly ProofClaim[], { anyCapacity }: ProofScope,
   const loops = proved.filter(({ kind }) => kind === "loop invariant");
   const hasNoError = proved.some(({ kind }) => kind === "no model error");
   const properties = proved.filter((one) => ![...lemmas, ...loops].includes(one) && one.kind !== "no model error");
-  const names = (claims: readonly ProofClaim[]) => claims.map(({ name }) => name);
+  const names = (claims: readonly ProofClaim[]) =>
+    claims.map(({ name, kind }) => (kind === "no deadlock" ? kind : name));
   const counts = [
     ...(lemmas.length > 0 ? [plural(lemmas.length, "lemma")] : []),
     ...(loops.length > 0 ? [plural(loops.length, "loop invariant")] : []),

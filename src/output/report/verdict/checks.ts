@@ -179,7 +179,7 @@ export function checkOfScenario({ name: suite, path: file }: Job, { run, failure
   return { ...subject, verdict: "violated", rule: "scenario", reason: failure.message, exit: exitCodes.missed };
 }
 
-function ruleOf(finding: Finding): CheckRule {
+export function ruleOf(finding: Finding): CheckRule {
   switch (finding.kind) {
     case "violated":
       return "safety";

@@ -26,18 +26,25 @@ export function formatCounterexample(explanation: Explanation, options: Countere
   for (const citation of explanation.cites)
     lines.push(...labelled("cites", citation.texts.join(" · "), width, paint.faint));
   const story = explanation.formattedTrace;
-  if (story && options.from) {
-    const rows = story.rows.filter(({ number }) => number > 0);
-    lines.push(...labelledStateLines("state", options.from, options));
-    if (rows.length > 0) lines.push(...stepLines({ ...story, rows }, options));
-  } else if (story) {
+  if (story && options.from) lines.push(...startLines(story, options.from, options));
+  else if (story) {
     const steps = stepLines(story, options);
     lines.push(...steps, ...endLines(story.final, explanation.relevantState, steps.length, options));
   }
-  if (explanation.blocked.length > 0) lines.push(...blockedLines(explanation.blocked, options));
+  if (explanation.blocked.length > 0)
+    lines.push(...blockedLines(explanation.blocked, "no action is enabled:", options));
   lines.push(...remarksOf(explanation, options.path).flatMap((remark) => remarkLines(remark, options)));
   lines.push(...againLines(options.again, paint));
   return lines.join("\n");
+}
+
+/** Renders a trace that starts in a state other than an initial one. */
+export function startLines(story: FormattedTrace, from: Snapshot, options: CounterexampleOptions): readonly string[] {
+  const rows = story.rows.filter(({ number }) => number > 0);
+  return [
+    ...labelledStateLines("state", from, options),
+    ...(rows.length > 0 ? stepLines({ ...story, rows }, options) : []),
+  ];
 }
 
 function heading(explanation: Explanation, { paint, width, shortest, path }: CounterexampleOptions): readonly string[] {
@@ -212,8 +219,9 @@ function remarkLines(remark: Remark, { width, paint }: CounterexampleOptions): r
 }
 
 /** Renders each action with the condition that blocks it, in declaration order. */
-function blockedLines(
+export function blockedLines(
   actions: readonly BlockedAction[],
+  caption: string,
   { width, paint, path }: CounterexampleOptions,
 ): readonly string[] {
   const rows = actions.map((item): Line => {
@@ -225,5 +233,5 @@ function blockedLines(
       { pieces: [where], paint: paint.faint },
     ];
   });
-  return [`  ${paint.strong("blocked")}  ${paint.faint("no action is enabled:")}`, ...table(rows, width, "    ")];
+  return [`  ${paint.strong("blocked")}  ${paint.faint(caption)}`, ...table(rows, width, "    ")];
 }

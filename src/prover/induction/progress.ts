@@ -1,0 +1,68 @@
+/** Decides a claim of progress: that no reachable state is a deadlock, or that every fair behaviour has a property. */
+import { isPropertyDefined, withWorkLimit } from "../encoding/index.ts";
+import { all, False, not, type Term, True } from "../logic/index.ts";
+import type { Attempts } from "./attempts.ts";
+import type { Claim } from "./claims.ts";
+import { unlessUnsupported } from "./counterexamples.ts";
+import { maxWork, type Obligation } from "./obligations.ts";
+import { ProgressEncoding } from "./progress-encoding.ts";
+import { ProgressGaps } from "./progress-gaps.ts";
+import { type FirstUnproved, type Implication, TailRefutation } from "./progress-rule.ts";
+import type { ClaimOutcome, ProgressGap } from "./result.ts";
+
+/** Returns the failure, if there is one. The caller proves `hypotheses`, and that there is no model error. */
+export async function proveProgress(
+  claim: Claim,
+  hypotheses: readonly Claim[],
+  attempts: Attempts,
+): Promise<ClaimOutcome | undefined> {
+  const encoding = withWorkLimit(maxWork, () => new ProgressEncoding(attempts.obligations, claim, hypotheses));
+  const { system, before, reachable, fairness, property, tails } = encoding;
+  const gaps = new ProgressGaps(claim, hypotheses, attempts.counterexamples, attempts.solver);
+
+  const obligationOf = ({ place, given, goal }: Implication): Obligation =>
+    withWorkLimit(maxWork, () => {
+      const formula = goal();
+      const context = formula === True ? [] : [...system.assumptions(), ...given()];
+      return { claim, place, context, goal: all(context) === False ? True : formula, transition: undefined };
+    });
+  const firstUnproved: FirstUnproved = async (implications, isGuess) => {
+    const proved: Obligation[] = [];
+    for (const one of implications) {
+      const obligation = isGuess ? unlessUnsupported(() => obligationOf(one)) : obligationOf(one);
+      if (obligation?.goal === True) continue;
+      if (!obligation || !(await attempts.holds(obligation, isGuess))) return one;
+      proved.push(obligation);
+    }
+    for (const one of proved) attempts.reportProved(one);
+    return undefined;
+  };
+  const holds = async (goal: () => Term, more: () => readonly Term[] = () => []) =>
+    !(await firstUnproved([{ place: "any state", given: () => [...reachable, ...more()], goal }], false));
+  const failure = (gap: ProgressGap | undefined): ClaimOutcome => {
+    // An action that was not encoded is the likely cause, unless the interpreter has confirmed another.
+    const [refusal] = fairness.refusals.values();
+    if (refusal && gap?.kind !== "stuck") throw refusal;
+    const step = property ? "the end of a behaviour" : "any state";
+    return { status: "unknown", step, tried: [], approximatedLoops: [], gap };
+  };
+
+  if (!property)
+    return (await holds(() => not(fairness.mayBeDeadlock(before)))) ? undefined : failure(await gaps.deadlock());
+  const maxima = () => system.withinMaxima(before);
+  if (!(await holds(() => isPropertyDefined(system, property, before), maxima)))
+    return failure({ kind: "undefined property" });
+  for (const [index, tail] of tails.entries()) {
+    const refutation = new TailRefutation(encoding, tail, firstUnproved);
+    await refutation.findLasting();
+    if (
+      !(await holds(
+        () => tail.areRanksDefined(before),
+        () => [...maxima(), ...tail.at(before)],
+      ))
+    )
+      return failure({ kind: "undefined rank" });
+    if (!(await refutation.refute())) return failure(await gaps.inTail(index, tail, refutation.obstacles));
+  }
+  return undefined;
+}
