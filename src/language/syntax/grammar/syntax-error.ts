@@ -97,6 +97,10 @@ function commonErrorHint({ image, tokenType }: IToken, expected: string, rules: 
   if (image === "[" && expected === "a type")
     return "write `0..3` for a range, `Seq<T, max>` for a sequence, or `Map<K, V>` for a map";
   if (image === "(" && expected === "`to`") return "name the fields of the message: `send M { field: e } to p`";
+  if (image === "decreases" && /^(?:a declaration|`[:{]`)/.test(expected))
+    return "ranks follow one claim of a proof: `proof name { } proves P using A decreases x, y`";
+  if (image === "using" && expected === "a declaration")
+    return "`using` follows the name of a claim: `lemma L using A: formula`, or `proves P using A decreases x`";
   const within = (rule: string) => rules.slice(-2).includes(rule);
   if (/^(?:\d|True$|False$)/.test(image) && within("pattern"))
     return `patterns cannot contain literals; bind a name such as \`v\` and test \`v = ${image}\` in the arm`;

@@ -111,19 +111,24 @@ export class DeclarationPrinter extends StatementPrinter {
     const close = last + (/^(?:\/\/.*|[^}])*/.exec(d.span.source.text.slice(last, d.span.end))?.[0].length ?? 0);
     const settings = this.settings(d.settings, { ...d.span, start: d.name.span.end, end: close });
     const separator = d.clauses.length > 1 ? hardLine : line;
-    const clauses = d.clauses.map(({ names, uses, ranks = [], span }) => [
+    const clauses = d.clauses.map(({ names, uses, ranks, span }) => [
       this.#breakBefore(span, separator),
       "proves",
       indent(this.#wrapped(names)),
       this.#using(uses),
-      indent(
-        ranks.map((rank, at) => [
-          at > 0 ? "," : "",
-          group(this.#breakBefore(rank.span, line), at > 0 ? "" : "decreases ", this.expression(rank)),
-        ]),
-      ),
+      ranks ? this.#decreases(ranks) : "",
     ]);
     return ["proof ", d.name.text, " ", settings, group(indent(clauses))];
+  }
+
+  /** If the ranks do not fit on one line, each starts its own. */
+  #decreases(ranks: readonly Expression[]): Doc {
+    const items = ranks.map((rank, at) => [
+      at > 0 ? "," : "",
+      this.#breakBefore(rank.span, line),
+      this.expression(rank),
+    ]);
+    return group(indent(line, "decreases", group(indent(items))));
   }
 
   #using(uses: readonly Name[] | undefined): Doc {

@@ -81,8 +81,10 @@ export class ListPrinter {
   }
 
   protected commentsBefore(offset: number): { layout: Doc; own: boolean }[] {
+    // After a comment on its own line, a trailing one has no code to follow.
+    let own = false;
     return (this.comments?.takeBefore(offset) ?? []).map((comment) => {
-      const own = this.comments?.ownsLine(comment) ?? false;
+      own ||= this.comments?.ownsLine(comment) ?? false;
       return { own, layout: own ? commentText(comment) : trailing(comment) };
     });
   }

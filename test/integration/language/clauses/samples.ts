@@ -81,6 +81,7 @@ const declarations: Group = {
     "check c { N = 3 } checks I expect holds, states 1, transitions 2",
     "check c for N in 1..3 where N > 1 { crash.total = 2 } expect violates I or Use, deadlocks",
     "proof c { N = 3 } proves I using Use",
+    "property L: eventually x = 1 proof c { } proves L decreases x, N",
     "run r { a(1) expect x = 1 expect disabled p1.b }",
     [
       `object Cell { state v: 0..3 = 0 op put(n: Bool): 0..3 { require n return v } }

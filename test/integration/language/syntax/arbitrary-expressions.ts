@@ -44,6 +44,7 @@ const plainNames = [
   "using",
   "proof",
   "proves",
+  "decreases",
   "loop",
   "after",
 ];

@@ -335,7 +335,10 @@ const declaration: fc.Arbitrary<Declaration> = fc.oneof(
     kind: kind("proof"),
     name,
     settings,
-    clauses: fc.array(fc.record({ names, uses, span }), { maxLength: 2 }),
+    clauses: fc.array(
+      fc.record({ names, uses, ranks: optional(fc.array(expression, { minLength: 1, maxLength: 2 })), span }),
+      { maxLength: 2 },
+    ),
     doc,
     span,
   }),

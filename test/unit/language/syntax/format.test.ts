@@ -18,6 +18,21 @@ describe("format", () => {
       "model M\nproof a { } proves A, B\nproof b { N = 2 }  // why }\n  proves A\n  // next\n  proves B using A,  // first\n    C\n",
     ],
     [
+      "keeps short ranks on the line of their claim",
+      "model M proof a {} proves A using B\ndecreases x,decreases",
+      "model M\nproof a { } proves A using B decreases x, decreases\n",
+    ],
+    [
+      "gives each rank a line if there are comments or bullets",
+      "model M proof a {} proves A decreases // why\n x, // first\n// next\n∧ y\n∧ z",
+      "model M\nproof a { }\n  proves A\n    decreases  // why\n      x,  // first\n      // next\n      ∧ y\n      ∧ z\n",
+    ],
+    [
+      "keeps the order of the comments around a keyword",
+      "model M proof a {} proves A\n// one\ndecreases // two\nx",
+      "model M\nproof a { }\n  proves A\n    decreases\n      // one\n      // two\n      x\n",
+    ],
+    [
       "fills the lines of a long `using` list",
       `model M lemma L using ${"AnotherLemma, ".repeat(9)}Last: x`,
       `model M\nlemma L using${" AnotherLemma,".repeat(7)}\n    AnotherLemma, AnotherLemma, Last:\n  x\n`,
