@@ -181,7 +181,8 @@ const keywords = `
   loop # loop invariant Name in target for i: P # Holds before each iteration of that loop, and after it.
   after # after target { … } # Updates ghosts when the body of an action, procedure or handler ends.
   proof # proof name { crash.total = any } # The settings and claims of a proof for all sizes.
-  proves # proves A, B · proves A using L # The properties that a proof claims.
+  proves # proves A, B · proves A using L decreases e # The properties that a proof claims.
+  decreases # proves A decreases e, … # The ranks for the proof of a temporal property: values that cannot fall forever.
   property # property Name: ◇ P # Holds in every fair behaviour.
   reachable # reachable Name: P # Holds in some reachable state.
   possible # possible Name: ◇ P # Holds in some fair behaviour.

@@ -23,7 +23,11 @@ export function graft(program: Program, fragment: Unit) {
   const checks = fragment.declarations.filter((node) => node.kind === "check");
   const typed = [...fragment.declarations, ...(fragment.variant?.edits ?? [])];
   const whole = { ...known, declarations: merged(known.declarations, [...typed, ...checks.flatMap(familyConditions)]) };
-  const small = skeletonOf(whole, ({ span }) => span.source === source);
+  // A rank gets the types of its names from a property, which may depend on any declaration.
+  const hasRanks = fragment.declarations.some(
+    (node) => node.kind === "proof" && node.clauses.some(({ ranks }) => ranks),
+  );
+  const small = skeletonOf(whole, ({ span }) => hasRanks || span.source === source);
   const facts = new TypeFacts();
   const { settings } = checks[0] ?? defaultConfiguration(configurations(known));
   lower({ ...program, variants: new Map() }, small, settings, { listener: facts });

@@ -1,6 +1,7 @@
 /** Resolves the names in a model's specification: fairness, mappings, histories, faults, checks, proofs and scenarios. */
 import { importedParameters } from "../../../language/ir/index.ts";
 import {
+  type Binder,
   type CheckDeclaration,
   type Expression,
   type FairDeclaration,
@@ -42,6 +43,20 @@ const localAt = ({ name }: { readonly name: Name }) => symbolAt(name, "local", {
 
 const isSafety = ({ node }: SpecSymbol): boolean =>
   !node || !("form" in node) || ["invariant", "lemma", "axiom"].includes(node.form);
+
+const isProvable = ({ node }: SpecSymbol): boolean =>
+  !node || !("form" in node) || !["reachable", "possible"].includes(node.form);
+
+/** Mirrors `leadingNames` of the elaborator, and also works for a formula with errors. */
+function leadingBinders(node: Expression | undefined): readonly Binder[] {
+  if (node?.kind === "quantifier" && node.quantifier === "forall")
+    return [...node.binders, ...leadingBinders(node.body)];
+  if (node?.kind === "paren") return leadingBinders(node.inner);
+  if (node?.kind === "unary" && node.operator === "always") return leadingBinders(node.operand);
+  if (node?.kind === "binary" && node.operator === "implies") return leadingBinders(node.right);
+  const isInitially = node?.kind === "call" && node.callee.kind === "name" && node.callee.name === "initially";
+  return isInitially ? leadingBinders(node.arguments[0]) : [];
+}
 
 export class SpecificationResolver extends StatementResolver {
   readonly implicitMappings: ImplicitMapping[] = [];
@@ -172,10 +187,24 @@ export class SpecificationResolver extends StatementResolver {
 
   protected proof({ settings, clauses }: ProofDeclaration): void {
     this.#settings(settings);
-    for (const { names, uses } of clauses) {
-      for (const name of names) this.refer(name, [...this.#properties().filter(isSafety), ...builtIn.noModelError]);
+    const claims = [...this.#properties().filter(isProvable), ...builtIn.deadlock, ...builtIn.noModelError];
+    for (const { names, uses, ranks = [] } of clauses) {
+      const [claim] = names.map((name) => this.refer(name, claims));
       this.using(uses);
+      this.expressions({ values: [...this.#bindersOf(claim).map(localAt), ...this.top.values] }, ...ranks);
     }
+  }
+
+  /** The names that the ranks of a claim can use, innermost first. For an axiom, they include those of `satisfies … for`. */
+  #bindersOf(claim: SpecSymbol | undefined): readonly Binder[] {
+    const property = claim?.node;
+    if (!property || !("form" in property)) return [];
+    const outer = this.whole.declarations.flatMap((node) =>
+      node.kind === "satisfies" && this.program.theories.get(node.target.text)?.declarations.includes(property)
+        ? node.binders
+        : [],
+    );
+    return [...outer, ...leadingBinders(property.formula)].reverse();
   }
 
   protected using(uses: readonly Name[] | undefined): void {

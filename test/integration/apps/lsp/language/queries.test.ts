@@ -53,6 +53,13 @@ describe("hover", () => {
     expect(file.hover(at)).toMatchObject({ code, doc });
   });
 
+  it("gives a name in a rank the type that it has in the property", () => {
+    const { file, at } = opened(
+      model("", "property L: ∀ q ∈ Node: ◇ q.size = 0\nproof p { } proves L decreases ‸q.size"),
+    );
+    expect(file.hover(at)).toMatchObject({ code: "q: Node" });
+  });
+
   it("explains every keyword and built-in function", () => {
     expect([...allKeywords()].filter((word) => !keywordEntries.get(word)?.doc)).toEqual([]);
     expect(builtIn.functions.map(({ name }) => name)).toEqual([...builtinNames]);
@@ -120,7 +127,9 @@ describe("completion in a freshly opened file", () => {
     ["state x: Set<‸", "Term Entry Role Node Bool Int Option Set Seq Bag Map"],
     ["fair ‸", "weak strong"],
     ["check c { } expect violates ‸", "Short deadlock"],
-    ["reachable R: True\nproof p { } proves ‸", "Short noModelError"],
+    ["reachable R: True\nproof p { } proves ‸", "Short deadlock noModelError"],
+    ["property L: ◇ True\npossible P: ◇ True\nproof p { } proves ‸", "Short L deadlock noModelError"],
+    ["property L: ∀ q ∈ Node: ◇ enabled(q.rest)\nproof p { } proves L decreases N, q.‸", "log state size"],
     ["reachable R: True\nproof p { } proves noModelError using ‸", "Short"],
     ["model V from M\nprocess Node {\n  after ‸ { } }", "rest on"],
     ["model V from M\nprocess Node {\n  after on Vote { if msg.‸ } }", "term entry"],
@@ -129,6 +138,12 @@ describe("completion in a freshly opened file", () => {
     ["model V from M\nprocess Node { replace define size = log[1].‸ }", "term ok"],
     ["model V from ‸", "M"],
   ])("%s", (claims, all) => expect(labels(model("", claims))).toBe(all));
+
+  it("offers `decreases`, and then the names that the property binds", () => {
+    const proof = "property L: ∀ q ∈ Node: ◇ ∃ r ∈ Node: q = r\nproof p { } proves L";
+    expect(labels(model("", `${proof} ‸`))).toMatch(/\bdecreases\b/);
+    expect(labels(model("", `${proof} decreases ‸`))).toMatch(/^q (?!.*\br\b)/);
+  });
 
   it("offers the names in scope, those of the expected type first", () => {
     expect(labels(model("state := ‸"))).toMatch(/^Idle Busy state peer msg /);

@@ -42,6 +42,13 @@ it.each([
   "model M lemma K: True action a { for $ in 1..2 { require $ > 0 } } loop invariant L in a for $ using K: $ > 0",
   "model M message $ process P as p { on $ { } after on $ { } }",
   'model M process P as p { action a($ in Bool) { } } ¶ use "test" model V from M process P { ghost g: Bool = True after a { g := $ } }',
+  "model M property $: ◇ True proof p { } proves $, deadlock",
+  "model M process P as p[1..2] { shared $: Bool = True } property L: ∀ q ∈ P: ◇ q.$ proof a { } proves L decreases q.$",
+  "model M proof p { } proves L decreases $ proves K decreases x property L: ∀ $ ∈ Bool: ◇ $ property K: ∀ x ∈ Bool: ◇ x",
+  "model M property L: initially(∀ a ∈ Bool: a → □ (∀ $ ∈ Bool: ◇ $)) proof p { } proves L decreases a, $",
+  'model M property L: ∀ $ ∈ Bool: ◇ $ ¶ use "test" model V from M proof p { } proves L decreases $',
+  "theory T state s: Bool axiom L: ∀ $ ∈ Bool: ◇ s = $ model M satisfies T with { s = True } proof p { } proves L decreases $",
+  "theory T state s: Bool axiom L: ◇ s model M satisfies T for ($ in Bool) with { s = $ } proof p { } proves L decreases $",
   "model M param $ = 1 proof p { $ = 2, crash.total = any }",
   "model M state $: Bool = True invariant I: $ invariant Broken: 1 +",
 ])("%s", (text) => {
