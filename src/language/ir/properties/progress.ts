@@ -56,6 +56,8 @@ function lowerRanks(
   // `checkProofs` reports a rank for anything else.
   const property = names.length === 1 && properties.find(({ name }) => name === names[0]!.text);
   if (!property) return [];
+  // A formula with an error has lost the names that it binds.
+  if (context.diagnostics.length > 0 && !isTemporal(property.written!())) return [];
   const inner = leadingNames(property.written!()).reduce((outer, one) => bindHidden(outer, one.name, one), scope);
   return ranks.map((node) => {
     const rank = expression(context, inner, node);

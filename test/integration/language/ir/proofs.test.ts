@@ -78,7 +78,20 @@ describe("lemmas and proofs", () => {
     ["lemma L: eventually True", "temporal"],
     ["lemma L: canReach(True)", "canReach"],
     ["invariant I using Small: True", "only a lemma can have `using`"],
-    ["proof a { } proves Live", "`proves` cannot name `Live`, which is a temporal property"],
+    ["possible May: ◇ seen proof a { } proves May", "`proves` cannot name `May`, which is a possibility property"],
+    ["lemma L using Live: True", "`using` cannot name `Live`, which is a temporal property"],
+    ["proof a { } proves Small decreases 1", "only a temporal property can have `decreases`"],
+    ["proof a { } proves deadlock decreases 1", "only a temporal property can have `decreases`"],
+    ["proof a { } proves Live, deadlock decreases 1", "must name one property"],
+    ["proof a { } proves Live decreases [1]", "cannot be a rank"],
+    ["proof a { } proves Live decreases old(seen)", "no previous state"],
+    ["proof a { } proves Live decreases 1 using Small", "`proves P using A decreases x`"],
+    ["proof a { } decreases 1", "ranks follow one claim"],
+    ["property L: ◇ seen decreases 1", "ranks follow one claim"],
+    ["property L: ∃ a ∈ P: ◇ a.x = 2 proof b { } proves L decreases a.x", "`a` is not declared"],
+    ["property L: ∀ a ∈ P: ◇ a.y = 2 proof b { } proves L decreases a.x", "no field `y`"],
+    ["define f(c: P) = ◇ c.y property L: ∀ a ∈ P: f(a) proof b { } proves L decreases a.x", "no field `y`"],
+    ["proof b { } proves Lve decreases a.x", "did you mean `Live`?"],
     ["proof a { } proves Small, noModelError using Small", "must name one property"],
     ["proof a { } proves Small proves Small", "names `Small` twice"],
     ["lemma L using Small: True proof a { } proves L using Small", "already has its own `using`"],
@@ -248,7 +261,7 @@ describe("the words of proofs remain names", () => {
 
   it.each(positions)("%s", (position) => {
     const plain = treeOf(filled(position, "zzz", "\n"));
-    for (const word of ["lemma", "using", "proof", "proves", "loop", "after", "any"])
+    for (const word of ["lemma", "using", "proof", "proves", "decreases", "loop", "after", "any"])
       expect(treeOf(filled(position, word, "\n"))).toBe(plain.replaceAll("zzz", word));
     // The other words have no meaning after parsing.
     expect(diagnose(filled(position, "any", ""))).toEqual([]);
