@@ -22,7 +22,10 @@ export interface ProveOptions extends ModelOptions {
   readonly config?: string;
   /** Fixes parameters and overrides fault budgets, such as `{ Clients: 3, "crash.total": "any" }`. */
   readonly set?: ModelOptions["set"];
-  /** The names of the properties, lemmas and loop invariants to prove, or `noModelError` (default: all claims). */
+  /**
+   * The names of the properties, lemmas and loop invariants to prove, `deadlock` or `noModelError` (default: the claims of
+   * the configuration).
+   */
   readonly only?: readonly string[];
   /** Whether the promise rejects if the result is a pass with any warning (default `false`). */
   readonly strict?: boolean;
@@ -55,7 +58,8 @@ export interface ProveResult extends ProofSummary {
 }
 
 /**
- * Proves a model's invariants, step invariants and refinements, and the absence of model errors, for all sizes.
+ * Proves a model's invariants, step invariants and refinements, and the absence of model errors, for all sizes. It also
+ * proves temporal properties and the absence of deadlocks, if `proves` or the option `only` names them.
  *
  * `model` is a path, a file URL or the model's text, as for `check`. A failed proof resolves normally, so inspect
  * `verdict`. The promise rejects if the model or the options are invalid, or if there is no solver.

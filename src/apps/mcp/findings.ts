@@ -49,7 +49,7 @@ const adviceOnProof = {
     "The trace in `report` is a real run. Fix the model, or the lemma if a lemma is false. Do not weaken a property.",
   error: "The trace in `report` is a real run. Guard the failing expression, widen its type, or add an `assume`.",
   "not proved":
-    "The claims in `checks` are not proved, but may be true. Follow the hints in `report`: usually, add a `lemma` that excludes the state shown. If the time limit was reached, call again with a higher `maxTime`; finished queries are cached.",
+    "The claims in `checks` are not proved, but may be true. Follow the hints in `report`: usually, add a `lemma` that excludes the state shown, or `decreases` if a rank is `missing`. If the time limit was reached, call again with a higher `maxTime`; finished queries are cached.",
 };
 
 function adviceOn(finding: Finding, model: Model): string {
@@ -113,10 +113,13 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
     case "proof": {
       const { model, config, verdict, scope, claims, lemmaSearch } = event.summary;
       const proved = claims.filter(({ status }) => status === "proved").map(({ name }) => name);
+      const gaps = claims.flatMap(({ name, missing }) => (missing ? [[name, missing]] : []));
+      const missing = gaps.length > 0 ? Object.fromEntries(gaps) : undefined;
+      const caveat = verdict === "proved" && scope.caveat ? ` Also report that ${scope.caveat}.` : "";
       return {
         verdict: verdict === "not proved" ? "inconclusive" : undefined,
-        results: [{ name: model, config, verdict, proved, within: scope, variant: lemmaSearch?.variant }],
-        next: `${adviceOnProof[verdict]}${lemmaSearch?.variant ? adviceOnVariant : ""}`,
+        results: [{ name: model, config, verdict, proved, missing, within: scope, variant: lemmaSearch?.variant }],
+        next: `${adviceOnProof[verdict]}${caveat}${lemmaSearch?.variant ? adviceOnVariant : ""}`,
       };
     }
     case "code": {

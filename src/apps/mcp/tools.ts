@@ -91,7 +91,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
   prove: agentTool(
     {
       description:
-        "Proves a model's invariants for all sizes, by induction. Call `check` first. Searches for the lemmas itself. Returns what is proved, or a step that breaks the induction and needs a `lemma` (`explain` docs/models/prove.md).",
+        "Proves a model's invariants for all sizes, and temporal properties or `deadlock` if `only` names them. Call `check` first. Searches for lemmas. Returns what is proved, or a state that needs a `lemma` or a rank (`explain` docs/models/prove.md).",
       input: toolInput("prove", ["config", "only", "action", "effort", "search"], { ...model, set }).refine(
         ({ path, text }) => (path ?? text) !== undefined,
         "pass `path` or `text`",

@@ -224,7 +224,7 @@ export const prove = {
     only: {
       ...check.only,
       flag: "--only <claim>",
-      help: "prove only this property, lemma or loop invariant, or `noModelError`",
+      help: "prove only this property, lemma or loop invariant, `deadlock` or `noModelError`",
     },
     strict: shared.strict,
     action: {

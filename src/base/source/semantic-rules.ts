@@ -177,7 +177,7 @@ export const semanticRules = {
   "property-form": {
     title: "This kind of property cannot be declared here",
     explanation:
-      "A theory declares `axiom` and `step axiom`. A model declares `invariant`, `step invariant`, `property`, `reachable` and `possible`, and for a proof `lemma`, `step lemma` and `loop invariant`. `using` names invariants, step invariants and lemmas; `proves` can also name refinements and `noModelError`.",
+      "A theory declares `axiom` and `step axiom`. A model declares `invariant`, `step invariant`, `property`, `reachable` and `possible`, and for a proof `lemma`, `step lemma` and `loop invariant`. `using` names invariants, step invariants and lemmas; `proves` can also name refinements, temporal properties, `deadlock` and `noModelError`. `decreases` follows one temporal property.",
   },
   recursion: {
     title: "Invalid recursion",

@@ -93,7 +93,7 @@ describe("nothing is proved", () => {
   const never = () => Promise.reject(new Error("the induction must not run"));
   it.each([
     ["for a `reachable`", safeCounter, { only: ["Small", "Four"] }, "Four: induction cannot prove a `reachable`"],
-    ["for deadlock", counter, { only: ["deadlock"], induce: never }, "the absence of deadlocks"],
+    ["for a `possible`", `${counter}possible May: ◇ True`, { only: ["May"], induce: never }, "a possibility property"],
     ["for some actions", counter, { action: ["add"] }, "selected actions hold"],
     ["without a property", "model A state x: Bool = True action a { }", {}, "no invariant"],
     ["without an initial state", `${counter}initially False`, { induce: never }, "no initial state"],

@@ -59,7 +59,14 @@ describe("saving", () => {
 
   it.each([
     [0, "nothing to save: Tickets needs no further lemmas", tickets + drawn, "--save"],
-    [3, "nothing to save: Tickets is not proved", tickets, "--save", "--only", "Distinct", "--only", "deadlock"],
+    [
+      3,
+      "nothing to save: Tickets is not proved",
+      `${tickets}reachable R: True`,
+      "--save",
+      "--only=Distinct",
+      "--only=R",
+    ],
     [151, "it would also claim Own", `${tickets}lemma Own using Distinct: Max ≥ 0`, "--save", "--only", "Distinct"],
     [151, "--no-search", tickets, "--save", "--no-search"],
     [0, "`--save` writes", tickets],

@@ -15,7 +15,7 @@ export const subcommands: ReadonlyMap<string, SubcommandEntry> = new Map(
   Object.entries<SubcommandEntry>({
     prove: {
       group: "Commands for models",
-      summary: "prove a model's invariants for all sizes, by induction",
+      summary: "prove a model's properties for all sizes, by induction",
       load: async () => (await import("./prove.ts")).prove,
     },
     new: {

@@ -63,7 +63,9 @@ Exit codes:
     0  every requested claim is proved
     3  not proved: not inductive, unknown, unsupported, or a limit was reached
    10  an assumption is false
-   12  a run from an initial state violates a claim or a lemma
+   11  a run from an initial state deadlocks, and \`deadlock\` is claimed
+   12  a run from an initial state violates a safety claim or a lemma
+   13  a fair behaviour violates a claimed temporal property
    15  there are warnings, and \`--strict\` was given
    75  a run from an initial state has a model error
   130  interrupted
@@ -74,7 +76,7 @@ export const prove: Subcommand = {
   declare(command, call) {
     command
       .description(
-        "Prove invariants, step invariants, refinements and the absence of model errors for all sizes, by induction",
+        "Prove invariants, step invariants, refinements and the absence of model errors for all sizes, by induction. Temporal properties and `deadlock` are claimed only if `proves` or `--only` names them",
       )
       .argument("<paths...>", "models to prove: .spec files, or folders to search for them")
       .addHelpText("after", exitCodesHelp)

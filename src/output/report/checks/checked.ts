@@ -114,7 +114,7 @@ const verdictRules = {
     exit: exitCodes.inconclusive,
     title: "A claim is not proved",
     explanation:
-      "The induction failed, and no run that violates the claim was found, so it may still be true. If the report shows a state that is unreachable, add a lemma that excludes it.",
+      "The induction failed, and no run that violates the claim was found, so it may still be true. If the report shows a state that is unreachable, add a lemma that excludes it. If it shows a step that may repeat forever, give the property a rank with `decreases`.",
   },
   expectation: {
     exit: exitCodes.missed,

@@ -35,6 +35,8 @@ export interface ProofScope {
   readonly bounds: readonly string[];
   /** If a temporal property is claimed: the fairness that its proof assumes, such as `weak Client.enter`. */
   readonly fairness?: readonly string[];
+  /** Set if a temporal property or `deadlock` may hold only because of `bounds`: `a bound may be why runs end`. */
+  readonly caveat?: string;
   /** The axioms that the model exempts itself from, and the parts that a variant removes. */
   readonly exemptions: readonly string[];
 }
@@ -76,8 +78,17 @@ export function scopeOf({ model, disabledFaults }: ProofJob): ProofScope {
     ...(model.progress?.properties[0] && {
       fairness: [...new Set(model.progress.fairness.map(({ strength, name }) => `${strength} ${name}`))],
     }),
+    ...caveatOf(model),
     exemptions: exemptionTexts(model),
   };
+}
+
+/** A spin lock starves no client if `bound` limits the number of requests, but the real one does. */
+function caveatOf(model: Model): Pick<ProofScope, "caveat"> {
+  const bounds = boundsOf(model);
+  if (!model.progress || bounds.length === 0) return {};
+  const limit = bounds.every((text) => text.startsWith("constraint ")) ? "constraint" : "bound";
+  return { caveat: `a ${limit} may ${model.progress.properties.length > 0 ? "be why runs end" : "hide a deadlock"}` };
 }
 
 /** A proof says nothing about a size without an initial state, and does not show that every size has one. */

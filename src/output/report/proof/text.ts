@@ -74,7 +74,7 @@ function headline(
   const hasFixedSize = scope.fixedTypes.length > 0 || scope.fixed.some(({ value }) => /^-?\d+$/.test(value));
   const sizes = scope.arbitrary.length === 0 ? "one size" : hasFixedSize ? "the sizes below" : "all sizes";
   const parameters = violation?.machine.model.parameters.map(({ name, shown }) => `${name}=${shown}`) ?? [];
-  const caveat = verdict === "proved" ? caveatOf(job.model, scope) : "";
+  const caveat = verdict === "proved" && scope.caveat ? `, but ${scope.caveat}` : "";
   const outcome = verdict === "proved" ? `is proved for ${sizes}${caveat}` : "is not proved";
   const text = `${job.name} ${violation ? `fails${parameters.length > 0 ? ` for ${parameters.join(", ")}` : ""}` : outcome}`;
   const size = [...(obligations > 0 ? [plural(obligations, "obligation")] : []), duration(seconds)].join(" · ");
@@ -84,13 +84,6 @@ function headline(
     ...(caveat ? [text] : wrap(text, width - 2)).map((part, at) => `${at === 0 ? mark : " "} ${part}`),
     `  ${paint.faint(size)}`,
   ];
-}
-
-/** A spin lock starves no client if `bound` limits the number of requests, but the real one does. */
-function caveatOf({ progress }: Model, { bounds }: ProofScope): string {
-  if (!progress || bounds.length === 0) return "";
-  const limit = bounds.every((text) => text.startsWith("constraint ")) ? "constraint" : "bound";
-  return `, but a ${limit} may ${progress.properties.length > 0 ? "be why runs end" : "hide a deadlock"}`;
 }
 
 const fairnessTexts = (proved: readonly ProofClaim[], { fairness }: ProofScope): readonly string[] =>
