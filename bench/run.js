@@ -22,7 +22,7 @@ const usage = `usage: npm run bench -- [--write] [--against FOLDER] [--rows PATT
   TABLE             one of ${Object.keys(tables).join(", ")}; the default is all
   --write           replace the tables in docs/reference/performance.md; needs an idle machine
   --against FOLDER  measure each row also with the built checkout in FOLDER, and print the ratio
-  --rows PATTERN    measure only the rows of the table explore whose names match this regular expression`;
+  --rows PATTERN    measure only the rows of explore, proofs or progress whose names match this regular expression`;
 
 function stop(message) {
   console.error(message);

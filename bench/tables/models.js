@@ -102,20 +102,35 @@ export const walks = {
   }),
 };
 
+const proofFiles = readdirSync(join(root, "models/proofs")).filter((name) => name.endsWith(".spec"));
+const progressProofs = proofFiles.filter((name) => name.endsWith("-progress.spec"));
+const safetyProofs = proofFiles.filter((name) => !progressProofs.includes(name));
+
+const prove = (build, file, seed, env) =>
+  lockstep(build, ["prove", `models/proofs/${file}`, "--seed", `${seed}`, "--json"], {
+    env: { ...process.env, ...env },
+  });
+
+/** The row of a proof that runs once for each seed, without the cache. */
+function uncachedProof(build, file, seeds) {
+  const runs = seeds.map((seed) => prove(build, file, seed, { NODE_DISABLE_COMPILE_CACHE: "1" }));
+  const { obligations } = JSON.parse(runs[0].stdout).results[0];
+  const times = runs.map(({ cpu }) => rounded(cpu)).join(", ");
+  return { cpu: runs[0].cpu, cells: [`\`${file}\``, count(obligations), times] };
+}
+
 export const proofs = {
   columns: ["proof", "obligations", "CPU seconds for seeds 0 to 4", "with the cache"],
-  get rows() {
-    const files = readdirSync(join(root, "models/proofs")).filter((name) => name.endsWith(".spec"));
-    return files.map((file) => (build, folder) => {
-      const run = (env, seed = 0) =>
-        lockstep(build, ["prove", `models/proofs/${file}`, "--seed", `${seed}`, "--json"], {
-          env: { ...process.env, ...env },
-        });
-      const cold = [0, 1, 2, 3, 4].map((seed) => run({ NODE_DISABLE_COMPILE_CACHE: "1" }, seed));
-      const [, cached] = [1, 2].map(() => run({ XDG_CACHE_HOME: folder }));
-      const { obligations } = JSON.parse(cached.stdout).results[0];
-      const times = cold.map(({ cpu }) => rounded(cpu)).join(", ");
-      return { cpu: cold[0].cpu, cells: [`\`${file}\``, count(obligations), times, rounded(cached.cpu)] };
-    });
-  },
+  names: safetyProofs,
+  rows: safetyProofs.map((file) => (build, folder) => {
+    const { cpu, cells } = uncachedProof(build, file, [0, 1, 2, 3, 4]);
+    const [, cached] = [1, 2].map(() => prove(build, file, 0, { XDG_CACHE_HOME: folder }));
+    return { cpu, cells: [...cells, rounded(cached.cpu)] };
+  }),
+};
+
+export const progress = {
+  columns: ["proof", "obligations", "CPU seconds for seeds 0 to 2"],
+  names: progressProofs,
+  rows: progressProofs.map((file) => (build) => uncachedProof(build, file, [0, 1, 2])),
 };
