@@ -1,12 +1,12 @@
 /**
  * The induction alone, without any search, must not prove the property that a known bug violates. If the bug's base has a
- * bundled proof, the bug gets all its lemmas.
+ * bundled safety proof, the bug gets all its lemmas.
  */
 import { basename } from "node:path";
 import { expect, it } from "vitest";
 import { configurationsOf, textUnitOf } from "../../e2e/models/model.ts";
 import { closeSolverAfterAll, induceAlone, proofJob } from "../../integration/prover/support.ts";
-import { edited, specsIn, textOf } from "./support.ts";
+import { edited, isProgressProof, specsIn, textOf } from "./support.ts";
 
 closeSolverAfterAll();
 
@@ -19,7 +19,7 @@ const bugs = specsIn("models/known-bugs").flatMap((path) =>
 );
 
 function jobOf(path: string, config: string, claim: string) {
-  const proof = specsIn("models/proofs").find((one) => baseOf(one) === baseOf(path));
+  const proof = specsIn("models/proofs").find((one) => !isProgressProof(one) && baseOf(one) === baseOf(path));
   if (!proof) return proofJob(path, { config, only: [claim] });
   const text = edited(textOf(proof), [` from ${baseOf(path)}\n`, ` from ${textUnitOf(path).name.text}\n`]);
   const texts = { [proof]: `use "../known-bugs/${basename(path)}"\n${text}` };

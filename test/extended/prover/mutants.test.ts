@@ -14,7 +14,7 @@ import { Instances } from "../../../src/prover/induction/instances.ts";
 import { programOf, settingsOf, unitOf } from "../../e2e/models/model.ts";
 import { closeSolverAfterAll, induceAlone, proofJob } from "../../integration/prover/support.ts";
 import { type Reduced, reductions } from "../models/necessity.ts";
-import { bundledProofs } from "./support.ts";
+import { bundledProofs, isProgressProof } from "./support.ts";
 
 closeSolverAfterAll();
 
@@ -41,8 +41,8 @@ function withTrueFor<T>(condition: Expression, node: T): T {
   return Object.fromEntries(entries) as T;
 }
 
-/** Disabling an action only removes runs, so of the reductions only those that fix a variable can violate anything. */
-const mutantsOf = (unit: Unit): readonly Reduced[] => [
+/** Disabling an action only removes runs, so of the reductions only those that fix a variable can violate safety. */
+const safetyMutantsOf = (unit: Unit): readonly Reduced[] => [
   ...reductions(unit).filter(({ what }) => what.endsWith(" fixed")),
   ...conditionsIn(unit.declarations).map((condition, at) => ({
     what: `without condition ${at + 1}, ${spanText(condition.span).replace(/\s+/g, " ")}`,
@@ -50,16 +50,29 @@ const mutantsOf = (unit: Unit): readonly Reduced[] => [
   })),
 ];
 
+/** Progress can fail if an action is disabled, or a `fair` declaration is missing. */
+const progressMutantsOf = (unit: Unit): readonly Reduced[] => [
+  ...reductions(unit).filter(({ what }) => what.startsWith("without ")),
+  ...unit.declarations
+    .filter(({ kind }) => kind === "fair")
+    .map((fair) => ({
+      what: `without ${spanText(fair.span).replace(/\s+/g, " ")}`,
+      unit: { ...unit, declarations: unit.declarations.filter((one) => one !== fair) },
+    })),
+];
+
 /** Undefined if the mutant does not compile. */
 function mutatedJob(path: string, config: string, unit: Unit): ProofJob | undefined {
   const program = programOf(path);
   const { settings } = proofsOf(unit).find(({ name }) => name === config)!;
-  const model = lowerForProof(program, unit, settings, { isFixed: () => true }).value;
+  const job = proofJob(path, { config });
+  const progress = (name: string) => job.ranks.get(name);
+  const model = lowerForProof(program, unit, settings, { isFixed: () => true, progress }).value;
   const instantiate = (values: Values, largeSets: boolean) => {
     const sizes = settingsOf([...values].map((pair) => pair.join(" = ")).join(", "));
-    return lower(program, unit, [...settings, ...sizes], { largeSets }).value;
+    return lower(program, unit, [...settings, ...sizes], { largeSets, progress }).value;
   };
-  return model && { ...proofJob(path, { config }), model, instantiate };
+  return model && { ...job, model, instantiate };
 }
 
 async function violatedClaim(job: ProofJob) {
@@ -83,6 +96,7 @@ async function violatedClaim(job: ProofJob) {
 }
 
 describe.each(bundledProofs.map(({ path, config }) => [path, config]))("%s (%s)", (path, config) => {
+  const mutantsOf = isProgressProof(path) ? progressMutantsOf : safetyMutantsOf;
   for (const { what, unit } of mutantsOf(unitOf(path)))
     it(`${what}: what a search rejects is not proved`, async ({ skip }) => {
       const job = mutatedJob(path, config, unit);

@@ -9,6 +9,8 @@ export const specsIn = (folder: string): readonly string[] =>
 
 export const textOf = (path: string): string => readFileSync(path, "utf8");
 
+export const isProgressProof = (path: string): boolean => path.endsWith("-progress.spec");
+
 /** Each `proof` declaration in `models/proofs`. */
 export const bundledProofs: readonly { readonly path: string; readonly config: string }[] = specsIn(
   "models/proofs",

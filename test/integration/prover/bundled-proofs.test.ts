@@ -25,6 +25,9 @@ const largeProofs = [
   "three-phase-commit.spec",
   "vector-clocks.spec",
 ];
+const smallProgressProofs = ["ticket-lock-progress.spec", "two-phase-commit-progress.spec"];
+const isLarge = (name: string): boolean =>
+  name.endsWith("-progress.spec") ? !smallProgressProofs.includes(name) : largeProofs.includes(name);
 
 describe.each(readdirSync("models/proofs").filter((name) => name.endsWith(".spec")))("models/proofs/%s", (name) => {
   const path = `models/proofs/${name}`;
@@ -39,13 +42,9 @@ describe.each(readdirSync("models/proofs").filter((name) => name.endsWith(".spec
     expect((await check(path)).verdict).toBe("holds");
   });
 
-  it.each(proofs)(
-    "%s is proved for all values of those parameters",
-    largeIf(largeProofs.includes(name)),
-    async (config) => {
-      const { exit, text, scope } = await proveModel(path, { config });
-      expect(exit, text).toBe(0);
-      expect(scope.arbitrary).toEqual(listedParameters(name));
-    },
-  );
+  it.each(proofs)("%s is proved for all values of those parameters", largeIf(isLarge(name)), async (config) => {
+    const { exit, text, scope } = await proveModel(path, { config });
+    expect(exit, text).toBe(0);
+    expect(scope.arbitrary).toEqual(listedParameters(name));
+  });
 });
