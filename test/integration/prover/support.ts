@@ -96,3 +96,6 @@ export async function induceAlone(
   );
   return Object.fromEntries(claims.map(({ name, status }) => [name, status]));
 }
+
+/** One of the two models of a text in which `«false|true»` marks where they differ. Only the false side may contain `|`. */
+export const sideOf = (text: string, side: boolean): string => text.replace(/«([^»]*)\|([^»]*)»/g, side ? "$2" : "$1");

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { SolverError } from "../../../src/prover/index.ts";
-import { closeSolverAfterAll, induceAlone, proofJob, proveModel, solve } from "./support.ts";
+import { closeSolverAfterAll, induceAlone, proofJob, proveModel, sideOf, solve } from "./support.ts";
 
 closeSolverAfterAll();
 
@@ -21,7 +21,7 @@ interface Trap {
   readonly values?: Readonly<Record<string, number>>;
 }
 
-const sideOf = (model: string, side: "$1" | "$2") => `model Trap\n${model.replace(/«([^|]*)\|([^»]*)»/g, side)}`;
+const trapModel = (model: string, side: boolean) => `model Trap\n${sideOf(model, side)}`;
 
 /** A tenth of the usual limit ends the failing attempts sooner. It is enough for the true neighbours. */
 const effort = 0.1;
@@ -29,14 +29,14 @@ const effort = 0.1;
 function trap(name: string, { model, claim = "Claim", status = "not inductive", exit = 12, values }: Trap): void {
   describe(name, () => {
     it("the false statement is not proved", async () => {
-      const found = await proveModel(sideOf(model, "$1"), { effort });
+      const found = await proveModel(trapModel(model, false), { effort });
       const induced = found.result.induction?.claims.find((one) => one.name === claim);
       expect([induced?.status, found.exit], found.text).toEqual([status, exit]);
       if (values) expect(found.claims.find((one) => one.status === "violated")?.values).toMatchObject(values);
     });
 
     it("its true neighbour is proved", async () => {
-      const found = await proveModel(sideOf(model, "$2"), { effort });
+      const found = await proveModel(trapModel(model, true), { effort });
       expect([found.statuses[claim], found.exit], found.text).toEqual(["proved", 0]);
     });
   });
@@ -97,7 +97,7 @@ describe("types", () => {
   });
 
   it("a proof without `noModelError` says that it ends at the first model error", async () => {
-    const { exit, text } = await proveModel(`${sideOf(model, "$1")}\nproof default { } proves Small`);
+    const { exit, text } = await proveModel(`${trapModel(model, false)}\nproof default { } proves Small`);
     expect([exit, text]).toEqual([0, expect.stringContaining("up to its first model error")]);
   });
 });
@@ -115,7 +115,7 @@ describe("the budget of a fault", () => {
     process Node as n[1..3] { durable x: Bool = False action flip { x := ¬x } }
     fault pause { total: Pauses }
     invariant Claim: ${most}`;
-  const never = sideOf(pausing(0, "∀ p ∈ Node: ¬paused(p)"), "$1");
+  const never = trapModel(pausing(0, "∀ p ∈ Node: ¬paused(p)"), false);
 
   it("is fixed if it is 0, because that removes the fault", async () => {
     const { exit, scope, text } = await proveModel(never);
@@ -392,7 +392,7 @@ trap("a Byzantine process that withholds its veto", {
 });
 
 describe("a solver that misbehaves", () => {
-  const model = sideOf(`${counter}\ninvariant Claim: x ≤ 2`, "$1");
+  const model = trapModel(`${counter}\ninvariant Claim: x ≤ 2`, false);
   /** The first query asks whether the assumptions are consistent, so `unsat` would end the proof for another reason. */
   const afterFirst = (answer: (script: string) => Promise<string>) => {
     let count = 0;
@@ -432,7 +432,7 @@ describe("a solver that misbehaves", () => {
 });
 
 describe("a contradiction", () => {
-  const withClaim = (text: string) => sideOf(`${counter}\n${text}\ninvariant Claim: x < 0`, "$1");
+  const withClaim = (text: string) => trapModel(`${counter}\n${text}\ninvariant Claim: x < 0`, false);
 
   it("in the assumptions is rejected", () =>
     expect(() => proofJob(withClaim("assume N > 1\nassume N < 1"))).toThrow(/assum/));
