@@ -1,7 +1,7 @@
 /** The fuzzer of false claims finds bugs that are planted in the prover and the language. */
 import { expect, it } from "vitest";
 import { rolled } from "../../fuzz/soundness/dice.ts";
-import { examine, type Product } from "../../integration/prover/false-claims/fuzzer.ts";
+import { examine, type Product, productFiles } from "../../integration/prover/false-claims/fuzzer.ts";
 import { writeModel } from "../../integration/prover/false-claims/models.ts";
 import { closeSolverAfterAll } from "../../integration/prover/support.ts";
 import { type PlantedBug, plantIn } from "../../plant-bug.ts";
@@ -61,10 +61,8 @@ const bugs: readonly (PlantedBug & { readonly needs: RegExp })[] = [
   },
 ];
 
-const entries = ["checker/interpreter/index.ts", "prover/induction/induce.ts", "prover/driver/selection.ts"];
-
 it.each(bugs)("finds that $what", async (bug) => {
-  const planted = await plantIn<Product>(".", bug, entries);
+  const planted = await plantIn<Product>(".", bug, productFiles);
   for (let run = 0; run < 2000; run++) {
     const text = rolled(writeModel, 1, run);
     if (bug.needs.test(text) && (await examine(text, planted)).proved.length > 0) {

@@ -2,7 +2,7 @@
 import { createMachine, type Failure, type State } from "../../../../src/checker/interpreter/index.ts";
 import { type Model, noModelError } from "../../../../src/language/ir/index.ts";
 import { parse } from "../../../../src/language/syntax/index.ts";
-import { selectProofs } from "../../../../src/prover/index.ts";
+import { type ProofJob, selectProofs } from "../../../../src/prover/index.ts";
 import { Instances, induce } from "../../../../src/prover/induction/index.ts";
 import { solve } from "../support.ts";
 import { defaultSize } from "./models.ts";
@@ -10,6 +10,11 @@ import { defaultSize } from "./models.ts";
 /** What a test replaces in order to plant a bug. */
 export const product = { createMachine, induce, selectProofs };
 export type Product = typeof product;
+export const productFiles = [
+  "checker/interpreter/index.ts",
+  "prover/induction/induce.ts",
+  "prover/driver/selection.ts",
+];
 
 const otherSizes = [1, 3, 4];
 const maxStates = 60;
@@ -41,14 +46,32 @@ function falseClaimsOf(model: Model, tools: Product): ReadonlySet<string> {
   return found;
 }
 
-/** Returns the false claims that were asked for, and those of them that were proved. */
-export async function examine(text: string, tools = product): Promise<Record<"asked" | "proved", readonly string[]>> {
+export function proofJobOf(text: string, tools: Product): ProofJob {
   const parsed = parse({ path: "random.spec", text });
   const library = { resolve: (path: string) => path, load: () => ({ file: parsed.value!, failed: false }) };
   const { value, diagnostics } = tools.selectProofs("random.spec", library, { only: [], action: [], settings: [] });
   const [error] = [...parsed.diagnostics, ...diagnostics];
   if (error) throw new Error(`${error.message} in:\n${text}`);
-  const { model, uses, instantiate } = value!.jobs[0]!;
+  return value!.jobs[0]!;
+}
+
+/** Those of the claims that the induction proves without any search. */
+export async function provedAmong(
+  claims: readonly string[],
+  { model, uses }: ProofJob,
+  tools: Product,
+): Promise<readonly string[]> {
+  const induction = await tools.induce(
+    { model, claims, available: [], uses, seed: 0, effort: 0.05, isQuick: true },
+    { solve, instantiate: () => undefined },
+  );
+  return claims.filter((claim) => induction.claims.some(({ name, status }) => name === claim && status === "proved"));
+}
+
+/** Returns the false claims that were asked for, and those of them that were proved. */
+export async function examine(text: string, tools = product): Promise<Record<"asked" | "proved", readonly string[]>> {
+  const job = proofJobOf(text, tools);
+  const { model, instantiate } = job;
   const instances = new Instances(model);
   const falseAt = (size: number): readonly string[] => {
     const values = new Map([["N", size]]);
@@ -59,9 +82,5 @@ export async function examine(text: string, tools = product): Promise<Record<"as
   const hidden = otherSizes.flatMap(falseAt).filter((name) => !known.includes(name));
   // One of each numbered family is enough.
   const asked = [...new Map(hidden.map((name) => [name.replace(/\d+$/, ""), name])).values()];
-  const { claims } = await tools.induce(
-    { model, claims: asked, available: [], uses, seed: 0, effort: 0.05, isQuick: true },
-    { solve, instantiate: () => undefined },
-  );
-  return { asked, proved: claims.flatMap(({ name, status }) => (status === "proved" ? name : [])) };
+  return { asked, proved: await provedAmong(asked, job, tools) };
 }
