@@ -2,6 +2,7 @@
 import { importedParameters } from "../../../language/ir/index.ts";
 import {
   type Binder,
+  type BoundName,
   type CheckDeclaration,
   type Expression,
   type FairDeclaration,
@@ -40,6 +41,7 @@ export interface ImplicitMapping {
 
 const namesOf = ({ target }: Setting): readonly Name[] => (target.kind === "path" ? target.names : []);
 const localAt = ({ name }: { readonly name: Name }) => symbolAt(name, "local", { typeAt: name.span });
+const localsIn = (name: BoundName): SpecSymbols => name.parts?.flatMap(localsIn) ?? [localAt({ name })];
 
 const isSafety = ({ node }: SpecSymbol): boolean =>
   !node || !("form" in node) || ["invariant", "lemma", "axiom"].includes(node.form);
@@ -191,7 +193,8 @@ export class SpecificationResolver extends StatementResolver {
     for (const { names, uses, ranks = [] } of clauses) {
       const [claim] = names.map((name) => this.refer(name, claims));
       this.using(uses);
-      this.expressions({ values: [...this.#bindersOf(claim).map(localAt), ...this.top.values] }, ...ranks);
+      const locals = this.#bindersOf(claim).flatMap(({ name }) => localsIn(name));
+      this.expressions({ values: [...locals, ...this.top.values] }, ...ranks);
     }
   }
 

@@ -7,7 +7,7 @@ import { showType } from "../model/relations.ts";
 import { caseIndicesOf } from "../model/type-facts.ts";
 import { never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
-import { declareLocal, type Scope } from "../names/scope.ts";
+import { declareLocal, findLocal, type Scope } from "../names/scope.ts";
 import { capitalizedVariable } from "../program/legacy.ts";
 import { isCapitalized, rejectCaseName } from "./case-names.ts";
 import { mismatchKind } from "./expected.ts";
@@ -40,6 +40,11 @@ export function bindAll(
     inner = node.name.parts
       ? bindPattern(context, inner, node.name, localOf(local, node.name.span))
       : declareLocal(context, inner, node.name, local);
+    if (node.name.parts)
+      context.components.set(
+        local,
+        wordsOfText(node.name.text).flatMap((name) => findLocal(inner, name) ?? []),
+      );
   });
   return { binders, inner };
 }

@@ -40,6 +40,8 @@ export class Context extends Reporter {
   theorySettings: TheorySettings = new Map();
   /** The locals that some expression has referred to. */
   readonly readLocals = new Set<Local>();
+  /** For a binder with a tuple pattern: the locals that stand for its components. */
+  readonly components = new Map<Local, readonly Local[]>();
   /** The declared types of the values that fit them, and so have no `checked` node. */
   readonly declaredTypes = new WeakMap<Expr, Type>();
   /** By id, where the locals get their values. Any other local has exactly its declared type. */

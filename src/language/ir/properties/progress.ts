@@ -58,7 +58,9 @@ function lowerRanks(
   if (!property) return [];
   // A formula with an error has lost the names that it binds.
   if (context.diagnostics.length > 0 && !isTemporal(property.written!())) return [];
-  const inner = leadingNames(property.written!()).reduce((outer, one) => bindHidden(outer, one.name, one), scope);
+  const inner = leadingNames(property.written!())
+    .flatMap((one) => context.components.get(one) ?? one)
+    .reduce((outer, one) => bindHidden(outer, one.name, one), scope);
   return ranks.map((node) => {
     const rank = expression(context, inner, node);
     if (!isRankType(rank.type))

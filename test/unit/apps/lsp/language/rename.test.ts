@@ -49,6 +49,7 @@ it.each([
   'model M property L: ∀ $ ∈ Bool: ◇ $ ¶ use "test" model V from M proof p { } proves L decreases $',
   "theory T state s: Bool axiom L: ∀ $ ∈ Bool: ◇ s = $ model M satisfies T with { s = True } proof p { } proves L decreases $",
   "theory T state s: Bool axiom L: ◇ s model M satisfies T for ($ in Bool) with { s = $ } proof p { } proves L decreases $",
+  "model M property L: ∀ (a, $) ∈ {(True, True)}: ◇ a = $ proof p { } proves L decreases $",
   "model M param $ = 1 proof p { $ = 2, crash.total = any }",
   "model M state $: Bool = True invariant I: $ invariant Broken: 1 +",
 ])("%s", (text) => {
