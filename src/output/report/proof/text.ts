@@ -1,5 +1,5 @@
 /** Formats the result of a proof as text: the failures, and then a verdict that says exactly what is proved. */
-import { allCodeIn, type Model } from "../../../language/ir/index.ts";
+import { allCodeIn, isAboutAllBehaviours, type Model } from "../../../language/ir/index.ts";
 import type { ProofResult, Search } from "../../../prover/index.ts";
 import type { Checked } from "../checks/checked.ts";
 import { verdictMark } from "../checks/conclusion.ts";
@@ -61,7 +61,7 @@ export function proofText(
     ...section("note", result.isWithdrawn ? [withdrawal] : []),
     ...footnoteLines(notes, paint, width),
     ...section("hint", lemmaHints(summary, options)),
-    ...(job.isEmpty ? section("hint", ["to claim only that it has no model error, select `noModelError`"]) : []),
+    ...(job.isEmpty ? section("hint", selectionHints(job.model)) : []),
   ].join("\n");
 }
 
@@ -83,6 +83,15 @@ function headline(
   return [
     ...(caveat ? [text] : wrap(text, width - 2)).map((part, at) => `${at === 0 ? mark : " "} ${part}`),
     `  ${paint.faint(size)}`,
+  ];
+}
+
+/** What can be claimed of a model without a safety property. */
+function selectionHints({ behaviours }: Model): readonly string[] {
+  const temporal = behaviours.properties.find(isAboutAllBehaviours);
+  return [
+    ...(temporal ? [`to claim a temporal property, name it: \`proof default { } proves ${temporal.name}\``] : []),
+    "to claim only that it has no model error, select `noModelError`",
   ];
 }
 
