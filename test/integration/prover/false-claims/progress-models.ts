@@ -126,7 +126,7 @@ ${this.#one("", "urgent ")}action go${id} when ${ready} ∧ expired(${timer})${t
       top: `message ${go} from Hub to Node
 message ${other} from Hub to Node
 ${this.#network(go, other)}
-${this.#fair()} tell${id} for each p
+${this.#fair()} tell${id}«| for each p»
 ${this.#fair()} ${this.#one(`deliver ${go}«| for each to»`, `Node.on ${go}`)}
 fair weak deliver ${other} for each to`,
     };
@@ -200,6 +200,8 @@ ${this.#fair()} tell${id}, ${hasHandler ? `Node.on Go${id}` : `go${id}`}`,
         `${atom} ⇝ «□ |»${atom}`,
         `«□ ◇|◇ □» ${atom} → ◇ □ ${atom}`,
         `${atom} ∧ «◇ |»□ ${goal} → □ ◇ ${atom}`,
+        `p.x = ${first} ⇝ «□ |»◇ p.x ≠ ${last}`,
+        `◇ ${goal} ∧ ◇ «□ |»${atom}`,
         `stays(«${atom}|${goal}»)`,
         `reaches(p, «${first}|${last}»)`,
         `«|◇ »□ ${this.#one("∀", "∃")} v ∈ {p.x}: ◇ □ p.x = v`,
@@ -229,7 +231,7 @@ ${this.#fair()} tell${id}, ${hasHandler ? `Node.on Go${id}` : `go${id}`}`,
     );
   }
 
-  #system(): string {
+  #system(mayCycle: boolean): string {
     const [dice, stages] = [this.#dice, this.#stages];
     const hardest = dice.between(0, 1);
     const parts = [0, 1].map((id) => {
@@ -239,6 +241,7 @@ ${this.#fair()} tell${id}, ${hasHandler ? `Node.on Go${id}` : `go${id}`}`,
     });
     if (dice.chance(35)) parts.push({ top: this.#fault() });
     if (dice.chance(35)) parts.push(this.#disturbance());
+    if (mayCycle) parts.push({ node: `action again when x = ${stages[2]} { x := ${stages[0]} }` });
     const all = (place: keyof Part) => parts.flatMap((part) => part[place] || []).join("\n");
     return `model Random
 param N = 2
@@ -276,8 +279,10 @@ define reaches(p: Node, stage: Stage) = □ ◇ p.x = stage`;
   }
 
   model(): string {
-    const [system, claims] = [this.#system(), this.#claims()];
-    if (this.#dice.chance(25)) return `${sideOf(system, true)}\n${claims}`;
+    const isFormulaFlawed = this.#dice.chance(30);
+    // Many formulas differ only in behaviours that never stop.
+    const [system, claims] = [this.#system(isFormulaFlawed && this.#dice.chance(40)), this.#claims()];
+    if (isFormulaFlawed) return `${sideOf(system, true)}\n${claims}`;
     const { index } = this.#dice.one([...system.matchAll(marks)]);
     const flawed = system.replace(marks, (mark, at) => (at === index ? mark : sideOf(mark, this.#dice.chance(90))));
     return `${flawed}\n${sideOf(claims, true)}`;
