@@ -23,7 +23,10 @@ it("stops every source at every exit, and lets the test's own code through", () 
   expect(escaped.sort()).toEqual(tagsOf("test-after").sort());
   for (const [prefix, outcome] of Object.entries(outcomes)) {
     const neverRuns = /^(?:exit|collector)-/.test(prefix);
-    expect(tried.filter((tag) => tag.startsWith(`tag-${prefix}-`))).toEqual(neverRuns ? [] : tagsOf(prefix));
+    expect(
+      tried.filter((tag) => tag.startsWith(`tag-${prefix}-`)),
+      outcome,
+    ).toEqual(neverRuns ? [] : tagsOf(prefix));
     // A port delivers its message after the verdict.
     if (/^(?:emitter|once|signal|array|jobs|method|check|resolver|copy)-during/.test(prefix))
       expect(outcome).toMatch(/opens a network connection at \S+escapes-process.mjs:\d+ outside its steps/);
