@@ -225,6 +225,7 @@ export class Tail {
         const isDisabled = (state: State) => not(fairness.isEnabled(family, key, state));
         return or((family.strength === "weak" ? sometime : throughout)(isDisabled), sometime(isTaken));
       });
-    return [...facts(first), throughout((state) => all(facts(state))), ...families.map(isMet)];
+    const isStill = this.constant.size === shared.size;
+    return [...facts(first), isStill ? True : throughout((state) => all(facts(state))), ...families.map(isMet)];
   }
 }
