@@ -75,6 +75,7 @@ function outcomeLines(claim: ClaimResult, { job }: ProofResult, options: Failure
   if (claim.status === "unknown") {
     const loops = claim.approximatedLoops.map(placeText);
     const effort = options.proveCommand ? "`--effort 4` or another `--seed`" : "`effort: 4` or another `seed`";
+    const remedy = claim.kind === "property" ? "add a lemma or a rank" : "split it into smaller lemmas";
     return [
       ...heading(`is unknown for ${claim.step}`),
       ...line("why", "the solver found no proof within its resource limit"),
@@ -85,7 +86,7 @@ function outcomeLines(claim: ClaimResult, { job }: ProofResult, options: Failure
             `add a \`loop invariant\`: without one, a loop may do anything to its variables (${loops.join(", ")})`,
           )
         : []),
-      ...line("hint", `name the lemmas that it needs with \`using\`, split it into smaller lemmas, or try ${effort}`),
+      ...line("hint", `name the lemmas that it needs with \`using\`, ${remedy}, or try ${effort}`),
       ...again(claim.step),
     ];
   }
