@@ -52,6 +52,21 @@ it.each([
   expect([...kept]).toEqual(expect.arrayContaining(["Zero", "NotFive"]));
 });
 
+it("proves no temporal property if the time ends during its queries", async () => {
+  const text = "model Count state x: 0..2 = 0 action up when x < 2 { x += 1 } fair weak up property Ends: ◇ x = 2";
+  let queries = 0;
+  const watch = supervised({ now: () => (queries >= 2 ? 1e9 : 0) }, { maxTime: 1000 });
+  const counted = (script: string) => {
+    queries++;
+    return solve(script);
+  };
+  expect(await proveModel(text, { watch, only: ["Ends"], solver: { solve: counted } })).toMatchObject({
+    limit: "time",
+    exit: 3,
+    statuses: { Ends: "undecided" },
+  });
+});
+
 const [easy, hard] = ["invariant Easy: x ≠ 1", "invariant Hard: x ≠ 77"];
 
 it.each([

@@ -1,0 +1,165 @@
+/** Tests what the command and the library report and save for temporal properties and `deadlock`. */
+import { execFileSync } from "node:child_process";
+import { beforeAll, describe, expect, it, vi } from "vitest";
+import { main } from "../../../src/apps/cli/main.ts";
+import { prove } from "../../../src/index.ts";
+import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
+
+beforeAll(() => {
+  vi.stubEnv("NODE_DISABLE_COMPILE_CACHE", "1");
+  return () => void vi.unstubAllEnvs();
+});
+
+const gate = (guard: string, more = "") => `model Gate
+param Max = 2
+state x: 0..Max = 0
+state open: Bool = True
+action up ${guard} { x += 1 }
+fair weak up
+terminal when x = Max
+property Live: ◇ x = Max
+${more}`;
+
+const turns = (more = "") => `model Turns
+param Players = 3
+state turn: 1..Players = 1
+action pass { turn := if turn = Players then 1 else turn + 1 }
+fair weak pass
+property Live: ∀ p ∈ 1..Players: □ ◇ turn = p
+${more}`;
+const distance = "if turn ≤ p then p - turn else p + Players - turn";
+const ranked = (rank: string) => turns(`proof default { } proves Live decreases ${rank}`);
+
+/** Runs a command line on the model `a.spec`, or on several files. `text` is the output on one line. */
+async function run(input: string | ReadonlyMap<string, unknown>, command: string) {
+  const host = createFakeHost(
+    new Map(typeof input === "string" ? [["a.spec", input]] : (input as Map<string, string>)),
+  );
+  const args = command.split(" ");
+  const exit = await main(args[0] === "prove" && !args.includes("--z3") ? [...args, "--z3", "z3"] : args, host);
+  const output = host.written.map(({ text }) => text).join("");
+  const again = /again .*?((?:prove )?a\.spec.*)/.exec(output)?.[1];
+  return { exit, output, text: output.replace(/\s+/g, " "), again, files: host.files };
+}
+
+describe("a proof", () => {
+  it("claims progress only by name", async () => {
+    const { exit, text } = await run(turns(), "prove a.spec");
+    expect([exit, text]).toEqual([3, expect.stringMatching(/not requested: Live, deadlock .* proves Live`/)]);
+  });
+
+  it.each([
+    ["Live", gate("when x < Max"), /for all sizes {2}\d/],
+    ["Live", gate("bound x < Max"), /but a bound may be why runs end/],
+    ["Live", gate("when x < Max", "constraint x < Max"), /but a constraint may be why runs end/],
+    ["deadlock", gate("bound x < Max"), /but a bound may hide a deadlock/],
+  ])("of %s states its fairness, and any caveat in the first line (%#)", async (claim, model, headline) => {
+    const { exit, output, text } = await run(model, `prove a.spec --only ${claim}`);
+    expect([exit, output.split("\n")[0]]).toEqual([0, expect.stringMatching(headline)]);
+    expect(text.includes("fair weak up")).toBe(claim === "Live");
+  });
+
+  it("gives the library its scope", async () => {
+    const result = await prove(
+      { file: "a.spec", text: gate("bound x < Max") },
+      { z3: "z3", only: ["Live", "deadlock"] },
+    );
+    expect(result).toMatchObject({
+      verdict: "proved",
+      scope: { fairness: ["weak up"], caveat: "a bound may be why runs end" },
+      checks: [{ name: "property Live" }, { name: "no deadlock" }, { name: "no model error" }],
+    });
+  });
+
+  it("lets a rank use the names of a tuple pattern", async () => {
+    const model = ranked(distance).replace("p ∈ 1..Players", "(p, b) ∈ { (i, True) for i in 1..Players }");
+    expect(await run(model, "prove a.spec")).toMatchObject({ exit: 0 });
+  });
+
+  it("does not warn of a setting that only a rank uses", async () => {
+    const model = turns(`param Extra = 0 proof default { Extra = 1 } proves Live decreases Extra + (${distance})`);
+    expect(await run(model, "prove a.spec --strict")).toMatchObject({ exit: 0 });
+  });
+
+  it("exports no query of a guess that failed", async () => {
+    const { files } = await run(ranked(distance), "prove a.spec --smt2 out");
+    const scripts = [...files].filter(([path]) => path.includes("Turns.default.Live."));
+    const answers = scripts.map(([, input]) => String(execFileSync("z3", ["-in"], { input })).trim());
+    expect(new Set(answers)).toEqual(new Set(["unsat"]));
+  });
+
+  it("needs all actions", async () => {
+    const { exit, text } = await run(ranked(distance), "prove a.spec --action pass");
+    expect([exit, text]).toEqual([3, expect.stringContaining("a selection of actions")]);
+  });
+
+  it("is saved with its ranks and claims", async () => {
+    const model = turns(`state on: Bool = True
+state off: Bool = False
+action copy { on := ¬off }
+invariant On: on
+proof default { } proves On, deadlock
+  proves Live decreases ${distance}, ∧ on
+                        ${" ".repeat(distance.length)}  ∧ ¬off`);
+    const { exit, files } = await run(model, "prove a.spec --save");
+    expect([exit, files.get("a-proof.spec")]).toEqual([0, expect.stringContaining(distance)]);
+    expect(await run(files, "fmt --check a-proof.spec")).toMatchObject({ exit: 0 });
+    for (const command of ["a-proof.spec --strict", "prove a-proof.spec --no-search --strict"])
+      expect(await run(files, command)).toMatchObject({ exit: 0, text: expect.stringMatching(/Live.*no deadlock/) });
+  });
+});
+
+it.each([
+  ["Live", 13, "liveness"],
+  ["deadlock", 11, "deadlock"],
+])("a claim %s that is false at a larger size exits with %i, as does its `again` line", async (claim, code, rule) => {
+  const model = gate("when x < Max ∧ x < 3");
+  const { exit, again, files } = await run(model, `prove a.spec --only ${claim} --junit j.xml --sarif s.json`);
+  expect([exit, again]).toEqual([code, `a.spec --set Max=4 --only ${claim}`]);
+  expect(await run(model, again!)).toMatchObject({ exit: code });
+  expect(files.get("j.xml")).toContain(`<failure type="${rule}"`);
+  expect(JSON.parse(String(files.get("s.json"))).runs[0].results).toMatchObject([{ ruleId: rule }]);
+  const { results } = JSON.parse((await run(model, `prove a.spec --only ${claim} --json`)).output);
+  expect(results).toMatchObject([{ verdict: "violated", trace: { states: expect.any(Array) } }]);
+});
+
+describe("an open claim", () => {
+  const stuck = gate("when open ∧ x < Max");
+  const pair = `model Pair
+    message Ping from Node to Node
+    network unordered capacity 2 overflow drop
+    process Node as node { action ping { send Ping to self } on Ping when False { } }
+    fair weak Node
+    property Live: ◇ copies(Ping) ≥ 2`;
+  const withGoal = (model: string, goal: string) => model.replace("◇ x = Max", goal);
+
+  it.each([
+    [/needs a lemma: a behaviour may stop too early .* open = False .* up open is false/, "Live", stuck],
+    [/needs a lemma: a state may be a deadlock .* up open is false/, "deadlock", stuck],
+    [/not declared fair: unlock/, "Live", `${stuck}action unlock { open := True }`],
+    [/at a bound or constraint .* cut by its bound/, "Live", withGoal(gate("bound x < Max"), "◇ x < 0")],
+    [/if a network is full/, "Live", pair],
+    [/up may end `x = 0`/, "Live", withGoal(gate("when x < Max ∧ (open ∨ x = 0)"), "x = 0 ⇝ x = Max")],
+    [/its formula may have a model error/, "Live", withGoal(stuck, "◇ x div (if open then 1 else 0) = Max")],
+    [/needs a rank: pass may repeat forever .* turn: \d → \d .* `proves Live decreases RANK`/, "Live", turns()],
+    [/needs a rank: pass may raise `turn`/, "Live", ranked("turn")],
+    [/a rank may have a model error/, "Live", ranked("1 div (turn - 1)")],
+    [/cannot use a FIFO network .*a\.spec:3/, "Live", pair.replace("unordered", "fifo")],
+  ])("reports %s", async (report, claim, model) => {
+    const { exit, text } = await run(model, `prove a.spec --only ${claim} --no-search`);
+    expect([exit, text]).toEqual([3, expect.stringMatching(report)]);
+  });
+
+  it.each([
+    ["lemma", stuck, 1],
+    ["rank", turns(), 2],
+  ])("says in each format that a %s is missing", async (missing, model, length) => {
+    const { again } = await run(model, "prove a.spec --only Live --no-search");
+    const { output, files } = await run(model, `${again} --json --junit j.xml --sarif s.json`);
+    const [{ claims, inductionSteps }] = JSON.parse(output).results;
+    expect(claims[0]).toMatchObject({ name: "Live", kind: "property", status: "unknown", missing });
+    expect(inductionSteps[0].trace.states).toHaveLength(length);
+    expect(files.get("j.xml")).toContain(`<error type="unproved" message="a ${missing} is missing`);
+    expect(files.get("s.json")).toContain(`a ${missing} is missing`);
+  });
+});
