@@ -64,15 +64,15 @@ const progressMutantsOf = (unit: Unit): readonly Reduced[] => [
 /** Undefined if the mutant does not compile. */
 function mutatedJob(path: string, config: string, unit: Unit): ProofJob | undefined {
   const program = programOf(path);
-  const { settings } = proofsOf(unit).find(({ name }) => name === config)!;
-  const job = proofJob(path, { config });
-  const progress = (name: string) => job.ranks.get(name);
+  const { settings, claims = [] } = proofsOf(unit).find(({ name }) => name === config)!;
+  const ranks = new Map(claims.map(({ name, ranks = [] }) => [name, ranks]));
+  const progress = (name: string) => ranks.get(name);
   const model = lowerForProof(program, unit, settings, { isFixed: () => true, progress }).value;
   const instantiate = (values: Values, largeSets: boolean) => {
     const sizes = settingsOf([...values].map((pair) => pair.join(" = ")).join(", "));
     return lower(program, unit, [...settings, ...sizes], { largeSets, progress }).value;
   };
-  return model && { ...job, model, instantiate };
+  return model && { ...proofJob(path, { config }), model, instantiate };
 }
 
 async function violatedClaim(job: ProofJob) {
