@@ -6,7 +6,15 @@
  * For example, a violation of `∀ p ∈ Client: p.waits ⇝ p.served` has a witness p, and a position at which p waits. From
  * there on, and so at all moments, p is not served. That p still waits in the tail needs a proof.
  */
-import type { Action, FairnessFamily, Local, ProgressProperty } from "../../language/ir/index.ts";
+import {
+  type Action,
+  allCodeIn,
+  type FairnessFamily,
+  type Local,
+  type Model,
+  type ProgressProperty,
+  type Stmt,
+} from "../../language/ir/index.ts";
 import { all, and, call, exists, not, or, type Sort, type Term, True, uniqueSuffix } from "../logic/index.ts";
 import { isDefined } from "./errors.ts";
 import { agree, type Fairness } from "./fairness.ts";
@@ -92,11 +100,22 @@ function recurringIn(formula: Formula, isUnderEventually: boolean): readonly Ato
 
 /** Each behaviour that violates the property has one of these tails. */
 export function tailsOf(system: System, fairness: Fairness, property: ProgressProperty): readonly Tail[] {
-  // The positions in a channel only grow, so a step would never seem to leave the state as it is.
-  const fifo = system.evaluator.model.networks.find(({ discipline }) => discipline === "fifo");
-  if (fifo) refuse("a FIFO network with a temporal property", fifo.span);
+  refuseUnseenChanges(system.evaluator.model);
   const negation = negationOf(property.formula, system.evaluator);
   return casesOf(negation).map((start) => new Tail(system, fairness, start, property));
+}
+
+/** Fairness counts the steps that change the state, so the encoding and the checker must agree on which do. */
+function refuseUnseenChanges({ networks, histories, progress }: Model): void {
+  // The positions in a channel change even if its contents do not.
+  const fifo = networks.find(({ discipline }) => discipline === "fifo");
+  if (fifo) refuse("a FIFO network with a temporal property", fifo.span);
+  // A whole operation may change nothing but the monitor of `linearizable`, which the encoding lacks.
+  for (const { events } of histories)
+    for (const { action } of progress!.fairness.flatMap(({ steps }) => steps)) {
+      const kinds = new Set(allCodeIn(action).flatMap((code) => events.get(code as Stmt)?.kind ?? []));
+      if (kinds.size > 1) refuse("a fair action with both `invoke` and `respond`", action.span);
+    }
 }
 
 const Moment: Sort = { name: "Moment", role: "other" };
