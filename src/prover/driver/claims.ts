@@ -39,7 +39,7 @@ export interface Claims {
 export const isAuxiliary = ({ kind }: Claim): boolean => kind.endsWith("lemma") || kind === "loop invariant";
 
 /** What no proof claims by default. */
-const omissionsIn = ({ properties, behaviours }: Model): readonly Omission[] => [
+const omissionsIn = ({ properties, behaviours }: Model, provable: readonly Claim[]): readonly Omission[] => [
   ...properties.flatMap(({ name, kind, span }) =>
     kind === "reachable" ? [{ name, span, unprovable: "a `reachable` property" }] : [],
   ),
@@ -53,8 +53,8 @@ const omissionsIn = ({ properties, behaviours }: Model): readonly Omission[] => 
       ? [{ name: `the fairness of ${property.name}`, span: property.span, unprovable: "the fairness of a refinement" }]
       : [],
   ),
-  [...properties, ...behaviours.properties].some(({ name }) => name === "deadlock")
-    ? { name: "deadlock", unprovable: "the absence of deadlocks while a property has that name" }
+  provable.some(({ name, kind }) => name === "deadlock" && kind !== "no deadlock")
+    ? { name: "deadlock", unprovable: "the absence of deadlocks while another claim has that name" }
     : { name: "deadlock" },
   ...(behaviours.timelock ? [{ name: "timelock", unprovable: "the absence of timelocks" }] : []),
 ];
@@ -77,7 +77,7 @@ export function claimsOf(
   only: readonly string[],
 ): Phase<Claims> {
   const provable = provableClaimsOf(model);
-  const omissions = omissionsIn(model).filter(
+  const omissions = omissionsIn(model, provable).filter(
     ({ name, unprovable }) => unprovable || !provable.some((one) => one.name === name),
   );
   const names = [...provable, ...omissions].map(({ name }) => name).filter((name) => !name.includes(" "));
@@ -120,7 +120,7 @@ function unknownClaim(name: string, names: readonly string[], model: Model): Dia
     message: `${model.name} has no property or lemma \`${name}\``,
     expected: [
       ...new Set(
-        [...provableClaimsOf(model), ...omissionsIn(model).filter((one) => !one.unprovable)].map((one) => one.name),
+        [...provableClaimsOf(model), ...omissionsIn(model, []).filter((one) => !one.unprovable)].map((one) => one.name),
       ),
     ].join(", "),
     hint: near && `did you mean \`${near}\`?`,

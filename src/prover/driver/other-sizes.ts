@@ -61,7 +61,7 @@ function constantsOf({ actions, properties, variables, sizes, progress, terminal
 export function searchOtherSize(job: ProofJob, values: Values, induction: Induction, seed: number): Search | undefined {
   const instance = job.instantiate(values, true);
   if (!instance) return undefined;
-  const model = claimedPartOf(instance, new Set(provedIn(induction)));
+  const model = claimedPartOf(instance, new Set(provedIn(induction)), job);
   let fillsNetwork = false;
   const matters = (finding: Finding): boolean => {
     fillsNetwork ||= isFullNetwork(finding);

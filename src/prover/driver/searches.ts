@@ -79,7 +79,7 @@ export async function searchSize(
   const packed = job.instantiate(values, false, names);
   const instance = packed ?? job.instantiate(values, true, names);
   if (!instance) return undefined;
-  const model = claimedPartOf(instance, names);
+  const model = claimedPartOf(instance, names, job);
   const watch = parent.child({ maxTime: budget.seconds });
   const explore = async (explored: Model): Promise<JobResult> => {
     const checked = checkerJob(job, explored);
@@ -147,7 +147,7 @@ export function claimOf(finding: Finding, { provable }: ProofJob): Claim {
 }
 
 /** The model with only these claims. A proof never claims timelocks, or the fairness of a refinement. */
-export function claimedPartOf(model: Model, names: ReadonlySet<string>): Model {
+export function claimedPartOf(model: Model, names: ReadonlySet<string>, { requested }: ProofJob): Model {
   const withoutFairness = (property: Property): Property => {
     const abstract = property.abstraction?.model;
     if (!abstract) return property;
@@ -168,7 +168,7 @@ export function claimedPartOf(model: Model, names: ReadonlySet<string>): Model {
     progress: model.progress && {
       ...model.progress,
       properties: [],
-      deadlock: model.progress.deadlock && names.has("deadlock"),
+      deadlock: requested.some(({ name, kind }) => kind === "no deadlock" && names.has(name)),
     },
   };
 }

@@ -74,9 +74,10 @@ export function provableClaimsOf({ properties, actions, progress }: Model, uses:
       subject: { kind: "progress", property },
     }),
   );
-  if (progress?.deadlock) ofProgress.push({ name: "deadlock", kind: "no deadlock", subject: { kind: "progress" } });
   const named = new Map([...ofProperties, ...ofLoops, ...ofProgress].map((claim) => [claim.name, claim]));
-  // A property may have this name too, and then keeps it.
+  // A property or a loop invariant may have one of the next two names, and then keeps it.
+  if (progress?.deadlock && !named.has("deadlock"))
+    named.set("deadlock", { name: "deadlock", kind: "no deadlock", subject: { kind: "progress" } });
   const name = named.has(noModelError) ? "no model error" : noModelError;
   const ofErrors: Claim = { name, kind: "no model error", subject: { kind: "errors", mode: "collect" } };
   return [...named.values(), ofErrors].map((claim) => ({ ...claim, uses: uses.get(claim.name) ?? claim.uses }));

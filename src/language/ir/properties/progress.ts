@@ -33,8 +33,7 @@ export function lowerProgress(
     const ranks = request?.(name)?.map((node) => lowered.get(node)!);
     return ranks ? { name, formula: written!(), ranks, span } : [];
   });
-  const isNameTaken = [...claims.properties, ...claims.temporal.properties].some(({ name }) => name === "deadlock");
-  const deadlock = !isNameTaken && request?.("deadlock") !== undefined;
+  const deadlock = request?.("deadlock") !== undefined;
   if (properties.length === 0 && !deadlock) return undefined;
 
   const switches = declarations.flatMap((node) =>
