@@ -229,8 +229,7 @@ export class Networks {
    * the first that a handler sends, into the place that it has `vacated`.
    */
   hasRoom(state: State, sent: Pattern, isBroadcast: boolean, vacated?: { network: number; state: State }): Term {
-    const { id, capacity, each, discipline } = this.#model.networks[sent.message.network]!;
-    if (capacity === undefined) return True;
+    const { id, each, discipline } = this.#model.networks[sent.message.network]!;
     const rivals = each && discipline !== "fifo" ? [sent.message] : this.#sharing(id);
     if (each) return not(someOf(rivals, (message) => this.someInFlight(state, { ...sent, message })));
     if (isBroadcast) return False;
