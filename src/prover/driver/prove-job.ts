@@ -240,7 +240,8 @@ function plannedSearches(
   const suspects = (lemmaSearch?.suspects ?? [])
     .slice(0, maxSizes)
     .map((values) => new Map([...values].filter(([name]) => arbitrary.some((one) => one.name === name))));
-  const failing = distinct(failuresOf(induction).map(({ values }) => values))
+  const ofProgress = induction.claims.flatMap((claim) => (claim.status === "unknown" && claim.suspects) || []);
+  const failing = distinct([...failuresOf(induction).map(({ values }) => values), ...ofProgress])
     .filter((values) => keyOf(values) !== keyOf(defaultSize))
     .slice(0, maxSizes);
   const sampled = lemmaSearch?.end === "violation" ? suspects.slice(0, 1) : [];

@@ -130,6 +130,8 @@ export function isPropertyDefined(system: System, { formula }: ProgressProperty,
 /** What is known of a tail. The caller changes `facts`, `settled`, `constant` and `moving` only as it has proved. */
 export class Tail {
   readonly start: Position;
+  /** The values of the bound names for which the property fails. */
+  readonly witnesses: ReadonlyMap<Local, Value>;
   /** The conditions that hold at some position before or in the tail. */
   readonly once: readonly Condition[];
   /** Conditions that may last from such a position on. */
@@ -168,6 +170,7 @@ export class Tail {
     };
     this.#frameAt = (state) => ({ state, old: state, locals });
     this.start = start;
+    this.witnesses = witnesses;
     this.once = positions.flatMap(({ now }) => now.filter(({ isRigid }) => !isRigid));
     this.guesses = parts.flatMap(guessedConditions);
     this.recurring = new Map(recurringIn(this.#formula, false).map((atom) => [rankOfCondition(atom), atom]));

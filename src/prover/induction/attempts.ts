@@ -136,7 +136,7 @@ export class Attempts {
         onProof(proof);
         continue;
       }
-      const suggested = await this.#suggestedValues(obligation, usable);
+      const suggested = await this.suggestedValues(obligation, this.#tiers(obligation, usable.named, usable).at(-1)!);
       return (
         (await refute(obligation, [...instances.small().slice(cheap.length), ...suggested, ...instances.large()])) ??
         this.unknown(obligation, usable, [...tried.get(obligation)!.values()])
@@ -158,9 +158,9 @@ export class Attempts {
     return false;
   }
 
-  /** Records that a proof uses an obligation that `holds`. */
-  reportProved(obligation: Obligation): void {
-    this.#report(obligation, this.obligations.query(obligation, []), true);
+  /** Records an obligation that was given to `holds`, and that the result depends on. */
+  record(obligation: Obligation, isProved: boolean): void {
+    this.#report(obligation, this.obligations.query(obligation, []), isProved);
   }
 
   /** Gives up on an obligation. The instances in `tried` have no counterexample. */
@@ -189,11 +189,11 @@ export class Attempts {
   }
 
   /** The values of the parameters in the solver's candidate model. They find a bug that needs `N ≥ 20`, for example. */
-  async #suggestedValues(obligation: Obligation, usable: Usable): Promise<readonly Values[]> {
+  async suggestedValues(obligation: Obligation, hypotheses: Proof): Promise<readonly Values[]> {
     const { instances } = this.counterexamples;
     const names = [...instances.defaults.keys()];
     const parameters = names.map((parameter) => this.obligations.system.evaluator.types.size({ parameter }));
-    const query = this.obligations.query(obligation, this.#tiers(obligation, usable.named, usable).at(-1)!);
+    const query = this.obligations.query(obligation, hypotheses);
     const found = await this.solver.valuesOf(query, parameters, short("triggers"));
     const values = found && new Map(names.map((name, at) => [name, found[at] as number]));
     return values && instances.isAllowed(values) ? [values] : [];

@@ -6,6 +6,7 @@ import type { Label, Machine, State } from "../../checker/interpreter/index.ts";
 import type { Action } from "../../language/ir/index.ts";
 import { agree, type State as SymbolicState, type Tail, withWorkLimit } from "../encoding/index.ts";
 import { not, type Term } from "../logic/index.ts";
+import type { Attempts } from "./attempts.ts";
 import type { Claim } from "./claims.ts";
 import { isTrue } from "./confirmation.ts";
 import { type Counterexamples, instanceEffort, isSameAction, unlessUnsupported } from "./counterexamples.ts";
@@ -20,6 +21,7 @@ import { StateReader } from "./state-reader.ts";
 interface Wanted {
   readonly assertions: readonly Term[];
   readonly action?: Action;
+  readonly tail?: Tail;
 }
 
 type Found = ProgressExample & { readonly machine: Machine };
@@ -29,8 +31,15 @@ export class ProgressGaps {
   readonly #hypotheses: readonly Claim[];
   readonly #counterexamples: Counterexamples;
   readonly #solver: Solver;
+  readonly #sizes: readonly Values[];
 
-  constructor(claim: Claim, hypotheses: readonly Claim[], counterexamples: Counterexamples, solver: Solver) {
+  constructor(
+    claim: Claim,
+    hypotheses: readonly Claim[],
+    { counterexamples, solver }: Attempts,
+    suspects: readonly Values[],
+  ) {
+    this.#sizes = [...counterexamples.cheap(), ...suspects];
     this.#claim = claim;
     this.#hypotheses = hypotheses;
     this.#counterexamples = counterexamples;
@@ -51,7 +60,7 @@ export class ProgressGaps {
       this.#stuck((encoding) => {
         const [tail, { before }] = [tailOf(encoding), encoding];
         const conditions = [...tail.idle.values(), ...(isStillAsked ? tail.once : [])];
-        return { assertions: [tail.canStayIn(before), ...conditions.map(({ holds }) => holds(before))] };
+        return { tail, assertions: [tail.canStayIn(before), ...conditions.map(({ holds }) => holds(before))] };
       }, whyNoFairStep);
     const plain = await stuck(true);
     if (plain) return plain;
@@ -64,7 +73,7 @@ export class ProgressGaps {
         const action = encoding.system.evaluator.model.actions.find((one) => isSameAction(one, wanted));
         if (!action) return undefined;
         const [tail, { before }, { after, given }] = [tailOf(encoding), encoding, encoding.step(action)];
-        return { action, assertions: [...given, ...tail.between(before, after), test(tail, before, after)] };
+        return { action, tail, assertions: [...given, ...tail.between(before, after), test(tail, before, after)] };
       });
     for (const rank of general.ranks) {
       if (!rank.written || general.settled.has(rank)) continue;
@@ -94,7 +103,7 @@ export class ProgressGaps {
   }
 
   async #find(describe: (encoding: ProgressEncoding) => Wanted | undefined): Promise<Found | undefined> {
-    for (const values of this.#counterexamples.cheap()) {
+    for (const values of this.#sizes) {
       const found = await this.#findIn(values, describe);
       if (found) return found;
     }
@@ -115,17 +124,22 @@ export class ProgressGaps {
       if (!wanted) return undefined;
       const start = system.initial("ignore").state;
       const states = wanted.action ? [before, encoding.step(wanted.action).after] : [before];
+      const readers = states.map((state) => new StateReader(state, system.evaluator));
       return {
+        bound: [...(wanted.tail?.witnesses ?? [])].map(([{ name, type }, value]) => ({
+          name,
+          read: readers[0]!.value(value, type),
+        })),
         action: wanted.action,
         assertions: [...reachable, ...system.withinMaxima(before), ...wanted.assertions],
         // A state is easier to read if it differs little from an initial one.
         preferred: [...before.keys()].reverse().map((slot) => agree(before, start, [slot])),
-        readers: states.map((state) => new StateReader(state, system.evaluator)),
+        readers,
       };
     };
     const query = unlessUnsupported(() => withWorkLimit(maxWork, encode));
     if (!query) return undefined;
-    const { action, assertions, preferred, readers } = query;
+    const { action, assertions, preferred, readers, bound } = query;
     const allows = async (...more: Term[]) =>
       (await this.#solver.check([...assertions, ...more], instanceEffort)) === "sat";
     if (!(await allows())) return undefined;
@@ -144,9 +158,9 @@ export class ProgressGaps {
     }) as [State, State];
     const candidates = action ? machine.expand(initial, [action]).steps : [];
     const steps = candidates.filter((one) => machine.key(one.target) === machine.key(target)).slice(0, 1);
-    return action && steps.length === 0
-      ? undefined
-      : { values, machine, trace: { model: machine.model, initial, steps } };
+    if (action && steps.length === 0) return undefined;
+    const witnesses = bound.map(({ name, read }) => `${name} = ${machine.show(read(answers))}`);
+    return { values, machine, witnesses, trace: { model: machine.model, initial, steps } };
   }
 }
 

@@ -18,7 +18,7 @@ export async function proveProgress(
 ): Promise<ClaimOutcome | undefined> {
   const encoding = withWorkLimit(maxWork, () => new ProgressEncoding(attempts.obligations, claim, hypotheses));
   const { system, before, reachable, fairness, property, tails } = encoding;
-  const gaps = new ProgressGaps(claim, hypotheses, attempts.counterexamples, attempts.solver);
+  let latest: Obligation;
 
   const obligationOf = ({ place, given, goal }: Implication): Obligation =>
     withWorkLimit(maxWork, () => {
@@ -31,38 +31,41 @@ export async function proveProgress(
     for (const one of implications) {
       const obligation = isGuess ? unlessUnsupported(() => obligationOf(one)) : obligationOf(one);
       if (obligation?.goal === True) continue;
-      if (!obligation || !(await attempts.holds(obligation, isGuess))) return one;
+      if (!obligation) return one;
+      latest = obligation;
+      if (!(await attempts.holds(obligation, isGuess))) return one;
       proved.push(obligation);
     }
-    for (const one of proved) attempts.reportProved(one);
+    for (const one of proved) attempts.record(one, true);
     return undefined;
   };
-  const holds = async (goal: () => Term, more: () => readonly Term[] = () => []) =>
-    !(await firstUnproved([{ place: "any state", given: () => [...reachable, ...more()], goal }], false));
-  const failure = (gap: ProgressGap | undefined): ClaimOutcome => {
+  const follows = async (given: () => readonly Term[], goal: () => Term) =>
+    !(await firstUnproved([{ place: "any state", given, goal }], false));
+  const failure = async (explain: (gaps: ProgressGaps) => Promise<ProgressGap | undefined>): Promise<ClaimOutcome> => {
+    attempts.record(latest, false);
+    const suspects = await attempts.suggestedValues(latest, []);
+    const gap = await explain(new ProgressGaps(claim, hypotheses, attempts, suspects));
     // An action that was not encoded is the likely cause, unless the interpreter has confirmed another.
     const [refusal] = fairness.refusals.values();
     if (refusal && gap?.kind !== "stuck") throw refusal;
-    const step = property ? "the end of a behaviour" : "any state";
-    return { status: "unknown", step, tried: [], approximatedLoops: [], gap };
+    const step = property ? "fair behaviours" : "any state";
+    return { status: "unknown", step, tried: [], approximatedLoops: [], gap, suspects };
   };
 
-  if (!property)
-    return (await holds(() => not(fairness.mayBeDeadlock(before)))) ? undefined : failure(await gaps.deadlock());
-  const maxima = () => system.withinMaxima(before);
-  if (!(await holds(() => isPropertyDefined(system, property, before), maxima)))
-    return failure({ kind: "undefined property" });
+  const typed = () => [...reachable, ...system.withinMaxima(before)];
+  if (!property) {
+    const canStep = () => not(fairness.mayBeDeadlock(before));
+    return (await follows(() => reachable, canStep)) ? undefined : failure((gaps) => gaps.deadlock());
+  }
+  if (!(await follows(typed, () => isPropertyDefined(system, property, before))))
+    return failure(async () => ({ kind: "undefined property" }));
   for (const [index, tail] of tails.entries()) {
     const refutation = new TailRefutation(encoding, tail, firstUnproved);
     await refutation.findLasting();
-    if (
-      !(await holds(
-        () => tail.areRanksDefined(before),
-        () => [...maxima(), ...tail.at(before)],
-      ))
-    )
-      return failure({ kind: "undefined rank" });
-    if (!(await refutation.refute())) return failure(await gaps.inTail(index, tail, refutation.obstacles));
+    const inTail = () => [...typed(), ...tail.at(before)];
+    if (!(await follows(inTail, () => tail.areRanksDefined(before))))
+      return failure(async () => ({ kind: "undefined rank" }));
+    if (!(await refutation.refute())) return failure((gaps) => gaps.inTail(index, tail, refutation.obstacles));
   }
   return undefined;
 }

@@ -63,6 +63,8 @@ export interface InductionCounterexample {
 export interface ProgressExample {
   readonly values: ReadonlyMap<string, number>;
   readonly trace: Trace;
+  /** The values of the property's bound names, such as `p = c1`. */
+  readonly witnesses: readonly string[];
 }
 
 /** Why a temporal property, or the absence of deadlocks, is not proved. */
@@ -96,6 +98,8 @@ export type ClaimOutcome =
       /** The loops in this step that the proof lets do anything to their variables, because they have no invariant. */
       readonly approximatedLoops: readonly Span[];
       readonly gap?: ProgressGap | undefined;
+      /** For a claim of progress: sizes at which the solver suspects that it is false. */
+      readonly suspects?: readonly ReadonlyMap<string, number>[];
     }
   /** `construct` is a noun phrase, such as "a recursive definition". */
   | { readonly status: "unsupported"; readonly construct: string; readonly at: Span };

@@ -50,7 +50,7 @@ export class StateReader {
         state.get(slotOf(variable))!,
         variable.process && valuesOf(types.processes([variable.process])),
       ];
-      return (owners?.map(expect("map", whole).at) ?? [whole]).map((value) => this.#value(value, variable.type));
+      return (owners?.map(expect("map", whole).at) ?? [whole]).map((value) => this.value(value, variable.type));
     });
     const networks = model.networks.map(({ id }) =>
       model.messages.filter(({ network }) => network === id).flatMap((message) => this.#envelopes(state, message)),
@@ -78,7 +78,7 @@ export class StateReader {
       const count = this.#term(networks.count(state, message, value));
       const position = numberOf(expect("product", value).fields.get("position") as Term | undefined) ?? 0;
       return (answers) => {
-        const constant = (part: Value, type: Type) => this.#value(part, type)([]);
+        const constant = (part: Value, type: Type) => this.value(part, type)([]);
         const envelope = () => ({
           message,
           from: constant(fieldOf(value, "from"), message.from) as string,
@@ -93,9 +93,10 @@ export class StateReader {
     });
   }
 
-  #value(value: Value, type: Type): Reader<Concrete> {
+  /** Adds the terms of a value, and returns its reader. */
+  value(value: Value, type: Type): Reader<Concrete> {
     const all = (values: readonly Value[], types: (at: number) => Type): Reader<Concrete[]> => {
-      const readers = values.map((one, at) => this.#value(one, types(at)));
+      const readers = values.map((one, at) => this.value(one, types(at)));
       return (answers) => readers.map((read) => read(answers));
     };
     const valuesIn = (of: Type) => valuesOf(this.#evaluator.types.declared(of));

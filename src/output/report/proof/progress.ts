@@ -72,7 +72,7 @@ const stepName = ({ trace }: ProgressExample): string => actionName(trace.steps[
 
 /** The state, and either the step or the reason why each action is disabled. */
 export function exampleLines(
-  { trace, values }: ProgressExample,
+  { trace, values, witnesses }: ProgressExample,
   path: string,
   { width, paint }: { width: number; paint: Paint },
 ): readonly string[] {
@@ -90,6 +90,7 @@ export function exampleLines(
     ...startLines(formattedTrace!, from, options),
     ...(isStuck && blocked.length > 0 ? blockedLines(blocked, "these actions are disabled:", options) : []),
     ...(unfair.size > 0 ? line("fair", `enabled, but not declared fair: ${[...unfair].join(", ")}`) : []),
+    ...(witnesses.length > 0 ? line("for", witnesses.join(", ")) : []),
     ...(values.size > 0 ? line("sizes", [...values].map((pair) => pair.join("=")).join(", ")) : []),
   ];
 }
