@@ -81,27 +81,29 @@ export class TailRefutation {
   async refute(): Promise<boolean> {
     const tail = this.#tail;
     const written = tail.ranks.filter((rank) => rank.written);
-    const learns = async (ranks: readonly Rank[], isGuess: boolean): Promise<boolean> => {
-      const knowledge = () => tail.settled.size - tail.moving.size - this.#active.size;
-      const known = knowledge();
-      for (const rank of ranks) await this.#settle(rank, isGuess);
-      await this.#retire([...tail.moving], isGuess);
-      for (const family of isGuess ? this.#active : []) await this.#deactivate(family);
-      return knowledge() > known;
-    };
     const contradicts = (families: readonly FairnessFamily[], isGuess: boolean) =>
       this.#follows(
         () => tail.description(families, this.#encoding.invariants),
         () => False,
         isGuess,
       );
-    do {
-      while (await learns(tail.ranks, true));
+    const knowledge = () => tail.settled.size - tail.moving.size - this.#active.size;
+    // The attempts get longer, until one adds knowledge. Then the short ones start again.
+    for (let known = Number.NEGATIVE_INFINITY; known < knowledge(); ) {
+      known = knowledge();
+      for (const rank of tail.ranks) await this.#settle(rank, true);
+      await this.#retire([...tail.moving], true);
+      for (const family of this.#active) await this.#deactivate(family);
+      if (known < knowledge()) continue;
       for (const slot of this.#encoding.before.keys()) if (this.#writersOf(slot).length === 0) tail.constant.add(slot);
       for (const family of this.#active) if (await contradicts([family], true)) return true;
       if (this.#active.size !== 1 && (await contradicts([...this.#active], true))) return true;
-    } while (written.length > 0 && (await learns(written, false)));
-    return contradicts([...this.#active], false);
+      for (const rank of written) await this.#settle(rank, false);
+      if (known < knowledge()) continue;
+      if (await contradicts([...this.#active], false)) return true;
+      if (written.length > 0) await this.#retire([...tail.moving], false);
+    }
+    return false;
   }
 
   async #settle(rank: Rank, isGuess: boolean): Promise<void> {

@@ -18,6 +18,7 @@ export async function proveProgress(
 ): Promise<ClaimOutcome | undefined> {
   const encoding = withWorkLimit(maxWork, () => new ProgressEncoding(attempts.obligations, claim, hypotheses));
   const { system, before, reachable, fairness, property, tails } = encoding;
+  // A proof always fails at an obligation about states. Those about steps only add knowledge.
   let latest: Obligation;
 
   const obligationOf = ({ place, given, goal }: Implication): Obligation =>
@@ -32,7 +33,7 @@ export async function proveProgress(
       const obligation = isGuess ? unlessUnsupported(() => obligationOf(one)) : obligationOf(one);
       if (obligation?.goal === True) continue;
       if (!obligation) return one;
-      latest = obligation;
+      if (one.place === "any state") latest = obligation;
       if (!(await attempts.holds(obligation, isGuess))) return one;
       proved.push(obligation);
     }

@@ -37,7 +37,9 @@ export function gapText(gap: ProgressGap, { name, kind }: Claim): GapText {
       return {
         missing: "lemma",
         problem,
-        hints: ["add a lemma that excludes the error, or guard the expression with `if`"],
+        hints: [
+          "add a lemma that excludes each error, such as `.value` of None, an index out of range, or a `satisfies` mapping that leaves its type",
+        ],
       };
     }
     case "stuck":
