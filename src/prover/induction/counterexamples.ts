@@ -3,7 +3,7 @@
  * on small instances, whose queries have no quantifiers and always have an answer.
  */
 import { cached } from "../../base/support/index.ts";
-import { createMachine, type Machine } from "../../checker/interpreter/index.ts";
+import { createMachine, type Machine, type State } from "../../checker/interpreter/index.ts";
 import { type Action, cardinality, type Message, type Model } from "../../language/ir/index.ts";
 import { Unsupported } from "../encoding/index.ts";
 import { all, any, not, type Term } from "../logic/index.ts";
@@ -91,15 +91,12 @@ export class Counterexamples {
     if (!confirm(reader.read(answers))) return "skipped";
     const parts = shrunk(machine, reader.read(answers), initialStatesOf(machine).states[0], (one) => !!confirm(one));
     const state = machine.stateWith(parts.values, parts.envelopes);
-    const omitted = [...instance.claims.values()].filter(
-      (one) => one.kind === "lemma" && !isTrue(machine.property(propertyOf(one)!, state)),
-    );
     return {
       values,
       finding: confirm(parts)!,
       isInitial: false,
       assumed: assumed.map(({ name }) => name),
-      omitted: omitted.map(({ name }) => name),
+      omitted: falseLemmasIn(instance, state),
     };
   }
 
@@ -173,6 +170,11 @@ export class Counterexamples {
     });
   }
 }
+
+export const falseLemmasIn = ({ claims, machine }: Instance, state: State): readonly string[] =>
+  [...claims.values()].flatMap((one) =>
+    one.kind === "lemma" && !isTrue(machine().property(propertyOf(one)!, state)) ? one.name : [],
+  );
 
 /** Whether two actions of different instances are the same. */
 export const isSameAction = (action: Action, other: Action): boolean =>

@@ -9,7 +9,13 @@ import { not, type Term } from "../logic/index.ts";
 import type { Attempts } from "./attempts.ts";
 import type { Claim } from "./claims.ts";
 import { isTrue } from "./confirmation.ts";
-import { type Counterexamples, instanceEffort, isSameAction, unlessUnsupported } from "./counterexamples.ts";
+import {
+  type Counterexamples,
+  falseLemmasIn,
+  instanceEffort,
+  isSameAction,
+  unlessUnsupported,
+} from "./counterexamples.ts";
 import type { Values } from "./instances.ts";
 import { actionName, maxWork, nameOfPlace, type Place } from "./obligations.ts";
 import { ProgressEncoding } from "./progress-encoding.ts";
@@ -160,7 +166,8 @@ export class ProgressGaps {
     const steps = candidates.filter((one) => machine.key(one.target) === machine.key(target)).slice(0, 1);
     if (action && steps.length === 0) return undefined;
     const witnesses = bound.map(({ name, read }) => `${name} = ${machine.show(read(answers))}`);
-    return { values, machine, witnesses, trace: { model: machine.model, initial, steps } };
+    const omitted = falseLemmasIn(instance, initial);
+    return { values, machine, witnesses, omitted, trace: { model: machine.model, initial, steps } };
   }
 }
 

@@ -60,8 +60,7 @@ export interface InductionCounterexample {
 }
 
 /** A state of a small instance that satisfies the hypotheses, and perhaps one step. It may be unreachable. */
-export interface ProgressExample {
-  readonly values: ReadonlyMap<string, number>;
+export interface ProgressExample extends Pick<InductionCounterexample, "values" | "omitted"> {
   readonly trace: Trace;
   /** The values of the property's bound names, such as `p = c1`. */
   readonly witnesses: readonly string[];

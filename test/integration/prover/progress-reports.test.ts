@@ -136,6 +136,11 @@ describe("an open claim", () => {
   it.each([
     [/needs a lemma: a behaviour may stop too early .* open = False .* up open is false/, "Live", stuck],
     [/needs a lemma: a state may be a deadlock .* up open is false/, "deadlock", stuck],
+    [
+      /add to `using`: Open/,
+      "Live",
+      `${stuck}lemma Open: open lemma Any: x ≥ 0 proof default { } proves Live using Any`,
+    ],
     [/not declared fair: unlock/, "Live", `${stuck}action unlock { open := True }`],
     [/at a bound or constraint .* cut by its bound/, "Live", withGoal(gate("bound x < Max"), "◇ x < 0")],
     [/if a network is full/, "Live", pair],

@@ -276,10 +276,10 @@ function tracesOf({ job, violation, induction }: ProofResult) {
   if (violation) return { trace: documentOf(violation.finding, violation.values, violation.claim.name) };
   const steps = (induction?.claims ?? []).flatMap((claim) => {
     if (claim.status === "unknown" && claim.gap && "example" in claim.gap) {
-      const { trace, values } = claim.gap.example;
+      const { trace, values, omitted } = claim.gap.example;
       const property = trace.model.behaviours.properties.find(({ name }) => name === claim.name);
       const finding: Finding = property ? { kind: "liveness", property, trace } : { kind: "deadlock", trace };
-      return [{ claim: claim.name, omitted: [], trace: documentOf(finding, values, claim.name) }];
+      return [{ claim: claim.name, omitted, trace: documentOf(finding, values, claim.name) }];
     }
     if (claim.status !== "not inductive") return [];
     const { finding, values, omitted } = claim.counterexample;

@@ -2,13 +2,12 @@
 import { explainFinding, formatTrace } from "../../../checker/counterexample/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
 import { actionName, type Claim, type ClaimResult, type ProofResult, type Violation } from "../../../prover/index.ts";
-import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { againLines, labelled } from "../text/table.ts";
 import { wrap } from "../text/width.ts";
 import { formatCounterexample } from "../verdict/counterexample.ts";
 import { boundTexts } from "../verdict/verdict-line.ts";
-import { exampleLines, gapText } from "./progress.ts";
+import { exampleLines, exclusionHint, gapText } from "./progress.ts";
 import { placeText, sizeText } from "./summary.ts";
 
 export interface FailureOptions {
@@ -103,14 +102,10 @@ function outcomeLines(claim: ClaimResult, { job }: ProofResult, options: Failure
   const from = formatTrace({ ...trace, steps: [] }, machine).final;
   const sizes =
     claim.counterexample.values.size > 0 ? sizeText(claim.counterexample.values) : boundTexts(trace.model).join(", ");
-  const advice =
-    omitted.length > 0
-      ? `it violates ${plural(omitted.length, "lemma")} that the proof does not use; add to \`using\`: ${omitted.join(", ")}`
-      : "if so, add a lemma that excludes it";
   return [
     formatCounterexample(explanation, { width, paint, trace: { full: false }, shortest: false, path: job.path, from }),
     ...(sizes === "" ? [] : line("sizes", sizes)),
-    ...line("hint", `this state may be unreachable; ${advice}`),
+    ...line("hint", exclusionHint(omitted)),
     ...again(claim.step),
   ];
 }

@@ -4,6 +4,7 @@ import { explainFinding, formatTrace, oneLine } from "../../../checker/counterex
 import { createMachine } from "../../../checker/interpreter/index.ts";
 import { type Action, canBeFair } from "../../../language/ir/index.ts";
 import { actionName, type Claim, type ProgressExample, type ProgressGap } from "../../../prover/index.ts";
+import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { labelled } from "../text/table.ts";
 import { blockedLines, startLines } from "../verdict/counterexample.ts";
@@ -28,8 +29,17 @@ const stops: Readonly<Record<"stuck" | "cut" | "full", readonly string[]>> = {
   ],
 };
 
+/** `omitted` are the lemmas that are false in the state. */
+export function exclusionHint(omitted: readonly string[]): string {
+  const advice =
+    omitted.length > 0
+      ? `it violates ${plural(omitted.length, "lemma")} that the proof does not use; add to \`using\`: ${omitted.join(", ")}`
+      : "if so, add a lemma that excludes it";
+  return `this state may be unreachable; ${advice}`;
+}
+
 export function gapText(gap: ProgressGap, { name, kind }: Claim): GapText {
-  const exclusion = "this state may be unreachable; if so, add a lemma that excludes it";
+  const exclusion = exclusionHint("example" in gap ? gap.example.omitted : []);
   switch (gap.kind) {
     case "undefined property":
     case "undefined rank": {
