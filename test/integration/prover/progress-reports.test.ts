@@ -123,6 +123,25 @@ it.each([
   expect(results).toMatchObject([{ verdict: "violated", trace: { states: expect.any(Array) } }]);
 });
 
+it.each([
+  ["Live", 13],
+  ["deadlock", 11],
+])("a claim %s that is false at one large size is refuted there", async (claim, code) => {
+  const { exit, again } = await run(gate("when x < Max ∧ Max ≠ 40"), `prove a.spec --only ${claim}`);
+  expect([exit, again]).toEqual([code, `a.spec --set Max=40 --only ${claim}`]);
+});
+
+it("a loop invariant named `deadlock` is not taken for granted", async () => {
+  const model = `model Clash
+    param N = 2
+    state x: 0..1 = 0
+    action scan when x = 0 { for i in 1..N { if i ≥ 40 { x := max(x, 1) } } }
+    action rest when x = 0 { }
+    loop invariant deadlock in scan for i: x = 0
+    invariant Zero: x = 0`;
+  expect(await run(model, "prove a.spec --only deadlock")).toMatchObject({ exit: 12 });
+});
+
 describe("an open claim", () => {
   const stuck = gate("when open ∧ x < Max");
   const pair = `model Pair
@@ -131,6 +150,17 @@ describe("an open claim", () => {
     process Node as node { action ping { send Ping to self } on Ping when False { } }
     fair weak Node
     property Live: ◇ copies(Ping) ≥ 2`;
+  // With the monitor, `write` changes the state, and can satisfy the fairness forever.
+  const writer = `model Writer
+    object Cell { state value: 0..1 = 0 op write(new: 0..1) { value := new } }
+    history ops: Cell by Client
+    process Client as client { durable done: Bool = False
+      procedure answer() { respond ops }
+      action write(v in 0..1) when idle(ops, self) { invoke ops.write(v); answer() }
+      action finish { done := True } }
+    fair weak Client
+    invariant Atomic: linearizable(ops)
+    property Live: ◇ client.done`;
   const withGoal = (model: string, goal: string) => model.replace("◇ x = Max", goal);
 
   it.each([
@@ -144,9 +174,15 @@ describe("an open claim", () => {
     [/not declared fair: unlock/, "Live", `${stuck}action unlock { open := True }`],
     [/at a bound or constraint .* cut by its bound/, "Live", withGoal(gate("bound x < Max"), "◇ x < 0")],
     [/if a network is full/, "Live", pair],
+    [/if a network is full/, "Live", pair.replace("drop", "block")],
+    [/cannot use a fair action with both `invoke` and `respond` .*a\.spec:6/, "Live", writer],
     [/up may end `x = 0`/, "Live", withGoal(gate("when x < Max ∧ (open ∨ x = 0)"), "x = 0 ⇝ x = Max")],
     [/its formula may have a model error/, "Live", withGoal(stuck, "◇ x div (if open then 1 else 0) = Max")],
-    [/needs a rank: pass may repeat forever .* turn: \d → \d .* `proves Live decreases RANK`/, "Live", turns()],
+    [
+      /needs a rank: pass may repeat forever .* turn: \d → \d for p = \d .* `proves Live decreases RANK`/,
+      "Live",
+      turns(),
+    ],
     [/needs a rank: pass may raise `turn`/, "Live", ranked("turn")],
     [/a rank may have a model error/, "Live", ranked("1 div (turn - 1)")],
     [/cannot use a FIFO network .*a\.spec:3/, "Live", pair.replace("unordered", "fifo")],
