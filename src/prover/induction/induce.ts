@@ -88,6 +88,9 @@ class Prover {
   /** The requested claims, and all that their proofs have assumed so far. A failed proof needs nothing. */
   #needed(): readonly Claim[] {
     const names = new Set(this.#request.claims);
+    // Progress always assumes these, so their failure should not wait for its long proof.
+    if (this.#claims.some(({ name, subject }) => subject.kind === "progress" && names.has(name)))
+      for (const { name, subject } of this.#claims) if (subject.kind === "errors") names.add(name);
     for (const { name, partOf } of this.#claims) if (partOf && names.has(partOf)) names.add(name);
     for (const name of names) {
       const progress = this.#progress.get(name);
