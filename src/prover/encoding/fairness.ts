@@ -3,11 +3,11 @@
  * so "enabled" may be false of a step that exists, and "taken" may be true of one that does not.
  */
 import { type Action, type FairnessFamily, isSystemAction } from "../../language/ir/index.ts";
-import { all, and, any, False, not, or, same, type Term, True } from "../logic/index.ts";
+import { all, and, any, Bool, call, False, not, or, same, type Term, True } from "../logic/index.ts";
 import { isDefined } from "./errors.ts";
 import { Unsupported } from "./limits.ts";
 import { equal, everyValue, someOf, type Test } from "./quantifiers.ts";
-import type { StepReading } from "./run.ts";
+import type { Run, StepReading } from "./run.ts";
 import { joinShapes, type Shape, tupleShape } from "./shapes.ts";
 import { frameOf, type Slot, type State, slotOf } from "./state.ts";
 import type { System, Transition } from "./system.ts";
@@ -60,7 +60,15 @@ export class Fairness {
   /** Whether one of `steps` may satisfy the condition, and lead to another state that satisfies `test`. */
   isTaken(steps: FairnessFamily["steps"], key: Value, state: State, test: (after: State) => Term): Term {
     return this.#someStep(steps, key, state, "possibly", (step) =>
-      and(not(agree(state, step.state)), test(step.state)),
+      and(not(agree(state, step.state)), test(step.state), ...this.mentions(state, step.run)),
+    );
+  }
+
+  /** Gives the solver a trigger for each envelope of a step. The formulas hold if `mentioned` is true of everything. */
+  mentions(before: State, { envelopes }: Run): readonly Term[] {
+    const { networks } = this.#system.evaluator;
+    return envelopes.map(({ message, some }) =>
+      not(some((envelope) => not(call("mentioned", Bool, [networks.count(before, message, envelope)])))),
     );
   }
 

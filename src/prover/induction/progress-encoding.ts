@@ -2,7 +2,7 @@
 import { cached } from "../../base/support/index.ts";
 import type { Action, ProgressProperty } from "../../language/ir/index.ts";
 import { Fairness, type State, type System, type Tail, tailsOf } from "../encoding/index.ts";
-import { Bool, call, not, type Term } from "../logic/index.ts";
+import type { Term } from "../logic/index.ts";
 import { type Claim, propertyOf } from "./claims.ts";
 import { isAboutSteps, type Obligations } from "./obligations.ts";
 
@@ -45,14 +45,7 @@ export class ProgressEncoding {
     return cached(this.#steps, action, () => {
       const { run, state: after } = system.step(action, before, "ignore", { certainty: "possibly", isHonest: false });
       const ofSteps = this.#hypotheses.filter(isAboutSteps).map((one) => system.holds(propertyOf(one)!, after, before));
-      // These only give the solver terms for its triggers. They hold if `mentioned` is true of everything.
-      const mentions = run.envelopes.map(({ message, some }) =>
-        not(
-          some((envelope) =>
-            not(call("mentioned", Bool, [system.evaluator.networks.count(before, message, envelope)])),
-          ),
-        ),
-      );
+      const mentions = this.fairness.mentions(before, run);
       return {
         after,
         given: [...this.reachable, ...system.constraints(before), ...run.assumed, ...ofSteps, ...mentions],
