@@ -101,6 +101,7 @@ function recurringIn(formula: Formula, isUnderEventually: boolean): readonly Ato
 /** Each behaviour that violates the property has one of these tails. */
 export function tailsOf(system: System, fairness: Fairness, property: ProgressProperty): readonly Tail[] {
   refuseUnseenChanges(system.evaluator.model);
+  system.evaluator.model.progress!.fairness.forEach(refuseMixedRecovery);
   const negation = negationOf(property.formula, system.evaluator);
   return casesOf(negation).map((start) => new Tail(system, fairness, start, property));
 }
@@ -116,6 +117,17 @@ function refuseUnseenChanges({ networks, histories, progress }: Model): void {
       const kinds = new Set(allCodeIn(action).flatMap((code) => events.get(code as Stmt)?.kind ?? []));
       if (kinds.size > 1) refuse("a fair action with both `invoke` and `respond`", action.span);
     }
+}
+
+/**
+ * `(Node.win | heal)` is one condition. A budget of 0 removes `heal`, which leaves one condition for each node, and those
+ * do not imply the joint one. A proof would cover both budgets with the same family.
+ */
+function refuseMixedRecovery({ steps, span }: FairnessFamily): void {
+  const differIn = (part: "kind" | "process") => new Set(steps.map(({ action }) => action[part])).size > 1;
+  const recovery = steps.find(({ action }) => ["restart", "heal", "resume"].includes(action.kind));
+  if (recovery && differIn("kind") && differIn("process"))
+    refuse(`a fairness group that joins \`${recovery.action.kind}\` with the steps of other processes`, span);
 }
 
 const Moment: Sort = { name: "Moment", role: "other" };

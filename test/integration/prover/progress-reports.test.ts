@@ -30,6 +30,12 @@ ${more}`;
 const distance = "if turn ≤ p then p - turn else p + Players - turn";
 const ranked = (rank: string) => turns(`proof default { } proves Live decreases ${rank}`);
 
+const crashing = (fairness: string) => `model Crashing
+process Node as node { durable on: Bool = False action flip { on := ¬on } } process Disk as disk { }
+fault crash { total: 1 }
+${fairness}
+property Live: ◇ (node.on ∨ ¬up(node))`;
+
 /** Runs a command line on the model `a.spec`, or on several files. `text` is the output on one line. */
 async function run(input: string | ReadonlyMap<string, unknown>, command: string) {
   const host = createFakeHost(
@@ -185,6 +191,7 @@ describe("an open claim", () => {
     ],
     [/needs a rank: pass may raise `turn`/, "Live", ranked("turn")],
     [/a rank may have a model error/, "Live", ranked("1 div (turn - 1)")],
+    [/cannot use a fairness group that joins `restart` .*a\.spec:4/, "Live", crashing("fair weak (flip | restart)")],
     [/cannot use a FIFO network .*a\.spec:3/, "Live", pair.replace("unordered", "fifo")],
   ])("reports %s", async (report, claim, model) => {
     const { exit, text } = await run(model, `prove a.spec --only ${claim} --no-search`);

@@ -41,6 +41,7 @@ export interface FairnessFamily {
   readonly strength: "weak" | "strong";
   /** All actions have equally many keys. A key is the process that takes the step, a parameter, or the sender. */
   readonly steps: readonly { readonly action: Action; readonly keys: readonly (Local | "self")[] }[];
+  readonly span: Span;
 }
 
 /** A temporal property as it is written, so that it describes all sizes. */

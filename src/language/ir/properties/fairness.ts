@@ -61,6 +61,7 @@ export function implicitTickFairness(names: Names, declared: readonly Fairness[]
     name: "tick",
     strength: "weak",
     steps: ticks.map((action) => ({ action, keys: [] })),
+    span: first.span,
   };
   const patterns = ticks.map((action) => ({ action, where: [] }));
   return [{ name: "tick", strength: "weak", family, patterns, span: first.span }];
@@ -144,7 +145,7 @@ function familyOf(
     return { action, keys: isPerMember ? ["self" as const, ...keys] : keys };
   });
   const target = spanText(span).replace(/\s+/g, " ");
-  return { name: each.length > 0 ? `${target} for each ${each.join(", ")}` : target, strength, steps };
+  return { name: each.length > 0 ? `${target} for each ${each.join(", ")}` : target, strength, steps, span };
 }
 
 const isReceiver = (name: string, actions: readonly Action[]): boolean =>
