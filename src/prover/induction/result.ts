@@ -105,7 +105,7 @@ export type ClaimOutcome =
 
 export type ClaimResult = { readonly name: string; readonly kind: ClaimKind; readonly span?: Span } & ClaimOutcome;
 
-export const isProgress = ({ kind }: Pick<ClaimResult, "kind">): boolean =>
+export const isProgress = ({ kind }: { readonly kind: string }): boolean =>
   kind === "property" || kind === "no deadlock";
 
 export interface Induction {

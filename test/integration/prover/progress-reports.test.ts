@@ -65,6 +65,19 @@ describe("a proof", () => {
     expect(text.includes("fair weak up")).toBe(claim === "Live");
   });
 
+  it("of `deadlock` states only the fairness of recoveries", async () => {
+    const { exit, output } = await run(crashing("fair weak flip, restart"), "prove a.spec --only deadlock");
+    expect([exit, output]).toEqual([0, expect.stringContaining("  fair   weak restart\n")]);
+  });
+
+  it("keeps its caveat if another claim is open", async () => {
+    const { exit, text } = await run(
+      gate("bound x < Max", "property Never: ◇ x < 0"),
+      "prove a.spec --only Live --only Never",
+    );
+    expect([exit, text]).toEqual([3, expect.stringMatching(/proved Live .* a bound may be why runs end/)]);
+  });
+
   it("gives the library its scope", async () => {
     const result = await prove(
       { file: "a.spec", text: gate("bound x < Max") },

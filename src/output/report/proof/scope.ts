@@ -6,6 +6,7 @@ import {
   type Expr,
   type Fault,
   type Model,
+  type Progress,
   parametersIn,
   type Size,
   showSize,
@@ -33,7 +34,7 @@ export interface ProofScope {
   readonly anyCapacity: boolean;
   /** The `bound` clauses and constraints. The proof covers only the runs that they do not cut. */
   readonly bounds: readonly string[];
-  /** If a temporal property is claimed: the fairness that its proof assumes, such as `weak Client.enter`. */
+  /** If a temporal property or `deadlock` is claimed: the fairness that its proof assumes, such as `weak Client.enter`. */
   readonly fairness?: readonly string[];
   /** Set if a temporal property or `deadlock` may hold only because of `bounds`: `a bound may be why runs end`. */
   readonly caveat?: string;
@@ -75,12 +76,19 @@ export function scopeOf({ model, disabledFaults }: ProofJob): ProofScope {
     ],
     anyCapacity: model.networks.some(({ capacity, handshake }) => capacity !== undefined && !handshake),
     bounds: boundsOf(model),
-    ...(model.progress?.properties[0] && {
-      fairness: [...new Set(model.progress.fairness.map(({ strength, name }) => `${strength} ${name}`))],
-    }),
+    ...(model.progress && { fairness: fairnessOf(model.progress) }),
     ...caveatOf(model),
     exemptions: exemptionTexts(model),
   };
+}
+
+/** Only a fair `restart` or `heal` matters for a deadlock. */
+function fairnessOf({ properties, fairness }: Progress): readonly string[] {
+  const assumed = fairness.filter(
+    ({ steps }) =>
+      properties.length > 0 || steps.some(({ action }) => action.kind === "restart" || action.kind === "heal"),
+  );
+  return [...new Set(assumed.map(({ strength, name }) => `${strength} ${name}`))];
 }
 
 /** A spin lock starves no client if `bound` limits the number of requests, but the real one does. */

@@ -1,6 +1,6 @@
 /** Formats the result of a proof as text: the failures, and then a verdict that says exactly what is proved. */
 import { allCodeIn, isAboutAllBehaviours, type Model } from "../../../language/ir/index.ts";
-import type { ProofResult, Search } from "../../../prover/index.ts";
+import { isProgress, type ProofResult, type Search } from "../../../prover/index.ts";
 import type { Checked } from "../checks/checked.ts";
 import { verdictMark } from "../checks/conclusion.ts";
 import { footnoteLines } from "../notes.ts";
@@ -37,7 +37,10 @@ export function proofText(
   const section = (label: string, texts: readonly string[]) =>
     texts.flatMap((text, at) => labelled(at === 0 ? label : "", text, width, paint.faint));
   const proved = summary.claims.filter(({ status }) => status === "proved");
+  const hasProgress = proved.some(isProgress);
+  const { caveat } = summary.scope;
   const notes = [
+    ...(hasProgress && caveat && summary.verdict !== "proved" ? [{ text: caveat, style: "warning" as const }] : []),
     ...(proved.length > 0 ? summary.scope.exemptions : []).map((text) => ({ text, style: "warning" as const })),
     ...noteTexts(result, summary).map((text) => ({ text, style: "faint" as const })),
   ];
@@ -54,7 +57,7 @@ export function proofText(
           ...section("for", parameterTexts(summary.scope)),
           ...section("fixed", fixedTexts(summary.scope)),
           ...section("with", environmentTexts(summary.scope)),
-          ...section("fair", fairnessTexts(proved, summary.scope)),
+          ...section("fair", hasProgress ? [summary.scope.fairness!.join("; ") || "no fairness is assumed"] : []),
           ...section("within", summary.scope.bounds),
           ...section("tested", violation ? [] : testedTexts(result)),
         ]),
@@ -94,9 +97,6 @@ function selectionHints({ behaviours }: Model): readonly string[] {
     "to claim only that it has no model error, select `noModelError`",
   ];
 }
-
-const fairnessTexts = (proved: readonly ProofClaim[], { fairness }: ProofScope): readonly string[] =>
-  fairness && proved.some(({ kind }) => kind === "property") ? [fairness.join("; ") || "no fairness is assumed"] : [];
 
 function listText(names: readonly string[]): string {
   if (names.length <= maxNamed) return names.join(", ");
