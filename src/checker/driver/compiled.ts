@@ -9,9 +9,12 @@ import {
   assemble,
   type CapacityOverflow,
   deadDataRemover,
+  engineVersion,
+  featuresOf,
   type Layout,
   needsDeadData,
   pageBytes,
+  uncorrectedFeaturesOf,
   withSufficientCapacity,
 } from "../engine/index.ts";
 import {
@@ -128,17 +131,13 @@ async function attempt(
   const properties = [...model.properties.keys()].filter(
     (at) => request.only?.includes(model.properties[at]!.name) ?? true,
   );
-  // A checkpoint is valid only for the code that wrote it. The code of earlier releases has no counters, and other
-  // orbit fingerprints, colours and loops.
   const last = disk && savedAttempt(disk.storage);
   const resumed = last?.stage === disk?.stage ? last : undefined;
-  const countsCuts = resumed ? resumed.countsCuts : needsCutCounters(model);
-  const listsEnvelopes = resumed ? resumed.listsEnvelopes : request.sorts !== undefined;
-  const skipsItems = resumed ? resumed.skipsItems : true;
+  const version = resumed?.engineVersion ?? engineVersion;
+  const features = featuresOf(version);
   const options = {
-    countsCuts,
-    legacyLoops: !skipsItems,
-    legacyOrbits: !listsEnvelopes,
+    features,
+    countsCuts: features.cutCounters && needsCutCounters(model),
     tables: Math.min(maxTables, Math.ceil(request.memoryBytes / maxTableBytes)),
     exact: request.exact,
     wide: request.disk !== undefined,
@@ -173,13 +172,13 @@ async function attempt(
     stage: disk.stage,
     slots,
     ...(sample && { isSampled: true }),
-    ...(countsCuts && { countsCuts }),
-    ...(listsEnvelopes && { listsEnvelopes }),
-    ...(skipsItems && { skipsItems }),
+    engineVersion: version,
   };
   const trustsShortSignature = resumed && !hasUnhashedCorrection(original.model);
   const earlierAssembly =
-    resumed && triesOnlySearchedSteps(model) ? assemble(model, layout, { ...options, legacyEnabled: true }) : undefined;
+    resumed && triesOnlySearchedSteps(model)
+      ? assemble(model, layout, { ...options, features: uncorrectedFeaturesOf(version) })
+      : undefined;
   const counting = withCutCounters(searchable, machine);
   const found = await (disk && saved
     ? searchOnDisk(counting, engine, {

@@ -122,9 +122,7 @@ export function assemble(model: Model, layout: Layout, options: AssemblyOptions 
     wide,
     marks: true,
     countsCuts: options.countsCuts,
-    legacyOrbits: options.legacyOrbits,
-    legacyLoops: options.legacyLoops,
-    legacyEnabled: options.legacyEnabled,
+    features: options.features,
     ...(recording ? { atoms: recording.atoms, refinements: recording.refinements } : {}),
   });
   const addresses = defineRuntime(runtime, compiled, runtimeOptions);

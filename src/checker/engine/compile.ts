@@ -17,6 +17,7 @@ import { Area, type Compilation, Routine, type Scope, Sites } from "./code/routi
 import { allCells, repack, restore } from "./code/touched.ts";
 import { unpackWords } from "./code/unpacking.ts";
 import { sameCells } from "./code/values.ts";
+import { featuresOf } from "./code/versions.ts";
 import { DeadDataRemoval } from "./dead-data.ts";
 import { evaluateForm } from "./expressions/forms.ts";
 import { atomsFunction, type LabelTables, setLabel } from "./labels.ts";
@@ -128,8 +129,7 @@ function makeUnit(layout: Layout, module: ModuleBuilder, runtime: Runtime, optio
     area,
     marks: marks && { marks, offset: area.take(marks.count) },
     deadData: options.deadData,
-    legacyLoops: options.legacyLoops,
-    legacyEnabled: options.legacyEnabled,
+    features: options.features ?? featuresOf(),
     sites: new Sites(),
     maxMemoEntries: options.maxMemoEntries,
     evaluate: evaluateForm,

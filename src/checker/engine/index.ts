@@ -18,6 +18,7 @@
 export { type Assembly, type AssemblyOptions, assemble, type SearchExports } from "./assembly.ts";
 export { needsDeadData } from "./code/compiled-model.ts";
 export { keyCount, randomKeys } from "./code/keys.ts";
+export { engineVersion, type Features, featuresOf, uncorrectedFeaturesOf } from "./code/versions.ts";
 export { assembleGraph, type GraphAssembly, type GraphExports, type GraphImage } from "./graph-assembly.ts";
 export type { CapacityOverflow } from "./layout/capacities.ts";
 export { type Layout, layOut, type PlainState, withDoubledCapacity, withSufficientCapacity } from "./layout/layout.ts";

@@ -31,7 +31,7 @@ export function someCompletes(actions: readonly Action[], process: Expr | undefi
     member?.before ?? [],
     tests.reduceRight<Code>((rest, test) => when(test, i32.const(1), rest, "i32"), otherwise),
   ];
-  if (routine.unit.legacyEnabled) return some(asked, i32.const(0));
+  if (!routine.unit.features.failingEnabled) return some(asked, i32.const(0));
   const results = routine.local();
   const tests = asked.map((result) => i32.and(local.tee(results, i32.or(local.get(results), result)), i32.const(1)));
   return [local.set(results, i32.const(0)), some(tests, [when(local.get(results), routine.fail()), i32.const(0)])];
@@ -58,13 +58,13 @@ function enabledFunction(action: Action, { unit }: Routine): number {
         : [],
     );
     const yes = ret(i32.const(1));
-    const result = unit.legacyEnabled ? undefined : routine.local();
+    const result = unit.features.failingEnabled ? routine.local() : undefined;
     const failed = result === undefined ? [] : local.set(result, i32.const(failure));
     const code = eachInstance(
       action,
       scope,
       {
-        checksDomainsFirst: !unit.legacyEnabled,
+        checksDomainsFirst: unit.features.failingEnabled,
         cut: () => yes,
         failed: () => failed,
         ready: (instance, inner) => {

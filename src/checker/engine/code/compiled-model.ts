@@ -14,9 +14,11 @@
  *                           \--> next (cells)   working copy; equals cur between branches
  *     tail (words)   <--pack---- next           the successor, at the time of `emit`
  */
+
 import type { DeadData, Expr, Model, Property, Sort, StepClasses } from "../../../language/ir/index.ts";
 import type { Layout } from "../layout/layout.ts";
 import type { ModuleBuilder } from "../wasm/module.ts";
+import type { Features } from "./versions.ts";
 
 /** What the compiled model needs from the search runtime: indices of globals and functions in the same module. */
 export interface Runtime {
@@ -103,12 +105,8 @@ export interface CompileOptions {
   readonly exact?: boolean;
   /** Whether each state needs two independent fingerprints. */
   readonly wide?: boolean;
-  /** Whether to generate the slower symmetry reduction that the checkpoints of earlier releases require. */
-  readonly legacyOrbits?: boolean;
-  /** Whether a loop scans all of a set, as in the code whose hash the checkpoints of earlier releases hold. */
-  readonly legacyLoops?: boolean;
-  /** Whether an action that fails counts as disabled, as up to release 0.4.0. Such code is only hashed, and never run. */
-  readonly legacyEnabled?: boolean;
+  /** The features that the code may use (default: those of a new search). */
+  readonly features?: Features;
   /** Whether to record coverage marks. */
   readonly marks?: boolean;
   /** Whether to count cut steps by bound. `inside` then counts the states that it rejects. */

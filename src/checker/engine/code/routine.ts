@@ -26,6 +26,7 @@ import { block, jump, Label, resolve } from "../wasm/structure.ts";
 import type { Runtime } from "./compiled-model.ts";
 import type { ReadSet } from "./reads.ts";
 import type { Address, Value } from "./representation.ts";
+import type { Features } from "./versions.ts";
 
 /** The write set of an action's code (see `touched.ts`). */
 export interface Touched {
@@ -86,9 +87,7 @@ export interface Compilation {
   /** The maximum number of cached results per property, or undefined if memoization is off. */
   readonly maxMemoEntries: number | undefined;
   readonly deadData?: DeadData;
-  /** See `CompileOptions`. */
-  readonly legacyLoops?: boolean;
-  readonly legacyEnabled?: boolean;
+  readonly features: Features;
   /** Absent if coverage is not recorded. */
   readonly marks?: MarkBuffer;
   /** An i64 global: the number of branches cut off. */

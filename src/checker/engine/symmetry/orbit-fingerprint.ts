@@ -6,10 +6,12 @@
  * its content and the permutation, so they are cached. The image is selected by sums with independent keys. Two orbits
  * therefore collide no more often than two states do (see docs/internals/decisions/0027).
  */
+
 import { halvesOf, keyOffset } from "../code/keys.ts";
 import { masksOf } from "../code/packing.ts";
 import { type Compilation, Routine } from "../code/routine.ts";
 import { eachBit } from "../code/values.ts";
+import type { Features } from "../code/versions.ts";
 import { cellsOfNetwork, type SlotsPlan } from "../layout/plan.ts";
 import { type Code, call, global, i32, i64, local, select, v128 } from "../wasm/instructions.ts";
 import { compareBitsets } from "./bitset-sums.ts";
@@ -26,21 +28,21 @@ import { type Part, renamedParts } from "./parts.ts";
 const manyRenamings = 24;
 
 /** Chooses how to sum a network with sorted slots: as one part, with `network-sums.ts`, or with `listed-sums.ts`. */
-function methodOf({ network: { discipline }, slots }: SlotsPlan, renamings: number, isLegacy: boolean) {
+function methodOf({ network: { discipline }, slots }: SlotsPlan, renamings: number, features: Features) {
   if (slots <= 1) return "whole";
-  if (isLegacy) return discipline === "fifo" ? "whole" : "updated";
+  if (!features.listedSums) return discipline === "fifo" ? "whole" : "updated";
   // Listing visits every envelope, and a `set` network only grows.
   if (renamings >= manyRenamings && discipline !== "set") return "listed";
   // Two slots usually have few enough contents to cache them all.
   return discipline === "fifo" && slots === 2 ? "whole" : "updated";
 }
 
-export function defineOrbitFingerprint(unit: Compilation, members: Members, states: StateAddresses, isLegacy: boolean) {
+export function defineOrbitFingerprint(unit: Compilation, members: Members, states: StateAddresses) {
   const { module, plan, runtime } = unit;
   const sums = new ImageSums(unit, members);
   const routine = new Routine(unit, module.function("orbit", ["i32"], ["i64"]));
   const keys = local.get(0);
-  const method = (network: SlotsPlan) => methodOf(network, sums.count, isLegacy);
+  const method = (network: SlotsPlan) => methodOf(network, sums.count, unit.features);
   const { parts, sorted, bitsets } = renamedParts(routine, members, (network) => method(network) === "whole");
   const mix = sorted.length > 0 ? defineMix(module) : -1;
   const { ofNetworks, count: keyCount } = orbitKeys(plan.wordCount, sorted);

@@ -37,14 +37,14 @@ export interface Orbits extends Pick<CompiledModel, "representatives" | "orbits"
 
 export function defineOrbits(unit: Compilation, options: CompileOptions, states: StateAddresses): Orbits {
   const { model, plan, shapes } = unit;
-  const { sorts = [], exact, reportsRenaming, legacyOrbits = false } = options;
+  const { sorts = [], exact, reportsRenaming } = options;
   const members = new Members(shapes, sorts);
   const found = tablesOf(model, plan, members);
   if (!exact && !reportsRenaming && isSummingFaster(found, renamingCount(members)))
-    return defineOrbitFingerprint(unit, members, states, legacyOrbits);
+    return defineOrbitFingerprint(unit, members, states);
   const renamingList = reportsRenaming ? new RenamingList(unit, members) : undefined;
   const representatives = {
-    ...defineRepresentatives(unit, found, states.next, renamingList, legacyOrbits),
+    ...defineRepresentatives(unit, found, states.next, renamingList),
     renaming: renamingList?.define(states.next),
   };
   return { representatives, known: [], tables: [] };
@@ -56,11 +56,10 @@ function defineRepresentatives(
   { tables, entangled }: Tables,
   state: number,
   renamingList: RenamingList | undefined,
-  isLegacy: boolean,
 ): Representatives {
   const { module, area, runtime, shapes } = unit;
   const searched = new Members(shapes, entangled);
-  const search = entangled.length > 0 ? defineSearch(unit, searched, state, isLegacy) : undefined;
+  const search = entangled.length > 0 ? defineSearch(unit, searched, state) : undefined;
   const keys = runtime.frame + area.take(bytesOfKeys(tables));
   const sorting = tables.map((table) => {
     const builder = module.function(`sort ${table.sort.name}`, ["i32"]);

@@ -27,11 +27,10 @@ interface CompiledSearch {
   readonly list: number;
 }
 
-/** `state` is the address of the successor's cells. For `isLegacy`, see `legacyOrbits` in `CompileOptions`. */
-export function defineSearch(unit: Compilation, members: Members, state: number, isLegacy: boolean): CompiledSearch {
-  const legacyMix = isLegacy ? defineMix(unit.module) : undefined;
-  const mixIn: Colouring["mixIn"] =
-    legacyMix === undefined ? fastMix : () => (hash, item) => call(legacyMix, hash, item);
+/** `state` is the address of the successor's cells. */
+export function defineSearch(unit: Compilation, members: Members, state: number): CompiledSearch {
+  const slowMix = unit.features.fastColours ? undefined : defineMix(unit.module);
+  const mixIn: Colouring["mixIn"] = slowMix === undefined ? fastMix : () => (hash, item) => call(slowMix, hash, item);
   return new CanonicalSearch(unit, members, state, mixIn).define();
 }
 

@@ -60,7 +60,7 @@ export function eachInSet(routine: Routine, set: Value, body: (item: Value) => C
   assert(type.kind === "set", "a set has items");
   const form = routine.unit.shapes.setForm(type);
   if (form.kind === "list") return eachListed(routine, set, type.item, body);
-  const wanted = routine.unit.legacyLoops ? undefined : ordinalsOf(routine.unit.shapes, type.item, onlyCase);
+  const wanted = routine.unit.features.skippedItems ? ordinalsOf(routine.unit.shapes, type.item, onlyCase) : undefined;
   if (form.kind === "row") return eachInRow(routine, set, type.item, form.max, body, lazy, wanted);
   if (form.bits === 0) return [];
   if (form.cells === 1) return eachBit(routine, type.item, cellOf(set), 0, body, lazy);
@@ -103,7 +103,7 @@ function eachInRow(
   const start = i32.add(at.base, i32.const(at.offset));
   const hasMore = i32.geU(local.tee(base, i32.sub(local.get(base), i32.const(4))), start);
   return [
-    max < minCellsForBinarySearch || routine.unit.legacyLoops
+    max < minCellsForBinarySearch || !routine.unit.features.skippedItems
       ? local.set(base, i32.add(at.base, i32.const(at.offset + 4 * (max - 1))))
       : [local.set(base, start), advanceToLastAbove(base, max, wanted?.first ?? 0)],
     loop(again, [

@@ -16,11 +16,14 @@ export interface Attempt {
   readonly slots: readonly (number | null)[];
   /** Whether its levels are sampled, so that it may still start again with dead-data removal. */
   readonly isSampled?: boolean;
-  /** Whether its code counts cut steps by bound. */
+  /** The version of the engine that started it, which selects its features (`featuresOf`). */
+  readonly engineVersion: number;
+}
+
+/** Up to release 0.4.0, an attempt had flags in place of a version. */
+interface StoredAttempt extends Omit<Attempt, "engineVersion"> {
+  readonly engineVersion?: number;
   readonly countsCuts?: boolean;
-  /** Whether its symmetry reduction can use `listed-sums.ts` and `fastMix` of `engine/symmetry`. */
-  readonly listsEnvelopes?: boolean;
-  /** Whether its loops over sets skip empty cells and other cases (`engine/values/set-items.ts`). */
   readonly skipsItems?: boolean;
 }
 
@@ -36,7 +39,7 @@ export interface Level {
 }
 
 export interface Identity {
-  readonly attempt: Attempt;
+  readonly attempt: StoredAttempt;
   /** Hashes of the generated code, which determines how states are computed, packed and fingerprinted. */
   readonly signature: string;
 }
@@ -70,7 +73,12 @@ function lastCheckpoint({ committed }: SearchStorage): Checkpoint | undefined {
 }
 
 /** Returns the attempt that the storage's checkpoint belongs to, so that earlier attempts can be skipped. */
-export const savedAttempt = (storage: SearchStorage): Attempt | undefined => lastCheckpoint(storage)?.attempt;
+export function savedAttempt(storage: SearchStorage): Attempt | undefined {
+  const stored = lastCheckpoint(storage)?.attempt;
+  if (!stored) return undefined;
+  const { countsCuts, skipsItems, engineVersion = skipsItems ? 3 : countsCuts ? 2 : 1, ...rest } = stored;
+  return { ...rest, engineVersion };
+}
 
 /** The storages in which this process has started an attempt. */
 const attempted = new WeakSet<SearchStorage>();

@@ -1,0 +1,29 @@
+/**
+ * The versions of the engine. A checkpoint is valid only for the code that wrote it, so it records a version, which
+ * selects the features of the resumed search. Release 0.4.0 has version 3, and earlier releases have version 1.
+ */
+
+/** The version of a new search. Raise it for the first feature after a release. */
+export const engineVersion = 4;
+
+/** The features of a search that the given version started. */
+export const featuresOf = (version: number = engineVersion) => ({
+  /** Cut steps are counted by bound. */
+  cutCounters: version >= 2,
+  /** Symmetry reduction can use `listed-sums.ts`, and sums a `fifo` network by envelope. */
+  listedSums: version >= 3,
+  /** Colours are hashed with `fastMix`. */
+  fastColours: version >= 3,
+  /** A loop over a set skips empty cells and other cases. */
+  skippedItems: version >= 3,
+  /** `enabled` fails if its action does. This is a correction, so every search has it. */
+  failingEnabled: true,
+});
+
+export type Features = Readonly<ReturnType<typeof featuresOf>>;
+
+/** The features of a version without later corrections. Their code is only hashed, and never run. */
+export const uncorrectedFeaturesOf = (version: number): Features => ({
+  ...featuresOf(version),
+  failingEnabled: version >= 4,
+});
