@@ -28,6 +28,7 @@ import {
   formatCounterexample,
   jsonDiagnostic,
   memoryAdvice,
+  partialOrderNotes,
   printableLines,
   smallerViolationOf,
   smallerViolationText,
@@ -151,6 +152,11 @@ export interface CheckResult {
   readonly reduced?: { readonly variables: readonly string[]; readonly messages: readonly string[] };
   /** Present if partial-order reduction gave the result. The counts are then the sums over its searches. */
   readonly partialOrder?: { readonly searches: number };
+  /**
+   * Present if a large search stopped at a limit: why partial-order reduction gave up, or was not tried. A search that
+   * goes beyond `nextAttemptAt` states would try it.
+   */
+  readonly partialOrderUnused?: { readonly tried: boolean; readonly reason: string; readonly nextAttemptAt?: number };
   /**
    * The numbers of sampled states in which the interpreter agreed with the search, and with the state graph of temporal
    * properties. `skippedClaims` names the `reachable` claims that were too large for it. `off` is true with
@@ -301,6 +307,7 @@ function resultData(result: JobResult, checks: readonly Checked[], options: Chec
     states,
     ...(verdict.reduced && { reduced: verdict.reduced }),
     ...(verdict.partialOrder && { partialOrder: verdict.partialOrder }),
+    ...(verdict.partialOrderUnused && { partialOrderUnused: verdict.partialOrderUnused }),
     ...(verdict.audit && { audit: verdict.audit }),
     transitions,
     depth,
@@ -358,7 +365,7 @@ function failureReport(result: JobResult, checks: readonly Checked[], { model, c
           `  to find it: ${valueText({ ...(model && { model }), ...(config && { config }), set: { ...set, ...smaller.set }, only: smaller.only })}`,
         ]
       : []),
-    ...fallbackNotes(result).map((text) => `  ${text}`),
+    ...[...fallbackNotes(result), ...partialOrderNotes(verdict)].map((text) => `  ${text}`),
     ...(verdict.limit === "memory" ? [`  ${memoryAdvice(result, {}, "options")}`] : []),
     ...(disk ? diskWarnings(disk) : []).map((text) => `  ${text}`),
     ...(missed ? [`  expected ${missed.expected}; found ${missed.found}`] : []),

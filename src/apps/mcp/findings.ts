@@ -102,6 +102,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
         asExpected: expectation?.met,
         states: statistics.states,
         partialOrder: verdict.partialOrder,
+        partialOrderUnused: verdict.partialOrderUnused,
         limit,
       };
       const failureFields = !isFine && {

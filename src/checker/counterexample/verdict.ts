@@ -109,6 +109,11 @@ export interface Verdict {
   /** Present if partial-order reduction gave the result. The statistics are then the sums over its searches. */
   readonly partialOrder?: { readonly searches: number };
   /**
+   * Present if a large search stopped at a limit: why partial-order reduction gave up, or was not tried. A search that
+   * goes beyond `nextAttemptAt` states would try it.
+   */
+  readonly partialOrderUnused?: { readonly tried: boolean; readonly reason: string; readonly nextAttemptAt?: number };
+  /**
    * Present after a complete search by the compiled engine: the numbers of sampled states in which the interpreter
    * agreed with the search, and with the state graph if there is one. `skippedClaims` are the `reachable` claims whose
    * witnesses are beyond the interpreter's limits. `off` means that the user turned the audit off.

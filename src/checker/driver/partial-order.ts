@@ -1,16 +1,17 @@
 /**
- * Gives the search with partial-order reduction one attempt, once the full search has grown large:
+ * Tries the search with partial-order reduction when the full search reaches the planned sizes:
  *
- *     result of the attempt     the full search
- *     none                      continues
+ *     result of an attempt      the full search
+ *     none                      continues, up to the next attempt
  *     no trace                  stops: everything holds, or a `reachable` claim is never met
  *     a trace                   looks for a shortest one, up to a fixed size
  *
- * The attempt is made in a pause of the full search, or else after it. Its result does not depend on that moment, and
+ * An attempt is made in a pause of the full search, or else after it. Its result does not depend on that moment, and
  * the search for a shortest trace ends with a level. So the number of workers does not affect the result.
  */
+import type { Verdict } from "../counterexample/index.ts";
 import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
-import { type ReducedResult, searchReduced } from "../partial-order/index.ts";
+import { type ReducedOptions, type ReducedResult, searchReduced } from "../partial-order/index.ts";
 import type { LevelObserver, Outcome, SearchStatistics, Violation } from "../search/index.ts";
 import { withCutCounters } from "./cut-bounds.ts";
 import type { CheckerSupervisor } from "./environment.ts";
@@ -27,22 +28,28 @@ const subjectOf = (problem: Problem): string => ("property" in problem ? `proper
 export class PartialOrderAttempt {
   readonly #plan: PartialOrderPlan;
   readonly #continues: boolean;
-  readonly #search: () => Promise<ReducedResult | undefined>;
+  readonly #maxStates: number;
+  readonly #search: (work: ReducedOptions["work"]) => Promise<ReducedResult | string>;
   /** The full search may restart with fewer states before its next pause. */
   #mostStates = 0;
-  #isMade = false;
+  /** The position of the next attempt in the plan. */
+  #next = 0;
+  /** Why the last attempt gave up. */
+  #reason: string | undefined;
   result: ReducedResult | undefined;
 
   constructor(machine: Machine, plan: PartialOrderPlan, request: SearchRequest, watch: CheckerSupervisor) {
     this.#plan = plan;
     this.#continues = request.continue;
-    this.#search = () =>
+    this.#maxStates = request.maxStates ?? Number.POSITIVE_INFINITY;
+    this.#search = (work) =>
       searchReduced(machine.model, {
         continueAfterViolation: request.continue,
         deadlock: request.deadlock,
         watch,
+        initial: () => machine.initialStates(),
         counting: (searchable) => withCutCounters(searchable, machine),
-        work: plan.work,
+        work,
         onPause: async () => "trying partial-order reduction",
       });
   }
@@ -56,12 +63,23 @@ export class PartialOrderAttempt {
     return first && total >= shortensUntil && (this.#continues || first.kind === expects) ? "stop" : "continue";
   };
 
-  /** Makes the attempt if it is due. Called in the pauses of the full search. */
+  /** Makes the largest attempt that is due, which decides all that a smaller one would. Called in the full search's pauses. */
   async makeIfDue({ states }: SearchStatistics): Promise<void> {
-    if (!this.#isMade && Math.max(this.#mostStates, states) >= this.#plan.startsAt) {
-      this.#isMade = true;
-      this.result = await this.#search();
-    }
+    const { attempts } = this.#plan;
+    const size = Math.max(this.#mostStates, states);
+    const due = attempts.findLastIndex(({ startsAt }) => startsAt <= size && startsAt < this.#maxStates);
+    if (this.result || due < this.#next) return;
+    this.#next = due + 1;
+    const found = await this.#search(attempts[due]!.work);
+    if (typeof found === "string") this.#reason = found;
+    else this.result = found;
+  }
+
+  /** Why there is no result. */
+  get unused(): Verdict["partialOrderUnused"] {
+    const next = this.#plan.attempts[this.#next];
+    const reason = this.#reason ?? "a limit came first";
+    return { tried: this.#next > 0, reason, ...(next && { nextAttemptAt: next.startsAt }) };
   }
 
   /** Whether the full search has nothing left to find. */

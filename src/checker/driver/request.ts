@@ -35,8 +35,8 @@ export interface SearchRequest {
   readonly renaming?: SymmetryPlan;
   /** When to remove dead data. By default it stays. */
   readonly removesDeadData?: "always" | "if worthwhile";
-  /** When to try partial-order reduction. By default, never. */
-  readonly partialOrder?: PartialOrderPlan;
+  /** When to try partial-order reduction, or why not to. By default, it is not tried. */
+  readonly partialOrder?: PartialOrderPlan | string;
   /** Other work, for which the compiled safety search pauses regularly. */
   readonly meanwhile?: (statistics: SearchStatistics) => Promise<void>;
   /** Where the search spills its data and saves checkpoints. Without it, everything stays in memory. */
@@ -51,11 +51,10 @@ export interface SymmetryPlan {
 }
 
 export interface PartialOrderPlan {
-  /** The number of states of the full search at which the reduced search is tried. */
-  readonly startsAt: number;
+  /** The attempts, by rising size and budget. Each is due when the full search has `startsAt` states. */
+  readonly attempts: readonly { readonly startsAt: number; readonly work: ReducedOptions["work"] }[];
   /** If the reduced search finds a trace: the number of states up to which the full search looks for a shorter one. */
   readonly shortensUntil: number;
-  readonly work: ReducedOptions["work"];
   /** The kind of violation that the configuration expects. A trace to another kind does not stop the full search. */
   readonly expects?: "property" | "deadlock";
 }

@@ -25,6 +25,7 @@ import type { CheckerSupervisor } from "./environment.ts";
 import { findingOf, reordered } from "./findings.ts";
 import type { ImagedGraph } from "./graph.ts";
 import { PartialOrderAttempt } from "./partial-order.ts";
+import { partialOrderDefaults } from "./reduction-plan.ts";
 import { memoryFor } from "./request.ts";
 import { LimitReached, limitOf } from "./stopped.ts";
 import { fewStates, skippedForOrderDependence, skippedForPartialOrder, skippedForSmallModel } from "./symmetry.ts";
@@ -68,6 +69,7 @@ export async function checkSafety(
       symmetry,
       ...(found.reduced && { reduced: found.reduced }),
       ...(found.partialOrder && { partialOrder: found.partialOrder }),
+      ...(found.partialOrderUnused && { partialOrderUnused: found.partialOrderUnused }),
       ...(found.mayHaveShorterTrace && { mayHaveShorterTrace: true }),
       outOfMemoryAt: found.outOfMemoryAt,
       ...(outcome.kind === "holds" ? { marks } : {}),
@@ -127,7 +129,8 @@ function emptyVerdict({ model }: Machine, limit: Verdict["limit"], seconds: numb
   };
 }
 
-interface SearchResult extends Pick<Verdict, "symmetry" | "reduced" | "partialOrder" | "mayHaveShorterTrace"> {
+interface SearchResult
+  extends Pick<Verdict, "symmetry" | "reduced" | "partialOrder" | "partialOrderUnused" | "mayHaveShorterTrace"> {
   readonly outcome: Outcome<State, Step, Label, Failure>;
   readonly resources?: Resources;
   readonly marks: Uint8Array;
@@ -153,13 +156,16 @@ async function runWithPartialOrder(
   classes: StepClasses | undefined,
 ): Promise<SearchResult> {
   const { partialOrder: plan } = request;
-  const attempt = plan && new PartialOrderAttempt(machine, plan, request, watch);
+  const attempt = typeof plan === "object" ? new PartialOrderAttempt(machine, plan, request, watch) : undefined;
   const search = (own: CheckerSupervisor) => runFull(machine, { ...request, attempt }, own, classes);
   const full = await watch.attempt(search, { stopsIf: () => attempt?.isFinal === true });
   const reduced = "value" in full ? await attempt?.resultAfter(full.value.outcome) : attempt?.result;
   if (!reduced) {
     if ("stop" in full) throw new LimitReached(full.stop.limit);
-    return full.value;
+    const { kind, statistics } = full.value.outcome;
+    const unused = typeof plan === "string" ? { tried: false, reason: plan } : attempt?.unused;
+    const isLarge = unused?.tried || statistics.states >= partialOrderDefaults.early.startsAt;
+    return kind === "inconclusive" && isLarge ? { ...full.value, partialOrderUnused: unused } : full.value;
   }
   const { outcome, marks, searches } = reduced;
   const mayHaveShorterTrace = outcome.kind === "violated" && outcome.violations[0].kind !== "unreached";

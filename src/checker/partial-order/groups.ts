@@ -39,24 +39,24 @@ export const testOf = (analysis: Analysis, formula: Expr, context: Context): Tes
 });
 
 /**
- * Whether footprints cover all that the model can do. If they do not, every step counts as dependent on every other,
- * which leaves nothing to reduce.
+ * Names a construct of the model that footprints do not cover, if there is one. Every step then counts as dependent on
+ * every other, which leaves nothing to reduce.
  */
-export function hasFootprints(model: Model): boolean {
+export function unsupportedConstruct(model: Model): string | undefined {
   const { byzantine, attacker, networks, actions, properties, constraints } = model;
   const isSet = (network: number) => networks[network]!.discipline === "set";
-  const isKnown = ({ kind, affectedMessages = [] }: Action) =>
-    kind === "loss" ? !affectedMessages.some(({ network }) => isSet(network)) : knownKinds.has(kind);
+  if (byzantine) return "Byzantine processes";
+  if (attacker) return "an attacker";
+  if (networks.some(({ discipline }) => discipline === "synchronous")) return "rounds";
+  if (networks.some(({ id, capacity }) => isSet(id) && capacity !== undefined))
+    return "a `set` network with a capacity";
+  for (const { kind, affectedMessages = [] } of actions) {
+    if (!knownKinds.has(kind)) return `\`${kind}\``;
+    if (kind === "loss" && affectedMessages.some(({ network }) => isSet(network))) return "a `set` network with loss";
+  }
   const code = allCodeIn([actions, properties.map(({ formula }) => formula), constraints]);
-  return (
-    !byzantine &&
-    !attacker &&
-    networks.every(({ id, discipline, capacity }) =>
-      isSet(id) ? capacity === undefined : discipline !== "synchronous",
-    ) &&
-    actions.every(isKnown) &&
-    code.every(({ kind }) => kind !== "enabled" && kind !== "urgent")
-  );
+  const query = code.find(({ kind }) => kind === "enabled" || kind === "urgent");
+  return query && `\`${query.kind}\``;
 }
 
 const knownKinds: ReadonlySet<Action["kind"]> = new Set([
@@ -67,6 +67,7 @@ const knownKinds: ReadonlySet<Action["kind"]> = new Set([
   "drift",
   "crash",
   "restart",
+  "loss",
   "partition",
   "heal",
   "pause",

@@ -16,4 +16,5 @@
  * - `reduced-search`: the searches, and their combined result
  */
 
+export { unsupportedConstruct } from "./groups.ts";
 export { type ReducedOptions, type ReducedResult, searchReduced } from "./reduced-search.ts";

@@ -19,7 +19,7 @@ import { addCutCounts, type Outcome, type SearchOptions, type SearchStatistics, 
 import { Budget, GaveUp } from "./budget.ts";
 import { Constants } from "./constants.ts";
 import { Dependencies, type Goal } from "./dependencies.ts";
-import { hasFootprints } from "./groups.ts";
+import { unsupportedConstruct } from "./groups.ts";
 import { OverflowRisks } from "./overflow-risks.ts";
 import { ReadTracker } from "./read-tracker.ts";
 import { type Rules, StubbornSets } from "./stubborn-sets.ts";
@@ -28,10 +28,12 @@ type Searchable = ReturnType<typeof asSearchable>;
 
 export interface ReducedOptions
   extends Pick<SearchOptions, "continueAfterViolation" | "deadlock" | "watch" | "onPause"> {
+  /** Returns the initial states, if the caller has computed them already. */
+  readonly initial?: Searchable["initial"];
   /** Adds what the caller counts, such as the steps that each bound cuts. */
   readonly counting?: (searchable: Searchable) => Searchable;
-  /** The most work (see `Budget`): `total` while the search leaves out a good share of the steps, else `trial`. */
-  readonly work: { readonly trial: number; readonly total: number };
+  /** The most work (see `Budget`) for a search that has so far taken this share of the enabled steps. */
+  readonly work: (share: number) => number;
 }
 
 export interface ReducedResult {
@@ -41,16 +43,19 @@ export interface ReducedResult {
   readonly searches: number;
 }
 
-/** A search that takes a larger share of the enabled steps gains too little to outrun the compiled engine. */
-const maxShareOfSteps = 0.6;
+/** The least work that the expansion of a state costs. */
+const workPerState = 200;
+const stopped = "the check was stopped first";
 
-/** Returns undefined if the reduction does not decide the model within its budget, or if it is stopped. */
-export async function searchReduced(model: Model, options: ReducedOptions): Promise<ReducedResult | undefined> {
-  if (!hasFootprints(model)) return undefined;
+/** Returns the reason instead of a result if the reduction does not decide the model. */
+export async function searchReduced(model: Model, options: ReducedOptions): Promise<ReducedResult | string> {
+  const construct = unsupportedConstruct(model);
+  if (construct) return `it does not support ${construct}`;
   try {
     return await options.watch.cancellable(() => new ReducedSearch(model, options)).run();
   } catch (error) {
-    if (error instanceof GaveUp || error instanceof Cancelled) return undefined;
+    if (error instanceof GaveUp) return error.message;
+    if (error instanceof Cancelled) return stopped;
     throw error;
   }
 }
@@ -73,9 +78,11 @@ class ReducedSearch {
 
   constructor(model: Model, options: ReducedOptions) {
     const machine = createMachine(model);
-    const budget = new Budget(options.work.trial);
+    const budget = new Budget(options.work(1));
     const { searchable, seen } = recordMarks(machine, () => (budget.spent += 1));
-    const initial = searchable.initial();
+    const initial = (options.initial ?? searchable.initial)();
+    if (initial.states.length * workPerState > options.work(0))
+      throw new GaveUp("the model has too many initial states");
     const [start, ...others] = initial.states;
     if (!start) throw new GaveUp("the model has no initial state");
     const analysis = { machine, budget, constants: new Constants(machine, [start, ...others], budget) };
@@ -93,12 +100,12 @@ class ReducedSearch {
     this.#risks = new OverflowRisks(model, dependencies, budget, this.#searchable.key);
   }
 
-  async run(): Promise<ReducedResult | undefined> {
+  async run(): Promise<ReducedResult> {
     const options = this.#options;
     let outcome = await search(this.#reduced(undefined), options);
     let searches = 1;
     for (const pool of this.#risks.pools) {
-      if (!this.#isConclusive(outcome)) return undefined;
+      this.#requireConclusive(outcome);
       if (outcome.kind === "violated" && outcome.violations[0].kind !== "unreached" && !options.continueAfterViolation)
         break;
       const next = await search(this.#reduced(pool), { ...options, only: [], deadlock: false });
@@ -108,15 +115,19 @@ class ReducedSearch {
       searches += 1;
     }
     // Only the full search can tell whether a step that was put off sets such a mark.
-    if (outcome.kind === "holds" && [...this.#possibleMarks].some((mark) => !this.#marks[mark])) return undefined;
-    return this.#isConclusive(outcome) ? { outcome, marks: this.#marks, searches } : undefined;
+    if (outcome.kind === "holds" && [...this.#possibleMarks].some((mark) => !this.#marks[mark]))
+      throw new GaveUp("it cannot tell whether a step invariant is vacuous");
+    this.#requireConclusive(outcome);
+    return { outcome, marks: this.#marks, searches };
   }
 
-  /** An error ends a path, and may come earlier in the reduced order. So it can hide violations that are sought too. */
-  #isConclusive(outcome: ReducedResult["outcome"]): boolean {
-    if (outcome.kind !== "violated") return outcome.kind === "holds";
+  #requireConclusive(outcome: ReducedResult["outcome"]): void {
+    if (outcome.kind === "holds") return;
+    if (outcome.kind === "inconclusive" || outcome.limit !== undefined) throw new GaveUp(stopped);
+    // An error ends a path, and may come earlier in the reduced order.
     const hasError = outcome.violations.some(({ kind }) => kind === "error" || kind === "assertion");
-    return outcome.limit === undefined && !(hasError && this.#options.continueAfterViolation);
+    if (hasError && this.#options.continueAfterViolation)
+      throw new GaveUp("it found a model error or a failed assertion, which can hide other violations");
   }
 
   /** Returns the state machine for one search. The search for an overflow of `watched` ignores the properties. */
@@ -176,10 +187,11 @@ class ReducedSearch {
     const budget = this.#budget;
     this.#enabledSteps += enabled;
     this.#takenSteps += taken;
-    const { trial, total } = this.#options.work;
-    budget.limit = this.#takenSteps <= maxShareOfSteps * this.#enabledSteps ? total : trial;
+    const share = this.#takenSteps / Math.max(1, this.#enabledSteps);
+    budget.limit = this.#options.work(share);
+    budget.reason = share > 0.5 ? "too few steps are independent" : "too many states remain";
     // Each step copies the state, and each step that is taken also needs its key. The factors are measured.
-    budget.spend(200 + 30 * enabled + (key.length * (enabled + 8 * taken)) / 100);
+    budget.spend(workPerState + 30 * enabled + (key.length * (enabled + 8 * taken)) / 100);
   }
 }
 

@@ -14,6 +14,7 @@ import {
   footnoteLines,
   listNote,
   modelNotes,
+  partialOrderNotes,
   proofNotes,
   selectedPropertiesNotes,
 } from "./notes.ts";
@@ -79,7 +80,8 @@ export class FamilySummary {
     this.#held = this.#first ? this.#held.filter((name) => held.includes(name)) : held;
     this.#total.audited += verdict.audit?.states ?? 0;
     if (verdict.isRetraced) this.#total.retraced += 1;
-    for (const note of [...fallbackNotes(result), ...auditNotes(verdict)]) this.#notes.add(note);
+    for (const note of [...fallbackNotes(result), ...auditNotes(verdict), ...partialOrderNotes(verdict)])
+      this.#notes.add(note);
     if (verdict.partialOrder) this.#notes.add("large members were checked with partial-order reduction");
     if (result.disk?.isRestarted)
       this.#notes.add(`some members started again: the checkpoint of each ${restartReason}`);

@@ -21,7 +21,14 @@ export { diskJson, diskWarnings, fallbackNotes, memoryAdvice } from "./disk.ts";
 export { FamilySummary } from "./family.ts";
 export { junitText } from "./junit.ts";
 export { lcovText } from "./lcov.ts";
-export { auditOffNote, type Footnote, footnoteLines, footnotesOf, type NoteOptions } from "./notes.ts";
+export {
+  auditOffNote,
+  type Footnote,
+  footnoteLines,
+  footnotesOf,
+  type NoteOptions,
+  partialOrderNotes,
+} from "./notes.ts";
 export { profileJson, profileText, qualifiedName } from "./profile.ts";
 export { createProgressLine } from "./progress.ts";
 export { sarifText } from "./sarif.ts";

@@ -60,6 +60,7 @@ export function footnotesOf(result: JobResult, options: NoteOptions, isUnderPass
     ...(simulation ? undecidedByWalks(job.model, verdict).map(warning) : []),
     ...fallbackNotes(result).map(warning),
     ...auditNotes(verdict).map(warning),
+    ...partialOrderNotes(verdict).map(faint),
     ...memoryNotes(result, options),
     ...diskNotes(result),
     ...refused.map(({ type, reason }) =>
@@ -116,6 +117,15 @@ function undecidedNotes({ limit, properties, marks }: Verdict): readonly Footnot
   const isExplored = limit === "bounds" || limit === "formula" || (limit === "memory" && marks !== undefined);
   if (!isExplored || open.length === 0) return [];
   return [warning(`undecided: ${open.map(({ name }) => name).join(", ")}`)];
+}
+
+export function partialOrderNotes({ partialOrderUnused, findings }: Verdict): readonly string[] {
+  if (!partialOrderUnused || findings.length > 0) return [];
+  const { tried, reason, nextAttemptAt } = partialOrderUnused;
+  const next = nextAttemptAt
+    ? `; ${tried ? "a longer attempt" : "it"} starts beyond ${plural(nextAttemptAt, "state")}`
+    : "";
+  return [`partial-order reduction ${tried ? "gave up" : "not tried"}: ${reason}${next}`];
 }
 
 function diskNotes({ disk, verdict }: JobResult): readonly Footnote[] {

@@ -2,19 +2,17 @@
 import { deepStrictEqual, ok } from "node:assert/strict";
 import { Supervisor } from "../../../src/base/support/index.ts";
 import { type Finding, findingKind, type Verdict } from "../../../src/checker/counterexample/index.ts";
-import { partialOrderDefaults } from "../../../src/checker/driver/reduction-plan.ts";
 import type { SearchRequest } from "../../../src/checker/driver/request.ts";
 import { checkSafety } from "../../../src/checker/driver/safety.ts";
 import { limitsOf } from "../../../src/checker/engine/index.ts";
 import { asSearchable, createMachine } from "../../../src/checker/interpreter/index.ts";
-import { hasFootprints } from "../../../src/checker/partial-order/groups.ts";
-import { searchReduced } from "../../../src/checker/partial-order/index.ts";
+import { searchReduced, unsupportedConstruct } from "../../../src/checker/partial-order/index.ts";
 import { type Model, symmetryOf } from "../../../src/language/ir/index.ts";
 import { NothingCompared } from "../../comparisons.ts";
 import { supervised } from "../../supervised.ts";
 import { idle } from "../dead-data/compare.ts";
 
-const work = { trial: 3e6, total: 3e6 };
+const work = () => 3e6;
 const subjectOf = (finding: Finding) =>
   `${findingKind(finding)} ${"property" in finding ? finding.property?.name : ""}`;
 
@@ -28,7 +26,7 @@ async function fullVerdict(model: Model, request: SearchRequest): Promise<Verdic
 export async function compareSearches(model: Model, deadlock: boolean, search = searchReduced) {
   const full = await fullVerdict(model, { engine: "interpreter", exact: true, continue: false, deadlock });
   const reduced = await search(model, { deadlock, work, watch: supervised() });
-  if (!reduced) return { isDecided: false, isReduced: false, holds: false };
+  if (typeof reduced === "string") return { isDecided: false, isReduced: false, holds: false };
   const { outcome, marks, searches } = reduced;
   deepStrictEqual(outcome.kind === "holds", full.findings.length === 0, "one search finds a violation");
   if (outcome.kind === "violated") {
@@ -50,7 +48,7 @@ export async function compareSearches(model: Model, deadlock: boolean, search = 
  */
 export async function compareChecks(model: Model, run: number) {
   if (limitsOf(model).length > 0) throw new NothingCompared("the engine does not support the model");
-  if (!hasFootprints(model)) throw new NothingCompared("the reduction does not support the model");
+  if (unsupportedConstruct(model)) throw new NothingCompared("the reduction does not support the model");
   const { sorts } = symmetryOf(model);
   const request = {
     engine: "compiled",
@@ -63,7 +61,12 @@ export async function compareChecks(model: Model, run: number) {
   const full = await fullVerdict(model, request);
   let clock = 0;
   const machine = createMachine(model);
-  const partialOrder = { ...partialOrderDefaults, startsAt: 0, shortensUntil: 0, work };
+  // The first attempt runs out of work in some models, and the full search ends before the second in some.
+  const attempts = [
+    { startsAt: 0, work: () => 2 ** (9 + (run % 11)) },
+    { startsAt: 1 + 3 * (run % 7), work },
+  ];
+  const partialOrder = { attempts, shortensUntil: 0 };
   const { verdict } = await checkSafety(
     machine,
     { ...request, partialOrder },

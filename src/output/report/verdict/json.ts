@@ -118,6 +118,7 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     ...(verdict.symmetry === undefined ? {} : { symmetry: symmetryJson(verdict.symmetry) }),
     ...(verdict.reduced && { reduced: verdict.reduced }),
     ...(verdict.partialOrder && { partialOrder: verdict.partialOrder }),
+    ...(verdict.partialOrderUnused && { partialOrderUnused: verdict.partialOrderUnused }),
     ...(verdict.audit && { audit: verdict.audit }),
     ...(verdict.mayHaveShorterTrace && { shortest: false }),
     ...(orders.length === 0 ? {} : { namedOrders: orders.map(({ what, span }) => ({ what, source: source(span) })) }),

@@ -17,7 +17,10 @@ import { bundleWorker } from "../../../unit/checker/search/worker-bundle.ts";
 
 // With these sizes, a model of some ten thousand states counts as large.
 const defaults = { ...partialOrderDefaults };
-beforeAll(() => void Object.assign(partialOrderDefaults, { startsAt: 5000, shortensUntil: 100_000 }));
+const early = { ...defaults.early, startsAt: 2000 };
+const main = { ...defaults.main, startsAt: 5000 };
+const plan = { attempts: [early, main], shortensUntil: 100_000 };
+beforeAll(() => void Object.assign(partialOrderDefaults, { early, main, shortensUntil: plan.shortensUntil }));
 afterAll(() => void Object.assign(partialOrderDefaults, defaults));
 
 const [ring, pipeline] = ["ring", "pipeline"].map((name) => readFileSync(`bench/models/${name}.spec`, "utf8")) as [
@@ -60,12 +63,40 @@ it.each([{}, { reduce: "auto" } as const])("is not used if the configuration exp
 
 it("is tried later in a model with faults", async () => {
   const text = `${ring}fault pause { total: 1 }`;
-  const spy = vi.spyOn(PartialOrderAttempt.prototype, "resultAfter");
-  onTestFinished(() => spy.mockRestore());
-  await run(text, nodes(20, { maxStates: 50_000 }));
-  expect(spy).not.toHaveBeenCalled();
-  await run(text, nodes(20, { maxStates: 50_001 }));
-  expect(spy).toHaveBeenCalled();
+  const before = await run(text, nodes(20, { maxStates: 50_000 }));
+  expect(before.partialOrderUnused).toMatchObject({ tried: false, nextAttemptAt: 50_000 });
+  expect(before.report).toContain("not tried: a limit came first; it starts beyond 50,000 states");
+  const after = await run(text, nodes(20, { maxStates: 50_001 }));
+  expect(after.partialOrderUnused).toEqual({ tried: true, reason: "too few steps are independent" });
+});
+
+it("is tried early in a model with separate channels", async () => {
+  expect(await run(ring, nodes(20, { maxStates: 100 }))).not.toHaveProperty("partialOrderUnused");
+  const before = await run(ring, nodes(20, { maxStates: 2000 }));
+  expect(before.partialOrderUnused).toMatchObject({ tried: false, nextAttemptAt: 2000 });
+  const after = await run(ring, nodes(20, { maxStates: 2001 }));
+  expect(after).toMatchObject({ verdict: "holds", states: 101 });
+  expect(after).not.toHaveProperty("partialOrderUnused");
+});
+
+it("is tried again if the early attempt runs out of work", async () => {
+  partialOrderDefaults.early = { ...early, work: () => 100_000 };
+  onTestFinished(() => void Object.assign(partialOrderDefaults, { early }));
+  const { report } = await run(ring, nodes(20, { maxStates: 5000 }));
+  expect(report).toMatch(/gave up: too many states remain; a longer attempt starts beyond\s+5,000\s+states/);
+  expect(await run(ring, nodes(20))).toMatchObject({ verdict: "holds", states: 101 });
+});
+
+it.each<[string, string, CheckOptions]>([
+  ["the options ask for a search without it", "", { reduce: "off" }],
+  ["the depth is limited", "", { maxDepth: 1000 }],
+  ["the configuration expects a count", "check default { } expect holds, states 1", {}],
+  ["temporal properties and fairness need all states", "property Ends: eventually n1.done\nfair weak Node", {}],
+  ["it does not support `enabled`", "invariant Waits: (∀ p ∈ Node: p.done) → ¬enabled(Node.start)", {}],
+])("says at a limit that it was not tried because %s", async (reason, more, options) => {
+  const result = await run(`${ring.replace("N = 5", "N = 9")}${more}`, { maxStates: 3000, ...options });
+  expect(result).toMatchObject({ verdict: "inconclusive", partialOrderUnused: { tried: false, reason } });
+  expect(result.report).toContain(`partial-order reduction not tried: ${reason}`);
 });
 
 it("leaves a model to the full search if its steps depend on each other", async () => {
@@ -123,7 +154,7 @@ it("reports a shortest trace if the full search reaches it, and otherwise says t
 it("takes each trace from the search that has the shorter one, if it continues after a violation", async () => {
   const { verdict } = await checkSafety(
     machineOf(`${leaderless}invariant Late: ¬n20.started`, 20),
-    { engine: "compiled", exact: false, continue: true, deadlock: true, partialOrder: partialOrderDefaults },
+    { engine: "compiled", exact: false, continue: true, deadlock: true, partialOrder: plan },
     new Supervisor(timed),
   );
   expect(verdict.properties.map((one) => one.verdict)).toEqual(["holds", "violated", "violated"]);
@@ -174,7 +205,7 @@ it.each([
     const request = { engine: "compiled", exact: false, continue: false, deadlock: true, spreadFrom: 50 } as const;
     const { verdict } = await checkSafety(
       machine,
-      { ...request, workers, partialOrder: partialOrderDefaults },
+      { ...request, workers, partialOrder: plan },
       new Supervisor({ ...timed, computer }),
     );
     const { states, transitions, depth } = verdict.statistics;
