@@ -3,7 +3,7 @@
  * reached. The common form uses plain values, which are neither Immutable collections nor engine cells.
  */
 
-import { assert, unreachable } from "../../base/support/index.ts";
+import { assert, cached, unreachable } from "../../base/support/index.ts";
 import type { Model, Type } from "../../language/ir/index.ts";
 import type { Layout, PlainCase, PlainState, PlainValue } from "../engine/index.ts";
 import {
@@ -46,6 +46,18 @@ function itemAt(list: List<Value>, at: number): Value {
   return value;
 }
 
+const rowFinders = new WeakMap<Layout, Map<Type, (key: Value) => number>>();
+
+/** Returns the function from a map's key to its row. It remembers compound keys, which most maps of a type share. */
+function rowFinder(layout: Layout, type: Type): (key: Value) => number {
+  const finders = cached(rowFinders, layout, () => new Map());
+  return cached(finders, type, () => {
+    const known = new WeakMap<object, number>();
+    const rowOf = (key: Value) => layout.ordinal(type, plainOf(layout, type, key));
+    return (key: Value) => (typeof key === "object" ? cached(known, key, () => rowOf(key)) : rowOf(key));
+  });
+}
+
 function plainOf(layout: Layout, type: Type, value: Value): PlainValue {
   const inner = (part: Type, of: Value): PlainValue => plainOf(layout, part, of);
   switch (type.kind) {
@@ -82,11 +94,13 @@ function plainOf(layout: Layout, type: Type, value: Value): PlainValue {
         Array.from({ length: count as number }, () => inner(type.item, item)),
       );
     case "map": {
-      const { entries } = value as MapValue;
-      const rows = new Map([...entries].map(([key, item]) => [layout.ordinal(type.key, inner(type.key, key)), item]));
-      return Array.from({ length: layout.ordinals(type.key) }, (_none, ordinal) => {
-        const item = rows.get(ordinal);
-        if (item !== undefined) return inner(type.value, item);
+      const rows = new Array<PlainValue | undefined>(layout.ordinals(type.key)).fill(undefined);
+      const rowOf = rowFinder(layout, type.key);
+      (value as MapValue).entries.forEach((item, key) => {
+        rows[rowOf(key)] = inner(type.value, item);
+      });
+      return rows.map((row, ordinal) => {
+        if (row !== undefined) return row;
         assert(!layout.isValid(type.key, layout.valueOf(type.key, ordinal)), "a map has every key of its type");
         return layout.zero(type.value);
       });

@@ -1,7 +1,7 @@
 /** Enumerates the initial states of a model: every combination of initial values that satisfies `initially`. */
 
 import { type Span, spanText } from "../../base/source/index.ts";
-import { assert } from "../../base/support/index.ts";
+import { assert, cached } from "../../base/support/index.ts";
 import {
   allCodeIn,
   type Binder,
@@ -9,11 +9,12 @@ import {
   conjunctsOf,
   type Expr,
   type Model,
+  readsState,
   type Variable,
 } from "../../language/ir/index.ts";
 import { itemsOf } from "./expressions/bind.ts";
-import { requireFit, store } from "./expressions/checked.ts";
-import { type Evaluator, evaluate, holds, Scope } from "./expressions/scope.ts";
+import { requireFit, storedValue } from "./expressions/checked.ts";
+import { type Evaluator, holds, Scope } from "./expressions/scope.ts";
 import { Choices, forEachBranch } from "./states/choices.ts";
 import { attempt, ModelFailure } from "./states/failure.ts";
 import { Branch, StoredState } from "./states/state.ts";
@@ -244,11 +245,28 @@ function buildInitialState(
   return undefined;
 }
 
-function initialValue({ name, type, initial }: Variable, scope: Scope, choices: Choices): Value | undefined {
+function initialValue(variable: Variable, scope: Scope, choices: Choices): Value | undefined {
+  const { name, type, initial } = variable;
   const { mode, value: expr } = initial;
-  if (mode === "value") return expr.kind === "checked" ? store(expr, name, scope) : evaluate(expr, scope);
-  const item = choices.among(() => itemsOf(expr, scope));
-  if (item === undefined) return undefined;
+  if (mode === "value") return onceIfConstant(variable, scope, () => [storedValue(expr, name, scope)])[0];
+  const item = choices.among(() => onceIfConstant(variable, scope, () => itemsOf(expr, scope)));
+  const isOwnType = expr.kind === "domain" && expr.of === type;
+  if (item === undefined || isOwnType) return item;
   requireFit(item, { kind: "checked", operand: expr, type, span: expr.span }, name, scope);
   return item;
+}
+
+/** The values of each initializer by member, or false if it reads the state. */
+const constants = new WeakMap<Evaluator, Map<Variable, Map<string | undefined, readonly Value[]> | false>>();
+
+/** Evaluates an initializer that reads no state once for all candidates, unless an observer must see it each time. */
+function onceIfConstant(
+  variable: Variable,
+  { evaluator, self }: Scope,
+  compute: () => readonly Value[],
+): readonly Value[] {
+  if (evaluator.observer) return compute();
+  const known = cached(constants, evaluator, () => new Map());
+  const byMember = cached(known, variable, () => !readsState(variable.initial.value) && new Map());
+  return byMember ? cached(byMember, self, compute) : compute();
 }

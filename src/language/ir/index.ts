@@ -60,7 +60,7 @@ export {
   subsetOperands,
   testedTypes,
 } from "./model/membership.ts";
-export { isFixed, isStateRead, isTemporal, mentions } from "./model/mentions.ts";
+export { isFixed, isStateRead, isTemporal, mentions, readsState } from "./model/mentions.ts";
 export type * from "./model/model.ts";
 export { symmetricTypesIn } from "./model/nodes.ts";
 export { type OperationExpr, operationOf, operations, type Polarity, polarityOf } from "./model/operations.ts";

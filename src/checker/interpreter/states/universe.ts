@@ -98,7 +98,8 @@ export class Universe {
 }
 
 /** Returns the members of a process type, in order. */
-export const membersOf = (type: ProcessType): readonly string[] => type.kinds.flatMap((kind) => kind.members);
+export const membersOf = ({ kinds }: ProcessType): readonly string[] =>
+  kinds.length === 1 ? kinds[0]!.members : kinds.flatMap((kind) => kind.members);
 
 type MemberList = Pick<SymmetricType, "members" | "ordered" | "firstIndex">;
 

@@ -37,11 +37,12 @@ export function enumerate(type: Type, order: Order): readonly Value[] {
         ImmutableSet(items),
       );
     case "map": {
-      const keys = enumerate(type.key, order);
       const values = enumerate(type.value, order);
-      return combinations(keys.map(() => values)).map((row) =>
-        mapValue(ImmutableMap(keys.map((key, at) => [key, row[at]!]))),
-      );
+      // Maps that agree on their first keys share those entries.
+      let maps = [ImmutableMap<Value, Value>()];
+      for (const key of enumerate(type.key, order))
+        maps = maps.flatMap((entries) => values.map((value) => entries.set(key, value)));
+      return maps.map(mapValue);
     }
     case "seq":
       return boundedLists(enumerate(type.item, order), type.max, "any").map((items) => List(items));

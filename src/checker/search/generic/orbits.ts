@@ -32,9 +32,9 @@ export function behaviourOf<State, Step extends Edge<State>, Label, Failure>(
   if (!representative) return path;
   const orbit = (state: State): string => machine.key(representative(state));
   const [start, ...wanted] = path.states.map(orbit);
-  const starts = machine.initial().states.filter((one) => orbit(one) === start);
-  assert(starts.length > 0, "some initial state is in the first orbit");
-  let state = starts[0] as State;
+  const first = machine.initial().states.find((one) => orbit(one) === start);
+  assert(first !== undefined, "some initial state is in the first orbit");
+  let state: State = first;
   const states = [state];
   const steps: Step[] = [];
   for (const [at, goal] of wanted.entries()) {
