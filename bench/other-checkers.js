@@ -39,9 +39,11 @@ export function spin({ file, defines, depth = 10_000, hashBits = 24, flags = ["-
 }
 
 /** Runs TLC from the jar in `TLA2TOOLS`, with one worker and no checkpoints or deadlock check. */
-export function tlc({ module, constants, invariant }, folder) {
+export function tlc({ module, constants, invariant, symmetry }, folder) {
   copyFileSync(join(import.meta.dirname, "tla", `${module}.tla`), join(folder, `${module}.tla`));
-  writeFileSync(join(folder, `${module}.cfg`), `CONSTANTS ${constants}\nSPECIFICATION Spec\nINVARIANT ${invariant}\n`);
+  const configuration = [`CONSTANTS ${constants}`, "SPECIFICATION Spec", `INVARIANT ${invariant}`];
+  if (symmetry) configuration.push(`SYMMETRY ${symmetry}`);
+  writeFileSync(join(folder, `${module}.cfg`), `${configuration.join("\n")}\n`);
   const java = ["-XX:+UseParallelGC", "-Xms4g", "-Xmx4g", "-cp", resolve(process.env.TLA2TOOLS), "tlc2.TLC"];
   const options = ["-workers", "1", "-deadlock", "-checkpoint", "0", "-cleanup"];
   const result = measure("java", [...java, ...options, module], { cwd: folder });

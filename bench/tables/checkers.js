@@ -1,5 +1,5 @@
 /** The tables that compare Lockstep with SPIN and TLC. A tool that is not installed leaves its cells empty. */
-import { check, count, medianRun, rounded } from "../measure.js";
+import { check, count, medianRun, repeated, rounded } from "../measure.js";
 import { hasSpin, hasTlc, spin, tlc } from "../other-checkers.js";
 
 const unreduced = ["--workers", "1", "--symmetry", "off", "--reduce", "off"];
@@ -41,6 +41,30 @@ export const checkers = {
       throw new Error(`${name}: the tools found different numbers of states`);
     const cells = (unit) => others.map((other) => (other ? rounded(other.cpu / unit) : ""));
     return { cpu, cells: [name, count(states), rounded(cpu), ...cells(1), ...cells(cpu)] };
+  }),
+};
+
+export const messages = {
+  columns: ["acceptors", "symmetry", "states", "Lockstep", "TLC", "TLC ÷ Lockstep"],
+  rows: [
+    [3, "off"],
+    [4, "auto"],
+  ].map(([size, symmetry]) => (build, folder) => {
+    const options = ["--set", `N=${size}`, "--workers", "1", "--symmetry", symmetry, "--reduce", "off"];
+    const { states, cpu } = repeated(3, () => check(build, ["bench/models/message-set.spec", ...options]));
+    const acceptors = Array.from({ length: size }, (_, at) => `a${at + 1}`);
+    const constants = `Acc = {${acceptors.join(", ")}} Val = {v1, v2} B = 3 None = None`;
+    const tla = {
+      module: "MessageSet",
+      constants,
+      invariant: "Agreement",
+      symmetry: symmetry === "auto" && "Renamings",
+    };
+    const other = hasTlc() ? tlc(tla, folder) : undefined;
+    if (other && other.states !== states)
+      throw new Error(`${size} acceptors: the tools found different numbers of states`);
+    const cells = [1, cpu].map((unit) => (other ? rounded(other.cpu / unit) : ""));
+    return { cpu, cells: [size, `\`${symmetry}\``, count(states), rounded(cpu), ...cells] };
   }),
 };
 

@@ -82,6 +82,19 @@ export const networks = {
   }),
 };
 
+export const translations = {
+  columns: ["model", "options", "explored", "CPU seconds"],
+  rows: [
+    ["game-of-life", "--config default"],
+    ["elevator", "--config medium"],
+    ["slush", "--set Nodes=4 --max-states 1000000"],
+  ].map(([name, options]) => (build) => {
+    const model = [`bench/models/${name}.spec`, ...options.split(" ")];
+    const { states, cpu } = check(build, [...model, ...oneWorker], { exits: [0, 3] });
+    return { cpu, cells: [`\`${name}.spec\``, `\`${options}\``, count(states), rounded(cpu)] };
+  }),
+};
+
 export const walks = {
   columns: ["model", "bounds", "CPU seconds for seeds 1 and 2"],
   rows: [

@@ -122,6 +122,23 @@ export const published: readonly Published[] = [
     depth: 29,
   },
   { module: "MCChangRoberts", file: "chang-roberts.spec", config: "default", states: 137, generated: 227, depth: 10 },
+  { module: "Elevator", file: "../../bench/models/elevator.spec", config: "default", states: 4122, generated: 14_296 },
+  {
+    module: "Slush",
+    file: "../../bench/models/slush.spec",
+    config: "default",
+    states: 274_678,
+    generated: 1_621_541,
+    large: true,
+  },
+  {
+    module: "GameOfLife",
+    file: "../../bench/models/game-of-life.spec",
+    config: "default",
+    states: 65_536,
+    generated: 131_072,
+    large: true,
+  },
   {
     module: "Raft",
     file: "../../bench/models/raft.spec",
