@@ -54,6 +54,10 @@ export interface SearchExports {
   /** Adds the state at `tail` to the batch, as the initial state with this index. */
   readonly offer: (ordinal: number) => void;
   readonly flush: () => void;
+  /** If nonzero, the log receives the records that another instance's `merge` needs. Absent with `wide`. */
+  readonly isHelper?: WebAssembly.Global<"i32">;
+  /** Looks up this many candidates of a helper, and keeps and logs the new ones. Absent with `wide`. */
+  readonly merge?: (count: number) => void;
   /** Replaces the state at `tail` with its orbit's representative, if symmetry reduction is on. */
   readonly represent: () => void;
   /**

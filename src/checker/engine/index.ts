@@ -27,11 +27,23 @@ export type { PlainCase, PlainValue } from "./layout/plain-values.ts";
 export { type ViewLayout, viewLayoutOf } from "./layout/views.ts";
 export { canEvaluate, limitsOf } from "./limits.ts";
 export { assembleProbe, deadDataRemover, liveDataHasher, openProbe, type Probe, type ProbeAssembly } from "./probe.ts";
+export { candidateRecordBytes } from "./search/batch.ts";
 export { candidateFields } from "./search/candidates.ts";
 export { type Notice, notices, type RecordingOptions } from "./search/declared-runtime.ts";
 export { graphTableBytes } from "./search/graph-table.ts";
 export { graphFrame } from "./search/graph-writer.ts";
 export { checking, expanding } from "./search/runtime.ts";
 export type { TableExports } from "./search/table.ts";
-export { type EntryKind, maxPages, tableBytes, tableCapacity, tablePages, wholeLines } from "./search/table-layout.ts";
+export {
+  type EntryKind,
+  entriesAddress,
+  lineBytes,
+  maxPages,
+  scratchAddress,
+  tableBytes,
+  tableCapacity,
+  tableEnd,
+  tablePages,
+  wholeLines,
+} from "./search/table-layout.ts";
 export { hasWebAssembly, pageBytes } from "./wasm/platform.ts";

@@ -9,7 +9,6 @@ export type {
   Resources,
   SearchEvidence,
 } from "./compiled/engine.ts";
-export type { Report } from "./compiled/parallel-expander.ts";
 export { searchCompiled } from "./compiled/search.ts";
 export { type PackedExpansion, type PackedState, Stepper } from "./compiled/stepper.ts";
 export { type Attempt, savedAttempt } from "./disk/checkpoint.ts";

@@ -1,7 +1,6 @@
 /** The job that a worker thread is started with. */
 import { unreachable } from "../../base/support/index.ts";
-import type { ExpandRequest, SearchTask } from "./compiled/parallel-expander.ts";
-import { createSearchHandler } from "./compiled/search-worker.ts";
+import { Helper, type SearchTask } from "./compiled/helper.ts";
 import { type ChunkRequest, createExpanderHandler, type ExpanderTask } from "./disk/expander.ts";
 import type { StartWorkerFor } from "./generic/worker.ts";
 import { type CasesTask, createCaseHandler, createGraphHandler, type GraphTask } from "./liveness/index.ts";
@@ -18,8 +17,8 @@ export type StartWorker = StartWorkerFor<Task>;
 export function createTaskHandler(task: Task): (request: unknown) => unknown {
   switch (task.kind) {
     case "search": {
-      const handle = createSearchHandler(task.assignment);
-      return (request) => handle(request as ExpandRequest);
+      const helper = new Helper(task.assignment);
+      return (request) => helper.serve(request as number);
     }
     case "expander": {
       const expand = createExpanderHandler(task);

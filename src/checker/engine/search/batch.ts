@@ -47,6 +47,9 @@ export const stepOffset = 20;
 /** The size of the records of a batch. Prefetching may read past the last one. */
 export const batchBytes = (batchSize + warmCount) * recordBytes;
 
+/** A helper logs this much of the record of each candidate: the fingerprint, the ordinal and the position. */
+export const candidateRecordBytes = 16;
+
 /** A cache of very recent fingerprints. */
 interface Filter {
   /**
@@ -133,14 +136,49 @@ export function joinBatch(
 }
 
 /**
+ * Generates `merge`, which batches a helper's candidates as if this instance had computed them. The first word of each
+ * candidate's record stands in for its step, and so receives its number if the graph is recorded.
+ */
+export function mergeBody(
+  merge: FunctionBuilder,
+  runtime: DeclaredRuntime,
+  stride: number,
+  { records, input, candidates }: { readonly records: number; readonly input: number; readonly candidates: number },
+): Code {
+  const [left, from, state, fingerprint] = [0, merge.local("i32"), merge.local("i32"), merge.local("i64")];
+  const plus = (index: number, by: number): Code => local.set(index, i32.add(local.get(index), i32.const(by)));
+  const complete = (record: Code): Code => [
+    i32.store(record, i32.load(local.get(from), positionOffset), positionOffset),
+    i32.store(record, local.get(state), stateOffset),
+    i32.store(record, local.get(from), stepOffset),
+    i32.store(local.get(from), i32.const(0)),
+  ];
+  return [
+    local.set(from, i32.const(candidates)),
+    local.set(state, i32.const(input)),
+    loop(
+      when(local.get(left), [
+        local.set(fingerprint, i64.load(local.get(from))),
+        joinBatch(merge, runtime, stride, records, fingerprint, i32.load(local.get(from), ordinalOffset), complete),
+        plus(from, candidateRecordBytes),
+        plus(state, stride),
+        plus(left, -1),
+        br(1),
+      ]),
+    ),
+    call(runtime.functions.flush.index),
+  ];
+}
+
+/**
  * Generates the flush: looks up the batch, compacts the new states, and logs how each was reached. It calls `pressure`
- * if the insertion quota is used up, and `drain` if another batch might not fit before `outputEnd`.
+ * if the table must grow, and `drain` if another batch might not fit before `outputEnd`.
  */
 export function flushBody(
   flush: FunctionBuilder,
   runtime: DeclaredRuntime,
   stride: number,
-  { records, outputEnd }: { readonly records: number; readonly outputEnd: number },
+  { records, outputEnd, isHelper }: { readonly records: number; readonly outputEnd: number; readonly isHelper: Code },
   { filter, isNew, isFull = i32.const(0) }: Lookups,
 ): Code {
   const { globals, imports, tail } = runtime;
@@ -167,14 +205,21 @@ export function flushBody(
     ]),
     local.set(end, local.get(kept)),
   ];
-  const keep: Code = [
-    copyCells({ base: local.get(to), offset: 0 }, { base: local.get(from), offset: 0 }, stride / 4),
-    plus(to, i32.const(stride)),
-    plus(fresh, i32.const(1)),
+  const logRecord: Code = [
+    v128.store(global.get(globals.logTail), v128.load(local.get(record))),
+    global.set(globals.logTail, i32.add(global.get(globals.logTail), i32.const(candidateRecordBytes))),
+  ];
+  const logArrival: Code = [
     local.set(position, i32.load(local.get(record), positionOffset)),
     writeNumber(flush, globals.logTail, i32.sub(local.get(position), global.get(globals.logged))),
     global.set(globals.logged, local.get(position)),
     writeNumber(flush, globals.logTail, i32.load(local.get(record), ordinalOffset)),
+  ];
+  const keep: Code = [
+    copyCells({ base: local.get(to), offset: 0 }, { base: local.get(from), offset: 0 }, stride / 4),
+    plus(to, i32.const(stride)),
+    plus(fresh, i32.const(1)),
+    when(isHelper, logRecord, logArrival),
   ];
   return [
     local.set(end, i32.add(global.get(globals.batch), i32.const(records))),

@@ -119,6 +119,8 @@ export interface DeclaredRuntime extends Runtime {
     readonly stored: number;
   };
   readonly recording: RecordingRuntime | undefined;
+  /** The global `isHelper` and the function `merge` (see `SearchExports`). A module without a table has neither. */
+  readonly merging: { readonly isHelper: number; readonly merge: FunctionBuilder } | undefined;
 }
 
 /** Declares the imports, globals and functions. `defineRuntime` adds the bodies after the model has been compiled. */
@@ -187,8 +189,12 @@ export function declareRuntime(module: ModuleBuilder, options: RuntimeOptions): 
     constraintFailed: reporter("constraintFailed", "failed constraint", i32.const(0)),
   };
   const recording = options.recording && declareRecording(module);
+  const merging = options.wide
+    ? undefined
+    : { isHelper: module.global("i32", 0, "isHelper"), merge: module.function("merge", ["i32"], [], true) };
   return {
     recording,
+    merging,
     ...(recording && options.recording
       ? { labels: { classes: options.recording.classes, label: recording.label, cut: recording.cutStep.index } }
       : {}),

@@ -7,7 +7,7 @@
  * supplies the table's functions as imports. The memory is:
  *
  *     | 1 KiB unused | private area | hash keys | batch records | recording buffers (if any) |
- *     | input chunk | output chunk + one batch | log | recent fingerprints | states (if exact) ... |
+ *     | input chunk | output chunk + one batch | log | records to merge | recent fingerprints | states (if exact) ... |
  */
 import { assert } from "../../../base/support/index.ts";
 import type { CompiledModel } from "../code/compiled-model.ts";
@@ -29,7 +29,17 @@ import {
 } from "../wasm/instructions.ts";
 import type { FunctionBuilder } from "../wasm/module.ts";
 import { pageBytes } from "../wasm/platform.ts";
-import { batchBytes, batchSize, flushBody, joinBatch, lookUpBody, plainLookups, recentEntries } from "./batch.ts";
+import {
+  batchBytes,
+  batchSize,
+  candidateRecordBytes,
+  flushBody,
+  joinBatch,
+  lookUpBody,
+  mergeBody,
+  plainLookups,
+  recentEntries,
+} from "./batch.ts";
 import { addCandidate, wideRecentBytes } from "./candidates.ts";
 import { type DeclaredRuntime, frameAddress, type RuntimeOptions } from "./declared-runtime.ts";
 import { defineExactLookup } from "./exact.ts";
@@ -49,6 +59,8 @@ export interface SearchAddresses {
   readonly input: number;
   readonly output: number;
   readonly log: number;
+  /** The records of the candidates to merge. Their states are in the input buffer. */
+  readonly candidates: number;
   /** The size of the input buffer, and the maximum amount of output per `drain`. */
   readonly chunkBytes: number;
   /** With `exact`: where full states are stored. */
@@ -82,14 +94,16 @@ export function defineRuntime(
   const keysOfOne = orbits?.keyCount ?? keyCount(compiled.layout.wordCount);
   const keysNeeded = wide ? 2 * keysOfOne : keysOfOne;
   const keys = take(keysNeeded * 8);
-  const { recording } = runtime;
+  const { recording, merging } = runtime;
   const recorder =
     recording && options.recording && new Recorder(runtime, recording, options.recording, compiled, take);
   const records = take(batchBytes);
   const input = take(chunkBytes);
   const output = take(chunkBytes + batchSize * stride);
-  // Two LEB128 numbers of at most 5 bytes each per new state.
-  const log = take((chunkBytes / stride + batchSize) * 10);
+  // A new state takes a helper's record, or else two LEB128 numbers of at most 5 bytes each.
+  const logBytes = (chunkBytes / stride + batchSize) * (merging ? candidateRecordBytes : 10);
+  const log = take(logBytes);
+  const candidates = take(merging ? logBytes : 0);
   const recent = options.exact || recorder ? undefined : take(wide ? wideRecentBytes : recentEntries * 8);
   const stored = take(0);
 
@@ -143,9 +157,12 @@ export function defineRuntime(
       ? i32.const(0)
       : lookUpBody(runtime);
   const lookups = recorder?.lookups(functions.flush) ?? plainLookups(functions.flush, runtime, recent);
-  functions.flush.body = wide
-    ? nothing
-    : flushBody(functions.flush, runtime, stride, { records, outputEnd: output + chunkBytes }, lookups);
+  functions.flush.body = nothing;
+  if (merging) {
+    const batch = { records, outputEnd: output + chunkBytes, isHelper: global.get(merging.isHelper) };
+    functions.flush.body = flushBody(functions.flush, runtime, stride, batch, lookups);
+    merging.merge.body = mergeBody(merging.merge, runtime, stride, { records, input, candidates });
+  }
   functions.run.body = [
     block(
       loop([
@@ -186,6 +203,7 @@ export function defineRuntime(
     input,
     output,
     log,
+    candidates,
     chunkBytes,
     stored,
     recent: recorder?.recent ?? { from: recent ?? stored, to: stored },

@@ -9,6 +9,7 @@ import {
   br,
   brIf,
   type Code,
+  call,
   i32,
   i64,
   local,
@@ -20,66 +21,82 @@ import {
 } from "../wasm/instructions.ts";
 import type { FunctionBuilder, ModuleBuilder } from "../wasm/module.ts";
 import {
+  type EntryKind,
   entriesAddress,
   highHalf,
   homeOf,
+  inLine,
   lineBytes,
-  linesAddress,
   plainBytes,
   probe,
-  scratchAddress,
-  slackLines,
 } from "./table-layout.ts";
 
 const segmentBytes = 8192;
 /** A hint caches a recently used home line and the address up to which all slots from there are occupied. */
 const hintCount = 256;
 const hintBytes = 8;
-const asideAddress = scratchAddress + hintCount * hintBytes;
+const allHintBytes = hintCount * hintBytes;
 
 const step = (address: number, by: number): Code => local.set(address, i32.add(local.get(address), i32.const(by)));
 
-/** Generates (capacity) → (), which rehashes into more lines. The memory must already be large enough. */
-export function defineResize(module: ModuleBuilder): void {
-  const resize = module.function("resize", ["i32"], [], true);
-  const [first, end, aside] = [resize.local("i32"), resize.local("i32"), resize.local("i32")];
-  const base = i32.const(entriesAddress);
-  const lines = i32.add(i32.load(i32.const(linesAddress)), i32.const(slackLines));
-  resize.body = [
-    local.set(end, i32.add(base, i32.mul(lines, i32.const(lineBytes)))),
-    i64.store(i32.const(linesAddress), i64.extendU(i32.shrU(local.get(0), i32.const(3)))),
-    memory.fill(i32.const(scratchAddress), i32.const(0), i32.const(hintCount * hintBytes)),
+/** Generates the code that rehashes the segment between two locals, with the scratch space at the address in a third. */
+export type MoveSegment = (rehash: FunctionBuilder, first: number, end: number, scratch: number) => Code;
+
+/** Generates `runStart` and `rehash` (see `TableExports`). */
+export function defineRehash(module: ModuleBuilder, kind: EntryKind, move: MoveSegment): void {
+  const runStart = module.function("runStart", ["i32"], ["i32"], true);
+  const lastSlotBefore = i32.sub(local.get(0), i32.const(lineBytes - plainBytes * (inLine[kind] - 1)));
+  runStart.body = [
+    block(
+      loop([
+        brIf(i32.eq(local.get(0), i32.const(entriesAddress)), 1),
+        brIf(i64.eqz(i64.load(lastSlotBefore)), 1),
+        step(0, -lineBytes),
+        br(0),
+      ]),
+    ),
+    local.get(0),
+  ];
+  const rehash = module.function("rehash", ["i32", "i32", "i32", "i32"], [], true);
+  const [from, end, scratch, scratchBytes, first] = [0, 1, 2, 3, rehash.local("i32")];
+  const bytesNeeded = i32.add(i32.sub(local.get(end), local.get(first)), i32.const(allHintBytes));
+  rehash.body = [
+    memory.fill(local.get(scratch), i32.const(0), i32.const(allHintBytes)),
     loop([
       local.set(first, i32.sub(local.get(end), i32.const(segmentBytes))),
-      when(i32.ltU(local.get(first), base), local.set(first, base)),
-      block(
-        loop([
-          brIf(i32.eq(local.get(first), base), 1),
-          brIf(i64.eqz(i64.load(i32.sub(local.get(first), i32.const(plainBytes)))), 1),
-          step(first, -plainBytes),
-          br(0),
-        ]),
+      local.set(
+        first,
+        when(
+          i32.gtU(local.get(first), local.get(from)),
+          call(runStart.index, local.get(first)),
+          local.get(from),
+          "i32",
+        ),
       ),
-      moveToScratch(resize, first, end, aside),
-      reinsert(resize, aside),
-      local.set(end, local.get(first)),
-      brIf(i32.ne(local.get(end), base), 0),
+      when(i32.gtU(bytesNeeded, local.get(scratchBytes)), unreachable),
+      move(rehash, first, end, scratch),
+      brIf(i32.ne(local.tee(end, local.get(first)), local.get(from)), 0),
     ]),
   ];
 }
+
+/** The scratch space of a plain table holds the hints, and then the entries. */
+export const movePlain: MoveSegment = (rehash, first, end, scratch) => {
+  const aside = rehash.local("i32");
+  return [moveToScratch(rehash, first, end, scratch, aside), reinsert(rehash, scratch, aside)];
+};
 
 /**
  * Empties a segment and copies its entries, without gaps, to scratch space. Sets the local `aside` to the end of the
  * copy.
  */
-function moveToScratch(resize: FunctionBuilder, first: number, end: number, aside: number): Code {
-  const [position, entry] = [resize.local("i32"), resize.local("i64")];
+function moveToScratch(rehash: FunctionBuilder, first: number, end: number, scratch: number, aside: number): Code {
+  const [position, entry] = [rehash.local("i32"), rehash.local("i64")];
   const bytes = i32.sub(local.get(end), local.get(first));
   const isEntry = i64.ne(local.get(entry), i64.const(0));
   return [
-    when(i32.gtU(bytes, i32.const(entriesAddress - asideAddress)), unreachable),
     local.set(position, local.get(first)),
-    local.set(aside, i32.const(asideAddress)),
+    local.set(aside, i32.add(local.get(scratch), i32.const(allHintBytes))),
     loop([
       local.set(entry, i64.load(local.get(position))),
       i64.store(local.get(aside), local.get(entry)),
@@ -91,24 +108,27 @@ function moveToScratch(resize: FunctionBuilder, first: number, end: number, asid
   ];
 }
 
-function reinsert(resize: FunctionBuilder, aside: number): Code {
-  const [position, entry] = [resize.local("i32"), resize.local("i64")];
-  const [home, hint, address] = [resize.local("i32"), resize.local("i32"), resize.local("i32")];
+function reinsert(rehash: FunctionBuilder, scratch: number, aside: number): Code {
+  const [position, entry] = [rehash.local("i32"), rehash.local("i64")];
+  const [home, hint, address] = [rehash.local("i32"), rehash.local("i32"), rehash.local("i32")];
   const line = i32.divU(local.get(home), i32.const(lineBytes));
-  const isHinted = i32.eq(i32.load(local.get(hint), scratchAddress), local.get(home));
+  const isHinted = i32.eq(i32.load(local.get(hint)), local.get(home));
   return [
-    local.set(position, i32.const(asideAddress)),
+    local.set(position, i32.add(local.get(scratch), i32.const(allHintBytes))),
     block(
       loop([
         brIf(i32.eq(local.get(position), local.get(aside)), 1),
         local.set(entry, i64.load(local.get(position))),
         local.set(home, homeOf(highHalf(local.get(entry)))),
-        local.set(hint, i32.mul(i32.and(line, i32.const(hintCount - 1)), i32.const(hintBytes))),
-        local.set(address, select(i32.load(local.get(hint), scratchAddress + 4), local.get(home), isHinted)),
+        local.set(
+          hint,
+          i32.add(local.get(scratch), i32.mul(i32.and(line, i32.const(hintCount - 1)), i32.const(hintBytes))),
+        ),
+        local.set(address, select(i32.load(local.get(hint), 4), local.get(home), isHinted)),
         probe(address, brIf(i64.eqz(i64.load(local.get(address))), 1)),
         i64.store(local.get(address), local.get(entry)),
-        i32.store(local.get(hint), local.get(home), scratchAddress),
-        i32.store(local.get(hint), i32.add(local.get(address), i32.const(plainBytes)), scratchAddress + 4),
+        i32.store(local.get(hint), local.get(home)),
+        i32.store(local.get(hint), i32.add(local.get(address), i32.const(plainBytes)), 4),
         step(position, plainBytes),
         br(0),
       ]),

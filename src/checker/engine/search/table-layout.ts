@@ -12,7 +12,7 @@
  * An entry's home line is `(high 32 bits × line count) >> 32`. The line count need not be a power of two, and home
  * lines are monotone in the fingerprint. Probing never wraps around; it continues into the slack lines.
  */
-import { block, br, type Code, i32, i64, local, loop, v128 } from "../wasm/instructions.ts";
+import { block, br, type Code, global, i32, i64, local, loop, v128 } from "../wasm/instructions.ts";
 import type { FunctionBuilder } from "../wasm/module.ts";
 import { pageBytes } from "../wasm/platform.ts";
 
@@ -22,6 +22,8 @@ import { pageBytes } from "../wasm/platform.ts";
 const slackEntries = 65536;
 /** The address of the line count, an i64. */
 export const linesAddress = 0;
+/** The global with an instance's copy of the line count, which never exceeds the memory that its thread can see. */
+export const linesGlobal = 0;
 export const scratchAddress = 64;
 export const lineBytes = 64;
 /** Whether entries are fingerprints alone, or fingerprints with state numbers. */
@@ -29,7 +31,7 @@ export type EntryKind = "plain" | "numbered";
 export const plainBytes = 8;
 /** The number of entries in a line of a numbered table. */
 export const numbersInLine = 5;
-const inLine = { plain: lineBytes / plainBytes, numbered: numbersInLine } as const;
+export const inLine = { plain: lineBytes / plainBytes, numbered: numbersInLine } as const;
 /** The number of extra lines after the last home line. */
 export const slackLines = (slackEntries * plainBytes) / lineBytes;
 /** The maximum size of a WebAssembly memory: 4 GiB. */
@@ -41,9 +43,13 @@ export const tableBytes = (capacity: number, kind: EntryKind): number => (capaci
 /** The address of the first line. */
 export const entriesAddress = scratchAddress + slackLines * lineBytes;
 
+/** Returns the address after the last slack line. */
+export const tableEnd = (capacity: number, kind: EntryKind): number =>
+  entriesAddress + tableBytes(capacity, kind) + slackLines * lineBytes;
+
 /** Returns the number of pages that a table with `capacity` home slots needs. */
 export function tablePages(capacity: number, kind: EntryKind = "plain"): number {
-  return Math.ceil((entriesAddress + tableBytes(capacity, kind) + slackLines * lineBytes) / pageBytes);
+  return Math.ceil(tableEnd(capacity, kind) / pageBytes);
 }
 
 /** Rounds a capacity down to whole lines. */
@@ -59,7 +65,7 @@ export function tableCapacity(pages: number, kind: EntryKind = "plain"): number 
 export const highHalf = (entry: Code): Code => i64.shrU(entry, i64.const(32));
 
 /** Computes the address of the home line for a fingerprint's high half (an i64). */
-export function homeOf(high: Code, lines = i64.load(i32.const(linesAddress))): Code {
+export function homeOf(high: Code, lines = global.get(linesGlobal)): Code {
   const line = i32.wrap(highHalf(i64.mul(high, lines)));
   return i32.add(i32.shl(line, i32.const(6)), i32.const(entriesAddress));
 }
@@ -72,8 +78,8 @@ export const probe = (address: number, found: Code): Code =>
  * Computes a mask of the slots of a line that are empty or hold a fingerprint, for the first `2 × vectors` slots. The
  * local `address` has the line's address, and `pattern` the splatted fingerprint.
  *
- * Each slot is read once, a line fills from the front, and an occupied slot never changes. So even while other workers
- * insert, the fingerprint cannot be in a slot before the first one of the mask.
+ * Each slot is read once, a line fills from the front, and an occupied slot never changes. So even while another thread
+ * inserts, the fingerprint cannot be in a slot before the first one of the mask.
  */
 export function candidateSlots(builder: FunctionBuilder, address: number, pattern: number, vectors: number): Code {
   const slots = builder.local("v128");

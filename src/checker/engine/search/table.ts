@@ -3,22 +3,23 @@
  * at most 4 GiB. It compares a line of eight entries at once with SIMD, and grows in place; `table-layout.ts` has the
  * layout.
  *
- * Several instances share the memory. An insertion is a plain load followed, if the slot is empty, by a
- * compare-and-exchange. No instance may insert while the table grows.
+ * Several instances share the memory. Only one inserts, while the others may read.
  */
-import { br, brIf, i32, i64, local, loop, ret, v128, when } from "../wasm/instructions.ts";
+import { assert } from "../../../base/support/index.ts";
+import { br, brIf, global, i32, i64, local, loop, nothing, ret, v128, when } from "../wasm/instructions.ts";
 import { ModuleBuilder } from "../wasm/module.ts";
-import { defineNumber, defineNumberedResize } from "./numbered-table.ts";
-import { defineResize } from "./table-growth.ts";
+import { defineNumber, moveNumbered } from "./numbered-table.ts";
+import { defineRehash, movePlain } from "./table-growth.ts";
 import {
   candidateSlots,
   type EntryKind,
   highHalf,
   homeOf,
+  inLine,
   lineBytes,
   linesAddress,
+  linesGlobal,
   maxPages,
-  numbersInLine,
   plainBytes,
   probe,
 } from "./table-layout.ts";
@@ -27,6 +28,8 @@ import {
 export interface TableExports {
   /** Inserts a fingerprint. Returns 1 if it is new. */
   readonly insert: (fingerprint: bigint) => number;
+  /** Like `insert`, but changes nothing. */
+  readonly peekInsert: (fingerprint: bigint) => number;
   /** Returns 1 if the fingerprint is present. */
   readonly contains: (fingerprint: bigint) => number;
   /**
@@ -42,8 +45,16 @@ export interface TableExports {
    * unless that is 0.
    */
   readonly number: (fingerprint: bigint, fresh: number) => number;
-  /** Rehashes into a larger capacity. The memory must already be large enough. */
-  readonly resize: (capacity: number) => void;
+  /** Like `number`, but changes nothing. */
+  readonly peekNumber: (fingerprint: bigint, fresh: number) => number;
+  /** Sets a larger capacity. The memory must already be large enough, and all entries must then be rehashed. */
+  readonly setCapacity: (capacity: number) => void;
+  /** Adopts the capacity that another instance has set. */
+  readonly refresh: () => void;
+  /** Returns the last line at or before this one into which no earlier line overflows. The address is signed. */
+  readonly runStart: (address: number) => number;
+  /** Rehashes the entries between two starts of runs. Their new places must hold no others that are yet to be moved. */
+  readonly rehash: (from: number, to: number, scratch: number, scratchBytes: number) => void;
   readonly capacity: () => number;
 }
 
@@ -53,31 +64,38 @@ export const warmCount = 8;
 export function tableModule(kind: EntryKind = "plain"): Uint8Array<ArrayBuffer> {
   const module = new ModuleBuilder();
   module.importMemory({ module: "table", name: "memory", initial: 1, maximum: maxPages, shared: true });
+  assert(module.global("i64") === linesGlobal, "the line count is the first global");
   if (kind === "plain") definePlain(module);
   else {
-    defineNumber(module);
-    defineNumberedResize(module);
+    defineNumber(module, "number");
+    defineNumber(module, "peekNumber");
   }
+  defineRehash(module, kind, kind === "plain" ? movePlain : moveNumbered);
   defineWarm(module);
-  const capacity = module.function("capacity", [], ["i32"], true);
-  const inLine = kind === "plain" ? lineBytes / plainBytes : numbersInLine;
-  capacity.body = i32.mul(i32.load(i32.const(linesAddress)), i32.const(inLine));
+  const perLine = i32.const(inLine[kind]);
+  const refresh = global.set(linesGlobal, i64.atomicLoad(i32.const(linesAddress)));
+  module.function("capacity", [], ["i32"], true).body = i32.mul(i32.wrap(global.get(linesGlobal)), perLine);
+  module.function("refresh", [], [], true).body = refresh;
+  module.function("setCapacity", ["i32"], [], true).body = [
+    i32.atomicStore(i32.const(linesAddress), i32.divU(local.get(0), perLine)),
+    refresh,
+  ];
   return module.bytes();
 }
 
 function definePlain(module: ModuleBuilder): void {
-  defineInsert(module);
+  defineInsert(module, "insert");
+  defineInsert(module, "peekInsert");
   defineContains(module);
   defineSeek(module);
-  defineResize(module);
   const low = module.function("low", ["i32"], ["i32"], true);
   low.body = i32.load(local.get(0));
   const put = module.function("put", ["i32", "i32", "i32"], [], true);
   put.body = [i32.store(local.get(0), local.get(2)), i32.store(local.get(0), local.get(1), 4)];
 }
 
-function defineInsert(module: ModuleBuilder): void {
-  const insert = module.function("insert", ["i64"], ["i32"], true);
+function defineInsert(module: ModuleBuilder, name: "insert" | "peekInsert"): void {
+  const insert = module.function(name, ["i64"], ["i32"], true);
   const [address, slots, slot] = [insert.local("i32"), insert.local("i32"), insert.local("i32")];
   const pattern = insert.local("v128");
   const fingerprint = local.get(0);
@@ -89,8 +107,7 @@ function defineInsert(module: ModuleBuilder): void {
       when(i32.eqz(local.get(slots)), [local.set(address, i32.add(local.get(address), i32.const(lineBytes))), br(1)]),
       local.set(slot, i32.add(local.get(address), i32.mul(i32.ctz(local.get(slots)), i32.const(plainBytes)))),
       when(i64.eq(i64.load(local.get(slot)), fingerprint), ret(i32.const(0))),
-      // If another worker takes the slot first, the line is searched again.
-      brIf(i64.ne(i64.atomicCompareExchange(local.get(slot), i64.const(0), fingerprint), i64.const(0)), 0),
+      name === "insert" ? i64.store(local.get(slot), fingerprint) : nothing,
     ]),
     i32.const(1),
   ];
@@ -106,7 +123,7 @@ function defineWarm(module: ModuleBuilder): void {
   );
   const lines = warm.local("i64");
   warm.body = [
-    local.set(lines, i64.load(i32.const(linesAddress))),
+    local.set(lines, global.get(linesGlobal)),
     numbers
       .map((number) => i64.load(homeOf(highHalf(local.get(number)), local.get(lines))))
       .reduce((left, right) => i64.xor(left, right)),

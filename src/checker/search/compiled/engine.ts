@@ -8,8 +8,8 @@ import type { SearchOptions } from "../generic/search.ts";
 import type { Edge, Searchable } from "../generic/searchable.ts";
 import type { StartWorkerFor } from "../generic/worker.ts";
 import type { BuiltGraph } from "../liveness/index.ts";
+import type { SearchTask } from "./helper.ts";
 import type { Event, SearchInstance } from "./instance.ts";
-import type { SearchTask } from "./parallel-expander.ts";
 
 /** A compiled model, with conversions between interpreter states and packed words. */
 export interface Engine<State> {
@@ -28,7 +28,7 @@ export interface ObservedLevel {
   /** The number of its states, and of all states up to and including them. */
   readonly size: number;
   readonly total: number;
-  /** Reads its packed states. Workers affect their order, and which state stands for an orbit. A chunk may be reused. */
+  /** Reads its packed states. A chunk may be reused. */
   chunks(): Iterable<Uint32Array>;
 }
 
@@ -45,7 +45,7 @@ export interface CompiledSearchOptions extends SearchOptions {
   readonly seed: number;
   readonly workers: number;
   readonly startWorker?: StartWorkerFor<SearchTask>;
-  /** The minimum number of states in a level for it to be expanded in parallel. */
+  /** For tests: workers take part in exactly the levels with at least this many states, however little work they are. */
   readonly spreadFrom?: number;
   /** The maximum size of one visited table, in pages. For tests. */
   readonly maxTablePages?: number;

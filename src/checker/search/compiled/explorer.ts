@@ -1,84 +1,72 @@
 /**
- * One worker's part of the in-memory search. It connects an instance of the search module to the shared frontier and
- * visited table, and expands chunks of the frontier.
+ * The main thread's part of the in-memory search. It connects an instance of the search module to the frontier, the
+ * visited table, the predecessor log and the recorded graph, and is the only writer of each. It takes the frontier in
+ * order, one slice at a time, and either expands a slice or merges a helper's result for it.
  */
-import { type Assembly, checking, expanding, maxPages, type SearchExports } from "../../engine/index.ts";
-import type { RecordedPiece } from "../liveness/index.ts";
-import type { ControlBlock } from "./control-block.ts";
-import { Frontier, type StateNumbers } from "./frontier.ts";
-import { type Counts, type Event, type Program, SearchInstance } from "./instance.ts";
-import { type LevelShare, ShareWriter } from "./share.ts";
-import { VisitedTable } from "./visited-table.ts";
-
-/** An assembly with its compiled WebAssembly modules, ready to instantiate. It can be sent to workers. */
-export interface Executable extends Program {
-  readonly table: WebAssembly.Module;
-  /** The maximum size of one table's memory, in pages. Below 4 GiB only in tests. */
-  readonly maxTablePages: number;
-  readonly maxChunks: number;
-}
-
-/** The memory that all workers share. */
-export interface SharedMemory {
-  readonly control: SharedArrayBuffer;
-  readonly frontier: readonly WebAssembly.Memory[];
-  readonly tables: readonly WebAssembly.Memory[];
-}
-
-export interface ExplorerCounts extends Counts {
-  /** The number of states that were expanded without losing a successor. */
-  readonly expanded: number;
-}
+import { type Assembly, candidateRecordBytes, maxPages, pageBytes, type SearchExports } from "../../engine/index.ts";
+import { Recording } from "../liveness/index.ts";
+import type { CompiledSearchOptions } from "./engine.ts";
+import { Frontier } from "./frontier.ts";
+import { firstProvisionalNumber } from "./helper.ts";
+import { type Event, type Program, SearchInstance } from "./instance.ts";
+import type { SliceResult } from "./mailbox.ts";
+import { MemoryBudget } from "./memory-budget.ts";
+import { Pace } from "./pace.ts";
+import { PredecessorLog } from "./predecessor-log.ts";
+import { createSharedTable, VisitedTable } from "./visited-table.ts";
 
 export class Explorer {
+  readonly program: Program;
   readonly instance: SearchInstance;
+  readonly budget: MemoryBudget;
   readonly frontier: Frontier;
   readonly table: VisitedTable;
-  /**
-   * Receives pieces of the predecessor log, and returns false if they cannot be stored. Undefined if no log is kept.
-   */
-  onLog: ((bytes: Uint8Array) => boolean) | undefined;
-  /**
-   * When the graph is recorded, receives pieces of it and the number of states so far. If undefined, the pieces are
-   * buffered for `takeShare`.
-   */
-  onSteps: ((piece: RecordedPiece, states: number) => void) | undefined;
-  readonly #share: ShareWriter;
-  readonly #control: ControlBlock;
+  readonly predecessors: PredecessorLog;
+  readonly recording: Recording | undefined;
+  readonly pace = new Pace();
+  /** The depth of the current level, and the range of its states' numbers in the frontier. */
+  level = 0;
+  levelStart = 0;
+  levelEnd = 0;
+  /** The number of states that were expanded without losing a successor. */
+  expanded = 0;
   readonly #assembly: Assembly;
+  readonly #options: CompiledSearchOptions;
   readonly #exports: SearchExports;
-  #target: 0 | 1 = 0;
-  #at = 0;
-  #end = 0;
-  #expanded = 0;
+  #isExhausted = false;
 
-  constructor(program: Executable, shared: SharedMemory, control: ControlBlock, stopAtViolation: boolean) {
-    const { assembly } = program;
-    const { addresses } = assembly;
-    this.#control = control;
-    this.#share = new ShareWriter(control);
+  constructor(assembly: Assembly, options: CompiledSearchOptions) {
+    const { addresses, recorded } = assembly;
+    const budget = new MemoryBudget(options.memoryBytes);
     this.#assembly = assembly;
-    this.table = new VisitedTable(
-      control,
-      program.table,
-      shared.tables,
-      program.maxTablePages,
-      assembly.recorded ? "numbered" : "plain",
-    );
-    this.frontier = new Frontier(control, shared.frontier, addresses.chunkBytes, program.maxChunks);
-    this.instance = new SearchInstance(program, {
-      stopAtViolation,
-      extraPages: reserveExactPages(assembly, control),
+    this.#options = options;
+    this.budget = budget;
+    this.program = { assembly, search: new WebAssembly.Module(assembly.search), seed: options.seed };
+    this.table = new VisitedTable(createSharedTable(assembly));
+    this.frontier = new Frontier(budget, 4 * assembly.wordCount, addresses.chunkBytes);
+    this.instance = new SearchInstance(this.program, {
+      stopAtViolation: !options.continueAfterViolation,
+      extraPages: reserveExactPages(assembly, budget),
       drain: () => this.#drain(),
-      pressure: () => this.#pressure(),
-      tables: this.table.imports(assembly.tables),
+      pressure: () => this.#makeRoom(),
+      tables: this.table.imports(assembly.tables, "write"),
     });
     this.#exports = this.instance.exports;
     this.instance.resetOutput();
+    this.#makeRoom();
+    this.predecessors = new PredecessorLog((bytes) => budget.reserve(bytes / pageBytes));
+    this.predecessors.startLevel(0);
+    if (recorded && addresses.recording)
+      this.recording = new Recording(
+        { ...recorded, ...addresses.recording },
+        (pages) => budget.reserve(pages),
+        (pages) => budget.release(pages),
+      );
   }
 
-  get counts(): ExplorerCounts {
-    return { ...this.instance.counts, expanded: this.#expanded };
+  /** The number of states found so far. */
+  get states(): number {
+    return Number(this.#exports.fresh.value);
   }
 
   /** Whether the instance has stopped because it ran out of memory or a capacity overflowed. */
@@ -86,8 +74,13 @@ export class Explorer {
     return this.instance.halted;
   }
 
-  get marks(): Uint8Array {
-    return this.instance.marks;
+  get hasLostStates(): boolean {
+    return this.#isExhausted || this.halted;
+  }
+
+  /** Whether the level has states left, and the instance has not halted. */
+  get canExplore(): boolean {
+    return this.frontier.start < this.levelEnd && !this.halted;
   }
 
   takeEvents(): readonly Event[] {
@@ -99,149 +92,125 @@ export class Explorer {
     return this.#assembly.exact ? this.instance.bytes.length - this.#assembly.addresses.stored : 0;
   }
 
-  /** Resets the position counters for a new level. New states go to queue `target`. */
-  startLevel(target: 0 | 1): void {
-    this.#target = target;
-    this.#exports.position.value = 0;
-    this.#exports.logged.value = 0;
-    if (this.#exports.room.value <= 0) this.#pressure();
-    this.#exports.fullTables.value = this.table.fullTables;
-  }
-
   /** Inserts an initial state. */
   offer(words: Uint32Array, ordinal: number): void {
     this.instance.place(words);
     this.#exports.offer(ordinal);
   }
 
-  /** When the graph is recorded: returns the number of a state, or 0 if it was not visited. */
-  numberOf(words: Uint32Array): number {
-    this.instance.place(words);
-    return this.#exports.find?.() ?? 0;
-  }
-
-  /** When the graph is recorded: whether evaluating an atom failed in some state. */
-  get atomFailed(): boolean {
-    return (this.#exports.failed?.value ?? 0) !== 0;
-  }
-
-  /** When the graph is recorded: the numbers that the next new states will get. */
-  get numbers(): StateNumbers {
-    const { nextNumber, numberStride } = this.#exports;
-    return { first: nextNumber?.value ?? 0, stride: numberStride?.value ?? 0 };
-  }
-
-  set numbers({ first, stride }: StateNumbers) {
-    const { nextNumber, numberStride } = this.#exports;
-    if (nextNumber && numberStride) [nextNumber.value, numberStride.value] = [first, stride];
-  }
-
-  /** Returns this worker's part of the graph for the level that has just finished. */
-  takeShare(): LevelShare {
-    return this.#share.take(this.numbers.first, this.atomFailed);
-  }
-
-  /**
-   * Claims the next chunk of `queue` and copies it into the input buffer for `explore`. Returns false if the queue is
-   * empty.
-   */
-  claim(queue: 0 | 1): boolean {
-    const chunk = this.frontier.claim(queue);
-    if (!chunk) return false;
-    const { input } = this.#assembly.addresses;
-    this.frontier.read(chunk, this.instance.bytes.subarray(input));
-    this.frontier.release(chunk);
-    if (this.#assembly.recorded && !this.onSteps)
-      this.#share.claim({ ...chunk, count: chunk.bytes / (4 * this.#assembly.wordCount) });
-    this.#at = input;
-    this.#end = input + chunk.bytes;
-    return true;
-  }
-
-  /**
-   * Checks up to `states` states of the claimed chunk, and also expands them if `expand` is set. Returns false when the
-   * chunk is finished or the instance has halted.
-   */
-  explore(expand: boolean, states = defaultStatesPerCall): boolean {
-    const { mode, run } = this.#exports;
-    if (this.#at >= this.#end || this.halted) return false;
-    mode.value = expand && !this.instance.foundViolation ? checking | expanding : checking;
-    const [from, stateBytes] = [this.#at, this.#assembly.wordCount * 4];
-    this.#at = run(from, Math.min(this.#end, from + states * stateBytes));
-    if (mode.value !== checking && !this.halted) this.#expanded += (this.#at - from) / stateBytes;
-    return this.#at < this.#end && !this.halted;
-  }
-
-  /** Checks, without expanding them, the rest of the claimed chunk and all unclaimed states of `queue`. */
-  checkRest(queue: 0 | 1): void {
-    this.#exports.halted.value = 0;
-    do {
-      while (this.explore(false)) {}
-    } while (this.claim(queue));
-    this.#publishSymmetryFlags();
+  /** Makes the states in the frontier the current level. */
+  startLevel(): void {
+    this.level += 1;
+    this.levelStart = this.frontier.start;
+    this.levelEnd = this.frontier.end;
+    this.predecessors.startLevel(this.levelEnd);
+    this.#exports.logged.value = 0;
   }
 
   /** Flushes the buffered output at the end of a level. */
   finishLevel(): void {
     this.#exports.flush();
     this.#drain();
-    this.#publishSymmetryFlags();
   }
 
-  #publishSymmetryFlags(): void {
-    if (this.#exports.gaveUp?.value) this.#control.set("approximate", 1);
-    if (this.#exports.orderShows?.value) this.#control.set("orderShows", 1);
+  /** Lets a halted instance check states. */
+  resume(): void {
+    this.#exports.halted.value = 0;
   }
 
-  #pressure(): void {
-    const { room, halted, fullTables } = this.#exports;
-    const taken = this.table.acquireQuota();
-    if (taken === 0) halted.value = 1;
-    room.value += taken;
+  /** Yields the words of the level's remaining states. */
+  *chunks(): Generator<Uint32Array> {
+    for (let first = this.frontier.start; first < this.levelEnd; first += this.maxSliceAt(first)) {
+      const { buffer, byteOffset, length } = this.frontier.view(first, this.maxSliceAt(first));
+      yield new Uint32Array(buffer, byteOffset, length / 4);
+    }
+  }
+
+  /** Returns the largest number of states in a slice that starts with state `first`. */
+  maxSliceAt(first: number): number {
+    return Math.min(this.levelEnd - first, this.frontier.restOfChunk(first));
+  }
+
+  /** Checks the next slice, of up to `maxStates` states, and also expands it if `expand` is set. */
+  explore(expand: boolean, maxStates = this.pace.statesPerSlice): void {
+    const { frontier, instance } = this;
+    const { environment } = this.#options.watch;
+    const states = frontier.view(frontier.start, Math.min(maxStates, this.maxSliceAt(frontier.start)));
+    const started = environment.now();
+    const count = instance.run(states, frontier.start - this.levelStart, expand && !instance.foundViolation);
+    this.pace.record(count, environment.now() - started);
+    if (expand && !instance.foundViolation && !this.halted) this.expanded += count;
+    frontier.remove(count);
+  }
+
+  /** Has the effect of expanding the next `count` states, given a helper's result for them. */
+  merge(count: number, { outputs, stepCounts, marks }: SliceResult): void {
+    const { instance, recording } = this;
+    const { addresses, recorded } = this.#assembly;
+    const total = outputs.reduce((sum, { log }) => sum + log.length, 0) / candidateRecordBytes;
+    // Provisional numbers count down, and cannot be told from final ones where the two meet.
+    if (recorded && this.states + total >= firstProvisionalNumber(recorded.shift)) {
+      this.explore(true, count);
+      return;
+    }
+    // This thread's own steps precede those of the slice.
+    if (recording) this.#drain();
+    const targets = new Int32Array(recording ? total : 0);
+    let merged = 0;
+    for (const { states, log, graph } of outputs) {
+      instance.bytes.set(states, addresses.input);
+      instance.bytes.set(log, addresses.candidates);
+      this.#exports.merge!(log.length / candidateRecordBytes);
+      if (!recorded || !graph) continue;
+      const records = new Int32Array(instance.bytes.buffer, addresses.candidates, log.length / 4);
+      for (let at = 0; at < records.length; at += candidateRecordBytes / 4) targets[merged++] = records[at]!;
+      resolveTargets(graph.steps, targets, recorded.shift);
+      recording?.take(graph, this.states);
+    }
+    instance.addStepCounts(stepCounts);
+    instance.addMarks(marks);
+    if (!this.halted) this.expanded += count;
+    this.frontier.remove(count);
+  }
+
+  #makeRoom(): void {
+    const { room, fullTables } = this.#exports;
+    if (room.value > 0) return;
+    const added = this.#isExhausted ? 0 : this.table.grow(this.budget, this.#options.maxTablePages);
+    if (added === 0) this.#exhaust();
+    room.value += added;
     fullTables.value = this.table.fullTables;
   }
 
   #drain(): void {
-    const { out, logTail, halted } = this.#exports;
-    const { output, log } = this.#assembly.addresses;
-    const count = (out.value - output) / (4 * this.#assembly.wordCount);
-    const { first: next, stride } = this.numbers;
-    const numbers = { first: next - count * stride, stride };
+    const { states, log, graph } = this.instance.output;
     // A state that is not in the log has no trace, so it must not enter the frontier.
-    const isLogged = !this.onLog || this.onLog(this.instance.bytes.subarray(log, logTail.value));
-    const states = this.instance.bytes.subarray(output, out.value);
-    if (!isLogged || (count > 0 && !this.frontier.push(this.#target, states, numbers))) {
-      halted.value = 1;
-      this.#control.set("exhausted", 1);
-    }
-    this.#record();
+    if (!this.predecessors.append(log) || !this.frontier.push(states)) this.#exhaust();
+    if (graph) this.recording?.take(graph, this.states);
     this.instance.resetOutput();
   }
 
-  #record(): void {
-    const { stepTail, startTail, atomTail, fresh } = this.#exports;
-    const addresses = this.#assembly.addresses.recording;
-    if (!addresses || !stepTail || !startTail || !atomTail) return;
-    const words = (from: number, to: number) => new Uint32Array(this.instance.bytes.buffer, from, (to - from) / 4);
-    const piece = {
-      steps: words(addresses.steps, stepTail.value),
-      starts: words(addresses.starts, startTail.value),
-      atoms: words(addresses.atoms, atomTail.value),
-    };
-    if (this.onSteps) this.onSteps(piece, Number(fresh.value));
-    else this.#share.add(piece);
+  #exhaust(): void {
+    this.#exports.halted.value = 1;
+    this.#isExhausted = true;
   }
 }
 
-/** The default number of states that one call of `explore` processes. */
-const defaultStatesPerCall = 256;
+/** Replaces the provisional numbers in a helper's steps. `targets` has each candidate's final number, already shifted. */
+function resolveTargets(steps: Uint32Array, targets: Int32Array, shift: number): void {
+  const [first, labelMask] = [firstProvisionalNumber(shift), (1 << shift) - 1];
+  for (let at = 0; at < steps.length; at++) {
+    const candidate = first - (steps[at]! >>> shift);
+    if (candidate < targets.length) steps[at] = targets[candidate]! | (steps[at]! & labelMask);
+  }
+}
 
 /**
  * Reserves pages for exact mode, which stores full states in the instance's memory. It takes half of the remaining
  * budget.
  */
-function reserveExactPages({ exact, addresses }: Assembly, control: ControlBlock): number {
+function reserveExactPages({ exact, addresses }: Assembly, budget: MemoryBudget): number {
   if (!exact) return 0;
-  const half = Math.min(maxPages - addresses.pages, Math.floor(control.get("pagesLeft") / 2));
-  return control.reserve(half) ? half : 0;
+  const half = Math.min(maxPages - addresses.pages, Math.floor(budget.pagesLeft / 2));
+  return budget.reserve(half) ? half : 0;
 }

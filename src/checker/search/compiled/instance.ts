@@ -13,6 +13,7 @@ import {
   type SearchExports,
 } from "../../engine/index.ts";
 import type { CutCounts } from "../generic/cut-counts.ts";
+import type { RecordedPiece } from "../liveness/index.ts";
 import { AbstractSteps } from "./abstract-steps.ts";
 
 /** An assembly with its compiled search module. It can be sent to workers. */
@@ -47,13 +48,21 @@ export interface Counts {
   readonly cutBy?: CutCounts;
 }
 
+/** What an instance has produced between two drains. */
+export interface Output {
+  /** The packed states that were not in the visited table. */
+  readonly states: Uint8Array;
+  readonly log: Uint8Array;
+  readonly graph: RecordedPiece | undefined;
+}
+
 interface InstanceOptions {
   readonly stopAtViolation: boolean;
   /** The number of pages by which the memory may grow. */
   readonly extraPages?: number;
   /** Called when the output buffer is full. */
   readonly drain: () => void;
-  /** Called when the insertion quota is used up. */
+  /** Called when the visited table must grow. */
   readonly pressure?: () => void;
   /** The imports of the visited tables, if the module has any. */
   readonly tables?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
@@ -118,6 +127,66 @@ export class SearchInstance {
   get marks(): Uint8Array {
     const { address, count } = this.#assembly.marks;
     return this.bytes.slice(address, address + count);
+  }
+
+  /** Returns the counts of steps as bytes, and resets them. */
+  takeStepCounts(): Uint8Array {
+    const { totals, byBound } = this.#stepCounters;
+    const counts = BigInt64Array.of(...totals.map(({ value }) => value), ...byBound);
+    for (const total of totals) total.value = 0n;
+    byBound.fill(0n);
+    return new Uint8Array(counts.buffer);
+  }
+
+  /** Adds the result of another instance's `takeStepCounts`. */
+  addStepCounts({ buffer, byteOffset, length }: Uint8Array): void {
+    const { totals, byBound } = this.#stepCounters;
+    const counts = new BigInt64Array(buffer, byteOffset, length / 8);
+    for (const [at, total] of totals.entries()) total.value += counts[at]!;
+    for (let at = 0; at < byBound.length; at++) byBound[at]! += counts[totals.length + at]!;
+  }
+
+  get #stepCounters(): { totals: readonly WebAssembly.Global<"i64">[]; byBound: BigInt64Array } {
+    const { transitions, cut, constrained } = this.exports;
+    const { address = 0, count = 0 } = this.#assembly.cutCounters ?? {};
+    return { totals: [transitions, cut, constrained], byBound: new BigInt64Array(this.bytes.buffer, address, count) };
+  }
+
+  addMarks(marks: Uint8Array): void {
+    const [bytes, { address }] = [this.bytes, this.#assembly.marks];
+    for (let at = 0; at < marks.length; at++) bytes[address + at]! |= marks[at]!;
+  }
+
+  /** Views of the buffers that `resetOutput` empties. */
+  get output(): Output {
+    const { out, logTail, stepTail, startTail, atomTail } = this.exports;
+    const { output, log, recording } = this.#assembly.addresses;
+    const { bytes } = this;
+    const words = (from: number, to: number) => new Uint32Array(bytes.buffer, from, (to - from) / 4);
+    return {
+      states: bytes.subarray(output, out.value),
+      log: bytes.subarray(log, logTail.value),
+      graph: recording && {
+        steps: words(recording.steps, stepTail!.value),
+        starts: words(recording.starts, startTail!.value),
+        atoms: words(recording.atoms, atomTail!.value),
+      },
+    };
+  }
+
+  /**
+   * Checks packed states, of which the first has `position` in its level, and with `expand` also expands them. Returns
+   * their number, or fewer if the instance halts.
+   */
+  run(states: Uint8Array, position: number, expand: boolean): number {
+    const {
+      addresses: { input },
+      wordCount,
+    } = this.#assembly;
+    this.bytes.set(states, input);
+    this.exports.position.value = position;
+    this.exports.mode.value = expand ? checking | expanding : checking;
+    return (this.exports.run(input, input + states.length) - input) / (4 * wordCount);
   }
 
   /** Copies a state to `tail`, where the exported functions expect it. */

@@ -1,153 +1,190 @@
 /**
- * Expands one level of the breadth-first search on a worker pool. Each worker claims chunks of the frontier until none
- * are left, and then reports. The main thread expands nothing, so it stays responsive and can stop all workers at once.
+ * Shares the levels of the in-memory search between the main thread and helpers (decision 0112). A level is dealt out
+ * in short slices. The main thread takes them in order: it expands its own, and merges the helpers' results. It also
+ * expands any slice whose result is declined or late. So states are found in the same order and from the same
+ * predecessors as without helpers, and timing decides only who does the work.
  */
-import type { Limit } from "../generic/outcome.ts";
+import { isOutOfMemoryError } from "../../../base/support/index.ts";
 import type { StartWorkerFor } from "../generic/worker.ts";
 import { WorkerPool } from "../generic/worker-pool.ts";
-import type { ControlBlock } from "./control-block.ts";
-import type { ExplorerCounts } from "./explorer.ts";
-import type { StateNumbers } from "./frontier.ts";
-import type { Event } from "./instance.ts";
-import type { Preparation } from "./prepare.ts";
-import type { LevelShare } from "./share.ts";
+import type { CompiledSearchOptions } from "./engine.ts";
+import type { Explorer } from "./explorer.ts";
+import type { SearchTask } from "./helper.ts";
+import { Mailbox, slotCount } from "./mailbox.ts";
+import type { TableReaders } from "./visited-table.ts";
 
-/** The data that a search worker starts with. It survives structured cloning. */
-export interface Assignment extends Preparation {
-  readonly stopAtViolation: boolean;
-  /**
-   * The worker's counters, one float64 per entry of `tallyNames` and then one per bound. Shared, so that progress can
-   * be shown during a level.
-   */
-  readonly tally: SharedArrayBuffer;
+/** Less work than this, in milliseconds, is done before a helper wakes up. */
+const minSharedWork = 0.3;
+/** A helper is started for each this many milliseconds of work that could be shared, which is about what a start costs. */
+const workPerHelper = 40;
+/** The duration of a slice, in milliseconds. Slices get shorter towards the end of a level. */
+const sliceWork = { min: 0.05, max: 1 } as const;
+/** The number of unfinished slices that a thread holds. The main thread holds more, so that it rarely has to wait. */
+const backlog = { helper: 3, main: 5 } as const;
+
+interface Options extends Pick<CompiledSearchOptions, "workers" | "spreadFrom"> {
+  readonly startWorker: StartWorkerFor<SearchTask>;
 }
 
-export interface SearchTask {
-  readonly kind: "search";
-  readonly assignment: Assignment;
+interface HelperHandle {
+  readonly pool: WorkerPool<number, void>;
+  readonly started: Promise<void>;
+  readonly mailbox: Mailbox;
+  /** The number of its slices that the main thread is done with. */
+  released: number;
 }
 
-/** Asks a worker to claim and expand chunks of `queue` until it is empty. */
-export interface ExpandRequest {
-  readonly queue: 0 | 1;
-  /** The numbers that this worker assigns to new states. */
-  readonly numbers: StateNumbers;
+interface DealtSlice {
+  readonly count: number;
+  /** Absent for the main thread's slices. */
+  readonly posted?: { readonly helper: HelperHandle; readonly number: number; isLate: boolean };
 }
 
-export interface Report {
-  readonly events: readonly Event[];
-  readonly halted: boolean;
-  readonly share: LevelShare;
-  /** Coverage marks that the worker has seen so far. */
-  readonly marks: Uint8Array;
-}
+export class ParallelExpander implements TableReaders {
+  readonly #explorer: Explorer;
+  readonly #options: Options;
+  readonly #helpers: HelperHandle[] = [];
+  /** The slices from the start of the frontier, the number of their states, and how many are the main thread's. */
+  readonly #slices: DealtSlice[] = [];
+  #dealtStates = 0;
+  #ownSlices = 0;
+  #sharedWork = 0;
+  /** The number of states whose result is likely to fit in a slot. */
+  #statesPerSlot = Number.POSITIVE_INFINITY;
+  #failure: unknown;
 
-const tallyNames = ["states", "transitions", "cut", "constrained", "expanded"] as const;
-
-export function writeTally(tally: Float64Array, counts: ExplorerCounts): void {
-  for (const [at, name] of tallyNames.entries()) tally[at] = counts[name];
-  if (counts.cutBy) tally.set(counts.cutBy, tallyNames.length);
-}
-
-function readTally(tally: Float64Array): ExplorerCounts {
-  const [states = 0, transitions = 0, cut = 0, constrained = 0, expanded = 0, ...cutBy] = tally;
-  return { states, transitions, cut, constrained, expanded, cutBy: cutBy.length > 0 ? cutBy : undefined };
-}
-
-export class ParallelExpander {
-  readonly #size: number;
-  readonly #start: StartWorkerFor<SearchTask>;
-  readonly #assignment: Omit<Assignment, "tally">;
-  readonly #control: ControlBlock;
-  /** Started on first use, because most searches never have a level that is large enough. */
-  #pool: WorkerPool<ExpandRequest, Report> | undefined;
-  readonly #tallies: Float64Array[] = [];
-  readonly #events: Event[] = [];
-  readonly #shares: LevelShare[] = [];
-  #marks = new Uint8Array();
-
-  constructor(
-    size: number,
-    start: StartWorkerFor<SearchTask>,
-    assignment: Omit<Assignment, "tally">,
-    control: ControlBlock,
-  ) {
-    this.#size = size;
-    this.#start = start;
-    this.#assignment = assignment;
-    this.#control = control;
+  constructor(explorer: Explorer, options: Options) {
+    this.#explorer = explorer;
+    this.#options = options;
+    explorer.table.readers = this;
   }
 
-  /** Whether any level has been expanded in parallel. */
-  get isUsed(): boolean {
-    return this.#pool !== undefined;
+  /** Like `Explorer.explore`. Once a call does not expand, no later one may. */
+  explore(expand: boolean): void {
+    if (this.#failure) throw this.#failure;
+    const explorer = this.#explorer;
+    if (this.#slices.length > 0 || this.#isWorthSharing)
+      this.#exploreShared(expand && !explorer.instance.foundViolation);
+    else explorer.explore(expand);
   }
 
-  /** The current counters of each worker. */
-  get counts(): readonly ExplorerCounts[] {
-    return this.#tallies.map(readTally);
+  /** Starts all helpers, and resolves when they take slices. */
+  startAll(): Promise<object> {
+    this.#startHelpers(Number.POSITIVE_INFINITY);
+    return Promise.all(this.#helpers.map(({ started }) => started));
   }
 
-  /** The union of the workers' coverage marks. */
-  get marks(): Uint8Array {
-    return this.#marks;
+  get threads(): number {
+    return this.#helpers.length + 1;
   }
 
-  takeEvents(): readonly Event[] {
-    return this.#events.splice(0);
+  settle(): void {
+    for (const slice of this.#slices) this.#awaitHelper(slice);
   }
 
-  takeShares(): readonly LevelShare[] {
-    return this.#shares.splice(0);
-  }
-
-  /**
-   * Expands the level in `queue`, numbering new states from `first`. `pause` is called repeatedly with a promise for
-   * the end of the level, and returns a limit to stop the search. Returns the limit that cut the level short, if any.
-   */
-  async expand(
-    queue: 0 | 1,
-    first: number,
-    pause: (done: Promise<unknown>) => Promise<Limit | undefined>,
-  ): Promise<Limit | undefined> {
-    this.#pool ??= this.#startPool();
-    let limit: Limit | undefined;
-    let isOutOfMemory = false;
-    this.#control.set("active", this.#size);
-    await this.#pool.broadcast({
-      request: (index) => ({ queue, numbers: { first: first + index, stride: this.#size } }),
-      onResponse: ({ events, halted, marks, share }) => {
-        this.#shares.push(share);
-        this.#marks = marks.map((mark, at) => mark | (this.#marks[at] ?? 0));
-        this.#events.push(...events);
-        isOutOfMemory ||= halted;
-      },
-      poll: async (done) => {
-        limit = (await pause(done)) ?? limit;
-        if (!limit) return "continue";
-        if (limit === "interrupted") return "terminate";
-        this.#control.set("stop", 1);
-        return "stopping";
-      },
-    });
-    this.#control.set("active", 1);
-    return limit ?? (isOutOfMemory ? "memory" : undefined);
+  wake(): void {
+    for (const { mailbox } of this.#helpers) mailbox.wake();
   }
 
   async terminate(): Promise<void> {
-    await this.#pool?.terminate();
+    await Promise.all(this.#helpers.map(({ pool }) => pool.terminate()));
   }
 
-  #startPool(): WorkerPool<ExpandRequest, Report> {
-    const start = () => {
-      const bounds = this.#assignment.program.assembly.cutCounters?.count ?? 0;
-      const tally = new SharedArrayBuffer((tallyNames.length + bounds) * 8);
-      this.#tallies.push(new Float64Array(tally));
-      return this.#start<ExpandRequest, Report>({ kind: "search", assignment: { ...this.#assignment, tally } });
-    };
-    return new WorkerPool(this.#size, start, (reason) => {
-      const states = Math.round(this.counts.reduce((sum, counts) => sum + counts.states, 0));
-      return `a worker exited unexpectedly after the pool had found ${states} states: ${reason}`;
-    });
+  get #isWorthSharing(): boolean {
+    const { levelStart, levelEnd, frontier, pace } = this.#explorer;
+    const { spreadFrom } = this.#options;
+    if (spreadFrom !== undefined) return levelEnd - levelStart >= spreadFrom;
+    return (levelEnd - frontier.start - 1) * pace.millisecondsPerState >= minSharedWork;
   }
+
+  #exploreShared(expand: boolean): void {
+    const explorer = this.#explorer;
+    const { frontier, pace } = explorer;
+    this.#deal(expand);
+    const slice = this.#slices.shift()!;
+    const { count, posted } = slice;
+    const end = frontier.start + count;
+    this.#awaitHelper(slice);
+    const mailbox = posted && !posted.isLate ? posted.helper.mailbox : undefined;
+    const result = posted && mailbox?.resultOf(posted.number);
+    if (posted && mailbox) this.#statesPerSlot = (count * mailbox.slotBytes) / (3 * mailbox.bytesOf(posted.number));
+    if (!result) explorer.explore(expand, count);
+    else if (expand) explorer.merge(count, result);
+    else frontier.remove(count);
+    if (posted) posted.helper.released += 1;
+    else this.#ownSlices -= 1;
+    // A halt leaves the rest of a slice to be checked.
+    const rest = end - frontier.start;
+    this.#dealtStates -= count - rest;
+    if (rest > 0) {
+      this.#slices.unshift({ count: rest });
+      this.#ownSlices += 1;
+    }
+    this.#sharedWork += result ? count * pace.millisecondsPerState : pace.lastMilliseconds;
+    this.#startHelpers(Math.floor(this.#sharedWork / workPerHelper));
+  }
+
+  /** Fills the threads' backlogs evenly. The main thread takes no slices while merging keeps a helper waiting. */
+  #deal(expand: boolean): void {
+    const { frontier, levelStart, levelEnd } = this.#explorer;
+    const isBehind = this.#helpers.some(({ mailbox, released }) => mailbox.get("posted") - released >= slotCount);
+    const dealTo = (helper?: HelperHandle): void => {
+      const first = frontier.start + this.#dealtStates;
+      if (first === levelEnd) return;
+      const count = this.#sliceSizeAt(first);
+      const number = helper?.mailbox.post({
+        states: frontier.view(first, count),
+        position: first - levelStart,
+        expand,
+      });
+      this.#slices.push({ count, posted: helper && { helper, number: number!, isLate: false } });
+      this.#dealtStates += count;
+      if (!helper) this.#ownSlices += 1;
+    };
+    for (let held = 0; held < backlog.main; held++) {
+      if (this.#ownSlices <= held && !isBehind) dealTo();
+      if (held < backlog.helper) for (const helper of this.#helpers) if (wantsSlice(helper, held)) dealTo(helper);
+    }
+  }
+
+  #sliceSizeAt(first: number): number {
+    const { levelEnd, pace } = this.#explorer;
+    const share = (levelEnd - first) / (backlog.main * this.threads);
+    const least = this.#options.spreadFrom === undefined ? sliceWork.min / pace.millisecondsPerState : 1;
+    const most = Math.min(sliceWork.max / pace.millisecondsPerState, pace.statesPerSlice, this.#statesPerSlot);
+    const count = Math.ceil(Math.min(Math.max(share, least), most));
+    // Copying to shared memory is several times faster from an aligned address, which an even state has.
+    return Math.min(count > 1 ? count - ((first + count) % 2) : 1, this.#explorer.maxSliceAt(first));
+  }
+
+  /** Waits for a helper's result, for a few times as long as the slice should take. Otherwise marks it as late. */
+  #awaitHelper({ count, posted }: DealtSlice): void {
+    if (!posted || posted.isLate) return;
+    const expected = count * this.#explorer.pace.millisecondsPerState;
+    const patience = this.#options.spreadFrom === undefined ? sliceWork.max + 3 * expected : 1000;
+    posted.isLate = !posted.helper.mailbox.awaitFinish(posted.number, patience);
+  }
+
+  #startHelpers(wanted: number): void {
+    const { program, table } = this.#explorer;
+    const { workers, startWorker } = this.#options;
+    for (let thread = this.threads; thread <= wanted && thread < workers; thread++) {
+      const mailbox = Mailbox.allocate(program.assembly);
+      const task = { kind: "search", assignment: { program, table: table.shared, mailbox, thread } } as const;
+      const pool = new WorkerPool<number, void>(1, () => startWorker(task));
+      // The search can do without a helper that has no memory. Any other exit is a bug.
+      const onExit = (error: unknown) => {
+        if (!isOutOfMemoryError(error)) this.#failure ??= error;
+      };
+      const started = pool.ask(0).catch(onExit);
+      pool.ask(Number.POSITIVE_INFINITY).catch(onExit);
+      this.#helpers.push({ pool, started, mailbox: new Mailbox(mailbox, program.assembly), released: 0 });
+    }
+  }
+}
+
+/** Whether a helper has a free slot, and at most `held` unfinished slices. */
+function wantsSlice({ mailbox, released }: HelperHandle, held: number): boolean {
+  const posted = mailbox.get("posted");
+  return posted - mailbox.get("finished") <= held && posted - released < slotCount && mailbox.get("isReady") !== 0;
 }

@@ -1,6 +1,6 @@
 /**
- * Breadth-first search over a compiled model, equivalent to `search/search.ts`. Small levels are expanded on the
- * current thread and large ones by a worker pool.
+ * Breadth-first search over a compiled model, equivalent to `search/search.ts`. Further workers make it faster,
+ * but change nothing else (see `parallel-expander.ts`).
  *
  * States are checked when they are expanded, not when they are discovered. This finds the same violations one level
  * later, so the extra level is left out of the statistics. The interpreter must confirm every event; if it does not,
@@ -14,26 +14,20 @@ import { Findings } from "../generic/findings.ts";
 import type { Limit, SearchStatistics } from "../generic/outcome.ts";
 import { pauseSearch } from "../generic/search.ts";
 import type { Edge, Searchable } from "../generic/searchable.ts";
+import type { BuiltGraph } from "../liveness/index.ts";
 import { confirmEvents, type LevelEvent, namesOfProblems } from "./confirm-events.ts";
-import { ControlBlock } from "./control-block.ts";
 import {
   type CompiledOutcome,
   type CompiledSearchOptions,
-  defaultParallelThreshold,
   type Engine,
   type Resources,
   withSymmetryReduction,
 } from "./engine.ts";
-import { Explorer, type ExplorerCounts } from "./explorer.ts";
+import { Explorer } from "./explorer.ts";
 import { checkInitialStates } from "./initial-states.ts";
 import type { Event } from "./instance.ts";
 import { ParallelExpander } from "./parallel-expander.ts";
 import { PredecessorLog } from "./predecessor-log.ts";
-import { prepare } from "./prepare.ts";
-import { RecordedGraph } from "./recorded-graph.ts";
-
-const sliceMilliseconds = 20;
-const maxStatesPerSlice = 1024;
 
 export async function searchCompiled<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
@@ -44,28 +38,13 @@ export async function searchCompiled<State, Step extends Edge<State>, Label, Fai
   if (engine.assembly.addresses.pages * pageBytes > options.memoryBytes)
     return emptyOutcome(machine, options, "memory");
   const watch = options.watch.child();
-  const attempt = async (searchOptions: CompiledSearchOptions) => {
-    try {
-      const search = watch.cancellable(() => new CompiledSearch(machine, engine, { ...searchOptions, watch }));
-      const result = await search.run();
-      return result === "again" ? { kind: result, depth: search.depth, found: search.detectedProblems } : result;
-    } catch (error) {
-      if (error instanceof Cancelled) return emptyOutcome(machine, options, error.limit);
-      if (isOutOfMemoryError(error)) return emptyOutcome(machine, options, "memory", true);
-      throw error;
-    }
-  };
-  const first = await attempt(options);
-  if (first.kind !== "again") return first;
-  // Workers discover states in a nondeterministic order. Repeat the search with one worker to get a deterministic
-  // trace, but only as deep as the violation.
-  const enough = options.continueAfterViolation ? Number.POSITIVE_INFINITY : first.depth + 2;
-  const maxDepth = Math.min(options.maxDepth ?? Number.POSITIVE_INFINITY, enough);
-  const observeLevel = options.continueAfterViolation ? options.observeLevel : undefined;
-  const second = await attempt({ ...options, workers: 1, maxDepth, observeLevel });
-  assert(second.kind !== "again", "a single-worker search never has to be repeated");
-  if (second.kind === "crowded" || second.outcome.kind !== "inconclusive") return second;
-  return { ...second, outcome: { ...second.outcome, found: first.found } };
+  try {
+    return await watch.cancellable(() => new CompiledSearch(machine, engine, { ...options, watch })).run();
+  } catch (error) {
+    if (error instanceof Cancelled) return emptyOutcome(machine, options, error.limit);
+    if (isOutOfMemoryError(error)) return emptyOutcome(machine, options, "memory", true);
+    throw error;
+  }
 }
 
 /** Returns the inconclusive outcome of a search that hit a limit before it started. */
@@ -92,11 +71,8 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   readonly #engine: Engine<State>;
   readonly #options: CompiledSearchOptions;
   readonly #findings: Findings<State, Step, Label, Failure>;
-  readonly #control: ControlBlock;
   readonly #explorer: Explorer;
-  readonly #predecessors: PredecessorLog;
   readonly #parallel: ParallelExpander | undefined;
-  readonly #recorded: RecordedGraph<State>;
   #initial: readonly State[] = [];
   /** The events to confirm, each with its level. */
   readonly #events: LevelEvent[] = [];
@@ -108,61 +84,36 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   #excluded = 0;
   #initialCutBy: CutCounts;
   #crowded: number | undefined;
-  /** The number of states to expand between two clock checks. Adapts to the model's speed. */
-  #statesPerSlice = 16;
   /** The number of states found before the current level was expanded. */
   #statesBeforeLevel = 0;
-  /** Whether the explorer's pending events belong to the current level. */
-  #isExpandingHere = false;
 
   constructor(machine: Searchable<State, Step, Label, Failure>, engine: Engine<State>, options: CompiledSearchOptions) {
     this.#engine = engine;
     this.#options = options;
-    const { program, shared } = prepare(engine.assembly, options);
-    this.#control = new ControlBlock(shared.control);
-    const stopAtViolation = !options.continueAfterViolation;
-    this.#explorer = new Explorer(program, shared, this.#control, stopAtViolation);
+    this.#explorer = new Explorer(engine.assembly, options);
     this.#machine = withSymmetryReduction(machine, engine, this.#explorer.instance);
     this.#findings = new Findings(this.#machine, options.only);
-    if (!this.#explorer.table.start()) this.#control.set("exhausted", 1);
-    this.#predecessors = new PredecessorLog((bytes) => this.#control.reserveBytes(bytes));
-    this.#explorer.onLog = (bytes) => this.#predecessors.append(bytes);
     const { workers, startWorker } = options;
-    this.#recorded = new RecordedGraph(engine, this.#explorer, this.#control);
-    if (workers > 1 && startWorker && !engine.assembly.exact) {
-      this.#parallel = new ParallelExpander(workers, startWorker, { program, shared, stopAtViolation }, this.#control);
-    }
+    if (workers > 1 && startWorker && !engine.assembly.exact)
+      this.#parallel = new ParallelExpander(this.#explorer, { ...options, startWorker });
   }
 
-  get depth(): number {
-    return this.#depth;
-  }
-
-  /**
-   * Runs the search. Returns "again" if a problem was found after a parallel level, in which case a single worker must
-   * repeat the search.
-   */
-  async run(): Promise<CompiledOutcome<State, Step, Label, Failure> | "again"> {
+  async run(): Promise<CompiledOutcome<State, Step, Label, Failure>> {
     try {
       return await this.#options.watch.runInSlices(this.#run());
     } catch (error) {
       if (error instanceof Cancelled) return this.#stoppedOutcome(error.limit);
       if (!isOutOfMemoryError(error)) throw error;
-      this.#control.set("refused", 1);
+      this.#explorer.budget.isRefused = true;
       return this.#cancelledOutcome("memory");
     } finally {
       await this.#parallel?.terminate();
     }
   }
 
-  /** Describes the problems detected so far. Their traces may not be available. */
-  get detectedProblems(): readonly string[] {
-    return namesOfProblems(this.#machine, this.#events);
-  }
-
   /** After a cancellation, the problems found so far get a moment for their traces. */
-  #stoppedOutcome(limit: Limit): CompiledOutcome<State, Step, Label, Failure> | "again" {
-    if (this.#isExpandingHere) this.#recordEvents(this.#explorer.takeEvents());
+  #stoppedOutcome(limit: Limit): CompiledOutcome<State, Step, Label, Failure> {
+    this.#recordEvents();
     const untraced = this.#cancelledOutcome(limit);
     if (!this.#hasProblems) return untraced;
     const traced = this.#options.watch.runBriefly(() => this.#finish(limit, this.#statisticsSoFar(0)));
@@ -174,25 +125,26 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
    * trusted.
    */
   #cancelledOutcome(limit: Limit): CompiledOutcome<State, Step, Label, Failure> {
-    const { detectedProblems } = this;
+    const detectedProblems = namesOfProblems(this.#machine, this.#events);
     const statistics = this.#statisticsSoFar(0);
     const properties = this.#findings.verdicts(false);
     const found = detectedProblems.length > 0 ? { found: detectedProblems } : {};
     const outcome = { kind: "inconclusive", limit, statistics, properties, ...found } as const;
     const evidence = { isComplete: false, witnesses: this.#witnesses };
-    return { kind: "done", outcome, resources: this.#resources(), marks: this.#marks, evidence };
+    return { kind: "done", outcome, resources: this.#resources(), marks: this.#explorer.instance.marks, evidence };
   }
 
-  *#run(): SlicedWork<CompiledOutcome<State, Step, Label, Failure> | "again"> {
+  *#run(): SlicedWork<CompiledOutcome<State, Step, Label, Failure>> {
     const { continueAfterViolation, maxStates, maxDepth, observeLevel } = this.#options;
     let size = this.#start();
-    if (this.#hasLostStates) return this.#finish("memory", this.#statisticsSoFar(size));
-    for (let queue: 0 | 1 = 0; size > 0; queue = queue === 0 ? 1 : 0) {
+    if (this.#explorer.hasLostStates) return this.#finish("memory", this.#statisticsSoFar(size));
+    const chunks = () => this.#explorer.chunks();
+    while (size > 0) {
       if (this.#crowded !== undefined) return { kind: "crowded", crowded: this.#crowded };
       this.#depth += 1;
       const before = this.#statisticsSoFar(size);
       this.#statesBeforeLevel = before.states;
-      const chunks = () => this.#explorer.frontier.peek(queue);
+      this.#explorer.startLevel();
       const isStopped = observeLevel?.({ depth: this.#depth, size, total: before.states, chunks }) === "stop";
       const limit: Limit | undefined =
         isStopped || (maxStates !== undefined && before.states >= maxStates)
@@ -201,23 +153,20 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
             ? "depth"
             : undefined;
       if (limit || (this.#hasProblems && !continueAfterViolation)) {
-        this.#check(queue, this.#depth);
+        this.#checkLevel();
         return this.#finish(limit, before);
       }
-      const reached = yield* this.#expandLevel(queue, size);
+      const reached = yield* this.#expandLevel(size);
       if (this.#hasTooManyTransitions) return this.#cancelledOutcome("memory");
       if (this.#crowded !== undefined) return { kind: "crowded", crowded: this.#crowded };
-      if (this.#parallel?.isUsed && this.#hasProblems) return "again";
       const found = this.#events.some(({ event, level }) => level === this.#depth && !event.expanding);
       if (found && !continueAfterViolation) return this.#finish(undefined, before);
-      const states = this.#states;
+      const states = this.#explorer.states;
       if (reached) {
-        if (reached !== "interrupted") this.#checkRest(queue);
+        if (reached !== "interrupted") this.#checkRest();
         const waiting = states - before.states;
         return this.#finish(reached, { ...this.#statisticsSoFar(waiting), depth: this.#depth + (waiting > 0 ? 1 : 0) });
       }
-      this.#recorded.finishLevel(this.#parallel?.takeShares() ?? []);
-      this.#explorer.frontier.clear(queue);
       size = states - before.states;
     }
     return this.#finish(undefined, this.#statisticsSoFar(0));
@@ -225,8 +174,6 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
 
   /** Inserts the initial states, which the interpreter computes and checks. Returns the size of the first level. */
   #start(): number {
-    this.#predecessors.startLevel(0);
-    this.#explorer.startLevel(0);
     const offer = (words: Uint32Array, ordinal: number) => this.#explorer.offer(words, ordinal);
     const initial = checkInitialStates(this.#machine, this.#engine, this.#findings, this.#options, offer);
     this.#initial = initial.states;
@@ -235,183 +182,137 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     this.#initialCutBy = initial.cutBy;
     this.#crowded = initial.overflow?.crowded;
     this.#explorer.finishLevel();
-    return this.#crowded === undefined ? this.#states : 1;
+    return this.#crowded === undefined ? this.#explorer.states : 1;
   }
 
-  *#expandLevel(queue: 0 | 1, size: number): SlicedWork<Limit | undefined> {
-    const { spreadFrom = defaultParallelThreshold } = this.#options;
-    const target = queue === 0 ? 1 : 0;
-    const parallel = this.#parallel;
-    if (parallel && size >= spreadFrom) {
-      // The predecessor log is not kept once a level runs in parallel.
-      this.#explorer.onLog = undefined;
-      const meanwhile = async (idle: Promise<unknown>) => {
-        this.#recorded.mergePendingLevel();
-        await this.#options.watch.untilPause(idle);
-        return this.#pause();
-      };
-      const limit = yield () => parallel.expand(queue, this.#recorded.beginParallelLevel(), meanwhile);
-      this.#recordEvents(parallel.takeEvents());
-      return limit as Limit | undefined;
+  *#expandLevel(size: number): SlicedWork<Limit | undefined> {
+    const [explorer, parallel] = [this.#explorer, this.#parallel];
+    const { spreadFrom = Number.POSITIVE_INFINITY, watch } = this.#options;
+    if (parallel && size >= spreadFrom) yield () => watch.wait(parallel.startAll());
+    let limit: Limit | undefined;
+    while (!limit && explorer.canExplore) {
+      (parallel ?? explorer).explore(true);
+      if (explorer.halted || this.#hasTooManyTransitions) limit = "memory";
+      else if (watch.isPauseDue) limit = (yield () => this.#pause()) as Limit | undefined;
     }
-    this.#predecessors.startLevel(this.#states);
-    this.#explorer.startLevel(target);
-    this.#isExpandingHere = true;
-    const limit = yield* this.#expandHere(queue);
-    this.#isExpandingHere = false;
-    this.#explorer.finishLevel();
-    this.#recordEvents(this.#explorer.takeEvents());
-    return limit ?? (this.#hasLostStates ? "memory" : undefined);
-  }
-
-  *#expandHere(queue: 0 | 1): SlicedWork<Limit | undefined> {
-    const { environment } = this.#options.watch;
-    while (this.#explorer.claim(queue)) {
-      for (;;) {
-        const started = environment.now();
-        if (!this.#explorer.explore(true, this.#statesPerSlice)) break;
-        // Expanding a state can take a microsecond or a minute. Adapt the slice size to stay responsive in both cases.
-        const elapsed = environment.now() - started;
-        if (elapsed > sliceMilliseconds) this.#statesPerSlice = Math.max(1, this.#statesPerSlice >> 2);
-        else if (elapsed < sliceMilliseconds / 4)
-          this.#statesPerSlice = Math.min(maxStatesPerSlice, this.#statesPerSlice << 1);
-        const limit = yield* this.#pauseWhenDue();
-        if (limit) return limit;
-      }
-      if (this.#explorer.halted) return "memory";
-      const limit = yield* this.#pauseWhenDue();
-      if (limit) return limit;
-    }
-    return undefined;
-  }
-
-  *#pauseWhenDue(): SlicedWork<Limit | undefined> {
-    if (this.#hasTooManyTransitions) return "memory";
-    if (!this.#options.watch.isPauseDue) return undefined;
-    return (yield () => this.#pause()) as Limit | undefined;
+    explorer.finishLevel();
+    this.#recordEvents();
+    return limit ?? (this.#explorer.hasLostStates ? "memory" : undefined);
   }
 
   #pause(): Promise<Limit | undefined> {
-    return pauseSearch(this.#options, this.#statisticsSoFar(this.#states - this.#statesBeforeLevel));
+    return pauseSearch(this.#options, this.#statisticsSoFar(this.#explorer.states - this.#statesBeforeLevel));
   }
 
-  #recordEvents(events: readonly Event[]): void {
-    for (const event of events) {
+  #recordEvents(): void {
+    for (const event of this.#explorer.takeEvents()) {
       if (event.notice === "crowded") this.#crowded ??= event.id;
       else if (event.notice === "reached") {
         this.#findings.reach(event.id);
         this.#witnesses.push(event);
       } else if (event.notice !== "deadlock" || this.#options.deadlock !== false) {
-        this.#events.push({ event, level: this.#depth });
+        this.#events.push({ event, level: this.#explorer.level });
       }
     }
   }
 
-  get #hasLostStates(): boolean {
-    return this.#explorer.halted || this.#control.get("exhausted") !== 0;
-  }
-
   get #hasTooManyTransitions(): boolean {
     const { maxTransitions } = this.#options;
-    return maxTransitions !== undefined && this.#sum("transitions") > maxTransitions;
+    return maxTransitions !== undefined && this.#explorer.instance.counts.transitions > maxTransitions;
   }
 
   get #hasProblems(): boolean {
     return this.#findings.any || this.#events.length > 0;
   }
 
-  /** Checks the states of a level that will not be expanded. */
-  #check(queue: 0 | 1, level: number): void {
-    this.#explorer.startLevel(queue);
-    this.#explorer.checkRest(queue);
-    this.#recordEventsAt(level);
+  /** Checks the remaining states of the explorer's level, without expanding them. */
+  #checkLevel(): void {
+    this.#explorer.resume();
+    while (this.#explorer.canExplore) (this.#parallel ?? this.#explorer).explore(false);
+    this.#recordEvents();
   }
 
   /** After a limit is reached, checks the rest of the current level and the states found so far in the next. */
-  #checkRest(queue: 0 | 1): void {
-    this.#explorer.checkRest(queue);
-    this.#recordEventsAt(this.#depth);
-    this.#check(queue === 0 ? 1 : 0, this.#depth + 1);
+  #checkRest(): void {
+    this.#checkLevel();
+    if (this.#crowded !== undefined) return;
+    this.#explorer.startLevel();
+    this.#checkLevel();
   }
 
-  #recordEventsAt(level: number): void {
-    const depth = this.#depth;
-    this.#depth = level;
-    this.#recordEvents(this.#explorer.takeEvents());
-    this.#depth = depth;
-  }
-
-  #finish(
-    limit: Limit | undefined,
-    statisticsSoFar: SearchStatistics,
-  ): CompiledOutcome<State, Step, Label, Failure> | "again" {
+  #finish(limit: Limit | undefined, statisticsSoFar: SearchStatistics): CompiledOutcome<State, Step, Label, Failure> {
     const { continueAfterViolation = false } = this.#options;
+    // The interpreter computes representatives with the same instance, which must not affect its flags.
+    const resources = this.#resources();
     if (this.#crowded !== undefined) return { kind: "crowded", crowded: this.#crowded };
-    if (this.#parallel?.isUsed && this.#hasProblems) return "again";
     confirmEvents(
       this.#machine,
       this.#engine,
       this.#findings,
-      this.#predecessors,
+      this.#explorer.predecessors,
       this.#events,
       this.#options.deadlock !== false,
     );
     const isComplete = limit === undefined && (continueAfterViolation || !this.#findings.any);
-    assert(!isComplete || !this.#hasLostStates, "a complete search has stored every state");
-    if (isComplete) this.#findings.finish(statisticsSoFar, this.#sum("expanded"));
+    assert(!isComplete || !this.#explorer.hasLostStates, "a complete search has stored every state");
+    if (isComplete) this.#findings.finish(statisticsSoFar, this.#explorer.expanded);
     const statistics = { ...statisticsSoFar, seconds: this.#options.watch.seconds };
     const ended =
       this.#findings.any && !continueAfterViolation && (limit === "states" || limit === "depth") ? undefined : limit;
-    const outcome = this.#findings.outcome(this.#predecessors, statistics, ended, continueAfterViolation);
-    const graph = isComplete ? this.#recorded.finish(this.#initial) : undefined;
+    const outcome = this.#findings.outcome(this.#explorer.predecessors, statistics, ended, continueAfterViolation);
+    const graph = isComplete ? this.#recordedGraph() : undefined;
     assert(!graph || graph.graph.size === statistics.states, "the recorded graph has every state");
     const { table } = this.#explorer;
     const wasVisited = isComplete ? table.has.bind(table) : undefined;
     const evidence = { isComplete, witnesses: this.#witnesses, wasVisited };
-    const resources = this.#resources();
-    return { kind: "done", outcome, resources, marks: this.#marks, evidence, ...(graph ? { graph } : {}) };
+    return {
+      kind: "done",
+      outcome,
+      resources,
+      marks: this.#explorer.instance.marks,
+      evidence,
+      ...(graph ? { graph } : {}),
+    };
+  }
+
+  /** Returns undefined if the graph was not recorded, is incomplete, or an atom failed to evaluate in some state. */
+  #recordedGraph(): BuiltGraph<State> | undefined {
+    const [{ recording, instance }, engine] = [this.#explorer, this.#engine];
+    if (!recording || instance.exports.failed?.value) return undefined;
+    const numberOf = (state: State): number | undefined => {
+      const words = engine.encode(state);
+      if ("crowded" in words) return undefined;
+      instance.place(words);
+      return instance.exports.find?.() || undefined;
+    };
+    const graph = recording.finish([...new Set(this.#initial.flatMap((state) => numberOf(state) ?? []))]);
+    return graph && { graph, numberOf, failed: false };
   }
 
   #resources(): Resources {
-    const states = this.#states;
-    const bytes = this.#explorer.table.bytes + this.#predecessors.bytes + this.#explorer.exactStateBytes;
+    const { gaveUp, orderShows } = this.#explorer.instance.exports;
+    const states = this.#explorer.states;
+    const bytes = this.#explorer.table.bytes + this.#explorer.predecessors.bytes + this.#explorer.exactStateBytes;
     const pairs = states * (states - 1);
     return {
       bytesPerState: states === 0 ? 0 : bytes / states,
       collision: this.#engine.assembly.exact ? 0 : -Math.expm1(-pairs / 2 ** 65),
-      isAllocationRefused: this.#control.get("refused") !== 0,
-      approximate: this.#control.get("approximate") !== 0,
-      orderShows: this.#control.get("orderShows") !== 0,
+      isAllocationRefused: this.#explorer.budget.isRefused,
+      approximate: Boolean(gaveUp?.value),
+      orderShows: Boolean(orderShows?.value),
     };
-  }
-
-  get #marks(): Uint8Array {
-    const others = this.#parallel?.marks ?? new Uint8Array();
-    return this.#explorer.marks.map((mark, at) => mark | (others[at] ?? 0));
-  }
-
-  get #counts(): readonly ExplorerCounts[] {
-    return [this.#explorer.counts, ...(this.#parallel?.counts ?? [])];
-  }
-
-  get #states(): number {
-    return this.#sum("states");
-  }
-
-  #sum(name: Exclude<keyof ExplorerCounts, "cutBy">): number {
-    return this.#counts.reduce((sum, counts) => sum + counts[name], 0);
   }
 
   /** `waiting` is the number of states that have been discovered but not expanded. */
   #statisticsSoFar(waiting: number): SearchStatistics {
-    const constrained = this.#sum("constrained") + this.#constrained;
+    const { states, transitions, cut, constrained, cutBy } = this.#explorer.instance.counts;
     return {
-      states: this.#states,
-      transitions: this.#sum("transitions") + this.#excluded,
+      states,
+      transitions: transitions + this.#excluded,
       depth: this.#depth,
-      cut: this.#sum("cut"),
-      constrained,
-      cutBy: this.#counts.reduce((sum, { cutBy }) => addCutCounts(sum, cutBy), this.#initialCutBy),
+      cut,
+      constrained: constrained + this.#constrained,
+      cutBy: addCutCounts(this.#initialCutBy, cutBy),
       queue: waiting,
       seconds: this.#options.watch.seconds,
     };

@@ -1,10 +1,10 @@
 /**
- * One worker's handle on the shared table of visited states. It instantiates the table module over the shared memories
- * and coordinates growth, during which all workers must pause. When one memory is full, new states go to the next.
+ * One thread's handle on the shared table of visited states. It instantiates the table module over the shared memories.
+ * Only the main thread inserts states and decides to grow. When one memory is full, new states go to the next.
  */
 
-import { assert } from "../../../base/support/index.ts";
 import {
+  type Assembly,
   type EntryKind,
   maxPages,
   pageBytes,
@@ -14,144 +14,140 @@ import {
   tablePages,
   wholeLines,
 } from "../../engine/index.ts";
-import type { ControlBlock } from "./control-block.ts";
+import type { MemoryBudget } from "./memory-budget.ts";
+import { RehashPlan } from "./rehash-plan.ts";
 
 /** The maximum load factor: entries per home slot. */
 const maxLoadFactor = 0.75;
 const minCapacity = 1 << 15;
-/** The number of insertions that a worker reserves at a time. */
-const insertionQuota = 4096;
+
+/** What the handles on one table share. It can be sent to workers. */
+export interface SharedTable {
+  readonly module: WebAssembly.Module;
+  readonly kind: EntryKind;
+  readonly memories: readonly WebAssembly.Memory[];
+  readonly plan: SharedArrayBuffer;
+}
+
+/** The other threads that read a table. */
+export interface TableReaders {
+  /** Their number, plus one for the main thread. */
+  readonly threads: number;
+  /** Called before entries move. No lookup that ends after this call may be used, unless it starts after the growth. */
+  settle(): void;
+  /** Asks them to call `helpToGrow`. */
+  wake(): void;
+}
+
+/**
+ * Reserves shared memories that can each grow to 4 GiB. Only pages that are written use physical memory. If address
+ * space is limited, falls back to one memory.
+ */
+export function createSharedTable({ table, tables, recorded }: Assembly): SharedTable {
+  const reserve = (length: number): readonly WebAssembly.Memory[] => {
+    try {
+      return Array.from({ length }, () => new WebAssembly.Memory({ initial: 1, maximum: maxPages, shared: true }));
+    } catch (error) {
+      if (length === 1) throw error;
+      return reserve(1);
+    }
+  };
+  const kind = recorded ? "numbered" : "plain";
+  return { module: new WebAssembly.Module(table), kind, memories: reserve(tables), plan: RehashPlan.allocate() };
+}
 
 export class VisitedTable {
-  readonly #control: ControlBlock;
-  readonly #memories: readonly WebAssembly.Memory[];
+  readonly shared: SharedTable;
+  readers: TableReaders | undefined;
   readonly #instances: readonly TableExports[];
-  readonly #maxPages: number;
-  readonly #kind: EntryKind;
+  readonly #plan: RehashPlan;
 
-  constructor(
-    control: ControlBlock,
-    module: WebAssembly.Module,
-    memories: readonly WebAssembly.Memory[],
-    maxTablePages = maxPages,
-    kind: EntryKind = "plain",
-  ) {
-    this.#kind = kind;
-    this.#control = control;
-    this.#memories = memories;
-    this.#instances = memories.map(
-      (memory) => new WebAssembly.Instance(module, { table: { memory } }).exports as unknown as TableExports,
+  constructor(shared: SharedTable) {
+    this.shared = shared;
+    this.#instances = shared.memories.map(
+      (memory) => new WebAssembly.Instance(shared.module, { table: { memory } }).exports as unknown as TableExports,
     );
-    this.#maxPages = maxTablePages;
+    this.#plan = new RehashPlan(shared.plan);
   }
 
   /**
    * Returns the search module's imports `table0`, `table1`, … If it expects more tables than there are memories, the
    * last one is repeated.
    */
-  imports(count: number): Readonly<Record<string, Readonly<Record<string, unknown>>>> {
-    const names = Array.from({ length: count }, (_none, at) => `table${at}`);
-    return Object.fromEntries(
-      names.map((name, at) => [name, { ...this.#instances[Math.min(at, this.#instances.length - 1)] }]),
-    );
+  imports(count: number, access: "read" | "write"): Readonly<Record<string, Readonly<Record<string, unknown>>>> {
+    const entries = Array.from({ length: count }, (_none, at) => {
+      const table = this.#instances[Math.min(at, this.#instances.length - 1)]!;
+      return [
+        `table${at}`,
+        { ...table, ...(access === "read" && { insert: table.peekInsert, number: table.peekNumber }) },
+      ];
+    });
+    return Object.fromEntries(entries);
   }
 
   has(fingerprint: bigint): boolean {
-    if (this.#kind === "numbered") return this.#instances[0]!.number(fingerprint, 0) !== 0;
+    if (this.shared.kind === "numbered") return this.#instances[0]!.number(fingerprint, 0) !== 0;
     return this.#instances.some((table, at) => at <= this.fullTables && table.contains(fingerprint) !== 0);
   }
 
+  /** The number of tables that cannot grow any more, which is also the index of the current table. */
   get fullTables(): number {
-    return this.#control.get("fullTables");
+    return Math.max(
+      0,
+      this.#instances.findLastIndex((table) => table.capacity() > 0),
+    );
   }
 
   /** The total size of all home slots, in bytes. */
   get bytes(): number {
-    return this.#instances.reduce((sum, instance) => sum + tableBytes(instance.capacity(), this.#kind), 0);
+    return this.#instances.reduce((sum, instance) => sum + tableBytes(instance.capacity(), this.shared.kind), 0);
   }
 
-  /** Allocates the initial table. Returns false if the memory budget is too small. */
-  start(): boolean {
-    return this.#grow();
+  /** For a reader: catches up with the table's growth. */
+  refresh(): void {
+    for (const [at, table] of this.#instances.entries()) {
+      const before = table.capacity();
+      table.refresh();
+      // A thread may check addresses against the size that it last saw. Growing by nothing updates that size.
+      if (table.capacity() !== before) this.shared.memories[at]!.grow(0);
+    }
   }
 
-  /** Registers this worker as one that must pause before the table can grow. */
-  enter(): void {
-    this.#control.locked(() => this.#control.add("active", 1));
-  }
-
-  leave(): void {
-    this.#control.locked(() => {
-      const active = this.#control.add("active", -1) - 1;
-      if (active > 0 && this.#control.get("paused") === active) this.#growForAll();
+  /** Takes part in the growth that is under way, if any. Each thread has its own number, and the main thread's is 0. */
+  helpToGrow(thread: number): void {
+    this.#plan.work(thread, () => {
+      this.refresh();
+      return { table: this.#instances[this.fullTables]!, memory: this.shared.memories[this.fullTables]! };
     });
   }
 
   /**
-   * Reserves insertions for the caller and returns how many. If none are left, blocks until the table has grown.
-   * Returns 0 if memory is exhausted.
+   * Allocates or grows the current table, up to `maxTablePages`, or moves on to the next memory. Returns the number of
+   * additional states that fit, which is 0 if memory is exhausted.
    */
-  acquireQuota(): number {
-    for (;;) {
-      const before = this.#control.get("generation");
-      const taken = this.#control.locked(() => {
-        const room = this.#control.get("room");
-        if (room > 0) {
-          const part = Math.min(insertionQuota, room);
-          this.#control.set("room", room - part);
-          return part;
-        }
-        if (this.#control.get("exhausted") !== 0) return 0;
-        if (this.#control.add("paused", 1) + 1 === this.#control.get("active")) this.#growForAll();
-        return undefined;
-      });
-      if (taken !== undefined) return taken;
-      this.#control.awaitGeneration(before);
-    }
-  }
-
-  #growForAll(): void {
-    if (!this.#grow()) this.#control.set("exhausted", 1);
-    this.#control.set("paused", 0);
-    this.#control.nextGeneration();
-  }
-
-  /** Grows the table or moves on to the next memory. Only one worker may call this, while all others are paused. */
-  #grow(): boolean {
-    const current = this.fullTables;
-    const instance = this.#instances[current];
-    const memory = this.#memories[current];
-    if (!instance || !memory) return false;
-    const before = instance.capacity();
-    const maxCapacity = tableCapacity(this.#maxPages, this.#kind);
-    for (const factor of growthFactors(before, this.#kind)) {
-      const capacity = wholeLines(Math.max(minCapacity, Math.min(maxCapacity, before * factor)), this.#kind);
+  grow(budget: MemoryBudget, maxTablePages = maxPages, current = this.fullTables): number {
+    const { kind, memories } = this.shared;
+    const [table, memory] = [this.#instances[current], memories[current]];
+    if (!table || !memory) return 0;
+    const before = table.capacity();
+    const maxCapacity = tableCapacity(maxTablePages, kind);
+    for (const factor of growthFactors(before, kind)) {
+      const capacity = wholeLines(Math.max(minCapacity, Math.min(maxCapacity, before * factor)), kind);
       // Growing by less than 5% is not worth a rehash.
       if (capacity < before * 1.05) break;
-      if (!this.#growMemory(memory, capacity, before)) continue;
-      instance.resize(capacity);
-      this.#control.add("room", Math.floor(capacity * maxLoadFactor) - Math.floor(before * maxLoadFactor));
-      return true;
+      const missing = tablePages(capacity, kind) - memory.buffer.byteLength / pageBytes;
+      if (!budget.allocate(tableBytes(capacity - before, kind), () => memory.grow(missing))) continue;
+      this.readers?.settle();
+      table.setCapacity(capacity);
+      if (before > 0) {
+        this.#plan.start(table, kind, before, this.readers?.threads ?? 1);
+        this.readers?.wake();
+        this.helpToGrow(0);
+        this.#plan.awaitEnd();
+      }
+      return Math.floor(capacity * maxLoadFactor) - Math.floor(before * maxLoadFactor);
     }
-    if (current + 1 >= this.#instances.length || before === 0) return false;
-    this.#control.set("fullTables", current + 1);
-    return this.#grow();
-  }
-
-  #growMemory(memory: WebAssembly.Memory, capacity: number, before: number): boolean {
-    const touched = Math.ceil(tableBytes(capacity - before, this.#kind) / pageBytes);
-    const missing = tablePages(capacity, this.#kind) - memory.buffer.byteLength / pageBytes;
-    assert(capacity > before, "a table never shrinks");
-    if (!this.#control.reserve(touched)) return false;
-    try {
-      if (missing > 0) touch(memory, memory.grow(missing));
-      return true;
-    } catch (error) {
-      if (!(error instanceof RangeError)) throw error;
-      this.#control.set("refused", 1);
-      this.#control.add("pagesLeft", touched);
-      return false;
-    }
+    return before === 0 ? 0 : this.grow(budget, maxTablePages, current + 1);
   }
 }
 
@@ -162,13 +158,4 @@ export class VisitedTable {
 function growthFactors(capacity: number, kind: EntryKind): readonly number[] {
   if (capacity < 1 << 21) return [4, 2, 1.4, 1.2];
   return kind === "numbered" && capacity < 1 << 24 ? [2, 1.5, 1.3, 1.12] : [1.5, 1.3, 1.12];
-}
-
-/**
- * Writes to each new page. A page that is read before it is written causes two page faults, and the second interrupts
- * every other core.
- */
-function touch(memory: WebAssembly.Memory, firstPage: number): void {
-  const fresh = new Int32Array(memory.buffer, firstPage * pageBytes);
-  for (let at = 0; at < fresh.length; at += 1024) fresh[at] = 0;
 }

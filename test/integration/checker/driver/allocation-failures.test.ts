@@ -5,15 +5,15 @@ import { type Verdict, verdictKind } from "../../../../src/checker/counterexampl
 import { checkModel } from "../../../../src/checker/driver/check-model.ts";
 import type { SearchRequest } from "../../../../src/checker/driver/request.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
-import { ControlBlock } from "../../../../src/checker/search/compiled/control-block.ts";
 import { Frontier } from "../../../../src/checker/search/compiled/frontier.ts";
+import { MemoryBudget } from "../../../../src/checker/search/compiled/memory-budget.ts";
 import { PredecessorLog } from "../../../../src/checker/search/compiled/predecessor-log.ts";
-import { createTaskHandler, type StartWorker } from "../../../../src/checker/search/index.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
 import { modelIn } from "../../../fuzz/soundness/examine.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 import { usualRequest } from "../../../unit/checker/search/liveness/check.ts";
 import { MemoryStorage } from "../search/disk/memory-storage.ts";
+import { workersOnThisThread } from "../search/workers-on-this-thread.ts";
 
 const tree = (property: string, last = 31) => `model Tree state x: 1..${last} = 1
   action grow(bit in 0..1) when 2 * x < ${last} { x := 2 * x + bit }
@@ -29,27 +29,6 @@ function restore(): void {
 }
 afterEach(restore);
 
-/** Runs workers on this thread, where their allocations can be failed. Their table must never have to grow. */
-const startHere: StartWorker = (task) => {
-  let handle: ReturnType<typeof createTaskHandler>;
-  let report: (response: never) => void;
-  let end: (reason: string) => void;
-  const answer = async (request: unknown) => {
-    handle ??= createTaskHandler(task);
-    return (await handle(request)) as never;
-  };
-  return {
-    send: (request) => void answer(request).then(report, (error) => end(error.message)),
-    onReport(handler) {
-      report = handler;
-    },
-    onEnd(handler) {
-      end = handler;
-    },
-    async end() {},
-  };
-};
-
 function check(text: string, request: Partial<SearchRequest> = {}, addressSpace?: number): Promise<Verdict> {
   const computer = {
     cores: 1,
@@ -58,7 +37,7 @@ function check(text: string, request: Partial<SearchRequest> = {}, addressSpace?
     cpuSeconds: () => 0,
     peakMemory: () => 0,
     sleep: () => new Promise<void>((resolve) => setImmediate(resolve)),
-    startWorker: startHere,
+    startWorker: workersOnThisThread(),
   };
   return checkModel(
     createMachine(modelIn(text)),
@@ -84,7 +63,7 @@ function injectFailures(fails: () => boolean): void {
       construct: (_, args) => (counts(args[0]) && fails() ? refuse() : Reflect.construct(type, args)),
     });
   method(WebAssembly.Memory.prototype, "grow", refuse);
-  method(ControlBlock.prototype, "reserve", () => false);
+  method(MemoryBudget.prototype, "reserve", () => false);
   method(Frontier.prototype, "push", () => false);
   method(PredecessorLog.prototype, "append", () => false);
   const constructors = (["Memory", "Module", "Instance"] as const).map((name) => [
@@ -134,11 +113,11 @@ describe.each(["once", "from then on"])("an allocation that fails %s", (mode) =>
 });
 
 it("each refusal of the budget leaves a search with a growing table right or inconclusive", async () => {
-  const { reserve } = ControlBlock.prototype;
+  const { reserve } = MemoryBudget.prototype;
   const stoppedAt: number[] = [];
   for (let at = 1; ; at++) {
     let count = 0;
-    vi.spyOn(ControlBlock.prototype, "reserve").mockImplementation(function (this: ControlBlock, pages) {
+    vi.spyOn(MemoryBudget.prototype, "reserve").mockImplementation(function (this: MemoryBudget, pages) {
       return ++count < at && reserve.call(this, pages);
     });
     const verdict = await check(tree("invariant P: x ≠ 32767", 32767));

@@ -10,23 +10,7 @@ import {
   tablePages,
   wholeLines,
 } from "../../../../src/checker/engine/index.ts";
-import { tableModule } from "../../../../src/checker/engine/search/table.ts";
-
-const module = new WebAssembly.Module(tableModule("numbered"));
-
-function createTable(entries: number) {
-  const capacity = wholeLines(entries, "numbered");
-  const memory = new WebAssembly.Memory({ initial: tablePages(capacity, "numbered"), maximum: 65536, shared: true });
-  const table = new WebAssembly.Instance(module, { table: { memory } }).exports as unknown as TableExports;
-  const resize = (wanted: number) => {
-    const larger = wholeLines(wanted, "numbered");
-    const missing = tablePages(larger, "numbered") - memory.buffer.byteLength / 65536;
-    if (missing > 0) memory.grow(missing);
-    table.resize(larger);
-  };
-  table.resize(capacity);
-  return { table, resize };
-}
+import { createTable } from "../../../unit/checker/engine/growing-table.ts";
 
 /**
  * Pseudo-random non-zero fingerprints from a mixed linear congruential generator. `high` overrides their upper 32 bits.
@@ -50,7 +34,7 @@ function enter(table: TableExports, items: readonly bigint[], from = 0): void {
 
 describe("the numbered table of visited states", () => {
   it("starts empty and does not insert on lookup", () => {
-    const { table } = createTable(1000);
+    const { table } = createTable(1000, "numbered");
     const [item = 1n] = fingerprints(1);
     expect(table.number(item, 0)).toBe(0);
     expect(table.number(item, 0)).toBe(0);
@@ -59,7 +43,7 @@ describe("the numbered table of visited states", () => {
   });
 
   it("keeps numbers when full lines overflow into the following ones", () => {
-    const { table } = createTable(1000);
+    const { table } = createTable(1000, "numbered");
     // All fingerprints hash to three lines, so most of them overflow.
     const items = fingerprints(400, (at) => BigInt(at % 3) << 26n);
     enter(table, items);
@@ -68,7 +52,7 @@ describe("the numbered table of visited states", () => {
 
   it.each([1.12, 1.3, 1.5, 2, 4])("keeps numbers while it repeatedly grows by a factor of %d", (factor) => {
     let entries = 1000;
-    const { table, resize } = createTable(entries);
+    const { table, resize } = createTable(entries, "numbered");
     const items = fingerprints(40_000);
     let entered = 0;
     while (entered < items.length) {
@@ -89,7 +73,7 @@ describe("the numbered table of visited states", () => {
 
   it("keeps numbers when all fingerprints hash to the last line or to the first", () => {
     for (const high of [0xffffffffn, 0n]) {
-      const { table, resize } = createTable(1000);
+      const { table, resize } = createTable(1000, "numbered");
       const items = fingerprints(700, () => high);
       enter(table, items);
       for (const entries of [1100, 1500, 9000]) {

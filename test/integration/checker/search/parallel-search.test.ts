@@ -2,10 +2,10 @@
  * Tests the parallel search. Several workers must give the same statistics, verdict and trace as one, and a worker that
  * exits must cause an error instead of a hang.
  */
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
+import { Explorer } from "../../../../src/checker/search/compiled/explorer.ts";
 import {
   type CompiledSearchOptions,
-  type Report,
   type StartWorker,
   searchCompiled,
   type Task,
@@ -19,6 +19,7 @@ beforeAll(async () => {
   bundle = await bundleWorker();
 });
 afterAll(() => bundle.end());
+afterEach(() => void vi.restoreAllMocks());
 
 async function run(toy: Toy, workers: number, options: Partial<CompiledSearchOptions> = {}) {
   const result = await searchCompiled(toyMachine(toy), toyEngine(toy), {
@@ -47,27 +48,12 @@ describe("several workers", () => {
     for (const workers of [2, 3, 8]) expect(await run(toy, workers)).toEqual(alone);
   });
 
-  it("respect the time limit while the trace to a violation is being reconstructed", async () => {
-    // The clock is frozen until a violation is found, and then jumps past the limit.
-    let found = false;
-    let seconds = 10;
-    const toy = { ...large, badSum: 20 };
-    const now = () => {
-      if (found) seconds += 1;
-      return found ? 1000 * seconds : 0;
-    };
-    const start = bundle.startWorker;
-    const startWorker: StartWorker = <Order, Sent>(task: Task) => {
-      const worker = start<Order, Sent>(task);
-      const onReport: typeof worker.onReport = (handler) =>
-        worker.onReport((report) => {
-          found ||= (report as Report).events.length > 0;
-          handler(report);
-        });
-      return { ...worker, onReport };
-    };
-    const outcome = await run(toy, 2, { startWorker, watch: supervised({ ...realTime, now }, { maxTime: 5 }) });
-    expect(outcome).toMatchObject({ kind: "inconclusive", limit: "time", found: ["Good"] });
+  it("find the trace in one search, of which the helpers do a part", async () => {
+    const merge = vi.spyOn(Explorer.prototype, "merge");
+    const startLevel = vi.spyOn(Explorer.prototype, "startLevel");
+    expect(await run({ ...large, badSum: 20 }, 2)).toMatchObject({ violations: [{ depth: 21 }] });
+    expect(startLevel).toHaveBeenCalledTimes(21);
+    expect(merge).toHaveBeenCalled();
   });
 
   it("stop when memory runs out", async () => {
@@ -100,7 +86,7 @@ describe("several workers", () => {
       };
     };
     await expect(run({ counters: 8, limit: 9 }, 2, { startWorker: dying })).rejects.toThrow(
-      /a worker exited unexpectedly after the pool had found \d+ states.*killed/,
+      /a worker exited unexpectedly.*killed/,
     );
     const failing: StartWorker = (task) => {
       if (task.kind !== "search") return start(task);

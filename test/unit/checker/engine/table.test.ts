@@ -4,21 +4,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { type TableExports, tableCapacity, tablePages, wholeLines } from "../../../../src/checker/engine/index.ts";
-import { tableModule } from "../../../../src/checker/engine/search/table.ts";
-
-const module = new WebAssembly.Module(tableModule());
-
-function createTable(capacity: number) {
-  const memory = new WebAssembly.Memory({ initial: tablePages(capacity), maximum: 65536, shared: true });
-  const table = new WebAssembly.Instance(module, { table: { memory } }).exports as unknown as TableExports;
-  const resize = (entries: number) => {
-    const missing = tablePages(entries) - memory.buffer.byteLength / 65536;
-    if (missing > 0) memory.grow(missing);
-    table.resize(wholeLines(entries));
-  };
-  resize(capacity);
-  return { table, resize, memory };
-}
+import { createTable } from "./growing-table.ts";
 
 /** Pseudo-random non-zero fingerprints (SplitMix64). */
 function* fingerprints(seed: bigint): Generator<bigint> {

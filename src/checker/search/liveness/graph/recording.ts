@@ -40,24 +40,19 @@ export class Recording {
 
   /** Appends a piece. `states` is the number of states numbered so far. */
   take(piece: RecordedPiece, states: number): void {
-    this.append([piece], states, ({ steps, starts, atoms }, before) => {
-      steps.set(piece.steps);
-      atoms.set(piece.atoms);
-      for (let at = 0; at < starts.length; at++) starts[at] = before + (piece.starts[at] as number);
-    });
-  }
-
-  /** Allocates space for `pieces` and calls `write` to fill it. `before` is the number of steps already recorded. */
-  append(pieces: readonly RecordedPiece[], states: number, write: (into: RecordedPiece, before: number) => void): void {
     const columns = this.#columns;
     if (!columns) return;
-    const sizeOf = (name: keyof RecordedPiece) => pieces.reduce((sum, piece) => sum + piece[name].length, 0);
     const before = columns.steps.length;
-    const starts = columns.offsets.append(sizeOf("starts"));
-    const steps = columns.steps.append(sizeOf("steps"));
-    const atoms = columns.atoms.append(sizeOf("atoms"));
-    if (!starts || !steps || !atoms || (states + 1) * 2 ** this.#shape.shift > 2 ** 32) this.abandon();
-    else write({ steps, starts, atoms }, before);
+    const starts = columns.offsets.append(piece.starts.length);
+    const steps = columns.steps.append(piece.steps.length);
+    const atoms = columns.atoms.append(piece.atoms.length);
+    if (!starts || !steps || !atoms || (states + 1) * 2 ** this.#shape.shift > 2 ** 32) {
+      this.#abandon();
+      return;
+    }
+    steps.set(piece.steps);
+    atoms.set(piece.atoms);
+    for (let at = 0; at < starts.length; at++) starts[at] = before + (piece.starts[at] as number);
   }
 
   /**
@@ -77,7 +72,7 @@ export class Recording {
     return stateGraphOf({ ...shape, offsets, steps: columns.steps.words }, columns.atoms.words, atomWords);
   }
 
-  abandon(): void {
+  #abandon(): void {
     for (const { pages } of Object.values(this.#columns ?? {})) this.#release(pages);
     this.#columns = undefined;
   }
