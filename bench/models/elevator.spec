@@ -17,20 +17,29 @@ type Floors = Map<Person, Floor>
 type CarFloors = Map<Car, Floor>
 
 state person: Map<Person, { location: Location, destination: Floor, waiting: Bool }> in {
-  { p: { location: On(here[p]), destination: there[p], waiting: False } for p in Person } for here in Floors, there in Floors
+  { p: { location: On(here[p]), destination: there[p], waiting: False } for p in Person }
+  for here in Floors, there in Floors
 }
 state calls: Set<Call> = {}
 state car: Map<Car, { floor: Floor, direction: Direction, doorsOpen: Bool, buttons: Set<Floor> }> in {
-  { e: { floor: here[e], direction: Stationary, doorsOpen: False, buttons: {} } for e in Car } for here in CarFloors
+  { e: { floor: here[e], direction: Stationary, doorsOpen: False, buttons: {} } for e in Car }
+  for here in CarFloors
 }
 
 define distance(a: Floor, b: Floor) = if a > b then a - b else b - a
 define directionOf(current: Floor, destination: Floor) = if destination > current then Up else Down
 define canService(e: Car, c: Call) = c.floor = car[e].floor ∧ c.direction = car[e].direction
-define peopleWaiting(f: Floor, d: Direction) =
-  { p for p in Person where person[p].location = On(f) ∧ person[p].waiting ∧ directionOf(f, person[p].destination) = d }
+define peopleWaiting(f: Floor, d: Direction) = {
+  p
+  for p in Person
+  where person[p].location = On(f) ∧ person[p].waiting ∧ directionOf(f, person[p].destination) = d
+}
 define gettingOn(e: Car) = peopleWaiting(car[e].floor, car[e].direction)
-define gettingOff(e: Car) = { p for p in Person where person[p].location = Inside(e) ∧ person[p].destination = car[e].floor }
+define gettingOff(e: Car) = {
+  p
+  for p in Person
+  where person[p].location = Inside(e) ∧ person[p].destination = car[e].floor
+}
 define nextFloor(e: Car) = if car[e].direction = Up then car[e].floor + 1 else car[e].floor - 1
 
 // The guards of the actions to which the module applies ENABLED
@@ -38,10 +47,12 @@ define canOpen(e: Car) = ¬car[e].doorsOpen ∧ ((∃ c ∈ calls: canService(e,
 define canEnter(e: Car) = car[e].doorsOpen ∧ car[e].direction ≠ Stationary ∧ gettingOn(e) ≠ {}
 define canExit(e: Car) = car[e].doorsOpen ∧ gettingOff(e) ≠ {}
 
-action pickNewDestination(p in Person, f in Floor) when ¬person[p].waiting ∧ ∃ here ∈ Floor ∖ {f}: person[p].location = On(here) {
+action pickNewDestination(p in Person, f in Floor)
+    when ¬person[p].waiting ∧ ∃ here ∈ Floor ∖ {f}: person[p].location = On(here) {
   person[p].destination := f
 }
-action callElevator(p in Person, f in Floor) when ¬person[p].waiting ∧ person[p].location = On(f) ∧ f ≠ person[p].destination {
+action callElevator(p in Person, f in Floor)
+    when ¬person[p].waiting ∧ person[p].location = On(f) ∧ f ≠ person[p].destination {
   let c = { floor: f, direction: directionOf(f, person[p].destination) }
   calls := if ∃ e ∈ Car: canService(e, c) ∧ car[e].doorsOpen then calls else calls ∪ {c}
   person[p].waiting := True
@@ -57,32 +68,40 @@ action enter(e in Car) when canEnter(e) {
 }
 action exit(e in Car) when canExit(e) {
   let leaving = gettingOff(e)
-  person := { p: if p ∈ leaving then person[p] with { location: On(car[e].floor), waiting: False } else person[p] for p in Person }
+  person := {
+    p: if p ∈ leaving then person[p] with { location: On(car[e].floor), waiting: False } else person[p]
+    for p in Person
+  }
 }
 action closeDoors(e in Car) when ¬canEnter(e) ∧ ¬canExit(e) ∧ car[e].doorsOpen { car[e].doorsOpen := False }
-action move(e in Car) when
-  ∧ car[e].direction ≠ Stationary
-  ∧ ¬car[e].doorsOpen
-  ∧ car[e].floor ∉ car[e].buttons
-  ∧ ∀ c ∈ calls: canService(e, c) → ∃ other ∈ Car: e ≠ other ∧ canService(other, c)
-  ∧ nextFloor(e) ∈ Floor {
+action move(e in Car)
+    when ∧ car[e].direction ≠ Stationary
+         ∧ ¬car[e].doorsOpen
+         ∧ car[e].floor ∉ car[e].buttons
+         ∧ ∀ c ∈ calls: canService(e, c) → ∃ other ∈ Car: e ≠ other ∧ canService(other, c)
+         ∧ nextFloor(e) ∈ Floor {
   car[e].floor := nextFloor(e)
 }
 action stop(e in Car) when ¬canOpen(e) ∧ ¬car[e].doorsOpen ∧ nextFloor(e) ∉ Floor { car[e].direction := Stationary }
 action dispatch(c in calls) {
   let stationary = { e for e in Car where car[e].direction = Stationary }
-  let approaching = { e for e in Car where
-    car[e].direction = c.direction ∧ (car[e].floor = c.floor ∨ directionOf(car[e].floor, c.floor) = c.direction) }
+  let approaching = {
+    e
+    for e in Car
+    where car[e].direction = c.direction ∧ (car[e].floor = c.floor ∨ directionOf(car[e].floor, c.floor) = c.direction)
+  }
   require stationary ∪ approaching ≠ {}
-  let closest = choose e in stationary ∪ approaching where
-    ∀ other ∈ stationary ∪ approaching: distance(car[e].floor, c.floor) ≤ distance(car[other].floor, c.floor)
+  let closest =
+    choose e in stationary ∪ approaching
+      where ∀ other ∈ stationary ∪ approaching: distance(car[e].floor, c.floor) ≤ distance(car[other].floor, c.floor)
   if closest ∈ stationary { car[closest] := car[closest] with { floor: c.floor, direction: c.direction } }
 }
 
 invariant Safety:
   ∧ ∀ e ∈ Car: ∀ f ∈ car[e].buttons: ∃ p ∈ Person: person[p].location = Inside(e) ∧ person[p].destination = f
-  ∧ ∀ p ∈ Person, e ∈ Car: (person[p].location = Inside(e) ∧ car[e].floor ≠ person[p].destination) →
-      car[e].direction = directionOf(car[e].floor, person[p].destination)
+  ∧ ∀ p ∈ Person, e ∈ Car:
+      (person[p].location = Inside(e) ∧ car[e].floor ≠ person[p].destination)
+        → car[e].direction = directionOf(car[e].floor, person[p].destination)
   ∧ ∀ c ∈ calls: peopleWaiting(c.floor, c.direction) ≠ {}
 
 check default { } expect holds, states 4122, transitions 14296

@@ -5,7 +5,7 @@ model GameOfLife
 
 param N = 4
 type Pos = (1..N, 1..N)
-type Point = (0..N + 1, 0..N + 1)
+type Point = (0..N+1, 0..N+1)
 type Grid = Map<Pos, Bool>
 state grid: Grid in Grid
 

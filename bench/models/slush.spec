@@ -41,7 +41,9 @@ action respond(n in Node) when queryPc[n] = Respond {
 }
 
 action requireColour(n in Node) when loopPc[n] = RequireColour ∧ picked[n] ≠ None { loopPc[n] := Execute }
-action execute(n in Node) when loopPc[n] = Execute { loopPc[n] := if iteration[n] < Iterations then QuerySample else Terminate }
+action execute(n in Node) when loopPc[n] = Execute {
+  loopPc[n] := if iteration[n] < Iterations then QuerySample else Terminate
+}
 action querySample(n in Node, peers in subsets(Node ∖ {n})) when loopPc[n] = QuerySample ∧ len(peers) = SampleSize {
   sample[n] := peers
   msgs := msgs ∪ { { kind: Query, src: n, dst: Some(p), colour: picked[n] } for p in peers }
@@ -61,13 +63,16 @@ action terminate(n in Node) when loopPc[n] = Terminate {
   loopPc[n] := LoopDone
 }
 
-action requestLoop when clientPc = RequestLoop { clientPc := if ∃ n ∈ Node: picked[n] = None then Assign else ClientDone }
+action requestLoop when clientPc = RequestLoop {
+  clientPc := if ∃ n ∈ Node: picked[n] = None then Assign else ClientDone
+}
 action assign(n in Node, colour in Colour) when clientPc = Assign {
   if picked[n] = None { picked[n] := Some(colour) }
   clientPc := RequestLoop
 }
 action terminating when clientPc = ClientDone ∧ ∀ n ∈ Node: queryPc[n] = QueryDone ∧ loopPc[n] = LoopDone { }
 
-invariant TypeInvariant: ∀ m ∈ msgs: if m.kind = Termination then m.dst = None ∧ m.colour = None else m.dst ≠ None ∧ m.colour ≠ None
+invariant TypeInvariant: ∀ m ∈ msgs:
+  if m.kind = Termination then m.dst = None ∧ m.colour = None else m.dst ≠ None ∧ m.colour ≠ None
 
 check default { } expect holds, states 274678, transitions 1621541
