@@ -66,6 +66,7 @@ export function confirmEvents<State, Step extends Edge<State>, Label, Failure>(
     return { event, number, arrival, depth: level, parent: arrival.parent ?? -1, ordinal: arrival.ordinal };
   });
   located.sort((left, right) => left.parent - right.parent || left.ordinal - right.ordinal);
+  for (const { event } of events) if (event.notice === "failed property") findings.reopen(event.id);
   const examined = new Set<number>();
   for (const { event, number, arrival, depth } of located) {
     const { states } = pathOf(machine, arrivals, arrival);

@@ -72,6 +72,11 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
     if (this.#open.delete(position)) this.#reached.add(position);
   }
 
+  /** Has `check` evaluate a claim although it is reached, because it has an error in a state that came first. */
+  reopen(position: number): void {
+    if (this.#reached.has(position)) this.#open.add(position);
+  }
+
   /** Records a failure in the state that `arrival` leads to, or in a step from it. */
   fail(failure: Failure, depth: number, arrival: Arrival | undefined, label?: Label): void {
     const { kind, location } = this.#machine.classify(failure);
@@ -91,7 +96,7 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
     assert(expanded === states, `the search found ${states} states, but expanded ${expanded}`);
     this.#isComplete = true;
     for (const position of this.#open) {
-      if (this.#machine.properties[position]!.kind !== "reachable") continue;
+      if (this.#machine.properties[position]!.kind !== "reachable" || this.#reached.has(position)) continue;
       this.#record(`property ${position}`, { depth: depth + 1, rank: position, kind: "unreached", property: position });
     }
   }
