@@ -6,6 +6,7 @@ import { partialOrderTests } from "../../fuzz/partial-order/partial-order.suite.
 import { evaluatorTests } from "../../fuzz/soundness/soundness.suite.ts";
 import { auditTests } from "../../integration/checker/driver/audit-generated.suite.ts";
 import { silenceTests } from "../../integration/checker/driver/byzantine-silence.suite.ts";
+import { initialStateTests } from "../../integration/checker/driver/initial-states.suite.ts";
 import { symmetricModelTests } from "../../integration/checker/engine/symmetry/models.suite.ts";
 import { symmetryTests } from "../../integration/checker/engine/symmetry/random.suite.ts";
 import { incrementalTests } from "../../integration/checker/interpreter/incremental.suite.ts";
@@ -22,3 +23,4 @@ describe("dead-data/generated", () => deadDataTests(extendedSample));
 describe("partial-order/generated", () => partialOrderTests(extendedSample));
 describe("audit/generated", () => auditTests(extendedSample));
 describe("byzantine/silence", () => silenceTests(extendedSample));
+describe("initial-states/generated", () => initialStateTests(extendedSample));

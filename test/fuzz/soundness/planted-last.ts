@@ -59,8 +59,8 @@ export const plantedLast = [
     edits: [
       [
         "src/checker/search/compiled/initial-states.ts",
-        "    findings.check(state, undefined, !initialKeys.has(key), 1, arrival);\n    const inside = machine.inside(state);",
-        '    const inside = machine.inside(state);\n    if ("failure" in inside || inside.value) findings.check(state, undefined, !initialKeys.has(key), 1, arrival);',
+        "    findings.check(state, undefined, ordinal < interpreted, 1, arrival);",
+        '    if ("failure" in inside || inside.value) findings.check(state, undefined, ordinal < interpreted, 1, arrival);',
       ],
     ],
   },

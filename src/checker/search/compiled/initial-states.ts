@@ -1,4 +1,7 @@
-/** Computes, checks and packs the initial states of a compiled search. The interpreter does this, not the engine. */
+/**
+ * Computes and packs the initial states of a compiled search, with the interpreter. The engine checks the stored ones
+ * as its first level, except against refinements.
+ */
 
 import type { CapacityOverflow } from "../../engine/index.ts";
 import { type CutCounts, countCut } from "../generic/cut-counts.ts";
@@ -17,6 +20,9 @@ interface InitialStates<State> {
   readonly overflow: CapacityOverflow | undefined;
 }
 
+/** The interpreter checks all properties in this many initial states, so that few verdicts on them rest on the engine alone. */
+export const initialStateDefaults = { interpreted: 1000 };
+
 /** Passes each state that satisfies the constraints to `offer`, with its index among all initial states. */
 export function checkInitialStates<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
@@ -26,7 +32,10 @@ export function checkInitialStates<State, Step extends Edge<State>, Label, Failu
   offer: (words: Uint32Array, ordinal: number) => void,
 ): InitialStates<State> {
   const { states, failures } = machine.initial((count) => watch.show(`${count} initial states`));
-  const initialKeys = new Set<string>();
+  const insides = states.map((state) => machine.inside(state));
+  // The engine never sees an excluded state. Those before it are checked here too, so that findings keep their order.
+  const lastExcluded = insides.findLastIndex((inside) => "failure" in inside || !inside.value);
+  const interpreted = Math.max(initialStateDefaults.interpreted, lastExcluded + 1);
   let constrained = 0;
   let failed = 0;
   let cutBy: number[] | undefined;
@@ -34,14 +43,12 @@ export function checkInitialStates<State, Step extends Edge<State>, Label, Failu
   for (const failure of failures) findings.fail(failure, 1, undefined);
   for (const [ordinal, state] of states.entries()) {
     const arrival = { parent: undefined, ordinal };
-    const key = machine.key(state);
-    findings.check(state, undefined, !initialKeys.has(key), 1, arrival);
-    const inside = machine.inside(state);
+    const inside = insides[ordinal]!;
+    findings.check(state, undefined, ordinal < interpreted, 1, arrival);
     if ("failure" in inside) {
       findings.fail(inside.failure, 1, arrival);
       failed += 1;
     } else if (inside.value) {
-      initialKeys.add(key);
       const words = engine.encode(state);
       if ("crowded" in words) overflow ??= words;
       else offer(words, ordinal);
