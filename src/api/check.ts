@@ -37,7 +37,7 @@ import {
 import { callerOf } from "./caller.ts";
 import type { Diagnostic } from "./diagnostic.ts";
 import { libraryEnvironment } from "./environment.ts";
-import { checkJobOnDisk, diskOptionError, resumedSources } from "./internal/disk.ts";
+import { checkJobOnDisk, diskOptionError, resumedSearches } from "./internal/disk.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
 import { diagnosticsError, jobOf, type ModelText, paint, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
@@ -222,7 +222,7 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
   const warnings: SourceDiagnostic[] = [];
   const { signal, ...requested } = readOptions("check", options, caller, warnings);
   signal?.throwIfAborted();
-  const job = jobOf(model, requested, caller, { isSearched: true, isStored: resumedSources(requested) });
+  const job = jobOf(model, requested, caller, { isSearched: true, stored: resumedSearches(requested) });
   const invalid = diskOptionError(requested) ?? walkOptionError(requested);
   if (invalid) throw diagnosticsError(caller, [invalid]);
   const ignored = ignoredOptions("check", requested, { syntax: "options" });

@@ -28,7 +28,7 @@ export function jobOf(
   of: string | URL | ModelText,
   options: ModelOptions & { readonly only?: readonly string[] },
   caller: Caller,
-  search: Pick<ModelChoice, "isSearched" | "isStored"> = {},
+  search: Pick<ModelChoice, "isSearched" | "stored"> = {},
 ): Job {
   const { path, files } = locateModel(of, caller);
   const found = jobsOf(path, { ...options, ...search }, files);

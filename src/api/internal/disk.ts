@@ -10,9 +10,9 @@ import {
   type Job,
   type JobRequest,
   type JobResult,
+  type StoredSearches,
 } from "../../checker/driver/index.ts";
-import { openDiskFolder, storedSourcesIn } from "../../host/disk/disk-folder.ts";
-import type { IsStored } from "../../language/ir/index.ts";
+import { openDiskFolder, storedSearchesIn } from "../../host/disk/disk-folder.ts";
 
 interface DiskOptions {
   readonly disk?: string | URL;
@@ -28,9 +28,9 @@ export function diskOptionError({ disk, resume, checkpointEvery }: DiskOptions):
 
 const pathOf = (disk: string | URL): string => (typeof disk === "string" ? disk : fileURLToPath(disk));
 
-/** Recognizes the files of the search that the options resume, if any. */
-export const resumedSources = ({ disk, resume }: DiskOptions): IsStored | undefined =>
-  resume && disk !== undefined ? storedSourcesIn(pathOf(disk)) : undefined;
+/** Describes the searches that the options resume, if any. */
+export const resumedSearches = ({ disk, resume }: DiskOptions): StoredSearches | undefined =>
+  resume && disk !== undefined ? storedSearchesIn(pathOf(disk)) : undefined;
 
 /** Checks one configuration in a folder. Returns diagnostics if the folder cannot be used. */
 export async function checkJobOnDisk(

@@ -1,9 +1,9 @@
 /** Selects and loads the configurations of a model that function options or command-line flags ask for. */
 
 import { type Diagnostic, reportableDiagnostics } from "../../base/source/index.ts";
-import { type Job, parseSettings, selectJobs, settingTexts } from "../../checker/driver/index.ts";
+import { type Job, parseSettings, type StoredSearches, selectJobs, settingTexts } from "../../checker/driver/index.ts";
 import { createLibrary, type Files } from "../../host/files.ts";
-import { type IsStored, link } from "../../language/ir/index.ts";
+import { link } from "../../language/ir/index.ts";
 import { namesIn } from "../../language/syntax/index.ts";
 import { boundingParameters, FittedMachine, fittedParameters } from "../../traces/logs/index.ts";
 import type { OpenModel } from "../../traces/matching/index.ts";
@@ -32,7 +32,7 @@ export interface ModelChoice extends ModelOptions {
    */
   readonly isSearched?: boolean;
   /** Set when a search is resumed. */
-  readonly isStored?: IsStored | undefined;
+  readonly stored?: StoredSearches | undefined;
 }
 
 /** Returns the selected configurations, or diagnostics. */
@@ -58,7 +58,7 @@ export function jobsOf(
   const parsed = [...defaults.value, ...overrides.value];
   const library = createLibrary(from);
   const choice = { config, all: false, only, settings: parsed, model, largeSets, needsClaims, continue: !isSearched };
-  const selected = selectJobs(path, library, { ...choice, isStored: options.isStored });
+  const selected = selectJobs(path, library, { ...choice, stored: options.stored });
   const diagnostics = reportableDiagnostics(library.diagnostics, selected.diagnostics);
   const [first, ...others] = selected.value?.jobs ?? [];
   if (first && diagnostics.length === 0) return { jobs: [first, ...others] };

@@ -1,5 +1,6 @@
 /** Runs model checks: turns a file and a request into verdicts. */
 
+export { engineVersion } from "../engine/index.ts";
 export { fairRefinements } from "./abstract-fairness.ts";
 export { DisagreementError } from "./audit/disagreement.ts";
 export { type AxiomVerdict, axiomsOf, type CheckedAxiom, checkAxioms } from "./axioms.ts";
@@ -42,5 +43,6 @@ export {
   type JobStorage,
   type SearchIdentity,
   type StorageFolder,
+  type StoredSearches,
 } from "./storage-folder.ts";
 export { processBytes, workerCount } from "./worker-count.ts";

@@ -16,7 +16,6 @@ import {
   configurations,
   defaultConfiguration,
   expectedViolations,
-  type IsStored,
   type Library,
   link,
   linkAsStored,
@@ -30,11 +29,14 @@ import {
   sourcesOf,
   unclaimedProperties,
   unusedSettings,
+  withBasicOrderProofs,
   withFallbackWarning,
 } from "../../language/ir/index.ts";
 import type { Setting, Unit } from "../../language/syntax/tree.ts";
+import { featuresOf } from "../engine/index.ts";
 import { type FamilyMember, inMember, locatedInFile, membersOfFamily, settingsOfMember } from "./families/members.ts";
 import { listOfNames, type NameMatches, NameSelector, type RequestedNames } from "./requested-names.ts";
+import type { StoredSearches } from "./storage-folder.ts";
 
 /** One configuration of one model, ready to be explored. */
 export interface Job {
@@ -130,13 +132,13 @@ interface SelectionOptions extends RequestedNames {
   readonly largeSets?: boolean;
   /** Keep the model's `reachable` claims even if the configuration's `checks` clause lists none. */
   readonly needsClaims?: boolean;
-  /** Set when a search is resumed, to select the texts of the bundled models that it was started with. */
-  readonly isStored?: IsStored | undefined;
+  /** Set when a search is resumed, to select the texts of the bundled models and the analyses that it started with. */
+  readonly stored?: StoredSearches | undefined;
 }
 
 /** Resolves `choice` against the file at `path`. */
 export function selectJobs(path: string, library: Library, choice: SelectionOptions): Phase<Selection> {
-  const linked = choice.isStored ? linkAsStored(path, library, choice.isStored) : link(path, library);
+  const linked = choice.stored ? linkAsStored(path, library, choice.stored.hasSources) : link(path, library);
   const program = linked.value;
   if (!program || linked.diagnostics.length > 0) return { diagnostics: linked.diagnostics };
   const selector = new NameSelector<Job | Family>(path, program, choice);
@@ -297,7 +299,11 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
   const wanted = wantedOf(configuration, choice);
   const judged = choice.judged === undefined ? wanted : [choice.judged];
   const options = { largeSets: choice.largeSets, looksAt: (name: string) => !judged || isListed(name, judged) };
-  const lowered = (given: readonly Setting[]) => lower(program, unit, override(settings, given), options);
+  const lowered = (given: readonly Setting[]) => {
+    const phase = lower(program, unit, override(settings, given), options);
+    const { foldProofs } = featuresOf(choice.stored?.engineVersion);
+    return foldProofs || !phase.value ? phase : { ...phase, value: withBasicOrderProofs(phase.value) };
+  };
   const { value: model, diagnostics } = lowered(choice.settings);
   const withReleasedText = (text: ReleasedText, reason: string) => {
     const released = { program: withFallbackWarning(text, reason), unit: text.program.models.get(unit.name.text)! };

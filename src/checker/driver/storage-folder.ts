@@ -1,6 +1,7 @@
 /** The host's side of `--disk`: a folder that gives each search its own storage, and reports how that was used. */
 import type { Source } from "../../base/source/index.ts";
 import type { DiskProgress } from "../../base/support/index.ts";
+import type { IsStored } from "../../language/ir/index.ts";
 import type { Verdict } from "../counterexample/index.ts";
 import type { Limit, SearchStorage } from "../search/index.ts";
 import type { CheckerEnvironment } from "./environment.ts";
@@ -8,6 +9,13 @@ import type { CheckerEnvironment } from "./environment.ts";
 export interface StorageFolder {
   /** Opens the storage of a search, with its last checkpoint if it has one. */
   open(identity: SearchIdentity): JobStorage;
+}
+
+/** What a folder's searches need of the models that resume them. */
+export interface StoredSearches {
+  readonly hasSources: IsStored;
+  /** The version of the engine that started the command. */
+  readonly engineVersion: number;
 }
 
 /** Everything that determines the result of a search. */

@@ -8,7 +8,12 @@ import { join } from "node:path";
 import { type OptionSyntax, optionNamer } from "../../base/options/index.ts";
 import type { Phase } from "../../base/source/index.ts";
 import type { Supervisor } from "../../base/support/index.ts";
-import type { SearchIdentity, StorageFolder } from "../../checker/driver/index.ts";
+import {
+  engineVersion,
+  type SearchIdentity,
+  type StorageFolder,
+  type StoredSearches,
+} from "../../checker/driver/index.ts";
 import {
   holderText,
   type LockHolder,
@@ -17,7 +22,6 @@ import {
   reasonOf,
   syncFolderAndParents,
 } from "../../files/index.ts";
-import type { IsStored } from "../../language/ir/index.ts";
 import { byteSize } from "../../output/report/index.ts";
 import { DamagedFile, FolderError, readCheckedJson, writeCheckedJson } from "./checked-json.ts";
 import { deleteSearch, FileStorage, hasCheckpoint, type VerifiedFiles, verifyCheckpoint } from "./file-storage.ts";
@@ -48,6 +52,8 @@ export interface DiskFolder extends StorageFolder {
 }
 
 interface Manifest {
+  /** Absent up to version 3. */
+  readonly engineVersion?: number;
   readonly checks: readonly { readonly identity: SavedIdentity; readonly isFinished: boolean }[];
 }
 
@@ -57,16 +63,19 @@ const startAgain = (request: DiskRequest): string =>
   `to start again, choose another folder or delete \`${ownFolderOf(request)}\``;
 
 /**
- * Recognizes the files of the searches in the folder at `path`. Undefined if its manifest cannot be read, which
+ * Describes the searches in the folder at `path`. Undefined if its manifest cannot be read, which
  * `openDiskFolder` reports. That function also compares the whole identity, once it holds the lock.
  */
-export function storedSourcesIn(path: string): IsStored | undefined {
+export function storedSearchesIn(path: string): StoredSearches | undefined {
   try {
-    const checks = readCheckedJson<Manifest>(manifestPathOf({ path }))?.checks;
-    if (!checks) return undefined;
-    return (sources) => {
-      const hashed = savedSourcesOf(sources);
-      return checks.some(({ identity }) => changedSources(identity.sources, hashed).length === 0);
+    const manifest = readCheckedJson<Manifest>(manifestPathOf({ path }));
+    if (!manifest?.checks) return undefined;
+    return {
+      engineVersion: manifest.engineVersion ?? 3,
+      hasSources(sources) {
+        const hashed = savedSourcesOf(sources);
+        return manifest.checks.some(({ identity }) => changedSources(identity.sources, hashed).length === 0);
+      },
     };
   } catch (error) {
     if (error instanceof FolderError || (error instanceof Error && "syscall" in error)) return undefined;
@@ -134,7 +143,7 @@ function start(request: DiskRequest, identities: readonly SavedIdentity[]): Mani
       );
   }
   for (const folder of searches) deleteSearch(folder);
-  const manifest = { checks: identities.map((identity) => ({ identity, isFinished: false })) };
+  const manifest = { engineVersion, checks: identities.map((identity) => ({ identity, isFinished: false })) };
   writeCheckedJson(manifestPathOf(request), manifest);
   syncFolderAndParents(root);
   return manifest;
@@ -199,7 +208,7 @@ function opened(
   const own = new Set(identities.map(folderNameOf));
   const mark = (isFinished: boolean) => {
     const checks = manifest.checks.map((one) => (own.has(folderNameOf(one.identity)) ? { ...one, isFinished } : one));
-    writeCheckedJson(manifestPathOf(request), { checks });
+    writeCheckedJson(manifestPathOf(request), { ...manifest, checks });
   };
   // A finished search has work to lose again if it has to restart.
   if (manifest.checks.some(({ isFinished }) => isFinished)) mark(false);

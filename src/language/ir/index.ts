@@ -29,6 +29,7 @@ export {
   type OrderProof,
   proofOfLoop,
   proofOfRound,
+  withBasicOrderProofs,
 } from "./analysis/loop-order.ts";
 export { renamableParts } from "./analysis/renamable.ts";
 export { canEnumerate, defaultSampleAbove, withSampling } from "./analysis/samplers.ts";

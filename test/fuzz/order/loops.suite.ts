@@ -4,12 +4,15 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
+import { namedOrders } from "../../../src/language/ir/index.ts";
 import type { Sample } from "../../sample.ts";
+import { compareReduced } from "../../unit/checker/engine/symmetry/comparison.ts";
 import { compare } from "../soundness/compare.ts";
 import { evaluators } from "../soundness/evaluators.ts";
 import { modelIn } from "../soundness/examine.ts";
 import { bodies, globalsWith, modelWith, networks, roundWith } from "./bodies.ts";
 import { judgements } from "./judgements.ts";
+import { commuting, modelWithUpdates, orderDependent } from "./updates.ts";
 
 export function loopOrderTests(sample: Sample): void {
   const runs = sample.isExtended ? 300 : 60;
@@ -23,6 +26,22 @@ export function loopOrderTests(sample: Sample): void {
           expect(found.map(({ said }) => said)).toEqual(found.map((judgement) => judgement.true));
         }),
         { numRuns: of, seed: sample.seed(11) },
+      );
+    });
+
+    it("of updates are rejected if the order matters, and have the same verdict with symmetry", async () => {
+      const update = fc.constantFrom(...commuting.flat());
+      const other = fc.constantFrom("require p.x < 2", 'assert p.x > 0, "so"', ...orderDependent);
+      const lines = fc.array(fc.oneof({ weight: 8, arbitrary: update }, other), { minLength: 2, maxLength: 3 });
+      await fc.assert(
+        fc.asyncProperty(lines, fc.constantFrom(3, 4, 6), async (body, members) => {
+          const text = modelWithUpdates(3, body.join("\n"));
+          for (const judgement of judgements(text, 11))
+            expect(judgement).not.toMatchObject({ said: false, true: true });
+          const model = modelIn(modelWithUpdates(members, body.join("\n")));
+          if (namedOrders(model).length === 0) expect((await compareReduced(model, 1e5, 200)).differences).toEqual([]);
+        }),
+        { numRuns: sample.isExtended ? 150 : 10, seed: sample.seed(15) },
       );
     });
 

@@ -109,13 +109,7 @@ export const plantedBlindly = [
   },
   {
     name: "loop iterations that insert into a collection commute with those that remove from it",
-    edits: [
-      [
-        "src/language/ir/analysis/independence.ts",
-        "{ what: stored.name, operands: [item] }",
-        '{ what: "membership", operands: [item] }',
-      ],
-    ],
+    edits: [["src/language/ir/analysis/updates.ts", "{ kind: name }", '{ kind: "membership" }']],
   },
   {
     name: "fair delivery of a message applies to each receiver separately",

@@ -80,9 +80,9 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
   const expanded = expandPaths(context.host, request.paths);
   // The warning about a released text is part of the results.
   const library = createLibrary({ ...context.host, onFallback: undefined });
-  const isStored =
+  const stored =
     request.resume && request.disk !== undefined
-      ? (await import("../../../host/disk/disk-folder.ts")).storedSourcesIn(request.disk)
+      ? (await import("../../../host/disk/disk-folder.ts")).storedSearchesIn(request.disk)
       : undefined;
   const jobs: (Job | Family)[] = [];
   const theories: WellTyped[] = [];
@@ -93,7 +93,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
   const errors: Diagnostic[] = [...expanded.diagnostics];
   for (const path of expanded.files) {
     const before = library.diagnostics.length;
-    const choice = { ...request, settings: settings.value, skips: true, families: true, isStored };
+    const choice = { ...request, settings: settings.value, skips: true, families: true, stored };
     const selected = loading.cancellable(() => selectJobs(path, library, choice));
     const syntax = library.diagnostics.slice(before);
     const wrongInput =

@@ -16,6 +16,8 @@ export const featuresOf = (version: number = engineVersion) => ({
   fastColours: version >= 3,
   /** A loop over a set skips empty cells and other cases. */
   skippedItems: version >= 3,
+  /** Loops that take a maximum, a union and so on run in one order. This can also decide which sorts are symmetric. */
+  foldProofs: version >= 4,
   /** `enabled` fails if its action does. This is a correction, so every search has it. */
   failingEnabled: true,
 });

@@ -4,39 +4,34 @@
  * be one of:
  * - *owned*: every access has the keys at the same positions in its path (`p.votes`, `next[p]`, `sent[p][v]`), so
  *   different iterations never touch the same location;
- * - *accumulated*: every iteration applies the same commutative update (insert, remove, count in one direction, store
- *   one constant), and nothing reads it.
+ * - *accumulated*: every iteration applies the same commutative update (`updates.ts`), and nothing reads it.
  * No iteration then depends on another. All early exits must also be of one kind, because if one iteration blocks and
  * another fails, the outcome depends on which runs first.
  * The analysis is conservative. Loops that it cannot prove are compared in different orders at run time.
  */
 import { unreachable } from "../../../base/support/index.ts";
 import { canFail } from "../model/failing.ts";
-import type { Expr, Local, Model, PathStep, RoundHandler, StateRead, Stmt, Variable } from "../model/model.ts";
-import { partsOf } from "../model/parts.ts";
+import type { Expr, Local, Model, PathStep, RoundHandler, StateRead, Stmt } from "../model/model.ts";
+import { conjunctsOf, partsOf } from "../model/parts.ts";
 import { includes } from "../model/relations.ts";
 import { cardinality } from "../model/type-facts.ts";
-import { constantText, isConstant } from "../model/type-values.ts";
+import { isConstant } from "../model/type-values.ts";
 import type { Type } from "../model/types.ts";
+import { type Access, accessOf, isReadOf, isSameStep, type Root, type Step } from "./locations.ts";
+import { canUpdateFail, isBasicUpdate, updateOf } from "./updates.ts";
 
 /** Maps the locals in scope (by id) and `self` to the index of the iteration key that they hold. */
 type KeyBindings = ReadonlyMap<number | "self", number>;
-
-/** A state variable or a `var`. */
-type Root = Variable | Local;
-
-interface Access {
-  readonly root: Root;
-  /** The owner, if any, followed by the path of index expressions and field names. */
-  readonly steps: readonly (Expr | string)[];
-}
 
 interface Target {
   readonly root: { readonly variable: Root; readonly owner?: Expr };
   readonly path: readonly PathStep[];
 }
 
+type Assignment = Extract<Stmt, { kind: "assign" | "setLocal" }>;
+
 interface Write {
+  readonly steps: readonly Step[];
   /** The positions of the iteration keys in the path. Undefined if a key is missing. */
   readonly positions?: string;
   /** The kind of update, if it is commutative. */
@@ -46,6 +41,8 @@ interface Write {
 interface Read {
   readonly expr: Expr;
   readonly names: KeyBindings;
+  /** For an idempotent operand of an update: the updated location. */
+  readonly mergedInto?: Access;
 }
 
 export type Loop = Extract<Stmt, { kind: "for" }>;
@@ -55,6 +52,7 @@ type IsProved = (loop: Loop) => boolean;
 /** Whether the iterations of a loop provably commute. `isProved` answers the same question for nested loops. */
 export function iterationsCommute({ binders, body }: Loop, model: Model, isProved: IsProved): boolean {
   const effects = new IterationEffects(binders.length, model, isProved);
+  effects.declare(binders.map(({ local }) => local));
   // A sequence or bag may contain duplicates, so its loop variables do not identify an iteration.
   const distinct = binders.every(({ domain }) => domain.type.kind === "set");
   const names = new Map(distinct ? binders.map(({ local }, at) => [local.id, at] as const) : []);
@@ -73,7 +71,7 @@ class IterationEffects {
   readonly #model: Model;
   readonly #isProved: IsProved;
   readonly #written = new Map<Root, Write[]>();
-  /** The `var`s of which each iteration has its own. */
+  /** The locals of which each iteration has its own. */
   readonly #declared = new Set<Root>();
   readonly #readings: Read[] = [];
   /** The ways in which an iteration can exit early. */
@@ -97,25 +95,30 @@ class IterationEffects {
     const read = (...exprs: readonly Expr[]) => this.#readings.push(...exprs.map((expr) => ({ expr, names })));
     switch (statement.kind) {
       case "assign":
-        this.#assign(statement.place, statement.value, names);
+      case "setLocal":
+        if (statement.kind === "setLocal" && statement.declares) this.#declared.add(statement.local);
+        this.#assign(statement, [], names);
         return true;
-      case "setLocal": {
-        const { local, path, value, declares } = statement;
-        if (declares) this.#declared.add(local);
-        this.#assign({ root: { variable: local }, path }, value, names);
-        return true;
-      }
       case "let":
+        this.#declared.add(statement.local);
         read(statement.value);
         return true;
-      case "if":
+      case "if": {
+        const guarded = this.#model.hasBasicOrderProofs ? undefined : guardedAssignment(statement, []);
+        if (guarded) {
+          this.#assign(guarded.assignment, guarded.conditions, names);
+          return true;
+        }
         read(statement.condition);
         return this.run(statement.then, names, leaves) && this.run(statement.otherwise, names, leaves);
+      }
       case "match":
         read(statement.subject);
+        this.declare(statement.arms.flatMap(({ binds }) => binds));
         return statement.arms.every((arm) => this.run(arm.body, names, leaves));
       case "for":
       case "pick": {
+        this.declare(statement.binders.map(({ local }) => local));
         read(...statement.binders.map(({ domain }) => domain), ...(statement.where ? [statement.where] : []));
         if (statement.kind === "pick" && !alwaysHasChoice(statement)) this.#earlyExits.add("blocked");
         // An order-dependent inner loop makes the iteration fail.
@@ -138,6 +141,7 @@ class IterationEffects {
       case "call": {
         const { procedure } = statement;
         read(...statement.arguments);
+        this.declare(procedure.parameters);
         return this.run(procedure.body, bindArguments(procedure.parameters, statement.arguments, names), true);
       }
       case "leave":
@@ -147,18 +151,27 @@ class IterationEffects {
     }
   }
 
-  #assign(place: Target, value: Expr, names: KeyBindings): void {
+  /** Records locals that may differ between iterations. */
+  declare(locals: readonly (Local | undefined)[]): void {
+    for (const local of locals) if (local) this.#declared.add(local);
+  }
+
+  #assign(assignment: Assignment, conditions: readonly Expr[], names: KeyBindings): void {
+    const { value } = assignment;
+    const place =
+      assignment.kind === "assign" ? assignment.place : { root: { variable: assignment.local }, path: assignment.path };
     const access = accessTo(place);
-    const writing = { positions: this.#positions(access.steps, names), update: undefined as string | undefined };
-    const update = updateOf(access, value);
-    if (update) writing.update = `${update.what}, ${access.steps.length}`;
-    const known = this.#written.get(access.root);
-    if (known) known.push(writing);
-    else this.#written.set(access.root, [writing]);
-    const steps = access.steps.filter((step) => typeof step !== "string");
+    const { root, steps } = access;
+    const isRecognized = !this.#model.hasBasicOrderProofs || isBasicUpdate(access, value);
+    const update = isRecognized ? updateOf(access, value, conditions) : undefined;
+    const write = { steps, positions: this.#positions(steps, names), update: update?.kind };
+    this.#written.set(root, [...(this.#written.get(root) ?? []), write]);
     // An update's read of its own target is covered by the write, so it is not recorded.
-    for (const expr of [...steps, ...(update ? update.operands : [value])]) this.#readings.push({ expr, names });
-    if (canFail(value) || mayNotExist(place)) this.#earlyExits.add("failed");
+    for (const expr of [...expressionsIn(steps), ...(update ? [] : [...conditions, value])])
+      this.#readings.push({ expr, names });
+    for (const { expr, isIdempotent } of update?.operands ?? [])
+      this.#readings.push({ expr, names, mergedInto: isIdempotent ? access : undefined });
+    if (canUpdateFail(value, update) || mayNotExist(place)) this.#earlyExits.add("failed");
   }
 
   /** Unordered networks do not record the order of sends. A FIFO channel must be owned by the iteration. */
@@ -184,14 +197,47 @@ class IterationEffects {
       if (this.#declared.has(root)) continue;
       const [first] = writings;
       const isOwn = first?.positions !== undefined && writings.every(({ positions }) => positions === first.positions);
-      const isUpdated = first?.update !== undefined && writings.every(({ update }) => update === first.update);
+      const isUpdated = writings.every((one) => writings.every((other) => this.#updatesCommute(one, other)));
       if (!isOwn && !isUpdated) return false;
       own.set(root, isOwn ? first.positions : undefined);
     }
     if (this.#readings.some(({ expr }) => canFail(expr))) this.#earlyExits.add("failed");
     return (
       this.#earlyExits.size <= 1 &&
-      this.#readings.every(({ expr, names }) => this.#readsAreIndependent(expr, names, own, false))
+      this.#readings.every((read) => {
+        const exprs = this.#readsPeer(read) ? expressionsIn(accessOf(read.expr)!.steps) : [read.expr];
+        return exprs.every((expr) => this.#readsAreIndependent(expr, read.names, own, false));
+      })
+    );
+  }
+
+  /** Whether two writes are updates of one kind, or of different fields. */
+  #updatesCommute(one: Write, other: Write): boolean {
+    if (one.update !== undefined && one.update === other.update && one.steps.length === other.steps.length) return true;
+    return (
+      !this.#model.hasBasicOrderProofs &&
+      one.steps.some(
+        (step, at) => typeof step === "string" && typeof other.steps[at] === "string" && step !== other.steps[at],
+      )
+    );
+  }
+
+  /**
+   * Recognizes `p.term` in `term := max(term, p.term)`. If all writes have the same owner or first index, such an operand
+   * is either never written, or is the updated location and has no effect.
+   */
+  #readsPeer({ expr, names, mergedInto }: Read): boolean {
+    const owner = mergedInto?.steps[0];
+    // In a round, `self` differs between iterations.
+    if (!mergedInto || typeof owner !== "object" || names.has("self")) return false;
+    const isFixed =
+      owner.kind === "local"
+        ? !owner.local.isMutable && !this.#declared.has(owner.local)
+        : isConstant(owner) || owner.kind === "self";
+    return (
+      isFixed &&
+      isReadOf(mergedInto, expr, (one, other, at) => at === 0 || isSameStep(one, other)) &&
+      this.#written.get(mergedInto.root)!.every(({ steps: [first] }) => first && isSameStep(first, owner))
     );
   }
 
@@ -243,6 +289,19 @@ class IterationEffects {
   }
 }
 
+/** The assignment of a statement that consists of one, within any number of `if`s without `else`. */
+function guardedAssignment(
+  statement: Stmt,
+  conditions: readonly Expr[],
+): { readonly assignment: Assignment; readonly conditions: readonly Expr[] } | undefined {
+  if (statement.kind === "assign" || (statement.kind === "setLocal" && !statement.declares))
+    return { assignment: statement, conditions };
+  if (statement.kind !== "if" || statement.then.length !== 1 || statement.otherwise.length > 0) return undefined;
+  return guardedAssignment(statement.then[0]!, [...conditions, ...conjunctsOf(statement.condition)]);
+}
+
+const expressionsIn = (steps: readonly Step[]): readonly Expr[] => steps.filter((step) => typeof step !== "string");
+
 const nameOf = (expr: Expr | undefined, names: KeyBindings): number | undefined =>
   expr?.kind === "local" ? names.get(expr.local.id) : expr?.kind === "self" ? names.get("self") : undefined;
 
@@ -277,50 +336,6 @@ function mayNotExist({ root, path }: Target): boolean {
     else type = type?.kind === "tuple" ? type.items[Number(step.name)] : undefined;
   }
   return false;
-}
-
-/** The location read by a chain of indices and fields, if it starts at a variable. */
-function accessOf(expr: Expr): Access | undefined {
-  if (expr.kind === "read") return { root: expr.variable, steps: expr.owner ? [expr.owner] : [] };
-  if (expr.kind === "local" && expr.local.isMutable) return { root: expr.local, steps: [] };
-  if (expr.kind !== "index" && expr.kind !== "field") return undefined;
-  const inner = accessOf(expr.kind === "index" ? expr.collection : expr.record);
-  return inner && { root: inner.root, steps: [...inner.steps, expr.kind === "index" ? expr.index : expr.name] };
-}
-
-function isSameLocation(left: Access, right: Access | undefined): boolean {
-  return (
-    right !== undefined &&
-    left.root === right.root &&
-    left.steps.length === right.steps.length &&
-    left.steps.every((step, at) => step === right.steps[at])
-  );
-}
-
-/**
- * Recognizes a commutative update: one whose result, including any range or capacity error, does not depend on the
- * order.
- */
-function updateOf(
-  place: Access,
-  value: Expr,
-): { readonly what: string; readonly operands: readonly Expr[] } | undefined {
-  const stored = value.kind === "checked" ? value.operand : value;
-  if (isConstant(stored)) return { what: `:= ${constantText(stored)}`, operands: [] };
-  if (stored.kind === "builtin" && (stored.name === "insert" || stored.name === "remove")) {
-    const [collection, item] = stored.arguments;
-    if (!collection || !item || !isSameLocation(place, accessOf(collection)) || collection.type.kind === "seq")
-      return undefined;
-    return { what: stored.name, operands: [item] };
-  }
-  if (stored.kind === "arithmetic" && (stored.operator === "+" || stored.operator === "-")) {
-    const { left, right, operator } = stored;
-    if (right.type.kind !== "int" || !isSameLocation(place, accessOf(left))) return undefined;
-    const { low, high } = right.type;
-    if (low < 0 && high > 0) return undefined;
-    return { what: low >= 0 === (operator === "+") ? "up" : "down", operands: [right] };
-  }
-  return undefined;
 }
 
 /** Whether there is always something to pick. */

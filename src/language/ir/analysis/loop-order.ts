@@ -33,6 +33,17 @@ interface OrderInfo {
 const knownLoops = new WeakMap<Loop, OrderInfo>();
 const knownRounds = new WeakMap<Action, OrderProof>();
 
+/** Sets `hasBasicOrderProofs` in a model that has not been analyzed yet, and in the models that it refines. */
+export const withBasicOrderProofs = (model: Model): Model => ({
+  ...model,
+  hasBasicOrderProofs: true,
+  properties: model.properties.map((property) =>
+    property.abstraction
+      ? { ...property, abstraction: { model: withBasicOrderProofs(property.abstraction.model) } }
+      : property,
+  ),
+});
+
 export const proofOfLoop = (loop: Loop, model: Model): OrderProof => orderInfoOf(loop, model).proof;
 
 function orderInfoOf(loop: Loop, model: Model): OrderInfo {

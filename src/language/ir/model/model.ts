@@ -56,6 +56,8 @@ export interface Model {
   readonly sampling?: Sampling;
   /** Whether only the interpreter's stack limits recursion. Set for models that follow real runs. */
   readonly allowsDeepRecursion?: boolean;
+  /** Whether only basic updates (`isBasicUpdate`) are known to commute. Set to resume a search that started that way. */
+  readonly hasBasicOrderProofs?: boolean;
   readonly processes: readonly ProcessKind[];
   readonly messages: readonly Message[];
   readonly networks: readonly Network[];
