@@ -18,6 +18,8 @@ export const featuresOf = (version: number = engineVersion) => ({
   skippedItems: version >= 3,
   /** Loops that take a maximum, a union and so on run in one order. This can also decide which sorts are symmetric. */
   foldProofs: version >= 4,
+  /** Symmetry reduction can use `piece-sums.ts`. */
+  pieceSums: version >= 4,
   /** `enabled` fails if its action does. This is a correction, so every search has it. */
   failingEnabled: true,
 });

@@ -27,7 +27,7 @@ export function defineRecordOfCode(
   unit: Compilation,
   sums: ImageSums,
   plan: SlotsPlan,
-  { mix, keys }: EnvelopeHash,
+  hash: EnvelopeHash,
   cache: Pick<ImageSums, "memoized">,
 ): number {
   const { module } = unit;
@@ -44,14 +44,12 @@ export function defineRecordOfCode(
       inSlot(images, plan, at, (envelope) => {
         const image = envelopeImage(images, sums.renaming, envelope);
         const code = encode(images, plan, image.envelope);
-        const [selection, ...pair] = keys.streams.map((key) =>
-          call(mix, i64.load(local.get(1), key), local.get(number)),
-        );
+        const cells = (isFifo ? [...code.cells, positionParameter] : code.cells).map((cell) => local.get(cell));
         return [
           image.before,
           code.before,
-          local.set(number, numberOf(isFifo ? [...code.cells, positionParameter] : code.cells, keys.cells)),
-          sums.store(local.get(0), index, i32.wrap(selection!), pair),
+          local.set(number, numberOf(cells, hash.keys.cells)),
+          storeMixed(sums, hash, local.get(0), index, number),
         ];
       }),
     ),
@@ -68,13 +66,25 @@ export function defineRecordOfCode(
   return find.builder.index;
 }
 
-/** Reduces the i32 locals `cells` to one i64: by concatenation for up to two, otherwise by hashing. */
-function numberOf(cells: readonly number[], keys: number): Code {
-  const [first, second] = cells.map((cell) => i64.extendU(local.get(cell)));
+/** Stores the sums of the permutation `index`, for an image whose number is in a local. Parameter 1 has the keys. */
+export function storeMixed(
+  sums: ImageSums,
+  { mix, keys }: EnvelopeHash,
+  record: Code,
+  index: Code,
+  number: number,
+): Code {
+  const [selection, ...pair] = keys.streams.map((key) => call(mix, i64.load(local.get(1), key), local.get(number)));
+  return sums.store(record, index, i32.wrap(selection!), pair);
+}
+
+/** Reduces the repeatable i32 `cells` to one i64: by concatenation for up to two, otherwise by hashing. */
+export function numberOf(cells: readonly Code[], keys: number): Code {
+  const [first, second] = cells.map((cell) => i64.extendU(cell));
   if (cells.length <= 2) return second ? i64.or(first!, i64.shl(second, i64.const(32))) : first!;
   const sum = (half: number): Code =>
     cells
-      .map((cell, at) => i64.mul(i64.extendU(local.get(cell)), i64.load(local.get(1), keys + keyOffset(at, half))))
+      .map((cell, at) => i64.mul(i64.extendU(cell), i64.load(local.get(1), keys + keyOffset(at, half))))
       .reduce((all, one) => i64.add(all, one));
   return halvesOf(sum(0), sum(1));
 }

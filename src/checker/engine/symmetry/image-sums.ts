@@ -220,16 +220,17 @@ export interface EnvelopeKeys {
 }
 
 /**
- * Lays out the keys of the networks with sorted slots, and counts all keys. Each network needs its own, because an
- * envelope of one network can have the same code as an envelope of another.
+ * Lays out the keys of the networks with sorted slots, and counts the keys. Each network needs its own, because an
+ * envelope of one network can have the same code as an envelope of another. The keys of pieces come last, and are
+ * counted by `PieceSums`.
  */
 export function orbitKeys(wordCount: number, sorted: readonly SlotsPlan[]) {
   let end = selectionKeysOffset(wordCount) + keyOffset(wordCount, 0);
-  const ofNetworks = sorted.map((plan): EnvelopeKeys => {
+  const take = (words: number): EnvelopeKeys => {
     const streams = [0, 1, 2].map((at) => end + 8 * at);
     const cells = end + 8 * streams.length;
-    end = cells + keyOffset(keyWordsOf(plan), 0);
+    end = cells + keyOffset(words, 0);
     return { streams, cells };
-  });
-  return { ofNetworks, count: end / 8 };
+  };
+  return { ofNetworks: sorted.map((plan) => take(keyWordsOf(plan))), count: end / 8, ofPieces: take(0) };
 }

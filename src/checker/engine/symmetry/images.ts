@@ -141,15 +141,8 @@ function writeImage(routine: Routine, renaming: Renaming, value: Value, to: Addr
     case "process":
     case "symmetric":
       return put(to, memberImage(renaming, value));
-    case "record": {
-      let offset = 0;
-      const parts = sortedFields(type.fields).map((field) => {
-        const item = part(routine, value, field.type, offset);
-        offset += shapes.cells(field.type);
-        return item;
-      });
-      return all(parts, 0);
-    }
+    case "record":
+      return all(recordParts(routine, value, type), 0);
     case "tuple":
       return all(tupleParts(routine, value), 0);
     case "option":
@@ -202,6 +195,16 @@ function writeImage(routine: Routine, renaming: Renaming, value: Value, to: Addr
   }
 }
 
+/** The fields of a held record, in the order of their cells. */
+export function recordParts(routine: Routine, value: Value, type: Extract<Type, { kind: "record" }>): readonly Value[] {
+  let offset = 0;
+  return sortedFields(type.fields).map((field) => {
+    const item = part(routine, value, field.type, offset);
+    offset += routine.unit.shapes.cells(field.type);
+    return item;
+  });
+}
+
 function memberImage(renaming: Renaming, value: Value): Code {
   const { type } = value;
   assert(type.kind === "process" || type.kind === "symmetric", "members are processes or symmetric");
@@ -211,7 +214,7 @@ function memberImage(renaming: Renaming, value: Value): Code {
 }
 
 /** Computes the image of a held value. The result is held too. */
-function imageValue(
+export function imageValue(
   routine: Routine,
   renaming: Renaming,
   value: Value,

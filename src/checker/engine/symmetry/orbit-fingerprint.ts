@@ -23,6 +23,7 @@ import type { Members } from "./members.ts";
 import { defineMix } from "./mix.ts";
 import { defineNetworkSums, type StateAddresses } from "./network-sums.ts";
 import { type Part, renamedParts } from "./parts.ts";
+import { PieceSums } from "./piece-sums.ts";
 
 /** From this many permutations on, the work for each permutation outweighs the work for each envelope. */
 const manyRenamings = 24;
@@ -37,6 +38,15 @@ function methodOf({ network: { discipline }, slots }: SlotsPlan, renamings: numb
   return discipline === "fifo" && slots === 2 ? "whole" : "updated";
 }
 
+/** The cache of a part with at most this many bits can hold most of its contents. */
+const maxWholeBits = 12;
+
+/** Whether the record of a part is computed from its pieces, and not from its images. */
+const isSplit = ({ plan, features }: Compilation, { fields, cells }: Part): boolean =>
+  features.pieceSums &&
+  fields !== undefined &&
+  plan.bits.reduce((sum, { cell, bits }) => sum + (cells.has(cell) ? bits : 0), 0) > maxWholeBits;
+
 export function defineOrbitFingerprint(unit: Compilation, members: Members, states: StateAddresses) {
   const { module, plan, runtime } = unit;
   const sums = new ImageSums(unit, members);
@@ -44,8 +54,10 @@ export function defineOrbitFingerprint(unit: Compilation, members: Members, stat
   const keys = local.get(0);
   const method = (network: SlotsPlan) => methodOf(network, sums.count, unit.features);
   const { parts, sorted, bitsets } = renamedParts(routine, members, (network) => method(network) === "whole");
-  const mix = sorted.length > 0 ? defineMix(module) : -1;
-  const { ofNetworks, count: keyCount } = orbitKeys(plan.wordCount, sorted);
+  const hasPieces = parts.some((part) => isSplit(unit, part));
+  const mix = hasPieces || sorted.length > 0 ? defineMix(module) : -1;
+  const { ofNetworks, ofPieces, count: keyCount } = orbitKeys(plan.wordCount, sorted);
+  const pieces = hasPieces ? new PieceSums(unit, sums, { mix, keys: ofPieces }) : undefined;
   const networks = [
     ...sorted.map((one, at) => {
       const hash = { mix, keys: ofNetworks[at]! };
@@ -60,10 +72,15 @@ export function defineOrbitFingerprint(unit: Compilation, members: Members, stat
   const wordOf = ([index, mask]: readonly [number, number]): Code =>
     i32.and(i32.load(local.get(tail), 4 * index), i32.const(mask));
   const recordOf = (part: Part): Code => {
+    const words = [...masksOf(plan, part.cells)].map(wordOf);
+    if (pieces && part.fields && isSplit(unit, part)) {
+      const sum = pieces.define(part.fields, states.next);
+      return sums.memoized(routine, words, (record) => call(sum, record, keys, i32.const(part.member ?? 0)));
+    }
     const images = sums.define(part.name, part.destination, (into) =>
       part.write(into, sums.renaming, states.next, sums.image),
     );
-    return sums.memoized(routine, [...masksOf(plan, part.cells)].map(wordOf), (record) => call(images, record, keys));
+    return sums.memoized(routine, words, (record) => call(images, record, keys));
   };
   const lookUps = [...networks.map(({ record }) => record(keys)), ...parts.map(recordOf)];
   const records = lookUps.map(() => routine.local());
@@ -102,7 +119,7 @@ export function defineOrbitFingerprint(unit: Compilation, members: Members, stat
     local.get(best),
   ]);
   return {
-    orbits: { index: routine.builder.index, keyCount },
+    orbits: { index: routine.builder.index, keyCount: pieces?.keyCount ?? keyCount },
     known: networks.map(({ known }) => known),
     tables: sums.prepared,
   };

@@ -2,6 +2,7 @@
  * Splits a state into parts whose images can be computed independently: the global variables, each member's variables,
  * or a network. The image of the state is the union of the parts' images, which never share a bit.
  */
+import type { ProcessKind, Variable } from "../../../language/ir/index.ts";
 import type { Routine } from "../code/routine.ts";
 import {
   type BitsPlan,
@@ -15,7 +16,17 @@ import { type Code, i32 } from "../wasm/instructions.ts";
 import { globalsOf, isRenamed, type Renaming, renamedOf, writeGlobals, writeMember, writeNetwork } from "./images.ts";
 import type { Members } from "./members.ts";
 
+/** The variables of a process type, or the global ones, that a renaming can change. */
+export interface Fields {
+  readonly process?: ProcessKind;
+  readonly variables: readonly Variable[];
+}
+
 export interface Part {
+  /** Absent for a network. */
+  readonly fields?: Fields;
+  /** The index of the fields' owner in its process type. */
+  readonly member?: number;
   readonly name: string;
   readonly cells: ReadonlySet<number>;
   /** The cells in which its images can lie. Parts that can be swapped have the same set. */
@@ -36,18 +47,23 @@ export interface Parts {
 export function renamedParts(routine: Routine, members: Members, isWhole: (network: SlotsPlan) => boolean): Parts {
   const { plan, model } = routine.unit;
   const parts: Part[] = [];
-  const globals = new Set(globalsOf(routine, members).flatMap((variable) => cellsOfVariable(plan, variable, 0)));
-  if (globals.size > 0) parts.push({ name: "variables", cells: globals, destination: globals, write: writeGlobals });
+  const ofModel = { variables: globalsOf(routine, members) };
+  const globals = new Set(ofModel.variables.flatMap((variable) => cellsOfVariable(plan, variable, 0)));
+  if (globals.size > 0)
+    parts.push({ name: "variables", fields: ofModel, cells: globals, destination: globals, write: writeGlobals });
   for (const kind of model.processes) {
     const variables = renamedOf(routine, members, kind);
     if (variables.length === 0) continue;
     const rows = kind.members.map((_name, member) =>
       variables.flatMap((variable) => cellsOfVariable(plan, variable, member)),
     );
+    const fields = { process: kind, variables };
     const destination = new Set(rows.flat());
     for (const [member, cells] of rows.entries())
       parts.push({
         name: kind.members[member] ?? "",
+        fields,
+        member,
         cells: new Set(cells),
         destination,
         write: (into, renaming, from, to) => writeMember(into, renaming, kind, i32.const(member), from, to),

@@ -80,6 +80,13 @@ it.each(["fifo capacity 3", "fifo capacity 5", "unordered capacity 5"])(
   },
 );
 
+it("more different items of a set than there is room for", async () => {
+  const text = `model Count type Node = symmetric n[1..5] state notes: Set<(Node, Node, 0..2999), 2> = {} state flag: Bool = False
+    action start(p in Node, q in Node) when notes = {} and p != q { notes := {(p, p, 0), (p, q, 0)} }
+    action next(m in notes, b in Bool) when m.0 = m.1 { flag := b; remove m from notes; insert (m.0, m.1, (m.2 + 1) mod 3000) into notes }`;
+  expect(await orbitsOf(text)).toBe(1 + 2 * 3000);
+});
+
 const kinds = (members: string, body: string): string => `model Shapes ${members} ${body} terminal when True`;
 const three = "type V = symmetric v[1..3]";
 const nodes = (code: string): string => `process Node as n[1..3] { ${code} }`;
@@ -117,6 +124,26 @@ const shapes: Readonly<Record<string, string>> = {
   "wide sets": kinds(
     "type V = symmetric v[1..3]",
     "state found: Set<(V, 0..99), 2> = {} action find(a in V, i in {0, 99}) when count(f for f in found) < 2 { insert (a, i) into found }",
+  ),
+  "two sets of the same records": kinds(
+    `${three} type Note = { by: V, about: Option<V> }`,
+    "state a: Set<Note> = {} state b: Set<Note> = {} action say(v in V, w in V) when len(a) + len(b) < 2 { insert { by: v, about: Some(w) } into a } action move(m in a) { remove m from a  insert m into b }",
+  ),
+  "a large map of counts": kinds(
+    three,
+    "state copies: Map<(V, V), -1..2> = { (x, y): 0 for x in V, y in V } state n: 0..3 = 0 action add(a in V, b in V, i in -1..2) when n < 2 { n += 1  copies[(a, b)] := i }",
+  ),
+  "a large map of members": kinds(
+    three,
+    "state via: Map<(V, V), V> = { (x, y): x for x in V, y in V } state n: 0..3 = 0 action add(a in V, b in V, c in V) when n < 2 { n += 1  via[(a, b)] := c }",
+  ),
+  "long sequences and bags in a record of each process": kinds(
+    "",
+    `state n: 0..2 = 0 ${nodes("durable box: { queue: Seq<Node, 9>, bag: Bag<Node, 20> } = { queue: [], bag: {} } action add(q in Node, b in Bool) when n < 2 { n += 1  if b { append q to box.queue } else { insert q into box.bag } }")}`,
+  ),
+  "a wide set in an option": kinds(
+    three,
+    "state found: Option<Set<(V, V, 0..9999)>> = None action find(a in V, b in V, i in {0, 9999}) { found := Some({(a, b, i)}) }",
   ),
   "processes that point at each other": kinds(
     "",
