@@ -143,7 +143,7 @@ const shapes: Readonly<Record<string, string>> = {
   ),
   "a wide set in an option": kinds(
     three,
-    "state found: Option<Set<(V, V, 0..9999)>> = None action find(a in V, b in V, i in {0, 9999}) { found := Some({(a, b, i)}) }",
+    "state found: Option<Set<(V, V, 0..9999), 99>> = None action find(a in V, b in V, i in {0, 9999}) { found := Some({(a, b, i)}) }",
   ),
   "processes that point at each other": kinds(
     "",
