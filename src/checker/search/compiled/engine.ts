@@ -19,9 +19,6 @@ export interface Engine<State> {
   readonly decode?: (words: Uint32Array) => State;
 }
 
-/** The default of `spreadFrom`. */
-export const defaultParallelThreshold = 20_000;
-
 /** A level that is about to be expanded. */
 export interface ObservedLevel {
   readonly depth: number;

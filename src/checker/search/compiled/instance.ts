@@ -58,6 +58,8 @@ export interface Output {
 
 interface InstanceOptions {
   readonly stopAtViolation: boolean;
+  /** Whether a property that cannot be evaluated sets `foundViolation`. The default is `stopAtViolation`. */
+  readonly stopAtFailure?: boolean;
   /** The number of pages by which the memory may grow. */
   readonly extraPages?: number;
   /** Called when the output buffer is full. */
@@ -76,6 +78,7 @@ export class SearchInstance {
   readonly #memory: WebAssembly.Memory;
   #view: Uint8Array;
   readonly #stopAtViolation: boolean;
+  readonly #stopAtFailure: boolean;
   #events: KeyedEvent[] = [];
   /** Keys of the events already recorded, so that each is recorded once (a failure: once per failure site). */
   readonly #recordedEvents = new Set<string>();
@@ -87,6 +90,7 @@ export class SearchInstance {
     const { extraPages = 0, drain, pressure = () => {}, tables } = options;
     this.#assembly = assembly;
     this.#stopAtViolation = options.stopAtViolation;
+    this.#stopAtFailure = options.stopAtFailure ?? options.stopAtViolation;
     this.#abstract = new Map(
       [...assembly.images].map(([position, { abstract }]) => [position, new AbstractSteps(abstract)]),
     );
@@ -240,8 +244,9 @@ export class SearchInstance {
     const start = parent.value;
     const words = new Uint32Array(this.bytes.slice(start, start + this.#assembly.wordCount * 4).buffer);
     this.#events.push({ notice, id, expanding: isExpanding, position: position.value, words, key: name });
+    const stops = notice === "failed property" ? this.#stopAtFailure : this.#stopAtViolation;
     if (notice === "crowded") halted.value = 1;
-    else if (this.#stopAtViolation && !isExpanding && notice !== "reached") {
+    else if (stops && !isExpanding && notice !== "reached") {
       this.foundViolation = true;
       mode.value = checking;
     }

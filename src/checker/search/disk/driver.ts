@@ -9,7 +9,7 @@
 
 import { Cancelled, type StopReason, type Supervisor } from "../../../base/support/index.ts";
 import type { CapacityOverflow } from "../../engine/index.ts";
-import { type CompiledSearchOptions, defaultParallelThreshold } from "../compiled/engine.ts";
+import type { CompiledSearchOptions } from "../compiled/engine.ts";
 import type { Limit, SearchStatistics } from "../generic/outcome.ts";
 import { pauseSearch } from "../generic/search.ts";
 import type { Expansion } from "./expander.ts";
@@ -101,7 +101,9 @@ export class LevelDriver {
 
   get #isParallel(): boolean {
     const { start, end } = this.#exploration.level;
-    return this.#pipeline.hasWorkers && end - start >= (this.#options.spreadFrom ?? defaultParallelThreshold);
+    const { spreadFrom } = this.#options;
+    if (!this.#pipeline.hasWorkers) return false;
+    return spreadFrom === undefined ? this.#pipeline.isWorthSharing : end - start >= spreadFrom;
   }
 
   async #expandInWorkers(): Promise<void> {
@@ -158,8 +160,8 @@ export class LevelDriver {
       // A worker may have expanded this chunk before an earlier one ended the search.
       else if (event.expanding && !this.#isExpanding) continue;
       else if (event.notice !== "deadlock" || this.#options.deadlock !== false) this.#exploration.record(event, slot);
+      if (this.#hasShortestCounterexample) this.#isExpanding = false;
     }
-    if (events.length > 0 && this.#hasShortestCounterexample) this.#isExpanding = false;
     const isNeeded = this.#isExpanding && !this.#ending;
     if (!isNeeded) this.#pipeline.release(slot);
     return isNeeded;

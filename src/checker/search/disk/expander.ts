@@ -55,7 +55,8 @@ export class Expander {
 
   constructor({ program, stopAtViolation }: ExpanderTask) {
     this.#assembly = program.assembly;
-    this.instance = new SearchInstance(program, { stopAtViolation, drain: () => this.#drain() });
+    // A failure may be that of a claim which is already settled, and only the driver knows.
+    this.instance = new SearchInstance(program, { stopAtViolation, stopAtFailure: false, drain: () => this.#drain() });
     this.#words = new Int32Array(this.instance.bytes.buffer);
     this.instance.exports.tail.value = this.#assembly.addresses.output;
   }

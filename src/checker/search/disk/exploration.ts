@@ -136,6 +136,9 @@ export class Exploration {
 
   record(event: KeyedEvent, { first, offsets }: Chunk): void {
     if (this.events.some((known) => known.event.key === event.key)) return;
+    // A claim is not evaluated once it is reached, but another worker, or a resumed search, does not know that.
+    const isReached = this.events.some((known) => known.event.notice === "reached" && known.event.id === event.id);
+    if (event.notice === "failed property" && isReached) return;
     this.events.push({ event: { ...event, position: first + offsets[event.position]! }, level: this.level.depth });
   }
 

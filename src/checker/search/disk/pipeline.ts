@@ -32,10 +32,14 @@ const chunksPerWorker = 3;
 /** Larger buffers would only leave the CPU's caches. */
 const maxCandidateBytes = 2 ** 22;
 const targetMilliseconds = 25;
+/** A range of this many states is worth sharing even if they are as cheap as states get. */
+const largeRange = 20_000;
 
 export class Pipeline {
   /** The expander of this thread. */
   readonly expander: Expander;
+  /** Whether the rest of the range is enough work for workers. It stays true until the next `start`. */
+  isWorthSharing = false;
   readonly #task: ExpanderTask;
   readonly #queue: StateQueue;
   readonly #options: PipelineOptions;
@@ -48,6 +52,8 @@ export class Pipeline {
   #length = 1;
   #cursor: Cursor = { number: 0, dropped: 0 };
   #end = 0;
+  /** The time that this thread has spent on the range. */
+  #milliseconds = 0;
 
   constructor(task: ExpanderTask, queue: StateQueue, bytes: number, options: PipelineOptions) {
     this.expander = new Expander(task);
@@ -72,6 +78,8 @@ export class Pipeline {
   start(from: Cursor, end: number): void {
     this.#cursor = from;
     this.#end = end;
+    this.#milliseconds = 0;
+    this.isWorthSharing = end - from.number >= largeRange;
   }
 
   /** Reads the next chunk. It must be given back with `release`. */
@@ -85,7 +93,11 @@ export class Pipeline {
   expandHere(slot: Slot, isExpanding: boolean): Expansion {
     const started = this.#options.watch.environment.now();
     const expansion = this.expander.expand(requestOf(slot, isExpanding));
-    this.#adapt(slot, expansion, this.#options.watch.environment.now() - started);
+    const elapsed = this.#options.watch.environment.now() - started;
+    this.#adapt(slot, expansion, elapsed);
+    this.#milliseconds += elapsed;
+    this.isWorthSharing ||=
+      this.#milliseconds >= targetMilliseconds && this.#end - this.#cursor.number > 2 * this.#length;
     return expansion;
   }
 
