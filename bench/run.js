@@ -12,10 +12,11 @@ import { root, rounded } from "./measure.js";
 import { missingCheckers } from "./other-checkers.js";
 import * as checkers from "./tables/checkers.js";
 import * as code from "./tables/code.js";
+import * as cores from "./tables/cores.js";
 import * as logs from "./tables/logs.js";
 import * as models from "./tables/models.js";
 
-const tables = { ...models, ...checkers, ...code, ...logs };
+const tables = { ...models, ...cores, ...checkers, ...code, ...logs };
 const page = join(root, "docs/reference/performance.md");
 const usage = `usage: npm run bench -- [--write] [--against FOLDER] [--rows PATTERN] [TABLE …]
 
