@@ -23,7 +23,7 @@ if (require("node:worker_threads").isMainThread)
 writeFileSync(
   join(cwd, "dials.spec"),
   `model Dials
-process Dial as d[1..9] ordered {
+process Dial as d[1..10] ordered {
   durable x: 0..3 = 0
   action turn { x := (x + 1) mod 4 }
 }`,

@@ -10,7 +10,7 @@ type Witness = AuditedSearch["witnesses"][number];
 /** Returns the names of the claims that are beyond the interpreter's limits. */
 export function* confirmWitnesses(search: AuditedSearch, budget: Budget): SlicedWork<readonly string[]> {
   const skipped: string[] = [];
-  // Each worker reports a witness of its own.
+  // A claim may have several witnesses.
   for (const [id, witness] of new Map(search.witnesses.map((event) => [event.id, event]))) {
     const confirmed = yield* budget.each([witness], 0, () => confirm(search, witness), 1);
     if (confirmed === 0) skipped.push(search.machine.model.properties[id]!.name);

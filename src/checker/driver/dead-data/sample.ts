@@ -8,7 +8,6 @@ import type { LevelObserver, ObservedLevel } from "../../search/index.ts";
 
 /** The removal must merge this share of the first states. The share grows with depth, so a small one is promising. */
 const minFirstShare = 0.1;
-/** Workers share only levels with more states than this, so the first states do not depend on them. */
 const maxFirstStates = 20_000;
 const maxFirstWords = 2 ** 20;
 
