@@ -18,7 +18,7 @@ const minSharedWork = 0.3;
 /** A helper is started for each this many milliseconds of work that could be shared, which is about what a start costs. */
 const workPerHelper = 40;
 /** The duration of a slice, in milliseconds. Slices get shorter towards the end of a level. */
-const sliceWork = { min: 0.05, max: 1 } as const;
+const sliceWork = { min: 0.05, max: 2 } as const;
 /** The number of unfinished slices that a thread holds. The main thread holds more, so that it rarely has to wait. */
 const backlog = { helper: 3, main: 5 } as const;
 
@@ -151,7 +151,7 @@ export class ParallelExpander implements TableReaders {
     const { levelEnd, pace } = this.#explorer;
     const share = (levelEnd - first) / (backlog.main * this.threads);
     const least = this.#options.spreadFrom === undefined ? sliceWork.min / pace.millisecondsPerState : 1;
-    const most = Math.min(sliceWork.max / pace.millisecondsPerState, pace.statesPerSlice, this.#statesPerSlot);
+    const most = Math.min(sliceWork.max / pace.millisecondsPerState, 4 * pace.statesPerSlice, this.#statesPerSlot);
     const count = Math.ceil(Math.min(Math.max(share, least), most));
     // Copying to shared memory is several times faster from an aligned address, which an even state has.
     return Math.min(count > 1 ? count - ((first + count) % 2) : 1, this.#explorer.maxSliceAt(first));
