@@ -104,7 +104,6 @@ async function buildForNode() {
       cli: "src/cli.ts",
       index: "src/index.ts",
       log: "src/base/log/index.ts",
-      worker: "src/host/worker.ts",
       child: "src/apps/cli/child.ts",
       "job-runner": "src/apps/cli/job-runner.ts",
       "service-host": "src/host/service-host.ts",
@@ -165,6 +164,12 @@ async function buildPlainCheck() {
   // ASCII needs no decoding, and half the memory. esbuild escapes everything but comments and regular expressions.
   const escaped = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
   files.set("plain-check.js", outputFiles[0].text.replace(/[\u0080-\uffff]/g, escaped));
+}
+
+/** Bundles the worker thread by itself. It starts sooner that way, because the shared chunks are many times larger. */
+async function buildWorker() {
+  const entryPoints = ["src/host/worker.ts"];
+  addOutput(await bundle({ ...common, entryPoints, outdir, platform: "node", target: "node20.19" }));
 }
 
 /** Bundles what Node preloads into the programs that a store's `setup` starts. `--require` needs CommonJS. */
@@ -302,7 +307,13 @@ const stampOf = (inputHash, output) => join(cache, `built-${inputHash}-${hashOf(
 async function buildUnlessCurrent() {
   const inputHash = hashOfInputs();
   if (existsSync(stampOf(inputHash, currentOutput()))) return;
-  const [, , ...inputs] = await Promise.all([buildPlainCheck(), buildSetupGuard(), buildForNode(), buildForBrowser()]);
+  const [, , , ...inputs] = await Promise.all([
+    buildPlainCheck(),
+    buildSetupGuard(),
+    buildWorker(),
+    buildForNode(),
+    buildForBrowser(),
+  ]);
   addEntryPoints();
   files.set("licences.txt", licencesOf(inputs.flat()) + noticesInJiti("node_modules/jiti"));
   writeOutput();

@@ -16,7 +16,7 @@ import type { TableReaders } from "./visited-table.ts";
 /** Less work than this, in milliseconds, is done before a helper wakes up. */
 const minSharedWork = 0.3;
 /** A helper is started for each this many milliseconds of work that could be shared, which is about what a start costs. */
-const workPerHelper = 40;
+const workPerHelper = 30;
 /** The duration of a slice, in milliseconds. Slices get shorter towards the end of a level. */
 const sliceWork = { min: 0.05, max: 2 } as const;
 /** The number of unfinished slices that a thread holds. The main thread holds more, so that it rarely has to wait. */
