@@ -56,7 +56,7 @@ it.each([
     const request = { engine: "compiled", exact: false, continue: true, deadlock: true, workers } as const;
     const { verdict } = await checkSafety(
       machine,
-      { ...request, removesDeadData: "if worthwhile" },
+      { ...request, removesDeadData: "if worthwhile", spreadFrom: 5000 },
       new Supervisor({ ...idle, computer }),
     );
     const { states, transitions, depth } = verdict.statistics;
