@@ -69,7 +69,7 @@ process.on("exit", () => {
   // With many helpers, the main thread would merge every shared state. Two threads share the rehashing here.
   const work = spent.alone + (spent.expanding * states.shared) / Math.max(1, states.expanded) + 2 * spent.rehashing;
   const merging = (spent.merging * states.shared) / Math.max(1, states.shared - states.expanded);
-  console.error(`parts ${JSON.stringify({ alone: spent.alone / work, merging: merging / work, spent, states })}`);
+  console.error(`parts ${JSON.stringify({ alone: spent.alone / work, merging: merging / work })}`);
 });
 
 const [entry, ...args] = process.argv.slice(2);

@@ -9,6 +9,7 @@ const searches = [
   ["two-phase commit, 9 managers", ["bench/models/two-phase-commit.spec", ...unreduced]],
   ["`raft`, `deep`", ["models/raft.spec", "--config", "deep"]],
   ["a set of messages, 4 acceptors", ["bench/models/message-set.spec", "--set", "N=4"]],
+  ["the same with 5, up to a limit", ["bench/models/message-set.spec", "--set", "N=5", "--max-states", "200000"]],
 ];
 const violation = ["a violation in two-phase commit", ["bench/models/two-phase-commit-violated.spec", ...unreduced]];
 const withWorkers = (args, workers) => [...args, "--audit", "off", "--workers", String(workers)];
@@ -16,7 +17,7 @@ const withWorkers = (args, workers) => [...args, "--audit", "off", "--workers", 
 export const workers = {
   columns: ["search", "explored", "one worker: wall seconds", "peak MiB", "two: wall seconds", "peak MiB", "speed-up"],
   rows: [...searches, violation].map(([label, args]) => (build) => {
-    const runs = [1, 2, 1, 2].map((workers) => check(build, withWorkers(args, workers), { exits: [0, 12] }));
+    const runs = [1, 2, 1, 2].map((workers) => check(build, withWorkers(args, workers), { exits: [0, 3, 12] }));
     const [one, two] = [0, 1].map((at) => (runs[at].wall < runs[at + 2].wall ? runs[at] : runs[at + 2]));
     const costs = [one, two].flatMap(({ wall, peakMemory }) => [rounded(wall), count(peakMemory / 2 ** 20)]);
     return { cpu: two.cpu, cells: [label, count(one.states), ...costs, rounded(one.wall / two.wall)] };
@@ -32,7 +33,7 @@ export const serial = {
     buildSync({ entryPoints, outfile, bundle: true, format: "esm", platform: "node", packages: "external" });
     const entry = pathToFileURL(join(root, "dist/cli.js")).href;
     const { stdout, stderr, status, cpu } = measure(process.execPath, [outfile, entry, ...withWorkers(args, 2)]);
-    if (status !== 0) throw new Error(`${label}: exited with ${status}:\n${stdout}${stderr}`);
+    if (status !== 0 && status !== 3) throw new Error(`${label}: exited with ${status}:\n${stdout}${stderr}`);
     const { alone, merging } = JSON.parse(/^parts (.*)/m.exec(stderr)[1]);
     const ceiling = 1 / (alone + Math.max(merging, (1 - alone + merging) / 16));
     return { cpu, cells: [label, `${rounded(100 * alone)}%`, `${rounded(100 * merging)}%`, rounded(ceiling)] };
