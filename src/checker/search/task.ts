@@ -1,6 +1,6 @@
 /** The job that a worker thread is started with. */
 import { unreachable } from "../../base/support/index.ts";
-import { Helper, type SearchTask } from "./compiled/helper.ts";
+import { Helper, type SearchTask } from "./compiled/search-worker.ts";
 import { type ChunkRequest, createExpanderHandler, type ExpanderTask } from "./disk/expander.ts";
 import type { StartWorkerFor } from "./generic/worker.ts";
 import { type CasesTask, createCaseHandler, createGraphHandler, type GraphTask } from "./liveness/index.ts";

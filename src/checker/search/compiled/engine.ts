@@ -8,8 +8,8 @@ import type { SearchOptions } from "../generic/search.ts";
 import type { Edge, Searchable } from "../generic/searchable.ts";
 import type { StartWorkerFor } from "../generic/worker.ts";
 import type { BuiltGraph } from "../liveness/index.ts";
-import type { SearchTask } from "./helper.ts";
 import type { Event, SearchInstance } from "./instance.ts";
+import type { SearchTask } from "./search-worker.ts";
 
 /** A compiled model, with conversions between interpreter states and packed words. */
 export interface Engine<State> {

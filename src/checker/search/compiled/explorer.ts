@@ -7,12 +7,12 @@ import { type Assembly, candidateRecordBytes, maxPages, pageBytes, type SearchEx
 import { Recording } from "../liveness/index.ts";
 import type { CompiledSearchOptions } from "./engine.ts";
 import { Frontier } from "./frontier.ts";
-import { firstProvisionalNumber } from "./helper.ts";
 import { type Event, type Program, SearchInstance } from "./instance.ts";
 import type { SliceResult } from "./mailbox.ts";
 import { MemoryBudget } from "./memory-budget.ts";
 import { Pace } from "./pace.ts";
 import { PredecessorLog } from "./predecessor-log.ts";
+import { firstProvisionalNumber } from "./search-worker.ts";
 import { createSharedTable, VisitedTable } from "./visited-table.ts";
 
 export class Explorer {

@@ -9,8 +9,8 @@ import type { StartWorkerFor } from "../generic/worker.ts";
 import { WorkerPool } from "../generic/worker-pool.ts";
 import type { CompiledSearchOptions } from "./engine.ts";
 import type { Explorer } from "./explorer.ts";
-import type { SearchTask } from "./helper.ts";
 import { Mailbox, slotCount } from "./mailbox.ts";
+import type { SearchTask } from "./search-worker.ts";
 import type { TableReaders } from "./visited-table.ts";
 
 /** Less work than this, in milliseconds, is done before a helper wakes up. */
