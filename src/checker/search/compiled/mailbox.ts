@@ -12,8 +12,11 @@ import type { Output } from "./instance.ts";
 export const slotCount = 8;
 const minSlotBytes = 1 << 18;
 
-/** `signal` changes whenever the helper has something to do. */
-const counters = { isReady: 0, signal: 1, posted: 2, finished: 3, size: 4 } as const;
+/**
+ * `signal` changes whenever the helper has something to do. `assumed` is the number of slices that the main thread must
+ * have expanded to have the helper's flags and reached claims.
+ */
+const counters = { isReady: 0, signal: 1, posted: 2, finished: 3, assumed: 4, size: 6 } as const;
 const fields = { position: 0, expand: 1, bytes: 2, isUsable: 3, size: 4 } as const;
 const headerBytes = 4 * (counters.size + slotCount * fields.size);
 
@@ -52,7 +55,7 @@ export class Mailbox {
     this.#hasGraph = recorded !== undefined;
   }
 
-  get(counter: "isReady" | "signal" | "posted" | "finished"): number {
+  get(counter: "isReady" | "signal" | "posted" | "finished" | "assumed"): number {
     return Atomics.load(this.#ints, counters[counter]);
   }
 
@@ -116,6 +119,10 @@ export class Mailbox {
     this.#ints[fieldOf(slice, fields.bytes)] = 0;
     const [position, expand] = [fields.position, fields.expand].map((field) => this.#ints[fieldOf(slice, field)]);
     return { states, position: position!, expand: expand === 1 };
+  }
+
+  assumeCurrentSlice(): void {
+    Atomics.store(this.#ints, counters.assumed, this.get("finished") + 1);
   }
 
   addOutput({ states, log, graph }: Output): void {

@@ -9,7 +9,7 @@ import type { StartWorkerFor } from "../generic/worker.ts";
 import { WorkerPool } from "../generic/worker-pool.ts";
 import type { CompiledSearchOptions } from "./engine.ts";
 import type { Explorer } from "./explorer.ts";
-import { Mailbox, slotCount } from "./mailbox.ts";
+import { Mailbox, type SliceResult, slotCount } from "./mailbox.ts";
 import type { SearchTask } from "./search-worker.ts";
 import type { TableReaders } from "./visited-table.ts";
 
@@ -30,8 +30,9 @@ interface HelperHandle {
   readonly pool: WorkerPool<number, void>;
   readonly started: Promise<void>;
   readonly mailbox: Mailbox;
-  /** The number of its slices that the main thread is done with. */
+  /** The number of its slices that the main thread is done with, and of those that it did not merely check. */
   released: number;
+  expanded: number;
 }
 
 interface DealtSlice {
@@ -104,13 +105,11 @@ export class ParallelExpander implements TableReaders {
     const slice = this.#slices.shift()!;
     const { count, posted } = slice;
     const end = frontier.start + count;
-    this.#awaitHelper(slice);
-    const mailbox = posted && !posted.isLate ? posted.helper.mailbox : undefined;
-    const result = posted && mailbox?.resultOf(posted.number);
-    if (posted && mailbox) this.#statesPerSlot = (count * mailbox.slotBytes) / (3 * mailbox.bytesOf(posted.number));
+    const result = this.#resultOf(slice, expand);
     if (!result) explorer.explore(expand, count);
     else if (expand) explorer.merge(count, result);
     else frontier.remove(count);
+    if (posted && expand && !explorer.instance.foundViolation) posted.helper.expanded += 1;
     if (posted) posted.helper.released += 1;
     else this.#ownSlices -= 1;
     // A halt leaves the rest of a slice to be checked.
@@ -122,6 +121,17 @@ export class ParallelExpander implements TableReaders {
     }
     this.#sharedWork += result ? count * pace.millisecondsPerState : pace.lastMilliseconds;
     this.#startHelpers(Math.floor(this.#sharedWork / workPerHelper));
+  }
+
+  /** Returns the helper's result for a slice, or undefined if the main thread must explore it. */
+  #resultOf(slice: DealtSlice, expand: boolean): SliceResult | undefined {
+    this.#awaitHelper(slice);
+    if (!slice.posted || slice.posted.isLate) return undefined;
+    const { helper, number } = slice.posted;
+    const { mailbox } = helper;
+    this.#statesPerSlot = (slice.count * mailbox.slotBytes) / (3 * mailbox.bytesOf(number));
+    // After a violation, the helper may have settled something in steps that the search does not take.
+    return expand || mailbox.get("assumed") <= helper.expanded ? mailbox.resultOf(number) : undefined;
   }
 
   /** Fills the threads' backlogs evenly. The main thread takes no slices while merging keeps a helper waiting. */
@@ -178,7 +188,7 @@ export class ParallelExpander implements TableReaders {
       };
       const started = pool.ask(0).catch(onExit);
       pool.ask(Number.POSITIVE_INFINITY).catch(onExit);
-      this.#helpers.push({ pool, started, mailbox: new Mailbox(mailbox, program.assembly), released: 0 });
+      this.#helpers.push({ pool, started, mailbox: new Mailbox(mailbox, program.assembly), released: 0, expanded: 0 });
     }
   }
 }

@@ -76,7 +76,10 @@ export class Helper {
     const flags = countFlags();
     instance.run(states, position, expand);
     this.#drain();
-    const isUsable = instance.takeEvents().length === 0 && !instance.halted && countFlags() === flags;
+    const [events, hasNewFlag] = [instance.takeEvents(), countFlags() !== flags];
+    if (hasNewFlag || events.some(({ notice, expanding }) => notice === "reached" && expanding))
+      this.#mailbox.assumeCurrentSlice();
+    const isUsable = events.length === 0 && !instance.halted && !hasNewFlag;
     this.#mailbox.finish(instance.takeStepCounts(), instance.marks, isUsable);
   }
 

@@ -45,6 +45,15 @@ it.each<[string, string, Partial<CompiledRequest>?]>([
     expect(await expectSameWithHelpers(model, seed, { spreadFrom: 2, classes, ...options })).toBeGreaterThan(0);
 });
 
+it("a claim that a helper reaches in a step after the violation is still checked in the rest of the level", async () => {
+  const declarations = `define point(x: 0..10, y: 0..10, z: 0..10) = c[0] = x ∧ c[1] = y ∧ c[2] = z
+    constraint c[0] + c[1] + c[2] ≤ 10
+    invariant P: ¬point(10, 0, 0)
+    reachable C: c[0] + c[1] + c[2] > 10 ∨ point(5, 3, 2)`;
+  for (let seed = 0; seed < 8; seed++)
+    await expectSameWithHelpers(modelIn(cube(10, declarations)), seed, { spreadFrom: 2 });
+});
+
 it.each([
   ["expensive states in small levels", cube(6), 1, 3],
   ["cheap states", cube(20), 0.0001, 0],
