@@ -5,7 +5,7 @@
 import { type Action, type FairnessFamily, isSystemAction } from "../../language/ir/index.ts";
 import { all, and, any, Bool, call, False, not, or, same, type Term, True } from "../logic/index.ts";
 import { isDefined } from "./errors.ts";
-import { Unsupported } from "./limits.ts";
+import { refuse, Unsupported } from "./limits.ts";
 import { equal, everyValue, someOf, type Test } from "./quantifiers.ts";
 import type { Run, StepReading } from "./run.ts";
 import { joinShapes, type Shape, tupleShape } from "./shapes.ts";
@@ -24,6 +24,9 @@ export class Fairness {
 
   constructor(system: System) {
     this.#system = system;
+    // A step that needs a recorded forgery counts as enabled, but a search has that record only for some sizes and claims.
+    const record = system.evaluator.model.variables.find(({ role }) => role === "forged");
+    if (record) refuse("a `sent` that needs a record of forged messages, with a claim of progress", record.span);
   }
 
   /** Whether `test` holds for the key of each condition. It also sees other keys, for which no step is enabled. */

@@ -231,12 +231,10 @@ fair weak Sender, Receiver`;
   for (const [what, receiver] of Object.entries({
     "a forged message": "on Go { done := True }",
     "a guard that needs a forgery": "action finish when sent(Go) { done := True }",
-    "a recorded forgery": "action finish when sent(Go) { done := sent(Go) }",
   })) {
     trap(`${what} is not enabled for fairness`, `${senders(receiver)}\nproperty Live: ◇ receiver.done`);
     trap(`${what} does not prevent a deadlock`, senders(receiver));
   }
-  trap("`sent` in a formula allows silence", `${senders("on Go { }")}\nproperty Live: ◇ sent(Go)`);
   trap(
     "forged messages can undo progress forever",
     `message Undo from Sender to Receiver
@@ -546,6 +544,11 @@ fair weak Node`;
       "send",
       `${sender("unordered capacity 1 overflow drop", "for k in 1..2 { send Ping to self }")}\nproperty Live: ◇ inFlight(Ping)`,
     ],
+    ...["property Live: ◇ sent(Ping)", "action look { if sent(Ping) { x := 0 } }"].map((reader) => [
+      "a record of forged messages",
+      "sent(",
+      `${sender("set")}\nfault byzantine { atOnce: 1 }\n${reader}`,
+    ]),
     ["a repeated `pick`", "pick", "procedure roll() { pick k in 0..N; x := k }\naction twice { roll(); roll() }"],
     ["loop", "for k", "action halve { for k in 1..N { x := x div 2 } }"],
   ])("names %s, at the line of `%s`", async (construct, word, declarations) => {

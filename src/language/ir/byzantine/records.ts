@@ -35,6 +35,8 @@ interface PlannedRecord {
   readonly columns: readonly number[];
   /** Starting full saves a scenario or a log from listing the forgeries. It is allowed if no claim can tell. */
   readonly mayStartFull: boolean;
+  /** A query that needs the record. */
+  readonly cause: Span;
 }
 
 /** By message id. */
@@ -90,7 +92,7 @@ export function planRecords(
       continue;
     }
     total += count;
-    plan.set(message.id, { columns, mayStartFull: !observed.includes(message) });
+    plan.set(message.id, { columns, mayStartFull: !observed.includes(message), cause: cause.span });
     const { line } = positionAt(cause.span.source, cause.span.start);
     remarks.push(`states record forged ${message.name} for the \`sent\` on line ${line}`);
   }
@@ -117,7 +119,7 @@ export function declareRecords(context: Context, names: Names, plan: RecordPlan,
   const recorded = [...names.messages.values()].filter(({ id }) => plan.has(id));
   return recorded.map((message, at) => {
     const { span } = names.hidden.byzantine!;
-    const { columns, mayStartFull } = plan.get(message.id)!;
+    const { columns, mayStartFull, cause } = plan.get(message.id)!;
     const { binders, entry, isOfForger } = entryFor(context, names, message, columns, [], span);
     if (!context.largeSets && cardinality(entry.type) > maxBitSetValues)
       context.report(
@@ -135,7 +137,7 @@ export function declareRecords(context: Context, names: Names, plan: RecordPlan,
       storage: "state",
       role: "forged",
       initial: { mode: "choice", value: { kind: "set", items, type: { kind: "set", item: type, max: 2 }, span } },
-      span,
+      span: cause,
     };
     names.hidden.forged.set(message, { variable, columns });
     return variable;
