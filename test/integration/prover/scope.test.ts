@@ -60,3 +60,8 @@ it.each([
 ])("describes `%s`", (faults, text) => {
   expect(faultsOf(faults)[0]).toBe(text);
 });
+
+it("fixes the number of members if `who` names one that does not exist yet", () => {
+  const model = "model M param N = 2 process Node as n[1..N] ordered { } fault crash { who: {n40} } invariant I: True";
+  expect(scopeOf(proofJob(model))).toMatchObject({ arbitrary: [], fixed: [{ name: "N", value: "2" }] });
+});

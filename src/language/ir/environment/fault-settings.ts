@@ -131,6 +131,8 @@ export function targetsOf(
       members.push(text);
       tests.push((process) => comparison("=", process, member, span));
     } else {
+      for (const kind of owner ? [] : kinds)
+        context.sizes?.pin(context.sizes.countOf(kind), `\`who\` names ${text}, which may be a member at another size`);
       context.warn({
         rule: "no-effect",
         span,
