@@ -146,6 +146,15 @@ export interface CheckResult {
     readonly searches: number;
   };
   /**
+   * Present if a large search stopped at a limit: why partial-order reduction gave up, or was not tried. A search that
+   * goes beyond `nextAttemptAt` states would try it.
+   */
+  readonly partialOrderUnused?: {
+    readonly tried: boolean;
+    readonly reason: string;
+    readonly nextAttemptAt?: number;
+  };
+  /**
    * The numbers of sampled states in which the interpreter agreed with the search, and with the state graph of temporal
    * properties. `skippedClaims` names the `reachable` claims that were too large for it. `off` is true with
    * `audit: "off"`. Otherwise, present only after a complete search by the engine.
@@ -728,7 +737,10 @@ export interface ProveOptions extends ModelOptions {
   readonly config?: string;
   /** Fixes parameters and overrides fault budgets, such as `{ Clients: 3, "crash.total": "any" }`. */
   readonly set?: ModelOptions["set"];
-  /** The names of the properties, lemmas and loop invariants to prove, or `noModelError` (default: all claims). */
+  /**
+   * The names of the properties, lemmas and loop invariants to prove, `deadlock` or `noModelError` (default: the claims of
+   * the configuration).
+   */
   readonly only?: readonly string[];
   /** Whether the promise rejects if the result is a pass with any warning (default `false`). */
   readonly strict?: boolean;
@@ -759,7 +771,8 @@ export interface ProveResult extends ProofSummary {
   readonly report: string;
 }
 /**
- * Proves a model's invariants, step invariants and refinements, and the absence of model errors, for all sizes.
+ * Proves a model's invariants, step invariants and refinements, and the absence of model errors, for all sizes. It also
+ * proves temporal properties and the absence of deadlocks, if `proves` or the option `only` names them.
  *
  * `model` is a path, a file URL or the model's text, as for `check`. A failed proof resolves normally, so inspect
  * `verdict`. The promise rejects if the model or the options are invalid, or if there is no solver.
@@ -1867,10 +1880,13 @@ export interface CheckItem {
 export interface UncheckedItem extends Pick<CheckItem, "suite" | "name"> {
   readonly reason: string;
 }
-/** A property, lemma or loop invariant that a proof claims, or `noModelError`. */
+/** A property, lemma or loop invariant that a proof claims, or `noModelError` or `deadlock`. */
 export interface ProofClaim {
   readonly name: string;
-  /** `invariant`, `step invariant`, `refinement`, `lemma`, `step lemma`, `loop invariant` or `no model error`. */
+  /**
+   * `invariant`, `step invariant`, `refinement`, `lemma`, `step lemma`, `loop invariant`, `no model error`, `property`
+   * (a temporal one) or `no deadlock`.
+   */
   readonly kind: string;
   /**
    * Only `violated` means that the claim is false. `depends`: its proof assumes claims that are not proved. `partial`:
@@ -1881,7 +1897,9 @@ export interface ProofClaim {
   readonly reason?: string;
   /** For `not inductive` and `unknown`: the action whose step fails, or `the initial state` or `any state`. */
   readonly step?: string;
-  /** For `violated` and `not inductive`: the values of arbitrary parameters in the counterexample, unless they are the defaults. */
+  /** For a temporal property or `deadlock` that is `unknown`: what its proof lacks, if the claim is true. */
+  readonly missing?: "lemma" | "rank";
+  /** The values of arbitrary parameters in the counterexample, unless they are the defaults. */
   readonly values?: {
     readonly [parameter: string]: number;
   };
@@ -1940,6 +1958,10 @@ export interface ProofScope {
   readonly anyCapacity: boolean;
   /** The `bound` clauses and constraints. The proof covers only the runs that they do not cut. */
   readonly bounds: readonly string[];
+  /** If a temporal property or `deadlock` is claimed: the fairness that its proof assumes, such as `weak Client.enter`. */
+  readonly fairness?: readonly string[];
+  /** Set if a temporal property or `deadlock` may hold only because of `bounds`: `a bound may be why runs end`. */
+  readonly caveat?: string;
   /** The axioms that the model exempts itself from, and the parts that a variant removes. */
   readonly exemptions: readonly string[];
 }
