@@ -18,6 +18,8 @@ interface InitialStates<State> {
   readonly excluded: number;
   readonly cutBy: CutCounts;
   readonly overflow: CapacityOverflow | undefined;
+  /** Checks the states that were left to the engine, for a search that cannot store them. */
+  checkRest(): void;
 }
 
 /** The interpreter checks all properties in this many initial states, so that few verdicts on them rest on the engine alone. */
@@ -44,7 +46,8 @@ export function checkInitialStates<State, Step extends Edge<State>, Label, Failu
   for (const [ordinal, state] of states.entries()) {
     const arrival = { parent: undefined, ordinal };
     const inside = insides[ordinal]!;
-    findings.check(state, undefined, ordinal < interpreted, 1, arrival);
+    // The engine could settle a claim in a successor, before it gets to an initial state in which the claim fails.
+    findings.check(state, undefined, ordinal < interpreted || findings.hasOpenClaim, 1, arrival);
     if ("failure" in inside) {
       findings.fail(inside.failure, 1, arrival);
       failed += 1;
@@ -57,5 +60,9 @@ export function checkInitialStates<State, Step extends Edge<State>, Label, Failu
       cutBy = countCut(cutBy, machine.excludedBy?.(state));
     }
   }
-  return { states, constrained, excluded: constrained + failed, cutBy, overflow };
+  const checkRest = (): void => {
+    for (let ordinal = interpreted; ordinal < states.length; ordinal++)
+      findings.check(states[ordinal]!, undefined, true, 1, { parent: undefined, ordinal });
+  };
+  return { states, constrained, excluded: constrained + failed, cutBy, overflow, checkRest };
 }

@@ -182,6 +182,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     this.#initialCutBy = initial.cutBy;
     this.#crowded = initial.overflow?.crowded;
     this.#explorer.finishLevel();
+    if (this.#explorer.hasLostStates) initial.checkRest();
     return this.#crowded === undefined ? this.#explorer.states : 1;
   }
 

@@ -25,6 +25,8 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
   readonly #found = new Map<string, Finding<Label, Failure>>();
   readonly #wanted: ReadonlySet<number>;
   readonly #reached = new Set<number>();
+  /** Those that `reach` has added, in an order that `check` may not share. */
+  readonly #reachedElsewhere = new Set<number>();
   /** The properties that are still undecided. */
   readonly #open: Set<number>;
   #isComplete = false;
@@ -69,12 +71,19 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
 
   /** Marks a `reachable` property as reached. */
   reach(position: number): void {
-    if (this.#open.delete(position)) this.#reached.add(position);
+    if (!this.#open.delete(position)) return;
+    this.#reached.add(position);
+    this.#reachedElsewhere.add(position);
+  }
+
+  /** Whether a `reachable` property has yet to be reached. */
+  get hasOpenClaim(): boolean {
+    return [...this.#open].some((position) => this.#machine.properties[position]!.kind === "reachable");
   }
 
   /** Has `check` evaluate a claim although it is reached, because it has an error in a state that came first. */
   reopen(position: number): void {
-    if (this.#reached.has(position)) this.#open.add(position);
+    if (this.#reachedElsewhere.has(position)) this.#open.add(position);
   }
 
   /** Records a failure in the state that `arrival` leads to, or in a step from it. */

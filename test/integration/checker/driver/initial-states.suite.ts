@@ -59,6 +59,24 @@ async function checked(text: string, options: CheckOptions) {
 }
 
 export function initialStateTests(sample: Sample): void {
+  it.each([
+    ["y = 1 ∨ 1 div (x - 1100) = 7", "error"],
+    ["x = 1100 ∨ 1 div (y - 1) = 7", "holds"],
+  ])("evaluates the claim `%s` in all initial states before any successor", async (claim, verdict) => {
+    const text = `model Starts state x: 0..1200 in 0..1200 state y: 0..1 = 0
+      action leave { y := 1 } constraint y = 0 reachable Met: ${claim}`;
+    expect(await checked(text, {})).toMatchObject({ verdict });
+    expect(await searched(text, "compiled", false)).toEqual(await searched(text, "interpreter", false));
+  });
+
+  it("checks the initial states that do not fit in memory", async () => {
+    const machine = createMachine(modelIn("model Starts state x: 0..39999 in 0..39999 invariant Small: x < 39999"));
+    const request = { engine: "compiled", exact: false, continue: false, deadlock: false, maxMemory: 2 ** 21 } as const;
+    const { findings, statistics } = (await checkSafety(machine, request, new Supervisor(idle))).verdict;
+    expect(findings).toMatchObject([{ kind: "violated" }]);
+    expect(statistics.states).toBeLessThan(40_000);
+  });
+
   it("agrees with the interpreter on generated models", { timeout: 900_000 }, async () => {
     const defaults = { ...initialStateDefaults };
     const folder = mkdtempSync(join(tmpdir(), "lockstep-"));
