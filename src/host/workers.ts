@@ -6,10 +6,12 @@ import type { StartWorker, Task, Worker } from "../checker/search/index.ts";
 
 /** By default, short-lived objects may take 48 MiB or more in each thread. */
 const resourceLimits = { maxYoungGenerationSizeMb: 6 };
+/** A thread inherits Node's options, but cannot load a file under `--input-type`. */
+const execArgv = process.execArgv.some((option) => option.startsWith("--input-type")) ? [] : undefined;
 
 export function createWorkerStarter(file: string | URL): StartWorker {
   return <Order, Report>(task: Task): Worker<Order, Report> => {
-    const thread = new Thread(file, { workerData: task, resourceLimits });
+    const thread = new Thread(file, { workerData: task, resourceLimits, execArgv });
     let isEnding = false;
     return {
       send: (order) => thread.postMessage(order),

@@ -106,6 +106,14 @@ describe.each(releases.slice(1))("release %s", (release) => {
     }
   });
 
+  it("starts workers from a script on the command line", () => {
+    const text =
+      "model Cube state x: Map<1..6, 0..11> = { k: 0 for k in 1..6 } action turn(k in 1..6) { x[k] := (x[k] + 1) mod 12 } invariant Any: sum(x[k] for k in 1..6) < 99";
+    const script = `import { check } from "lockstep";
+      console.log((await check({ file: "a.spec", text: "${text}" }, { workers: 2, reduce: "off" })).verdict);`;
+    expect(node("--input-type=module", "--eval", script).text).toContain("holds");
+  });
+
   it("has every export of every module", () => {
     const script = `for (const name of ${JSON.stringify(Object.keys(modules))})
       for (const key of Object.keys(await import(name))) console.log(name, key);`;
