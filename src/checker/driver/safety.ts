@@ -342,7 +342,8 @@ async function run(
     seed: request.seed ?? 0,
     memoryBytes: memoryFor(request, watch.environment),
     workers: request.workers,
-    cores: computer?.cores,
+    // Each thread reserves gigabytes of address space, and V8 aborts the process if that fails.
+    cores: computer?.addressSpaceLimit?.() === undefined ? computer?.cores : Math.min(2, computer.cores),
     spreadFrom: request.spreadFrom,
     startWorker: computer?.startWorker,
     disk: request.storage && { storage: request.storage, stage },
