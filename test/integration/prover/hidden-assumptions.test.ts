@@ -209,3 +209,16 @@ invariant Trivial: True`);
   expect(await errorsWith("N")).toBe("proved");
   expect(await errorsWith("2")).not.toBe("proved");
 });
+
+it("does not let a forgeable message hide an index that outgrows its map", async () => {
+  const found = await prove(`param N = 2
+message Vote from Voter to Server
+network set
+state x: 0..N = N
+state table: Map<0..39, Bool> = { i: False for i in 0..39 }
+process Voter as voter { }
+process Server as server { action peek when sent(Vote from voter) ∨ table[x] { } }
+fault byzantine { who: {voter} }
+lemma Lies: byzantine(voter) ∧ ¬byzantine(server)`);
+  expect([found.statuses.noModelError, found.exit]).toEqual(["violated", 75]);
+});

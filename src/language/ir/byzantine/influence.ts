@@ -28,18 +28,20 @@ interface Known {
   readonly locals: ReadonlyMap<Local, readonly Influence[]>;
 }
 
+export type Sizes = "one size" | "all sizes";
+
 export class Influences {
   readonly #counts: (query: Query, isFromCorrect: boolean) => boolean;
-  readonly #usesRanges: boolean;
+  readonly #sizes: Sizes | undefined;
   readonly #hasQuery = new Map<Define, boolean>();
 
   /**
-   * `counts` selects the queries. `isFromCorrect` means an evidently correct sender. `usesRanges` skips what the
-   * integer types of this configuration make constant, which is not valid for a proof.
+   * `counts` selects the queries. `isFromCorrect` means an evidently correct sender. For `one size`, it skips
+   * what the integer types of this configuration make constant. For `all sizes`, an index may outgrow the keys of its map.
    */
-  constructor(counts: (query: Query, isFromCorrect: boolean) => boolean, usesRanges = false) {
+  constructor(counts: (query: Query, isFromCorrect: boolean) => boolean, sizes?: Sizes) {
     this.#counts = counts;
-    this.#usesRanges = usesRanges;
+    this.#sizes = sizes;
   }
 
   /** For the code of an action, which only a correct process runs. */
@@ -52,7 +54,7 @@ export class Influences {
   }
 
   #on(expr: Expr, known: Known): readonly Influence[] {
-    if (this.#usesRanges && isDecidedByRanges(expr)) return [];
+    if (this.#sizes === "one size" && isDecidedByRanges(expr)) return [];
     if (expr.kind === "local") return known.locals.get(expr.local) ?? [];
     if (expr.kind === "apply") return this.#onCall(expr, known);
     if (expr.kind === "letIn") {
@@ -62,7 +64,7 @@ export class Influences {
     const ofParts = partsOf(expr).flatMap((part, at) => {
       const correct = [...known.correct, ...correctIn(expr, at)];
       return this.#on(part, { ...known, correct }).flatMap((one) =>
-        scaled([one], canAvertError(expr, part, at, one.direction) ? 0 : directionOf(expr, part, at)),
+        scaled([one], canAvertError(expr, part, at, one.direction, this.#sizes) ? 0 : directionOf(expr, part, at)),
       );
     });
     const counts = expr.kind === "sent" && this.#counts(expr, isCorrect(expr.from, known));
@@ -139,9 +141,11 @@ function directionOf(expr: Expr, part: Expr, at: number): Direction {
 const avertedErrors = new WeakMap<Expr, Map<string, boolean>>();
 
 /** Whether `skippedBy` has code that can fail. Cached, since it is asked for each query and each call of a definition. */
-function canAvertError(expr: Expr, part: Expr, at: number, direction: Direction): boolean {
+function canAvertError(expr: Expr, part: Expr, at: number, direction: Direction, sizes?: Sizes): boolean {
   const known = cached(avertedErrors, expr, () => new Map<string, boolean>());
-  return cached(known, `${at} ${direction}`, () => skippedBy(expr, part, at, direction).some(isPartial));
+  return cached(known, `${at} ${direction} ${sizes}`, () =>
+    skippedBy(expr, part, at, direction).some((code) => isPartial(code, sizes)),
+  );
 }
 
 /** The code that `expr` may no longer evaluate when `part`, its part number `at`, moves in this direction. */
@@ -161,17 +165,19 @@ function skippedBy(expr: Expr, part: Expr, at: number, direction: Direction): re
 }
 
 /** Whether the operation is undefined for some operands. */
-const isPartial = (code: Code): boolean =>
-  (code.kind === "checked" && !fits(code.operand, code.type)) ||
+const isPartial = (code: Code, sizes?: Sizes): boolean =>
+  (code.kind === "checked" && !fits(code.operand, code.type, sizes)) ||
   ["valueOf", "caseField", "choose", "slice"].includes(code.kind) ||
-  (code.kind === "index" && !(code.collection.type.kind === "map" && fits(code.index, code.collection.type.key))) ||
+  (code.kind === "index" &&
+    !(code.collection.type.kind === "map" && fits(code.index, code.collection.type.key, sizes))) ||
   (code.kind === "builtin" && ["head", "last", "tail", "indexOf"].includes(code.name)) ||
   (code.kind === "builtin" && ["min", "max"].includes(code.name) && code.arguments.length === 1) ||
   (code.kind === "arithmetic" && ["div", "mod"].includes(code.operator) && !isFixed(code.right));
 
 /** An integer local is taken to fit, because the type of a parameter, or of `i in n+1..N`, overstates its range. */
-const fits = ({ kind, type }: Expr, wanted: Type): boolean =>
-  includes(wanted, type) || (kind === "local" && type.kind === "int");
+const fits = ({ kind, type }: Expr, wanted: Type, sizes?: Sizes): boolean =>
+  (sizes === "all sizes" && wanted.kind === "int" ? type === wanted : includes(wanted, type)) ||
+  (kind === "local" && type.kind === "int");
 
 /** An equality is monotone if `other` is the least or the greatest value of `part`. */
 function directionOfEquality({ type }: Expr, other: Expr): Direction {

@@ -9,7 +9,7 @@ import { conjunctsOf, expressionsOf } from "../model/parts.ts";
 import { allCodeIn, type Code, type CodeHolder, codeOf, eachStatement, isExpr } from "../model/traversal.ts";
 import { codeTriedBy } from "../model/tried-code.ts";
 import type { Type } from "../model/types.ts";
-import { correctIf, type Direction, type Influence, Influences, type Query } from "./influence.ts";
+import { correctIf, type Direction, type Influence, Influences, type Query, type Sizes } from "./influence.ts";
 
 export type Byzantine = NonNullable<Model["byzantine"]>;
 
@@ -30,8 +30,8 @@ export function isForgeable(byzantine: Byzantine, { inFlight, message, from }: Q
   return from?.kind === "member" ? suspects.includes(from.name) : suspects.length > 0;
 }
 
-export const influencesOfForging = (byzantine: Byzantine, usesRanges = false): Influences =>
-  new Influences((query, isFromCorrect) => !isFromCorrect && isForgeable(byzantine, query), usesRanges);
+export const influencesOfForging = (byzantine: Byzantine, sizes?: Sizes): Influences =>
+  new Influences((query, isFromCorrect) => !isFromCorrect && isForgeable(byzantine, query), sizes);
 
 /** Splits an action into the conditions that enable an instance, and the rest of its body. */
 export function preconditionsOf({ parameters, guard, bound, body }: Action): {
@@ -115,7 +115,7 @@ export function queriesOfSilence(
   byzantine: Byzantine,
   isForProof: boolean,
 ): Record<"inSystem" | "inSafetyClaims" | "inLemmas", readonly Query[]> {
-  const influences = influencesOfForging(byzantine, !isForProof);
+  const influences = influencesOfForging(byzantine, isForProof ? "all sizes" : "one size");
   const tested = testedActionsOf(model);
   const inAction = (action: Action): readonly Query[] => {
     const { preconditions, rest } = preconditionsOf(action);
