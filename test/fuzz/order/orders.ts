@@ -18,7 +18,8 @@ function loopsIn(statements: readonly Stmt[]): readonly Loop[] {
   return statements.flatMap((statement): readonly Loop[] => {
     switch (statement.kind) {
       case "for":
-        return [statement, ...loopsIn(statement.body)];
+        // Integers have a fixed order.
+        return [...(statement.binders[0]!.local.type.kind === "int" ? [] : [statement]), ...loopsIn(statement.body)];
       case "if":
         return [...loopsIn(statement.then), ...loopsIn(statement.otherwise)];
       case "pick":

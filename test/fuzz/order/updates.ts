@@ -29,7 +29,13 @@ export const commuting: readonly (readonly string[])[] = [
   ["s := s ∩ {p.x, 2}", "s := s minus {p.x}", "if p.x ∈ s { remove p.x from s }"],
   ["bag := bag ∪ {p.x}", "insert m[p] into bag"],
   ["b := b ∨ p.x = 1", "b := 2 div p.x = 1 ∨ b", "if ¬b ∧ p.x = 2 { b := True }", "b := oneOf(b, 2 div p.x = 1)"],
-  ["b := b ∧ p.x > 0 ∧ m[p] < 2", "if b { b := False }"],
+  ["b := b ∧ p.x > 0 ∧ m[p] < 2", "if b { b := False }", "if b ≠ False ∧ p.x = 1 { b := False }"],
+  ["if p.f { f := True }", "if f = False ∧ p.x > 1 { f := True }", "if ¬f ∧ p.f = True { f := True }"],
+  ["if ¬p.f { f := False }", "if p.f = False ∧ p.x > 0 { f := False }"],
+  ["if True { let e = p.x  if e > x { x := e } }", "if True { let e = p.x  let d = e  x := max(x, d) }"],
+  ["for e in p.seen { insert e into seen }", "insert 0 into seen"],
+  ["c := { q: max(c[q], p.c[q]) for q in Node }", "c[a] := max(c[a], p.x)"],
+  ["if best = None { best := Some(p.x) } else if p.x > best.value { best := Some(p.x) }"],
 ];
 
 /** Loop bodies that resemble those, but whose result depends on the order. */
@@ -60,6 +66,19 @@ export const orderDependent: readonly string[] = [
   "x := x + p.x",
   "m[a] := max(m[a], m[p])  m[self] := max(m[self], m[p])  m[p] := max(m[p], m[a])",
   "m[a] := max(m[a], m[p])  m[self] := max(m[self], 2 - p.x)",
+  "if p.f { f := False }  if p.x = 0 { f := True }",
+  "if p.f { f := True  m[p] := 2 }",
+  "if p.f ∧ 2 div p.x > 0 { f := True }",
+  "if f = False ∧ 2 div p.x = 1 { f := True }",
+  "if True { let e = p.x  x := max(x, min(e + 1, 2)) }",
+  "if True { let e = g  g := max(g, p.x)  m[p] := e }",
+  "if True { let e = p.x  x := max(x, e)  m[p] := e }",
+  "for e in p.seen { insert 2 - e into seen }",
+  "for e in p.seen { insert e into seen  m[p] := max(m[p], e) }",
+  "c := { q: max(c[q], p.c[q], p.c[a] - 1) for q in Node }  c[a] := max(c[a], p.x)",
+  "c := { q: p.c[q] for q in Node }",
+  "if best = None { best := Some(2 - p.x) } else if p.x > best.value { best := Some(p.x) }",
+  "if best = None { best := Some(p.x) } else if p.x > 0 { best := Some(p.x) }",
 ];
 
 export const modelWithUpdates = (members: number, body: string): string => `model Updates
@@ -77,6 +96,9 @@ define second(i: 0..2, j: 0..2) = if i > j then j else j
 define oneOf(i: Bool, j: Bool) = i ∨ j
 process Node as n[1..${members}] {
   shared x: 0..2 in 0..2
+  shared f: Bool = (x = 1)
+  shared seen: Set<0..2> = {x}
+  shared c: Map<Node, 0..2> = { q: if q = self then x else 0 for q in Node }
   action go(a in Node) when result = None {
     var v = 0
     m := { q: q.x for q in Node }

@@ -11,24 +11,18 @@
  */
 import { unreachable } from "../../../base/support/index.ts";
 import { canFail } from "../model/failing.ts";
-import type { Expr, Local, Model, PathStep, RoundHandler, StateRead, Stmt } from "../model/model.ts";
-import { conjunctsOf, partsOf } from "../model/parts.ts";
+import type { Expr, Local, Model, RoundHandler, StateRead, Stmt } from "../model/model.ts";
+import { partsOf } from "../model/parts.ts";
 import { includes } from "../model/relations.ts";
 import { cardinality } from "../model/type-facts.ts";
 import { isConstant } from "../model/type-values.ts";
 import type { Type } from "../model/types.ts";
 import { type Access, accessOf, isReadOf, isSameStep, type Root, type Step } from "./locations.ts";
-import { canUpdateFail, isBasicUpdate, updateOf } from "./updates.ts";
+import { accessTo, plainStore, type Store, storeOf, type Target } from "./stores.ts";
+import { canUpdateFail, isBasicUpdate, unchecked, updateOf } from "./updates.ts";
 
 /** Maps the locals in scope (by id) and `self` to the index of the iteration key that they hold. */
 type KeyBindings = ReadonlyMap<number | "self", number>;
-
-interface Target {
-  readonly root: { readonly variable: Root; readonly owner?: Expr };
-  readonly path: readonly PathStep[];
-}
-
-type Assignment = Extract<Stmt, { kind: "assign" | "setLocal" }>;
 
 interface Write {
   readonly steps: readonly Step[];
@@ -88,7 +82,15 @@ class IterationEffects {
    * return ends only these statements, not the whole loop.
    */
   run(statements: readonly Stmt[], names: KeyBindings, leaves = false): boolean {
-    return statements.every((statement) => this.#runOne(statement, names, leaves));
+    for (const [at, statement] of statements.entries()) {
+      // The scope of a `let` is the rest of the block.
+      const block = statement.kind === "let" ? statements.slice(at) : [statement];
+      const store = this.#model.hasBasicOrderProofs ? undefined : storeOf(block);
+      if (store) this.#assign(store, names);
+      else if (!this.#runOne(statement, names, leaves)) return false;
+      if (store && statement.kind === "let") break;
+    }
+    return true;
   }
 
   #runOne(statement: Stmt, names: KeyBindings, leaves: boolean): boolean {
@@ -97,21 +99,15 @@ class IterationEffects {
       case "assign":
       case "setLocal":
         if (statement.kind === "setLocal" && statement.declares) this.#declared.add(statement.local);
-        this.#assign(statement, [], names);
+        this.#assign(plainStore(statement), names);
         return true;
       case "let":
         this.#declared.add(statement.local);
         read(statement.value);
         return true;
-      case "if": {
-        const guarded = this.#model.hasBasicOrderProofs ? undefined : guardedAssignment(statement, []);
-        if (guarded) {
-          this.#assign(guarded.assignment, guarded.conditions, names);
-          return true;
-        }
+      case "if":
         read(statement.condition);
         return this.run(statement.then, names, leaves) && this.run(statement.otherwise, names, leaves);
-      }
       case "match":
         read(statement.subject);
         this.declare(statement.arms.flatMap(({ binds }) => binds));
@@ -119,7 +115,10 @@ class IterationEffects {
       case "for":
       case "pick": {
         this.declare(statement.binders.map(({ local }) => local));
-        read(...statement.binders.map(({ domain }) => domain), ...(statement.where ? [statement.where] : []));
+        const mergedInto =
+          statement.kind === "for" && !this.#model.hasBasicOrderProofs ? unionTarget(statement) : undefined;
+        for (const { domain } of statement.binders) this.#readings.push({ expr: domain, names, mergedInto });
+        if (statement.where) read(statement.where);
         if (statement.kind === "pick" && !alwaysHasChoice(statement)) this.#earlyExits.add("blocked");
         // An order-dependent inner loop makes the iteration fail.
         if (statement.kind === "for" && !this.#isProved(statement)) this.#earlyExits.add("failed");
@@ -156,10 +155,8 @@ class IterationEffects {
     for (const local of locals) if (local) this.#declared.add(local);
   }
 
-  #assign(assignment: Assignment, conditions: readonly Expr[], names: KeyBindings): void {
-    const { value } = assignment;
-    const place =
-      assignment.kind === "assign" ? assignment.place : { root: { variable: assignment.local }, path: assignment.path };
+  #assign({ place, value, conditions, key }: Store, names: KeyBindings): void {
+    this.declare([key]);
     const access = accessTo(place);
     const { root, steps } = access;
     const isRecognized = !this.#model.hasBasicOrderProofs || isBasicUpdate(access, value);
@@ -289,15 +286,15 @@ class IterationEffects {
   }
 }
 
-/** The assignment of a statement that consists of one, within any number of `if`s without `else`. */
-function guardedAssignment(
-  statement: Stmt,
-  conditions: readonly Expr[],
-): { readonly assignment: Assignment; readonly conditions: readonly Expr[] } | undefined {
-  if (statement.kind === "assign" || (statement.kind === "setLocal" && !statement.declares))
-    return { assignment: statement, conditions };
-  if (statement.kind !== "if" || statement.then.length !== 1 || statement.otherwise.length > 0) return undefined;
-  return guardedAssignment(statement.then[0]!, [...conditions, ...conjunctsOf(statement.condition)]);
+/** The set `s` in `for e in domain { insert e into s }`. */
+function unionTarget({ binders, where, body }: Loop): Access | undefined {
+  const store = binders.length === 1 && !where ? storeOf(body) : undefined;
+  if (!store || store.conditions.length > 0) return undefined;
+  const value = unchecked(store.value);
+  if (value.kind !== "builtin" || value.name !== "insert" || value.type.kind !== "set") return undefined;
+  const [set, item] = value.arguments as readonly [Expr, Expr];
+  const target = accessTo(store.place);
+  return isReadOf(target, set) && item.kind === "local" && item.local === binders[0]!.local ? target : undefined;
 }
 
 const expressionsIn = (steps: readonly Step[]): readonly Expr[] => steps.filter((step) => typeof step !== "string");
@@ -318,11 +315,6 @@ function bindArguments(
     else inner.set(id, name);
   }
   return inner;
-}
-
-function accessTo({ root, path }: Target): Access {
-  const steps = path.map((step: PathStep) => (step.kind === "field" ? step.name : step.index));
-  return { root: root.variable, steps: root.owner ? [root.owner, ...steps] : steps };
 }
 
 /** Whether the location may not exist: an index past the end of a sequence, or a key outside a map's domain. */

@@ -42,7 +42,7 @@ export function isBasicUpdate(place: Access, value: Expr): boolean {
   return isBasic ? isReadOf(place, partsOf(stored)[0]!, Object.is) : isConstant(stored);
 }
 
-const unchecked = (expr: Expr): Expr => (expr.kind === "checked" ? expr.operand : expr);
+export const unchecked = (expr: Expr): Expr => (expr.kind === "checked" ? expr.operand : expr);
 
 const isExtremum = (update: Update | undefined): boolean => update?.kind === "max" || update?.kind === "min";
 
@@ -127,17 +127,37 @@ function operatorOf(value: Expr, at: number): Operator | undefined {
 /** One of the conditions may read the location, in order to select an extremum or to skip an update without effect. */
 function guardedUpdate(place: Access, conditions: readonly Expr[], value: Expr): Update | undefined {
   const plain = updateIn(place, value);
+  const operands = conditions.map((condition, at): Operand => {
+    // `if e { x := True }` is `x := x ∨ e`.
+    const tested = value.kind === "literal" && testedFor(value.value, condition);
+    return tested && !conditions.slice(at + 1).some(canFail)
+      ? { expr: tested, isIdempotent: true }
+      : { expr: condition };
+  });
   for (const [at, condition] of conditions.entries()) {
     const update = isRedundant(place, condition, value) ? plain : extremumOf(place, condition, value, false);
-    if (update && !conditions.slice(at + 1).some(canFail)) return joined(update, reading(conditions.toSpliced(at, 1)));
+    if (update && !conditions.slice(at + 1).some(canFail))
+      return joined(update, { operands: operands.toSpliced(at, 1) });
   }
-  return joined(plain, reading(conditions));
+  return joined(plain, { operands });
+}
+
+/** The Boolean expression that equals `value` exactly if `condition` holds. */
+function testedFor(value: boolean | number, condition: Expr): Expr | undefined {
+  if (typeof value !== "boolean") return undefined;
+  if (condition.kind === "not") return testedFor(!value, condition.operand);
+  if (condition.kind === "compare" && ["=", "!="].includes(condition.operator)) {
+    const { operator, left, right } = condition;
+    if (right.kind === "literal" && left.type.kind === "bool")
+      return testedFor(right.value === (operator === "=") ? value : !value, left);
+  }
+  return value ? condition : undefined;
 }
 
 /** Whether `condition` is false only if the location already has this value. */
 function isRedundant(place: Access, condition: Expr, value: Expr): boolean {
-  if (value.kind === "literal")
-    return value.value ? condition.kind === "not" && isReadOf(place, condition.operand) : isReadOf(place, condition);
+  const tested = value.kind === "literal" && testedFor(!value.value, condition);
+  if (tested) return isReadOf(place, tested);
   if (value.kind !== "builtin" || value.type.kind !== "set" || condition.kind !== "setOperation") return false;
   const [set, item] = value.arguments as readonly [Expr, Expr];
   return (
