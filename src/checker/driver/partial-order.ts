@@ -78,7 +78,9 @@ export class PartialOrderAttempt {
   /** Why there is no result. */
   get unused(): Verdict["partialOrderUnused"] {
     const next = this.#plan.attempts[this.#next];
-    const reason = this.#reason ?? "a limit came first";
+    // The full search may report more states than this limit.
+    const isCapped = next !== undefined && this.#maxStates <= next.startsAt;
+    const reason = this.#reason ?? (isCapped ? "`--max-states` is too low" : "a limit came first");
     return { tried: this.#next > 0, reason, ...(next && { nextAttemptAt: next.startsAt }) };
   }
 

@@ -8,22 +8,34 @@ import type { JobRequest, PartialOrderPlan, SearchRequest } from "./request.ts";
 import type { Job } from "./selection.ts";
 import { expectsCounts } from "./symmetry.ts";
 
+/** The option that rules out both reductions, if any. */
+function excludingOption({ reduce, simulate, engine, profile, coverage, symmetry }: JobRequest): string | undefined {
+  if (reduce === "off") return "--reduce off";
+  if (simulate) return "--simulate";
+  if (engine === "interpreter") return "--engine interpreter";
+  if (profile) return "--profile";
+  if (coverage) return "--coverage";
+  return symmetry === "off" && reduce !== "auto" ? "--symmetry off" : undefined;
+}
+
 export function planRemoval(job: Job, request: JobRequest): SearchRequest["removesDeadData"] {
-  const { reduce, simulate, engine, profile, coverage, symmetry, maxDepth, compares } = request;
-  if (reduce === "off" || simulate || engine === "interpreter" || profile || coverage) return undefined;
+  const { reduce, maxDepth, compares } = request;
+  if (excludingOption(request)) return undefined;
   // Fairness depends on whether a step changes the state.
   if (needsGraph(job.model)) return undefined;
   if (reduce === "auto") return expectsCounts(job) && compares ? undefined : "always";
   // A depth limit counts the deliveries of dead messages too.
-  return symmetry === "off" || maxDepth !== undefined || expectsCounts(job) ? undefined : "if worthwhile";
+  return maxDepth !== undefined || expectsCounts(job) ? undefined : "if worthwhile";
 }
 
 /** The fewer of the enabled steps an attempt takes, the likelier it is to outrun the compiled engine, and the more work it gets. */
 export const partialOrderDefaults = {
-  /** Only for models with separate channels, which gain most often. Its smallest budget lasts about 0.1 s. */
+  /** Only for models with separate channels, which gain most often. 150,000 units last about 0.1 s. */
   early: {
     startsAt: 100_000,
-    work: (share: number): number => (share > 0.5 ? 150_000 : share > 0.1 ? 1_500_000 : 6_000_000),
+    // A search that branches widely is unlikely to end within any of these budgets.
+    work: (share: number, queued = 0): number =>
+      queued > 32 ? 0 : share > 0.5 ? 150_000 : share > 0.1 ? 1_500_000 : 6_000_000,
   },
   /** Comes after a few seconds. Its budgets last up to a second, and about ten seconds. */
   main: { startsAt: 2_000_000, work: (share: number): number => (share > 0.6 ? 400_000 : 30_000_000) },
@@ -39,7 +51,8 @@ export function planPartialOrder(job: Job, request: JobRequest): PartialOrderPla
   if (expectsCounts(job)) return "the configuration expects a count";
   if (request.maxDepth !== undefined) return "the depth is limited";
   if (needsGraph(job.model)) return "temporal properties and fairness need all states";
-  if (!planRemoval(job, request)) return "the options ask for a search without it";
+  const option = excludingOption(request);
+  if (option) return `\`${option}\` disables it`;
   const construct = unsupportedConstruct(job.model);
   if (construct) return `it does not support ${construct}`;
   const { faults, networks } = job.model;

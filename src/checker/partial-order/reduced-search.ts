@@ -32,8 +32,8 @@ export interface ReducedOptions
   readonly initial?: Searchable["initial"];
   /** Adds what the caller counts, such as the steps that each bound cuts. */
   readonly counting?: (searchable: Searchable) => Searchable;
-  /** The most work (see `Budget`) for a search that has so far taken this share of the enabled steps. */
-  readonly work: (share: number) => number;
+  /** The most work (see `Budget`) for a search that has so far taken this share of the enabled steps, and has `queued` states to expand. */
+  readonly work: (share: number, queued?: number) => number;
 }
 
 export interface ReducedResult {
@@ -140,6 +140,7 @@ class ReducedSearch {
     const rules = { ...this.#rules, isOpen, watched };
     /** For each expanded state, the positions of the chosen steps. A trace is rebuilt from the same choices. */
     const choices = new Map<string, readonly number[]>();
+    const queued = new Set<string>();
     const choose = (state: State, expansion: Expansion): readonly number[] => {
       if (watched === undefined) this.#checkAssumptions(state);
       // The cycle proviso: a chosen step leads to a state that is expanded later, so no step is put off for ever.
@@ -149,7 +150,9 @@ class ReducedSearch {
       const accepts = (steps: readonly Step[]) => steps.some(advances) && steps.every(isInside);
       const steps = new StubbornSets(rules, state, expansion).smallest(accepts);
       if (watched === undefined) this.#risks.add(state, expansion, steps, advances);
-      this.#spend(whole.key(state), expansion.steps.length, steps.length);
+      for (const step of steps) if (advances(step) && isInside(step)) queued.add(whole.key(step.target));
+      queued.delete(whole.key(state));
+      this.#spend(whole.key(state), expansion.steps.length, steps.length, queued.size);
       const chosen = new Set(steps);
       return [...expansion.steps.keys()].filter((at) => chosen.has(expansion.steps[at]!));
     };
@@ -183,12 +186,12 @@ class ReducedSearch {
   }
 
   /** Pays for the expansion of one state. */
-  #spend(key: string, enabled: number, taken: number): void {
+  #spend(key: string, enabled: number, taken: number, queued: number): void {
     const budget = this.#budget;
     this.#enabledSteps += enabled;
     this.#takenSteps += taken;
     const share = this.#takenSteps / Math.max(1, this.#enabledSteps);
-    budget.limit = this.#options.work(share);
+    budget.limit = this.#options.work(share, queued);
     budget.reason = share > 0.5 ? "too few steps are independent" : "too many states remain";
     // Each step copies the state, and each step that is taken also needs its key. The factors are measured.
     budget.spend(workPerState + 30 * enabled + (key.length * (enabled + 8 * taken)) / 100);

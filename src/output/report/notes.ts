@@ -123,7 +123,7 @@ export function partialOrderNotes({ partialOrderUnused, findings }: Verdict): re
   if (!partialOrderUnused || findings.length > 0) return [];
   const { tried, reason, nextAttemptAt } = partialOrderUnused;
   const next = nextAttemptAt
-    ? `; ${tried ? "a longer attempt" : "it"} starts beyond ${plural(nextAttemptAt, "state")}`
+    ? `; ${tried ? "a longer attempt" : "it"} needs limits that allow more than ${plural(nextAttemptAt, "state")}`
     : "";
   return [`partial-order reduction ${tried ? "gave up" : "not tried"}: ${reason}${next}`];
 }
@@ -153,7 +153,10 @@ function orderNotes(model: Model): readonly Footnote[] {
   const loops = namedOrders(model).map(({ what, span }) => `${what} (${lineName(span, model.path)})`);
   return loops.length === 0
     ? []
-    : [warning(`run in name order only (too many orders to compare): ${loops.join(", ")}`)];
+    : [
+        warning(`run in name order only (too many orders to compare): ${loops.join(", ")}`),
+        faint("for loops that need no comparison, see the table of updates in docs/reference/language.md#statements"),
+      ];
 }
 
 export const exemptionTexts = ({ exceptions, removed }: Model): readonly string[] => [

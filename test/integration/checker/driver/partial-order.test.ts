@@ -65,7 +65,7 @@ it("is tried later in a model with faults", async () => {
   const text = `${ring}fault pause { total: 1 }`;
   const before = await run(text, nodes(20, { maxStates: 50_000 }));
   expect(before.partialOrderUnused).toMatchObject({ tried: false, nextAttemptAt: 50_000 });
-  expect(before.report).toContain("not tried: a limit came first; it starts beyond 50,000 states");
+  expect(before.report).toMatch(/not tried: `--max-states` is too low; it needs\D+50,000\s+states/);
   const after = await run(text, nodes(20, { maxStates: 50_001 }));
   expect(after.partialOrderUnused).toEqual({ tried: true, reason: "too few steps are independent" });
 });
@@ -79,16 +79,37 @@ it("is tried early in a model with separate channels", async () => {
   expect(after).not.toHaveProperty("partialOrderUnused");
 });
 
+it("ends the early attempt soon if the reduced search branches widely", async () => {
+  const work = vi.fn(early.work);
+  partialOrderDefaults.early = { ...early, work };
+  onTestFinished(() => void Object.assign(partialOrderDefaults, { early }));
+  const text = `model Relay
+message Token from Node to Node
+network fifo capacity 3 each
+process Node as n[1..8] ordered {
+  durable passed: 0..3 = 0
+  durable received: 0..3 = 0
+  action pass when passed < 3 ∧ passed ≤ received { passed += 1; send Token to Node[index(self) mod 8 + 1] }
+  on Token { received += 1 }
+}
+invariant Balanced: sum(p.passed - p.received for p in Node) ≤ 8`;
+  const { partialOrderUnused } = await run(text, { maxStates: 3000 });
+  expect(partialOrderUnused).toMatchObject({ tried: true, reason: "too many states remain" });
+  // The budget is computed once for each expanded state.
+  expect(work.mock.calls.length).toBeLessThan(50);
+});
+
 it("is tried again if the early attempt runs out of work", async () => {
   partialOrderDefaults.early = { ...early, work: () => 100_000 };
   onTestFinished(() => void Object.assign(partialOrderDefaults, { early }));
   const { report } = await run(ring, nodes(20, { maxStates: 5000 }));
-  expect(report).toMatch(/gave up: too many states remain; a longer attempt starts beyond\s+5,000\s+states/);
+  expect(report).toMatch(/gave up: too many states remain; a longer attempt needs\D+5,000\s+states/);
   expect(await run(ring, nodes(20))).toMatchObject({ verdict: "holds", states: 101 });
 });
 
 it.each<[string, string, CheckOptions]>([
-  ["the options ask for a search without it", "", { reduce: "off" }],
+  ["`--reduce off` disables it", "", { reduce: "off" }],
+  ["`--symmetry off` disables it", "", { symmetry: "off" }],
   ["the depth is limited", "", { maxDepth: 1000 }],
   ["the configuration expects a count", "check default { } expect holds, states 1", {}],
   ["temporal properties and fairness need all states", "property Ends: eventually n1.done\nfair weak Node", {}],
