@@ -145,7 +145,11 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
     if (kind === "error" || kind === "assertion") {
       assert(failure !== undefined, "an error finding has a failure");
       if (!path || !this.#machine.representative) return { kind, depth, failure, label, path };
-      const real = failureAt(this.#machine, failure, path.states.at(-1)!, path.states.at(-2));
+      const last = path.states.at(-1)!;
+      // If several iterations of a loop fail, the members' names decide which failure comes first.
+      const real =
+        failureAt(this.#machine, failure, last, path.states.at(-2)) ??
+        this.#machine.expand(last).failures.find((other) => this.#machine.classify(other.failure).kind === kind);
       return { kind, depth, failure: real?.failure ?? failure, label: real?.label ?? label, path };
     }
     if (kind === "deadlock") {
