@@ -4,7 +4,7 @@
  */
 import { type DeadData, deadDataOf, type Sort } from "../../../language/ir/index.ts";
 import { type Layout, liveDataHasher } from "../../engine/index.ts";
-import type { LevelObserver, ObservedLevel } from "../../search/index.ts";
+import { createGenerator, type LevelObserver, type ObservedLevel } from "../../search/index.ts";
 
 /** The removal must merge this share of the first states. The share grows with depth, so a small one is promising. */
 const minFirstShare = 0.1;
@@ -17,6 +17,8 @@ const minLevelShare = 0.25;
 const milestones = Array.from({ length: 9 }, (_none, at) => 2 ** 17 * 4 ** at);
 /** One thread samples a level while the workers wait, so a larger one would cost too much. */
 const maxLevelStates = 2 ** 20;
+/** A subset with this many expected merges has fewer than `least` with a probability below 10⁻⁹. */
+const subsetMerges = { expected: 200, least: 115 } as const;
 
 export class DeadDataSample {
   /** Set once the removal has turned out to be worthwhile. */
@@ -43,6 +45,7 @@ export class DeadDataSample {
       const { dead } = this.#analysis;
       if (!dead) return false;
       hashOf ??= liveDataHasher(layout, { ...dead, counters: new Map() }, sorts);
+      if (isFarFromMerging(share * size, chunks(), layout.wordCount, hashOf)) return false;
       const most = (1 - share) * size;
       return distinctCount(chunks(), layout.wordCount, hashOf, most) <= most;
     };
@@ -104,6 +107,32 @@ class FirstStates {
     const [last = 0, before = 0, earlier = 0] = this.#levelSizes.slice(-3).reverse();
     return last < before && before < earlier && earlier > this.#total / 100;
   }
+}
+
+/**
+ * Whether a random subset shows that fewer than `merges` of the states are merged. If each state is drawn with
+ * probability p, the subset is expected to keep at least p² of the merges.
+ */
+export function isFarFromMerging(
+  merges: number,
+  chunks: Iterable<Uint32Array>,
+  wordCount: number,
+  hashOf: ReturnType<typeof liveDataHasher>,
+): boolean {
+  const probability = Math.sqrt(subsetMerges.expected / merges);
+  if (probability > 0.5) return false;
+  const random = createGenerator(1, 1);
+  const nextGap = () => Math.floor(Math.log1p(-random(2 ** 24) / 2 ** 24) / Math.log1p(-probability));
+  const hashes = new Set<number>();
+  let [drawn, at] = [0, nextGap() * wordCount];
+  for (const chunk of chunks) {
+    for (; at < chunk.length; at += (1 + nextGap()) * wordCount) {
+      hashes.add(hashOf(chunk, at));
+      drawn += 1;
+    }
+    at -= chunk.length;
+  }
+  return drawn - hashes.size < subsetMerges.least;
 }
 
 /** Counts the distinct hashes of some states, and stops once there are more than `most`. Collisions are too rare to matter. */

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { Supervisor } from "../../../../src/base/support/index.ts";
+import { isFarFromMerging } from "../../../../src/checker/driver/dead-data/sample.ts";
 import { toPlain } from "../../../../src/checker/driver/plain-states.ts";
 import { checkSafety } from "../../../../src/checker/driver/safety.ts";
 import { liveDataHasher, withSufficientCapacity } from "../../../../src/checker/engine/index.ts";
@@ -98,4 +99,17 @@ it.each([
     (await check({ file: "test.spec", text }, { reduce, symmetry: "auto" })).states;
   expect(size).toBe(await orbits("auto"));
   expect(size).toBeLessThan(await orbits("off"));
+});
+
+it.each<[string, boolean, (state: number) => number]>([
+  ["no states merge", true, (state) => state],
+  ["a twentieth merge", true, (state) => state % 95_000],
+  ["a quarter merge with distant states", false, (state) => state % 75_000],
+  ["a quarter merge with their neighbours", false, (state) => Math.floor(0.75 * state)],
+  ["the last quarter merge into one", false, (state) => Math.min(state, 74_999)],
+])("a subset rules out that a quarter merge if %s: %s", (_name, expected, classOf) => {
+  const chunks = Array.from({ length: 1000 }, (_none, chunk) =>
+    Uint32Array.from({ length: 200 }, (_word, at) => (at % 2 ? 0 : 100 * chunk + at / 2)),
+  );
+  expect(isFarFromMerging(25_000, chunks, 2, (words, at) => classOf(words[at]!))).toBe(expected);
 });
