@@ -19,6 +19,10 @@ const flagsByVersion: Readonly<Record<number, readonly Flag[]>> = {
 /** The CPU time after which a run is no longer short, in microseconds. */
 const shortRun = 800_000;
 
+/** The function that restores the defaults is global, because several bundles have a copy of this module. */
+const restoreKey = Symbol.for("lockstep.restoreV8Flags");
+const globals = globalThis as { [restoreKey]?: () => void };
+
 let isTuned = false;
 
 function setTuned(wanted: boolean): void {
@@ -34,10 +38,17 @@ function setTuned(wanted: boolean): void {
 export function tuneForShortRun(): void {
   setTuned(true);
   const timer = setInterval(() => {
-    if (process.cpuUsage().user < shortRun) return;
+    if (process.cpuUsage().user >= shortRun) endShortRun();
+  }, 100).unref();
+  globals[restoreKey] = () => {
     setTuned(false);
     clearInterval(timer);
-  }, 100).unref();
+  };
+}
+
+/** Restores the defaults, if the flags were set. */
+export function endShortRun(): void {
+  globals[restoreKey]?.();
 }
 
 /** Runs `work` with the flags of a short run. Cached bytecode is valid only for the flags with which it was saved. */
