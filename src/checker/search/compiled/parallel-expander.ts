@@ -18,7 +18,7 @@ const minSharedWork = 0.3;
 /** A helper is started for each this many milliseconds of work that could be shared, which is about what a start costs. */
 const workPerHelper = 30;
 /** The duration of a slice, in milliseconds. Slices get shorter towards the end of a level. */
-const sliceWork = { min: 0.05, max: 2 } as const;
+const sliceWork = { min: 0.05, max: 3 } as const;
 /** The number of unfinished slices that a thread holds. The main thread holds more, so that it rarely has to wait. */
 const backlog = { helper: 3, main: 5 } as const;
 
@@ -120,7 +120,9 @@ export class ParallelExpander implements TableReaders {
       this.#ownSlices += 1;
     }
     this.#sharedWork += result ? count * pace.millisecondsPerState : pace.lastMilliseconds;
-    this.#startHelpers(Math.floor(this.#sharedWork / workPerHelper));
+    // The rest of the level counts too, but an estimate from little work is unreliable.
+    const ahead = Math.min((explorer.levelEnd - frontier.start) * pace.millisecondsPerState, 2 * this.#sharedWork);
+    this.#startHelpers(Math.floor((this.#sharedWork + ahead) / workPerHelper));
   }
 
   /** Returns the helper's result for a slice, or undefined if the main thread must explore it. */
@@ -158,10 +160,11 @@ export class ParallelExpander implements TableReaders {
   }
 
   #sliceSizeAt(first: number): number {
-    const { levelEnd, pace } = this.#explorer;
-    const share = (levelEnd - first) / (backlog.main * this.threads);
+    const { levelStart, levelEnd, pace } = this.#explorer;
+    // Each slice costs the main thread time, so they stop shrinking in the last quarter of a level.
+    const share = Math.max(levelEnd - first, (levelEnd - levelStart) / 4) / (backlog.main * this.threads);
     const least = this.#options.spreadFrom === undefined ? sliceWork.min / pace.millisecondsPerState : 1;
-    const most = Math.min(sliceWork.max / pace.millisecondsPerState, 4 * pace.statesPerSlice, this.#statesPerSlot);
+    const most = Math.min(sliceWork.max / pace.millisecondsPerState, 8 * pace.statesPerSlice, this.#statesPerSlot);
     const count = Math.ceil(Math.min(Math.max(share, least), most));
     // Copying to shared memory is several times faster from an aligned address, which an even state has.
     return Math.min(count > 1 ? count - ((first + count) % 2) : 1, this.#explorer.maxSliceAt(first));
