@@ -1,17 +1,17 @@
 /**
- * The command line, with timers on the main thread of the in-memory search. At exit it prints the fractions of the
- * search's work that more workers would not shorten. `tables/cores.js` bundles and runs it.
+ * The command line, with timers on the main thread of the in-memory search. At exit it prints the milliseconds of
+ * the search's work, and of the parts that more workers would not shorten. `tables/cores.js` bundles and runs it.
  */
 import { mainOfProcess } from "../src/apps/cli/main.ts";
 import { Explorer } from "../src/checker/search/compiled/explorer.ts";
 import { Mailbox } from "../src/checker/search/compiled/mailbox.ts";
 import { ParallelExpander } from "../src/checker/search/compiled/parallel-expander.ts";
-import { RehashPlan } from "../src/checker/search/compiled/rehash-plan.ts";
+import { TableWork } from "../src/checker/search/compiled/table-work.ts";
 import { VisitedTable } from "../src/checker/search/compiled/visited-table.ts";
 import { createHost } from "../src/host/host.ts";
 
 /** The milliseconds of each activity. `expanding` counts only while a helper works on the same level. */
-const spent = { outside: 0, alone: 0, expanding: 0, merging: 0, rehashing: 0, waiting: 0 };
+const spent = { outside: 0, alone: 0, expanding: 0, merging: 0, inserting: 0, rehashing: 0, waiting: 0 };
 type Activity = keyof typeof spent;
 const states = { shared: 0, expanded: 0 };
 let activity: Activity = "outside";
@@ -62,15 +62,47 @@ wrap(ParallelExpander, "explore", slice("merging", "shared"));
 wrap(Explorer, "explore", slice("expanding", "expanded"));
 wrap(Mailbox, "awaitFinish", (call) => during("waiting", call));
 wrap(VisitedTable, "grow", (call) => during("alone", call));
-wrap(RehashPlan, "work", (call) => during(isShared ? "rehashing" : "alone", call));
-wrap(RehashPlan, "awaitEnd", (call) => during("waiting", call));
+wrap(TableWork, "work", (call) =>
+  during(activity === "merging" ? "inserting" : isShared ? "rehashing" : "alone", call),
+);
+wrap(TableWork, "awaitEnd", (call) => during("waiting", call));
+
+/**
+ * Imitates a machine on which the helpers are always ahead. They run only after slices were dealt, while the main
+ * thread waits, so they do not compete with it for a core.
+ */
+function keepHelpersAhead(): void {
+  const mailboxes = new Set<Mailbox>();
+  const { wake } = Mailbox.prototype;
+  wrap(Mailbox, "wake", (_call, self) => mailboxes.add(self));
+  const runHelpers = () => {
+    for (const mailbox of mailboxes) {
+      wake.call(mailbox);
+      for (let slice = mailbox.get("finished"); slice < mailbox.get("posted"); slice++)
+        mailbox.awaitFinish(slice, 1000);
+    }
+    mailboxes.clear();
+  };
+  wrap(ParallelExpander, "hasIdleHelper", (call) => {
+    during("waiting", runHelpers);
+    return call();
+  });
+  // A level that is only checked does not ask for an idle helper.
+  wrap(Mailbox, "awaitFinish", (call, self) => {
+    if (activity !== "waiting" && self.get("finished") < self.get("posted")) during("waiting", runHelpers);
+    return call();
+  });
+}
 
 process.on("exit", () => {
-  // With many helpers, the main thread would merge every shared state. Two threads share the rehashing here.
+  // This holds for two threads, which share the rehashing.
   const work = spent.alone + (spent.expanding * states.shared) / Math.max(1, states.expanded) + 2 * spent.rehashing;
-  const merging = (spent.merging * states.shared) / Math.max(1, states.shared - states.expanded);
-  console.error(`parts ${JSON.stringify({ alone: spent.alone / work, merging: merging / work })}`);
+  // With enough helpers, the main thread would merge every shared state.
+  const scale = states.shared / Math.max(1, states.shared - states.expanded);
+  const parts = { work, alone: spent.alone, merging: scale * spent.merging, inserting: scale * spent.inserting };
+  console.error(`parts ${JSON.stringify(parts)}`);
 });
 
-const [entry, ...args] = process.argv.slice(2);
+const [entry, timing, ...args] = process.argv.slice(2);
+if (timing === "ahead") keepHelpersAhead();
 await mainOfProcess(args, createHost(entry!));

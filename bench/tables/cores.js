@@ -26,16 +26,26 @@ export const workers = {
 
 /** This table always measures the source of this checkout. */
 export const serial = {
-  columns: ["search", "serial part", "merging", "computed ceiling for 16 cores"],
+  columns: ["search", "serial part", "merging", "shared insertion", "computed ceiling for 16 cores"],
   rows: searches.map(([label, args]) => () => {
     const outfile = join(root, "node_modules/.cache/serial-parts.mjs");
     const entryPoints = [join(root, "bench/serial-parts.ts")];
     buildSync({ entryPoints, outfile, bundle: true, format: "esm", platform: "node", packages: "external" });
     const entry = pathToFileURL(join(root, "dist/cli.js")).href;
-    const { stdout, stderr, status, cpu } = measure(process.execPath, [outfile, entry, ...withWorkers(args, 2)]);
-    if (status !== 0 && status !== 3) throw new Error(`${label}: exited with ${status}:\n${stdout}${stderr}`);
-    const { alone, merging } = JSON.parse(/^parts (.*)/m.exec(stderr)[1]);
-    const ceiling = 1 / (alone + Math.max(merging, (1 - alone + merging) / 16));
-    return { cpu, cells: [label, `${rounded(100 * alone)}%`, `${rounded(100 * merging)}%`, rounded(ceiling)] };
+    const partsOf = (timing, workers) => {
+      const { stdout, stderr, status, cpu } = measure(process.execPath, [
+        outfile,
+        entry,
+        timing,
+        ...withWorkers(args, workers),
+      ]);
+      if (status !== 0 && status !== 3) throw new Error(`${label}: exited with ${status}:\n${stdout}${stderr}`);
+      return { cpu, ...JSON.parse(/^parts (.*)/m.exec(stderr)[1]) };
+    };
+    const [two, many] = [partsOf("real", 2), partsOf("ahead", 16)];
+    const parts = [two.alone, many.merging, many.inserting].map((milliseconds) => milliseconds / two.work);
+    const [alone, merging, inserting] = parts;
+    const ceiling = 1 / (alone + inserting / 16 + Math.max(merging, (1 - alone + merging) / 16));
+    return { cpu: two.cpu, cells: [label, ...parts.map((part) => `${rounded(100 * part)}%`), rounded(ceiling)] };
   }),
 };

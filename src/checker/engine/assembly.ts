@@ -58,6 +58,8 @@ export interface SearchExports {
   readonly isHelper?: WebAssembly.Global<"i32">;
   /** Looks up this many candidates of a helper, and keeps and logs the new ones. Absent with `wide`. */
   readonly merge?: (count: number) => void;
+  /** Like `merge`, for candidates that have been inserted. Those that were not new have the fingerprint 0. */
+  readonly append?: (count: number) => void;
   /** Replaces the state at `tail` with its orbit's representative, if symmetry reduction is on. */
   readonly represent: () => void;
   /**

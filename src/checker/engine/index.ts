@@ -27,14 +27,15 @@ export type { PlainCase, PlainValue } from "./layout/plain-values.ts";
 export { type ViewLayout, viewLayoutOf } from "./layout/views.ts";
 export { canEvaluate, limitsOf } from "./limits.ts";
 export { assembleProbe, deadDataRemover, liveDataHasher, openProbe, type Probe, type ProbeAssembly } from "./probe.ts";
-export { candidateRecordBytes } from "./search/batch.ts";
 export { candidateFields } from "./search/candidates.ts";
 export { type Notice, notices, type RecordingOptions } from "./search/declared-runtime.ts";
 export { graphTableBytes } from "./search/graph-table.ts";
 export { graphFrame } from "./search/graph-writer.ts";
+export { maxListedCandidates, maxRanges } from "./search/range-insertion.ts";
 export { checking, expanding } from "./search/runtime.ts";
 export type { TableExports } from "./search/table.ts";
 export {
+  candidateRecordBytes,
   type EntryKind,
   entriesAddress,
   lineBytes,

@@ -26,6 +26,7 @@ import {
 import type { FunctionBuilder } from "../wasm/module.ts";
 import type { DeclaredRuntime } from "./declared-runtime.ts";
 import { warmCount } from "./table.ts";
+import { candidateRecordBytes } from "./table-layout.ts";
 
 export const batchSize = 128;
 /**
@@ -35,7 +36,7 @@ export const batchSize = 128;
 export const recentEntries = 1 << 14;
 
 /**
- * The size of a batch record. Only a search that records the graph uses the last field.
+ * The size of a batch record. Only a search that records the graph uses the last field. A helper logs the first three.
  *
  *     | 0: fingerprint (i64) | 8: step ordinal | 12: parent position | 16: address of the state | 20: of the step |
  */
@@ -46,9 +47,6 @@ const stateOffset = 16;
 export const stepOffset = 20;
 /** The size of the records of a batch. Prefetching may read past the last one. */
 export const batchBytes = (batchSize + warmCount) * recordBytes;
-
-/** A helper logs this much of the record of each candidate: the fingerprint, the ordinal and the position. */
-export const candidateRecordBytes = 16;
 
 /** A cache of very recent fingerprints. */
 interface Filter {
@@ -170,6 +168,54 @@ export function mergeBody(
   ];
 }
 
+/** Generates `append`, which keeps and logs the candidates whose fingerprint is not 0. The batch must be empty. */
+export function appendBody(
+  append: FunctionBuilder,
+  runtime: DeclaredRuntime,
+  stride: number,
+  { input, candidates, outputEnd }: { readonly input: number; readonly candidates: number; readonly outputEnd: number },
+): Code {
+  const { globals, imports, tail } = runtime;
+  const [left, record, state, to, fresh] = [
+    0,
+    append.local("i32"),
+    append.local("i32"),
+    append.local("i32"),
+    append.local("i32"),
+  ];
+  const plus = (index: number, by: number): Code => local.set(index, i32.add(local.get(index), i32.const(by)));
+  const hasSpace = i32.leU(local.get(to), i32.const(outputEnd - batchSize * stride));
+  const fillOutput = loop(
+    when(i32.and(i32.ne(local.get(left), i32.const(0)), hasSpace), [
+      when(i64.ne(i64.load(local.get(record)), i64.const(0)), [
+        copyCells({ base: local.get(to), offset: 0 }, { base: local.get(state), offset: 0 }, stride / 4),
+        plus(to, stride),
+        plus(fresh, 1),
+        logArrival(append, runtime, local.get(record)),
+      ]),
+      plus(record, candidateRecordBytes),
+      plus(state, stride),
+      plus(left, -1),
+      br(1),
+    ]),
+  );
+  return [
+    local.set(record, i32.const(candidates)),
+    local.set(state, i32.const(input)),
+    loop(
+      when(i32.eqz(global.get(globals.halted)), [
+        local.set(to, global.get(globals.out)),
+        fillOutput,
+        global.set(globals.out, local.get(to)),
+        global.set(tail, local.get(to)),
+        when(i32.eqz(hasSpace), [call(imports.drain), br(2)]),
+      ]),
+    ),
+    global.set(globals.fresh, i64.add(global.get(globals.fresh), i64.extendU(local.get(fresh)))),
+    global.set(globals.room, i32.sub(global.get(globals.room), local.get(fresh))),
+  ];
+}
+
 /**
  * Generates the flush: looks up the batch, compacts the new states, and logs how each was reached. It calls `pressure`
  * if the table must grow, and `drain` if another batch might not fit before `outputEnd`.
@@ -183,7 +229,7 @@ export function flushBody(
 ): Code {
   const { globals, imports, tail } = runtime;
   const [record, end, kept] = [flush.local("i32"), flush.local("i32"), flush.local("i32")];
-  const [from, to, fresh, position] = [flush.local("i32"), flush.local("i32"), flush.local("i32"), flush.local("i32")];
+  const [from, to, fresh] = [flush.local("i32"), flush.local("i32"), flush.local("i32")];
   const fingerprint = flush.local("i64");
   const plus = (index: number, by: Code): Code => local.set(index, i32.add(local.get(index), by));
   const eachRecord = (step: number, body: Code): Code =>
@@ -209,17 +255,11 @@ export function flushBody(
     v128.store(global.get(globals.logTail), v128.load(local.get(record))),
     global.set(globals.logTail, i32.add(global.get(globals.logTail), i32.const(candidateRecordBytes))),
   ];
-  const logArrival: Code = [
-    local.set(position, i32.load(local.get(record), positionOffset)),
-    writeNumber(flush, globals.logTail, i32.sub(local.get(position), global.get(globals.logged))),
-    global.set(globals.logged, local.get(position)),
-    writeNumber(flush, globals.logTail, i32.load(local.get(record), ordinalOffset)),
-  ];
   const keep: Code = [
     copyCells({ base: local.get(to), offset: 0 }, { base: local.get(from), offset: 0 }, stride / 4),
     plus(to, i32.const(stride)),
     plus(fresh, i32.const(1)),
-    when(isHelper, logRecord, logArrival),
+    when(isHelper, logRecord, logArrival(flush, runtime, local.get(record))),
   ];
   return [
     local.set(end, i32.add(global.get(globals.batch), i32.const(records))),
@@ -241,6 +281,17 @@ export function flushBody(
     global.set(globals.room, i32.sub(global.get(globals.room), local.get(fresh))),
     when(i32.leS(global.get(globals.room), i32.const(0)), call(imports.pressure)),
     when(i32.or(i32.gtU(local.get(to), i32.const(outputEnd - batchSize * stride)), isFull), call(imports.drain)),
+  ];
+}
+
+/** Logs how the state of a record was reached. */
+function logArrival(builder: FunctionBuilder, { globals }: DeclaredRuntime, record: Code): Code {
+  const position = builder.local("i32");
+  return [
+    local.set(position, i32.load(record, positionOffset)),
+    writeNumber(builder, globals.logTail, i32.sub(local.get(position), global.get(globals.logged))),
+    global.set(globals.logged, local.get(position)),
+    writeNumber(builder, globals.logTail, i32.load(record, ordinalOffset)),
   ];
 }
 

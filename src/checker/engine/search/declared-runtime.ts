@@ -119,8 +119,10 @@ export interface DeclaredRuntime extends Runtime {
     readonly stored: number;
   };
   readonly recording: RecordingRuntime | undefined;
-  /** The global `isHelper` and the function `merge` (see `SearchExports`). A module without a table has neither. */
-  readonly merging: { readonly isHelper: number; readonly merge: FunctionBuilder } | undefined;
+  /** See `SearchExports`. A module without a table has none of these. */
+  readonly merging:
+    | { readonly isHelper: number; readonly merge: FunctionBuilder; readonly append: FunctionBuilder }
+    | undefined;
 }
 
 /** Declares the imports, globals and functions. `defineRuntime` adds the bodies after the model has been compiled. */
@@ -191,7 +193,11 @@ export function declareRuntime(module: ModuleBuilder, options: RuntimeOptions): 
   const recording = options.recording && declareRecording(module);
   const merging = options.wide
     ? undefined
-    : { isHelper: module.global("i32", 0, "isHelper"), merge: module.function("merge", ["i32"], [], true) };
+    : {
+        isHelper: module.global("i32", 0, "isHelper"),
+        merge: module.function("merge", ["i32"], [], true),
+        append: module.function("append", ["i32"], [], true),
+      };
   return {
     recording,
     merging,

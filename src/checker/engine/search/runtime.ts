@@ -30,9 +30,9 @@ import {
 import type { FunctionBuilder } from "../wasm/module.ts";
 import { pageBytes } from "../wasm/platform.ts";
 import {
+  appendBody,
   batchBytes,
   batchSize,
-  candidateRecordBytes,
   flushBody,
   joinBatch,
   lookUpBody,
@@ -45,6 +45,7 @@ import { type DeclaredRuntime, frameAddress, type RuntimeOptions } from "./decla
 import { defineExactLookup } from "./exact.ts";
 import { defineSums, fingerprintCode, isIncrementalCheaper, spreadCode, whenSame } from "./fingerprint.ts";
 import { Recorder, type RecordingAddresses } from "./recording.ts";
+import { candidateRecordBytes } from "./table-layout.ts";
 
 /** The bits of `mode`. */
 export const checking = 1;
@@ -162,6 +163,7 @@ export function defineRuntime(
     const batch = { records, outputEnd: output + chunkBytes, isHelper: global.get(merging.isHelper) };
     functions.flush.body = flushBody(functions.flush, runtime, stride, batch, lookups);
     merging.merge.body = mergeBody(merging.merge, runtime, stride, { records, input, candidates });
+    merging.append.body = appendBody(merging.append, runtime, stride, { ...batch, input, candidates });
   }
   functions.run.body = [
     block(

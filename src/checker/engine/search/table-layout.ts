@@ -1,7 +1,7 @@
 /**
  * The memory layout of a visited table, which uses open addressing with linear probing:
  *
- *     | 0: line count (i64) | 64: scratch space for resizing | home lines ... | slack lines |
+ *     | 0: line count (i64) | 64: scratch space              | home lines ... | slack lines |
  *                                                            ^ entriesAddress
  *
  * A line is 64 bytes, and a fingerprint of 0 marks an empty slot:
@@ -25,6 +25,8 @@ export const linesAddress = 0;
 /** The global with an instance's copy of the line count, which never exceeds the memory that its thread can see. */
 export const linesGlobal = 0;
 export const scratchAddress = 64;
+/** The size of a helper's record of a candidate: the fingerprint, the step ordinal and the parent position. */
+export const candidateRecordBytes = 16;
 export const lineBytes = 64;
 /** Whether entries are fingerprints alone, or fingerprints with state numbers. */
 export type EntryKind = "plain" | "numbered";

@@ -3,12 +3,13 @@
  * at most 4 GiB. It compares a line of eight entries at once with SIMD, and grows in place; `table-layout.ts` has the
  * layout.
  *
- * Several instances share the memory. Only one inserts, while the others may read.
+ * Several instances share the memory. Any may read, while one calls `insert` or several call `insertRange`.
  */
 import { assert } from "../../../base/support/index.ts";
 import { br, brIf, global, i32, i64, local, loop, nothing, ret, v128, when } from "../wasm/instructions.ts";
 import { ModuleBuilder } from "../wasm/module.ts";
 import { defineNumber, moveNumbered } from "./numbered-table.ts";
+import { defineClearDuplicates, defineInsertRange } from "./range-insertion.ts";
 import { defineRehash, movePlain } from "./table-growth.ts";
 import {
   candidateSlots,
@@ -30,6 +31,10 @@ export interface TableExports {
   readonly insert: (fingerprint: bigint) => number;
   /** Like `insert`, but changes nothing. */
   readonly peekInsert: (fingerprint: bigint) => number;
+  /** Inserts those of the listed candidates that are in one range of fingerprints (see `range-insertion.ts`). */
+  readonly insertRange: (count: number, ranges: number, range: number) => void;
+  /** After all ranges: sets the fingerprint of each listed candidate that was not new to 0. */
+  readonly clearDuplicates: (count: number, ranges: number) => void;
   /** Returns 1 if the fingerprint is present. */
   readonly contains: (fingerprint: bigint) => number;
   /**
@@ -86,6 +91,8 @@ export function tableModule(kind: EntryKind = "plain"): Uint8Array<ArrayBuffer> 
 function definePlain(module: ModuleBuilder): void {
   defineInsert(module, "insert");
   defineInsert(module, "peekInsert");
+  defineInsertRange(module, defineInsert(module, "atomicInsert"));
+  defineClearDuplicates(module);
   defineContains(module);
   defineSeek(module);
   const low = module.function("low", ["i32"], ["i32"], true);
@@ -94,11 +101,17 @@ function definePlain(module: ModuleBuilder): void {
   put.body = [i32.store(local.get(0), local.get(2)), i32.store(local.get(0), local.get(1), 4)];
 }
 
-function defineInsert(module: ModuleBuilder, name: "insert" | "peekInsert"): void {
+function defineInsert(module: ModuleBuilder, name: "insert" | "peekInsert" | "atomicInsert"): number {
   const insert = module.function(name, ["i64"], ["i32"], true);
   const [address, slots, slot] = [insert.local("i32"), insert.local("i32"), insert.local("i32")];
   const pattern = insert.local("v128");
   const fingerprint = local.get(0);
+  const store = {
+    insert: i64.store(local.get(slot), fingerprint),
+    peekInsert: nothing,
+    // If another thread has taken the slot, the line is read again.
+    atomicInsert: brIf(i64.ne(i64.atomicCompareExchange(local.get(slot), i64.const(0), fingerprint), i64.const(0)), 0),
+  };
   insert.body = [
     local.set(address, homeOf(highHalf(fingerprint))),
     local.set(pattern, v128.splat64(fingerprint)),
@@ -107,10 +120,11 @@ function defineInsert(module: ModuleBuilder, name: "insert" | "peekInsert"): voi
       when(i32.eqz(local.get(slots)), [local.set(address, i32.add(local.get(address), i32.const(lineBytes))), br(1)]),
       local.set(slot, i32.add(local.get(address), i32.mul(i32.ctz(local.get(slots)), i32.const(plainBytes)))),
       when(i64.eq(i64.load(local.get(slot)), fingerprint), ret(i32.const(0))),
-      name === "insert" ? i64.store(local.get(slot), fingerprint) : nothing,
+      store[name],
     ]),
     i32.const(1),
   ];
+  return insert.index;
 }
 
 function defineWarm(module: ModuleBuilder): void {

@@ -1,6 +1,6 @@
 /**
  * The main thread's part of the in-memory search. It connects an instance of the search module to the frontier, the
- * visited table, the predecessor log and the recorded graph, and is the only writer of each. It takes the frontier in
+ * visited table, the predecessor log and the recorded graph, and directs all writes to them. It takes the frontier in
  * order, one slice at a time, and either expands a slice or merges a helper's result for it.
  */
 import { type Assembly, candidateRecordBytes, maxPages, pageBytes, type SearchExports } from "../../engine/index.ts";
@@ -8,7 +8,7 @@ import { Recording } from "../liveness/index.ts";
 import type { CompiledSearchOptions } from "./engine.ts";
 import { Frontier } from "./frontier.ts";
 import { type Event, type Program, SearchInstance } from "./instance.ts";
-import type { SliceResult } from "./mailbox.ts";
+import { candidateCount, type SliceResult } from "./mailbox.ts";
 import { MemoryBudget } from "./memory-budget.ts";
 import { Pace } from "./pace.ts";
 import { PredecessorLog } from "./predecessor-log.ts";
@@ -144,10 +144,10 @@ export class Explorer {
   }
 
   /** Has the effect of expanding the next `count` states, given a helper's result for them. */
-  merge(count: number, { outputs, stepCounts, marks }: SliceResult): void {
+  merge(count: number, { outputs, stepCounts, marks, isInserted }: SliceResult): void {
     const { instance, recording } = this;
     const { addresses, recorded } = this.#assembly;
-    const total = outputs.reduce((sum, { log }) => sum + log.length, 0) / candidateRecordBytes;
+    const total = candidateCount(outputs);
     // Provisional numbers count down, and cannot be told from final ones where the two meet.
     if (recorded && this.states + total >= firstProvisionalNumber(recorded.shift)) {
       this.explore(true, count);
@@ -160,7 +160,7 @@ export class Explorer {
     for (const { states, log, graph } of outputs) {
       instance.bytes.set(states, addresses.input);
       instance.bytes.set(log, addresses.candidates);
-      this.#exports.merge!(log.length / candidateRecordBytes);
+      this.#exports[isInserted ? "append" : "merge"]!(log.length / candidateRecordBytes);
       if (!recorded || !graph) continue;
       const records = new Int32Array(instance.bytes.buffer, addresses.candidates, log.length / 4);
       for (let at = 0; at < records.length; at += candidateRecordBytes / 4) targets[merged++] = records[at]!;

@@ -6,7 +6,7 @@
  *
  * A slot holds the slice's states, and later its result. Both are sections: a length, then bytes, each padded to 8.
  */
-import type { Assembly } from "../../engine/index.ts";
+import { type Assembly, candidateRecordBytes } from "../../engine/index.ts";
 import type { Output } from "./instance.ts";
 
 export const slotCount = 8;
@@ -32,7 +32,12 @@ export interface SliceResult {
   readonly outputs: readonly Output[];
   readonly stepCounts: Uint8Array;
   readonly marks: Uint8Array;
+  /** Whether the records come from `VisitedTable.insertAll`. */
+  readonly isInserted?: boolean;
 }
+
+export const candidateCount = (outputs: readonly Output[]): number =>
+  outputs.reduce((sum, { log }) => sum + log.length, 0) / candidateRecordBytes;
 
 const fieldOf = (slice: number, field: number): number => counters.size + (slice % slotCount) * fields.size + field;
 const sectionBytes = (length: number): number => 8 + 8 * Math.ceil(length / 8);

@@ -5,12 +5,14 @@
  * predecessors as without helpers, and timing decides only who does the work.
  */
 import { isOutOfMemoryError } from "../../../base/support/index.ts";
+import { maxListedCandidates } from "../../engine/index.ts";
 import type { StartWorkerFor } from "../generic/worker.ts";
 import { WorkerPool } from "../generic/worker-pool.ts";
 import type { CompiledSearchOptions } from "./engine.ts";
 import type { Explorer } from "./explorer.ts";
-import { Mailbox, type SliceResult, slotCount } from "./mailbox.ts";
+import { candidateCount, Mailbox, type SliceResult, slotCount } from "./mailbox.ts";
 import type { SearchTask } from "./search-worker.ts";
+import { maxThreads } from "./table-work.ts";
 import type { TableReaders } from "./visited-table.ts";
 
 /** Less work than this, in milliseconds, is done before a helper wakes up. */
@@ -21,6 +23,8 @@ const workPerHelper = 30;
 const sliceWork = { min: 0.05, max: 3 } as const;
 /** The number of unfinished slices that a thread holds. The main thread holds more, so that it rarely has to wait. */
 const backlog = { helper: 3, main: 5 } as const;
+/** Fewer candidates than this are inserted before helpers wake up. */
+const minSharedCandidates = 4096;
 
 interface Options extends Pick<CompiledSearchOptions, "workers" | "spreadFrom"> {
   readonly startWorker: StartWorkerFor<SearchTask>;
@@ -39,6 +43,8 @@ interface DealtSlice {
   readonly count: number;
   /** Absent for the main thread's slices. */
   readonly posted?: { readonly helper: HelperHandle; readonly number: number; isLate: boolean };
+  /** The number of full tables when it was dealt. */
+  readonly fullTables?: number;
 }
 
 export class ParallelExpander implements TableReaders {
@@ -84,7 +90,7 @@ export class ParallelExpander implements TableReaders {
   }
 
   wake(): void {
-    for (const { mailbox } of this.#helpers) mailbox.wake();
+    for (const { mailbox } of this.#helpers.slice(0, maxThreads - 1)) mailbox.wake();
   }
 
   async terminate(): Promise<void> {
@@ -99,13 +105,59 @@ export class ParallelExpander implements TableReaders {
   }
 
   #exploreShared(expand: boolean): void {
+    this.#deal(expand);
+    const ready = expand && !this.#explorer.recording && this.hasIdleHelper() ? this.#readyResults() : [];
+    if (ready.length === 0) this.#finishSlice(this.#resultOf(this.#slices[0]!, expand), expand);
+    else for (const result of this.#insertTogether(ready)) this.#finishSlice(result, true);
+  }
+
+  /** Whether a helper has finished all its slices. Right after dealing, this means that merging holds it up. */
+  hasIdleHelper(): boolean {
+    return this.#helpers.some(
+      ({ mailbox }) => mailbox.get("isReady") && mailbox.get("finished") === mailbox.get("posted"),
+    );
+  }
+
+  /** Returns the finished results of the next slices, as far as their candidates can be inserted at once. */
+  #readyResults(): SliceResult[] {
+    const { room, fullTables } = this.#explorer.instance.exports;
+    const results: SliceResult[] = [];
+    let left = Math.min(maxListedCandidates, room.value - 1);
+    for (const slice of this.#slices) {
+      const { posted } = slice;
+      if (!posted || posted.helper.mailbox.get("finished") <= posted.number) break;
+      // Only the current table is searched again, so the helper must have seen all of the earlier ones.
+      const result = slice.fullTables === fullTables.value && this.#resultOf(slice, true);
+      if (!result) break;
+      left -= candidateCount(result.outputs);
+      if (left < 0) break;
+      results.push(result);
+    }
+    return results;
+  }
+
+  /**
+   * Lets the helpers insert the candidates of the next slices, if that pays. These slices have no events, and are merged
+   * before anything else happens. So the table still gets only states that precede every unfinished slice.
+   */
+  #insertTogether(results: readonly SliceResult[]): readonly SliceResult[] {
+    const all = results.flatMap(({ outputs }) => outputs);
+    if (candidateCount(all) < (this.#options.spreadFrom ?? minSharedCandidates)) return results;
+    const logs = this.#explorer.table.insertAll(all.map(({ log }) => log));
+    return results.map(({ outputs, stepCounts, marks }) => ({
+      outputs: outputs.map(({ states, graph }) => ({ states, log: logs.shift()!, graph })),
+      stepCounts,
+      marks,
+      isInserted: true,
+    }));
+  }
+
+  /** Merges the result of the first slice, or explores the slice if it has none. */
+  #finishSlice(result: SliceResult | undefined, expand: boolean): void {
     const explorer = this.#explorer;
     const { frontier, pace } = explorer;
-    this.#deal(expand);
-    const slice = this.#slices.shift()!;
-    const { count, posted } = slice;
+    const { count, posted } = this.#slices.shift()!;
     const end = frontier.start + count;
-    const result = this.#resultOf(slice, expand);
     if (!result) explorer.explore(expand, count);
     else if (expand) explorer.merge(count, result);
     else frontier.remove(count);
@@ -139,6 +191,7 @@ export class ParallelExpander implements TableReaders {
   /** Fills the threads' backlogs evenly. The main thread takes no slices while merging keeps a helper waiting. */
   #deal(expand: boolean): void {
     const { frontier, levelStart, levelEnd } = this.#explorer;
+    const fullTables = this.#explorer.instance.exports.fullTables.value;
     const isBehind = this.#helpers.some(({ mailbox, released }) => mailbox.get("posted") - released >= slotCount);
     const dealTo = (helper?: HelperHandle): void => {
       const first = frontier.start + this.#dealtStates;
@@ -149,7 +202,7 @@ export class ParallelExpander implements TableReaders {
         position: first - levelStart,
         expand,
       });
-      this.#slices.push({ count, posted: helper && { helper, number: number!, isLate: false } });
+      this.#slices.push({ count, posted: helper && { helper, number: number!, isLate: false }, fullTables });
       this.#dealtStates += count;
       if (!helper) this.#ownSlices += 1;
     };

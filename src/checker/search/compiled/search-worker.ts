@@ -1,6 +1,6 @@
 /**
- * A helper: a worker that expands slices of a level ahead of the main thread (see `parallel-expander.ts`). It only reads
- * the visited table, and returns the successors that it does not find there as candidates.
+ * A helper: a worker that expands slices of a level ahead of the main thread (see `parallel-expander.ts`). It returns
+ * the successors that it does not find in the visited table as candidates.
  *
  * Its slices come in the order of the search, and the main thread merges or repeats each of them. So a successor, an
  * event or a flag that the helper has met before can be left out: the main thread will have met it too.
@@ -47,11 +47,11 @@ export class Helper {
     this.#mailbox.open();
   }
 
-  /** Expands slices and helps the table to grow, until there has been nothing to do for `idleMilliseconds`. */
+  /** Expands slices and takes part in work on the table, until there has been nothing to do for `idleMilliseconds`. */
   serve(idleMilliseconds: number): void {
     for (;;) {
       const signal = this.#mailbox.get("signal");
-      this.#table.helpToGrow(this.#assignment.thread);
+      this.#table.help(this.#assignment.thread);
       const slice = this.#mailbox.take();
       if (slice) this.#explore(slice);
       else if (!this.#mailbox.awaitSignal(signal, idleMilliseconds)) return;

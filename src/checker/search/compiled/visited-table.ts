@@ -1,13 +1,17 @@
 /**
  * One thread's handle on the shared table of visited states. It instantiates the table module over the shared memories.
- * Only the main thread inserts states and decides to grow. When one memory is full, new states go to the next.
+ * Only the main thread decides to insert or to grow. When one memory is full, new states go to the next.
  */
 
 import {
   type Assembly,
+  candidateRecordBytes,
   type EntryKind,
+  maxListedCandidates,
   maxPages,
+  maxRanges,
   pageBytes,
+  scratchAddress,
   type TableExports,
   tableBytes,
   tableCapacity,
@@ -15,7 +19,7 @@ import {
   wholeLines,
 } from "../../engine/index.ts";
 import type { MemoryBudget } from "./memory-budget.ts";
-import { RehashPlan } from "./rehash-plan.ts";
+import { TableWork } from "./table-work.ts";
 
 /** The maximum load factor: entries per home slot. */
 const maxLoadFactor = 0.75;
@@ -26,7 +30,7 @@ export interface SharedTable {
   readonly module: WebAssembly.Module;
   readonly kind: EntryKind;
   readonly memories: readonly WebAssembly.Memory[];
-  readonly plan: SharedArrayBuffer;
+  readonly work: SharedArrayBuffer;
 }
 
 /** The other threads that read a table. */
@@ -35,7 +39,7 @@ export interface TableReaders {
   readonly threads: number;
   /** Called before entries move. No lookup that ends after this call may be used, unless it starts after the growth. */
   settle(): void;
-  /** Asks them to call `helpToGrow`. */
+  /** Asks them to call `help`. */
   wake(): void;
 }
 
@@ -53,21 +57,21 @@ export function createSharedTable({ table, tables, recorded }: Assembly): Shared
     }
   };
   const kind = recorded ? "numbered" : "plain";
-  return { module: new WebAssembly.Module(table), kind, memories: reserve(tables), plan: RehashPlan.allocate() };
+  return { module: new WebAssembly.Module(table), kind, memories: reserve(tables), work: TableWork.allocate() };
 }
 
 export class VisitedTable {
   readonly shared: SharedTable;
   readers: TableReaders | undefined;
   readonly #instances: readonly TableExports[];
-  readonly #plan: RehashPlan;
+  readonly #work: TableWork;
 
   constructor(shared: SharedTable) {
     this.shared = shared;
     this.#instances = shared.memories.map(
       (memory) => new WebAssembly.Instance(shared.module, { table: { memory } }).exports as unknown as TableExports,
     );
-    this.#plan = new RehashPlan(shared.plan);
+    this.#work = new TableWork(shared.work);
   }
 
   /**
@@ -113,9 +117,9 @@ export class VisitedTable {
     }
   }
 
-  /** Takes part in the growth that is under way, if any. Each thread has its own number, and the main thread's is 0. */
-  helpToGrow(thread: number): void {
-    this.#plan.work(thread, () => {
+  /** Takes part in the work that is under way, if any. Each thread has its own number, and the main thread's is 0. */
+  help(thread: number): void {
+    this.#work.work(thread, () => {
       this.refresh();
       return { table: this.#instances[this.fullTables]!, memory: this.shared.memories[this.fullTables]! };
     });
@@ -140,14 +144,42 @@ export class VisitedTable {
       this.readers?.settle();
       table.setCapacity(capacity);
       if (before > 0) {
-        this.#plan.start(table, kind, before, this.readers?.threads ?? 1);
-        this.readers?.wake();
-        this.helpToGrow(0);
-        this.#plan.awaitEnd();
+        this.#work.startGrowth(table, kind, before, this.readers?.threads ?? 1);
+        this.#finishWork();
       }
       return Math.floor(capacity * maxLoadFactor) - Math.floor(before * maxLoadFactor);
     }
     return before === 0 ? 0 : this.grow(budget, maxTablePages, current + 1);
+  }
+
+  /**
+   * Inserts helpers' candidates into the current table, which must have room, on all threads that are free. Returns
+   * their records, with the fingerprint 0 for each that was not new. These are valid until the table changes again.
+   */
+  insertAll(logs: readonly Uint8Array[]): Uint8Array[] {
+    const current = this.fullTables;
+    const bytes = new Uint8Array(
+      this.shared.memories[current]!.buffer,
+      scratchAddress,
+      maxListedCandidates * candidateRecordBytes,
+    );
+    let end = 0;
+    const listed = logs.map((log) => {
+      bytes.set(log, end);
+      end += log.length;
+      return bytes.subarray(end - log.length, end);
+    });
+    const [count, ranges] = [end / candidateRecordBytes, Math.min(maxRanges, this.readers?.threads ?? 1)];
+    this.#work.startInsertion(count, ranges);
+    this.#finishWork();
+    this.#instances[current]!.clearDuplicates(count, ranges);
+    return listed;
+  }
+
+  #finishWork(): void {
+    this.readers?.wake();
+    this.help(0);
+    this.#work.awaitEnd();
   }
 }
 

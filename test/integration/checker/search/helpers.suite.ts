@@ -3,7 +3,7 @@
  * sides of each threshold, and results are early, late or never there.
  */
 import { createHash } from "node:crypto";
-import { afterEach, expect, it, vi } from "vitest";
+import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 import { type CompiledRequest, compileAndSearch } from "../../../../src/checker/driver/compiled.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { Explorer } from "../../../../src/checker/search/compiled/explorer.ts";
@@ -13,6 +13,7 @@ import { findingsOf, modelIn } from "../../../fuzz/soundness/examine.ts";
 import { modelOf } from "../../../fuzz/soundness/whole-model.ts";
 import type { Sample } from "../../../sample.ts";
 import { supervised } from "../../../supervised.ts";
+import { bundleWorker } from "../../../unit/checker/search/worker-bundle.ts";
 import { livenessModel } from "./liveness/random.ts";
 import { workersOnThisThread } from "./workers-on-this-thread.ts";
 
@@ -75,6 +76,26 @@ export function helperTests(sample: Sample): void {
     for (const seed of sample.seeds(sample.isExtended ? 150 : 8)) {
       const model = modelIn(textOf(seed, seed % 100));
       await expectSameWithHelpers(model, seed, { maxStates: 3000, ...optionsOf(model) });
+    }
+  });
+
+  it("real threads change nothing in wide levels with many duplicates", { timeout: 240_000 }, async () => {
+    const bundle = await bundleWorker();
+    onTestFinished(() => bundle.end());
+    const last = sample.isExtended ? 9 : 7;
+    const model = modelIn(`model Counters
+      state c: Map<0..${last}, 0..3> = { d: 0 for d in 0..${last} }
+      action up(d in 0..${last}) when c[d] < 3 { c[d] += 1 }
+      invariant P: c[1] + c[3] + c[5] + c[7] < 12 ∨ c[0] + c[2] < 5`);
+    for (const tables of sample.isExtended ? [{}, { memoryBytes: 2 ** 34, maxTablePages: 100 }] : [{}]) {
+      const options = { continueAfterViolation: true, memoryBytes: 2 ** 30, ...tables };
+      const alone = await searched(model, options);
+      expect(alone.statistics.states).toBe(4 ** (last + 1));
+      for (const workers of [2, 8])
+        for (const spreadFrom of [undefined, 100])
+          expect(await searched(model, { ...options, workers, spreadFrom, startWorker: bundle.startWorker })).toEqual(
+            alone,
+          );
     }
   });
 }

@@ -1,9 +1,15 @@
 /** Tests how the in-memory search shares its work with helpers, which run on the test's thread. */
 import { expect, it, vi } from "vitest";
 import type { CompiledRequest } from "../../../../src/checker/driver/compiled.ts";
-import { entriesAddress, scratchAddress } from "../../../../src/checker/engine/index.ts";
+import {
+  entriesAddress,
+  maxListedCandidates,
+  maxRanges,
+  scratchAddress,
+} from "../../../../src/checker/engine/index.ts";
 import { Pace } from "../../../../src/checker/search/compiled/pace.ts";
 import { phasesOf } from "../../../../src/checker/search/compiled/rehash-plan.ts";
+import { VisitedTable } from "../../../../src/checker/search/compiled/visited-table.ts";
 import { createGenerator } from "../../../../src/checker/search/index.ts";
 import { stepClasses } from "../../../../src/language/ir/index.ts";
 import { modelIn } from "../../../fuzz/soundness/examine.ts";
@@ -43,6 +49,43 @@ it.each<[string, string, Partial<CompiledRequest>?]>([
   const model = modelIn(text);
   for (const [seed, classes] of [undefined, !options ? stepClasses(model) : undefined].entries())
     expect(await expectSameWithHelpers(model, seed, { spreadFrom: 2, classes, ...options })).toBeGreaterThan(0);
+});
+
+it.each([
+  ["one table", {}],
+  ["several tables", { memoryBytes: 2 ** 34, maxTablePages: 21 }],
+])("helpers that are ahead share the insertion into %s", async (_name, options) => {
+  const { insertAll } = VisitedTable.prototype;
+  const tables = new Set<number>();
+  vi.spyOn(VisitedTable.prototype, "insertAll").mockImplementation(function (this: VisitedTable, logs) {
+    tables.add(this.fullTables);
+    return insertAll.call(this, logs);
+  });
+  await expectSameWithHelpers(modelIn(cube(40)), 5, { spreadFrom: 2, ...options });
+  expect(tables).toContain("maxTablePages" in options ? 1 : 0);
+});
+
+it("ranges that are inserted in any order keep the first of equal candidates", () => {
+  const { table, memory } = createTable(40_000, "plain");
+  const random = createGenerator(1, 1);
+  const records = new BigUint64Array(memory.buffer, scratchAddress, 2 * maxListedCandidates);
+  const seen = new Set<bigint>();
+  for (const [count, ranges] of [
+    [33, 1],
+    [maxListedCandidates, maxRanges],
+    [5001, 3],
+    [0, 2],
+  ] as const) {
+    const items = Array.from({ length: count }, () =>
+      BigInt.asUintN(64, BigInt(1 + random(40_000)) * 0x9e3779b97f4a7c15n),
+    );
+    for (const [at, item] of items.entries()) records[2 * at] = item;
+    for (let range = ranges - 1; range >= 0; range--) table.insertRange(count, ranges, range);
+    table.clearDuplicates(count, ranges);
+    const expected = items.map((item) => (seen.size < seen.add(item).size ? item : 0n));
+    expect(items.map((_item, at) => records[2 * at])).toEqual(expected);
+  }
+  expect([...seen].filter((item) => !table.contains(item))).toEqual([]);
 });
 
 it("a claim that a helper reaches in a step after the violation is still checked in the rest of the level", async () => {
