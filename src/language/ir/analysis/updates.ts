@@ -120,6 +120,7 @@ function operatorOf(value: Expr, at: number): Operator | undefined {
       return { kind: update.kind, isIdempotent: update.operands.every(({ isIdempotent }) => isIdempotent) };
     }
     default:
+      // Without an update, the orders of the loop are compared.
       return undefined;
   }
 }
