@@ -259,7 +259,8 @@ terminal when True
       const maxTime = (seconds * part).toFixed(3);
       const [result] = (await run({ "m.spec": grid }, [...args, "--max-time", maxTime], { tick: 1 })).json.results;
       expect(result.limit).toBe("time");
-      expect(result.seconds).toBeGreaterThanOrEqual(Number(maxTime));
+      // The search starts its clock a few readings after the limit does.
+      expect(result.seconds).toBeGreaterThanOrEqual(Number(maxTime) - 0.01);
       expect(result.states).toBeGreaterThanOrEqual(limited.at(-1)?.states ?? 0);
       limited.push(result);
     }
