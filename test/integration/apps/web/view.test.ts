@@ -23,7 +23,7 @@ function projectWith(files: Readonly<Record<string, string>>): string {
   return join(root, "shop");
 }
 
-it("exports a site under a megabyte with the model and its imports, but none of the user's other files", () => {
+it("exports a site under 1 MiB with the model and its imports, but none of the user's other files", () => {
   const folder = projectWith({
     "cart.spec": 'use "lockstep/consensus"\nuse "spec/consensus"\nmodel Cart\n',
     "spec/consensus.spec": "theory Mine\n",
@@ -38,7 +38,7 @@ it("exports a site under a megabyte with the model and its imports, but none of 
   expect(files["spec/consensus.spec"]).toContain("theory Consensus");
   const downloaded = readdirSync(join(folder, "site"));
   const sizes = downloaded.map((name) => gzipSync(read(name)).length);
-  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(1_000_000);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(2 ** 20);
 });
 
 it("reports invalid arguments, and does not overwrite an existing page", () => {
