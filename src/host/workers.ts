@@ -3,7 +3,6 @@
  */
 import { Worker as Thread } from "node:worker_threads";
 import type { StartWorker, Task, Worker } from "../checker/search/index.ts";
-import { endShortRun } from "./startup/v8-flags.ts";
 
 /** By default, short-lived objects may take 48 MiB or more in each thread. */
 const resourceLimits = { maxYoungGenerationSizeMb: 6 };
@@ -12,8 +11,8 @@ const execArgv = process.execArgv.some((option) => option.startsWith("--input-ty
 
 export function createWorkerStarter(file: string | URL): StartWorker {
   return <Order, Report>(task: Task): Worker<Order, Report> => {
-    // A thread starts from Node's cached bytecode, which is valid only for the default flags.
-    endShortRun();
+    // A thread starts from Node's cached bytecode, which is valid only for the default flags (see `v8-flags.ts`).
+    Reflect.get(globalThis, Symbol.for("lockstep.endShortRun"))?.();
     const thread = new Thread(file, { workerData: task, resourceLimits, execArgv });
     let isEnding = false;
     return {

@@ -19,10 +19,6 @@ const flagsByVersion: Readonly<Record<number, readonly Flag[]>> = {
 /** The CPU time after which a run is no longer short, in microseconds. */
 const shortRun = 800_000;
 
-/** The function that restores the defaults is global, because several bundles have a copy of this module. */
-const restoreKey = Symbol.for("lockstep.restoreV8Flags");
-const globals = globalThis as { [restoreKey]?: () => void };
-
 let isTuned = false;
 
 function setTuned(wanted: boolean): void {
@@ -40,15 +36,12 @@ export function tuneForShortRun(): void {
   const timer = setInterval(() => {
     if (process.cpuUsage().user >= shortRun) endShortRun();
   }, 100).unref();
-  globals[restoreKey] = () => {
+  const endShortRun = (): void => {
     setTuned(false);
     clearInterval(timer);
   };
-}
-
-/** Restores the defaults, if the flags were set. */
-export function endShortRun(): void {
-  globals[restoreKey]?.();
+  // `workers.ts` calls it. An import would move this module to a shared chunk, which the fast start must not need.
+  Reflect.set(globalThis, Symbol.for("lockstep.endShortRun"), endShortRun);
 }
 
 /** Runs `work` with the flags of a short run. Cached bytecode is valid only for the flags with which it was saved. */
