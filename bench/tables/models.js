@@ -26,7 +26,6 @@ export const search = {
   columns: ["search", "CPU seconds", "wall seconds", "peak MiB"],
   rows: [
     ["an invariant, one worker", [...invariant, ...oneWorker]],
-    ["the same, two workers", [...invariant, "--workers", "2"]],
     ["the same, `--exact`", [...invariant, ...oneWorker, "--exact"]],
     ["the same, `--disk` and `--max-memory 40MiB`", [...invariant, ...oneWorker, "--max-memory", "40MiB"], true],
     ["a `leadsto` property of one process", ["--only", "Decides", ...oneWorker]],
