@@ -59,8 +59,8 @@ export const plantedLast = [
     edits: [
       [
         "src/checker/search/compiled/initial-states.ts",
-        "    findings.check(state, undefined, ordinal < interpreted, 1, arrival);",
-        '    if ("failure" in inside || inside.value) findings.check(state, undefined, ordinal < interpreted, 1, arrival);',
+        "    findings.check(state, undefined, ordinal < interpreted || findings.hasOpenClaim, 1, arrival);",
+        '    if ("failure" in inside || inside.value) findings.check(state, undefined, ordinal < interpreted || findings.hasOpenClaim, 1, arrival);',
       ],
     ],
   },
