@@ -5,7 +5,7 @@ use "../saga.spec"
 ///
 /// A coordinator moves forward through its transactions, turns at most once, and moves back, so its log eventually stops
 /// changing. Unless its saga has ended, it then retries one request forever. The messages of earlier requests drain away,
-/// because nobody repeats those. The request arrives, and so does a reply, which changes the log after all.
+/// because they are not resent. The request arrives, and so does a reply, which changes the log after all.
 model SagaProgress from Saga
   cites "Garcia-Molina & Salem, Sagas, SIGMOD 1987", "§1, §4"
 

@@ -46,7 +46,7 @@ define isQueued(t: Ticket) = ahead(t) < ahead(next)
 /// A client's ticket stays in the queue until it leaves, and is the first while it has the lock.
 lemma HeldAreQueued: ∀ p ∈ Client: (p.phase ≠ Idle → isQueued(p.ticket)) ∧ (p.phase = Inside → p.ticket = serving)
 lemma OneHolder: ∀ p, q ∈ Client: p.phase ≠ Idle ∧ q.phase ≠ Idle ∧ p.ticket = q.ticket → p = q
-/// The lock never waits for a ticket that nobody has.
+/// The lock never waits for a ticket that no client has.
 lemma QueuedAreHeld: ∀ t ∈ Ticket: isQueued(t) → ∃ p ∈ Client: p.phase ≠ Idle ∧ p.ticket = t
 
 proof default { }
