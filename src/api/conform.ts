@@ -4,14 +4,6 @@ import { fileURLToPath } from "node:url";
 import { isRecord, Supervisor } from "../base/support/index.ts";
 import { parseSettings, settingTexts } from "../checker/driver/index.ts";
 import {
-  type AssumedFaultItem,
-  type KeyFailures,
-  type KeyTotals,
-  type LogReport,
-  type LogWarningItem,
-  logSummary,
-} from "../output/report/conformance/index.ts";
-import {
   allHold,
   type CheckItem,
   checkedDiagnostic,
@@ -21,6 +13,14 @@ import {
   type UncheckedItem,
   uncheckedItems,
 } from "../output/report/index.ts";
+import {
+  type AssumedFaultItem,
+  type KeyFailures,
+  type KeyTotals,
+  type LogReport,
+  type LogWarningItem,
+  logSummary,
+} from "../output/report/traces/index.ts";
 import { type Mapping, readMapping } from "../traces/logs/index.ts";
 import type { LogFile } from "../traces/logs/keys/index.ts";
 import { type Caller, callerOf } from "./caller.ts";

@@ -12,12 +12,7 @@ import { disk } from "../host/host.ts";
 import { InputFiles, refusalOfSource } from "../host/input-files.ts";
 import { isOwnSource } from "../host/own-modules.ts";
 import { pageAlone } from "../host/page-files.ts";
-import {
-  type Exploration,
-  explorationChecks,
-  explorationText,
-  failingCases,
-} from "../output/report/conformance/index.ts";
+import { type Exploration, explorationChecks, explorationText, failingCases } from "../output/report/explore/index.ts";
 import { allHold, jsonText, printableLines } from "../output/report/index.ts";
 import { explorationData } from "../output/view/conform/index.ts";
 import type { LiveResult } from "../output/view/run/index.ts";

@@ -1,7 +1,7 @@
 /** The `load` function: step through a model from a program, to build custom tools. */
 
 import { createMachine } from "../checker/interpreter/index.ts";
-import { reasonLines } from "../output/report/conformance/index.ts";
+import { reasonLines } from "../output/report/traces/index.ts";
 import { explainEvent, type ModelEvent } from "../traces/logs/index.ts";
 import { callerOf } from "./caller.ts";
 import type { ModelOptions } from "./internal/jobs.ts";

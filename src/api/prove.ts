@@ -6,7 +6,7 @@ import { parseSettings, settingTexts } from "../checker/driver/index.ts";
 import { createLibrary, writeTexts } from "../host/files.ts";
 import { disk } from "../host/host.ts";
 import { allHold, type CheckItem, checkItems, printableLines } from "../output/report/index.ts";
-import { checksOfProof, type ProofSummary, proofText, summaryOf } from "../output/report/proof/index.ts";
+import { checksOfProof, type ProofSummary, proofText, summaryOf } from "../output/report/prover/index.ts";
 import type { ProofJob } from "../prover/index.ts";
 import { type Caller, callerOf } from "./caller.ts";
 import { libraryEnvironment } from "./environment.ts";

@@ -4,16 +4,11 @@ import type { Diagnostic } from "../../base/source/index.ts";
 import type { Finding } from "../../checker/counterexample/index.ts";
 import type { Job, JobResult } from "../../checker/driver/index.ts";
 import type { Machine } from "../../checker/interpreter/index.ts";
-import type {
-  ConformanceReport,
-  Exploration,
-  HistoryReport,
-  KeysReport,
-  SearchesResult,
-  SimulatedRuns,
-} from "../../output/report/conformance/index.ts";
+import type { SearchesResult, SimulatedRuns } from "../../output/report/conformance/index.ts";
+import type { Exploration } from "../../output/report/explore/index.ts";
 import type { Checked, Conclusion, FamilySummary, Severity } from "../../output/report/index.ts";
-import type { ProofSummary } from "../../output/report/proof/index.ts";
+import type { ProofSummary } from "../../output/report/prover/index.ts";
+import type { ConformanceReport, HistoryReport, KeysReport } from "../../output/report/traces/index.ts";
 import type { liveResult } from "../../output/view/index.ts";
 import type { ComparedFile, ComparisonRequest } from "./comparison.ts";
 

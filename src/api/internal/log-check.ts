@@ -6,7 +6,7 @@ import { createLibrary, type Files } from "../../host/files.ts";
 import { type InputHost, openInput } from "../../host/open-input.ts";
 import { link, lower } from "../../language/ir/index.ts";
 import type { Setting } from "../../language/syntax/index.ts";
-import type { LogReport } from "../../output/report/conformance/index.ts";
+import type { LogReport } from "../../output/report/traces/index.ts";
 import { type ConformanceRequest, conform, defaultLimits, type Stop } from "../../traces/logs/index.ts";
 import { conformKeys, defaultStepsPerKey, type LogFile } from "../../traces/logs/keys/index.ts";
 

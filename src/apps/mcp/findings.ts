@@ -4,23 +4,19 @@ import type { CommandEvent } from "../../api/internal/listener.ts";
 import { type Finding, fullNetworkHint, fullNetworkOf, verdictKind } from "../../checker/counterexample/index.ts";
 import type { DivergenceExplanation, ProtocolWarning } from "../../conformance/compare/index.ts";
 import type { Model } from "../../language/ir/index.ts";
-import { historyVerdict, verdictName } from "../../output/report/conformance/history/history-outcome.ts";
 import {
-  type Exploration,
-  explorationContent,
-  exploredTrace,
   extentOf,
   failureTitle,
   firstUndecidedReason,
-  keysVerdict,
-  logsName,
-  logVerdict,
   runName,
   simulatedChecks,
   sizeText,
   validatedRuns,
 } from "../../output/report/conformance/index.ts";
+import { type Exploration, explorationContent, exploredTrace } from "../../output/report/explore/index.ts";
 import { allHold, boundsText, checkItems, isProblem, jsonDiagnostic, plural } from "../../output/report/index.ts";
+import { historyVerdict, verdictName } from "../../output/report/traces/histories/history-outcome.ts";
+import { keysVerdict, logsName, logVerdict } from "../../output/report/traces/index.ts";
 import { answerLocation, type ToolAnswer } from "./answer.ts";
 import { suspectsOf } from "./repair/index.ts";
 

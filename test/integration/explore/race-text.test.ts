@@ -1,7 +1,7 @@
 /** The report of a race shows what differs, however large the data is. */
 import { expect, it } from "vitest";
 import { raceSummary } from "../../../src/explore/operations/index.ts";
-import { exploredTrace } from "../../../src/output/report/conformance/explore/exploration-trace.ts";
+import { exploredTrace } from "../../../src/output/report/explore/exploration-trace.ts";
 import { outcomeOf } from "../../unit/explore/outcomes.ts";
 
 const fields = (value: (at: number) => unknown = (at) => at) =>

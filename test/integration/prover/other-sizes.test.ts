@@ -1,6 +1,6 @@
 /** Short searches at other sizes withdraw a false proof. The induction is faked, and proves every claim. */
 import { expect, it } from "vitest";
-import { checksOfProof, summaryOf } from "../../../src/output/report/proof/index.ts";
+import { checksOfProof, summaryOf } from "../../../src/output/report/prover/index.ts";
 import { type Induction, type InductionRequest, provableClaimsOf } from "../../../src/prover/induction/index.ts";
 import { proveModel } from "./support.ts";
 

@@ -1,7 +1,7 @@
 /** The scope of a proof states every setting that narrows a fault. */
 import { expect, it } from "vitest";
 import { type FaultSetting, settingsOfFaults } from "../../../src/language/ir/program/settings.ts";
-import { scopeOf } from "../../../src/output/report/proof/scope.ts";
+import { scopeOf } from "../../../src/output/report/prover/scope.ts";
 import { proofJob } from "./support.ts";
 
 const faultsOf = (faults: string): readonly string[] =>

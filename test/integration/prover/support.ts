@@ -10,7 +10,7 @@ import { createLibrary, withTexts } from "../../../src/host/files.ts";
 import { openSolver, type Solver } from "../../../src/host/solver/solver.ts";
 import type { ProveOptions } from "../../../src/index.ts";
 import { conclusionOf, createPaint } from "../../../src/output/report/index.ts";
-import { checksOfProof, proofText, summaryOf } from "../../../src/output/report/proof/index.ts";
+import { checksOfProof, proofText, summaryOf } from "../../../src/output/report/prover/index.ts";
 import { type ProofJob, type ProverEnvironment, proveJob, selectProofs } from "../../../src/prover/index.ts";
 import { type InductionEnvironment, induce } from "../../../src/prover/induction/index.ts";
 

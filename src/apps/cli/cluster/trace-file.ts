@@ -2,7 +2,7 @@
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { SourceLine, TraceSource } from "../../../conformance/cluster/index.ts";
-import { skippedLinesText } from "../../../output/report/conformance/conform/skipped-lines.ts";
+import { skippedLinesText } from "../../../output/report/traces/logs/skipped-lines.ts";
 import { type ByteSource, InputError, Ledger, lineSpan } from "../../../traces/input/index.ts";
 import { type LogEntry, readLog } from "../../../traces/logs/log/parse-line.ts";
 import { intervalOf } from "../../../traces/logs/log/times.ts";

@@ -5,8 +5,8 @@
 
 import { checkLogs, type LogOptions, stoppedEarly } from "../../../api/internal/log-check.ts";
 import { Supervisor } from "../../../base/support/index.ts";
-import { type LogReport, logSummary } from "../../../output/report/conformance/index.ts";
 import { allHold, createPaint, type ExitCode, exitCodes, jsonDocument } from "../../../output/report/index.ts";
+import { type LogReport, logSummary } from "../../../output/report/traces/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type PictureRequest, withPictures } from "../invocation/pictures.ts";

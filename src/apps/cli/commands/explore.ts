@@ -11,9 +11,8 @@ import type { Counterexample, ExploreOutcome } from "../../../explore/index.ts";
 import type { OperationCase } from "../../../explore/operations/index.ts";
 import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
 import { saveText } from "../../../host/files.ts";
+import { type CodeCoverage, codeCoverageJson, undecidedByStop } from "../../../output/report/conformance/index.ts";
 import {
-  type CodeCoverage,
-  codeCoverageJson,
   type Exploration,
   explorationChecks,
   explorationDetails,
@@ -21,9 +20,8 @@ import {
   explorationText,
   failingCases,
   failureText,
-  undecidedByStop,
   verdictText,
-} from "../../../output/report/conformance/index.ts";
+} from "../../../output/report/explore/index.ts";
 import { type Checked, createProgressLine, type ExitCode, jsonDocument } from "../../../output/report/index.ts";
 import { conclude } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";

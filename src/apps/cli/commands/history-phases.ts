@@ -8,7 +8,7 @@ import type { Diagnostic } from "../../../base/source/index.ts";
 import { assert, Cancelled, Supervisor } from "../../../base/support/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { openInput } from "../../../host/open-input.ts";
-import type { HistoryReport } from "../../../output/report/conformance/index.ts";
+import type { HistoryReport } from "../../../output/report/traces/index.ts";
 import {
   type Datum,
   datumOf,

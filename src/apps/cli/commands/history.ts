@@ -5,7 +5,6 @@
 
 import { objectWarnings } from "../../../api/internal/objects.ts";
 import { saveText } from "../../../host/files.ts";
-import { historyChecks, historyJson, historyText, historyTimeline } from "../../../output/report/conformance/index.ts";
 import {
   allHold,
   type Checked,
@@ -14,6 +13,7 @@ import {
   exitCodes,
   verdictMark,
 } from "../../../output/report/index.ts";
+import { historyChecks, historyJson, historyText, historyTimeline } from "../../../output/report/traces/index.ts";
 import { conclude } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type PictureRequest, withPictures } from "../invocation/pictures.ts";

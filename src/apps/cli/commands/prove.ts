@@ -26,7 +26,7 @@ import {
   limitTexts,
   plural,
 } from "../../../output/report/index.ts";
-import { checksOfProof, proofText, summaryOf } from "../../../output/report/proof/index.ts";
+import { checksOfProof, proofText, summaryOf } from "../../../output/report/prover/index.ts";
 import {
   type ProofJob,
   type ProofRequest,

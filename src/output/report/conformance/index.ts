@@ -1,6 +1,4 @@
-/**
- * Reports about code, logs and histories. This is a separate entry point so that checking a model does not load them.
- */
+/** Reports of `compare` and `simulate`. This is a separate entry point so that checking a model does not load them. */
 
 export { type Assumptions, assumptionFields } from "./code/assumptions.ts";
 export { codeWarningChecks, codeWarningLines, warningDetailLines } from "./code/code-warnings.ts";
@@ -37,55 +35,6 @@ export {
   searchesResult,
   searchesText,
 } from "./compare/searches.ts";
-export type { AssumedFaultItem } from "./conform/assumptions.ts";
-export { keysChecks, keysVerdict } from "./conform/keys-checks.ts";
-export {
-  exampleHints,
-  exampleReasons,
-  exampleSteps,
-  furthestTitle,
-  groupTitle,
-  type KeysReport,
-  type KeyTotals,
-  logsName,
-} from "./conform/keys-examples.ts";
-export type { KeyFailures } from "./conform/keys-json.ts";
-export { keysContent } from "./conform/keys-text.ts";
-export { type LogReport, logSummary } from "./conform/log-summary.ts";
-export { loggedNameLines, reasonLines } from "./conform/reasons.ts";
-export { conformanceContent, conformanceText } from "./conform/trace.ts";
-export { logChecks, logVerdict } from "./conform/trace-checks.ts";
-export { type ConformanceReport, itemName } from "./conform/trace-lines.ts";
-export type { LogWarningItem } from "./conform/warnings.ts";
-export {
-  type Exploration,
-  explorationContent,
-  explorationDetails,
-  explorationJson,
-  explorationText,
-  failingCases,
-  failureText,
-  isSample,
-  traceRemarks,
-  verdictText,
-} from "./explore/exploration.ts";
-export { explorationChecks } from "./explore/exploration-checks.ts";
-export {
-  answerText,
-  type ExploredTrace,
-  effectText,
-  exploredTrace,
-  methodText,
-  sourcesOf,
-} from "./explore/exploration-trace.ts";
-export { requestParts } from "./explore/http-text.ts";
-export type { ShownStep } from "./explore/idle-stretches.ts";
-export { anomalyContent, historyContent, historyText } from "./history/history.ts";
-export { historyChecks } from "./history/history-checks.ts";
-export { historyJson } from "./history/history-json.ts";
-export type { HistoryReport } from "./history/history-outcome.ts";
-export { historyTimeline, maxSections, sectionOf } from "./history/history-timeline.ts";
-export { anomalyReasons } from "./history/isolation-anomaly.ts";
 export { simulatedChecks } from "./simulate/simulated-checks.ts";
 export { failedRunContent, failureTitle, modelReasons } from "./simulate/simulated-failure.ts";
 export {

@@ -4,9 +4,9 @@
  */
 import { markLate } from "../../../checker/counterexample/index.ts";
 import type { SourceLine, TraceCall, TraceStatement } from "../../../explore/index.ts";
+import { divergenceExtent } from "../../report/conformance/index.ts";
 import {
   answerText,
-  divergenceExtent,
   type Exploration,
   type ExploredTrace,
   effectText,
@@ -19,7 +19,7 @@ import {
   type ShownStep,
   sourcesOf,
   traceRemarks,
-} from "../../report/conformance/index.ts";
+} from "../../report/explore/index.ts";
 import { emptyRun, startStep } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
 import type { LineRange, LiveResult, MessageData, RunData, StateData, StepData } from "../run/data.ts";

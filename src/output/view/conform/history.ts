@@ -3,6 +3,7 @@
  * the response that cannot be linearized.
  */
 import { isWeakIsolation, type PartitionResult } from "../../../traces/histories/index.ts";
+import { plural, verdictTone } from "../../report/index.ts";
 import {
   anomalyContent,
   anomalyReasons,
@@ -11,8 +12,7 @@ import {
   historyContent,
   maxSections,
   sectionOf,
-} from "../../report/conformance/index.ts";
-import { plural, verdictTone } from "../../report/index.ts";
+} from "../../report/traces/index.ts";
 import { emptyResult, emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
 import type { RemarkData, ResultData, RunData, StepData } from "../run/data.ts";

@@ -1,6 +1,7 @@
 /** Converts the result of checking logs key by key to web UI data, with one run for the example of each cause. */
 
 import type { FailureGroup, KeyMove } from "../../../traces/logs/keys/index.ts";
+import { verdictTone } from "../../report/index.ts";
 import {
   exampleHints,
   exampleReasons,
@@ -11,8 +12,7 @@ import {
   keysChecks,
   keysContent,
   logsName,
-} from "../../report/conformance/index.ts";
-import { verdictTone } from "../../report/index.ts";
+} from "../../report/traces/index.ts";
 import { emptyResult, emptyStep } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
 import type { ResultData, RunData, StepData } from "../run/data.ts";

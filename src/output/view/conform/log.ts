@@ -9,6 +9,7 @@ import type { Property } from "../../../language/ir/index.ts";
 import { showJson } from "../../../traces/input/index.ts";
 import type { BlockedEvent, Conformance, Prefix, SearchNode } from "../../../traces/logs/index.ts";
 import { variablesOf } from "../../../traces/matching/index.ts";
+import { type Checked, count, plural, verdictTone } from "../../report/index.ts";
 import {
   type ConformanceReport,
   conformanceContent,
@@ -16,8 +17,7 @@ import {
   logChecks,
   loggedNameLines,
   reasonLines,
-} from "../../report/conformance/index.ts";
-import { type Checked, count, plural, verdictTone } from "../../report/index.ts";
+} from "../../report/traces/index.ts";
 import { emptyResult, emptyStep } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
 import type { CheckData, RemarkData, ResultData, RunData, StateData, StepData } from "../run/data.ts";

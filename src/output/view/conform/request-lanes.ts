@@ -5,7 +5,7 @@
  */
 import { cached } from "../../../base/support/index.ts";
 import type { SourceLine, TraceCall } from "../../../explore/index.ts";
-import { methodText, type ShownStep } from "../../report/conformance/index.ts";
+import { methodText, type ShownStep } from "../../report/explore/index.ts";
 import type { OperationData } from "../run/data.ts";
 
 export interface RequestLanes {

@@ -1,6 +1,6 @@
 /** Finds the transactions and the waits in a trace with statements, as intervals on the lanes of their first steps. */
 import type { TraceCall } from "../../../explore/index.ts";
-import type { ShownStep } from "../../report/conformance/index.ts";
+import type { ShownStep } from "../../report/explore/index.ts";
 import type { OperationData } from "../run/data.ts";
 
 interface Span {

@@ -1,6 +1,6 @@
 /** A trace with statements shows the race, in the terminal and in the data of the HTML report. */
 import { expect, it } from "vitest";
-import { explorationText } from "../../../../src/output/report/conformance/index.ts";
+import { explorationText } from "../../../../src/output/report/explore/index.ts";
 import { createPaint, displayWidth } from "../../../../src/output/report/index.ts";
 import { mermaid } from "../../../../src/output/view/run/index.ts";
 import { standardSample } from "../../../sample.ts";

@@ -4,8 +4,8 @@
  */
 
 import { describe, expect, it } from "vitest";
-import { type HistoryReport, historyText, historyTimeline } from "../../../../src/output/report/conformance/index.ts";
 import { createPaint, displayWidth } from "../../../../src/output/report/index.ts";
+import { type HistoryReport, historyText, historyTimeline } from "../../../../src/output/report/traces/index.ts";
 import { checkHistory, inferInitialValue, type Operation } from "../../../../src/traces/histories/index.ts";
 import { type Element, readXml } from "../../../unit/output/report/xml.ts";
 import { objectNames, objectOf, specified } from "../../../unit/traces/histories/objects.ts";

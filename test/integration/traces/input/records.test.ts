@@ -1,7 +1,7 @@
 /** Tests the input layer on specific inputs: encodings, layouts, unrelated output, damage, numbers and limits. */
 import { describe, expect, it } from "vitest";
 import { lineText, positionAt } from "../../../../src/base/source/index.ts";
-import { skippedLinesText } from "../../../../src/output/report/conformance/conform/skipped-lines.ts";
+import { skippedLinesText } from "../../../../src/output/report/traces/logs/skipped-lines.ts";
 import { exactInteger, lineSpan, parseJson, parseTimestamp, showJson } from "../../../../src/traces/input/index.ts";
 import { encodings, read } from "../../../unit/traces/input/read.ts";
 

@@ -1,6 +1,6 @@
 /** Tests how a trace abbreviates long SQL. */
 import { expect, test } from "vitest";
-import { statementText } from "../../../../src/output/report/conformance/explore/statement-text.ts";
+import { statementText } from "../../../../src/output/report/explore/statement-text.ts";
 
 const textOf = (text: string, width?: number) =>
   statementText({ text, parameters: ["7"], session: "shop", connection: 1 }, String, width);

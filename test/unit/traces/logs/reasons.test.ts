@@ -4,8 +4,8 @@
  * bounds.
  */
 import { describe, expect, it } from "vitest";
-import { conformanceText } from "../../../../src/output/report/conformance/index.ts";
 import { createPaint } from "../../../../src/output/report/index.ts";
+import { conformanceText } from "../../../../src/output/report/traces/index.ts";
 import { type CheckOptions, checkLog, verdictOf } from "./logs.ts";
 
 const header = (model: string, nodes: readonly string[], more: object = {}) =>

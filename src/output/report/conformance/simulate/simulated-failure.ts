@@ -10,8 +10,8 @@ import { count } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { againLines, labelled } from "../../text/table.ts";
 import { wrap } from "../../text/width.ts";
+import { reasonLines } from "../../traces/logs/reasons.ts";
 import { formatDivergence, stepTable } from "../code/divergence.ts";
-import { reasonLines } from "../conform/reasons.ts";
 import { runName } from "./simulated-sizes.ts";
 
 export function failureLines(

@@ -11,7 +11,7 @@ import {
   type TraceEvent,
   type TraceStep,
   withoutTimes,
-} from "../../../../explore/index.ts";
+} from "../../../explore/index.ts";
 
 /** Stands for this many steps, during which `ms` milliseconds pass. `changed` names the tables and keys that they write. */
 interface IdleEvent {

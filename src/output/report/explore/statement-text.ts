@@ -1,6 +1,6 @@
 /** The wording of SQL statements and Redis commands in a trace. */
-import type { TraceEvent, TraceStatement } from "../../../../explore/index.ts";
-import { crop, displayWidth } from "../../text/width.ts";
+import type { TraceEvent, TraceStatement } from "../../../explore/index.ts";
+import { crop, displayWidth } from "../text/width.ts";
 
 const maxStatementWidth = 200;
 const maxReferenceWidth = 40;

@@ -3,8 +3,8 @@
  * evaluated.
  */
 
+import { sequenceNotes } from "../../conformance/code/assumptions.ts";
 import { count, plural } from "../../text/numbers.ts";
-import { sequenceNotes } from "../code/assumptions.ts";
 import { requiredName } from "./required-actions.ts";
 import { assertionsName, invariantOutcome, logChecks, missingActionsOf } from "./trace-checks.ts";
 import { type ConformanceReport, positionName, stopText } from "./trace-lines.ts";

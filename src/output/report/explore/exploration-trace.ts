@@ -1,5 +1,5 @@
 /** Describes the trace of a failure in async code, as the rows and notes that a lock-step counterexample also has. */
-import { unreachable } from "../../../../base/support/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import type {
   ExploreOutcome,
   SourceLine,
@@ -9,9 +9,9 @@ import type {
   TraceEffect,
   TraceStep,
   Violation,
-} from "../../../../explore/index.ts";
-import { count, plural } from "../../text/numbers.ts";
-import type { PrintedTrace } from "../code/divergence.ts";
+} from "../../../explore/index.ts";
+import type { PrintedTrace } from "../conformance/code/divergence.ts";
+import { count, plural } from "../text/numbers.ts";
 import { requestParts, responseParts } from "./http-text.ts";
 import { type ShownEvent, type ShownStep, withIdleStretches, writtenBy } from "./idle-stretches.ts";
 import { splitStartUp } from "./start-up.ts";

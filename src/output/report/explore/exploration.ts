@@ -1,12 +1,12 @@
 /** Formats the result of exploring async code as text and JSON. */
-import type { ExploreBounds, ExploreOutcome } from "../../../../explore/index.ts";
-import type { OperationCase, OperationsOutcome } from "../../../../explore/operations/index.ts";
-import { verdictMark } from "../../checks/conclusion.ts";
-import { count, duration, plural } from "../../text/numbers.ts";
-import { createPaint, type Paint } from "../../text/paint.ts";
-import { againLines, labelled } from "../../text/table.ts";
-import { wrap } from "../../text/width.ts";
-import { formatDivergence } from "../code/divergence.ts";
+import type { ExploreBounds, ExploreOutcome } from "../../../explore/index.ts";
+import type { OperationCase, OperationsOutcome } from "../../../explore/operations/index.ts";
+import { verdictMark } from "../checks/conclusion.ts";
+import { formatDivergence } from "../conformance/code/divergence.ts";
+import { count, duration, plural } from "../text/numbers.ts";
+import { createPaint, type Paint } from "../text/paint.ts";
+import { againLines, labelled } from "../text/table.ts";
+import { wrap } from "../text/width.ts";
 import { type ExploredSystem, explorationChecks, inconclusiveReason } from "./exploration-checks.ts";
 import { briefTrace, type ExploredTrace } from "./exploration-trace.ts";
 import { modelNotes } from "./model-notes.ts";

@@ -18,7 +18,7 @@ import { count, duration, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { type Line, labelled, table } from "../../text/table.ts";
 import { displayWidth, wrap } from "../../text/width.ts";
-import { skippedLinesText } from "../conform/skipped-lines.ts";
+import { skippedLinesText } from "../logs/skipped-lines.ts";
 import { type HistoryReport, historyOutcome, historyVerdict } from "./history-outcome.ts";
 import { anomalyTitle, isolationTitles } from "./isolation-anomaly.ts";
 

@@ -1,6 +1,6 @@
 /** The notes of a passing exploration about its model: what the code exercised, and what was not checked. */
-import type { ExploredModel } from "../../../../explore/index.ts";
-import { plural } from "../../text/numbers.ts";
+import type { ExploredModel } from "../../../explore/index.ts";
+import { plural } from "../text/numbers.ts";
 
 export function modelNotes(model: ExploredModel): readonly string[] {
   const { name, exercised, neverExercised, hidden, sequences, keys, seededKeys, lifted, widened } = model;

@@ -1,5 +1,5 @@
 /** Folds the steps before the first operation into one line, since they are the same in every run. JSON keeps them. */
-import type { TraceStep } from "../../../../explore/index.ts";
+import type { TraceStep } from "../../../explore/index.ts";
 import { timerKey } from "./idle-stretches.ts";
 
 /**

@@ -5,19 +5,19 @@ import {
   headlineOf,
   type SourceLine,
   type ViolationKind,
-} from "../../../../explore/index.ts";
+} from "../../../explore/index.ts";
 import {
   type OperationCase,
   type OperationsOutcome,
   orderText,
   raceSummary,
   type SystemOutcome,
-} from "../../../../explore/operations/index.ts";
-import type { Checked, CheckOutcome, CheckRule } from "../../checks/checked.ts";
-import { isProblem } from "../../checks/conclusion.ts";
-import { exitCodes } from "../../checks/exit-codes.ts";
-import { plural } from "../../text/numbers.ts";
-import { afterViolation } from "../code/stopped-checks.ts";
+} from "../../../explore/operations/index.ts";
+import type { Checked, CheckOutcome, CheckRule } from "../checks/checked.ts";
+import { isProblem } from "../checks/conclusion.ts";
+import { exitCodes } from "../checks/exit-codes.ts";
+import { afterViolation } from "../conformance/code/stopped-checks.ts";
+import { plural } from "../text/numbers.ts";
 import { messageLines, type ShowPath, violationTitle } from "./exploration-trace.ts";
 
 export interface ExploredSystem {

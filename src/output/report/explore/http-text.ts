@@ -1,5 +1,5 @@
 /** Selects what a trace shows of HTTP requests and responses. It reads the text of their values, which may be cut off. */
-import type { TraceAnswer, TraceCall } from "../../../../explore/index.ts";
+import type { TraceAnswer, TraceCall } from "../../../explore/index.ts";
 
 const quoted = String.raw`"(?:[^"\\]|\\.)*"`;
 const fields = String.raw`(?:, headers: \{((?:${quoted}|[^"}])*)\}?)?(?:, body: (.*?))?(?: \}|(?<=…))$`;

@@ -8,7 +8,7 @@ import { jsonOf, type Operation, type PartitionResult } from "../../../../traces
 import { type Conclusion, checkItems } from "../../checks/conclusion.ts";
 import { jsonText } from "../../text/escape.ts";
 import { jsonDiagnostic } from "../../verdict/json.ts";
-import { skippedLinesJson } from "../conform/skipped-lines.ts";
+import { skippedLinesJson } from "../logs/skipped-lines.ts";
 import { type HistoryReport, historyVerdict, verdictName } from "./history-outcome.ts";
 
 const historySchema = "lockstep/history/1";

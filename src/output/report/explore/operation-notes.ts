@@ -1,11 +1,11 @@
 /** Words what the search of `operations` has compared and ignored, and lists its cases. */
-import { valueText } from "../../../../base/options/index.ts";
-import type { IgnoredData, OperationsOutcome } from "../../../../explore/operations/index.ts";
-import type { Checked } from "../../checks/checked.ts";
-import { verdictMark } from "../../checks/conclusion.ts";
-import { count, plural } from "../../text/numbers.ts";
-import type { Paint } from "../../text/paint.ts";
-import { wrap } from "../../text/width.ts";
+import { valueText } from "../../../base/options/index.ts";
+import type { IgnoredData, OperationsOutcome } from "../../../explore/operations/index.ts";
+import type { Checked } from "../checks/checked.ts";
+import { verdictMark } from "../checks/conclusion.ts";
+import { count, plural } from "../text/numbers.ts";
+import type { Paint } from "../text/paint.ts";
+import { wrap } from "../text/width.ts";
 
 const ignoredLabels: Readonly<Record<IgnoredData["reason"], string>> = {
   id: "generated ids",

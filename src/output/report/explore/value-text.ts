@@ -1,6 +1,6 @@
 /** Shortens the values of a trace, which are text in JavaScript notation. `--json` has the full values. */
-import { count } from "../../text/numbers.ts";
-import { crop } from "../../text/width.ts";
+import { count } from "../text/numbers.ts";
+import { crop } from "../text/width.ts";
 
 const maxValueWidth = 72;
 const maxStoreWidth = 400;
