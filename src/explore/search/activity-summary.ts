@@ -67,16 +67,16 @@ export class ActivitySummary {
   }
 
   add({ system, observers, polling, unfinished, hasBoundedWaits }: CheckedSystem): void {
-    if (hasBoundedWaits) this.#overtakenNode ??= system.overtakenNode;
+    if (hasBoundedWaits) this.#overtakenNode ??= system.facts.overtakenNode;
     this.#hasFoldedPolls ||= polling.hasFolded;
     this.#hasSkippedPolls ||= polling.hasSkipped;
     this.#unfinished ??= unfinished;
     this.#leaseStore ??= system.deadlines.limitedStore;
     this.#hasLimitedStarts ||= system.pauses.hasLimitedStarts;
-    this.#hasReadClock ||= system.hasStoreReadClock;
-    for (const [kind, isMade] of Object.entries(system.made)) if (isMade) this.#made.add(kind);
-    for (const [method, error] of system.suspectErrors) this.#suspectErrors.set(method, error);
-    for (const [owner, error] of system.caughtAssertions) this.#caughtAssertions.set(owner, error);
+    this.#hasReadClock ||= system.facts.hasStoreReadClock;
+    for (const [kind, isMade] of Object.entries(system.facts.made)) if (isMade) this.#made.add(kind);
+    for (const [method, error] of system.facts.suspectErrors) this.#suspectErrors.set(method, error);
+    for (const [owner, error] of system.facts.caughtAssertions) this.#caughtAssertions.set(owner, error);
     for (const { name, table, hasDrawn, hasReadClock, hasSpun } of system.nodes) {
       this.nodeStates += table.statistics.states;
       this.#hasReadClock ||= hasReadClock;

@@ -196,7 +196,7 @@ export class DelaySearch implements Search {
     for (let branch: Branch | undefined = schedule.branch; branch; ) {
       yield;
       const { row, step, outcomes } = this.#take(branch);
-      if (branch.outcome + 1 < outcomes) keep(this.#nextOutcome(branch, outcomes - system.lastSlowCount));
+      if (branch.outcome + 1 < outcomes) keep(this.#nextOutcome(branch, outcomes - system.transitions.lastSlowCount));
       if (step) round.push(step);
       end = yield* this.#enter(row, branch, stretch);
       if (end) break;

@@ -8,7 +8,10 @@ const costs = { state: 0.005, nodeStep: 0.05, storeStep: 0.1, sourceCharacter: 1
 
 /** The effort that has gone into a system's tables, plus that of checking this many states. */
 export function effortOf(system: System, states = 0): number {
-  let effort = states * costs.state + system.storeSteps * costs.storeStep + system.serverRequests * costs.serverRequest;
+  let effort =
+    states * costs.state +
+    system.transitions.storeSteps * costs.storeStep +
+    system.serverRequests * costs.serverRequest;
   for (const { table } of system.nodes) {
     const { steps, replayedSteps } = table.statistics;
     effort += (steps + replayedSteps) * costs.nodeStep + table.evaluatedSource * costs.sourceCharacter;

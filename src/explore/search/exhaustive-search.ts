@@ -77,7 +77,7 @@ export class ExhaustiveSearch implements Search {
     const checked = this.#checked;
     const { serverRequests } = checked.system;
     const outcomes = checked.apply(this.#row, move, 0, this.#target);
-    const branches = outcomes - (this.#takesSlowWaits ? 0 : checked.system.lastSlowCount);
+    const branches = outcomes - (this.#takesSlowWaits ? 0 : checked.system.transitions.lastSlowCount);
     // A model follows the whole row, so its steps have no shortcuts.
     if (branches === 1 && !this.#settings.as) addShortcut(checked.system, this.#row, move, this.#target);
     this.#rows.add(this.#target, index);

@@ -184,10 +184,10 @@ export class RandomRuns implements Search {
       if (idle.skipsBefore(move)) continue;
       if (run.steps.length - idle.uncountedSteps >= maxDepth) return depthLimit(this.#settings, maxDepth);
       run.take(move, (branches) => {
-        const count = branches - (round !== "complete" ? checked.system.lastSlowCount : 0);
+        const count = branches - (round !== "complete" ? checked.system.transitions.lastSlowCount : 0);
         return count > 1 ? scheduler.below(count) : 0;
       });
-      if (checked.system.lastSlowCount > 0) this.#metChoices.add("complete");
+      if (checked.system.transitions.lastSlowCount > 0) this.#metChoices.add("complete");
       if (run.steps.at(-1)!.storeStep?.isPaused || run.moves.some(({ kind }) => kind === "expire"))
         this.#metChoices.add("servers");
       if (round === "basic") run.skipPauses(move);

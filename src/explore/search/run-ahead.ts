@@ -19,9 +19,9 @@ export function runAhead(system: System, start: Row): boolean {
       const requests = moves.filter(({ kind, call }) => kind === "arrive" && call!.request.connection);
       const other = moves.find((move) => !requests.includes(move));
       const known = system.serverRequests;
-      if (!requests.some((move) => system.apply(row, move, 0, target) && system.serverRequests > known)) {
+      if (!requests.some((move) => system.transitions.apply(row, move, 0, target) && system.serverRequests > known)) {
         if (!other) break;
-        system.apply(row, other, 0, target);
+        system.transitions.apply(row, other, 0, target);
       }
       [row, target] = [target, row];
     }

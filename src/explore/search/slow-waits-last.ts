@@ -53,7 +53,7 @@ export class SlowWaitsLast implements Search {
   *run(): Pausable<Finding | undefined> {
     const finding = yield* this.#first.run();
     const checked = this.#checked;
-    if (finding || checked.system.overtakenNode === undefined) return finding;
+    if (finding || checked.system.facts.overtakenNode === undefined) return finding;
     const complete = yield* this.#tryEveryOrder();
     if (complete) return complete.failure;
     checked.hasBoundedWaits = true;

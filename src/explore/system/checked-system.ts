@@ -85,9 +85,9 @@ export class CheckedSystem {
     return atEnd ?? this.#atUntil?.of(system.clock.rowAt(row, this.#until)) ?? system.stages?.judge(row);
   }
 
-  /** Like `System.apply`, and the model follows the step. */
+  /** Like `Transitions.apply`, and the model follows the step. */
   apply(row: Row, move: NodeMove, branch: number, target: Row): number {
-    const branches = this.system.apply(row, move, branch, target);
+    const branches = this.system.transitions.apply(row, move, branch, target);
     if (this.#projection && target[columns.violation] === 0) this.#follow(target);
     return branches;
   }

@@ -101,7 +101,7 @@ export interface ColumnValue extends Contents {
 
 /** What the columns of one system share. */
 export interface ColumnSetting extends EditSetting {
-  /** See `System.caughtAssertions`. */
+  /** See `SystemFacts.caughtAssertions`. */
   readonly caughtAssertions: Map<string, unknown>;
   readonly isOrdered: boolean;
   readonly storeCount: number;

@@ -1,4 +1,4 @@
-/** Remembers which columns a move changes, so that the exhaustive search can make most moves without `System.apply`. */
+/** Remembers which columns a move changes, so that the exhaustive search can make most moves without `Transitions.apply`. */
 import type { NodeMove } from "./node-column.ts";
 import { columns, type Row } from "./rows.ts";
 import type { System } from "./system.ts";
@@ -15,17 +15,18 @@ export function takeShortcut(row: Row, move: NodeMove, target: Row): boolean {
   return true;
 }
 
-/** Remembers the only outcome of the move that `System.apply` has just made, unless it involves other nodes. */
+/** Remembers the only outcome of the move that `Transitions.apply` has just made, unless it involves other nodes. */
 export function addShortcut(system: System, row: Row, move: NodeMove, target: Row): void {
   const { owner, kind, call } = move;
-  if (!owner || target[columns.violation] !== 0 || system.lastStep?.edits.length) return;
+  const { lastStep, lastStoreStep } = system.transitions;
+  if (!owner || target[columns.violation] !== 0 || lastStep?.edits.length) return;
   // Whether a wait may be slow depends on the other nodes.
-  if (system.lastStep?.openings.length) return;
+  if (lastStep?.openings.length) return;
   if (call?.request.hasCallback || isPromptTimer(move, owner.valueIn(row))) return;
   if (move.ending?.refusalLimit || (kind === "crash" && owner.callerEdits.crash(owner.valueIn(row).state))) return;
   if (kind === "connect" || kind === "refuse") return;
   if (kind === "arrive" && system.effects) return;
-  const dependsOnTime = system.lastStep?.dependsOnTime ?? system.lastStoreStep?.readsClock ?? false;
+  const dependsOnTime = lastStep?.dependsOnTime ?? lastStoreStep?.readsClock ?? false;
   const ownerColumn = columns.actors + owner.index;
   if (kind === "arrive") move.keyColumn = columns.actors + call!.target;
   else if (kind === "crash" || kind === "fail") move.keyColumn = columns[kind];

@@ -1,47 +1,39 @@
 /**
- * The stores and nodes as a transition system over rows of integers. It defines where the moves of `enabled-moves.ts`
- * lead. A table that lacks an entry runs the user's code, so all of this must be called inside a turn of the runtime.
+ * Builds the stores and nodes into a transition system over rows of integers. `enabled` lists the moves of a row, and
+ * `transitions` makes them. A table that lacks an entry runs the user's code, so use a system only inside a turn of the runtime.
  */
 import { Interner } from "../../base/row-search/index.ts";
 import { wireProtocols } from "../databases/index.ts";
-import { assertionIn, type Failure, resemblesAssertion, Violations } from "../outcome/violations.ts";
+import { type Failure, Violations } from "../outcome/violations.ts";
 import { encode, type HttpHosts, hasCallback, NodeTable } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { SearchPlan } from "../scenario/search-plan.ts";
 import type { UserCode } from "../scenario/user-code.ts";
 import { ServerTable } from "../servers/index.ts";
-import { type Answer, type Request, type StoreStep, StoreTable, UnexplorableError } from "../stores/index.ts";
+import { type Answer, type Request, StoreTable } from "../stores/index.ts";
 import { Clock } from "./clock.ts";
 import { MemberDirectory } from "./directory.ts";
 import { Effects } from "./effects.ts";
 import { EnabledMoves } from "./enabled-moves.ts";
 import { HttpFailures } from "./http-failures.ts";
 import { Leases } from "./leases.ts";
-import type { CallerEdit, NodeStep } from "./moves.ts";
-import { type ColumnSetting, type ColumnValue, NodeColumn, type NodeMove } from "./node-column.ts";
+import type { CallerEdit } from "./moves.ts";
+import { type ColumnSetting, type ColumnValue, NodeColumn } from "./node-column.ts";
 import { Outages } from "./outages.ts";
 import { Pauses } from "./pauses.ts";
 import type { NumberedAnswer } from "./pending-calls.ts";
 import { Reductions } from "./reductions.ts";
 import { columns, type Row } from "./rows.ts";
 import { ServerScheduling } from "./server-scheduling.ts";
-import { slowOutcomes } from "./slow-waits.ts";
 import { SocketFailures } from "./socket-failures.ts";
 import { Stages } from "./stages.ts";
 import { StoredDeadlines } from "./stored-deadlines.ts";
-import { isPromptTimer } from "./timer-keys.ts";
+import { SystemFacts } from "./system-facts.ts";
 import { Traffic } from "./traffic.ts";
-
-/** A store's step, with what the search derives from it. */
-interface StoreEntry extends StoreStep {
-  readonly answer: NumberedAnswer;
-  readonly violation: number;
-}
+import { Transitions } from "./transitions.ts";
 
 /** The number of a node's steps in which a search with faults finds the lines of statements. */
 const rankedSteps = 300;
-
-const hasWaits = ({ openings }: NodeStep): boolean => openings.length > 0;
 
 const connectionReset = (): Error => Object.assign(new Error("connection reset"), { code: "ECONNRESET" });
 
@@ -90,38 +82,24 @@ export class System {
   readonly omitsAdded: boolean;
   /** Whether connecting is a call only so that `fail` can break a handshake. */
   readonly connectsForFail: boolean;
-  /** The node's step in the last move that `apply` made, if a node ran. */
-  lastStep: NodeStep | undefined;
-  /** How many outcomes of that move have a slow wait. They follow the others. */
-  lastSlowCount = 0;
-  /** The first node that could get another input during a short wait. */
-  overtakenNode: string | undefined;
-  /** The store's step in the last move that `apply` made, if a call reached a store. */
-  lastStoreStep: StoreStep | undefined;
-  /** The kinds of moves that were made, and the errors of stores that look like bugs. */
-  readonly made = { arrive: false, timer: false, crash: false, fail: false, late: false, outage: false, pause: false };
-  hasStoreReadClock = false;
-  readonly suspectErrors = new Map<string, unknown>();
-  /** For each store and service, an error of a method that only resembles a failed assertion. */
-  readonly caughtAssertions = new Map<string, unknown>();
+  readonly transitions: Transitions;
+  readonly facts = new SystemFacts();
+  readonly requests = new Interner<Request>();
   readonly #answers = new Interner<NumberedAnswer>();
-  readonly #storeEntries = new Map<StoreStep, StoreEntry>();
   readonly #directory: MemberDirectory;
   readonly #hosts: HttpHosts;
-  readonly #maxLate: number;
-  readonly #requests = new Interner<Request>();
 
   constructor(settings: Settings, options: SystemOptions) {
     const { stores, nodes, ordered, random } = settings;
     const { code, plan, minDelay, seed } = options;
     const repeatedSteps = options.isTested || code.servers.size > 0 ? 0 : undefined;
     this.#hosts = code.runtime.hosts;
-    this.#maxLate = settings.faults.late;
+    this.transitions = new Transitions(this, settings.faults.late);
     this.names = [...stores.keys(), ...nodes.keys()];
     this.traffic = new Traffic(stores.keys());
     this.width = columns.actors + this.names.length;
-    this.failure = this.#answerOf({ ok: false, value: encode(connectionReset()) });
-    this.http = new HttpFailures(settings.refusals, (answer) => this.#answerOf(answer));
+    this.failure = this.answerOf({ ok: false, value: encode(connectionReset()) });
+    this.http = new HttpFailures(settings.refusals, (answer) => this.answerOf(answer));
     const reductions = new Reductions(settings, plan, options.isReduced);
     this.reductions = reductions;
     const context = {
@@ -145,7 +123,7 @@ export class System {
     for (const [at, store] of objects.entries())
       for (const other of objects.slice(0, at)) store.checkDisjointFrom(other);
     const setting: ColumnSetting = {
-      caughtAssertions: this.caughtAssertions,
+      caughtAssertions: this.facts.caughtAssertions,
       isOrdered: ordered,
       storeCount: stores.size,
       minDelay,
@@ -156,11 +134,11 @@ export class System {
       http: this.http,
       sockets: new SocketFailures(
         this.servers.map((server) => server && wireProtocols[server.search.server.kind]),
-        (answer) => this.#answerOf(answer),
+        (answer) => this.answerOf(answer),
       ),
       traffic: this.traffic,
       requestOf: ({ method, args, connection, isHttp }) =>
-        this.#requests.intern(`${isHttp ? "http " : ""}${args}${method}`, (id) => ({
+        this.requests.intern(`${isHttp ? "http " : ""}${args}${method}`, (id) => ({
           id,
           method,
           args,
@@ -168,7 +146,7 @@ export class System {
           isHttp,
           hasCallback: !connection && hasCallback(args),
         })),
-      answerOf: (answer) => this.#answerOf(answer),
+      answerOf: (answer) => this.answerOf(answer),
     };
     const afterStep = () => {
       if (code.modules) code.sharedState.noteModules(code.modules.graph);
@@ -233,11 +211,6 @@ export class System {
     return this.servers.reduce((sum, server) => sum + (server?.search.stepCount ?? 0), 0);
   }
 
-  /** The number of distinct steps that stores have taken. */
-  get storeSteps(): number {
-    return this.#storeEntries.size;
-  }
-
   /** The initial row. */
   newRow(): Row {
     return new Int32Array(this.width);
@@ -280,184 +253,7 @@ export class System {
     return this.violations.at(row[columns.violation]!);
   }
 
-  /**
-   * Writes the row after a move to `target`. A move has several outcomes if it chooses `random` values or a slow
-   * wait: `branch` selects one, and the result is their number.
-   */
-  apply(row: Row, move: NodeMove, branch: number, target: Row): number {
-    target.set(row);
-    this.lastStep = undefined;
-    this.lastSlowCount = 0;
-    this.lastStoreStep = undefined;
-    const { owner, kind } = move;
-    if (!owner) {
-      this.#applyOwnerless(target, move);
-      return 1;
-    }
-    const column = columns.actors + owner.index;
-    const value = owner.values[row[column]!]!;
-    switch (kind) {
-      case "arrive": {
-        this.made.arrive = true;
-        const receiver = this.nodeAt(move.call!.target);
-        const { request } = move.call!;
-        if (request.hasCallback) return this.#callStoreWithCallback(value, move, target);
-        const entry = receiver ? undefined : this.#callStore(request, move, target);
-        this.effects?.addArrival(row, move, entry, target);
-        if (!entry?.isBlocked) target[column] = owner.after(value, move, entry?.answer);
-        return receiver ? this.#run(receiver, move, branch, target) : 1;
-      }
-      case "lose":
-        target[column] = owner.after(value, move);
-        return 1;
-      case "answer": {
-        this.effects?.addAnswer(move);
-        const server = move.ending?.refusalLimit !== undefined && this.nodeAt(move.call!.target);
-        if (server) target[columns.actors + server.index] = server.refusing(this.valueOf(row, server), owner);
-        break;
-      }
-      case "crash": {
-        this.made.crash = true;
-        target[columns.crash]!++;
-        target[column] = owner.after(value, move);
-        const edit = owner.callerEdits.crash(value.state);
-        if (edit) this.#editCallers(target, edit);
-        return 1;
-      }
-      case "fail":
-        this.made.fail = true;
-        target[columns.fail]!++;
-        this.http.noteFailure(move.call!, value.state);
-        break;
-      case "connect":
-      case "refuse":
-        this.outages.answerAttempt(target, move, this.timeOf(row));
-        break;
-      case "timer":
-      case "immediate":
-      case "task":
-        this.made.timer = true;
-        if (isPromptTimer(move, value)) this.clock.reachPromptTimer(target, value.loop.timers[0]!.due);
-        break;
-    }
-    return this.#run(owner, move, branch, target);
-  }
-
-  #applyOwnerless(row: Row, move: NodeMove): void {
-    switch (move.kind) {
-      case "outage":
-        this.made.outage = true;
-        this.outages.begin(row, move, this.timeOf(row));
-        break;
-      case "freeze":
-      case "resume":
-        this.made.pause = true;
-        this.pauses.apply(row, move, this.timeOf(row));
-        break;
-      case "skip":
-        if (this.scheduling) this.scheduling.idleTimers.expectsPolls = true;
-        for (const { node: index, timer, by } of move.shifts!) {
-          const node = this.nodeAt(index)!;
-          row[columns.actors + index] = node.postponed(this.valueOf(row, node), timer, by);
-        }
-        break;
-      default:
-        this.made.late ||= this.clock.isLate(move);
-        if (move.kind === "defer" && row[columns.paused] === 0) row[columns.heldStarts]!++;
-        else if (move.kind === "defer") this.pauses.defer(row, this.leases.deferralIn(row));
-        this.clock.pass(row, move);
-        this.pauses.endDeferral(row, this.timeOf(row));
-    }
-  }
-
-  /** The store and the node each run the method once, with a throwaway copy of the other. */
-  #callStoreWithCallback(value: ColumnValue, move: NodeMove, target: Row): number {
-    const { owner } = move as NodeMove & { readonly owner: NodeColumn };
-    const { target: index, call, request: given } = move.call!;
-    const store = this.stores[index] as StoreTable;
-    const state = target[columns.actors + index]!;
-    const now = this.timeOf(target);
-    const input = {
-      kind: "callback",
-      call,
-      key: `${index} ${state} ${given.method}`,
-      prepare: () => store.methodIn(state, given.method),
-    } as const;
-    const request = this.#requests.intern(`${owner.index} ${value.local} ${call}`, (id) => ({
-      ...given,
-      id,
-      runInCaller: (method, time) => owner.table.tryCallback(value.local, { ...input, prepare: () => method }, time),
-    }));
-    const { answer } = this.#callStore(request, move, target);
-    this.#takeStep(owner, owner.callbackStep(value, move, now, input, answer), target);
-    return 1;
-  }
-
-  #callStore(request: Request, move: NodeMove, target: Row): StoreEntry {
-    const { target: index } = move.call!;
-    const store = this.stores[index]!;
-    const state = target[columns.actors + index]!;
-    const now = this.timeOf(target);
-    let step: StoreStep;
-    try {
-      step = store.step(state, request, now);
-    } catch (problem) {
-      if (!request.connection || !(problem instanceof UnexplorableError)) throw problem;
-      const made = this.valueOf(target, move.owner!).state.calls.find(({ call }) => call === move.call!.call);
-      throw new UnexplorableError(problem.message, made?.site);
-    }
-    const entry = this.#storeEntries.get(step) ?? this.#entryOf(store, request, step);
-    target[columns.actors + index] = entry.state;
-    target[columns.violation] = entry.violation;
-    this.lastStoreStep = step;
-    return entry;
-  }
-
-  #entryOf(store: StoreTable | ServerTable, { method }: Request, step: StoreStep): StoreEntry {
-    const assertion = assertionIn(store.name, step.error);
-    const violation = assertion ? this.violations.idOf(assertion) : 0;
-    const entry = { ...step, answer: this.#answerOf(step.answer), violation };
-    this.#storeEntries.set(step, entry);
-    this.hasStoreReadClock ||= step.readsClock && store instanceof StoreTable;
-    if (resemblesAssertion(step.error)) this.caughtAssertions.set(store.name, step.error);
-    if (/^(?:Type|Reference)Error$/.test(Object(step.error).name))
-      this.suspectErrors.set(`${store.name}.${method}`, step.error);
-    return entry;
-  }
-
-  #run(node: NodeColumn, move: NodeMove, branch: number, target: Row): number {
-    const value = this.valueOf(target, node);
-    const now = this.timeOf(target);
-    const steps = node.stepsOf(value, move, now);
-    const slow =
-      steps.some(hasWaits) && !this.stages?.isPreparing(target, node)
-        ? slowOutcomes(target, node, move, steps, {
-            nodes: this.stages?.startedIn(target) ?? this.nodes,
-            now,
-            mayBeLate: target[columns.late]! < this.#maxLate || this.pauses.hasBudget(target),
-          })
-        : undefined;
-    this.#takeStep(node, steps[branch] ?? node.slowStepOf(value, move, now, slow![branch - steps.length]!), target);
-    this.lastSlowCount = slow?.length ?? 0;
-    if (this.lastSlowCount > 0) this.overtakenNode ??= node.name;
-    return steps.length + this.lastSlowCount;
-  }
-
-  #takeStep(node: NodeColumn, step: NodeStep, target: Row): void {
-    target[columns.actors + node.index] = step.value;
-    for (let at = 0; at < step.edits.length; at++) this.#editCallers(target, step.edits[at]!);
-    if (step.failure) target[columns.violation] = this.violations.idOf(step.failure);
-    this.lastStep = step;
-  }
-
-  #editCallers(row: Row, edit: CallerEdit): void {
-    for (const node of this.nodes) {
-      const column = columns.actors + node.index;
-      row[column] = node.edited(row[column]!, edit);
-    }
-  }
-
-  #answerOf({ ok, value, isPartial }: Answer): NumberedAnswer {
+  answerOf({ ok, value, isPartial }: Answer): NumberedAnswer {
     return this.#answers.intern(`${isPartial ? "part" : Number(ok)}${value}`, (id) => ({ id, ok, value, isPartial }));
   }
 }

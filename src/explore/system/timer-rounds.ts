@@ -18,9 +18,11 @@ import { columns, type Row } from "./rows.ts";
 import { isPoolTimer, type NodeTimer, runningTimers } from "./timer-keys.ts";
 
 export interface RunningSystem extends SystemParts {
-  readonly lastStep: NodeStep | undefined;
+  readonly transitions: {
+    readonly lastStep: NodeStep | undefined;
+    apply(row: Row, move: NodeMove, branch: number, target: Row): number;
+  };
   newRow(): Row;
-  apply(row: Row, move: NodeMove, branch: number, target: Row): number;
 }
 
 export interface Round {
@@ -131,9 +133,9 @@ export class TimerRounds {
     const after = system.newRow();
     if (move.kind === "timer") this.lastTimer = timers.find(({ timer }) => timer === move.argument);
     this.#hasCalled ||= move.kind === "arrive";
-    system.apply(this.row, move, 0, after);
+    system.transitions.apply(this.row, move, 0, after);
     this.row = after;
-    const effects = system.lastStep?.effects ?? [];
+    const effects = system.transitions.lastStep?.effects ?? [];
     for (const one of timers) {
       const isFired = move.kind === "timer" && move.argument === one.timer;
       const isReplaced = effects.some((effect) => "timer" in effect && effect.timer === one.timer);

@@ -259,14 +259,15 @@ export class Run {
   }
 
   #fullLabelOf(move: NodeMove): string {
-    const { lastStep } = this.#system;
+    const { lastStep } = this.#system.transitions;
     return this.labelOf(move) + randomSuffix(lastStep) + slowWaitSuffix(lastStep?.slowWait);
   }
 
   #takeIf(move: NodeMove, isWanted: (target: Row) => boolean, maySlow: boolean): boolean {
     const target = this.#system.newRow();
     for (let branch = 0, branches = 1; branch < branches; branch++) {
-      branches = this.checked.apply(this.row, move, branch, target) - (maySlow ? 0 : this.#system.lastSlowCount);
+      branches =
+        this.checked.apply(this.row, move, branch, target) - (maySlow ? 0 : this.#system.transitions.lastSlowCount);
       if (!isWanted(target)) continue;
       this.#record(move, target);
       return true;
@@ -294,7 +295,7 @@ export class Run {
 
   /** Appends the move that the system has just applied. */
   #record(move: NodeMove, after: Row): void {
-    const { lastStep, lastStoreStep } = this.#system;
+    const { lastStep, lastStoreStep } = this.#system.transitions;
     const { owner, kind, call: pending } = move;
     const label = this.#fullLabelOf(move);
     this.#openChain = this.chainOf(move);
@@ -389,7 +390,7 @@ export class Run {
         });
       }
       default:
-        if (!this.#system.lastStoreStep?.isBlocked) {
+        if (!this.#system.transitions.lastStoreStep?.isBlocked) {
           record.abandoned = record.abandoned.filter((other) => other !== call);
           record.unanswered.delete(call!);
         }

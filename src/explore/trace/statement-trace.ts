@@ -30,7 +30,7 @@ export function* settleStatementLines({ row: last, checked: { system } }: Run): 
       const answer = regular.find(({ kind, call }) => kind === "answer" && call!.request.connection);
       if (!answer) break;
       try {
-        system.apply(row.slice(), answer, 0, row);
+        system.transitions.apply(row.slice(), answer, 0, row);
       } catch (problem) {
         // A step after the failure must not replace it with an error.
         if (isUnexplorable(problem)) break;

@@ -21,12 +21,12 @@ export interface Step {
 }
 
 /** Describes the move that the system has just applied. */
-export const lastStepOf = ({ lastStep, lastStoreStep }: System, before: Row, move: NodeMove, after: Row): Step => ({
+export const lastStepOf = ({ transitions }: System, before: Row, move: NodeMove, after: Row): Step => ({
   before,
   move,
   after,
-  storeStep: lastStoreStep,
-  effects: lastStep?.effects ?? [],
+  storeStep: transitions.lastStoreStep,
+  effects: transitions.lastStep?.effects ?? [],
 });
 
 export const replyOf = ({ storeStep }: Step): ServerTableStep["reply"] | undefined =>
