@@ -6,20 +6,20 @@ import { type Failure, failureFrom } from "../outcome/violations.ts";
 import { Restart, type Runtime } from "../runtime/index.ts";
 import type { Settled } from "../stores/index.ts";
 import { type ConditionName, conditionNames, type Settings, type WorldFunction } from "./options.ts";
-import type { SearchPlan } from "./search-plan.ts";
+import type { Learned } from "./search-plan.ts";
 
 export class Condition {
   readonly #kind: ConditionName;
   readonly #fn: WorldFunction;
   readonly #isStrict: boolean;
-  readonly #plan: SearchPlan;
+  readonly #learned: Learned;
   readonly #runtime: Runtime;
 
-  constructor(kind: ConditionName, fn: WorldFunction, isStrict: boolean, plan: SearchPlan, runtime: Runtime) {
+  constructor(kind: ConditionName, fn: WorldFunction, isStrict: boolean, learned: Learned, runtime: Runtime) {
     this.#kind = kind;
     this.#fn = fn;
     this.#isStrict = isStrict;
-    this.#plan = plan;
+    this.#learned = learned;
     this.#runtime = runtime;
   }
 
@@ -27,13 +27,13 @@ export class Condition {
     const kind = this.#kind;
     if (!settled.ok) return failureFrom(kind, settled.error);
     const { value } = settled;
-    const results = this.#plan.results[kind];
+    const results = this.#learned.results[kind];
     if (value && value !== true) return null;
     const isNew = results.size < results.add(value).size;
-    if (isNew && value === undefined && this.#isPredicate()) this.#plan.predicates.add(kind);
+    if (isNew && value === undefined && this.#isPredicate()) this.#learned.predicates.add(kind);
     // The states in which it has returned `undefined` have passed, and must fail now.
     if (this.#isStrict && isNew && value === true && results.has(undefined)) throw new Restart();
-    if (value === true || (value !== false && !(this.#isStrict && isSuspect(value, kind, this.#plan)))) return null;
+    if (value === true || (value !== false && !(this.#isStrict && isSuspect(value, kind, this.#learned)))) return null;
     // Test runners rewrite imported names.
     const source = String(this.#fn)
       .replace(/\(0,\s*__vi\w+\.(\w+)\)|__vi\w+\.(\w+)/g, "$1$2")
@@ -51,7 +51,7 @@ export class Condition {
 const textOf = (value: unknown): string => (value === "" ? '""' : inspect(value));
 
 /** A condition that only asserts returns `undefined` in every state, and its text returns no value. */
-const isSuspect = (value: unknown, kind: ConditionName, { results, predicates }: SearchPlan): boolean =>
+const isSuspect = (value: unknown, kind: ConditionName, { results, predicates }: Learned): boolean =>
   value === undefined ? results[kind].has(true) || predicates.has(kind) : typeof value !== "boolean";
 
 /** Correct code may fail `atUntil` if a fault leaves it no time. That is suspected in the last quarter of a run. */
@@ -67,12 +67,12 @@ export function lateFaultWarnings({ violation, steps }: Counterexample, { until 
 }
 
 /** The warnings for a search without `strict`. */
-export const conditionWarnings = (plan: SearchPlan): readonly string[] =>
+export const conditionWarnings = (learned: Learned): readonly string[] =>
   conditionNames.flatMap((kind) =>
-    [...plan.results[kind]]
-      .filter((value) => isSuspect(value, kind, plan))
+    [...learned.results[kind]]
+      .filter((value) => isSuspect(value, kind, learned))
       .map((value) =>
-        value === undefined && plan.results[kind].has(true)
+        value === undefined && learned.results[kind].has(true)
           ? "true in some states and undefined in others"
           : textOf(value),
       )

@@ -8,7 +8,7 @@ import type { Supervisor } from "../../base/support/index.ts";
 import { ModelLimit } from "../../traces/logs/index.ts";
 import type { CoveredBound } from "../outcome/outcome.ts";
 import type { Settings } from "../scenario/options.ts";
-import type { SearchPlan } from "../scenario/search-plan.ts";
+import { makesWholeRuns } from "../scenario/search-plan.ts";
 import { isRefusal } from "../stores/index.ts";
 import type { CheckedSystem } from "../system/checked-system.ts";
 import type { Run } from "../trace/run.ts";
@@ -37,18 +37,16 @@ export class DelaysFirst implements Search {
   refusal: unknown;
   readonly #checked: CheckedSystem;
   readonly #settings: Settings;
-  readonly #plan: SearchPlan;
   readonly #watch: Supervisor;
   #bounded: DelaySearch;
   readonly #exhaustive: ExhaustiveSearch;
   #active: DelaySearch | ExhaustiveSearch;
 
-  constructor(checked: CheckedSystem, settings: Settings, plan: SearchPlan, watch: Supervisor) {
+  constructor(checked: CheckedSystem, settings: Settings, watch: Supervisor) {
     this.#checked = checked;
     this.#settings = settings;
-    this.#plan = plan;
     this.#watch = watch;
-    const bound = plan.foldsPolls ? Number.POSITIVE_INFINITY : settings.delays;
+    const bound = checked.plan.foldsPolls ? Number.POSITIVE_INFINITY : settings.delays;
     this.#bounded = new DelaySearch(checked, settings, bound === undefined ? opening : { bound });
     this.#exhaustive = new ExhaustiveSearch(checked, settings);
     this.#active = this.#bounded;
@@ -59,11 +57,11 @@ export class DelaysFirst implements Search {
   }
 
   get covered(): CoveredBound | undefined {
-    return this.#plan.covered ?? this.#bounded.covered;
+    return this.#checked.learned.opening?.covered ?? this.#bounded.covered;
   }
 
   *run(): Pausable<Finding | undefined> {
-    const isBounded = this.#settings.delays !== undefined || this.#plan.foldsPolls;
+    const isBounded = this.#settings.delays !== undefined || this.#checked.plan.foldsPolls;
     let finding: Finding | undefined;
     try {
       finding = yield* isBounded ? this.#runBounded() : this.#runBoth();
@@ -108,15 +106,14 @@ export class DelaysFirst implements Search {
 
   *#runBoth(): Pausable<Finding | undefined> {
     const [bounded, exhaustive] = [this.#bounded.run(), this.#exhaustive.run()];
-    for (let isFirst = true; this.#plan.makesWholeRuns; isFirst = false) {
+    for (let isFirst = true; makesWholeRuns(this.#checked); isFirst = false) {
       this.#active = this.#bounded;
       const opened = isFirst
         ? yield* this.#turn(bounded, headStart.effort, headStart.timeShare)
         : yield* this.#turn(bounded, effortPerTurn);
       if (opened?.value && "failure" in opened.value) return opened.value;
       if (opened) {
-        this.#plan.makesWholeRuns = false;
-        this.#plan.covered = this.#bounded.covered;
+        this.#checked.learned.opening = { covered: this.#bounded.covered };
         break;
       }
       this.#active = this.#exhaustive;

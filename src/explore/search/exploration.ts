@@ -19,7 +19,7 @@ import {
 } from "../runtime/index.ts";
 import { conditionWarnings, lateFaultWarnings } from "../scenario/conditions.ts";
 import type { Settings } from "../scenario/options.ts";
-import { SearchPlan } from "../scenario/search-plan.ts";
+import { firstPlan, Learned, Replan, type SearchPlan } from "../scenario/search-plan.ts";
 import { type StartTime, startTimesOf } from "../scenario/start-time.ts";
 import { type CodeSource, UserCode } from "../scenario/user-code.ts";
 import { sharedConnection, sharedWithCheck } from "../sharing/shared-state.ts";
@@ -69,9 +69,10 @@ class Exploration {
   readonly #runtime: Runtime;
   readonly #mode: ExploreOutcome["mode"];
   readonly #code: UserCode;
-  readonly #plan: SearchPlan;
+  readonly #learned = new Learned();
   readonly #follower: ModelFollower | undefined;
   readonly #began: number;
+  #plan: SearchPlan;
   #start: StartTime = {};
   #attempt: SearchAttempt | undefined;
 
@@ -81,8 +82,8 @@ class Exploration {
     this.#runtime = runtime;
     this.#mode = saved ? "replay" : searchModeOf(settings);
     this.#code = new UserCode(runtime, settings, source);
-    this.#plan = new SearchPlan(settings, this.#code.servers.size > 0);
-    for (const kind of saved?.predicates ?? []) this.#plan.results[kind].add(true);
+    this.#plan = firstPlan(settings, this.#code.servers.size > 0);
+    for (const kind of saved?.predicates ?? []) this.#learned.results[kind].add(true);
     this.#follower = input.machine && new ModelFollower(input.machine, settings, () => runtime.realNow());
     this.#began = runtime.realNow();
   }
@@ -140,7 +141,7 @@ class Exploration {
       ...(verdict.verdict !== "error" && activity?.traffic(this.#code)),
       warnings: [
         ...(activity?.warnings({ verdict: verdict.verdict, mode: this.#mode }) ?? []),
-        ...(strict ? [] : conditionWarnings(this.#plan)),
+        ...(strict ? [] : conditionWarnings(this.#learned)),
         ...this.#code.warnings,
         ...this.#code.topLevelWarnings,
         ...(verdict.verdict === "holds" ? this.#code.unusedStandIns : []),
@@ -176,7 +177,7 @@ class Exploration {
     await this.#code.prepare();
     const observers = [...settings.stores.values(), settings.always, settings.atEnd, settings.atUntil, settings.as];
     if (this.#runtime.outerScopes.some((scope) => keepsIterationFunction(scope, observers)))
-      for (const store of settings.stores.keys()) this.#plan.orderedStores.add(store);
+      for (const store of settings.stores.keys()) this.#learned.orderedStores.add(store);
     for (const server of this.#code.servers.values()) await server.begin(settings.now ?? server.server.now ?? epoch);
     const verdict = await this.#search(runner);
     const mayNeedSharing = saved && this.#code.copiesScenario && this.#runtime.disk.isAwaitedByScenario;
@@ -231,8 +232,7 @@ class Exploration {
     if (onLeftOut) return void onLeftOut();
     const attempt = this.#attempt;
     for (const server of servers) server.takesTime = true;
-    this.#plan.makesWholeRuns = true;
-    this.#plan.covered = undefined;
+    this.#learned.opening = undefined;
     const verdict = await this.#searchFrom(this.#start, runner);
     // The later timers may fall after `until`, so that only the first search reaches `atEnd`.
     if (verdict.verdict !== "holds" && !this.#attempt!.isVacuous) return verdict;
@@ -252,23 +252,23 @@ class Exploration {
     const [start, attempt] = [this.#start, this.#attempt];
     for (const server of servers) server.hasCoarseClock = true;
     // The times that `setup` has stored keep their microseconds, and must be in the past.
-    const verdict = await this.#searchFrom({ ...start, now: this.#plan.startTime + 1 }, runner);
+    const verdict = await this.#searchFrom({ ...start, now: (start.now ?? epoch) + 1 }, runner);
     if (this.#isReproduced(verdict)) return verdict;
     [this.#start, this.#attempt] = [start, attempt];
     return undefined;
   }
 
   async #searchFrom(wanted: StartTime, runner: Supervisor): Promise<Verdict> {
-    const [mode, code, plan, follower] = [this.#mode, this.#code, this.#plan, this.#follower];
+    const code = this.#code;
+    const shared = { ...this.#input, mode: this.#mode, code, learned: this.#learned, follower: this.#follower };
     return this.#retrying(async () => {
       let start = wanted;
       while ([...code.servers.values()].some(({ needs }) => needs.earlyStarts.includes(start.now ?? epoch)))
         start = { ...start, now: (start.now ?? epoch) + 1 };
       this.#start = start;
-      plan.startTime = start.now ?? epoch;
-      setStartTime(plan.startTime);
-      for (const server of code.servers.values()) await server.begin(plan.startTime);
-      this.#attempt = new SearchAttempt({ ...this.#input, mode, code, plan, follower, start, watch: runner });
+      setStartTime(start.now ?? epoch);
+      for (const server of code.servers.values()) await server.begin(start.now ?? epoch);
+      this.#attempt = new SearchAttempt({ ...shared, plan: this.#plan, start, watch: runner });
       return this.#attempt.decide();
     });
   }
@@ -280,6 +280,7 @@ class Exploration {
         return await work();
       } catch (problem) {
         if (!(problem instanceof Restart)) throw problem;
+        if (problem instanceof Replan) this.#plan = { ...this.#plan, ...problem.changes };
         await problem.prepare();
       }
     }

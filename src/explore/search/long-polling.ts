@@ -3,8 +3,8 @@
  * as a delay-bounded search without a bound, which folds idle rounds. Small searches end first, and need no assumption.
  */
 import type { Pausable } from "../../base/row-search/index.ts";
-import { Restart } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
+import { makesWholeRuns, Replan } from "../scenario/search-plan.ts";
 import type { CheckedSystem } from "../system/checked-system.ts";
 import { effortOf } from "./effort.ts";
 import type { Finding, Search } from "./findings.ts";
@@ -28,19 +28,18 @@ export class LongPolling {
     this.#budget = firstLook[settings.reduce ? "eager" : "usual"];
   }
 
-  /** Call it whenever the search pauses, and with its finding when it has one. It may throw `Restart`. */
+  /** Call it whenever the search pauses, and with its finding when it has one. It may throw `Replan`. */
   *look(search: Search, finding?: Finding): Pausable<void> {
     const { until, reduce, maxDepth } = this.#settings;
     const { system, plan, polling } = this.#checked;
     if (!Number.isFinite(until) || reduce === false || plan.foldsPolls || search.found || search.refusal) return;
     const effort = effortOf(system, search.counts.states);
-    if (plan.makesWholeRuns) this.#start = effort;
+    if (makesWholeRuns(this.#checked)) this.#start = effort;
     const isTooDeep = finding && "cause" in finding && finding.cause === "maxDepth" && maxDepth === undefined;
     if (finding ? !isTooDeep : effort - this.#start < this.#budget) return;
     this.#budget *= 2;
     if (polling.mostIdleRounds < pollingRounds && !(yield* this.#isPolling(search))) return;
-    Object.assign(plan, { foldsPolls: true, makesWholeRuns: true, mergesRequests: "never" });
-    throw new Restart();
+    throw new Replan({ foldsPolls: true, mergesRequests: "never" });
   }
 
   /** Looks at the run that leads to the search's current state. */

@@ -6,7 +6,7 @@ import type { CoveredBound, ExploreOutcome, SavedFailure, TraceStep } from "../o
 import { sourceOf } from "../outcome/violations.ts";
 import { NodeError, Restart, type Runtime } from "../runtime/index.ts";
 import { conditionNames, type Settings } from "../scenario/options.ts";
-import type { SearchPlan } from "../scenario/search-plan.ts";
+import { type Learned, makesWholeRuns, Replan, type SearchPlan } from "../scenario/search-plan.ts";
 import type { StartTime } from "../scenario/start-time.ts";
 import type { UserCode } from "../scenario/user-code.ts";
 import type { UnexplorableError } from "../stores/index.ts";
@@ -49,6 +49,7 @@ export interface AttemptInput {
   readonly mode: ExploreOutcome["mode"];
   readonly code: UserCode;
   readonly plan: SearchPlan;
+  readonly learned: Learned;
   readonly start: StartTime;
   /** Shared by all attempts. */
   readonly watch: Supervisor;
@@ -159,7 +160,7 @@ export class SearchAttempt {
   }
 
   *#find(): Pausable<Finding | undefined> {
-    const { settings, saved, mode, code, plan, watch } = this.#input;
+    const { settings, saved, mode, code, plan, learned, watch } = this.#input;
     const nextSystem = (seed: number, omitsAdded = precedesFourthFormat(saved)) => {
       this.#exact?.system.verify();
       if (this.#exact) this.activity.add(this.#exact);
@@ -172,8 +173,8 @@ export class SearchAttempt {
     else {
       this.#reduced = this.#newSystem(settings.staging?.seed ?? 0, true);
       const search =
-        mode === "bounded" || code.servers.size > 0 || settings.faults.pause || plan.foldsPolls
-          ? new DelaysFirst(this.#reduced, settings, plan, watch)
+        plan.opensWithRuns || plan.foldsPolls
+          ? new DelaysFirst(this.#reduced, settings, watch)
           : new ExhaustiveSearch(this.#reduced, settings);
       const polling = new LongPolling(this.#reduced, settings);
       const budgeted = new BudgetedSearch(search, polling, settings, nextSystem, watch);
@@ -182,8 +183,8 @@ export class SearchAttempt {
     const finding = yield* this.search.run();
     this.#reduced?.system.reductions.verify();
     // The search of the pair tests the same code.
-    if (!finding && !settings.staging?.isSerial && (plan.makesWholeRuns || code.servers.size > 0))
-      yield* this.#repeat((this.#reduced ?? this.#exact)!, plan.repeatedLengths);
+    if (!finding && !settings.staging?.isSerial && (makesWholeRuns(this.#input) || code.servers.size > 0))
+      yield* this.#repeat((this.#reduced ?? this.#exact)!, learned.repeatedLengths);
     return finding;
   }
 
@@ -199,10 +200,11 @@ export class SearchAttempt {
   }
 
   #newSystem(seed: number, isReduced: boolean, omitsAdded = false, findsLines = false): CheckedSystem {
-    const { settings, code, plan, saved } = this.#input;
+    const { settings, code, plan, learned, saved } = this.#input;
     const options = {
       code,
       plan,
+      learned,
       seed,
       isReduced,
       omitsAdded,
@@ -216,13 +218,10 @@ export class SearchAttempt {
   /** Takes the steps of a counterexample again, without merging, and finds the lines of its statements. */
   *#confirm(violated: Violated): Pausable<Finding> {
     const { run } = violated;
-    const { seed, system, polling, plan } = run.checked;
+    const { seed, system, polling } = run.checked;
     // Code that counts its polls would be late only because some were skipped.
-    if (violated.failure.kind === "atUntil" && polling.hasSkippedUserPolls) {
-      plan.skipsUserPolls = false;
-      throw new Restart();
-    }
-    if (!system.reductions.hasMerged && !system.hasServers && !plan.makesWholeRuns) return violated;
+    if (violated.failure.kind === "atUntil" && polling.hasSkippedUserPolls) throw new Replan({ skipsUserPolls: false });
+    if (!system.reductions.hasMerged && !system.hasServers && !makesWholeRuns(this.#input)) return violated;
     const finding = yield* new Replay(
       this.#newSystem(seed, false, system.omitsAdded, system.hasServers),
       run.labels,
@@ -235,7 +234,7 @@ export class SearchAttempt {
 
   /** A reduction that the user has not asked for is dropped instead. */
   #unsoundMerge(reason: string): Inconclusive {
-    const { plan, settings } = this.#input;
+    const { plan, learned, settings } = this.#input;
     const merging =
       this.#reduced?.system.servers.flatMap((server) => (server?.isExact === false ? server.search : [])) ?? [];
     for (const server of merging) server.isExact = true;
@@ -243,9 +242,8 @@ export class SearchAttempt {
       this.#input.code.warnings.push(
         "states that looked equivalent were not, so the search was repeated without merging orders",
       );
-      plan.mergesRequests = "never";
-      for (const store of settings.stores.keys()) plan.orderedStores.add(store);
-      throw new Restart();
+      for (const store of settings.stores.keys()) learned.orderedStores.add(store);
+      throw new Replan({ mergesRequests: "never" });
     }
     const advice = "explore without `mergeIdle`, or keep all of a node's state in the object that it returns";
     return { cause: "unsoundMerge", reason, advice };
@@ -253,12 +251,9 @@ export class SearchAttempt {
 
   *#violated({ failure: { thrown, ...violation }, run, seed, isShortest = false }: Violated): Pausable<Verdict> {
     const { inspector } = this.#runtime;
-    const {
-      saved,
-      start: { now, dataTime },
-    } = this.#input;
-    const { settings, plan } = this.#input;
-    const predicates = settings.strict ? conditionNames.filter((kind) => plan.results[kind].has(true)) : undefined;
+    const { saved, start, settings, learned } = this.#input;
+    const { now, dataTime } = start;
+    const predicates = settings.strict ? conditionNames.filter((kind) => learned.results[kind].has(true)) : undefined;
     this.thrown = thrown;
     yield* settleStatementLines(run);
     const counterexample = {

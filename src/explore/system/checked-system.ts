@@ -6,7 +6,7 @@ import { type Failure, messageOf, sourceOf } from "../outcome/violations.ts";
 import { describeArguments, errorSite } from "../runtime/index.ts";
 import { Condition } from "../scenario/conditions.ts";
 import type { ConditionName, Settings } from "../scenario/options.ts";
-import type { SearchPlan } from "../scenario/search-plan.ts";
+import type { Learned, SearchPlan } from "../scenario/search-plan.ts";
 import { awaitedStatement } from "../servers/index.ts";
 import { UnexplorableError } from "../stores/index.ts";
 import type { Progress } from "./enabled-moves.ts";
@@ -19,6 +19,7 @@ export class CheckedSystem {
   readonly system: System;
   readonly seed: number;
   readonly plan: SearchPlan;
+  readonly learned: Learned;
   /** What the searches have seen of idle polls, and what they have left out (see `idle-rounds.ts`). */
   readonly polling = { mostIdleRounds: 0, hasFolded: false, hasSkipped: false, hasSkippedUserPolls: false };
   /** Whether an exhaustive search has tried slow waits only with a bound on delays. */
@@ -40,12 +41,13 @@ export class CheckedSystem {
     const system = new System(settings, options);
     const check = (kind: ConditionName) => {
       const fn = settings[kind];
-      const condition = fn && new Condition(kind, fn, settings.strict, options.plan, options.code.runtime);
+      const condition = fn && new Condition(kind, fn, settings.strict, options.learned, options.code.runtime);
       return condition && new Observer(kind, fn, system, options, (settled) => condition.failureOf(settled));
     };
     this.system = system;
     this.seed = options.seed;
     this.plan = options.plan;
+    this.learned = options.learned;
     this.#always = check("always");
     this.#atEnd = check("atEnd");
     this.#atUntil = check("atUntil");

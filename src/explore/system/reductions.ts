@@ -1,8 +1,8 @@
 /** Selects the ways in which one system merges equivalent states, and restarts the search if that choice must change. */
 
-import { clockReadCount, type NodeOptions, Restart } from "../runtime/index.ts";
+import { clockReadCount, type NodeOptions } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
-import type { SearchPlan } from "../scenario/search-plan.ts";
+import { type Learned, Replan, type SearchPlan } from "../scenario/search-plan.ts";
 import { CollectionOrders } from "../stores/index.ts";
 import type { NodeColumn } from "./node-column.ts";
 
@@ -19,8 +19,9 @@ export class Reductions {
   readonly #clockReads = clockReadCount();
   #hasShiftedTime = false;
 
-  constructor({ mergeIdle, reduce, until, faultsUntil }: Settings, plan: SearchPlan, isReduced: boolean) {
-    this.orders = new CollectionOrders(plan.orderedStores, isReduced && reduce !== false);
+  constructor(settings: Settings, plan: SearchPlan, learned: Learned, isReduced: boolean) {
+    const { mergeIdle, reduce, until, faultsUntil } = settings;
+    this.orders = new CollectionOrders(learned.orderedStores, isReduced && reduce !== false);
     this.#plan = plan;
     this.#isReduced = isReduced;
     this.#mergesIdle = isReduced && mergeIdle;
@@ -52,18 +53,16 @@ export class Reductions {
   afterStep(nodes: readonly NodeColumn[]): void {
     if (!this.#isReduced || this.#plan.mergesRequests !== "later") return;
     if (nodes.every(({ table }) => table.statistics.overlappingStates < maxOverlappingStates)) return;
-    this.#plan.mergesRequests = "now";
-    throw new Restart();
+    throw new Replan({ mergesRequests: "now" });
   }
 
   verify(): void {
     if (this.#hasShiftedTime) this.requireUnreadClock();
   }
 
-  /** Throws `Restart` if the plan assumes that nothing reads the clock, and something has. */
+  /** Throws `Replan` if the plan assumes that nothing reads the clock, and something has. */
   requireUnreadClock(): void {
     if (this.#plan.isClockRead || clockReadCount() === this.#clockReads) return;
-    this.#plan.isClockRead = true;
-    throw new Restart();
+    throw new Replan({ isClockRead: true });
   }
 }

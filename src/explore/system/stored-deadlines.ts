@@ -5,8 +5,9 @@
  *
  * All times here are virtual, in milliseconds from the start of the run.
  */
+
+import { dateAt } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
-import type { SearchPlan } from "../scenario/search-plan.ts";
 import { columns, type Row } from "./rows.ts";
 
 const hour = 3_600_000;
@@ -37,14 +38,12 @@ export class StoredDeadlines {
   limitedStore: string | undefined;
   readonly #stores: readonly TimedStore[];
   readonly #settings: Settings;
-  readonly #plan: SearchPlan;
   readonly #initialRow: () => Row;
 
   /** `initialRow` returns the row in which the code under test begins. */
-  constructor(stores: readonly TimedStore[], settings: Settings, plan: SearchPlan, initialRow: () => Row) {
+  constructor(stores: readonly TimedStore[], settings: Settings, initialRow: () => Row) {
     this.#stores = stores;
     this.#settings = settings;
-    this.#plan = plan;
     this.#initialRow = initialRow;
   }
 
@@ -84,6 +83,6 @@ export class StoredDeadlines {
   }
 
   #timesIn(row: Row, store: number): readonly number[] {
-    return this.#stores[store]!.timesIn(row[columns.actors + store]!).map((time) => time - this.#plan.startTime);
+    return this.#stores[store]!.timesIn(row[columns.actors + store]!).map((time) => time - dateAt(0));
   }
 }

@@ -7,7 +7,7 @@ import { wireProtocols } from "../databases/index.ts";
 import { type Failure, Violations } from "../outcome/violations.ts";
 import { encode, type HttpHosts, hasCallback, NodeTable } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
-import type { SearchPlan } from "../scenario/search-plan.ts";
+import { type Learned, makesWholeRuns, type SearchPlan } from "../scenario/search-plan.ts";
 import type { UserCode } from "../scenario/user-code.ts";
 import { ServerTable } from "../servers/index.ts";
 import { type Answer, type Request, StoreTable } from "../stores/index.ts";
@@ -40,6 +40,7 @@ const connectionReset = (): Error => Object.assign(new Error("connection reset")
 export interface SystemOptions {
   readonly code: UserCode;
   readonly plan: SearchPlan;
+  readonly learned: Learned;
   /** Whether equivalent states are merged. A single run gains nothing from that. */
   readonly isReduced: boolean;
   /** The milliseconds that a timeout of 0 takes. */
@@ -100,7 +101,7 @@ export class System {
     this.width = columns.actors + this.names.length;
     this.failure = this.answerOf({ ok: false, value: encode(connectionReset()) });
     this.http = new HttpFailures(settings.refusals, (answer) => this.answerOf(answer));
-    const reductions = new Reductions(settings, plan, options.isReduced);
+    const reductions = new Reductions(settings, plan, options.learned, options.isReduced);
     this.reductions = reductions;
     const context = {
       atomic: code.atomic,
@@ -159,7 +160,7 @@ export class System {
       directory: this.#directory,
       seed,
       repeatedSteps,
-      makesWholeRuns: () => plan.makesWholeRuns || options.findsLines,
+      makesWholeRuns: () => makesWholeRuns(options) || options.findsLines,
       afterStep,
       hasOutages: Boolean(settings.faults.outage),
       connectsForFail: this.connectsForFail,
@@ -180,7 +181,7 @@ export class System {
     this.outages = new Outages(this.servers, this.nodes, settings.refusals);
     this.pauses = new Pauses(this.servers, this.nodes, settings);
     const initialRow = this.newRow();
-    this.deadlines = new StoredDeadlines(this.stores, settings, plan, () => this.stages?.prepared ?? initialRow);
+    this.deadlines = new StoredDeadlines(this.stores, settings, () => this.stages?.prepared ?? initialRow);
     this.leases = new Leases(this, settings);
     this.clock = new Clock(this.nodes, {
       until: settings.until,
