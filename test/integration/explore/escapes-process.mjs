@@ -113,7 +113,11 @@ const sources = {
   port({ port1, port2 } = new MessageChannel()) {
     // The message must arrive before the next search begins.
     const delivered = once(port1, "message");
-    return { register: (run) => port1.on("message", run), fire: () => port2.postMessage(0) ?? delivered };
+    const fire = () => {
+      port2.postMessage(0);
+      return delivered;
+    };
+    return { register: (run) => port1.on("message", run), fire };
   },
   array(queue = []) {
     return { register: (run) => queue.push(run), fire: () => queue[0]() };
