@@ -117,7 +117,6 @@ export class DerivedSystems {
       operations: nodes,
       isRetry: kind === "retry",
       isSerial: kind === "serial",
-      functions: [...Object.values(this.#given.operations), this.#given.prepare, this.#given.finalRead],
       seed: variant?.seed ?? 0,
       ending: this.ending,
       endlessTimers: this.#endlessTimers,

@@ -30,7 +30,6 @@ export type { StatementSite } from "./sockets/statement-lines.ts";
 export { type Attempt, attempt, clockReadCount, currentActivity, outsideActivity, restart } from "./step/activity.ts";
 export type { ConnectionAnswer, HandshakeFailure, Route } from "./step/connections.ts";
 export type { NodeModules, NodeProcess } from "./step/node-process.ts";
-export { noteNodeSource } from "./step/node-sources.ts";
 export { strayRefusal, urlOfCopy } from "./step/owners.ts";
 export { StartCounts } from "./step/start-counts.ts";
 export {

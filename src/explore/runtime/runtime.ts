@@ -28,7 +28,6 @@ import { hookErrorStacks } from "./http/error-stacks.ts";
 import { hookFetch, virtualFetch } from "./http/fetch.ts";
 import { HttpHosts } from "./http/hosts.ts";
 import { hookHttpServers } from "./http/server-hooks.ts";
-import { ownLeftClosures } from "./left-closures.ts";
 import { OuterScope, type ScopeOptions } from "./outer-scope.ts";
 import { hookTlsClients } from "./sockets/tls-clients.ts";
 import { hookSockets } from "./sockets/virtual-socket.ts";
@@ -205,7 +204,6 @@ export class Runtime {
     setActivity(undefined);
     endOwners();
     this.#uninstall();
-    if (this.inspector) ownLeftClosures(this.#scopes, this.#shared, this.inspector);
     this.#crypto.close();
     this.addons.close();
     this.inspector?.close();

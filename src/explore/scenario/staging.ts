@@ -78,8 +78,6 @@ export interface Staging {
    * would make a serial search as large as that of a pair.
    */
   readonly isSerial: boolean;
-  /** The functions of the user's that the staged nodes call. */
-  readonly functions: readonly unknown[];
   /** Selects the random values of a search. */
   readonly seed: number;
   /**

@@ -7,7 +7,6 @@ import {
   NodeError,
   type NodeOptions,
   namesOf,
-  noteNodeSource,
   type OuterScope,
   Restart,
   type Runtime,
@@ -216,8 +215,7 @@ export class UserCode {
 
   /** `outer` is prepared in the same traversal, which is faster. */
   #useGivenNodes(outer: object): void {
-    const { nodes, shows, staging } = this.#settings;
-    for (const main of [...nodes.values(), ...(staging?.functions ?? [])]) noteNodeSource(main, this.runtime.inspector);
+    const { nodes, shows } = this.#settings;
     const shown = Array.from(shows, ([name, show]) => [`shows.${name}`, show] as const);
     this.#share(Object.fromEntries([...nodes, ...shown]), outer);
     hookRequire(this.#patches, this.#onImport);

@@ -128,27 +128,18 @@ export class Inspector {
     return id && scriptUrls.get(id);
   }
 
-  /** The text of the script that defines a function, after any compilation. */
+  /** The text of the script that defines a function, after any compilation. It is slow, since it lists all scripts. */
   scriptOf(fn: AnyFunction): string | undefined {
     const scriptId = this.locationOf(fn)?.scriptId;
-    return scriptId && this.scripts([scriptId])[0]?.text;
-  }
-
-  /** An item is undefined if its script has been garbage collected. Each call is slow, since it lists all scripts. */
-  scripts(ids: readonly string[]): readonly ({ readonly url: string; readonly text: string } | undefined)[] {
+    if (scriptId === undefined) return undefined;
     if (!this.#isDebugging) this.#post("Debugger.enable", {});
-    const scripts = ids.map((scriptId) => {
-      try {
-        const { scriptSource } = this.#post<Debugger.GetScriptSourceReturnType>("Debugger.getScriptSource", {
-          scriptId,
-        });
-        return { url: scriptUrls.get(scriptId) ?? "", text: scriptSource };
-      } catch {
-        return undefined;
-      }
-    });
-    if (!this.#isDebugging) this.#post("Debugger.disable", {});
-    return scripts;
+    try {
+      return this.#post<Debugger.GetScriptSourceReturnType>("Debugger.getScriptSource", { scriptId }).scriptSource;
+    } catch {
+      return undefined;
+    } finally {
+      if (!this.#isDebugging) this.#post("Debugger.disable", {});
+    }
   }
 
   privateFieldsOf(instance: object): readonly (readonly [name: string, value: unknown])[] {

@@ -148,12 +148,6 @@ const sources = {
       fire: () => box.resolve(),
     };
   },
-  map(handlers = new Map()) {
-    return { register: (run) => handlers.set("go", () => run()), fire: () => handlers.get("go")() };
-  },
-  nested(hooks = {}) {
-    return { register: (run) => (hooks.on = { go: [() => run()] }), fire: () => hooks.on.go[0]() };
-  },
   controller(stop = new AbortController()) {
     return { register: (run) => stop.signal.addEventListener("abort", () => run()), fire: () => stop.abort() };
   },
@@ -182,9 +176,8 @@ process.on("warning", ({ message }) => warnings.push(message));
 
 const system = (app, atEnd) => ({ stores: { log: new Log() }, nodes: { app }, atEnd });
 
-// A known limit: these closures get their owner when the search ends.
 for (const [name, create] of Object.entries(sources))
-  for (const time of /^(?:map|nested|controller)$/.test(name) ? ["after"] : ["during", "after"]) {
+  for (const time of ["during", "after"]) {
     const { register, fire } = create();
     const run = () => leave(`${name}-${time}`);
     const app = ({ load, log }) => log.add().then(() => void register(run, load));
@@ -198,24 +191,6 @@ for (const [name, create] of Object.entries(sources))
     outcomes[`${name}-${time}`] = message ?? verdict;
     await sleep(5);
   }
-
-// Only its place in the source shows the owner of a closure in a variable.
-let callback;
-await outcomeOf(
-  system(() => {
-    callback = () => leave("variable-after");
-  }),
-);
-callback();
-await outcomeOf({
-  stores: { log: new Log() },
-  operations: {
-    subscribe: () => {
-      callback = () => leave("operation-after");
-    },
-  },
-});
-callback();
 
 const check = ({ log }) => void Promise.resolve(log).then(() => leave("check-during"));
 outcomes["check-during"] = (await outcomeOf(system(({ log }) => log.add(), check))).message;

@@ -2,8 +2,9 @@
 import { spawnSync } from "node:child_process";
 import { EventEmitter, once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
+import { createServer } from "node:http";
 import { dirname, join } from "node:path";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { Log, outcomeOf, sleep } from "../../unit/explore/outcomes.ts";
 import { project } from "./project.ts";
 
@@ -18,8 +19,8 @@ it("stops every source at every exit, and lets the test's own code through", () 
   const { exits, tried, arrived, outcomes, warnings } = JSON.parse(readFileSync(join(folder, "result.json"), "utf8"));
   const tagsOf = (prefix: string) => exits.map((exit) => `tag-${prefix}-${exit}-end`);
 
-  // A known limit: only the stack shows the owner of these functions, and a kept `send` takes effect in a later tick.
-  const escaped = arrived.filter((tag) => !/^tag-(?:copy|variable|operation)-\w+-keptSend/.test(tag));
+  // A known limit: only the stack shows the owner of a copy's function, and a kept `send` takes effect in a later tick.
+  const escaped = arrived.filter((tag) => !/^tag-copy-\w+-keptSend/.test(tag));
   expect(escaped.sort()).toEqual(tagsOf("test-after").sort());
   for (const [prefix, outcome] of Object.entries(outcomes)) {
     const neverRuns = /^(?:exit|collector)-/.test(prefix);
@@ -28,7 +29,7 @@ it("stops every source at every exit, and lets the test's own code through", () 
       outcome,
     ).toEqual(neverRuns ? [] : tagsOf(prefix));
     // A port delivers its message after the verdict.
-    if (/^(?:emitter|once|signal|array|jobs|method|check|resolver|copy)-during/.test(prefix))
+    if (/^(?:emitter|once|signal|controller|array|jobs|method|check|resolver|copy)-during/.test(prefix))
       expect(outcome).toMatch(/opens a network connection at \S+escapes-process.mjs:\d+ outside its steps/);
   }
   expect(warnings.join("\n")).toMatch(/node app writes to the disk at \S+ after its search has ended/);
@@ -85,20 +86,35 @@ it("lets the test run a node's function and its helpers, and throws if the test 
   expect(status).toBe(1);
 });
 
-it("starts the debugger once for the test's own writes, however many files have had nodes", () => {
+it("does not read the stack for the test's own writes", () => {
   const { stdout } = run(`
-    import { Session } from "node:inspector";
-    import vm from "node:vm";
-    for (const at of [1, 2, 3]) await search(vm.runInThisContext("() => {" + "\\n".repeat(50) + at + "}"));
-    const { post } = Session.prototype;
-    let starts = 0;
-    Session.prototype.post = function (method, ...rest) {
-      if (method === "Debugger.enable") starts++;
-      return post.call(this, method, ...rest);
-    };
-    for (const name of ["first", "second"]) fs.writeFileSync(name, "");
-    console.log("starts:", starts);`);
-  expect(stdout).toContain("starts: 1\n");
+    await search(() => {});
+    let reads = 0;
+    Error.captureStackTrace = () => reads++;
+    fs.writeFileSync("own", "");
+    console.log("reads:", reads);`);
+  expect(stdout).toContain("reads: 0\n");
+});
+
+it("lets a later test start the server that was a node", async () => {
+  const serverOf = (text) => () => createServer((_, response) => response.end(text)).listen(0, "127.0.0.1");
+  const client = async () => (await fetch("http://shop/")).text();
+  expect((await outcomeOf({ nodes: { shop: serverOf("virtual"), client } })).verdict).toBe("holds");
+  const server = serverOf("real")();
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  expect(await (await fetch(`http://127.0.0.1:${server.address().port}`)).text()).toBe("real");
+});
+
+it("lets a later test use a client that a node has created lazily", () => {
+  const { stdout, stderr } = run(`
+    const cache = {};
+    const getClient = () => (cache.client ??= { save: (path) => fs.writeFileSync(path, "") });
+    await search(() => void getClient());
+    getClient().save("own");
+    console.log("saved:", fs.existsSync("own"));`);
+  expect(stderr).toBe("");
+  expect(stdout).toContain("saved: true");
 });
 
 it("cuts off a connection whose client expects the reply to a dropped request", () => {

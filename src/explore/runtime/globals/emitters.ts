@@ -102,6 +102,11 @@ export function hookEmitters(patches: Patches, shared: SharedObjects): void {
   for (const key of ["on", "addListener", "prependListener", "once", "prependOnceListener"])
     patches.hook(EventEmitter.prototype, key, addListener(key));
   hookEventTargets(patches, isOuter, isProcessEmitter);
+  // A controller creates its signal on first use, so the traversal of shared objects has not seen it.
+  patches.interceptReads(AbortController.prototype, "signal", (signal, controller) => {
+    if (shared.has(controller)) shared.add([signal]);
+    return signal;
+  });
   hookChannels(patches);
   patches.hook(process.getBuiltinModule("node:async_hooks"), "createHook", createAsyncHook);
 }

@@ -7,7 +7,6 @@ import { cached } from "../../../base/support/index.ts";
 import { type CallSite, fileOf, framesAbove } from "../../../instrumentation/interception/index.ts";
 import { atSite, NodeError } from "../errors/node-error.ts";
 import { callerSite } from "../errors/source-lines.ts";
-import { hasNodeSources, isInNodeSource } from "./node-sources.ts";
 
 export interface Owner {
   /** The subject of error messages, such as `node shop`. */
@@ -71,16 +70,16 @@ export function urlOfCopy(url: string): string {
   return url + copyQuery;
 }
 
-/** The owner of a function in a module's copy or in a node's source, which any code may call. */
+/** The owner of a function in a module's copy, which any code may call. */
 const someNode: Owner = { who: "a node" };
 
-/** The owner of the running code. Only the stack shows it if the test has called a node's function directly. */
+/** The owner of the running code. Only the stack shows it if the test has called a function of a copy directly. */
 export function strayOwner(): Owner | undefined {
   const owner = context.getStore();
-  if (owner || !(hasCopies || hasNodeSources())) return owner;
+  if (owner || !hasCopies) return owner;
   const frames = framesAbove(strayOwner, maxFrames);
   const isInCopy = (frame: NodeJS.CallSite) => fileOf(frame).endsWith(copyQuery) && !frame.isAsync();
-  return frames.some(isInCopy) || isInNodeSource(frames) ? someNode : undefined;
+  return frames.some(isInCopy) ? someNode : undefined;
 }
 
 const strayAdvice =
