@@ -4,9 +4,9 @@
  */
 import { readFileSync } from "node:fs";
 import { cached } from "../../base/support/index.ts";
-import { type CallSite, fileOf, packageOf } from "../../instrumentation/interception/index.ts";
+import { type CallSite, fileOf } from "../../instrumentation/interception/index.ts";
 import { parseFile, type Syntax, type TimeUse, timeUseIn } from "../../instrumentation/javascript/index.ts";
-import { callerSite, currentFrames, isOwn } from "./errors/source-lines.ts";
+import { callerSite, currentFrames, isProgramFile, isUserFile } from "./errors/source-lines.ts";
 import { attempt, outsideActivity } from "./step/activity.ts";
 
 /** The stack of one reading of the clock, without the frames of Node and Lockstep. */
@@ -17,7 +17,7 @@ const maxReadings = 200;
 
 const positionOf = (frame: NodeJS.CallSite): string =>
   `${fileOf(frame)}:${frame.getLineNumber()}:${frame.getColumnNumber()}`;
-const isUsers = (frame: NodeJS.CallSite): boolean => packageOf(fileOf(frame)) === undefined;
+const isUsers = (frame: NodeJS.CallSite): boolean => isUserFile(fileOf(frame));
 const pathOf = (reading: Reading): string => reading.filter(isUsers).map(positionOf).join();
 
 export class ClockTests {
@@ -36,9 +36,7 @@ export class ClockTests {
   watch(node: string): () => void {
     const readings: Reading[] = [];
     const note = (): void => {
-      const reading = currentFrames().filter(
-        (frame) => !frame.isAsync() && !/^(?:node:|$)/.test(fileOf(frame)) && !isOwn(fileOf(frame)),
-      );
+      const reading = currentFrames().filter((frame) => !frame.isAsync() && isProgramFile(fileOf(frame)));
       if (readings.some((earlier) => this.#countsEveryReading || this.#repeats(earlier, reading))) {
         const site = callerSite(reading);
         if (!this.repeated.has(site.file)) this.repeated.set(site.file, { node, site });

@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { closest } from "../../base/source/index.ts";
 import { cached } from "../../base/support/index.ts";
-import { type CallSite, packageOf } from "../../instrumentation/interception/index.ts";
+import type { CallSite } from "../../instrumentation/interception/index.ts";
 import { isOptionalProperty, parseFile } from "../../instrumentation/javascript/index.ts";
-import { callerFile, callerSite } from "./errors/source-lines.ts";
+import { callerFile, callerSite, isUserFile } from "./errors/source-lines.ts";
 import { attempt, currentActivity, type NodeServices, outsideActivity } from "./step/activity.ts";
 import type { Directory } from "./step/steps.ts";
 import { handleNames } from "./values/encode.ts";
@@ -19,10 +19,7 @@ const isMissing = (object: object, key: string | symbol): key is string =>
 
 /** The line that reads a property, if it is the user's. Packages test for optional features, which is no mistake. */
 const userSite = (): CallSite | undefined =>
-  outsideActivity(() => {
-    const file = callerFile();
-    return /^(?:node:|$)/.test(file) || packageOf(file) !== undefined ? undefined : callerSite();
-  });
+  outsideActivity(() => (isUserFile(callerFile()) ? callerSite() : undefined));
 
 /** The answers of `isOptional`. Each search has its own site objects, so it reads a changed file again. */
 const optionalNames = new WeakMap<CallSite, Map<string, boolean>>();

@@ -2,7 +2,7 @@
 
 export type { CallSite } from "../../instrumentation/interception/index.ts";
 export { atSite, NodeError, Restart } from "./errors/node-error.ts";
-export { callerSite, errorSite, isOwn } from "./errors/source-lines.ts";
+export { callerSite, errorSite, isOwn, isUserFile } from "./errors/source-lines.ts";
 export { noteFileRead, numberedFilesOf } from "./files/file-call.ts";
 export { hookedAddon } from "./globals/native-addons.ts";
 export { type AnyFunction, hookOf, isHook } from "./globals/patches.ts";

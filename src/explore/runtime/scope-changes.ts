@@ -6,7 +6,6 @@ import {
   isGlobalObject,
   isModule,
   type PrivateField,
-  packageOf,
   type Reachable,
   type Reference,
   type Snapshot,
@@ -14,6 +13,7 @@ import {
   variablesIn,
 } from "../../instrumentation/interception/index.ts";
 import { factsOf } from "../../instrumentation/javascript/index.ts";
+import { isUserFile } from "./errors/source-lines.ts";
 import { type AnyFunction, isHook } from "./globals/patches.ts";
 
 export interface Change {
@@ -167,7 +167,8 @@ export class ScopeChanges {
       const isOfUser = ({ holder, isTopLevel }: Reference) => {
         if (typeof holder !== "function") return true;
         const file = this.#inspector.fileOf(holder as AnyFunction) ?? "";
-        return !file.startsWith("node:") && (!isTopLevel || packageOf(file) === undefined);
+        // The closure of a package may hold the user's data, and a function without a file may be the user's.
+        return isTopLevel && file !== "" ? isUserFile(file) : !file.startsWith("node:");
       };
       // Finding the files of functions is slow, so the variables of Node and packages are left out only if there is too much.
       const all = this.#select(roots, () => true);

@@ -13,7 +13,7 @@ import {
   callerSite,
   hookOf,
   isCompiledImport,
-  isOwn,
+  isUserFile,
   type OuterScope,
   outsideActivity,
   type Runtime,
@@ -96,12 +96,11 @@ export async function preloadNativeImports(
 /** Restarts the search when a node first uses Node's `require` for a file of the user's, so that its state is watched. */
 export function hookRequire(patches: PropertyPatches, onImport: OnImport): void {
   const known = new Set<string>();
-  const isUsers = (file: string) => !isBuiltin(file) && packageOf(file) === undefined && !isOwn(file);
   const hook = hookOf(Module.prototype.require, ({ activity, self, original }, specifier: string) => {
     const { filename } = self as Module;
     if (!activity.node || !filename || isBuiltin(specifier)) return original();
     const file = outsideActivity(() => attempt(() => createRequire(filename).resolve(specifier)));
-    if (!file.ok || known.has(file.value) || !outsideActivity(() => isUsers(file.value))) return original();
+    if (!file.ok || known.has(file.value) || !outsideActivity(() => isUserFile(file.value))) return original();
     known.add(file.value);
     throw restart(() => {
       const loaded = attempt(original);

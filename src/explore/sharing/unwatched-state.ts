@@ -1,7 +1,7 @@
 /** Finds the shared state that the user's code names, but that the search has not compared, or only in part. */
-import { addedProcessKeys, isPlatformGlobal, packageOf } from "../../instrumentation/interception/index.ts";
+import { addedProcessKeys, isPlatformGlobal } from "../../instrumentation/interception/index.ts";
 import { sourceOf } from "../../instrumentation/javascript/index.ts";
-import { type AnyFunction, isOwn, type Runtime, userRealm } from "../runtime/index.ts";
+import { type AnyFunction, isUserFile, type Runtime, userRealm } from "../runtime/index.ts";
 
 /** The settings that Node keeps in built-in objects. */
 const platformSettings = ["stackTraceLimit", "poolSize"];
@@ -74,7 +74,6 @@ export class UnwatchedState {
   }
 
   #isUsers(fn: object): boolean {
-    const file = typeof fn === "function" && this.#runtime.inspector!.fileOf(fn as AnyFunction);
-    return Boolean(file && packageOf(file) === undefined && !isOwn(file));
+    return typeof fn === "function" && isUserFile(this.#runtime.inspector!.fileOf(fn as AnyFunction) ?? "");
   }
 }

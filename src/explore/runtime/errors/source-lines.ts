@@ -26,7 +26,10 @@ export function isOwn(file: string): boolean {
   return cached(ownFiles, file, () => path.resolve(shortPath(file)).startsWith(ownFolder!));
 }
 
-export const isUserFile = (file: string): boolean => !/^(?:node:|$)/.test(file) && !packageOf(file) && !isOwn(file);
+/** Whether a file is the user's or a package's, and not Node's or Lockstep's. Built-in functions have an empty file name. */
+export const isProgramFile = (file: string): boolean => !/^(?:node:|$)/.test(file) && !isOwn(file);
+
+export const isUserFile = (file: string): boolean => isProgramFile(file) && packageOf(file) === undefined;
 
 /** The stack of the caller. It is empty while another stack is being formatted. */
 export const currentFrames = (): readonly NodeJS.CallSite[] => framesAbove(currentFrames);
@@ -41,15 +44,14 @@ export function callerSite(frames = currentFrames()): CallSite {
 /** Like `callerSite`, with `isInPackage`. */
 export function timerSite(): CallSite {
   const frames = currentFrames();
-  const file = frames.map(fileOf).find((one) => !/^(?:node:|$)/.test(one) && !isOwn(one));
+  const file = frames.map(fileOf).find(isProgramFile);
   return { ...callerSite(frames), isInPackage: file === undefined || packageOf(file) !== undefined };
 }
 
 /** The packages on the stack above the innermost line of the user's own files, innermost first. */
 export function callingPackages(frames: readonly NodeJS.CallSite[]): readonly string[] {
   const names = new Set<string>();
-  for (const file of frames.map(fileOf)) {
-    if (/^(?:node:|$)/.test(file) || isOwn(file)) continue;
+  for (const file of frames.map(fileOf).filter(isProgramFile)) {
     const name = packageOf(file);
     if (name === undefined) break;
     names.add(name);
@@ -74,5 +76,5 @@ export function errorSite(error: unknown): CallSite {
     file: shortPath(file!),
     line: Number(line),
   })).filter(({ file }) => !isOwn(file));
-  return found.find(({ file }) => !/(?:^|[\\/])node_modules[\\/]/.test(file)) ?? found[0] ?? {};
+  return found.find(({ file }) => isUserFile(file)) ?? found[0] ?? {};
 }

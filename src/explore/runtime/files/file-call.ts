@@ -8,7 +8,7 @@ import path from "node:path";
 import { cached } from "../../../base/support/index.ts";
 import { fileOf, packageOf, shortPath, usesFiles } from "../../../instrumentation/interception/index.ts";
 import type { NodeError } from "../errors/node-error.ts";
-import { callerSite, callingPackages, currentFrames, isOwn } from "../errors/source-lines.ts";
+import { callerSite, callingPackages, currentFrames, isProgramFile } from "../errors/source-lines.ts";
 import { type Activity, currentActivity, outsideActivity } from "../step/activity.ts";
 import type { DiskSnapshot } from "../step/disk-snapshot.ts";
 import { NodeFiles, type OpenFile } from "../step/node-files.ts";
@@ -223,8 +223,7 @@ export class FileCall {
 
   /** The source text from the start of the calling line, enough for a few statements. Empty if it is unknown. */
   #callerSource(): string {
-    const isCaller = (file: string) =>
-      !/^(?:node:|$)/.test(file) && !isOwn(file) && !wrappers.test(packageOf(file) ?? "");
+    const isCaller = (file: string) => isProgramFile(file) && !wrappers.test(packageOf(file) ?? "");
     const { file, line } = callerSite(this.#frames.filter((frame) => isCaller(fileOf(frame))).slice(0, 1));
     if (!file || !line || !this.disk.statsOf(file)) return "";
     return this.disk.remember(`source ${line} ${file}`, () =>
