@@ -1,4 +1,5 @@
 /** Lists what an object holds, including what only the inspector can read: private fields and the variables of closures. */
+import { AsyncResource } from "node:async_hooks";
 import { types } from "node:util";
 import { type Inspector, variablesOf } from "../../instrumentation/interception/index.ts";
 import { factsOf, isNative, sourceOf } from "../../instrumentation/javascript/index.ts";
@@ -48,7 +49,10 @@ function contentsOf(
   if (held) return ["held", held()];
   if (isHook(object as AnyFunction)) return ["hook", []];
   if (object instanceof VirtualTimer)
-    return ["timer", [object.hasRef(), VirtualTimer.idOf(object), VirtualTimer.settingsOf(object)]];
+    return [
+      "timer",
+      [object.hasRef(), VirtualTimer.idOf(object), VirtualTimer.settingsOf(object), VirtualTimer.contextOf(object)],
+    ];
   if (types.isProxy(object)) return undefined;
   const internal = internalsOf(object, inspector, order);
   if (!internal || internal === suspended) return internal;
@@ -56,8 +60,9 @@ function contentsOf(
   const parts = [prototype, Object.isExtensible(object), ...internal[1]];
   if (ArrayBuffer.isView(object)) return [internal[0], parts];
   for (const key of Reflect.ownKeys(object)) {
-    // Async hooks number each promise, and an error's stack depends on how the search got there.
+    // Async hooks number each promise and resource, and an error's stack depends on how the search got there.
     if (types.isPromise(object) ? typeof key === "symbol" : key === "stack" && types.isNativeError(object)) continue;
+    if (object instanceof AsyncResource && String(key).endsWith("async_id_symbol)")) continue;
     const { value, get, set } = Reflect.getOwnPropertyDescriptor(object, key)!;
     parts.push(key, ...(get || set ? [get, set] : [value]));
   }

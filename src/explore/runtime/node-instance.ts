@@ -149,7 +149,8 @@ export class NodeInstance {
 
   /** The data that every request of the node can reach. */
   get roots(): readonly unknown[] {
-    return [this.#result, this.#code.show, ...this.process.roots(), ...this.#services.network.roots];
+    const sockets = this.#connections?.handles ?? [];
+    return [this.#result, this.#code.show, ...this.process.roots(), ...this.#services.network.roots, ...sockets];
   }
 
   get runningTimers(): readonly object[] {

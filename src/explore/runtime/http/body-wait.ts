@@ -1,6 +1,8 @@
 /** Makes the first read of an HTTP message's body a short wait, since a body can arrive later than its headers. */
 import type { IncomingMessage } from "node:http";
 import { waitIfSlow } from "../globals/short-wait.ts";
+import { currentActivity } from "../step/activity.ts";
+import { HandleContext } from "../step/handle-context.ts";
 
 interface Parser {
   onIncoming(message: IncomingMessage, ...rest: unknown[]): unknown;
@@ -21,6 +23,9 @@ export function waitForBody(socket: object, onSlow?: (isWaiting: boolean) => voi
 
 /** The parser cannot be kept between steps (see `parsers.ts`), so the body is in the message's buffer during the wait. */
 function holdFirstRead(message: IncomingMessage, onSlow: ((isWaiting: boolean) => void) | undefined): void {
+  const context = new HandleContext();
+  let isArriving = true;
+  currentActivity()?.deferred.push(() => (isArriving = false));
   let isSlow = false;
   const release = () => {
     Reflect.deleteProperty(message, "read");
@@ -31,9 +36,11 @@ function holdFirstRead(message: IncomingMessage, onSlow: ((isWaiting: boolean) =
   };
   const read = (size?: number): unknown => {
     if (isSlow) return null;
+    // A server runs the ticks of its handler before it parses the end of the body.
+    if (isArriving && message.method) context.adopt(message, "end");
     // Node discards a body that the code has not read.
     if (Reflect.get(message, "_dumped")) release();
-    else isSlow = isBodySlow(release);
+    else isSlow = context.runInAsyncScope(isBodySlow, undefined, release);
     if (!isSlow) return message.read(size);
     onSlow?.(true);
     return null;

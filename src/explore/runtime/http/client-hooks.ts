@@ -72,7 +72,7 @@ function responseListener(request: ClientRequest, socket: MemorySocket, resumePa
       const message = response();
       if (!message || message.complete) return;
       if (isLast) socket.endTimeouts();
-      else socket.setTimeout(socket.timeout);
+      else socket.restartTimeout();
       for (const chunk of chunksOf(bytes)) if (!message._dumped) message.push(chunk);
       message.complete = isLast;
       if (isLast) message.push(null);
@@ -106,14 +106,8 @@ const addRequest: Substitute = ({ activity, self }, request: ClientRequest, opti
     if (!head || !body?.isComplete) return false;
     const headers = withoutHeaders(head.headers, connectionHeaders);
     const outgoing = { target, url, request: { method, headers, ...bodyField(body.bytes) }, site };
-    socket.once(
-      "close",
-      startExchange(
-        node,
-        outgoing,
-        responseListener(request, socket, () => resumeParser()),
-      ),
-    );
+    const listener = responseListener(request, socket, () => resumeParser());
+    socket.once("close", socket.asyncContext.runInAsyncScope(startExchange, undefined, node, outgoing, listener));
     return true;
   }
 

@@ -2,7 +2,8 @@
 import type { AddressInfo } from "node:net";
 import { Duplex } from "node:stream";
 import { currentActivity } from "../step/activity.ts";
-import type { VirtualTimer } from "../step/virtual-timers.ts";
+import { HandleContext } from "../step/handle-context.ts";
+import { VirtualTimer } from "../step/virtual-timers.ts";
 
 export const loopback = "127.0.0.1";
 export const firstDynamicPort = 49152;
@@ -14,6 +15,7 @@ interface Endpoints {
 }
 
 export class MemorySocket extends Duplex {
+  readonly asyncContext = new HandleContext();
   readonly connecting = false;
   readonly localAddress = loopback;
   readonly remoteAddress = loopback;
@@ -33,6 +35,7 @@ export class MemorySocket extends Duplex {
     super();
     Object.assign(this, endpoints);
     this.#read = read;
+    this.asyncContext.adopt(this, "close");
   }
 
   override _read(): void {}
@@ -40,7 +43,7 @@ export class MemorySocket extends Duplex {
   override _writev(chunks: { chunk: Buffer }[], done: () => void): void {
     this.#written = Buffer.concat([this.#written, ...chunks.map(({ chunk }) => chunk)]);
     if (this.#read?.(this.#written, false)) this.#read = undefined;
-    if (this.#timer && !this.#isTimerNew) this.setTimeout(this.timeout);
+    if (!this.#isTimerNew) this.restartTimeout();
     done();
   }
 
@@ -59,6 +62,10 @@ export class MemorySocket extends Duplex {
   endTimeouts(): void {
     this.setTimeout(0);
     this.#hasTimeouts = false;
+  }
+
+  restartTimeout(): void {
+    if (this.#timer) VirtualTimer.contextOf(this.#timer).runInAsyncScope(() => this.setTimeout(this.timeout));
   }
 
   setTimeout(delay: number, listener?: () => void): this {

@@ -2,6 +2,7 @@
 import type { ServerResponse } from "node:http";
 import type { Server } from "node:net";
 import { realNextTick } from "../globals/real-functions.ts";
+import type { HandleContext } from "../step/handle-context.ts";
 import { waitForBody } from "./body-wait.ts";
 import { connectionClosed, connectionReset } from "./connection-errors.ts";
 import { firstDynamicPort, MemorySocket } from "./memory-socket.ts";
@@ -26,8 +27,12 @@ interface Listener {
   readonly connections: Map<MemorySocket, Server>;
 }
 
-/** `close` waits until the count is 0. */
-type CountingServer = Server & { _connections: number; _emitCloseIfDrained(): void };
+/** `close` waits until the count is 0. The handle is that of `server-hooks.ts`. */
+type ListeningServer = Server & {
+  _handle: { context: HandleContext };
+  _connections: number;
+  _emitCloseIfDrained(): void;
+};
 
 /** A response, or a part of one. Only the first part has the status and the headers. */
 export type ReplyPart = Partial<HttpReply>;
@@ -54,7 +59,7 @@ export class ServedRequest {
     sendPart: ((part: ReplyPart) => void) | undefined,
   ) {
     const { method, headers, body } = request;
-    const server = listener.server as CountingServer;
+    const server = listener.server as ListeningServer;
     const encrypted = server instanceof process.getBuiltinModule("node:https").Server;
     const endpoints = { localPort: listener.port, remotePort: firstDynamicPort, encrypted };
     this.#method = method;
@@ -88,7 +93,7 @@ export class ServedRequest {
     const content = body !== undefined || /^(?:POST|PUT|PATCH)$/.test(method) ? bytesOf(body) : undefined;
     const framed = content ? headers : withoutHeaders(headers, /^content-length$/);
     // In a tick, what a handler throws is an uncaught exception of the node, and not the caller's error.
-    realNextTick(() => {
+    server._handle.context.runInAsyncScope(realNextTick, undefined, () => {
       const socket = this.#socket;
       try {
         server.emit(encrypted ? "secureConnection" : "connection", socket);

@@ -5,6 +5,7 @@ import type { Patches, Substitute } from "../globals/patches.ts";
 import { realNextTick } from "../globals/real-functions.ts";
 import { refuseIo } from "../globals/real-io.ts";
 import { waitIfSlow } from "../globals/short-wait.ts";
+import { HandleContext } from "../step/handle-context.ts";
 import type { Network } from "../step/network.ts";
 import { heldValues } from "../values/held-values.ts";
 import { firstDynamicPort, loopback } from "./memory-socket.ts";
@@ -69,10 +70,11 @@ function bind(server: Server, network: Network, address: string, wanted: number,
     getsockname: (out: object) =>
       void Object.assign(out, { address, family: address.includes(":") ? "IPv6" : "IPv4", port }),
     close: () => network.servers.delete(port),
+    context: new HandleContext(),
     ref() {},
     unref() {},
   };
-  heldValues.set(handle, () => [address, port]);
+  heldValues.set(handle, () => [address, port, handle.context]);
   Object.assign(server, { _handle: handle });
   // This listener starts an interval that looks for incomplete requests, and there are none.
   const tracking = server.listeners("listening").find(({ name }) => name === "setupConnectionsTracking");

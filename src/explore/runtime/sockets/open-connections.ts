@@ -1,5 +1,4 @@
 /** The connections of one instance of a node, and their calls. */
-import { AsyncResource } from "node:async_hooks";
 import type { CallSite } from "../../../instrumentation/interception/index.ts";
 import { callerSite } from "../errors/source-lines.ts";
 import { currentActivity, outsideActivity } from "../step/activity.ts";
@@ -9,6 +8,7 @@ import type {
   NodeConnection,
   NodeConnections,
   Route,
+  SocketHandle,
 } from "../step/connections.ts";
 import { abandoned, type PendingCall } from "../step/steps.ts";
 import { encode } from "../values/encode.ts";
@@ -29,6 +29,7 @@ export class OpenConnections implements NodeConnections {
   readonly routes: ReadonlyMap<number, Route>;
   /** For each connection that a server knows, the call with which a crash would end it. */
   resets: readonly PendingCall[] = [];
+  readonly handles = new Set<SocketHandle>();
   readonly #owner: ConnectionOwner;
   readonly #counts = new Map<string, number>();
   readonly #endListeners = new Map<string, (isAbrupt: boolean) => void>();
@@ -38,7 +39,8 @@ export class OpenConnections implements NodeConnections {
     this.#owner = owner;
   }
 
-  open(target: string): NodeConnection {
+  open(target: string, handle: SocketHandle): NodeConnection {
+    this.handles.add(handle);
     const count = (this.#counts.get(target) ?? 0) + 1;
     this.#counts.set(target, count);
     const connection = `${target} ${this.#owner.id}/${count}`;
@@ -61,7 +63,7 @@ export class OpenConnections implements NodeConnections {
       const failure = typeof answer === "string" ? (answer as HandshakeFailure) : undefined;
       if (this.#owner.hasOutages || failure) {
         this.resets = [...this.resets, reset];
-        this.#endListeners.set(connection, AsyncResource.bind(onEnd));
+        this.#endListeners.set(connection, (isAbrupt) => handle.context.runInAsyncScope(onEnd, undefined, isAbrupt));
       }
       return failure;
     };
@@ -76,6 +78,7 @@ export class OpenConnections implements NodeConnections {
       end: (method) => {
         if (isConnecting || this.resets.includes(reset)) this.#owner.hangUp({ ...reset, method });
         isConnecting = false;
+        this.handles.delete(handle);
         this.#endListeners.delete(connection);
         this.resets = this.resets.filter((other) => other !== reset);
       },

@@ -9,6 +9,7 @@ import v8 from "node:v8";
 import { type CallSite, fileOf } from "../../../instrumentation/interception/index.ts";
 import { callerSite, currentFrames, isOwn } from "../errors/source-lines.ts";
 import { currentActivity, type NodeServices, outsideActivity } from "../step/activity.ts";
+import { HandleContext } from "../step/handle-context.ts";
 import { runningLines, type StackLine, withCallers } from "./stack-lines.ts";
 
 export interface StatementSite extends CallSite {
@@ -109,10 +110,10 @@ export class StatementLines {
 
   #noteCreation(resource: object, isPromise: boolean): void {
     const activity = currentActivity();
-    if (!activity) return;
+    // Requests share a socket or a server, so its context and its promises belong to none of them.
+    if (!activity || resource instanceof HandleContext) return;
     outsideActivity(() => {
       const frames = currentFrames();
-      // The promises of a socket belong to no request, since requests share the socket.
       if (isPromise && isOwnWork(frames)) return;
       const origin = this.#originOf(frames, activity.node);
       this.#origins.set(resource, origin);

@@ -15,8 +15,10 @@ import type {
   NodeConnection,
   NodeConnections,
   Route,
+  SocketHandle,
 } from "../step/connections.ts";
-import type { VirtualTimer } from "../step/virtual-timers.ts";
+import { HandleContext } from "../step/handle-context.ts";
+import { VirtualTimer } from "../step/virtual-timers.ts";
 
 type Done = (error?: Error | null) => void;
 
@@ -46,12 +48,18 @@ function explainIfUnhandled(socket: Socket, error?: Error): void {
   };
 }
 
-const virtualSockets = new WeakSet<Socket>();
+/** The handle of each virtual socket. */
+export const socketHandles = new WeakMap<Socket, SocketHandle>();
 
-export const isVirtual = (socket: Socket): boolean => virtualSockets.has(socket);
+/** Without a handle, Node's `ref` and `unref` add themselves as listeners for `connect`. */
+function startsWithRef(socket: Socket): boolean {
+  const { ref, unref } = Socket.prototype;
+  return socket.listeners("connect").findLast((one) => one === ref || one === unref) !== unref;
+}
 
 class VirtualSocket {
   readonly #socket: Socket;
+  readonly #handle: SocketHandle;
   readonly #node: NodeServices;
   readonly #framer: Framer;
   readonly #connection: NodeConnection;
@@ -68,11 +76,12 @@ class VirtualSocket {
   #idleTimer: VirtualTimer | undefined;
 
   constructor(socket: Socket, node: NodeServices, route: Route) {
-    virtualSockets.add(socket);
+    this.#handle = { context: new HandleContext(), hasRef: startsWithRef(socket) };
+    socketHandles.set(socket, this.#handle);
     this.#socket = socket;
     this.#node = node;
     this.#framer = route.createFramer();
-    this.#connection = node.connections!.open(route.target);
+    this.#connection = node.connections!.open(route.target, this.#handle);
   }
 
   connect(port: number): void {
@@ -80,18 +89,26 @@ class VirtualSocket {
     if (socket.destroyed) (socket as Socket & { _undestroy(): void })._undestroy();
     const { timeout } = socket;
     socket.setTimeout(0);
-    const ignore = () => socket;
+    const { context } = this.#handle;
+    const setRef = (hasRef: boolean) => {
+      this.#handle.hasRef = hasRef;
+      return socket;
+    };
     Object.assign(socket, {
       connecting: true,
       read: Duplex.prototype.read,
-      _read: ignore,
+      _read: () => {},
       _writev: null,
-      _write: (chunk: string, encoding: BufferEncoding, done: Done) => done(this.#write(Buffer.from(chunk, encoding))),
+      _write: (chunk: string, encoding: BufferEncoding, done: Done) => {
+        this.#write(Buffer.from(chunk, encoding));
+        if (socket.connecting) context.runInAsyncScope(done);
+        else done();
+      },
       _final: (done: Done) =>
         this.#state === "connecting" ? socket.once("connect", () => done(this.#end())) : done(this.#end()),
       _destroy: (error: Error | null, done: Done) => {
         const hasWaited = this.#state === "closed";
-        const emitClose = () => socket.emit("close", Boolean(error));
+        const emitClose = () => context.runInAsyncScope(() => socket.emit("close", Boolean(error)));
         this.#close("close");
         done(error);
         if (hasWaited) soon(emitClose);
@@ -99,8 +116,8 @@ class VirtualSocket {
       },
       setTimeout: (ms: number, listener?: () => void) => this.#setTimeout(ms, listener),
       resetAndDestroy: () => socket.destroy(),
-      ref: ignore,
-      unref: ignore,
+      ref: () => setRef(true),
+      unref: () => setRef(false),
     });
     if (timeout) this.#setTimeout(timeout);
     const attempt = this.#connection.connect((isAbrupt) => this.#onShutdown(isAbrupt));
@@ -124,7 +141,8 @@ class VirtualSocket {
     }
     Object.assign(this.#socket, { connecting: false });
     // Node restarts the idle timer here. Replacing it shows a short wait that it was the timeout for connecting.
-    if (this.#socket.timeout) this.#setTimeout(this.#socket.timeout);
+    const timerContext = this.#idleTimer && VirtualTimer.contextOf(this.#idleTimer);
+    timerContext?.runInAsyncScope(() => this.#setTimeout(this.#socket.timeout!));
     for (const event of ["connect", "ready"]) if (this.#state !== "closed") this.#socket.emit(event);
   }
 
@@ -183,7 +201,7 @@ class VirtualSocket {
     return Object.assign(this.#socket, { timeout: delay });
   }
 
-  #write(chunk: Buffer): undefined {
+  #write(chunk: Buffer): void {
     if (this.#written === "") this.#site = this.#node.connections!.site();
     this.#written += chunk.toString("latin1");
     this.#idleTimer?.refresh();
@@ -221,7 +239,9 @@ class VirtualSocket {
         realNextTick(() => this.#deliver());
       },
       (error: Error) =>
-        isConnectionClosed(error) ? realNextTick(() => this.#onEnd(Object(error).received)) : this.#onReset(error),
+        this.#handle.context.runInAsyncScope(() =>
+          isConnectionClosed(error) ? realNextTick(() => this.#onEnd(Object(error).received)) : this.#onReset(error),
+        ),
     );
   }
 
@@ -248,7 +268,8 @@ class VirtualSocket {
       const { bytes } = this.#slots.shift()!;
       this.#idleTimer?.refresh();
       if (bytes === null) this.#close("close");
-      if (bytes !== "") this.#socket.push(bytes && Buffer.from(bytes, "latin1"));
+      if (bytes !== "")
+        this.#handle.context.runInAsyncScope(() => this.#socket.push(bytes && Buffer.from(bytes, "latin1")));
     }
   }
 

@@ -10,6 +10,7 @@
 
 import type { CallSite } from "../../../instrumentation/interception/index.ts";
 import type { Framer } from "../../databases/index.ts";
+import type { HandleContext } from "./handle-context.ts";
 
 type ConnectionMethod = "send" | "receive" | "close" | "reset";
 
@@ -32,6 +33,13 @@ export interface Route {
   createFramer(): Framer;
 }
 
+/** The state of a socket that Node would keep in its native handle. */
+export interface SocketHandle {
+  /** Where data and the end of the stream arrive. */
+  context: HandleContext;
+  hasRef: boolean;
+}
+
 export interface NodeConnection {
   /** Whether other inputs can overtake the call of `connect`. Otherwise connecting is a short wait. */
   readonly isConnectingSlow: boolean;
@@ -50,7 +58,7 @@ export interface NodeConnections {
   readonly usedStores: readonly string[];
   /** By port. */
   readonly routes: ReadonlyMap<number, Route>;
-  open(target: string): NodeConnection;
+  open(target: string, handle: SocketHandle): NodeConnection;
   /** The user's line for a request that is being written. */
   site(): CallSite;
 }

@@ -49,8 +49,8 @@ export class VirtualTimer {
     return timer.#timers.idOf(timer);
   }
 
-  static run(timer: VirtualTimer): void {
-    timer.#context.runInAsyncScope(timer.#settings.callback, timer);
+  static contextOf(timer: VirtualTimer): AsyncResource {
+    return timer.#context;
   }
 
   ref(): this {
@@ -168,11 +168,11 @@ export class VirtualTimers {
 
   fire(id: number): void {
     const { timer, site } = this.#running.get(id)!;
-    const { delay, repeats } = VirtualTimer.settingsOf(timer)!;
+    const { callback, delay, repeats } = VirtualTimer.settingsOf(timer)!;
     this.#ids.delete(timer);
     this.#running.delete(id);
     try {
-      VirtualTimer.run(timer);
+      VirtualTimer.contextOf(timer).runInAsyncScope(callback, timer);
     } finally {
       if (repeats && VirtualTimer.settingsOf(timer) && !this.#ids.has(timer)) this.start(timer, delay, site);
     }
