@@ -179,6 +179,7 @@ export class NodeInstance {
       takesHttp,
       hasListened,
       isAlive,
+      keepsTimers: timers.length > 0 && this.#hasOpenHandle(),
       calls,
       resets: this.#connections?.resets ?? [],
       timers,
@@ -187,6 +188,14 @@ export class NodeInstance {
       isIdle,
       shown: this.#shown,
     };
+  }
+
+  /** The methods of a node that never listens stand for a server. */
+  #hasOpenHandle(): boolean {
+    const { hasListened, servers, connections } = this.#services.network;
+    if ([...(this.#connections?.handles ?? [])].some(({ hasRef }) => hasRef)) return true;
+    if (!hasListened) return this.#hasServed || hasNestedMethods(this.#result);
+    return connections.size > 0 || [...servers.values()].some((server) => !Reflect.get(server, "_unref"));
   }
 
   #openings(): Openings {

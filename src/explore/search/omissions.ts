@@ -21,7 +21,6 @@ type UncomparedEffect =
   | "requestOrder"
   | "timeInKey"
   | "endlessTimer"
-  | "unrefTimer"
   | "refusedTimer"
   | "timerData";
 
@@ -32,6 +31,7 @@ export interface OmissionSite {
     | Doubt
     | "caughtAssertion"
     | UncomparedEffect
+    | "unrefTimer"
     | "signal"
     | "addon"
     | "clockInStep"
@@ -49,7 +49,7 @@ export interface OmissionSite {
 }
 
 /** Returns the line of the verdict, or undefined if the settings cover that kind. `subject` is quoted and shortened. */
-type Wording = (owner: string, subject: string, settings: Settings) => string | undefined;
+type Wording = (owner: string, subject: string, settings: Settings, sites: OmissionSite[]) => string | undefined;
 
 const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
   fileWrite: (owner, subject) =>
@@ -68,8 +68,12 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
     `a repeated ${subject} counts once, but its idempotency key contains the current time, and may differ in production; build the key only from stored data`,
   endlessTimer: (owner, subject) =>
     `runs end once the ${subject} in ${owner} only repeats itself; its later rounds are only sampled, which can miss its work, and it may have cleaned up a race; set \`until\` to fire all rounds up to a fixed time`,
-  unrefTimer: (owner, subject) =>
-    `runs end without waiting for the unref'ed ${subject} in ${owner}; to compare its work, let \`finalRead\` wait for it`,
+  unrefTimer: (_owner, _subject, { staging }, sites) => {
+    const byLine = new Map(sites.toReversed().map((site) => [JSON.stringify(site.source), site]));
+    const timers = Array.from(byLine.values(), (site) => `${subjectText(site)} in ${site.owner}`).sort();
+    const advice = staging?.last ? "let `finalRead` wait for it" : "set `until` beyond it";
+    return `runs end without waiting for the unref'ed ${timers.join(", ")}; to test a timer's work, ${advice}`;
+  },
   refusedTimer: (owner, subject) =>
     `runs end before the ${subject} in ${owner} does something that the search refuses, such as real I/O; to see what, set \`until\` beyond that round`,
   timerData: (owner, subject) =>
@@ -157,7 +161,7 @@ export function omissionsOf(sites: readonly OmissionSite[], settings: Settings):
   return Object.entries(wordings).flatMap(([kind, wording]) => {
     const all = sites.filter((site) => site.kind === kind);
     const site = all.find(({ source }) => !source?.file.includes("node_modules")) ?? all[0];
-    const message = site && wording(site.owner, subjectText(site), settings);
+    const message = site && wording(site.owner, subjectText(site), settings, all);
     return message ? { kind, subject: site.subject, ...(site.source && { source: site.source }), message } : [];
   });
 }

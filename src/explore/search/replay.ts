@@ -22,7 +22,8 @@ export class Replay implements Search {
   *run(): Pausable<Finding | undefined> {
     const { counts } = this;
     const run = this.#run;
-    for (let at = 0; ; at++) {
+    const { enabled, clock } = run.checked.system;
+    for (let [at, further] = [0, 0]; ; at++) {
       Object.assign(counts, { states: at + 1, transitions: at, depth: at });
       const failure = run.examine();
       if (failure) return { failure, run };
@@ -31,9 +32,18 @@ export class Replay implements Search {
       if (label !== undefined) {
         if (label.startsWith("disconnect ") && !run.moves.some((move) => run.labelOf(move) === label))
           run.addDisconnects();
-        if (!run.takeLabelled(this.#isFirstFormat ? run.upgradeLabel(label) : label)) return this.#stale(at, label);
-      } else if (run.regularCount > 0 && at < this.#labels.length + maxFurtherSteps) run.take(run.moves[0]!);
-      else return undefined;
+        if (!run.takeLabelled(this.#isFirstFormat ? run.upgradeLabel(label) : label)) {
+          // Older saved failures lack the timers that only a connection keeps firing, and the advances to them.
+          const timer = run.moves.find(({ kind, owner }) => kind === "timer" && !owner!.valueIn(run.row).state.isAlive);
+          if (!timer || further++ >= maxFurtherSteps) return this.#stale(at, label);
+          at -= run.steps.at(-1)!.move.kind === "advance" ? 2 : 1;
+          run.take(timer);
+        }
+      } else if (run.regularCount > 0 && further++ < maxFurtherSteps) {
+        // A run waits for `unref`ed timers only for a limited time.
+        if (run.moves[0] === clock.advance && !enabled.hasWorkLeft(run.row)) further = 0;
+        run.take(run.moves[0]!);
+      } else return undefined;
       yield;
     }
   }

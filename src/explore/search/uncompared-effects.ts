@@ -38,10 +38,15 @@ export function uncomparedEffects(
 const siteOfTimer = ({ delay, site }: NodeTimer) => ({ subject: `${formatCount(delay)} ms timer`, ...sourceOf(site) });
 
 /** The timers that were running when a run was ended, and the data that they keep changing. */
-export function timerOmissions({ stages }: System): OmissionSite[] {
-  if (!stages) return [];
+export function timerOmissions({ stages, enabled }: System): OmissionSite[] {
+  const unfired = Array.from(
+    enabled.unfiredTimers.values(),
+    (timer): OmissionSite => ({ kind: "unrefTimer", owner: timer.node.name, ...siteOfTimer(timer) }),
+  );
+  if (!stages) return unfired;
   const { leftTimers, timerPaths } = stages.housekeeping;
   return [
+    ...unfired,
     ...Array.from(leftTimers.values(), ({ kind, timer }) => ({ kind, owner: timer.node.name, ...siteOfTimer(timer) })),
     ...Array.from(timerPaths, ([owner, timer]): OmissionSite => ({ kind: "timerData", owner, ...siteOfTimer(timer) })),
   ];

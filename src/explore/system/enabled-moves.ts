@@ -13,6 +13,7 @@ import type { Pauses } from "./pauses.ts";
 import { columns, type Row } from "./rows.ts";
 import type { ServerScheduling } from "./server-scheduling.ts";
 import { endsWaitEarly } from "./slow-waits.ts";
+import { type NodeTimer, runningTimers } from "./timer-keys.ts";
 
 /** `end`: nothing is left to do. `cut`: nothing is, except for timers after `until`. Faults may happen in either. */
 export type Progress = "running" | "end" | "cut";
@@ -39,6 +40,8 @@ export class EnabledMoves {
   regularCount = 0;
   /** Set when `list` leaves out a move because of `omitsAdded`. */
   hasOmitted = false;
+  /** The `unref`ed timers that Node would fire after the end of some run, by their keys. */
+  readonly unfiredTimers = new Map<string, NodeTimer>();
   readonly #system: SystemParts;
   readonly #settings: Settings;
   readonly #stalls: readonly NodeMove[];
@@ -86,7 +89,7 @@ export class EnabledMoves {
     const isBusy = this.moveCount > 0;
     const hasWork = this.moveCount > promptCount;
     const mayAdvance = due > now && due < Number.POSITIVE_INFINITY && due <= promptDue && due <= this.#settings.until;
-    const progress = isBusy || hasPause || holdsStarts || goesOn ? "running" : this.#wait(row, due);
+    const progress = isBusy || hasPause || holdsStarts || goesOn ? "running" : this.#wait(row, nodes, due);
     const { advance, defer } = this.#system.clock;
     if (progress === "running" && mayAdvance && !hasWork && (!holdsStarts || pauses.mayHoldStarts(row)))
       this.moves[this.moveCount++] = holdsStarts ? defer : advance;
@@ -178,14 +181,28 @@ export class EnabledMoves {
   }
 
   /** With nothing else to do, time moves to the next timer. */
-  #wait(row: Row, due: number): Progress {
+  #wait(row: Row, nodes: readonly NodeColumn[], due: number): Progress {
     if (due === Number.POSITIVE_INFINITY) return "end";
-    if (
-      !Number.isFinite(this.#serverDue(row)) &&
-      (!this.#isKeptAlive(row) || this.#system.scheduling?.hasOnlyIdleTimers(row))
-    )
-      return "end";
-    return due > this.#settings.until ? "cut" : "running";
+    const progress = due > this.#settings.until ? "cut" : "running";
+    if (Number.isFinite(this.#serverDue(row))) return progress;
+    if (!this.hasWorkLeft(row)) {
+      const timers = runningTimers(nodes, row).filter(({ node }) => node.valueIn(row).state.keepsTimers);
+      if (!this.#waitsForUnrefed(timers, nodes)) {
+        for (const timer of timers) if (progress !== "cut" || !timer.hasFired) this.unfiredTimers.set(timer.key, timer);
+        return "end";
+      }
+    }
+    return this.#system.scheduling?.hasOnlyIdleTimers(row) ? "end" : progress;
+  }
+
+  /** Whether a run without other work goes on for these `unref`ed timers (decision 0116). */
+  #waitsForUnrefed(timers: readonly NodeTimer[], started: readonly NodeColumn[]): boolean {
+    const { until, atEnd, staging } = this.#settings;
+    if (staging?.last && !started.some(({ name }) => name === staging.last)) return false;
+    if (Number.isFinite(until)) return timers.some(({ due }) => due <= until);
+    if (atEnd || staging) return false;
+    const nextRound = Math.min(...timers.filter(({ repeats, hasFired }) => repeats || hasFired).map(({ due }) => due));
+    return timers.some(({ due, site }) => due < nextRound && !site.isInPackage);
   }
 
   #enableLateness(row: Row, mayAdvance: boolean, mayExpire: boolean, mayOutlast: () => boolean): void {
@@ -224,11 +241,11 @@ export class EnabledMoves {
     return isReady && loop.checking === 0 && (!loop.isPolling || call!.isPolled);
   }
 
-  /** The `unref`ed timers of a service fire only while some node has work left. */
-  #isKeptAlive(row: Row): boolean {
+  /** Whether some node awaits a call or a timer with `ref`, or may need an `unref`ed one to return. */
+  hasWorkLeft(row: Row): boolean {
     return this.#system.nodes.some((node) => {
-      const { calls, timers } = this.#system.valueOf(row, node).state;
-      return calls.length > 0 || timers.some(({ hasRef }) => hasRef);
+      const { status, keepsTimers, calls, timers } = this.#system.valueOf(row, node).state;
+      return calls.length > 0 || timers.some(({ hasRef }) => hasRef) || (keepsTimers && status === "running");
     });
   }
 }

@@ -54,7 +54,7 @@ interface Forecast {
 }
 
 interface LeftTimer {
-  readonly kind: "endlessTimer" | "unrefTimer" | "refusedTimer";
+  readonly kind: "endlessTimer" | "refusedTimer";
   readonly timer: NodeTimer;
 }
 
@@ -140,12 +140,6 @@ export class Housekeeping {
       runningTimers(nodes, row).some((one) => isNewTimeout(one, startup, row));
     if (!this.#plans.has(key) && !goesOn()) this.#plan(row.slice(), nodes, startup);
     return cached(this.#plans, key, () => this.#system.clock.advance);
-  }
-
-  /** Call it for a row in which a run ends by itself. */
-  noteEnd(row: Row, nodes: readonly NodeColumn[]): void {
-    for (const timer of runningTimers(nodes, row))
-      if (!timer.hasRef && !timer.site.isInPackage) this.leftTimers.set(timer.key, { kind: "unrefTimer", timer });
   }
 
   /** Whether the user's code has timers, and all of them were already running before the first operation. */

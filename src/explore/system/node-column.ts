@@ -314,7 +314,7 @@ export class NodeColumn {
     const setting = this.#setting;
     const { effects, openings } = transition;
     setting.traffic.add(this.name, value.state, move, effects, this.table.state(transition.state));
-    const { isAlive, takesHttp, calls: awaited, resets } = this.table.state(transition.state);
+    const { isAlive, keepsTimers, takesHttp, calls: awaited, resets } = this.table.state(transition.state);
     const phase = phases[move.kind] ?? "poll";
     const fired = move.call || move.kind === "start" || move.kind === "disconnect" ? undefined : move.argument;
     const loop = loopAfter(value.loop, {
@@ -323,7 +323,7 @@ export class NodeColumn {
       effects,
       now,
       minDelay: setting.minDelay,
-      isAlive,
+      isAlive: isAlive || keepsTimers,
       hasCalls: awaited.length > 0,
       isWaitOvertaken: openings.some((one) => one?.overtakes),
     });

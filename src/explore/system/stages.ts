@@ -169,7 +169,6 @@ export class Stages extends EnabledMoves {
     const staged = this.#stages.flat().filter((node) => node !== this.#last || started.includes(node));
     if (row[columns.paused] !== 0 || regular.some((move) => move !== advance)) return progress;
     if (!staged.every((node) => this.#hasReturned(row, node))) return progress;
-    if (progress === "end") this.housekeeping.noteEnd(row, started);
     if (regular.length === 0 || this.#hasUntil || this.#staging.ending === "never") return progress;
     const plan = this.housekeeping.planFor(row, started);
     this.#replace(plan === "end" ? [] : [plan], this.moves.slice(this.regularCount, this.moveCount));

@@ -1,19 +1,15 @@
 /** Tells which of a node's running timers belong together across rounds. */
-import { abandoned, type CallSite, type NodeEffect } from "../runtime/index.ts";
+import { abandoned, type NodeEffect, type NodeState } from "../runtime/index.ts";
 import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
 import type { Row } from "./rows.ts";
 
-export interface NodeTimer {
+export type NodeTimer = NodeState["timers"][number] & {
   readonly node: NodeColumn;
-  readonly timer: number;
   /** See `timerKey`. */
   readonly key: string;
   readonly delay: number;
   readonly due: number;
-  readonly hasRef: boolean;
-  readonly repeats: boolean;
-  readonly site: CallSite;
-}
+};
 
 /** Only a search with servers finds out whose a timer is. In any other, all timers count as the user's. */
 export const isPackageTimer = ({ state }: ColumnValue, timer: number): boolean =>

@@ -129,8 +129,10 @@ export interface NodeState {
   /** Whether an HTTP request can arrive: the node has listened, or has finished starting without doing so. */
   readonly takesHttp: boolean;
   readonly hasListened: boolean;
-  /** Whether a real process would go on: it serves calls, awaits one, or has a timer that was not `unref`ed. */
+  /** Whether the node has work: it serves calls, awaits one, or has a timer that was not `unref`ed. */
   readonly isAlive: boolean;
+  /** Whether it has timers, and a server or a connection that keeps the `unref`ed ones firing. */
+  readonly keepsTimers: boolean;
   /** The calls that have no answer yet. */
   readonly calls: readonly PendingCall[];
   /** The calls with which a crash would end its connections. */
@@ -140,6 +142,8 @@ export interface NodeState {
     readonly timer: number;
     readonly hasRef: boolean;
     readonly repeats: boolean;
+    /** Whether an `unref`ed timer from the same line has fired. */
+    readonly hasFired: boolean;
     readonly site: CallSite;
   }[];
   /** The requests that have no reply yet. */

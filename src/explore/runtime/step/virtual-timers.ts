@@ -104,6 +104,7 @@ export class VirtualTimers {
   readonly #owner: TimerOwner;
   readonly #running = new Numbered<{ readonly timer: VirtualTimer; readonly site: CallSite }>();
   readonly #ids = new Map<VirtualTimer, number>();
+  readonly #firedSites: CallSite[] = [];
   /** The timers that the code has converted to numbers. */
   readonly #numbered: VirtualTimer[] = [];
 
@@ -116,8 +117,13 @@ export class VirtualTimers {
       timer: id,
       hasRef: timer.hasRef(),
       repeats: VirtualTimer.settingsOf(timer)?.repeats === true,
+      hasFired: this.#hasFired(site),
       site,
     }));
+  }
+
+  #hasFired({ file, line }: CallSite): boolean {
+    return this.#firedSites.some((one) => one.line === line && one.file === file);
   }
 
   /** The running timers, by ascending number. */
@@ -171,6 +177,7 @@ export class VirtualTimers {
     const { callback, delay, repeats } = VirtualTimer.settingsOf(timer)!;
     this.#ids.delete(timer);
     this.#running.delete(id);
+    if (!timer.hasRef() && !this.#hasFired(site)) this.#firedSites.push(site);
     try {
       VirtualTimer.contextOf(timer).runInAsyncScope(callback, timer);
     } finally {
