@@ -1,4 +1,4 @@
-/** Assertions, memoization, tests of unknown values and the supervisor. Any other module may import this one. */
+/** Assertions, memoization, lists, tests of unknown values and the supervisor. Any other module may import this one. */
 
 export { assert, InternalError, isOutOfMemoryError, unreachable } from "./assert.ts";
 export { cached } from "./cached.ts";
@@ -23,3 +23,4 @@ export {
   type TimeLimit,
 } from "./supervisor.ts";
 export { errorMessage, isRecord } from "./unknown-values.ts";
+export { distinct, groupBy, pairsOf, without } from "./unordered-lists.ts";

@@ -3,11 +3,11 @@
  * unexplained outcome calls for are made when the search meets one, and the search then starts again.
  */
 
+import { distinct } from "../../base/support/index.ts";
 import type { ExploreOutcome, SavedFailure, Violation } from "../outcome/outcome.ts";
 import { headlineOf } from "../outcome/violations.ts";
 import type { RunEnd } from "../scenario/staging.ts";
 import type { Explored } from "../search/exploration.ts";
-import { distinct } from "./lists.ts";
 import type { CaseSubject, IgnoredData, OperationCase, Race } from "./outcome.ts";
 import { MissingRuns, RaceFinder } from "./race-finder.ts";
 import { violationOf } from "./race-text.ts";

@@ -2,13 +2,12 @@
  * Compares two outcomes up to a renaming of their generated values. A value is named after the entries in which it occurs,
  * in several rounds, so that a reference is compared by the row that it refers to.
  */
-import { cached } from "../../base/support/index.ts";
+import { cached, groupBy, pairsOf, without } from "../../base/support/index.ts";
 import { accessorOf } from "../outcome/value-changes.ts";
 import { hasOwnToken } from "./cache-entries.ts";
 import { entryPathOf } from "./counters.ts";
 import { excerptOfPair, excerptOfRow } from "./differing-parts.ts";
 import { type GeneratedValues, type Label, type MaskedEntry, markers } from "./generated-values.ts";
-import { groupBy, pairsOf, without } from "./lists.ts";
 import { serialGap } from "./nodes.ts";
 import type { IgnoredData, OutcomeDifference } from "./outcome.ts";
 import { type Entry, type OutcomeReader, type RunOutcome, withoutTimerData } from "./run-outcome.ts";

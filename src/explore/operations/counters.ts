@@ -2,8 +2,9 @@
  * Finds the counters among the entries that look like a cache. A copy has the same value however often it is filled, but a
  * counter grows each time that an operation runs, and nothing can restore it.
  */
+
+import { groupBy, without } from "../../base/support/index.ts";
 import type { GeneratedValues } from "./generated-values.ts";
-import { groupBy, without } from "./lists.ts";
 import type { Entry, RunOutcome } from "./run-outcome.ts";
 import { leavesOf, type Tree } from "./trees.ts";
 

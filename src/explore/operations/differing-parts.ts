@@ -1,5 +1,5 @@
 /** Shortens the long values of a difference to the parts that explain it. */
-import { without } from "./lists.ts";
+import { without } from "../../base/support/index.ts";
 import type { OutcomeDifference } from "./outcome.ts";
 import { fieldText, isFields, List, type Tree, textOf } from "./trees.ts";
 

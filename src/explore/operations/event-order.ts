@@ -5,11 +5,12 @@
  * A field of the events reports a stored value if it holds that value in the serial runs. An outcome contradicts itself if
  * an earlier value follows the current one in that field, which it does in no serial run.
  */
+
+import { groupBy, without } from "../../base/support/index.ts";
 import { accessorOf } from "../outcome/value-changes.ts";
 import { pathOf } from "./comparison.ts";
 import { entryPathOf } from "./counters.ts";
 import { type GeneratedValues, type Label, markers } from "./generated-values.ts";
-import { groupBy, without } from "./lists.ts";
 import { finalReadNode } from "./options.ts";
 import type { OutcomeDifference } from "./outcome.ts";
 import type { Entry, RunOutcome } from "./run-outcome.ts";

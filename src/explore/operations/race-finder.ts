@@ -1,10 +1,10 @@
 /** Decides whether the outcome of a concurrent run is a race, or asks for the serial runs that it needs to decide that. */
 
+import { distinct, without } from "../../base/support/index.ts";
 import { type Comparison, compare } from "./comparison.ts";
 import { countersIn, entryPathOf, numbersIn } from "./counters.ts";
 import { eventOrderOf, type Probe } from "./event-order.ts";
 import type { MaskedEntry } from "./generated-values.ts";
-import { distinct, without } from "./lists.ts";
 import type { IgnoredData, OutcomeDifference, Race } from "./outcome.ts";
 import { impliedStatusOf } from "./results.ts";
 import type { Entry, OutcomeReader, RunOutcome } from "./run-outcome.ts";

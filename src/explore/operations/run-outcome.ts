@@ -1,9 +1,8 @@
 /** Reads the outcome of a run from its last state: the data in all stores, the effects, and each operation's result. */
-import { cached } from "../../base/support/index.ts";
+import { cached, distinct } from "../../base/support/index.ts";
 import { type ServerKind, serverOf } from "../databases/index.ts";
 import type { DataItem, Effect, RunEnd } from "../scenario/staging.ts";
 import { type CacheHint, cacheHintOf } from "./cache-entries.ts";
-import { distinct } from "./lists.ts";
 import { finalReadNode, type GivenOperations } from "./options.ts";
 import type { OperationResult } from "./outcome.ts";
 import { isFields, keyOf, List, type Tree, treeOfJson, treeOfValue } from "./trees.ts";

@@ -3,8 +3,8 @@
  * sequence, even in a column without a foreign key, in a text or in another store.
  */
 import { connect } from "node:net";
+import { groupBy } from "../../base/support/index.ts";
 import { oneQuerySession } from "../databases/index.ts";
-import { groupBy } from "./lists.ts";
 
 export interface Sequence {
   readonly store: string;

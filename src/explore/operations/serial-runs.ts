@@ -11,12 +11,12 @@
  * A race needs all of these steps, so it does not depend on the earlier cases.
  */
 
+import { distinct } from "../../base/support/index.ts";
 import { epoch } from "../runtime/index.ts";
 import type { RunEnd } from "../scenario/staging.ts";
 import type { Explored } from "../search/exploration.ts";
 import type { DerivedSystems, Variant } from "./derived-systems.ts";
 import { GeneratedValues, type Schemas } from "./generated-values.ts";
-import { distinct } from "./lists.ts";
 import type { SerialResult } from "./outcome.ts";
 import { type Repetition, repeat } from "./repetition.ts";
 import { failureOf } from "./results.ts";

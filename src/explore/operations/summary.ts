@@ -1,6 +1,7 @@
 /** Sums up the cases of a system with `operations` as one outcome. */
+
+import { distinct, groupBy, without } from "../../base/support/index.ts";
 import type { ExploreOutcome, ExploreStatistics } from "../outcome/outcome.ts";
-import { distinct, groupBy, without } from "./lists.ts";
 import { casesOf, type GivenOperations } from "./options.ts";
 import type { CaseSubject, IgnoredData, OperationCase, OperationsOutcome, SystemOutcome } from "./outcome.ts";
 import { listText } from "./race-text.ts";

@@ -1,6 +1,6 @@
 /** Lines up the outcomes of one serial run with different random values, times and sequences, and finds what varies. */
 
-import { pairsOf, without } from "./lists.ts";
+import { pairsOf, without } from "../../base/support/index.ts";
 import { type Entry, type RunOutcome, treeOfEntry } from "./run-outcome.ts";
 import type { Sequence } from "./sequences.ts";
 import { type Template, templateOf, wordsOf } from "./templates.ts";

@@ -2,8 +2,9 @@
  * Routes the message arrows. A message travels for one row and then waits next to the receiver's lane until it is
  * received or lost.
  */
+
+import { groupBy } from "../../../../base/support/index.ts";
 import type { MessageData } from "../../../../output/view/run/index.ts";
-import { groupBy } from "./lists.ts";
 import type { Sheet } from "./sheet.ts";
 
 export type Pixel = readonly [x: number, y: number];

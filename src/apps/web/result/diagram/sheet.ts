@@ -1,6 +1,8 @@
 /** Lays out the columns, lanes and rows of a run, in pixels. */
+
+import { groupBy } from "../../../../base/support/index.ts";
 import type { RunData, StepData } from "../../../../output/view/run/index.ts";
-import { groupBy, maxLength, sum } from "./lists.ts";
+import { maxLength, sum } from "./lists.ts";
 import { type Column, proseColumns, wrappedColumn } from "./prose-columns.ts";
 
 interface LayoutOptions {

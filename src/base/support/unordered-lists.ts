@@ -1,5 +1,5 @@
 /** Operations on lists in which the order does not matter. */
-import { cached } from "../../base/support/index.ts";
+import { cached } from "./cached.ts";
 
 /** `Map.groupBy`, which Node 20 does not have. */
 export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
