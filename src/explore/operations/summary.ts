@@ -2,13 +2,12 @@
 
 import { distinct, groupBy, without } from "../../base/support/index.ts";
 import type { ExploreOutcome, ExploreStatistics } from "../outcome/outcome.ts";
+import { standardAssumptions } from "../outcome/standard-assumptions.ts";
 import { casesOf, type GivenOperations } from "./options.ts";
 import type { CaseSubject, IgnoredData, OperationCase, OperationsOutcome, SystemOutcome } from "./outcome.ts";
 import { listText } from "./race-text.ts";
 
 export const ignoredKeyOf = ({ path, reason }: IgnoredData): string => `${path} ${reason}`;
-
-const preparationAssumption = "before the first operation, steps happen in one order and without faults";
 
 /** The kinds of ignored data that can hide a harmful race, and that a pass therefore states as assumptions. */
 const riskWordings = {
@@ -152,7 +151,7 @@ export function summaryOf(
     assumptions: [
       ...new Set(assumptions),
       ...riskAssumptions(given.caches ? ignored.filter(({ reason }) => reason !== "absent") : ignored),
-      ...(isPrepared ? [preparationAssumption] : []),
+      ...(isPrepared ? [standardAssumptions.startUp] : []),
     ],
     ...(omissions.length > 0 && { omissions: firstOmissions }),
     warnings: warningsOf(given, operations),

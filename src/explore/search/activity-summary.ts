@@ -1,6 +1,7 @@
 /** What the code did during a search, which decides whether a search without a violation is a pass and what it assumes. */
 
 import type { ExploreOutcome, Omission } from "../outcome/outcome.ts";
+import { standardAssumptions } from "../outcome/standard-assumptions.ts";
 import { type Failure, messageOf, sourceOf } from "../outcome/violations.ts";
 import { type CallSite, errorSite, type HttpHosts } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
@@ -17,8 +18,8 @@ const shortList = (names: readonly string[]): string =>
   names.length > 6 ? `${names.slice(0, 4).join(", ")} and ${names.length - 4} other packages` : names.join(", ");
 
 const overlapAssumptions = {
-  commits: "a request was interrupted only at a lock and before its commit",
-  rows: "a request was interrupted only at a lock, around each row that it writes, and before its commit",
+  commits: standardAssumptions.commits,
+  rows: standardAssumptions.rows,
   none: 'a request and its commit ran as one step, which PostgreSQL does not guarantee; remove `overlap: "none"` to find races within a statement',
 } as const;
 
@@ -243,12 +244,9 @@ export class ActivitySummary {
     // The line names the unused servers too, so that all cases of `operations` have the same one.
     const merged = [...this.#mergedServers];
     if (merged.some(isUsed))
-      assumptions.push(
-        `states of ${merged.join(", ")} were merged: a server's behaviour depends only on its data and on what its open sessions have done and seen; \`reduce: false\`, or \`exact: true\` for one store, runs every order`,
-      );
+      assumptions.push(`states of ${merged.join(", ")} were merged: ${standardAssumptions.mergedServers}`);
     const redis = servers.flatMap(([name, { server }]) => (server.kind === "redis" ? name : []));
-    if (redis.length > 0)
-      assumptions.push(`in ${redis.join(", ")}, unordered replies are sorted, and a scan has one page`);
+    if (redis.length > 0) assumptions.push(`in ${redis.join(", ")}, ${standardAssumptions.redisReplies}`);
     if (this.#drawingServers.size > 0 && seeds === undefined && replay === undefined)
       assumptions.push(
         `random values in ${[...this.#drawingServers].join(", ")} follow one fixed sequence; \`seeds\` tries others`,

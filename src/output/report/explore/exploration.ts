@@ -1,6 +1,6 @@
 /** Formats the result of exploring async code as text and JSON. */
-import type { ExploreBounds, ExploreOutcome } from "../../../explore/index.ts";
-import type { OperationCase, OperationsOutcome } from "../../../explore/operations/index.ts";
+import { type ExploreBounds, type ExploreOutcome, isStandardAssumption } from "../../../explore/index.ts";
+import type { OperationCase, OperationsOutcome, SystemOutcome } from "../../../explore/operations/index.ts";
 import { verdictMark } from "../checks/conclusion.ts";
 import { formatDivergence } from "../conformance/code/divergence.ts";
 import { count, duration, plural } from "../text/numbers.ts";
@@ -52,19 +52,15 @@ export function explorationContent(exploration: Exploration) {
   const bounds = boundsOf(outcome.bounds);
   const { operations } = outcome;
   const isFailure = outcome.verdict === "violated" || outcome.verdict === "error";
-  const omitted = explorationChecks(exploration).flatMap((check) =>
-    check.verdict === "not requested" ? `not checked: ${check.name}: ${check.reason}` : [],
-  );
+  const bodies = operations?.bodies === false ? " (bodies not compared)" : "";
   const notes = [
     statisticsOf(outcome),
-    ...(outcome.statuses ? [`response statuses: ${outcome.statuses.join(", ")}`] : []),
+    ...(outcome.statuses ? [`response statuses: ${outcome.statuses.join(", ")}${bodies}`] : []),
     ...(outcome.unusedServers ? [`servers never used: ${outcome.unusedServers.join(", ")}`] : []),
     ...(outcome.verdict === "inconclusive" ? [outcome.advice] : []),
     ...(outcome.verdict === "holds" && outcome.model ? modelNotes(outcome.model) : []),
     ...(operations && outcome.verdict !== "error" ? comparisonNotes(operations) : []),
-    ...(isFailure
-      ? []
-      : [...outcome.assumptions.map((text) => `assumption: ${text}`), ...cutNotes(outcome), ...omitted]),
+    ...(isFailure ? [] : limitNotes(outcome)),
   ];
   const { delays } = outcome.bounds;
   const verdict = (operations && casesVerdictOf(outcome, operations, bounds)) ?? verdictOf(outcome, bounds);
@@ -143,8 +139,16 @@ const statisticsOf = ({
     duration(seconds),
   ].join(" · ");
 
-const cutNotes = ({ statistics: { cut } }: ExploreOutcome): readonly string[] =>
-  cut > 0 ? [`not checked: what follows ${plural(cut, "state")} in which a timer is due after \`until\``] : [];
+/** What the search has assumed and left out. One line stands for all that does not depend on the code. */
+function limitNotes({ assumptions, statistics: { cut }, mode, operations }: SystemOutcome): readonly string[] {
+  const notes = assumptions.filter((text) => !isStandardAssumption(text)).map((text) => `assumption: ${text}`);
+  const standard = assumptions.length - notes.length;
+  const counted = standard > 0 ? ` (${plural(standard, "assumption")})` : "";
+  if (cut > 0) notes.push(`not checked: what follows ${plural(cut, "state")} in which a timer is due after \`until\``);
+  if (standard > 0 || mode !== "exhaustive" || operations?.bodies === false)
+    notes.push(`standard notes${counted}: docs/code/explore-limits.md#standard-notes`);
+  return notes;
+}
 
 /** The remarks below the steps, by label. */
 export function traceRemarks({ end, reasons, source }: ExploredTrace, { showPath, again }: Exploration) {

@@ -28,7 +28,7 @@ export function casesText({ cases, unexplored }: OperationsOutcome): string {
   ].join(" and ");
 }
 
-export function comparisonNotes({ ignored, ignore, accept, bodies }: OperationsOutcome): readonly string[] {
+export function comparisonNotes({ ignored, ignore, accept }: OperationsOutcome): readonly string[] {
   const found = Object.entries(ignoredLabels).flatMap(([reason, label]) => {
     const paths = ignored.flatMap((one) => (one.reason === reason ? one.path : []));
     return paths.length > 0 ? `ignored, ${label}: ${paths.join(", ")}` : [];
@@ -38,7 +38,6 @@ export function comparisonNotes({ ignored, ignore, accept, bodies }: OperationsO
     ...Object.entries({ ignore, accept }).flatMap(([option, list]) =>
       list.length > 0 ? `as requested, ${option}: ${valueText(list)}` : [],
     ),
-    ...(bodies ? [] : ["not compared: the bodies of responses, which `bodies: true` adds"]),
   ];
 }
 

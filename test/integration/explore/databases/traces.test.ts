@@ -1,6 +1,7 @@
 /** A trace with statements shows the race, in the terminal and in the data of the HTML report. */
 import { expect, it } from "vitest";
-import { explorationText } from "../../../../src/output/report/explore/index.ts";
+import { explore } from "../../../../src/index.ts";
+import { explorationContent, explorationText } from "../../../../src/output/report/explore/index.ts";
 import { createPaint, displayWidth } from "../../../../src/output/report/index.ts";
 import { mermaid } from "../../../../src/output/view/run/index.ts";
 import { standardSample } from "../../../sample.ts";
@@ -56,4 +57,15 @@ it("ends a transaction at the crash of its node, and leaves an unfinished one op
     ),
   );
   expect(open.spans("transaction")).toEqual(["a begin–"]);
+});
+
+it("prints the assumptions that the code has caused, and one line for the standard ones", async () => {
+  const outcome = await explore(systemOf(db, [["select random()"]], { delays: 1 }));
+  const { verdict, notes } = explorationContent({ name: "draw", file: "", outcome, showPath: String });
+  expect(outcome.assumptions.join()).toMatch(/interrupted only at a lock.*states of db were merged/);
+  expect(verdict).toContain("with at most 1 delay, without faults, under 3 assumptions");
+  expect(notes.slice(1)).toEqual([
+    "assumption: random values in db follow one fixed sequence; `seeds` tries others",
+    "standard notes (2 assumptions): docs/code/explore-limits.md#standard-notes",
+  ]);
 });
