@@ -73,7 +73,7 @@ export class NodeInstance {
   lane = 0;
   /** How the store's method ended in the latest `callback` step. Undefined if it is still waiting. */
   callbackResult: Attempt<unknown> | undefined;
-  readonly #runtime: Runtime;
+  readonly runtime: Runtime;
   readonly #options: NodeOptions;
   readonly #who: string;
   readonly #stream: RandomStream;
@@ -98,7 +98,7 @@ export class NodeInstance {
     if (!options.loadCode) runtime.prepare({ [name]: main, [`show.${name}`]: show });
     // Node loads its implementation of `fetch` on first use, which must not happen in a step.
     if (targets.length > 0) void Response;
-    this.#runtime = runtime;
+    this.runtime = runtime;
     this.#options = options;
     this.#who = options.who ?? `node ${name}`;
     this.#stream = new RandomStream(JSON.stringify([name, incarnation, seed]));
@@ -131,10 +131,6 @@ export class NodeInstance {
       cancel: (onPart) => this.#cancel(onPart),
       threw: (origin, error) => this.#threw(origin, error),
     };
-  }
-
-  get runtime(): Runtime {
-    return this.#runtime;
   }
 
   /** What the node's function has returned. */
@@ -212,12 +208,10 @@ export class NodeInstance {
     return httpMethodOf(this.#options.name) === "fetch" && typeof Object(this.#result).fetch === "function";
   }
 
-  /** Takes one step at the virtual time `now`. Rejects with a `NodeError` if the code cannot be explored. */
-  run(input: NodeInput, now: number): Promise<StepResult> {
-    return this.#runtime.turn(() => this.runSync(input, now));
-  }
-
-  /** Like `run`, inside a turn. A replay passes the `recorded` effects, which saves looking up their source lines again. */
+  /**
+   * Takes one step at the virtual time `now`, inside a turn. Throws a `NodeError` if the code cannot be explored. A replay
+   * passes the `recorded` effects, which saves looking up their source lines again.
+   */
   runSync(input: NodeInput, now: number, recorded?: readonly NodeEffect[]): StepResult {
     this.#validate(input);
     const answered = "call" in input ? [this.#calls.get(input.call)!.effect] : [];
@@ -226,9 +220,9 @@ export class NodeInstance {
     const waits = new ShortWaits(this.#services.timers, input.slowWait, () => this.#openings());
     activity.shortWaits = waits;
     activity.isReplay = recorded !== undefined;
-    activity.tracksImports = !recorded && this.#runtime.outerScopes.some(({ importers }) => importers.length > 0);
+    activity.tracksImports = !recorded && this.runtime.outerScopes.some(({ importers }) => importers.length > 0);
     // A method of a store, which has its own `who`, is one atomic step by definition.
-    if (!recorded && !this.#options.who) activity.onClockRead = this.#runtime.clockTests.watch(this.#options.name);
+    if (!recorded && !this.#options.who) activity.onClockRead = this.runtime.clockTests.watch(this.#options.name);
     activity.cause = () => inputText(input, answered);
     const { position } = this.#stream;
     const effects: NodeEffect[] = [];
@@ -249,7 +243,7 @@ export class NodeInstance {
     if (activity.refusal) throw activity.refusal;
     if (!drained.ok) throw drained.error;
     if (activity.importSite?.file)
-      this.#runtime.sharedImport ??= { node: this.#options.name, site: activity.importSite };
+      this.runtime.sharedImport ??= { node: this.#options.name, site: activity.importSite };
     const showReadsClock = this.#show(now);
     // What the step has deferred, such as printing, must not be taken for the next step's work.
     drainMicrotasks();
@@ -482,7 +476,7 @@ export class NodeInstance {
     const { show } = this.#code;
     if (!show || this.#status !== "returned") return false;
     const who = `\`show\` of node ${this.#options.name}`;
-    const shown = this.#runtime.atTime(now, () => encode(show(this.#result as never)), { who });
+    const shown = this.runtime.atTime(now, () => encode(show(this.#result as never)), { who });
     if (!shown.ok) {
       const { error } = shown;
       if (error instanceof NodeError) throw new NodeError("value", `${who} must return data: ${error.message}`);

@@ -111,10 +111,6 @@ export class NodeTable {
     return cached(this.#inputIds, inputKey(input), () => this.#inputs.push(input) - 1);
   }
 
-  input(id: number): NodeInput {
-    return this.#inputs[id]!;
-  }
-
   state(id: number): NodeState {
     return this.#states[id]!.history.facts;
   }
@@ -132,12 +128,7 @@ export class NodeTable {
     return known instanceof Map ? known.get(now) : known;
   }
 
-  /** Rejects with a `NodeError` if the code cannot be explored. */
-  compute(state: number, input: number, now: number): Promise<Transition> {
-    return this.#runtime.turn(() => this.computeSync(state, input, now));
-  }
-
-  /** Like `compute`, inside a turn. */
+  /** Call it inside a turn. Throws a `NodeError` if the code cannot be explored. */
   computeSync(id: number, input: number, now: number): Transition {
     const known = this.step(id, input, now);
     if (known) return known;
@@ -184,10 +175,6 @@ export class NodeTable {
   #dataOf(id: number): Encoded | undefined {
     const { facts, data } = this.#states[id]!.history;
     return facts.shown ?? data;
-  }
-
-  loadView(id: number): Promise<NodeView> {
-    return this.#runtime.turn(() => this.viewSync(id));
   }
 
   /** A result that is not data is shown as the real object, of an instance that takes no more steps. */

@@ -17,7 +17,7 @@ import { watchOutsidePromises } from "./globals/outside-promises.ts";
 import { Patches } from "./globals/patches.ts";
 import { hookProcess, type SignalListeners } from "./globals/process.ts";
 import { epoch, hookReadings, readingSubstitutes, setStartTime } from "./globals/readings.ts";
-import { realNow, yieldToEventLoop } from "./globals/real-functions.ts";
+import { realNow } from "./globals/real-functions.ts";
 import { hookRealIo } from "./globals/real-io.ts";
 import { hookResourceUsage } from "./globals/resource-usage.ts";
 import { hookThreadPool } from "./globals/thread-pool.ts";
@@ -83,7 +83,6 @@ export function withRuntime<Result>(
 export class Runtime {
   /** Undefined where Node has no inspector. */
   readonly inspector = Inspector.open();
-  readonly yieldToEventLoop = yieldToEventLoop;
   readonly realNow = realNow;
   readonly hosts = new HttpHosts();
   readonly addons = new AddonThread();

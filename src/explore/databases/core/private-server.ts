@@ -119,10 +119,6 @@ export class PrivateServer {
     return buffer(sink as Readable).catch(() => Buffer.alloc(0));
   }
 
-  get isRunning(): boolean {
-    return running.has(this);
-  }
-
   /** Stops one of the server's processes until it gets SIGCONT. */
   pause(pid: number): void {
     if (this.#paused.size < this.#paused.add(pid).size) this.#shell.stdin!.write(`${pid}\n`);

@@ -69,9 +69,9 @@ it("has removed a server's folder when `stop` resolves", async () => {
   const server = new PrivateServer(command as never, { env: process.env } as never);
   onTestFinished(() => server.stop());
   await server.ready;
-  expect([server.isRunning, existsSync(server.folder)]).toEqual([true, true]);
+  expect(existsSync(server.folder)).toBe(true);
   await server.stop();
-  expect([server.isRunning, existsSync(server.folder)]).toEqual([false, false]);
+  expect(existsSync(server.folder)).toBe(false);
 });
 
 it("leaves no process and no folder after SIGKILL, although a backend is paused", async () => {

@@ -2,6 +2,7 @@
 
 import { AsyncLocalStorage, AsyncResource, createHook } from "node:async_hooks";
 import { describe, expect, it } from "vitest";
+import { yieldToEventLoop } from "../../../../src/explore/runtime/globals/real-functions.ts";
 import { decode, epoch, withRuntime } from "../../../../src/explore/runtime/index.ts";
 import {
   answer,
@@ -133,11 +134,11 @@ describe("the table", () => {
     }
     return withTable(
       () => new Counter(),
-      async ({ table, take }) => {
+      async ({ table, take, view }) => {
         const steps = [await take(table.initial(0), start)];
-        const first = await table.loadView(steps[0].state);
+        const first = await view(steps[0].state);
         for (const _ of [1, 2]) steps.push(await take(steps.at(-1).state, request("add")));
-        expect([(await table.loadView(steps[1].state)).value.count, first.value.count]).toEqual([1, 0]);
+        expect([(await view(steps[1].state)).value.count, first.value.count]).toEqual([1, 0]);
       },
     );
   });
@@ -216,9 +217,9 @@ describe("the runtime", () => {
   it("runs concurrent searches one after the other", async () => {
     const order = [];
     const search = (name) =>
-      withRuntime(async (runtime) => {
+      withRuntime(async () => {
         order.push(name);
-        await runtime.yieldToEventLoop();
+        await yieldToEventLoop();
         order.push(name);
       });
     await Promise.all([search("a"), search("b")]);

@@ -6,13 +6,14 @@ export const answer = (call, value?) => ({ kind: "answer", call, ok: true, value
 export const failure = (call, error) => ({ kind: "answer", call, ok: false, value: encode(error) }) as const;
 export const request = (method, ...args) => ({ kind: "request", method, args: encode(args) }) as const;
 
-/** Calls `work` with a table for `main`, and a function that takes a step in it. */
+/** Calls `work` with a table for `main`, and functions that take a step in it and show a state. */
 export const withTable = (main, work, { turnTimeout, ...options } = {}) =>
   withRuntime(
     async (runtime) => {
       const table = new NodeTable(runtime, { name: "app", targets: ["db"], main, ...options });
-      const take = (state, input, now = 0) => table.compute(state, table.inputId(input), now);
-      return work({ runtime, table, take });
+      const take = (state, input, now = 0) => runtime.turn(() => table.computeSync(state, table.inputId(input), now));
+      const view = (state) => runtime.turn(() => table.viewSync(state));
+      return work({ runtime, table, take, view });
     },
     { turnTimeout },
   );
@@ -21,7 +22,7 @@ export const withTable = (main, work, { turnTimeout, ...options } = {}) =>
 export const runToEnd = (main, { reply = (call) => answer(call.call), incarnation = 0, ...options } = {}) =>
   withTable(
     main,
-    async ({ table, take }) => {
+    async ({ table, take, view }) => {
       const effects = [];
       const due = new Map();
       let [state, input, now] = [table.initial(incarnation), start, 0];
@@ -43,7 +44,7 @@ export const runToEnd = (main, { reply = (call) => answer(call.call), incarnatio
         }
       }
       const thrown = effects.filter(({ kind }) => kind === "throw");
-      return { result: (await table.loadView(state)).value, effects, thrown, now };
+      return { result: (await view(state)).value, effects, thrown, now };
     },
     options,
   );
