@@ -4,6 +4,7 @@ import { types } from "node:util";
 import { type Inspector, variablesOf } from "../../instrumentation/interception/index.ts";
 import { factsOf, isNative, sourceOf } from "../../instrumentation/javascript/index.ts";
 import { type AnyFunction, isHook } from "./globals/patches.ts";
+import { bytesOf, isBytes } from "./http/messages.ts";
 import type { Runtime } from "./runtime.ts";
 import { VirtualTimer } from "./step/virtual-timers.ts";
 import { handleNames } from "./values/encode.ts";
@@ -89,9 +90,7 @@ function internalsOf(object: object, inspector: Inspector, order: EntryOrder): C
   if (types.isDate(object)) return ["date", [object.getTime()]];
   if (types.isRegExp(object)) return [String(object), []];
   if (types.isBoxedPrimitive(object)) return ["boxed", [object.valueOf()]];
-  if (types.isAnyArrayBuffer(object)) return [Buffer.from(object).toString("hex"), []];
-  if (ArrayBuffer.isView(object))
-    return [Buffer.from(object.buffer, object.byteOffset, object.byteLength).toString("hex"), []];
+  if (isBytes(object)) return [bytesOf(object).toString("hex"), []];
   // The order of the entries is arbitrary, which can only make equal collections look different.
   if (types.isWeakMap(object) || types.isWeakSet(object)) return ["weak", inspector.weakEntriesOf(object).flat()];
   if (types.isPromise(object)) {

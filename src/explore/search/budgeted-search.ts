@@ -4,11 +4,9 @@
  */
 import type { Pausable } from "../../base/row-search/index.ts";
 import type { Supervisor } from "../../base/support/index.ts";
-import type { CoveredBound } from "../outcome/outcome.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { CheckedSystem } from "../system/checked-system.ts";
-import type { Run } from "../trace/run.ts";
-import { type Counts, defaultMaxDepth, type Finding, type Search, type Violated } from "./findings.ts";
+import { defaultMaxDepth, ExtendedSearch, type Finding, type Search, type Violated } from "./findings.ts";
 import type { LongPolling } from "./long-polling.ts";
 import { RandomRuns } from "./random-runs.ts";
 
@@ -17,14 +15,12 @@ const timeShare = { from: 0.75, to: 0.95 };
 /** The number of random steps after a limit on states: for each explored state, and at most. */
 const stepBudget = { perState: 10, most: 50_000 };
 
-export class BudgetedSearch implements Search {
-  readonly #exhaustive: Search;
+export class BudgetedSearch extends ExtendedSearch {
   readonly #polling: LongPolling;
   readonly #settings: Settings;
   readonly #newSystem: (seed: number, omitsAdded?: boolean) => CheckedSystem;
   readonly #watch: Supervisor;
   #runs: RandomRuns | undefined;
-  #active: Search;
 
   /** `newSystem` creates a system without reductions. */
   constructor(
@@ -34,28 +30,15 @@ export class BudgetedSearch implements Search {
     newSystem: (seed: number, omitsAdded?: boolean) => CheckedSystem,
     watch: Supervisor,
   ) {
-    this.#exhaustive = exhaustive;
-    this.#active = exhaustive;
+    super(exhaustive);
     this.#polling = polling;
     this.#settings = settings;
     this.#newSystem = newSystem;
     this.#watch = watch;
   }
 
-  get counts(): Counts {
-    return this.#exhaustive.counts;
-  }
-
-  get covered(): CoveredBound | undefined {
-    return this.#exhaustive.covered;
-  }
-
   get found(): Violated | undefined {
-    return this.#exhaustive.found ?? this.#runs?.found;
-  }
-
-  get refusal(): unknown {
-    return this.#exhaustive.refusal;
+    return this.first.found ?? this.#runs?.found;
   }
 
   get priorityRuns(): number | undefined {
@@ -63,23 +46,19 @@ export class BudgetedSearch implements Search {
   }
 
   *run(): Pausable<Finding | undefined> {
-    const search = this.#exhaustive.run();
+    const search = this.first.run();
     let next = search.next();
     for (; !next.done; next = search.next()) {
-      yield* this.#polling.look(this.#exhaustive);
+      yield* this.#polling.look(this.first);
       const isDue = !this.#runs && !this.found && !this.refusal && this.#watch.hasUsed(timeShare.from);
       const found = isDue && (yield* this.#sample(Number.POSITIVE_INFINITY, timeShare.to));
       if (found) return found;
       yield;
     }
     const finding = next.value;
-    if (finding) yield* this.#polling.look(this.#exhaustive, finding);
+    if (finding) yield* this.#polling.look(this.first, finding);
     if (!finding || "failure" in finding || finding.cause !== "maxStates" || this.#runs) return finding;
     return (yield* this.#sample(Math.min(stepBudget.perState * this.counts.states, stepBudget.most), 1)) ?? finding;
-  }
-
-  current(): Pausable<Run | undefined> {
-    return this.#active.current();
   }
 
   *#sample(steps: number, endShare: number): Pausable<Violated | undefined> {
@@ -90,11 +69,11 @@ export class BudgetedSearch implements Search {
       maxDepth: Math.min(maxDepth, maxStates),
     });
     this.#runs = runs;
-    this.#active = runs;
+    this.active = runs;
     const work = runs.runByPriority();
     let next = work.next();
     for (; !next.done && (runs.found || !this.#watch.hasUsed(endShare)); next = work.next()) yield;
-    this.#active = this.#exhaustive;
+    this.active = this.first;
     return next.done ? next.value : undefined;
   }
 }

@@ -54,6 +54,36 @@ export interface Search {
   current(): Pausable<Run | undefined>;
 }
 
+/** A search that runs `first`, and others beside or after it. Its counts and its bound are those of `first`. */
+export abstract class ExtendedSearch implements Search {
+  protected readonly first: Search;
+  /** The search that is taking steps. */
+  protected active: Search;
+
+  constructor(first: Search) {
+    this.first = first;
+    this.active = first;
+  }
+
+  get counts(): Counts {
+    return this.first.counts;
+  }
+
+  get covered(): CoveredBound | undefined {
+    return this.first.covered;
+  }
+
+  get refusal(): unknown {
+    return this.first.refusal;
+  }
+
+  abstract run(): Pausable<Finding | undefined>;
+
+  current(): Pausable<Run | undefined> {
+    return this.active.current();
+  }
+}
+
 export const defaultMaxDepth = 10_000;
 
 export const formatCount = (count: number): string => count.toLocaleString("en");

@@ -2,7 +2,7 @@
  * The scheduler of the delay-bounded search. Pending work forms a queue, and the first item that is enabled runs. A delay
  * sends that item to the back instead.
  */
-import { cached } from "../../base/support/index.ts";
+import { groupBy } from "../../base/support/index.ts";
 import { abandoned, httpMethodOf } from "../runtime/index.ts";
 import type { NodeMove } from "../system/node-column.ts";
 import type { PendingCall } from "../system/pending-calls.ts";
@@ -38,10 +38,8 @@ export function workKeyOf(move: NodeMove): string {
 
 /** The regular moves that the system has listed last, by the key of their work. The end of a pause is no work. */
 export function enabledWork({ enabled: { moves, regularCount } }: System): ReadonlyMap<string, readonly NodeMove[]> {
-  const enabled = new Map<string, NodeMove[]>();
-  for (const move of moves.slice(0, regularCount))
-    if (move.kind !== "resume") cached(enabled, workKeyOf(move), () => []).push(move);
-  return enabled;
+  const work = moves.slice(0, regularCount).filter(({ kind }) => kind !== "resume");
+  return groupBy(work, workKeyOf);
 }
 
 /** The keys of all work of the nodes in a row, whether or not it is enabled. */

@@ -2,7 +2,7 @@
 import { types } from "node:util";
 import { cached } from "../../base/support/index.ts";
 import { factsOf, isNative } from "../../instrumentation/javascript/index.ts";
-import type { EntryOrder } from "../runtime/index.ts";
+import { bytesOf, type EntryOrder, isBytes } from "../runtime/index.ts";
 import type { StoreScope } from "./store-scope.ts";
 import { uncopyableStore } from "./unexplorable.ts";
 
@@ -30,9 +30,7 @@ function contentsOf(object: object, order: EntryOrder = (entries) => entries): r
   if (types.isSet(object)) return order([...Set.prototype.entries.call(object)]).map(([member]) => member);
   if (types.isDate(object) || types.isBoxedPrimitive(object)) return [object.valueOf()];
   if (types.isRegExp(object) || isUrl(object)) return [String(object)];
-  if (ArrayBuffer.isView(object))
-    return [Buffer.from(object.buffer, object.byteOffset, object.byteLength).toString("hex")];
-  return types.isAnyArrayBuffer(object) ? [Buffer.from(object).toString("hex")] : [];
+  return isBytes(object) ? [bytesOf(object).toString("hex")] : [];
 }
 
 const isConstant = (object: object): boolean =>

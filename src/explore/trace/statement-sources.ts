@@ -3,7 +3,7 @@
  * helper that nearly every statement passes through. The choice is a guess, and affects no verdict.
  */
 import { readFileSync } from "node:fs";
-import { cached } from "../../base/support/index.ts";
+import { cached, groupBy } from "../../base/support/index.ts";
 import type { SourceLine } from "../outcome/outcome.ts";
 import { attempt, type StackLine, type StatementSite } from "../runtime/index.ts";
 
@@ -172,6 +172,5 @@ function sourcesInNode(sent: readonly SentStatement[]): (readonly [StatementSite
 
 /** Has no entry for a statement whose stack is unknown. */
 export function statementSources(sent: readonly SentStatement[]): ReadonlyMap<StatementSite, SourceLine> {
-  const nodes = [...new Set(sent.map(({ node }) => node))];
-  return new Map(nodes.flatMap((name) => sourcesInNode(sent.filter(({ node }) => node === name))));
+  return new Map([...groupBy(sent, ({ node }) => node).values()].flatMap(sourcesInNode));
 }

@@ -5,6 +5,7 @@
 import path from "node:path";
 import { shortPath } from "../../../instrumentation/interception/index.ts";
 import { fileBinding } from "../globals/real-io.ts";
+import { bytesOf } from "../http/messages.ts";
 import { type FileCall, listingOf } from "./file-call.ts";
 
 export type FileOperation = (call: FileCall, ...given: never[]) => unknown;
@@ -70,9 +71,6 @@ function withFile<Result>(call: FileCall, given: unknown, flags: number, use: (d
 
 const readAll = (call: FileCall, given: unknown, flags: number): Buffer =>
   withFile(call, given, flags, (descriptor) => call.read(descriptor, Number.POSITIVE_INFINITY));
-
-const bytesOf = ({ buffer, byteOffset, byteLength }: ArrayBufferView): Buffer =>
-  Buffer.from(buffer, byteOffset, byteLength);
 
 const lengthOf = (views: readonly ArrayBufferView[]): number => views.reduce((sum, one) => sum + one.byteLength, 0);
 
