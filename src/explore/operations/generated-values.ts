@@ -1,6 +1,7 @@
 /** Knows where generated ids, tokens and times occur, and replaces them with labels that two outcomes can have in common. */
 import { cached } from "../../base/support/index.ts";
 import type { GeneratedColumn } from "../databases/index.ts";
+import { nearby } from "../stores/index.ts";
 import type { IgnoredData } from "./outcome.ts";
 import type { Repetition } from "./repetition.ts";
 import { type Entry, type RunOutcome, treeOfEntry } from "./run-outcome.ts";
@@ -52,6 +53,8 @@ export class GeneratedValues {
   readonly #roughPlaces = new Set<string>();
   /** The random parts of the variations. A run with another order draws the same values, and stores them elsewhere. */
   readonly #tokens = new Set<string>();
+  /** The times among the variations. A column may hold counts beside them. */
+  readonly #times: string[] = [];
   /** By the shift of their sequence. */
   readonly #initialIds = new Map<number, Set<string>>();
 
@@ -86,7 +89,7 @@ export class GeneratedValues {
     let hasSeenAll = true;
     const onTemplate = (place: string, value: string, template: Template) => {
       if (this.#variations.has(`${place} ${value}`)) return;
-      hasSeenAll &&= template.randomPartsOf(value).every((part) => this.#tokens.has(part));
+      hasSeenAll &&= template.partsOf(value, "random").every((part) => this.#tokens.has(part));
     };
     for (const entry of entries) this.mask(entry, [], { onTemplate });
     return hasSeenAll;
@@ -144,7 +147,8 @@ export class GeneratedValues {
   #addVariation({ place, value, template }: Variation): void {
     this.#add(place, template);
     if (hasRoughTime(template)) this.#roughPlaces.add(place);
-    for (const part of template.randomPartsOf(value)) if (part.length >= minTokenLength) this.#tokens.add(part);
+    for (const part of template.partsOf(value, "random")) if (part.length >= minTokenLength) this.#tokens.add(part);
+    this.#times.push(...template.partsOf(value, "time"));
     this.#variations.set(`${place} ${value}`, template);
   }
 
@@ -161,7 +165,11 @@ export class GeneratedValues {
   }
 
   #labelOf(hole: Hole, value: string, isRough: boolean): Label | undefined {
-    if (hole.reason === "time") return { time: timeOf(value, hole.unit), isRough };
+    if (hole.reason === "time") {
+      const time = timeOf(value, hole.unit);
+      const isTime = !hole.unit || this.#times.some((seen) => Math.abs(timeOf(seen, hole.unit) - time) < nearby);
+      return isTime ? { time, isRough } : undefined;
+    }
     if (hole.reason === "random") return { kind: "random", ...(value.length >= minTokenLength && { identity: value }) };
     const kind = `id ${hole.sequence.shift}`;
     return this.#initialIds.get(hole.sequence.shift)?.has(value) ? undefined : { kind, identity: `${kind} ${value}` };

@@ -1,4 +1,5 @@
 /** Describes which parts of a value are generated, from two values that the same code has produced in different runs. */
+import { isoTime, meaningsOf } from "../stores/index.ts";
 import { type Sequence, sequenceWithShift } from "./sequences.ts";
 
 /** A generated part. `pattern` matches it, and has no capturing group. */
@@ -35,9 +36,9 @@ export class Template {
   }
 
   /** Empty if the value does not match. */
-  randomPartsOf(value: string): readonly string[] {
+  partsOf(value: string, reason: Hole["reason"]): readonly string[] {
     const parts = this.#pattern.exec(value)?.slice(1) ?? [];
-    return parts.filter((_, at) => this.holes[at]!.reason === "random");
+    return parts.filter((_, at) => this.holes[at]!.reason === reason);
   }
 
   /** Replaces the generated parts of a value that matches. */
@@ -52,7 +53,6 @@ export const hasRandomHole = ({ holes }: Template): boolean => holes.some(({ rea
 /** How much later the clock starts in a run that looks for generated values. Seconds change, and little expires. */
 export const timeShift = 1111;
 
-const isoTime = String.raw`\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d(?::?\d\d)?)?`;
 const uuid = String.raw`[\da-fA-F]{8}(?:-[\da-fA-F]{4}){3}-[\da-fA-F]{12}`;
 const decimal = String.raw`\d+(?:\.\d+)?`;
 const hexadecimal = String.raw`[\da-fA-F]+`;
@@ -65,10 +65,8 @@ const itemHole: Hole = { reason: "random", pattern: "[^,;|\\n]+" };
 export const idHoleOf = (sequence: Sequence): Hole => ({ reason: "id", sequence, pattern: String.raw`\d+` });
 
 /** In milliseconds since 1970. A time without a zone is taken as UTC, which keeps its distance from others. */
-export function timeOf(text: string, unit: number | undefined): number {
-  if (unit !== undefined) return Number(text) * unit;
-  return Date.parse(`${text.slice(0, 10)}T${/^[\d:.]+/.exec(text.slice(11))}Z`);
-}
+export const timeOf = (text: string, unit: number | undefined): number =>
+  unit === undefined ? meaningsOf(text)[0]! : Number(text) * unit;
 
 function timeHoleOf(one: string, other: string, unit?: number): Hole {
   const isRough = Math.abs(timeOf(other, unit) - timeOf(one, unit) - timeShift) > 2;
@@ -87,11 +85,11 @@ function holeOf(one: string, other: string, sequences: readonly Sequence[]): Hol
   if (areBoth(uuid, one, other)) return { reason: "random", pattern: uuid };
   if (areBoth(decimal, one, other)) {
     const shift = Number(other) - Number(one);
+    const sequence = Number.isInteger(shift) && sequenceWithShift(sequences, shift);
+    if (sequence) return idHoleOf(sequence);
     const isTimeIn = (unit: number) => Number(one) * unit > 1e11 && Math.abs(shift * unit - timeShift) < 1000;
     const unit = [1000, 1, 0.001].find(isTimeIn);
     if (unit !== undefined) return timeHoleOf(one, other, unit);
-    const sequence = Number.isInteger(shift) && sequenceWithShift(sequences, shift);
-    if (sequence) return idHoleOf(sequence);
   }
   return areBoth(hexadecimal, one, other) ? { reason: "random", pattern: hexadecimal } : undefined;
 }

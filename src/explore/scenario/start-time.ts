@@ -5,7 +5,7 @@
 
 import type { SavedFailure } from "../outcome/outcome.ts";
 import { epoch } from "../runtime/index.ts";
-import { timesIn, timesNamedBy } from "../stores/index.ts";
+import { nearby, timesIn, timesNamedBy } from "../stores/index.ts";
 import type { Settings } from "./options.ts";
 import type { UserCode } from "./user-code.ts";
 
@@ -16,9 +16,6 @@ export interface StartTime {
   readonly dataTime?: number | undefined;
   readonly holder?: string;
 }
-
-/** A time counts as near the real clock within this distance, which includes an expiry after a year. */
-const nearby = 400 * 24 * 3_600_000;
 
 /**
  * Returns the times to try, in order. Only a replay has two: the saved time, and one that has moved as far as the data,

@@ -5,7 +5,7 @@
  */
 import { cached } from "../../base/support/index.ts";
 import { bytesOf, type ServerTable } from "../servers/index.ts";
-import { withoutTimes } from "../stores/index.ts";
+import { withoutDates } from "../stores/index.ts";
 import type { NodeMove } from "../system/node-column.ts";
 import { columns, type Row } from "../system/rows.ts";
 import type { System } from "../system/system.ts";
@@ -34,7 +34,7 @@ export class CrashPoints {
     parts[columns.actors + owner!.index] = [
       incarnation,
       sent.map(({ target, request, phase }) => `${target} ${request.id} ${phase}`),
-      write?.connection && withoutTimes(bytesOf(write)),
+      write?.connection && withoutDates(bytesOf(write)),
     ];
     return this.#known.size < this.#known.add(JSON.stringify([group, parts])).size;
   }
@@ -42,7 +42,7 @@ export class CrashPoints {
   #dataOf(server: ServerTable, value: number, now: number): number {
     return cached(this.#viewIds, `${server.name} ${server.viewId(value, now)}`, () => {
       const entries = server.search.entries(server.stateOf(value), now);
-      const text = entries.map(({ name, json, expiresAt }) => `${name} ${withoutTimes(json)} ${expiresAt}`).join("\n");
+      const text = entries.map(({ name, json, expiresAt }) => `${name} ${withoutDates(json)} ${expiresAt}`).join("\n");
       return cached(this.#dataIds, text, () => this.#dataIds.size);
     });
   }

@@ -12,11 +12,11 @@
  */
 import { wireProtocols } from "../databases/index.ts";
 import { bytesOf } from "../servers/index.ts";
-import { withoutTimes } from "../stores/index.ts";
+import { clockOffsetsOf, isMoreThanTime, mayBeTime, withoutTimes } from "../stores/index.ts";
 import { columns, faultsIn } from "../system/rows.ts";
 import type { System } from "../system/system.ts";
 import { isPackageTimer, timerKey } from "../system/timer-keys.ts";
-import { changesData, replyOf, type Step } from "../trace/step-changes.ts";
+import { changesIn, replyOf, type Step } from "../trace/step-changes.ts";
 
 /** What a run has done up to the end of a round. It is immutable. */
 export interface Stretch {
@@ -57,9 +57,12 @@ export function stretchAfter(system: System, stretch: Stretch, steps: readonly S
     ({ before, move }) => move.kind === "timer" && !isPackageTimer(system.valueOf(before, move.owner!), move.argument),
   );
   const signatures: string[] = [];
+  const offsets: number[] = [];
   let [isSignificant, hasChanges] = [false, false];
   for (const step of steps) {
-    const isChange = changesData(system, step);
+    const changes = changesIn(system, step);
+    const isChange = changes.some((one) => isMoreThanTime(one, mayBeTime));
+    for (const one of changes) offsets.push(...clockOffsetsOf(one, system.timeOf(step.after)).values());
     signatures.push(signatureOf(system, step, isUsers));
     const mayBeHousekeeping = !isUsers && (!step.storeStep || replyOf(step));
     hasChanges ||= isChange;
@@ -67,6 +70,7 @@ export function stretchAfter(system: System, stretch: Stretch, steps: readonly S
   }
   // Polls that meet for the first time may race, also if they only write timestamps.
   signatures.push(String(signatures.filter((_, at) => steps[at]!.move.kind === "timer").sort()));
+  signatures.push(...offsets.map((offset) => `offset ${offset}`));
   if (isSignificant)
     return { ...firstStretch, idleSteps: stretch.idleSteps, since: system.timeOf(steps.at(-1)!.after) };
   if (hasChanges || signatures.some((signature) => !stretch.signatures.has(signature))) {

@@ -1,27 +1,73 @@
-/** Finds the values in some data that could be points in time. */
+/** Finds the values in some data that could be points in time, and tells timestamps from counts (decision 0115). */
 import { types } from "node:util";
 import { variablesOf } from "../../instrumentation/interception/index.ts";
-import { type AnyFunction, encodeData, heapReader, type Runtime } from "../runtime/index.ts";
+import { type AnyFunction, dateAt, encodeData, heapReader, type Runtime } from "../runtime/index.ts";
+
+type Change = { readonly before?: string; readonly after?: string };
 
 const maxValues = 200_000;
-/** An ISO date with a time, or a number of seconds or milliseconds, anywhere in a text such as JSON. */
-const timeInText = /\b\d{4}-\d\d-\d\d[T ]\d\d:\d\d[\d:.]*(?:Z|[-+]\d\d:\d\d)?|(?<![\w.-])\d{10}(?:\d{3})?\b/g;
+/** A time counts as near a clock within this distance, which includes an expiry after a year. */
+export const nearby: number = 400 * 24 * 3_600_000;
 
-/** Replaces each time in a text with `T`, so that two heartbeats compare equal. */
-export const withoutTimes = (text: string): string => text.replace(timeInText, "T");
-
-/** Whether two values differ in more than timestamps. A timestamp counts like no value, as for a marker with an expiry. */
-export function isMoreThanTime(change: { readonly before?: string; readonly after?: string }): boolean {
-  const [before, after] = [change.before, change.after].map((text = "") => withoutTimes(text).replace(/^"?T"?$/, ""));
-  return before !== after;
-}
+export const isoTime: string = String.raw`\d{4}-\d\d-\d\d[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d(?::?\d\d)?)?`;
+/** A number of seconds or milliseconds, anywhere in a text such as JSON. */
+const unixTime = /(?<![\w.-])\d{10}(?:\d{3})?\b/g;
+const timeInText = new RegExp(String.raw`\b${isoTime}|${unixTime.source}`, "g");
 
 /** Milliseconds since 1970, if a number could be those or seconds. */
 const timeOfNumber = (value: number): number[] =>
   value >= 1e9 && value < 1e13 ? [value < 1e10 ? value * 1000 : value] : [];
 
-export const timesInText = (text: string): readonly number[] =>
-  (text.match(timeInText) ?? []).flatMap((one) => timeOfNumber(one.includes("-") ? Date.parse(one) : Number(one)));
+/**
+ * The times that an ISO text may mean. Without a zone, the first is in UTC, like the clock of a server. The second is
+ * local, as a driver writes it to a `timestamp` column, unless it has microseconds, which only a server's clock shows.
+ */
+export function meaningsOf(text: string): readonly number[] {
+  // `Date.parse` accepts an offset such as +09 only after a space.
+  const spaced = text.replace("T", " ");
+  if (/:.*[Z+-]/.test(text)) return [Date.parse(spaced)];
+  return [Date.parse(`${spaced}Z`), ...(/\.\d{3}0*[1-9]/.test(text) ? [] : [Date.parse(spaced)])];
+}
+
+/** How far the local time is ahead of UTC at a virtual time, in milliseconds. */
+export const zoneOffsetAt = (time: number): number => -60_000 * new Date(dateAt(time)).getTimezoneOffset();
+
+const timesOfWord = (word: string): readonly number[] =>
+  (word.includes("-") ? meaningsOf(word) : [Number(word)]).flatMap(timeOfNumber);
+
+/** Whether a match of `timeInText` is a date, or a number near the virtual clock. */
+export const mayBeTime = (word: string): boolean =>
+  word.includes("-") || timesOfWord(word).some((time) => Math.abs(time - dateAt(0)) < nearby);
+
+/** Replaces each time in a text with `T`, so that two heartbeats compare equal. */
+export const withoutTimes = (text: string, isTime: (word: string) => boolean = () => true): string =>
+  text.replace(timeInText, (word) => (isTime(word) ? "T" : word));
+
+/** Like `withoutTimes`, but it keeps all numbers. */
+export const withoutDates = (text: string): string => withoutTimes(text, (word) => word.includes("-"));
+
+/**
+ * The numbers that a write at a virtual time has added and that may be times, each with its distance from the clock.
+ * A heartbeat or the renewal of a lease has the same distance in each round, and a count does not.
+ */
+export function clockOffsetsOf({ before = "", after = "" }: Change, now: number): ReadonlyMap<string, number> {
+  const old = new Set(before.match(unixTime));
+  const added = (after.match(unixTime) ?? []).filter((word) => !old.has(word));
+  return new Map(added.map((word) => [word, Number(word) - Math.floor(dateAt(now) / (word.length > 10 ? 1 : 1000))]));
+}
+
+/** Whether a text has a time after a virtual one. Of two meanings, the nearer one counts. */
+export const hasTimeAfter = (text: string, now: number): boolean =>
+  (text.match(timeInText) ?? []).filter(mayBeTime).some((word) => {
+    const distances = timesOfWord(word).map((time) => time - dateAt(now));
+    return distances.sort((one, other) => Math.abs(one) - Math.abs(other))[0]! > 1;
+  });
+
+/** Whether two values differ in more than timestamps. A timestamp counts like no value, as for a marker with an expiry. */
+export function isMoreThanTime({ before = "", after = "" }: Change, isTime?: (word: string) => boolean): boolean {
+  const restOf = (text: string) => withoutTimes(text, isTime).replace(/^"?T"?$/, "");
+  return restOf(before) !== restOf(after);
+}
 
 /** Returns milliseconds since 1970. It follows closures and private fields, but not prototypes. */
 export function timesIn(runtime: Runtime, root: unknown, followsClosures: boolean): readonly number[] {
@@ -30,7 +76,8 @@ export function timesIn(runtime: Runtime, root: unknown, followsClosures: boolea
   const values = new Set([root]);
   for (const value of values) {
     if (typeof value === "number" || typeof value === "bigint") times.push(...timeOfNumber(Number(value)));
-    else if (typeof value === "string") for (const time of timesInText(value)) times.push(time);
+    else if (typeof value === "string")
+      for (const word of value.match(timeInText) ?? []) times.push(...timesOfWord(word));
     else if (Object(value) === value && !types.isProxy(value) && values.size < maxValues) {
       if (
         typeof value === "function" &&

@@ -8,7 +8,7 @@ import type { PublishedMessage } from "../databases/index.ts";
 import { dateAt, decode, defaultTarget, encode, httpMethodOf } from "../runtime/index.ts";
 import type { Effect, Staging } from "../scenario/staging.ts";
 import type { ServerTable, ServerTableStep } from "../servers/index.ts";
-import { type Request, type StoreStep, StoreTable, withoutTimes } from "../stores/index.ts";
+import { mayBeTime, type Request, type StoreStep, StoreTable, withoutTimes } from "../stores/index.ts";
 import type { NodeMove } from "./node-column.ts";
 import { containsTime, type OutgoingRequest, outgoingRequestOf } from "./outgoing-requests.ts";
 import { columns, type Row } from "./rows.ts";
@@ -120,7 +120,8 @@ export class Effects {
 
   /** Of several requests with one `key`, the first takes effect. */
   #add(effect: Effect, key: string | undefined, row: Row): void {
-    const group = JSON.stringify([effect.owner, effect.name, key, key === undefined && withoutTimes(effect.content)]);
+    const content = key === undefined && withoutTimes(effect.content, mayBeTime);
+    const group = JSON.stringify([effect.owner, effect.name, key, content]);
     const earlier = this.listIn(row);
     const count = earlier.filter((one) => one.group === group).length;
     if (count === maxRepeats) cached(this.uncounted, "repeatedEffect", () => effect);

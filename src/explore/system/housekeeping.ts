@@ -9,11 +9,11 @@
  *     removes data promptly, as from a queue     removes data that has expired
  *     fires a timeout of the user's              fires one that repeats
  */
-import { cached } from "../../base/support/index.ts";
-import { dateAt, type Runtime } from "../runtime/index.ts";
+import { cached, groupBy, without } from "../../base/support/index.ts";
+import type { Runtime } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { DataItem, Staging } from "../scenario/staging.ts";
-import { timesInText, withoutTimes } from "../stores/index.ts";
+import { clockOffsetsOf, hasTimeAfter, mayBeTime, withoutTimes } from "../stores/index.ts";
 import { horizon } from "./checkpoints.ts";
 import type { NodeColumn, NodeMove } from "./node-column.ts";
 import type { Row } from "./rows.ts";
@@ -33,6 +33,9 @@ interface Host {
 }
 
 interface SeenRound extends Round {
+  /** The items that it has removed or replaced, and their successors, also if only a time differs. */
+  readonly olds: readonly DataItem[];
+  readonly news: readonly DataItem[];
   /** See `writtenBy`. */
   readonly written: readonly string[];
   /** Whether it has removed data that has not expired. */
@@ -59,21 +62,17 @@ interface LeftTimer {
 }
 
 /** The items that `others` lacks, apart from their times. */
-function surplus(items: readonly DataItem[], others: readonly DataItem[]): readonly DataItem[] {
-  if (items === others) return [];
-  const counts = new Map<string, DataItem[]>();
-  for (const item of others) cached(counts, withoutTimes(item.text), () => []).push(item);
-  return items.filter(({ text }) => !counts.get(withoutTimes(text))?.pop());
-}
+const surplus = (items: readonly DataItem[], others: readonly DataItem[], isTime = mayBeTime): readonly DataItem[] =>
+  items === others ? [] : without(items, others, ({ text }) => withoutTimes(text, isTime));
 
 /** The paths that have got new items, and the fields or else the places whose items have changed. */
-function writtenBy(added: readonly DataItem[], removed: readonly DataItem[]): readonly string[] {
+function writtenBy(added: readonly DataItem[], removed: readonly DataItem[], isTime = mayBeTime): readonly string[] {
   const written = [...new Set(added.map(({ place }) => place))].flatMap((place) => {
     const [after, before] = [added, removed].map((items) => items.filter((item) => item.place === place));
     if (after!.length > before!.length) return after![0]!.path;
     const [news, olds] = [after!, before!].map((items) => items.map((item) => item.fields()));
     const textOf = (all: typeof news, name: string) =>
-      String(all!.map((one) => withoutTimes(one.get(name) ?? "")).sort());
+      String(all!.map((one) => withoutTimes(one.get(name) ?? "", isTime)).sort());
     const names = [...new Set(news!.flatMap((fields) => [...fields.keys()]))];
     const changed = names.filter((name) => textOf(news, name) !== textOf(olds, name));
     const areKnown = changed.length > 0 && changed.every((name) => olds!.some((fields) => fields.has(name)));
@@ -277,7 +276,7 @@ export class Housekeeping {
   #forecast(start: Row, nodes: readonly NodeColumn[], startup: readonly NodeTimer[], exact?: ExactPass): Forecast {
     const isStartup = (timer: NodeTimer) => startup.some((one) => isSameTimer(one, timer));
     const ahead = new TimerRounds(this.#system, this.#runtime, this.#settings, nodes, start, isStartup, exact);
-    const rounds = this.#roundsOf(ahead);
+    const rounds = this.#withCounts(this.#roundsOf(ahead));
     const isSweepRefused =
       ahead.end === "refused" &&
       ahead.lastTimer !== undefined &&
@@ -298,17 +297,17 @@ export class Housekeeping {
     let lastWork = ahead.row;
     for (let round = ahead.next(); round; round = ahead.next()) {
       const [before, after] = [this.#host.dataIn(round.before), this.#host.dataIn(round.after)];
-      const [added, removed] = [surplus(after, before), surplus(before, after)];
+      const [olds, news] = [surplus(before, after, () => false), surplus(after, before, () => false)];
+      const [added, removed] = [surplus(news, olds), surplus(olds, news)];
       const written = writtenBy(added, removed);
-      const date = dateAt(this.#system.clock.timeOf(lastWork));
+      const time = this.#system.clock.timeOf(lastWork);
       const isPrompt = round.fired.every((timer) => ahead.firingsOf(timer) === 1 && timer.delay < minSweepMs);
       const consumed = removed.filter(
         ({ path, text, expires }) =>
           !added.some((item) => item.path === path) &&
-          (this.#staging.awaitsRemovals ||
-            (isPrompt && !expires && timesInText(text).every((time) => time <= date + 1))),
+          (this.#staging.awaitsRemovals || (isPrompt && !expires && !hasTimeAfter(text, time))),
       );
-      rounds.push({ ...round, written, hasConsumed: consumed.length > 0, hasRemoved: removed.length > 0 });
+      rounds.push({ ...round, olds, news, written, hasConsumed: consumed.length > 0, hasRemoved: removed.length > 0 });
       const paths = new Set([...written, ...consumed.map(({ path }) => path)]);
       for (const path of paths) writes.set(path, (writes.get(path) ?? 0) + 1);
       if ([...paths].every((path) => writes.get(path)! > restsAfter.rounds)) continue;
@@ -316,6 +315,25 @@ export class Housekeeping {
       lastWork = round.after;
     }
     return rounds;
+  }
+
+  /** Adds the writes of numbers that only look like timestamps: they neither show the clock nor move with it. */
+  #withCounts(rounds: readonly SeenRound[]): readonly SeenRound[] {
+    const numbers = rounds.map((round) =>
+      round.news.flatMap(({ path, place, text }) => {
+        const before = String(round.olds.flatMap((old) => (old.place === place ? old.text : [])));
+        const offsets = clockOffsetsOf({ before, after: text }, this.#system.clock.timeOf(round.after));
+        return [...offsets].flatMap(([word, offset]) => (offset === 0 ? [] : { word, key: `${path} ${offset}` }));
+      }),
+    );
+    const alike = groupBy(numbers.flat(), ({ key }) => key);
+    return rounds.map((round, at) => {
+      const counts = numbers[at]!.filter(({ word, key }) => alike.get(key)!.every((one) => one.word === word));
+      if (counts.length === 0) return round;
+      const isTime = (word: string) => mayBeTime(word) && !counts.some((one) => one.word === word);
+      const [added, removed] = [surplus(round.news, round.olds, isTime), surplus(round.olds, round.news, isTime)];
+      return { ...round, written: writtenBy(added, removed, isTime), hasRemoved: removed.length > 0 };
+    });
   }
 
   /** The paths that many rounds have written, including the last round of a timer that is left. */

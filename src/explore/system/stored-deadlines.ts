@@ -8,6 +8,7 @@
 
 import { dateAt } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
+import { nearby, zoneOffsetAt } from "../stores/index.ts";
 import { columns, type Row } from "./rows.ts";
 
 const hour = 3_600_000;
@@ -58,6 +59,7 @@ export class StoredDeadlines {
   stopAfter(row: Row, now: number, latest: number): number {
     const { maxPause, until } = this.#settings;
     const initialRow = this.#initialRow();
+    const zone = Math.abs(zoneOffsetAt(now));
     let [next, last, limit] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY, latest];
     for (const [at, { name }] of this.#stores.entries()) {
       const times = this.#timesIn(row, at);
@@ -71,6 +73,8 @@ export class StoredDeadlines {
         if ((initial.has(time) && time <= 0) || time + maxPause < now) continue;
         if (maxPause < until) this.limitedStore ??= name;
         if (time > now + maxLease.written && !Number.isFinite(until)) continue;
+        // A large count, or the later meaning of a time without a zone, must not move the stop to `until`.
+        if (time > until && (time > nearby || (zone > 0 && times.includes(time - zone)))) continue;
         if (time > now) next = Math.min(next, time);
         last = Math.max(last, time);
       }

@@ -4,7 +4,7 @@ import type { TraceChange } from "../outcome/outcome.ts";
 import { changesOf, maxChanges } from "../outcome/value-changes.ts";
 import type { NodeEffect } from "../runtime/index.ts";
 import type { ServerTable, ServerTableStep } from "../servers/index.ts";
-import { isMoreThanTime, type StoreStep } from "../stores/index.ts";
+import type { StoreStep } from "../stores/index.ts";
 import type { NodeMove } from "../system/node-column.ts";
 import { columns, type Row } from "../system/rows.ts";
 import type { System } from "../system/system.ts";
@@ -44,15 +44,15 @@ export function isWrite(system: System, step: Step): boolean {
   return kind === "arrive" && (system.nodeAt(call!.target) !== undefined || writesTo(system, step, call!.target));
 }
 
-/** Whether a step has changed more than timestamps in some store. */
-export function changesData(system: System, step: Step): boolean {
-  return system.stores.some(({ name }, store) => {
-    if (!writesTo(system, step, store)) return false;
+/** What a step has changed in the stores. */
+export function changesIn(system: System, step: Step): readonly TraceChange[] {
+  return system.stores.flatMap(({ name }, store) => {
+    if (!writesTo(system, step, store)) return [];
     const server = system.servers[store];
-    if (server) return (replyOf(step)?.changes ?? entryChanges(system, server, step, store)).some(isMoreThanTime);
+    if (server) return replyOf(step)?.changes ?? entryChanges(system, server, step, store);
     const changes = changesOf(name, system.viewOf(step.before, store), system.viewOf(step.after, store), undefined);
     // The list leaves out private fields, and has a limit.
-    return changes.length === 0 || changes.length >= maxChanges || changes.some(isMoreThanTime);
+    return changes.length === 0 || changes.length >= maxChanges ? [{ path: name, after: "(unknown)" }] : changes;
   });
 }
 

@@ -14,8 +14,10 @@ function containsTime(bytes: string, time: number): boolean {
   const text = date.toISOString();
   const spellings = [text.slice(-8, -1), String(date.getTime()), String(date.getTime() / 1000)];
   if (bytes.match(/:\d\d\.\d+|\d{12,}|\d{9,}(?:\.\d+)?/g)?.some((found) => spellings.includes(found))) return true;
-  // Some clients leave out a fraction of zero.
-  return time % 1000 === 0 && new RegExp(`${text.slice(-24, -5).replace("T", "[T ]")}(?!\\.)`).test(bytes);
+  // Some clients leave out a fraction of zero, in UTC or in local time.
+  const local = new Date(time - 60_000 * date.getTimezoneOffset()).toISOString();
+  const patterns = [text, local].map((one) => `${one.slice(-24, -5).replace("T", "[T ]")}(?!\\.)`);
+  return time % 1000 === 0 && new RegExp(patterns.join("|")).test(bytes);
 }
 
 export class Counters {

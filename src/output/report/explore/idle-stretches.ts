@@ -64,7 +64,7 @@ export const writtenBy = (steps: readonly TraceStep[]): readonly string[] => [
   ...new Set(steps.flatMap((step) => changesOf(step).map(({ path }) => path.replace(/\[(?!").*|(?<=\]).+/, "")))),
 ];
 
-const changesOf = ({ changes }: TraceStep): readonly TraceChange[] => changes.filter(isMoreThanTime);
+const changesOf = ({ changes }: TraceStep): readonly TraceChange[] => changes.filter((one) => isMoreThanTime(one));
 
 /** The rows and keys that a step changes, such as `jobs[id 7]`. */
 const entriesOf = (step: TraceStep): readonly string[] => changesOf(step).map(({ path }) => path.replace(/\].*/, "]"));
