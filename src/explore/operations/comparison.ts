@@ -4,13 +4,14 @@
  */
 import { cached, groupBy, pairsOf, without } from "../../base/support/index.ts";
 import { accessorOf } from "../outcome/value-changes.ts";
+import { writeKeyOf } from "../scenario/staging.ts";
 import { hasOwnToken } from "./cache-entries.ts";
 import { entryPathOf } from "./counters.ts";
 import { excerptOfPair, excerptOfRow } from "./differing-parts.ts";
 import { type GeneratedValues, type Label, type MaskedEntry, markers } from "./generated-values.ts";
 import { serialGap } from "./nodes.ts";
 import type { IgnoredData, OutcomeDifference } from "./outcome.ts";
-import { type Entry, type OutcomeReader, type RunOutcome, withoutTimerData } from "./run-outcome.ts";
+import { dataPlaceOf, type Entry, type OutcomeReader, type RunOutcome, withoutTimerData } from "./run-outcome.ts";
 import { isFields, keyOf, type Tree, textOf } from "./trees.ts";
 import { similarityOf } from "./variations.ts";
 
@@ -25,9 +26,9 @@ export interface Comparison {
 /** The name of each label of an outcome, by its index. */
 type Names = readonly string[];
 
-/** Stored times count as equal within this many milliseconds, plus the time until the last change of a store. */
+/** Stored times count as equal within this many milliseconds, plus the time until they were written. */
 const timeTolerance = 100;
-/** Rounded and random times, expiries, and times outside the stores are equal within this, plus the length of the run. */
+/** The same for rounded times. For random times, expiries and times outside the stores, the whole run is added. */
 const roughTimeTolerance = 2000;
 
 const entryKey = ({ key }: Entry): string => key;
@@ -35,26 +36,45 @@ const entryKey = ({ key }: Entry): string => key;
 const namedKey = (tree: Tree, names: Names): string =>
   keyOf(tree, (text) => text.replace(markers, (_, index) => `<${names[index]}>`));
 
+const labelIndexesIn = (tree: Tree): number[] => Array.from(keyOf(tree).matchAll(markers), ([, at]) => Number(at));
+
+/** A generated time, which is compared with the others of its `column`. */
+interface ComparedTime {
+  readonly time: number;
+  readonly column: string;
+  readonly tolerance: number;
+}
+
 /** One of the two outcomes, without the entries that neither has changed. */
 class Side {
   readonly labels: Label[] = [];
+  /** By the index of their label. */
+  readonly times = new Map<number, ComparedTime>();
   entries: readonly MaskedEntry[];
   names: Names = [];
 
-  constructor(
-    { entries, results }: Pick<RunOutcome, "entries" | "results">,
-    generated: GeneratedValues,
-    ignored: IgnoredData[],
-  ) {
-    const { labels } = this;
-    this.entries = entries.map((entry) => {
-      const first = labels.length;
-      const masked = generated.mask(entry, labels, { onIgnored: (one) => ignored.push(one) });
-      if (entry.kind === "expiry" || entry.effect || results.has(entry.owner))
-        for (let at = first; at < labels.length; at++)
-          if ("time" in labels[at]!) labels[at] = { ...labels[at]!, isRough: true };
-      return masked;
-    });
+  constructor(outcome: RunOutcome, generated: GeneratedValues, ignored: IgnoredData[]) {
+    const onIgnored = (one: IgnoredData) => ignored.push(one);
+    this.entries = outcome.entries.map((entry) => generated.mask(entry, this.labels, { onIgnored }));
+    for (const entry of this.entries) this.#addTimes(entry, outcome);
+  }
+
+  #addTimes({ entry, place, tree, value }: MaskedEntry, { results, writeTimes, time: end }: RunOutcome): void {
+    const isStored = entry.kind !== "expiry" && !entry.effect && !results.has(entry.owner);
+    const add = (field: string, text: string, masked: Tree) => {
+      const written = Math.min(end, writeTimes.get(writeKeyOf(dataPlaceOf(entry), field, text)) ?? end);
+      for (const at of labelIndexesIn(masked)) {
+        const label = this.labels[at]!;
+        if (!("time" in label)) continue;
+        const rough = roughTimeTolerance + (isStored && label.time % 1000 === 0 ? written : end);
+        const tolerance = label.isRough || !isStored ? rough : timeTolerance + written;
+        this.times.set(at, { time: label.time, column: `${place}.${field}`, tolerance });
+      }
+    };
+    add("", entry.key, tree);
+    // A field may be older than its entry.
+    if (isFields(entry.value) && isFields(value))
+      for (const [field, part] of entry.value) add(field, keyOf(part), value.get(field) ?? null);
   }
 
   keyOf({ tree }: MaskedEntry): string {
@@ -62,7 +82,7 @@ class Side {
   }
 
   randomValuesOf({ tree }: MaskedEntry): readonly string[] {
-    const labels = Array.from(keyOf(tree).matchAll(markers), ([, index]) => this.labels[Number(index)]!);
+    const labels = labelIndexesIn(tree).map((at) => this.labels[at]!);
     return labels.flatMap((label) => ("kind" in label && label.kind === "random" && label.identity) || []);
   }
 
@@ -77,7 +97,7 @@ class Side {
     const identities = this.labels.map((label) => ("identity" in label ? label.identity : undefined));
     const occurrences = new Map<string | undefined, string[]>();
     for (const { tree } of this.entries) {
-      const own = new Set(Array.from(keyOf(tree).matchAll(markers), ([, index]) => identities[Number(index)]));
+      const own = new Set(labelIndexesIn(tree).map((at) => identities[at]));
       for (const identity of own) {
         const nameAt = (index: number) => `<${identities[index] === identity ? "self " : ""}${this.names[index]}>`;
         const text = keyOf(tree, (part) => part.replace(markers, (_, index) => nameAt(Number(index))));
@@ -91,22 +111,17 @@ class Side {
   }
 }
 
-/** Gives labels their first names. Times that are close to each other get the same one. */
-function nameLabels(sides: readonly Side[], actual: RunOutcome, serial: RunOutcome): void {
-  const times = sides.flatMap(({ labels }) => labels.flatMap((label) => ("time" in label ? label.time : [])));
-  times.sort((one, other) => one - other);
-  const groupsWithin = (tolerance: number) => {
-    const groups = new Map<number, number>();
-    for (const [at, time] of times.entries())
-      groups.set(time, time - times[at - 1]! <= tolerance ? groups.get(times[at - 1]!)! : time);
-    return groups;
-  };
-  const rough = groupsWithin(roughTimeTolerance + Math.max(actual.time, serial.time));
-  const exact = groupsWithin(timeTolerance + Math.max(actual.dataTime, serial.dataTime));
+/** Gives labels their first names. The times of a column that are close to each other get the same one. */
+function nameLabels(sides: readonly Side[]): void {
+  const times = sides.flatMap((side) => [...side.times.values()]).sort((one, other) => one.time - other.time);
+  const groups = new Map<ComparedTime | undefined, number>();
+  for (const all of groupBy(times, ({ column }) => column).values()) {
+    const tolerance = all.reduce((most, one) => Math.max(most, one.tolerance), 0);
+    for (const [at, one] of all.entries())
+      groups.set(one, at > 0 && one.time - all[at - 1]!.time <= tolerance ? groups.get(all[at - 1])! : one.time);
+  }
   for (const side of sides)
-    side.names = side.labels.map((label) =>
-      "time" in label ? `time ${(label.isRough ? rough : exact).get(label.time)}` : label.kind,
-    );
+    side.names = side.labels.map((one, at) => ("time" in one ? `time ${groups.get(side.times.get(at))}` : one.kind));
 }
 
 /** The entries of the serial side `other` that are copies in a cache, and that `own` merely lacks. */
@@ -141,12 +156,12 @@ export function compare(
   // A heartbeat has had more rounds in the longer run.
   const areUneven = Math.abs(actual.time - serial.time) > serialGap || actual.skipsRounds || serial.skipsRounds;
   const uneven = areUneven ? [...actual.timerPaths, ...serial.timerPaths] : [];
-  const sideOf = ({ entries, results }: RunOutcome) => {
-    const changed = withoutTimerData(without(entries, unchanged, entryKey), new Set(uneven));
-    return new Side({ entries: changed, results }, generated, ignored);
+  const sideOf = (outcome: RunOutcome) => {
+    const changed = withoutTimerData(without(outcome.entries, unchanged, entryKey), new Set(uneven));
+    return new Side({ ...outcome, entries: changed }, generated, ignored);
   };
   const [own, other] = [sideOf(actual), sideOf(serial)];
-  nameLabels([own, other], actual, serial);
+  nameLabels([own, other]);
   const items = own.entries.filter(({ entry }) => entry.kind === "item");
   for (const [path, all] of groupBy(items, ({ place }) => place))
     if (all.some(({ entry }) => entry.key !== all[0]!.entry.key)) ignored.push({ path, reason: "order" });

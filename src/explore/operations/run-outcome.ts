@@ -24,25 +24,19 @@ export interface Entry {
   readonly key: string;
 }
 
-export interface RunOutcome {
+export interface RunOutcome extends Pick<RunEnd, "time" | "writeTimes" | "hasFaults" | "timerPaths" | "skipsRounds"> {
   /** The nodes of the operations, in the order of a serial run. */
   readonly order: readonly string[];
   readonly entries: readonly Entry[];
   /** By node. Undefined for one that has not ended by `until`. */
   readonly results: ReadonlyMap<string, OperationResult | undefined>;
-  readonly time: number;
-  /** See `RunEnd`. */
-  readonly dataTime: number;
-  readonly hasFaults: boolean;
-  readonly timerPaths: readonly string[];
-  readonly skipsRounds: boolean;
 }
 
 /** The table, key or field of an entry. Keys that differ only in their numbers or random parts have the same one. */
 const dataPathOf = ({ owner, keys }: Entry): string =>
   [owner, ...keys.map((key) => key.replace(/[\da-f-]*\d[\da-f-]*/gi, "*"))].join(".");
 
-const dataPlaceOf = ({ owner, keys }: Entry): string => [owner, ...keys].join(".");
+export const dataPlaceOf = ({ owner, keys }: Entry): string => [owner, ...keys].join(".");
 
 /** Leaves out the entries and the fields that `timerPaths` names. */
 export const withoutTimerData = (entries: readonly Entry[], paths: ReadonlySet<string>): readonly Entry[] =>
@@ -179,9 +173,9 @@ export class OutcomeReader {
       ...(hasResults ? [...results].flatMap(([name, result]) => this.#resultEntriesOf(name, result, end)) : []),
     ];
     for (const kind of end.recordedKinds) this.#recordedKinds.add(kind);
-    const { time, dataTime, hasFaults, timerPaths, skipsRounds } = end;
+    const { time, writeTimes, hasFaults, timerPaths, skipsRounds } = end;
     return withoutRecorded(
-      { order, entries, results, time, dataTime, hasFaults, timerPaths, skipsRounds },
+      { order, entries, results, time, writeTimes, hasFaults, timerPaths, skipsRounds },
       this.#recordedKinds,
     );
   }

@@ -28,13 +28,16 @@ export interface DataItem {
   readonly expires: boolean;
 }
 
+/** Identifies the text of an item, or of one of its fields. */
+export const writeKeyOf = (place: string, field: string, text: string): string => `${place}.${field} ${text}`;
+
 /** A state in which nothing is left to do, or nothing before `until`. */
 export interface RunEnd {
   readonly runtime: Runtime;
   /** The virtual milliseconds since the start. */
   readonly time: number;
-  /** The earliest such time at which a run has had the same data in all stores. They hold no later reading of the clock. */
-  readonly dataTime: number;
+  /** The earliest such time at which a run has had an item or a field, by `writeKeyOf`. It holds no later reading of the clock. */
+  readonly writeTimes: ReadonlyMap<string, number>;
   readonly hasFaults: boolean;
   /** The paths, places and fields of places that a timer changes without end (see `housekeeping.ts`). */
   readonly timerPaths: readonly string[];

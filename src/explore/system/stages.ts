@@ -3,7 +3,7 @@ import { cached } from "../../base/support/index.ts";
 import type { Violation } from "../outcome/outcome.ts";
 import type { Runtime } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
-import type { DataItem, RunEnd, Staging } from "../scenario/staging.ts";
+import { type DataItem, type RunEnd, type Staging, writeKeyOf } from "../scenario/staging.ts";
 import type { ServerTable } from "../servers/index.ts";
 import type { Effects } from "./effects.ts";
 import { EnabledMoves, type Progress } from "./enabled-moves.ts";
@@ -43,8 +43,9 @@ export class Stages extends EnabledMoves {
   readonly #peers = new Map<NodeColumn, readonly NodeColumn[]>();
   readonly #verdicts = new Map<string, Violation | null>();
   readonly #leftExpiries: LeftExpiries;
-  /** The earliest time of a row, by the data in its stores. */
+  /** The earliest time at which `#noteWrites` has seen a row, by the data in its stores. */
   readonly #dataTimes = new Map<string, number>();
+  readonly #writeTimes = new Map<string, number>();
   readonly #data = new Map<string, readonly DataItem[]>();
   readonly #hasUntil: boolean;
 
@@ -83,7 +84,6 @@ export class Stages extends EnabledMoves {
   override list(row: Row): Progress {
     if (!hasFaults(row) && this.#operations.every((node) => this.#hasReturned(row, node)))
       this.#leftExpiries.record(row);
-    this.#dataTimeOf(row);
     const started = this.startedIn(row);
     const next = this.#stages.find((stage) => stage.some((node) => !this.#hasReturned(row, node))) ?? [];
     const isNextWaiting = next.some((node) => !started.includes(node));
@@ -93,6 +93,7 @@ export class Stages extends EnabledMoves {
     const isQuiet =
       next[0] === this.#last ? progress !== "running" : regular.every(({ owner, kind }) => !owner && kind !== "elapse");
     const isPreparing = this.isPreparing(row);
+    if (!isPreparing && regular.some(({ kind }) => kind === "advance" || kind === "skip")) this.#noteWrites(row);
     if (isQuiet && row[columns.paused] === 0 && isNextWaiting) {
       if (isPreparing && next.some((node) => this.#operations.includes(node))) {
         this.prepared = row.slice();
@@ -126,16 +127,16 @@ export class Stages extends EnabledMoves {
       return !node || node === this.#last || this.#operations.includes(node) ? system.viewIdOf(row, index) : [];
     });
     const key = `${system.timeOf(row)} ${hasFaults(row)} ${row[columns.effects]} ${views}`;
-    return cached(this.#verdicts, key, () => this.#staging.judge(this.#endOf(row, true)) ?? null) ?? undefined;
+    return cached(this.#verdicts, key, () => this.#staging.judge(this.#endOf(row)) ?? null) ?? undefined;
   }
 
   dataIn(row: Row): readonly DataItem[] {
     const key = `${this.#dataKeyOf(row)}${row[columns.effects]}`;
     if (this.#data.size > maxCachedData) this.#data.clear();
-    return cached(this.#data, key, () => this.#staging.dataIn(this.#endOf(row, false)));
+    return cached(this.#data, key, () => this.#staging.dataIn(this.#endOf(row)));
   }
 
-  #endOf(row: Row, isReached: boolean): RunEnd {
+  #endOf(row: Row): RunEnd {
     const system = this.#system;
     const time = system.timeOf(row);
     const indexOf = (name: string) => system.names.indexOf(name);
@@ -148,7 +149,7 @@ export class Stages extends EnabledMoves {
     return {
       runtime: this.#runtime,
       time,
-      dataTime: isReached ? this.#dataTimeOf(row) : time,
+      writeTimes: this.#writeTimes,
       hasFaults: hasFaults(row),
       timerPaths: [...this.housekeeping.timerPaths.keys()],
       skipsRounds: this.housekeeping.skipsRounds,
@@ -185,12 +186,14 @@ export class Stages extends EnabledMoves {
     return key;
   }
 
-  /** Also records the row. */
-  #dataTimeOf(row: Row): number {
-    const key = this.#dataKeyOf(row);
-    const time = Math.min(this.#system.timeOf(row), this.#dataTimes.get(key) ?? Number.POSITIVE_INFINITY);
-    this.#dataTimes.set(key, time);
-    return time;
+  /** Call it before time passes. */
+  #noteWrites(row: Row): void {
+    const time = this.#system.timeOf(row);
+    const lower = (times: Map<string, number>, key: string) => !(times.get(key)! <= time) && times.set(key, time);
+    if (!lower(this.#dataTimes, this.#dataKeyOf(row))) return;
+    for (const { place, text, fields } of this.dataIn(row))
+      for (const [field, part] of [["", text] as const, ...fields()])
+        lower(this.#writeTimes, writeKeyOf(place, field, part));
   }
 
   #replace(regular: readonly NodeMove[], faults: readonly NodeMove[]): void {
