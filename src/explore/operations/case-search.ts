@@ -80,6 +80,7 @@ export class CaseSearch {
       isAccepted,
       ignored: distinct([...this.#finder.ignored, ...unreadable], ignoredKeyOf),
       usedIgnores: [...reader.usedIgnores],
+      longestRun: reader.longestRun,
       serialResults: this.#serial.results,
     };
     return { found, thrown };

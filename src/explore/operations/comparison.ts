@@ -155,9 +155,12 @@ export function compare(
   const unchanged = keptBy(keptBy(initial, actual), serial);
   // A heartbeat has had more rounds in the longer run.
   const areUneven = Math.abs(actual.time - serial.time) > serialGap || actual.skipsRounds || serial.skipsRounds;
-  const uneven = areUneven ? [...actual.timerPaths, ...serial.timerPaths] : [];
+  const end = Math.max(actual.time, serial.time);
+  const uneven = areUneven ? [...actual.timerPaths, ...serial.timerPaths].filter(({ from }) => from <= end) : [];
+  const skipped = new Set(uneven.map(({ path }) => path));
+  for (const { path, isShared } of uneven) if (isShared) ignored.push({ path, reason: "timer" });
   const sideOf = (outcome: RunOutcome) => {
-    const changed = withoutTimerData(without(outcome.entries, unchanged, entryKey), new Set(uneven));
+    const changed = withoutTimerData(without(outcome.entries, unchanged, entryKey), skipped);
     return new Side({ ...outcome, entries: changed }, generated, ignored);
   };
   const [own, other] = [sideOf(actual), sideOf(serial)];

@@ -20,9 +20,10 @@ export interface IgnoredData {
   /**
    * `id`, `random` and `time` are generated values. `order` is the order of a list, `absent` a missing cache entry,
    * `expired` a server that dropped expired keys after the operations had ended, `conflict` a status of 409
-   * without an effect, and `unreadable` a part of a store that cannot be inspected.
+   * without an effect, `unreadable` a part of a store that cannot be inspected, and `timer` data that both an operation
+   * and an endless timer change.
    */
-  readonly reason: "id" | "random" | "time" | "order" | "absent" | "expired" | "conflict" | "unreadable";
+  readonly reason: "id" | "random" | "time" | "order" | "absent" | "expired" | "conflict" | "unreadable" | "timer";
 }
 
 /** A part of an outcome that differs from a serial one. Values are text, and absent if that outcome lacks the part. */
@@ -83,6 +84,8 @@ export interface OperationCase extends CaseSubject {
   /** The entries of `ignore` that have matched something. */
   readonly usedIgnores: readonly string[];
   readonly serialResults: readonly SerialResult[];
+  /** The virtual milliseconds of its longest run. */
+  readonly longestRun?: number;
   /** The time for all of its searches. */
   readonly seconds: number;
 }

@@ -105,6 +105,8 @@ export class OutcomeReader {
   readonly unreadable = new Set<string>();
   /** The paths of the entries that are known to be counters. */
   readonly counters = new Set<string>();
+  /** The latest time of an outcome. */
+  longestRun = 0;
   readonly #stores: ReadonlyMap<string, object>;
   readonly #kinds: ReadonlyMap<string, ServerKind | undefined>;
   readonly #given: GivenOperations;
@@ -142,6 +144,7 @@ export class OutcomeReader {
   /** Adds what another reader has found. */
   adopt(other: OutcomeReader): void {
     this.#initial ??= other.#initial;
+    this.longestRun = Math.max(this.longestRun, other.longestRun);
     for (const glob of other.usedIgnores) this.usedIgnores.add(glob);
     for (const path of other.unreadable) this.unreadable.add(path);
     for (const path of other.counters) this.counters.add(path);
@@ -174,6 +177,7 @@ export class OutcomeReader {
     ];
     for (const kind of end.recordedKinds) this.#recordedKinds.add(kind);
     const { time, writeTimes, hasFaults, timerPaths, skipsRounds } = end;
+    this.longestRun = Math.max(this.longestRun, time);
     return withoutRecorded(
       { order, entries, results, time, writeTimes, hasFaults, timerPaths, skipsRounds },
       this.#recordedKinds,

@@ -105,7 +105,7 @@ export class OperationSuite {
 
   /** `cases` are the results for the first of `subjects`. */
   summarize(cases: readonly OperationCase[], seconds: number): SystemOutcome {
-    return summaryOf(this.#given, this.subjects, cases, seconds);
+    return summaryOf(this.#given, this.subjects, cases, seconds, this.#input.settings.strict);
   }
 
   /** Marks the start-up in the trace of a failure, and adds its case to the saved form. */

@@ -3,6 +3,7 @@
 import { distinct, groupBy, without } from "../../base/support/index.ts";
 import type { ExploreOutcome, ExploreStatistics } from "../outcome/outcome.ts";
 import { standardAssumptions } from "../outcome/standard-assumptions.ts";
+import type { Inconclusive } from "../search/findings.ts";
 import { casesOf, type GivenOperations } from "./options.ts";
 import type { CaseSubject, IgnoredData, OperationCase, OperationsOutcome, SystemOutcome } from "./outcome.ts";
 import { listText } from "./race-text.ts";
@@ -101,15 +102,39 @@ function worstOf({ cases, neverSucceed: [failing] }: OperationsOutcome): Explore
   };
 }
 
+/** Set if a timer has kept data of the operations from being compared. One `until` must be long enough for all cases. */
+function timerGapOf({ ignored }: OperationCase, cases: readonly OperationCase[]): Inconclusive | undefined {
+  const paths = ignored.flatMap(({ path, reason }) => (reason === "timer" ? path : []));
+  if (paths.length === 0) return undefined;
+  const until = Math.ceil(Math.max(...cases.map(({ longestRun = 0 }) => longestRun)));
+  return {
+    cause: "timerData",
+    reason: `a race on ${paths.join(", ")} can be missed, because both an operation and an endless timer change it`,
+    advice: `to compare it, set \`until: ${until}\``,
+  };
+}
+
+function withGap(found: OperationCase, gap: Inconclusive | undefined, isStrict: boolean): OperationCase {
+  const { outcome } = found;
+  if (!gap || outcome.verdict !== "holds") return found;
+  const assumptions = [...outcome.assumptions, `${gap.reason}; ${gap.advice}`];
+  return {
+    ...found,
+    outcome: isStrict ? { ...outcome, verdict: "inconclusive", ...gap } : { ...outcome, assumptions },
+  };
+}
+
 /** `explored` are the results for the first of `subjects`. There is at least one. */
 export function summaryOf(
   given: GivenOperations,
   subjects: readonly CaseSubject[],
   explored: readonly OperationCase[],
   seconds: number,
+  isStrict: boolean,
 ): SystemOutcome {
   const { ignore = [], accept = [], bodies = false } = given;
-  const cases = explored.every(isIdle) ? explored : explored.map(passingIfIdle);
+  const judged = explored.every(isIdle) ? explored : explored.map(passingIfIdle);
+  const cases = judged.map((found) => withGap(found, timerGapOf(found, explored), isStrict));
   const outcomes = cases.map(({ outcome }) => outcome);
   const ignored = distinct(
     cases.flatMap((found) => found.ignored),

@@ -31,6 +31,15 @@ export interface DataItem {
 /** Identifies the text of an item, or of one of its fields. */
 export const writeKeyOf = (place: string, field: string, text: string): string => `${place}.${field} ${text}`;
 
+/** A path, a place or a field of a place that a timer changes without end (see `housekeeping.ts`). */
+export interface TimerPath {
+  readonly path: string;
+  /** The earliest time at which the timer can change it, once an operation has started. */
+  readonly from: number;
+  /** Whether the operations change it too. */
+  readonly isShared: boolean;
+}
+
 /** A state in which nothing is left to do, or nothing before `until`. */
 export interface RunEnd {
   readonly runtime: Runtime;
@@ -39,8 +48,7 @@ export interface RunEnd {
   /** The earliest such time at which a run has had an item or a field, by `writeKeyOf`. It holds no later reading of the clock. */
   readonly writeTimes: ReadonlyMap<string, number>;
   readonly hasFaults: boolean;
-  /** The paths, places and fields of places that a timer changes without end (see `housekeeping.ts`). */
-  readonly timerPaths: readonly string[];
+  readonly timerPaths: readonly TimerPath[];
   /** Whether the search leaves out rounds of such timers. */
   readonly skipsRounds: boolean;
   /** In no particular order. Those of `recordedKinds` are incomplete. */

@@ -48,6 +48,9 @@ export function timerOmissions({ stages, enabled }: System): OmissionSite[] {
   return [
     ...unfired,
     ...Array.from(leftTimers.values(), ({ kind, timer }) => ({ kind, owner: timer.node.name, ...siteOfTimer(timer) })),
-    ...Array.from(timerPaths, ([owner, timer]): OmissionSite => ({ kind: "timerData", owner, ...siteOfTimer(timer) })),
+    ...Array.from(
+      timerPaths,
+      ([owner, { timer }]): OmissionSite => ({ kind: "timerData", owner, ...siteOfTimer(timer) }),
+    ),
   ];
 }

@@ -12,11 +12,11 @@
 import { cached, groupBy, without } from "../../base/support/index.ts";
 import type { Runtime } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
-import type { DataItem, Staging } from "../scenario/staging.ts";
-import { clockOffsetsOf, hasTimeAfter, mayBeTime, withoutTimes } from "../stores/index.ts";
+import type { DataItem, Staging, TimerPath } from "../scenario/staging.ts";
+import { clockOffsetsOf, hasTimeAfter, mayBeTime, withoutDates, withoutTimes } from "../stores/index.ts";
 import { horizon } from "./checkpoints.ts";
 import type { NodeColumn, NodeMove } from "./node-column.ts";
-import type { Row } from "./rows.ts";
+import { faultsIn, type Row } from "./rows.ts";
 import { type NodeTimer, runningTimers } from "./timer-keys.ts";
 import { type ExactPass, maxSteps, type Round, type RunningSystem, restsAfter, TimerRounds } from "./timer-rounds.ts";
 
@@ -106,7 +106,7 @@ export class Housekeeping {
   /** The timers that were left running at the end of some run, by their keys. */
   readonly leftTimers = new Map<string, LeftTimer>();
   /** The data that a timer changes without end, so that it depends on the length of a run. */
-  readonly timerPaths = new Map<string, NodeTimer>();
+  readonly timerPaths = new Map<string, TimerPath & { readonly timer: NodeTimer }>();
   /** Whether a run leaves out rounds, so that runs of one length may have had different numbers of them. */
   skipsRounds = false;
   readonly #system: RunningSystem;
@@ -120,6 +120,8 @@ export class Housekeeping {
    * order than the plan has other rows, and a new plan in each of its rounds would start its nodes again.
    */
   #plannedAdvances = new Set<string>();
+  /** By time. */
+  readonly #idleRows = new Map<number, Row>();
   readonly #restingEnds = new Set<string>();
 
   constructor(system: RunningSystem, settings: Settings, host: Host, staging: Staging, runtime: Runtime) {
@@ -169,12 +171,18 @@ export class Housekeeping {
     const lastOwn = work.findLastIndex(({ fired }) => (fired.length === 0 ? endsAlone : fired.some(isOwn)));
     const late = work.slice(lastOwn + 1).filter(({ written, hasConsumed }) => written.length > 0 || hasConsumed);
     const isEarly = this.#staging.ending === "early";
+    const notePath = (path: string, timer: NodeTimer, isShared: boolean) => {
+      const known = this.timerPaths.get(path);
+      const writers = rounds.flatMap(({ written, fired }) => (written.includes(path) ? fired : []));
+      const from = Math.min(known?.from ?? Number.MAX_VALUE, ...writers.map((one) => this.#firstDue(one, startup)));
+      this.timerPaths.set(path, { path, timer, from, isShared: isShared || known?.isShared === true });
+    };
     for (const round of late) {
       const { written, hasConsumed, hasRemoved, fired } = round;
       const erases = hasConsumed || (hasRemoved && written.some((path) => !endless.has(path)));
       this.#staging.onLateWork(erases ? this.#earliestTimeOf(round, rounds, startup) : Number.MAX_VALUE);
       // Only a longer run may have had that round already.
-      if (isEarly && !erases && fired[0]) for (const path of written) this.timerPaths.set(path, fired[0]);
+      if (isEarly && !erases && fired[0]) for (const path of written) notePath(path, fired[0], false);
     }
     if (endsAlone && !(isEarly && late.length > 0)) {
       const unskipped = rounds.map((round) => ({ ...round, move: clock.advance }));
@@ -195,7 +203,38 @@ export class Housekeeping {
         this.leftTimers.set(timer.key, { kind: "endlessTimer", timer });
     const timer = ahead.lastTimer ?? left[0]!;
     if (ahead.end === "refused") this.leftTimers.set(timer.key, { kind: "refusedTimer", timer });
-    for (const [path, one] of endless) this.timerPaths.set(path, one);
+    // A timer may write for an operation, as when it flushes a buffer. Faults and skips change its number of rounds.
+    const flushed = taken.find(({ move }) => move.kind === "skip")?.before ?? taken.at(-1)?.after ?? start;
+    const rows = isEarly || faultsIn(start) > 0 ? [] : [start, flushed];
+    for (const [path, one] of endless) {
+      const isShared = rows.some((row) => this.#textAt(path, row) !== this.#textAt(path, this.#idleRowAt(row, nodes)));
+      notePath(path, one, isShared);
+    }
+  }
+
+  /** The row that a run without operations has at the time of `row`. */
+  #idleRowAt(row: Row, nodes: readonly NodeColumn[]): Row {
+    const { prepared } = this.#host;
+    const pass = { until: this.#system.clock.timeOf(row), steps: maxSteps.ofOperations, goesOn: true };
+    return cached(this.#idleRows, pass.until, () => {
+      const started = nodes.filter((node) => node.valueIn(prepared).state.status !== "new");
+      const ahead = new TimerRounds(this.#system, this.#runtime, this.#settings, started, prepared, () => true, pass);
+      while (ahead.next());
+      return ahead.row;
+    });
+  }
+
+  /** The items at a path or a place, or with a field. */
+  #itemsAt(path: string, row: Row): readonly DataItem[] {
+    return this.#host.dataIn(row).filter((item) => item.path === path || `${path}.`.startsWith(`${item.place}.`));
+  }
+
+  /** Their data, without dates, whose microseconds depend on the earlier statements. */
+  #textAt(path: string, row: Row): string {
+    const texts = this.#itemsAt(path, row).map(
+      (item) => item.fields().get(path.slice(item.place.length + 1)) ?? item.text,
+    );
+    return String(texts.map(withoutDates).sort());
   }
 
   #follow(rounds: readonly Round[], nodes: readonly NodeColumn[]): void {
@@ -349,9 +388,7 @@ export class Housekeeping {
 
   /** A timer that writes in every round may flush the work of the operations in its first. */
   #isFirstWrite({ before, fired }: Round, path: string, startup: readonly NodeTimer[]): boolean {
-    const [initial, current] = [this.#host.prepared, before].map((row) =>
-      this.#host.dataIn(row).filter((item) => item.path === path || `${path}.`.startsWith(`${item.place}.`)),
-    );
+    const [initial, current] = [this.#host.prepared, before].map((row) => this.#itemsAt(path, row));
     return (
       surplus(current!, initial!).length === 0 ||
       fired.some((timer) => startup.some((one) => one.key === timer.key && one.due === timer.due))

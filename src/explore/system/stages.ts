@@ -151,7 +151,7 @@ export class Stages extends EnabledMoves {
       time,
       writeTimes: this.#writeTimes,
       hasFaults: hasFaults(row),
-      timerPaths: [...this.housekeeping.timerPaths.keys()],
+      timerPaths: [...this.housekeeping.timerPaths.values()],
       skipsRounds: this.housekeeping.skipsRounds,
       effects: system.effects!.listIn(row),
       recordedKinds: system.effects!.recordedKinds,

@@ -45,6 +45,8 @@ export const maxSteps = { postponing: 4000, exact: 1000, ofOperations: 10_000 };
 export interface ExactPass {
   readonly until: number;
   readonly steps: number;
+  /** Whether `unref`ed timers alone keep it going. */
+  readonly goesOn?: boolean;
 }
 
 export class TimerRounds {
@@ -158,7 +160,7 @@ export class TimerRounds {
     const timers = runningTimers(this.#nodes, this.row);
     const serverDue = scheduling?.dueAfter(this.row, now) ?? Number.POSITIVE_INFINITY;
     const due = Math.min(serverDue, ...timers.map(({ due }) => due));
-    if (!Number.isFinite(serverDue) && !timers.some(({ hasRef }) => hasRef)) return "finished";
+    if (!this.#exact?.goesOn && !Number.isFinite(serverDue) && !timers.some(({ hasRef }) => hasRef)) return "finished";
     if (this.#exact) return due > this.#exact.until || this.#steps > this.#exact.steps ? "resting" : clock.advance;
     const isOver = now - this.#since >= horizon || this.#blockedRounds >= maxBlockedRounds;
     const resting = timers.filter((timer) => this.#rests(timer, isOver));

@@ -15,6 +15,7 @@ const ignoredLabels: Readonly<Record<IgnoredData["reason"], string>> = {
   absent: "absent cache entries",
   expired: "keys that expired after the operations",
   conflict: "a 409 without an effect",
+  timer: "data that a timer keeps changing",
   unreadable: "what cannot be inspected",
 };
 
