@@ -13,16 +13,16 @@ export const restRank = 1;
 export const delayRank = ranks.package;
 
 /** The site of a statement that has arrived. It has a line only early in a search. */
-const siteOf = (system: System, { before, move: { kind, owner, call } }: Step): StatementSite | undefined =>
+const siteOf = ({ before, move: { kind, owner, call } }: Step): StatementSite | undefined =>
   kind === "arrive" && call!.request.connection
-    ? system.valueOf(before, owner!).state.calls.find((one) => one.call === call!.call)?.site
+    ? owner!.valueIn(before).state.calls.find((one) => one.call === call!.call)?.site
     : undefined;
 
 function rankOf(system: System, step: Step | undefined, round: readonly Step[]): number {
   if (!step || !isWrite(system, step)) return ranks.none;
   if (!step.move.call!.request.connection) return ranks.user;
-  const sites = round.flatMap((one) => siteOf(system, one) ?? []);
-  return userStatementsAmong(sites).has(siteOf(system, step)!) ? ranks.user : ranks.package;
+  const sites = round.flatMap((one) => siteOf(one) ?? []);
+  return userStatementsAmong(sites).has(siteOf(step)!) ? ranks.user : ranks.package;
 }
 
 /** The rank of a fault that follows the first `taken` steps of a round. */

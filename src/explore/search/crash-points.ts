@@ -28,7 +28,7 @@ export class CrashPoints {
     const parts: unknown[] = Array.from(row);
     for (const [at, server] of system.servers.entries())
       if (server) parts[columns.actors + at] = this.#dataOf(server, row[columns.actors + at]!, system.timeOf(row));
-    const { incarnation, calls } = system.valueOf(row, owner!);
+    const { incarnation, calls } = owner!.valueIn(row);
     const sent = calls.filter(({ phase, request }) => !request.connection && phase !== "answered");
     const write = next?.move.owner === owner && isWrite(system, next!) ? next!.move.call!.request : undefined;
     parts[columns.actors + owner!.index] = [

@@ -54,7 +54,7 @@ export const firstStretch: Stretch = {
 /** The stretch after a round with these steps. */
 export function stretchAfter(system: System, stretch: Stretch, steps: readonly Step[]): Stretch {
   const isUsers = steps.some(
-    ({ before, move }) => move.kind === "timer" && !isPackageTimer(system.valueOf(before, move.owner!), move.argument),
+    ({ before, move }) => move.kind === "timer" && !isPackageTimer(move.owner!.valueIn(before), move.argument),
   );
   const signatures: string[] = [];
   const offsets: number[] = [];
@@ -95,7 +95,7 @@ const isDisturbed = ({ before, after }: Step): boolean =>
 
 const changesResult = (system: System, { before, after }: Step): boolean =>
   system.nodes.some((node) => {
-    const [old, value] = [system.valueOf(before, node), system.valueOf(after, node)];
+    const [old, value] = [node.valueIn(before), node.valueIn(after)];
     return old.state.status !== value.state.status || !node.table.showsSameData(old.local, value.local);
   });
 
@@ -103,7 +103,7 @@ const changesResult = (system: System, { before, after }: Step): boolean =>
 export function signatureOf(system: System, step: Step, isUsers: boolean): string {
   const { kind, owner, call, argument } = step.move;
   if (!owner) return kind;
-  if (kind === "timer") return timerKey(owner, system.valueOf(step.before, owner), argument);
+  if (kind === "timer") return timerKey(owner, owner.valueIn(step.before), argument);
   const head = `${owner.index} ${kind} ${call?.target} ${call?.request.method}`;
   if (!call?.request.connection) return `${head} ${withoutTimes(`${call?.request.args} ${call?.answer?.value}`)}`;
   const reply = replyOf(step);
@@ -127,7 +127,7 @@ function timerCountsAfter(
   for (const { before, move, effects } of steps) {
     const node = (move.kind === "arrive" && system.nodeAt(move.call!.target)) || move.owner;
     if (!node) continue;
-    const value = system.valueOf(before, node);
+    const value = node.valueIn(before);
     if (move.kind === "timer" && effects.some(({ kind }) => kind === "call"))
       count(polled, timerKey(node, value, move.argument));
     for (const effect of effects) if (effect.kind === "clearTimer") count(cleared, timerKey(node, value, effect.timer));

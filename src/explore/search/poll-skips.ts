@@ -55,7 +55,7 @@ export function skipFrom(checked: CheckedSystem, settings: Settings, row: Row, s
   const mayPause = row[columns.pause]! < (settings.faults.pause ?? 0);
   const span = Math.min(maxSkipMs, now - stretch.since, mayPause ? settings.maxPause / 10 : maxSkipMs);
   const timers = system.nodes.flatMap((node) => {
-    const value = system.valueOf(row, node);
+    const value = node.valueIn(row);
     const isPaused = system.pauses.startOf(row, node.index) !== undefined;
     return value.loop.timers.flatMap(({ timer, due, delay }) => {
       if (due <= now) return [];

@@ -46,7 +46,7 @@ export function enabledWork({ enabled: { moves, regularCount } }: System): Reado
 export function pendingWork(system: System, row: Row): ReadonlySet<string> {
   const pending = new Set<string>();
   for (const node of system.nodes) {
-    const { state, calls, ended } = system.valueOf(row, node);
+    const { state, calls, ended } = node.valueIn(row);
     if (state.status === "new") pending.add(`${node.index} start`);
     for (const call of calls) pending.add(callKey(node.index, call));
     for (const connection of ended) pending.add(connection);
@@ -58,17 +58,17 @@ export function pendingWork(system: System, row: Row): ReadonlySet<string> {
 /** The keys of the slow waits that have just started. Being slow is a delay, so they join the queue at the back. */
 export const newWaits = (system: System, row: Row): readonly string[] =>
   system.nodes.flatMap((node) => {
-    const { newWait } = system.valueOf(row, node).loop;
+    const { newWait } = node.valueIn(row).loop;
     return newWait === undefined ? [] : `${node.index} timer ${newWait}`;
   });
 
 /** The keys of the HTTP requests that wait for their server to listen. */
 export const earlyRequests = (system: System, row: Row): readonly string[] =>
   system.nodes.flatMap((node) =>
-    system.valueOf(row, node).calls.flatMap((call) => {
+    node.valueIn(row).calls.flatMap((call) => {
       const server = call.phase === "sent" ? system.nodeAt(call.target) : undefined;
       const isHttp = server && call.request.method === httpMethodOf(server.name);
-      return isHttp && !system.valueOf(row, server).state.takesHttp ? callKey(node.index, call) : [];
+      return isHttp && !server.valueIn(row).state.takesHttp ? callKey(node.index, call) : [];
     }),
   );
 

@@ -107,7 +107,7 @@ export class CheckedSystem {
     const waiting = nodes.filter((node) => node.valueIn(row).state.status !== "returned" && !looping.includes(node));
     if (waiting.length === 0) return undefined;
     const lines = waiting.map((node) => {
-      const { calls, timers } = system.valueOf(row, node).state;
+      const { calls, timers } = node.valueIn(row).state;
       if (calls.length === 0 && timers.some(({ site }) => !site.isInPackage))
         return `${node.name} waits for a promise, but all of its timers are unref'ed, so Node would exit`;
       const statements = calls.flatMap((call) => {
@@ -120,7 +120,7 @@ export class CheckedSystem {
         ? `${node.name} waits for the answer to ${awaited.join(", ")}`
         : `${node.name} waits for a promise that nothing can settle: it has no call in flight and no timer`;
     });
-    const site = waiting.flatMap((node) => system.valueOf(row, node).state.calls)[0]?.site;
+    const site = waiting.flatMap((node) => node.valueIn(row).state.calls)[0]?.site;
     return { kind: "deadlock", node: waiting[0]!.name, message: lines.join("\n"), ...sourceOf(site) };
   }
 }

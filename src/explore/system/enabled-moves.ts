@@ -7,7 +7,7 @@ import { emptyLoop } from "./event-loop.ts";
 import type { HttpFailures } from "./http-failures.ts";
 import type { Leases } from "./leases.ts";
 import { Move } from "./moves.ts";
-import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
+import type { NodeColumn, NodeMove } from "./node-column.ts";
 import type { Outages } from "./outages.ts";
 import type { Pauses } from "./pauses.ts";
 import { columns, type Row } from "./rows.ts";
@@ -29,7 +29,6 @@ export interface SystemParts {
   readonly omitsAdded: boolean;
   readonly connectsForFail: boolean;
   readonly scheduling: ServerScheduling | undefined;
-  valueOf(row: Row, node: NodeColumn): ColumnValue;
   nodeAt(index: number): NodeColumn | undefined;
 }
 
@@ -63,7 +62,7 @@ export class EnabledMoves {
     let promptCount = 0;
     this.moveCount = 0;
     for (let at = 0; at < nodes.length; at++) {
-      const value = this.#system.valueOf(row, nodes[at]!);
+      const value = nodes[at]!.valueIn(row);
       const { regular, timer, immediate, mayBeHeld } = nodes[at]!.movesOf(value);
       this.#enable(mayBeHeld ? regular.filter((move) => this.#isDeliverable(row, move)) : regular);
       if (value.loop === emptyLoop || (hasPause && pauses.startOf(row, nodes[at]!.index) !== undefined)) continue;
@@ -104,8 +103,7 @@ export class EnabledMoves {
     if (now > this.#settings.faultsUntil) return progress;
     const mayFail = row[columns.fail]! < faults.fail;
     const mayCrash = row[columns.crash]! < faults.crash;
-    for (let at = 0; mayFail && at < nodes.length; at++)
-      this.#enable(this.#system.valueOf(row, nodes[at]!).moves!.failures);
+    for (let at = 0; mayFail && at < nodes.length; at++) this.#enable(nodes[at]!.valueIn(row).moves!.failures);
     if (isBusy && faults.late > 0) {
       const expiry = leases.expiryIn(row);
       const latest = Math.min(this.#settings.until, this.#settings.faultsUntil);
@@ -113,8 +111,7 @@ export class EnabledMoves {
       const mayOutlast = () => mayReach(leases.storedEndIn(row)) && leases.storedEndIn(row) < expiry;
       this.#enableLateness(row, mayAdvance && hasWork && due <= latest, mayReach(expiry), mayOutlast);
     }
-    for (let at = 0; mayCrash && at < nodes.length; at++)
-      this.#enable(this.#system.valueOf(row, nodes[at]!).moves!.crash);
+    for (let at = 0; mayCrash && at < nodes.length; at++) this.#enable(nodes[at]!.valueIn(row).moves!.crash);
     if (row[columns.outage]! < (faults.outage ?? 0)) this.#enable(this.#system.outages.movesIn(row));
     if (pauses.hasBudget(row) && (!holdsStarts || leases.isShownIn(row)))
       this.#enable(pauses.freezesIn(row, this.moves.slice(0, this.regularCount), now));
@@ -164,7 +161,7 @@ export class EnabledMoves {
     if (!move) return false;
     [this.moves[0], this.moveCount, this.regularCount] = [move, 1, 1];
     if (row[columns.fail]! < this.#settings.faults.fail && now <= this.#settings.faultsUntil)
-      this.#enable(this.#system.valueOf(row, move.owner!).moves!.failures.filter(({ call }) => call === move.call));
+      this.#enable(move.owner!.valueIn(row).moves!.failures.filter(({ call }) => call === move.call));
     return true;
   }
 
@@ -211,7 +208,7 @@ export class EnabledMoves {
     const hasBudget = row[columns.late]! < faults.late;
     // A timer that is enabled while the clock may advance is a prompt one, and that is not passed.
     const isDelayed = ({ kind, call, owner }: NodeMove) =>
-      !owner || kind === "timer" || (call ?? this.#system.valueOf(row, owner)).delay > 0;
+      !owner || kind === "timer" || (call ?? owner.valueIn(row)).delay > 0;
     const isAllDelayed = this.moves.slice(0, this.regularCount).every(isDelayed);
     if (!isAllDelayed && !hasBudget) return;
     const isFree = (mayAdvance || mayExpire) && isAllDelayed && clock.mayExtendDelay(row);
@@ -227,14 +224,14 @@ export class EnabledMoves {
     const { kind, call } = move;
     if (kind === "refuse") return this.#system.outages.mayRefuse(row, move, this.#system.clock.timeOf(row));
     if (move.ending?.refusalLimit !== undefined) {
-      const { refused } = this.#system.valueOf(row, this.#system.nodeAt(call!.target)!);
+      const { refused } = this.#system.nodeAt(call!.target)!.valueIn(row);
       return this.#system.http.mayRefuse(move.ending.refusalLimit, move.owner!.index, call!.target, refused);
     }
     if (kind !== "arrive") return true;
     if (call!.request.connection) return this.#system.scheduling!.accepts(row, move, this.#system.clock.timeOf(row));
     const node = this.#system.nodeAt(call!.target);
     if (!node) return true;
-    const { state, loop } = this.#system.valueOf(row, node);
+    const { state, loop } = node.valueIn(row);
     // The end of a connection follows the body of its request.
     if (call!.phase === "closing" && state.awaitedBodies.includes(call!.slot)) return false;
     const isReady = call!.request.method === httpMethodOf(node.name) ? state.takesHttp : state.status === "returned";
@@ -244,7 +241,7 @@ export class EnabledMoves {
   /** Whether some node awaits a call or a timer with `ref`, or may need an `unref`ed one to return. */
   hasWorkLeft(row: Row): boolean {
     return this.#system.nodes.some((node) => {
-      const { status, keepsTimers, calls, timers } = this.#system.valueOf(row, node).state;
+      const { status, keepsTimers, calls, timers } = node.valueIn(row).state;
       return calls.length > 0 || timers.some(({ hasRef }) => hasRef) || (keepsTimers && status === "running");
     });
   }

@@ -117,7 +117,7 @@ export class Observer<Result> {
           throw new Error(`${name} is not loaded`);
         }
         const node = system.nodeAt(index);
-        if (node && views.get(index) !== undefined) this.hasSeenResult ||= !system.valueOf(row, node).state.hasMethods;
+        if (node && views.get(index) !== undefined) this.hasSeenResult ||= !node.valueIn(row).state.hasMethods;
         return views.get(index);
       };
       Object.defineProperty(world, name, { get, enumerable: true });

@@ -100,14 +100,14 @@ export class Stages extends EnabledMoves {
         this.#staging.onPrepared();
       }
       this.#replace(
-        next.flatMap((node) => node.movesOf(this.#system.valueOf(row, node)).regular),
+        next.flatMap((node) => node.movesOf(node.valueIn(row)).regular),
         [],
       );
       return "running";
     }
     const faults = this.moves.slice(this.regularCount, this.moveCount);
     const own = regular.filter(
-      ({ kind, owner, argument }) => kind !== "timer" || !isPackageTimer(this.#system.valueOf(row, owner!), argument),
+      ({ kind, owner, argument }) => kind !== "timer" || !isPackageTimer(owner!.valueIn(row), argument),
     );
     const defersTimers = this.#staging.isSerial && !hasFaults(row) && own.some(({ owner }) => owner);
     if (isPreparing) this.#replace(regular.slice(0, 1), []);
@@ -203,12 +203,12 @@ export class Stages extends EnabledMoves {
   }
 
   #hasStarted(row: Row, node: NodeColumn): boolean {
-    const { state, incarnation } = this.#system.valueOf(row, node);
+    const { state, incarnation } = node.valueIn(row);
     return state.status !== "new" || incarnation > 0;
   }
 
   #hasReturned(row: Row, node: NodeColumn): boolean {
-    return this.#system.valueOf(row, node).state.status === "returned";
+    return node.valueIn(row).state.status === "returned";
   }
 
   #allows(row: Row, move: NodeMove): boolean {
@@ -225,6 +225,6 @@ export class Stages extends EnabledMoves {
     if (hasFaults(row) || this.#operations.every((node) => this.#hasReturned(row, node))) return false;
     if (kind === "fail") return isOperation && target !== undefined;
     // The crash of a client that only waits for other nodes is like a lost answer.
-    return !isOperation || this.#system.valueOf(row, owner).calls.some((one) => !this.#system.nodeAt(one.target));
+    return !isOperation || owner.valueIn(row).calls.some((one) => !this.#system.nodeAt(one.target));
   }
 }

@@ -18,7 +18,7 @@ import { EnabledMoves } from "./enabled-moves.ts";
 import { HttpFailures } from "./http-failures.ts";
 import { Leases } from "./leases.ts";
 import type { CallerEdit } from "./moves.ts";
-import { type ColumnSetting, type ColumnValue, NodeColumn } from "./node-column.ts";
+import { type ColumnSetting, NodeColumn } from "./node-column.ts";
 import { Outages } from "./outages.ts";
 import { Pauses } from "./pauses.ts";
 import type { NumberedAnswer } from "./pending-calls.ts";
@@ -221,10 +221,6 @@ export class System {
     return this.clock.timeOf(row);
   }
 
-  valueOf(row: Row, node: NodeColumn): ColumnValue {
-    return node.valueIn(row);
-  }
-
   /** Undefined for a store. */
   nodeAt(index: number): NodeColumn | undefined {
     return index < this.stores.length ? undefined : this.nodes[index - this.stores.length];
@@ -233,7 +229,7 @@ export class System {
   /** A store, or what a node's function has returned. */
   viewOf(row: Row, index: number): unknown {
     const node = this.nodeAt(index);
-    if (node) return node.table.viewSync(this.valueOf(row, node).local).value;
+    if (node) return node.table.viewSync(node.valueIn(row).local).value;
     return this.stores[index]!.view(row[columns.actors + index]!, this.timeOf(row));
   }
 
@@ -244,7 +240,7 @@ export class System {
       return (
         this.servers[index]?.viewId(row[columns.actors + index]!, this.timeOf(row)) ?? row[columns.actors + index]!
       );
-    const value = this.valueOf(row, node);
+    const value = node.valueIn(row);
     if (value.view < 0) value.view = node.table.viewSync(value.local).id;
     return value.view;
   }

@@ -231,7 +231,7 @@ export class Run {
   /** A saved failure of format 3 may end a connection between a poll phase and its immediates, which a search does not. */
   addDisconnects(): void {
     const system = this.#system;
-    this.moves = [...this.moves, ...system.nodes.flatMap((node) => node.disconnectsOf(system.valueOf(this.row, node)))];
+    this.moves = [...this.moves, ...system.nodes.flatMap((node) => node.disconnectsOf(node.valueIn(this.row)))];
   }
 
   /** A skip is no choice among the moves of a row. It can be taken if nothing is left to do, and its timers are running. */
@@ -240,7 +240,7 @@ export class Run {
     const shifts = this.moves.includes(system.clock.advance) ? shiftsIn(label, system.names) : undefined;
     const fits = shifts?.every(({ node: index, timer, due }) => {
       const node = system.nodeAt(index);
-      return node && system.valueOf(this.row, node).loop.timers.some((one) => one.timer === timer && one.due === due);
+      return node?.valueIn(this.row).loop.timers.some((one) => one.timer === timer && one.due === due);
     });
     return fits ? skipMove(shifts!) : undefined;
   }
@@ -281,8 +281,8 @@ export class Run {
     const { target, request } = pending;
     if (pending.phase === "closing")
       return this.#records.get(this.#system.nodeAt(target)!)!.requests.get(pending.slot)!;
-    const equal = this.#system
-      .valueOf(this.row, owner)
+    const equal = owner
+      .valueIn(this.row)
       .calls.filter(
         (other) =>
           other.call === abandoned && other.phase === "sent" && other.target === target && other.request === request,
@@ -343,7 +343,7 @@ export class Run {
   #eventOf(move: NodeMove, owner: NodeColumn, call: Call | undefined): () => TraceEvent {
     const { kind, call: pending, argument, ending } = move;
     const record = this.#records.get(owner)!;
-    const value = this.#system.valueOf(this.row, owner);
+    const value = owner.valueIn(this.row);
     const abandon = (calls: readonly PendingCall[]) => {
       const unsent = calls.filter((one) => one.phase === "sent" && one.call !== abandoned);
       record.abandon(unsent.map((one) => record.calls.get(one.call)!));

@@ -26,7 +26,7 @@ export function* settleStatementLines({ row: last, checked: { system } }: Run): 
   const row = last.slice();
   for (const node of system.nodes)
     for (;;) {
-      const { regular } = node.movesOf(system.valueOf(row, node));
+      const { regular } = node.movesOf(node.valueIn(row));
       const answer = regular.find(({ kind, call }) => kind === "answer" && call!.request.connection);
       if (!answer) break;
       try {
@@ -86,12 +86,12 @@ export class StatementTrace {
   add(taken: RunStep, general: TraceStep): void {
     const node = this.#system.nodeAt(taken.actor);
     // A server has not finished when its function returns.
-    const isServer = node && this.#system.valueOf(taken.after, node).state.hasMethods;
+    const isServer = node?.valueIn(taken.after).state.hasMethods;
     const effects = general.effects.filter(({ kind }) => !isServer || kind !== "return");
     const step = { ...general, effects };
     const { event, changes } = step;
     if (node && event.kind === "arrive" && !event.isDisconnect) {
-      const { incarnation } = this.#system.valueOf(taken.after, node);
+      const { incarnation } = node.valueIn(taken.after);
       cached(this.#requests, `${node.name} ${incarnation}`, () => []).push(event.call.id);
     }
     const isEmpty = effects.length + changes.length === 0;

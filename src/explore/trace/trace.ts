@@ -10,7 +10,7 @@ import { StatementTrace } from "./statement-trace.ts";
 
 const hasView = (system: System, row: Row, index: number): boolean => {
   const node = system.nodeAt(index);
-  return !node || system.valueOf(row, node).state.status === "returned";
+  return !node || node.valueIn(row).state.status === "returned";
 };
 
 /** Like `System.viewOf`, for the rows of one run in order. It starts each node once, and not once for each row. */
@@ -18,7 +18,7 @@ function viewReader(system: System): (row: Row, index: number) => unknown {
   const readers = new Map(system.nodes.map((node) => [node, node.table.resultReader()]));
   return (row, index) => {
     const node = system.nodeAt(index);
-    return node ? readers.get(node)!(system.valueOf(row, node).local) : system.viewOf(row, index);
+    return node ? readers.get(node)!(node.valueIn(row).local) : system.viewOf(row, index);
   };
 }
 
@@ -26,7 +26,7 @@ function viewReader(system: System): (row: Row, index: number) => unknown {
 function mayChange(system: System, { before, after }: RunStep, index: number): boolean {
   const node = system.nodeAt(index);
   if (!node) return system.viewIdOf(before, index) !== system.viewIdOf(after, index);
-  const isSame = system.valueOf(before, node).local === system.valueOf(after, node).local;
+  const isSame = node.valueIn(before).local === node.valueIn(after).local;
   return !isSame && hasView(system, before, index) && hasView(system, after, index);
 }
 
