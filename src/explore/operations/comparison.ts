@@ -6,12 +6,18 @@ import { cached, groupBy, pairsOf, without } from "../../base/support/index.ts";
 import { accessorOf } from "../outcome/value-changes.ts";
 import { writeKeyOf } from "../scenario/staging.ts";
 import { hasOwnToken } from "./cache-entries.ts";
-import { entryPathOf } from "./counters.ts";
 import { excerptOfPair, excerptOfRow } from "./differing-parts.ts";
 import { type GeneratedValues, type Label, type MaskedEntry, markers } from "./generated-values.ts";
 import { serialGap } from "./nodes.ts";
 import type { IgnoredData, OutcomeDifference } from "./outcome.ts";
-import { dataPlaceOf, type Entry, type OutcomeReader, type RunOutcome, withoutTimerData } from "./run-outcome.ts";
+import {
+  dataPlaceOf,
+  type Entry,
+  entryPathOf,
+  type OutcomeReader,
+  type RunOutcome,
+  withoutTimerData,
+} from "./run-outcome.ts";
 import { isFields, keyOf, type Tree, textOf } from "./trees.ts";
 import { similarityOf } from "./variations.ts";
 

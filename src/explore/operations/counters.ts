@@ -5,10 +5,8 @@
 
 import { groupBy, without } from "../../base/support/index.ts";
 import type { GeneratedValues } from "./generated-values.ts";
-import type { Entry, RunOutcome } from "./run-outcome.ts";
+import { type Entry, entryPathOf, type RunOutcome } from "./run-outcome.ts";
 import { leavesOf, type Tree } from "./trees.ts";
-
-export const entryPathOf = ({ owner, keys }: Entry): string => [owner, ...keys].join(".");
 
 /** Redis keeps numbers as text. */
 export const numbersIn = (tree: Tree): readonly number[] =>

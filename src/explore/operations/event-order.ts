@@ -9,11 +9,10 @@
 import { groupBy, without } from "../../base/support/index.ts";
 import { accessorOf } from "../outcome/value-changes.ts";
 import { pathOf } from "./comparison.ts";
-import { entryPathOf } from "./counters.ts";
 import { type GeneratedValues, type Label, markers } from "./generated-values.ts";
 import { finalReadNode } from "./options.ts";
 import type { OutcomeDifference } from "./outcome.ts";
-import type { Entry, RunOutcome } from "./run-outcome.ts";
+import { type Entry, entryPathOf, type RunOutcome } from "./run-outcome.ts";
 import { isFields, type Leaf, List, type Tree, textOf } from "./trees.ts";
 
 /** Returns the outcome of one run of each order, unless that run fails. */

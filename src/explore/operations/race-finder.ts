@@ -2,12 +2,12 @@
 
 import { distinct, without } from "../../base/support/index.ts";
 import { type Comparison, compare } from "./comparison.ts";
-import { countersIn, entryPathOf, numbersIn } from "./counters.ts";
+import { countersIn, numbersIn } from "./counters.ts";
 import { eventOrderOf, type Probe } from "./event-order.ts";
 import type { MaskedEntry } from "./generated-values.ts";
 import type { IgnoredData, OutcomeDifference, Race } from "./outcome.ts";
 import { impliedStatusOf } from "./results.ts";
-import type { Entry, OutcomeReader, RunOutcome } from "./run-outcome.ts";
+import { type Entry, entryPathOf, type OutcomeReader, type RunOutcome } from "./run-outcome.ts";
 import type { Order, SerialRuns } from "./serial-runs.ts";
 
 /** Thrown if an outcome cannot be judged without further serial runs. */

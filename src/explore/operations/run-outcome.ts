@@ -36,12 +36,12 @@ export interface RunOutcome extends Pick<RunEnd, "time" | "writeTimes" | "hasFau
 const dataPathOf = ({ owner, keys }: Entry): string =>
   [owner, ...keys.map((key) => key.replace(/[\da-f-]*\d[\da-f-]*/gi, "*"))].join(".");
 
-export const dataPlaceOf = ({ owner, keys }: Entry): string => [owner, ...keys].join(".");
+export export const entryPathOf = ({ owner, keys }: Entry): string => [owner, ...keys].join(".");
 
 /** Leaves out the entries and the fields that `timerPaths` names. */
 export const withoutTimerData = (entries: readonly Entry[], paths: ReadonlySet<string>): readonly Entry[] =>
   entries.flatMap((entry) => {
-    const [place, { owner, keys, value, kind }] = [dataPlaceOf(entry), entry];
+    const [place, { owner, keys, value, kind }] = [entryPathOf(entry), entry];
     if (paths.has(place) || paths.has(dataPathOf(entry))) return [];
     if (!isFields(value)) return entry;
     const kept = new Map([...value].filter(([field]) => !paths.has(`${place}.${field}`)));
@@ -188,7 +188,7 @@ export class OutcomeReader {
   dataIn(state: RunEnd): readonly DataItem[] {
     const itemOf = (entry: Entry, expires: boolean) => ({
       path: dataPathOf(entry),
-      place: dataPlaceOf(entry),
+      place: entryPathOf(entry),
       text: entry.key,
       expires,
       fields: () =>

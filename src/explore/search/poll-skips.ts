@@ -52,7 +52,7 @@ export function skipFrom(checked: CheckedSystem, settings: Settings, row: Row, s
   if (!mayBegin || stretch.last !== "idle" || now < stretch.skipsFrom || !Number.isFinite(horizon))
     return { moves: [], stretch };
   // No pause can begin within a skip. So skips are much shorter than a pause, and a round lies between two of them.
-  const mayPause = row[columns.pause]! < (settings.faults.pause ?? 0);
+  const mayPause = system.pauses.hasBudget(row);
   const span = Math.min(maxSkipMs, now - stretch.since, mayPause ? settings.maxPause / 10 : maxSkipMs);
   const timers = system.nodes.flatMap((node) => {
     const value = node.valueIn(row);

@@ -25,7 +25,7 @@ export function timerKey(node: NodeColumn, { state, loop }: ColumnValue, timer: 
 export const runningTimers = (nodes: readonly NodeColumn[], row: Row): readonly NodeTimer[] =>
   nodes.flatMap((node) => timersOf(node, node.valueIn(row)));
 
-export const timersOf = (node: NodeColumn, value: ColumnValue): readonly NodeTimer[] =>
+const timersOf = (node: NodeColumn, value: ColumnValue): readonly NodeTimer[] =>
   value.loop.timers.map(({ timer, delay, due }) => ({
     ...value.state.timers.find((one) => one.timer === timer)!,
     node,
