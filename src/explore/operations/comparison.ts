@@ -10,14 +10,7 @@ import { excerptOfPair, excerptOfRow } from "./differing-parts.ts";
 import { type GeneratedValues, type Label, type MaskedEntry, markers } from "./generated-values.ts";
 import { serialGap } from "./nodes.ts";
 import type { IgnoredData, OutcomeDifference } from "./outcome.ts";
-import {
-  dataPlaceOf,
-  type Entry,
-  entryPathOf,
-  type OutcomeReader,
-  type RunOutcome,
-  withoutTimerData,
-} from "./run-outcome.ts";
+import { type Entry, entryPathOf, type OutcomeReader, type RunOutcome, withoutTimerData } from "./run-outcome.ts";
 import { isFields, keyOf, type Tree, textOf } from "./trees.ts";
 import { similarityOf } from "./variations.ts";
 
@@ -68,7 +61,7 @@ class Side {
   #addTimes({ entry, place, tree, value }: MaskedEntry, { results, writeTimes, time: end }: RunOutcome): void {
     const isStored = entry.kind !== "expiry" && !entry.effect && !results.has(entry.owner);
     const add = (field: string, text: string, masked: Tree) => {
-      const written = Math.min(end, writeTimes.get(writeKeyOf(dataPlaceOf(entry), field, text)) ?? end);
+      const written = Math.min(end, writeTimes.get(writeKeyOf(entryPathOf(entry), field, text)) ?? end);
       for (const at of labelIndexesIn(masked)) {
         const label = this.labels[at]!;
         if (!("time" in label)) continue;

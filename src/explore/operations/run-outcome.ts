@@ -36,7 +36,7 @@ export interface RunOutcome extends Pick<RunEnd, "time" | "writeTimes" | "hasFau
 const dataPathOf = ({ owner, keys }: Entry): string =>
   [owner, ...keys.map((key) => key.replace(/[\da-f-]*\d[\da-f-]*/gi, "*"))].join(".");
 
-export export const entryPathOf = ({ owner, keys }: Entry): string => [owner, ...keys].join(".");
+export const entryPathOf = ({ owner, keys }: Entry): string => [owner, ...keys].join(".");
 
 /** Leaves out the entries and the fields that `timerPaths` names. */
 export const withoutTimerData = (entries: readonly Entry[], paths: ReadonlySet<string>): readonly Entry[] =>
