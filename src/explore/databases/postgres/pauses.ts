@@ -5,7 +5,7 @@
  */
 import type { Overlap } from "../core/server.ts";
 import type { Backend } from "./backend.ts";
-import { report, valueIn } from "./instrumentation.ts";
+import { isSearching, report, valueIn } from "./instrumentation.ts";
 
 /** The bits of the sequence `lockstep.pause_points`, which say where the running request pauses. */
 const points = { commit: 1, commitAfterTriggers: 2, rows: 4 } as const;
@@ -75,6 +75,8 @@ begin
     and ${pausesAt("commit")} then
     perform set_config('lockstep.writing_request', '', true), lockstep.pause('ddl');
   end if;
+  -- With CONCURRENTLY, it runs further DDL in a mode that forbids deferring a trigger.
+  if tg_tag = 'REFRESH MATERIALIZED VIEW' and ${isSearching} then perform lockstep.pause_at_commit(); end if;
 end $$;
 create event trigger lockstep_before_ddl on ddl_command_start execute function lockstep.before_ddl();
 alter event trigger lockstep_before_ddl enable always;
