@@ -17,6 +17,9 @@ export const quotedName = (name: string): string => `"${name.replaceAll('"', '""
 export const isReady = (input: string): boolean =>
   input.includes("Z\0\0\0\x05") && messagesIn(input).some(({ type }) => type === "Z");
 
+/** The process ids that a client sees. They are the same for all sessions, which keeps those interchangeable. */
+export const shownPids = { own: int32(1), other: int32(2) };
+
 export class Backend extends Connection {
   pid = 0;
   /** The server's answer to a login, without the process id. */
@@ -30,7 +33,9 @@ export class Backend extends Connection {
     const startup = message("", `${int32(3 << 16)}${settings}user\0postgres\0database\0${database}\0\0`);
     const [, ...messages] = await backend.exchange(startup + message("p", `${server.password}\0`));
     backend.pid = int32At(messages.find(({ type }) => type === "K")!.body, 0);
-    backend.greeting = joined(messages.map((one) => (one.type === "K" ? { ...one, body: int32(1) + int32(1) } : one)));
+    backend.greeting = joined(
+      messages.map((one) => (one.type === "K" ? { ...one, body: shownPids.own + int32(1) } : one)),
+    );
     return backend;
   }
 

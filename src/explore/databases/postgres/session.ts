@@ -1,6 +1,6 @@
 /** One client's session on a real backend: its running request, and the state that outlasts a request. */
 import { ServerError } from "../core/server.ts";
-import { type Backend, isReady, rowsOf } from "./backend.ts";
+import { type Backend, isReady, rowsOf, shownPids } from "./backend.ts";
 import { eventCode, type PauseEvent, type ServerEvent } from "./instrumentation.ts";
 import { decodeAll, int32, joined, type Message, message, messagesIn, sqlOf, statementNameOf } from "./messages.ts";
 import { refusalText, rewriteMessage, storesSql, timeoutNames, timeoutsSetBy } from "./sql-text.ts";
@@ -40,9 +40,9 @@ export const eventsIn = (messages: readonly Message[]): ServerEvent[] =>
   decodeAll("N", messages.filter(isEvent)).map((notice) => JSON.parse(notice.message));
 
 /** Removes what differs between two runs of one history: the ids of processes, transactions and new tables. */
-function normalized(one: Message, hasDdl: boolean): Message {
+function normalized(one: Message, { pid }: Backend, hasDdl: boolean): Message {
   const { type, body } = one;
-  if (type === "A") return { ...one, body: int32(2) + body.slice(4) };
+  if (type === "A") return { ...one, body: shownPids[body.startsWith(int32(pid)) ? "own" : "other"] + body.slice(4) };
   if (type === "E" && body.includes("\0C40001\0"))
     return { ...one, body: body.replace(/\0D[^\0]*/, (detail) => detail.replace(/ \d+/g, "")) };
   // The server itself reports a deadlock at once if two sessions upgrade the same lock. The detail has process ids.
@@ -57,8 +57,8 @@ function normalized(one: Message, hasDdl: boolean): Message {
   return { ...one, body: body.slice(0, 2) + body.slice(2).replace(/([^\0]*\0).{4}(.{14})/gs, "$1\0\0\0\0$2") };
 }
 
-const forClient = (answer: readonly Message[], hasDdl: boolean): Message[] =>
-  answer.flatMap((one) => (isEvent(one) ? [] : normalized(one, hasDdl)));
+const forClient = (answer: readonly Message[], backend: Backend, hasDdl: boolean): Message[] =>
+  answer.flatMap((one) => (isEvent(one) ? [] : normalized(one, backend, hasDdl)));
 
 export class Session {
   readonly backend: Backend;
@@ -147,7 +147,8 @@ export class Session {
     const { input } = this.backend;
     const messages = messagesIn(input);
     const events = eventsIn(messages);
-    this.running!.pause = { event: events.at(-1) as PauseEvent, number, answer: joined(forClient(messages, hasDdl)) };
+    const answer = joined(forClient(messages, this.backend, hasDdl));
+    this.running!.pause = { event: events.at(-1) as PauseEvent, number, answer };
     this.running!.reported = { events: events.length, bytes: input.length };
   }
 
@@ -203,7 +204,7 @@ export class Session {
       else if (one.type === "Q" || (one.type === "E" && ready && !isSuspended)) this.statements.delete("");
       if (/\b(?:prepare|declare)\b/.test(code) && storesSql(sqlOf(one) ?? "")) this.storedSql += `\n;${sqlOf(one)}`;
     }
-    const output = [...this.outbox.splice(0), ...forClient(answer, hasDdl)];
+    const output = [...this.outbox.splice(0), ...forClient(answer, this.backend, hasDdl)];
     if (this.#setsTimeouts && this.#canBeAsked) this.timeouts = await this.#readTimeouts();
     if (this.#setsIsolation && this.#canBeAsked && (this.isolation === undefined || !this.isInTransaction))
       this.isolation = await this.#readIsolation();
@@ -250,7 +251,7 @@ export class Session {
     ]);
     const bytes = requests.join("") + message(this.pipeline ? "H" : "S");
     const answer = await this.backend.exchange(bytes, this.#endOf(messagesIn(bytes)));
-    this.outbox.push(...answer.flatMap((one) => (one.type === "A" ? normalized(one, false) : [])));
+    this.outbox.push(...answer.flatMap((one) => (one.type === "A" ? normalized(one, this.backend, false) : [])));
     return rowsOf(answer).flat();
   }
 

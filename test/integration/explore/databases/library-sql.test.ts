@@ -99,3 +99,24 @@ it("refuses in a few lines after a long run", async () => {
   expect(message).toContain("pg_sleep");
   expect(message.split("\n").length).toBeLessThan(15);
 });
+
+it("refreshes a materialized view concurrently, also twice in a transaction", async () => {
+  const view = "create materialized view names as select name from item; create unique index on names (name)";
+  const refresh = "refresh materialized view concurrently names";
+  const script = [`${refresh}; delete from item where id = 1; ${refresh}; table names`];
+  expect(await resultsOf([script], await startPostgres(`${setup}; ${view}`))).toEqual([["Pear"]]);
+});
+
+it("gives only a connection's own notifications its process id", async () => {
+  const listener = ({ withClient, script }) =>
+    withClient(async (client) => {
+      const isOwn = {};
+      client.on("notification", ({ payload, processId }) => (isOwn[payload] = processId === client.processID));
+      for (const text of ["listen news", "notify news, 'a'", "begin", "select pg_notify('news', 'b')"])
+        await client.query(text);
+      await script(["notify news, 'c'"]);
+      await client.query("commit");
+      return isOwn;
+    });
+  expect(await resultsOf([listener])).toEqual([{ a: true, b: true, c: false }]);
+});
