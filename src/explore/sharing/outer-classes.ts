@@ -9,6 +9,7 @@ import { factsOf, sourceOf } from "../../instrumentation/javascript/index.ts";
 import {
   classNameOf,
   copiedClasses,
+  heldValues,
   keyOfClass,
   type OuterScope,
   prototypeOf,
@@ -39,6 +40,8 @@ export class OuterClasses {
         }
       return false;
     }
+    // What it changes is no state of the class.
+    heldValues.set(hasInstance, () => []);
     for (const made of this.#classes)
       if (Reflect.get(made, Symbol.hasInstance) === ordinary)
         this.#patches.replace(made, Symbol.hasInstance, hasInstance);

@@ -102,3 +102,29 @@ it("warns if each operation repeats the requests of the file's top level", () =>
   const { stdout } = spawnSync(process.execPath, [cli, "explore", file, "--json"], { encoding: "utf8" });
   expect(stdout).toContain("repeats the requests that its top level sends to db");
 });
+
+it("a store may return, throw and test instances of classes, with the command and with the library", () => {
+  const file = project({
+    "system.mjs": `import { Order, Rush, Missing } from "./classes.mjs";
+      const orders = {
+        find: () => [new Order(), new Rush()],
+        accepts: (order) => order instanceof Order,
+        miss() { throw new Missing(); },
+      };
+      async function a({ orders, made, load }) {
+        const own = load("./classes.mjs");
+        const all = [...(await orders.find()), await made.find()];
+        const isMissing = await orders.miss().catch((error) => error instanceof own.Missing);
+        return isMissing && all.every((one) => one instanceof own.Order && one.isPaid()) && orders.accepts(new own.Rush());
+      }
+      export default { stores: { orders, made: () => ({ find: () => new Order() }) }, nodes: { a }, atEnd: ({ a }) => a };`,
+    "classes.mjs": `export class Order { paid = true; isPaid() { return this.paid; } }
+      export class Rush extends Order {}
+      export class Missing extends Error {}`,
+    "main.mjs": `import { explore } from "${pathToFileURL("dist/index.js")}";
+      import system from "./system.mjs";
+      await explore(system);`,
+  });
+  expect(node(cli, "explore", file)).toMatchObject({ status: 0, stderr: "" });
+  expect(node(path.join(file, "../main.mjs"))).toMatchObject({ status: 0, stderr: "" });
+});
