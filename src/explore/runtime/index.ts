@@ -51,4 +51,5 @@ export { decode } from "./values/decode.ts";
 export { describeArguments, describeValue } from "./values/describe.ts";
 export { type Encoded, encode, encodeData, encodeThrown, hasCallback } from "./values/encode.ts";
 export { heldValues } from "./values/held-values.ts";
+export { IteratorContents, isIterator } from "./values/iterators.ts";
 export { realmOf, userRealm } from "./values/realm.ts";

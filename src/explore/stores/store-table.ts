@@ -4,7 +4,6 @@
  * requests again.
  */
 import { isUtf8 } from "node:buffer";
-import { types } from "node:util";
 import {
   decode,
   type Encoded,
@@ -13,6 +12,8 @@ import {
   encodeThrown,
   errorSite,
   heapKeyOf,
+  IteratorContents,
+  isIterator,
   memberAt,
   NodeError,
   type StepResult,
@@ -268,6 +269,9 @@ export class StoreTable {
       );
     return async (args) => {
       const result: unknown = await fn.apply(owner, args);
+      // `Map.set` returns the store itself.
+      if (result === owner) return undefined;
+      if (isIterator(result)) return new IteratorContents(result);
       return Object.prototype.toString.call(result) === "[object Response]" ? replyOf(result as Response) : result;
     };
   }
@@ -286,8 +290,7 @@ export class StoreTable {
   }
 
   #call(instance: object, state: StoreState, request: Request, now: number) {
-    const { method } = request;
-    const who = `\`${this.name}.${method}\``;
+    const who = `\`${this.name}.${request.method}\``;
     const settled = this.#settle(instance, state, request, now);
     const { readsClock, usesRandom } = settled;
     if (!settled.ok) {
@@ -300,12 +303,7 @@ export class StoreTable {
       return { answer: { ok: false, value: encodeThrown(error) }, error, readsClock, usesRandom };
     }
     try {
-      return {
-        answer: { ok: true, value: encode(transferable(settled.value, memberAt(instance, method).owner)) },
-        error: undefined,
-        readsClock,
-        usesRandom,
-      };
+      return { answer: { ok: true, value: encode(settled.value) }, error: undefined, readsClock, usesRandom };
     } catch (problem) {
       if (!(problem instanceof NodeError)) throw problem;
       throw new UnexplorableError(`${who} must return data, but ${problem.message}`);
@@ -323,11 +321,4 @@ async function replyOf(response: Response): Promise<object> {
   });
   const isText = isUtf8(bytes) && "content-type" in headers;
   return { status, statusText, headers, body: isText ? bytes.toString() : bytes };
-}
-
-/** `Map.set` returns the store itself, and `Map.keys` an iterator. A caller gets `undefined` and an array. */
-function transferable(result: unknown, store: object): unknown {
-  if (result === store) return undefined;
-  const isIterator = isObject(result) && !types.isProxy(result) && Symbol.iterator in result && "next" in result;
-  return isIterator ? [...(result as Iterable<unknown>)] : result;
 }

@@ -1,6 +1,7 @@
 /** Turns the text of `encode.ts` into a fresh value, made with the constructors that the user's code sees. */
 import { classNameOf, errorClasses, prototypeOf } from "./classes.ts";
 import { callbackMarker, type Encoded } from "./encode.ts";
+import { asIterator, refusingMembers } from "./iterators.ts";
 import { userRealm, withoutFakeClass } from "./realm.ts";
 
 export type Json = null | boolean | number | string | readonly Json[] | Fields;
@@ -14,8 +15,9 @@ export type Tagged =
   | { readonly $: "RegExp" | "DOMException"; readonly value: readonly [string, string] }
   | { readonly $: "AbortSignal"; readonly value: boolean }
   | { readonly $: "bytes"; readonly class: string; readonly value: string }
-  /** An object with a field named `$`, and one without a prototype. */
-  | { readonly $: "object" | "dictionary"; readonly value: Fields }
+  /** An object with a field named `$`, one without a prototype, and a plain one with a method for iteration. */
+  | { readonly $: "object" | "dictionary" | "iterable"; readonly value: Fields }
+  | { readonly $: "iterator"; readonly value: Readonly<Record<"items" | "result" | "members", Json>> }
   | { readonly $: "instance"; readonly class: string; readonly base?: Json; readonly value: Fields }
   | { readonly $: "Error"; readonly class: string; readonly message: string; readonly value: Fields };
 
@@ -78,6 +80,12 @@ function revived(json: Json, classOf: ClassLookup): unknown {
       return withFields(new realm.Object(), tagged.value);
     case "dictionary":
       return withFields(Object.create(null), tagged.value);
+    case "iterable":
+      return refusingMembers(withFields(new realm.Object(), tagged.value), [Symbol.iterator, Symbol.asyncIterator]);
+    case "iterator": {
+      const { items, result, members } = tagged.value;
+      return refusingMembers(asIterator(revive(items) as unknown[], revive(result)), members as string[]);
+    }
     case "instance": {
       const object = tagged.base === undefined ? new realm.Object() : (revive(tagged.base) as object);
       const prototype = classOf(tagged.class);

@@ -58,7 +58,10 @@ function textOf(json: Json): string {
       return `${tagged.class} <${tagged.value}>`;
     case "object":
     case "dictionary":
+    case "iterable":
       return fieldsText(tagged.value);
+    case "iterator":
+      return textOf(tagged.value.items);
     case "instance":
       if (tagged.base !== undefined) return `${textOf(tagged.base)}${extraText(tagged.value)}`;
       return `${classNameOf(tagged.class)} ${fieldsText(tagged.value)}`;

@@ -5,6 +5,7 @@
 import { types } from "node:util";
 import { NodeError } from "../errors/node-error.ts";
 import { classKey, errorClasses, isPlainPrototype } from "./classes.ts";
+import { IteratorContents } from "./iterators.ts";
 
 export type Encoded = string;
 
@@ -20,7 +21,7 @@ export const hasCallback = (args: Encoded): boolean => /[[,]\{"\$":"callback"\}/
 const maxDepth = 500;
 /** Built-in objects whose contents cannot be read at once. */
 const opaqueTags =
-  /^(?:Promise|Weak\w+|(?:Async)?Generator|.* Iterator|Response|Request|Blob|File|FormData|\w+Stream|CryptoKey|KeyObject)$/;
+  /^(?:Promise|Weak\w+|(?:Async)?Generator|.* Iterator|Iterator Helper|Response|Request|Blob|File|FormData|\w+Stream|CryptoKey|KeyObject)$/;
 
 const tagged = (tag: string, value: string): string => `{"$":"${tag}","value":${value}}`;
 const tagOf = (value: object): string => Object.prototype.toString.call(value).slice(8, -1);
@@ -109,9 +110,11 @@ class Encoder {
   #object(value: object): string {
     const prototype = Object.getPrototypeOf(value) as object | null;
     if (isPlainPrototype(prototype)) {
+      if (Symbol.iterator in value || Symbol.asyncIterator in value) return tagged("iterable", this.#fields(value));
       if (prototype === null) return tagged("dictionary", this.#fields(value));
       return Object.hasOwn(value, "$") ? tagged("object", this.#fields(value)) : this.#fields(value);
     }
+    if (value instanceof IteratorContents) return tagged("iterator", this.#fields(value));
     if (types.isNativeError(value) || tagOf(value) === "DOMException") return this.#error(value as Error);
     const name = prototype!.constructor?.name;
     const builtIn = this.#builtIn(value);
