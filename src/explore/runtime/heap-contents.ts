@@ -2,7 +2,7 @@
 import { AsyncResource } from "node:async_hooks";
 import { types } from "node:util";
 import { type Inspector, variablesOf } from "../../instrumentation/interception/index.ts";
-import { factsOf, isNative, sourceOf } from "../../instrumentation/javascript/index.ts";
+import { factsOf, hasPrivateMembers, isNative, sourceOf } from "../../instrumentation/javascript/index.ts";
 import { type AnyFunction, isHook } from "./globals/patches.ts";
 import { bytesOf, isBytes } from "./http/messages.ts";
 import type { Runtime } from "./runtime.ts";
@@ -68,18 +68,9 @@ function contentsOf(
     parts.push(key, ...(get || set ? [get, set] : [value]));
   }
   const mayHavePrivateFields =
-    typeof object === "function" ? factsOf(object).hasStaticPrivateMembers : declaresPrivateNames(prototype);
+    typeof object === "function" ? factsOf(object).hasStaticPrivateMembers : hasPrivateMembers(prototype);
   if (mayHavePrivateFields) parts.push(...inspector.privateFieldsOf(object).flat());
   return [internal[0], parts];
-}
-
-function declaresPrivateNames(prototype: object | null): boolean {
-  if (prototype === null) return false;
-  const made: unknown = Reflect.getOwnPropertyDescriptor(prototype, "constructor")?.value;
-  return (
-    (typeof made === "function" && factsOf(made).hasPrivateMembers) ||
-    declaresPrivateNames(Object.getPrototypeOf(prototype))
-  );
 }
 
 /** What an object holds besides its properties. */

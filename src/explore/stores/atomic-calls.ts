@@ -1,8 +1,8 @@
 /** Runs a store's method, or an async check, as one step at a virtual time. */
-import { immediate, NodeInstance, type Runtime } from "../runtime/index.ts";
+import { type Attempt, immediate, NodeInstance, type Runtime } from "../runtime/index.ts";
 import { UnexplorableError } from "./unexplorable.ts";
 
-export type Settled = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly error: unknown };
+export type Settled = Attempt<unknown>;
 
 interface AtomicCall {
   /** Names the function in error messages. */

@@ -1,7 +1,7 @@
 /** Copies and compares a store that keeps all of its state in fields, and refuses one that does not. */
 import { types } from "node:util";
 import { cached } from "../../base/support/index.ts";
-import { factsOf, isNative } from "../../instrumentation/javascript/index.ts";
+import { factsOf, hasPrivateMembers, isNative } from "../../instrumentation/javascript/index.ts";
 import { bytesOf, type EntryOrder, isBytes } from "../runtime/index.ts";
 import type { StoreScope } from "./store-scope.ts";
 import { uncopyableStore } from "./unexplorable.ts";
@@ -35,14 +35,6 @@ function contentsOf(object: object, order: EntryOrder = (entries) => entries): r
 
 const isConstant = (object: object): boolean =>
   Object.isFrozen(object) && contentsOf(object).length === 0 && !types.isMap(object) && !types.isSet(object);
-
-/** Whether a class or a superclass declares `#private` members. Compiled ones are found as entries of a `WeakMap`. */
-function hasPrivateMembers(prototype: object | null): boolean {
-  if (prototype === null) return false;
-  const made: unknown = Reflect.getOwnPropertyDescriptor(prototype, "constructor")?.value;
-  if (typeof made === "function" && factsOf(made).hasPrivateMembers) return true;
-  return hasPrivateMembers(Object.getPrototypeOf(prototype));
-}
 
 /** Whether a function has a fixed `this`, so that it would use the original store when it is called on a copy. */
 function isBound(fn: object): boolean {

@@ -114,3 +114,11 @@ function isConstant(node: Node): boolean {
   if (node.type === "Identifier") return node.name === "undefined";
   return node.type === "BooleanLiteral" || node.type === "NumericLiteral";
 }
+
+/** Whether a class or a superclass declares `#private` members. Compiled ones are found as entries of a `WeakMap`. */
+export function hasPrivateMembers(prototype: object | null): boolean {
+  if (prototype === null) return false;
+  const made: unknown = Reflect.getOwnPropertyDescriptor(prototype, "constructor")?.value;
+  if (typeof made === "function" && factsOf(made).hasPrivateMembers) return true;
+  return hasPrivateMembers(Object.getPrototypeOf(prototype));
+}

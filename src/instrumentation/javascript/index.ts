@@ -3,7 +3,7 @@
 export type { ExportDefaultDeclaration, ExportNamedDeclaration, Node } from "@babel/types";
 export { assignedGlobals, globalObjectNames } from "./assigned-globals.ts";
 export { mayBeReadInBackground } from "./background-uses.ts";
-export { factsOf, isNative, mentions, sourceOf } from "./function-facts.ts";
+export { factsOf, hasPrivateMembers, isNative, mentions, sourceOf } from "./function-facts.ts";
 export { isOptionalProperty } from "./optional-properties.ts";
 export { returnsValue } from "./returned-values.ts";
 export { type FunctionSyntax, isInFunction, parseFile, type Reference, Syntax } from "./syntax.ts";
