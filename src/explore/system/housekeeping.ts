@@ -143,6 +143,10 @@ export class Housekeeping {
     return cached(this.#plans, key, () => this.#system.clock.advance);
   }
 
+  hasPlanFor(row: Row): boolean {
+    return this.#plans.has(String(row));
+  }
+
   /** Whether the user's code has timers, and all of them were already running before the first operation. */
   runsAloneIn(row: Row): boolean {
     const [startup, running] = [this.#host.prepared, row].map((one) => runningTimers(this.#system.nodes, one));
@@ -325,7 +329,7 @@ export class Housekeeping {
     const endless = this.#endlessPaths(rounds, left);
     const isWork = (round: SeenRound) =>
       round.hasConsumed ||
-      round.written.some((path) => !endless.has(path) || this.#isFirstWrite(round, path, startup)) ||
+      round.written.some((path) => !endless.has(path) || this.#isFirstWrite(round, path, rounds, startup)) ||
       round.fired.some((one) => one.hasRef && !one.site.isInPackage && !isEndless(one, rounds, left));
     return { ahead, rounds, work: rounds.filter(isWork), left, endless };
   }
@@ -387,10 +391,16 @@ export class Housekeeping {
   }
 
   /** A timer that writes in every round may flush the work of the operations in its first. */
-  #isFirstWrite({ before, fired }: Round, path: string, startup: readonly NodeTimer[]): boolean {
+  #isFirstWrite(
+    { before, fired }: Round,
+    path: string,
+    rounds: readonly SeenRound[],
+    startup: readonly NodeTimer[],
+  ): boolean {
+    const isFirst = rounds.find(({ written }) => written.includes(path))?.before === before;
     const [initial, current] = [this.#host.prepared, before].map((row) => this.#itemsAt(path, row));
     return (
-      surplus(current!, initial!).length === 0 ||
+      (isFirst && surplus(current!, initial!).length === 0) ||
       fired.some((timer) => startup.some((one) => one.key === timer.key && one.due === timer.due))
     );
   }

@@ -169,7 +169,7 @@ export class Run {
     const arrival = arrivalOf(label);
     if (this.#endedEarly.has(arrival)) return true;
     const wanted = withoutSlowWait(arrival).replace(/ with random [-+e\d., ]+$/, "");
-    const move = this.moves.find((one) => this.labelOf(one) === wanted) ?? this.#skipLabelled(label);
+    const move = this.moves.find((one) => this.labelOf(one) === wanted) ?? this.#waitLabelled(label);
     if (!move || !this.#takeIf(move, () => this.#fullLabelOf(move) === arrival, withoutSlowWait(label) !== label))
       return false;
     if (!isPause(label)) this.skipPauses(move);
@@ -234,10 +234,16 @@ export class Run {
     this.moves = [...this.moves, ...system.nodes.flatMap((node) => node.disconnectsOf(node.valueIn(this.row)))];
   }
 
-  /** A skip is no choice among the moves of a row. It can be taken if nothing is left to do, and its timers are running. */
-  #skipLabelled(label: string): NodeMove | undefined {
+  /**
+   * A skip is no choice among the moves of a row. It can be taken if nothing is left to do, and its timers are running.
+   * A saved skip or advance also overrides the forecast of timers, which may differ between releases and time zones.
+   */
+  #waitLabelled(label: string): NodeMove | undefined {
     const system = this.#system;
-    const shifts = this.moves.includes(system.clock.advance) ? shiftsIn(label, system.names) : undefined;
+    const { advance } = system.clock;
+    if (!this.moves.includes(advance) && !system.stages?.housekeeping.hasPlanFor(this.row)) return undefined;
+    if (label === this.labelOf(advance)) return advance;
+    const shifts = shiftsIn(label, system.names);
     const fits = shifts?.every(({ node: index, timer, due }) => {
       const node = system.nodeAt(index);
       return node?.valueIn(this.row).loop.timers.some((one) => one.timer === timer && one.due === due);
