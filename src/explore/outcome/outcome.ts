@@ -278,6 +278,7 @@ export type InconclusiveCause =
   | "allRejected"
   /** With `strict`: `http` got the requests for a node that never listened, and no other node used a database. */
   | "neverListened"
+  | "invalidUrl"
   /** With `strict`: data that an operation has changed was not compared, because an endless timer changes it too. */
   | "timerData"
   /** The saved failure does not fit the code any more. */

@@ -27,6 +27,7 @@ import { hookHttpClients } from "./http/client-hooks.ts";
 import { hookErrorStacks } from "./http/error-stacks.ts";
 import { hookFetch, virtualFetch } from "./http/fetch.ts";
 import { HttpHosts } from "./http/hosts.ts";
+import { hookInvalidUrls } from "./http/invalid-urls.ts";
 import { hookHttpServers } from "./http/server-hooks.ts";
 import { OuterScope, type ScopeOptions } from "./outer-scope.ts";
 import { hookTlsClients } from "./sockets/tls-clients.ts";
@@ -224,6 +225,7 @@ export class Runtime {
     // Jest copies some globals into its context on first use, which must happen before they are hooked here.
     for (const realm of [...this.#realms].reverse()) {
       hookResourceUsage(patches, realm);
+      hookInvalidUrls(patches, realm);
       hookProcess(patches, realm, this.signalListeners, this.assumptions);
       for (const hook of [hookReadings, hookTimers, hookFetch, hookOutput, hookUnannouncedWork, hookErrorStacks])
         hook(patches, realm);

@@ -159,10 +159,16 @@ export class ActivitySummary {
     };
   }
 
+  #invalidUrl(): Inconclusive | undefined {
+    const reason = this.#hosts.invalidUrl;
+    const advice = "no request is sent to it; if it comes from an environment variable, set that in the option `env`";
+    return reason === undefined ? undefined : { cause: "invalidUrl", reason, advice };
+  }
+
   /** Why the requests have probably missed the code under test. */
   #miss(): Inconclusive | undefined {
     const hasMissedDatabase = [...this.#isReached.values()].includes(false);
-    return (hasMissedDatabase ? this.#absence() : undefined) ?? this.#rejection();
+    return this.#invalidUrl() ?? (hasMissedDatabase ? this.#absence() : undefined) ?? this.#rejection();
   }
 
   /** Why a search that found no violation has not decided anything. */
@@ -301,8 +307,8 @@ export class ActivitySummary {
   warnings({ verdict, mode }: Pick<ExploreOutcome, "verdict" | "mode">): string[] {
     const { faults, stalls } = this.#settings;
     const warnings = Array.from(this.#suspectErrors, ([method, error]) => `${method} throws ${messageOf(error)}`);
-    const absence = verdict === "inconclusive" ? undefined : this.#absence();
-    if (absence) warnings.push(`${absence.reason}; ${absence.advice}`);
+    for (const miss of verdict === "inconclusive" ? [] : [this.#absence(), this.#invalidUrl()])
+      if (miss) warnings.push(`${miss.reason}; ${miss.advice}`);
     if (verdict !== "holds") return warnings;
     const rejection = this.#rejection();
     if (rejection) warnings.push(`${rejection.reason}; ${rejection.advice}`);

@@ -20,6 +20,8 @@ export class HttpHosts {
   usesPlainCalls = false;
   /** The URLs of the responses whose bodies a client reads. */
   readonly readUrls = new Set<string>();
+  /** Describes the first use of a URL that cannot be parsed. */
+  invalidUrl: string | undefined;
   readonly #roles = new Map<string, "assumed" | "server" | "other">();
 
   /** The nodes whose requests go to `http`, because they never listen. */
