@@ -1,14 +1,16 @@
 /** Derives ordinary systems from `operations`, and explores them: serial runs, pairs and retries. */
 
+import { serverOf } from "../databases/index.ts";
 import type { SavedFailure } from "../outcome/outcome.ts";
 import { StartCounts } from "../runtime/index.ts";
-import type { Settings } from "../scenario/options.ts";
+import { faultNames, type Settings } from "../scenario/options.ts";
 import type { Staging } from "../scenario/staging.ts";
 import { type ExplorationInput, type Explored, exploreAsyncCode } from "../search/exploration.ts";
 import type { ServerNeeds } from "../servers/index.ts";
 import { OperationNodes, type Roles, serialGap, shiftNode } from "./nodes.ts";
 import { finalReadNode, type GivenOperations, prepareNode } from "./options.ts";
-import { OutcomeReader } from "./run-outcome.ts";
+import { impliedStatusOf } from "./results.ts";
+import { OutcomeReader, type RunOutcome } from "./run-outcome.ts";
 import type { Sequence } from "./sequences.ts";
 
 /** A single serial run without faults, such as one that is repeated in order to find generated values. */
@@ -29,6 +31,7 @@ export interface Derivation {
   readonly isShared?: boolean;
   /** See `Staging`. */
   readonly onLeftOut?: Staging["onLeftOut"];
+  readonly renewedFaults?: Staging["renewedFaults"];
   readonly saved?: SavedFailure | undefined;
   readonly judge: Staging["judge"];
 }
@@ -82,6 +85,23 @@ export class DerivedSystems {
     return this.#input.settings.nodes.size < 2;
   }
 
+  /** The user's faults that may have hit both operations at once, in a concurrent run with this outcome. */
+  sharedFaultsOf({ order, results }: RunOutcome): Staging["renewedFaults"] {
+    const { faults, nodes, stores } = this.#input.settings;
+    const haveAllFailed = order.every((node) => impliedStatusOf(results.get(node) ?? {}) >= 500);
+    // The requests of a service share its connection to Redis, and the client hides a failure by sending them again.
+    const hasRedis = [...stores.values()].some((store) => serverOf(store)?.kind === "redis");
+    const hasService = nodes.size > 0;
+    const isShared = {
+      crash: hasService,
+      fail: hasService && (haveAllFailed || hasRedis),
+      late: true,
+      outage: true,
+      pause: true,
+    };
+    return faultNames.filter((name) => faults[name] && isShared[name]);
+  }
+
   /** Returns the counts to which the searches of the case add their starts. */
   beginCase(): StartCounts {
     this.lateWorkTime = Number.POSITIVE_INFINITY;
@@ -101,7 +121,7 @@ export class DerivedSystems {
     return { outcome: { ...outcome, nodes: outcome.nodes.filter((name) => !staging.absent.includes(name)) }, thrown };
   }
 
-  #stagingOf({ kind, nodes, isForRetry, variant, isShared, onLeftOut, judge }: Derivation): Staging {
+  #stagingOf({ kind, nodes, isForRetry, variant, isShared, renewedFaults, onLeftOut, judge }: Derivation): Staging {
     const stages = [
       ...(this.#given.prepare ? [[prepareNode]] : []),
       ...(variant?.shifted.length ? [[shiftNode]] : []),
@@ -115,6 +135,7 @@ export class DerivedSystems {
       last,
       absent,
       operations: nodes,
+      renewedFaults: renewedFaults ?? [],
       isRetry: kind === "retry",
       isSerial: kind === "serial",
       seed: variant?.seed ?? 0,
@@ -144,8 +165,8 @@ export class DerivedSystems {
     };
   }
 
-  #overridesOf({ kind, isForRetry, variant, saved }: Derivation): Partial<Settings> {
-    const { seeds, delays, faults, nodes, refusals } = this.#input.settings;
+  #overridesOf({ kind, isForRetry, variant, renewedFaults, saved }: Derivation): Partial<Settings> {
+    const { seeds, delays, faults, faultsUntil, nodes, refusals } = this.#input.settings;
     const mode = saved ? { delays: undefined, seeds: undefined } : { replay: undefined };
     // A timer may be meant to repair what a fault has left, and `atEnd` may expect its work.
     const isEarly = this.ending === "early";
@@ -164,6 +185,7 @@ export class DerivedSystems {
       seeds: undefined,
       delays: seeds === undefined ? delays : 1,
       faults: isForRetry || variant || isEarly ? noFaults : faults,
+      ...(renewedFaults && { faultsUntil: 2 * faultsUntil + serialGap }),
       ...(variant && { now: variant.now, delays: 0 }),
       ...mode,
     };

@@ -73,6 +73,7 @@ export class RaceFinder {
     const race = found.length > 0 ? this.#raceWith(serial, found) : undefined;
     if (race && runs.isPartlyRepeated) throw new MissingRuns(() => runs.repeatNext(), race);
     if (race && runs.hasPartialSearch) throw new MissingRuns(() => runs.complete(), race);
+    if (race && runs.needsRenewedFaults(actual)) throw new MissingRuns(() => runs.renewFaults(actual), race);
     this.ignored.push(...ignored.map(({ path, reason }) => ({ path: this.#named(path), reason })));
     if (race && !isExplained && sameData.length > 0) this.resultRaces.add(race);
     if (race) return race;
@@ -84,10 +85,9 @@ export class RaceFinder {
   /** The most similar serial outcome comes first. */
   #compare(actual: RunOutcome, orders: readonly Order[]): readonly SerialComparison[] {
     const isData = ({ owner }: Entry) => !actual.order.includes(owner);
-    const comparisons = this.#serial.outcomes
+    const comparisons = this.#serial
+      .outcomesFor(actual)
       .filter(({ order }) => orders.some((one) => String(one) === String(order)))
-      // A serial run with a fault can lose an update too, as when a key expires between the operations.
-      .filter(({ hasFaults }) => actual.hasFaults || !hasFaults)
       .map((serial) => {
         const refused = actual.order.filter((node) => !serial.order.includes(node));
         const entries = actual.entries.filter(({ owner }) => !refused.includes(owner));

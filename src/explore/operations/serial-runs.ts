@@ -7,6 +7,7 @@
  *     1. It borrows the repetitions that earlier cases have made of its operations, such as that of `pay + pay`.
  *     2. It repeats its own orders, one at a time. After the last, it drops the borrowed repetitions.
  *     3. It completes the searches that have left out a schedule.
+ *     4. If the outcome has a fault, which may have hit both operations, it gives each of them the whole budget.
  *
  * A race needs all of these steps, so it does not depend on the earlier cases.
  */
@@ -99,6 +100,8 @@ export class SerialRuns {
   /** Undefined until an outcome has differed. */
   #borrowed: readonly Repetition[] | undefined;
   #knowledge: Knowledge | undefined;
+  /** The outcomes of step 4, by the faults whose budget it has renewed. */
+  readonly #renewed = new Map<string, readonly RunOutcome[]>();
 
   /** `nodes` are those of the case's operations. A retry reads its outcomes in another way, and shares nothing. */
   constructor(input: SerialInput, nodes: Order, isForRetry: boolean) {
@@ -188,6 +191,33 @@ export class SerialRuns {
       Object.assign(search, { outcomes, isPartial: false });
       this.#input.reader.adopt(search.reader);
     }
+  }
+
+  /** The outcomes that may explain a concurrent one. */
+  outcomesFor(actual: RunOutcome): readonly RunOutcome[] {
+    // A serial run with a fault can lose an update too, as when a key expires between the operations.
+    if (!actual.hasFaults) return this.outcomes.filter(({ hasFaults }) => !hasFaults);
+    const renewed = this.#renewed.get(String(this.#input.systems.sharedFaultsOf(actual))) ?? [];
+    return [...this.outcomes, ...renewed.map((outcome) => this.#input.reader.adopted(outcome))];
+  }
+
+  needsRenewedFaults(actual: RunOutcome): boolean {
+    const faults = this.#input.systems.sharedFaultsOf(actual);
+    return actual.hasFaults && !this.#isForRetry && faults.length > 0 && !this.#renewed.has(String(faults));
+  }
+
+  /** Takes step 4. Its runs exceed the user's budget, so one that fails only ends the search of its order. */
+  async renewFaults(actual: RunOutcome): Promise<void> {
+    const { systems, reader } = this.#input;
+    const mode = { isForRetry: false, isShared: true, renewedFaults: systems.sharedFaultsOf(actual) };
+    const found: RunOutcome[] = [];
+    for (const nodes of this.orders) {
+      const judge = (end: RunEnd) => void found.push(reader.read(end, nodes, true));
+      const { outcome } = await systems.explore({ kind: "serial", nodes, judge, ...mode });
+      if (outcome.verdict === "inconclusive") throw new SerialFailure({ outcome }, nodes);
+    }
+    const outcomes = distinct(found, (one) => one.order + dataKeyOf(one));
+    this.#renewed.set(String(mode.renewedFaults), outcomes);
   }
 
   /** Returns whether there are any. Only the first call looks for them. */

@@ -1,5 +1,5 @@
 /** How a system that was derived from `operations` differs from an ordinary one. `stages.ts` applies it to the search. */
-import type { Violation } from "../outcome/outcome.ts";
+import type { ExploreBounds, Violation } from "../outcome/outcome.ts";
 import type { Runtime, StartCounts } from "../runtime/index.ts";
 import type { ServerNeeds } from "../servers/index.ts";
 
@@ -82,6 +82,8 @@ export interface Staging {
    * No fault happens after `last` has started.
    */
   readonly operations: readonly string[];
+  /** The faults of which each operation gets the whole budget. */
+  readonly renewedFaults: readonly (keyof ExploreBounds["faults"])[];
   /** Whether a run has at most one fault, which is a crash or a lost answer that makes an operation start again. */
   readonly isRetry: boolean;
   /**

@@ -1,8 +1,8 @@
 /**
  * A state of the search is a row of integers:
  *
- *     [ time, crashes, failures, late steps, outages, pauses, paused nodes, timers that starts have waited for,
- *       violation, model, effects | one column per store | one column per node ]
+ *     [ time, crashes, failures, late steps, outages, pauses, faults of earlier budgets, paused nodes,
+ *       timers that starts have waited for, violation, model, effects | one column per store | one column per node ]
  */
 import { faultNames } from "../scenario/options.ts";
 
@@ -15,12 +15,14 @@ export const columns = {
   late: 3,
   outage: 4,
   pause: 5,
-  paused: 6,
-  heldStarts: 7,
-  violation: 8,
-  model: 9,
-  effects: 10,
-  actors: 11,
+  earlierFaults: 6,
+  paused: 7,
+  heldStarts: 8,
+  violation: 9,
+  model: 10,
+  effects: 11,
+  actors: 12,
 } as const;
 
-export const faultsIn = (row: Row): number => faultNames.reduce((sum, fault) => sum + row[columns[fault]]!, 0);
+export const faultsIn = (row: Row): number =>
+  faultNames.reduce((sum, fault) => sum + row[columns[fault]]!, row[columns.earlierFaults]!);

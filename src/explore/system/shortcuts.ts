@@ -25,7 +25,7 @@ export function addShortcut(system: System, row: Row, move: NodeMove, target: Ro
   if (call?.request.hasCallback || isPromptTimer(move, owner.valueIn(row))) return;
   if (move.ending?.refusalLimit || (kind === "crash" && owner.callerEdits.crash(owner.valueIn(row).state))) return;
   if (kind === "connect" || kind === "refuse") return;
-  if (kind === "arrive" && system.effects) return;
+  if ((kind === "arrive" || kind === "start") && system.stages) return;
   const dependsOnTime = lastStep?.dependsOnTime ?? lastStoreStep?.readsClock ?? false;
   const ownerColumn = columns.actors + owner.index;
   if (kind === "arrive") move.keyColumn = columns.actors + call!.target;

@@ -81,6 +81,15 @@ export class Stages extends EnabledMoves {
     return !this.#operations.some((node) => node === running || this.#hasStarted(row, node));
   }
 
+  /** Applies the start of a node to a row's counts of faults. */
+  renewBudgets(row: Row, node: NodeColumn): void {
+    if (!this.#operations.includes(node) || this.#hasStarted(row, node)) return;
+    for (const fault of this.#staging.renewedFaults) {
+      row[columns.earlierFaults]! += row[columns[fault]]!;
+      row[columns[fault]] = 0;
+    }
+  }
+
   override list(row: Row): Progress {
     if (!hasFaults(row) && this.#operations.every((node) => this.#hasReturned(row, node)))
       this.#leftExpiries.record(row);

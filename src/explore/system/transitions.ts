@@ -73,6 +73,9 @@ export class Transitions {
     const column = columns.actors + owner.index;
     const value = owner.values[row[column]!]!;
     switch (kind) {
+      case "start":
+        system.stages?.renewBudgets(target, owner);
+        break;
       case "arrive": {
         system.facts.made.arrive = true;
         const receiver = system.nodeAt(move.call!.target);

@@ -11,6 +11,7 @@ import { replicatedServiceTests } from "../../integration/explore/async-process/
 import { redisConcurrencyTests } from "../../integration/explore/databases/redis-concurrency.suite.ts";
 import { redisMergingTests } from "../../integration/explore/databases/redis-merging.suite.ts";
 import { modelRuleTests } from "../../integration/explore/model-rule.suite.ts";
+import { operationFaultTests } from "../../integration/explore/operation-faults.suite.ts";
 import { pollingTests } from "../../integration/explore/polling.suite.ts";
 import { realNodeTests } from "../../integration/explore/real-node.suite.ts";
 import { realWaitTests } from "../../integration/explore/real-waits.suite.ts";
@@ -27,6 +28,7 @@ describe("lockstep/view", () => nodeViewTests(extendedSample));
 describe("lockstep/services", () => serviceMutantTests(extendedSample));
 describe("async/reference", () => exploreReferenceTests(extendedSample));
 describe("async/model-rule", () => modelRuleTests(extendedSample));
+describe("async/operation-faults", () => operationFaultTests(extendedSample));
 describe("async/polling", () => pollingTests(extendedSample));
 describe("async/real-node", () => realNodeTests(extendedSample));
 describe("async/real-waits", () => realWaitTests(extendedSample));

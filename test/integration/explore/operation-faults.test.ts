@@ -1,0 +1,4 @@
+import { standardSample } from "../../sample.ts";
+import { operationFaultTests } from "./operation-faults.suite.ts";
+
+operationFaultTests(standardSample);
