@@ -3,7 +3,12 @@ import type { Server } from "node:net";
 import type { Duplex } from "node:stream";
 
 export interface Network {
-  readonly hosts: { isServer(node: string): boolean; readonly usesPlainCalls: boolean; readonly readUrls: Set<string> };
+  readonly hosts: {
+    isServer(node: string): boolean;
+    readonly usesPlainCalls: boolean;
+    readonly readUrls: Set<string>;
+    invalidUrl: string | undefined;
+  };
   /** By port, in the order in which they began to listen. */
   readonly servers: Map<number, Server>;
   readonly connections: ReadonlyMap<Duplex, Server>;
