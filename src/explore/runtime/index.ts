@@ -27,7 +27,15 @@ export { testNodeInternals } from "./self-test.ts";
 export { partsOfConnection } from "./sockets/open-connections.ts";
 export type { StackLine } from "./sockets/stack-lines.ts";
 export type { StatementSite } from "./sockets/statement-lines.ts";
-export { type Attempt, attempt, clockReadCount, currentActivity, outsideActivity, restart } from "./step/activity.ts";
+export {
+  type Attempt,
+  attempt,
+  clockReadCount,
+  currentActivity,
+  iteratorRefusal,
+  outsideActivity,
+  restart,
+} from "./step/activity.ts";
 export type { ConnectionAnswer, HandshakeFailure, Route } from "./step/connections.ts";
 export type { NodeModules, NodeProcess } from "./step/node-process.ts";
 export { strayRefusal, urlOfCopy } from "./step/owners.ts";

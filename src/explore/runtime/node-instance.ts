@@ -19,6 +19,7 @@ import {
   type Attempt,
   attempt,
   currentActivity,
+  iteratorRefusal,
   type NodeServices,
   outsideActivity,
   setActivity,
@@ -377,7 +378,7 @@ export class NodeInstance {
 
   #decode(text: Encoded): unknown {
     const { modules } = this.process;
-    return decode(text, modules && ((key) => modules.prototypeOf(key)));
+    return decode(text, modules && ((key) => modules.prototypeOf(key)), iteratorRefusal);
   }
 
   #call(

@@ -14,6 +14,7 @@ import {
   heapKeyOf,
   IteratorContents,
   isIterator,
+  iteratorRefusal,
   memberAt,
   NodeError,
   type StepResult,
@@ -271,7 +272,7 @@ export class StoreTable {
       const result: unknown = await fn.apply(owner, args);
       // `Map.set` returns the store itself.
       if (result === owner) return undefined;
-      if (isIterator(result)) return new IteratorContents(result);
+      if (isIterator(result)) return new IteratorContents(result, iteratorRefusal);
       return Object.prototype.toString.call(result) === "[object Response]" ? replyOf(result as Response) : result;
     };
   }
@@ -280,7 +281,8 @@ export class StoreTable {
     const who = `\`${this.name}.${method}\``;
     const run = this.#methodOf(instance, method);
     const call = { who, now, seed: `${this.name} ${randomCalls}`, advice: waitingAdvice };
-    if (!runInCaller) return this.#atomic.call(call, () => run(decode(args, this.#context.prototypeOf) as unknown[]));
+    if (!runInCaller)
+      return this.#atomic.call(call, () => run(decode(args, this.#context.prototypeOf, iteratorRefusal) as unknown[]));
     const { settled, readsClock, effects } = runInCaller(run, now);
     if (settled) return { ...settled, readsClock, usesRandom: false };
     throw new UnexplorableError(

@@ -77,6 +77,10 @@ export function restart(prepare?: () => unknown): NodeError {
   return current.refusal;
 }
 
+/** Refuses something that the copy of an iterator cannot do. */
+export const iteratorRefusal = (what: string): Error =>
+  current?.refuse("value", what, "Use an array instead.") ?? new TypeError(what);
+
 export type Attempt<Value> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly error: unknown };

@@ -1,7 +1,7 @@
 /** Turns the text of `encode.ts` into a fresh value, made with the constructors that the user's code sees. */
 import { classNameOf, errorClasses, prototypeOf } from "./classes.ts";
 import { callbackMarker, type Encoded } from "./encode.ts";
-import { asIterator, refusingMembers } from "./iterators.ts";
+import { asIterator, type Refusal, refusingMembers } from "./iterators.ts";
 import { userRealm, withoutFakeClass } from "./realm.ts";
 
 export type Json = null | boolean | number | string | readonly Json[] | Fields;
@@ -24,15 +24,17 @@ export type Tagged =
 /** Returns the prototype of the receiver's own copy of a class, if it has one. */
 type ClassLookup = (key: string) => object | undefined;
 
-export function decode(text: Encoded, ownClass?: ClassLookup): unknown {
+const iterationKeys = [Symbol.iterator, Symbol.asyncIterator];
+
+export function decode(text: Encoded, ownClass?: ClassLookup, refusal: Refusal = TypeError): unknown {
   const classOf: ClassLookup = (key) => ownClass?.(key) ?? prototypeOf(key);
-  return text.includes('{"$":') ? revived(JSON.parse(text), classOf) : userRealm().JSON.parse(text);
+  return text.includes('{"$":') ? revived(JSON.parse(text), classOf, refusal) : userRealm().JSON.parse(text);
 }
 
-function revived(json: Json, classOf: ClassLookup): unknown {
+function revived(json: Json, classOf: ClassLookup, refusal: Refusal): unknown {
   if (typeof json !== "object" || json === null) return json;
   const realm = userRealm();
-  const revive = (part: Json) => revived(part, classOf);
+  const revive = (part: Json) => revived(part, classOf, refusal);
   /** Defines the fields, since assignment would run setters, including that of `__proto__`. */
   function withFields(object: object, fields: Fields, hidden: readonly string[] = []): object {
     for (const [key, part] of Object.entries(fields)) {
@@ -81,10 +83,11 @@ function revived(json: Json, classOf: ClassLookup): unknown {
     case "dictionary":
       return withFields(Object.create(null), tagged.value);
     case "iterable":
-      return refusingMembers(withFields(new realm.Object(), tagged.value), [Symbol.iterator, Symbol.asyncIterator]);
+      return refusingMembers(withFields(new realm.Object(), tagged.value), iterationKeys, refusal);
     case "iterator": {
       const { items, result, members } = tagged.value;
-      return refusingMembers(asIterator(revive(items) as unknown[], revive(result)), members as string[]);
+      const iterator = asIterator(revive(items) as unknown[], refusal, revive(result));
+      return refusingMembers(iterator, members as string[], refusal);
     }
     case "instance": {
       const object = tagged.base === undefined ? new realm.Object() : (revive(tagged.base) as object);

@@ -1,13 +1,12 @@
 /** Copies the iterator that a store returns. The caller gets an array of its items, which also works as an iterator. */
 import { types } from "node:util";
-import { currentActivity } from "../step/activity.ts";
 import { isPlainPrototype } from "./classes.ts";
 import { heldValues } from "./held-values.ts";
 
 const maxItems = 1_000_000;
 
-const refusal = (what: string): Error =>
-  currentActivity()?.refuse("value", what, "Let the method return an array.") ?? new TypeError(what);
+/** Returns the error for something that a copy cannot do. `what` continues a sentence about the running code. */
+export type Refusal = (what: string) => Error;
 
 export const isIterator = (value: unknown): value is Iterator<unknown> =>
   !types.isProxy(value) && Symbol.iterator in Object(value) && typeof Object(value).next === "function";
@@ -24,7 +23,7 @@ export class IteratorContents {
   readonly result: unknown;
   readonly members: readonly string[];
 
-  constructor(iterator: Iterator<unknown>) {
+  constructor(iterator: Iterator<unknown>, refusal: Refusal) {
     this.members = memberNamesOf(iterator).filter((name) => !(name in this.items));
     try {
       let step = iterator.next();
@@ -38,7 +37,7 @@ export class IteratorContents {
 }
 
 /** Refuses each use of a member that a copy lacks. The code could catch a `TypeError`, and pass without doing its work. */
-export function refusingMembers<Copy extends object>(copy: Copy, keys: readonly (string | symbol)[]): Copy {
+export function refusingMembers(copy: object, keys: readonly (string | symbol)[], refusal: Refusal): object {
   for (const key of keys.filter((one) => !(one in copy))) {
     const get = (): never => {
       throw refusal(`uses \`${typeof key === "symbol" ? key.description : key}\` of a copy, which has only the data`);
@@ -50,7 +49,7 @@ export function refusingMembers<Copy extends object>(copy: Copy, keys: readonly 
 }
 
 /** Adds the methods of an iterator to an array, as hidden properties. They remove the items that they have read. */
-export function asIterator(items: unknown[], result?: unknown): unknown[] {
+export function asIterator(items: unknown[], refusal: Refusal, result?: unknown): unknown[] {
   const end = (value: unknown) => {
     [items.length, result] = [0, undefined];
     return { value, done: true };
@@ -58,7 +57,7 @@ export function asIterator(items: unknown[], result?: unknown): unknown[] {
   const chained =
     (method: (...given: never[]) => unknown) =>
     (...given: unknown[]) =>
-      asIterator(Reflect.apply(method, items, given));
+      asIterator(Reflect.apply(method, items, given), refusal);
   const methods = {
     next(sent: unknown) {
       if (sent !== undefined) throw refusal("passes a value to a generator that has run to its end in the store");
@@ -66,8 +65,8 @@ export function asIterator(items: unknown[], result?: unknown): unknown[] {
     },
     return: end,
     toArray: () => items.splice(0),
-    take: (count: number) => asIterator(items.splice(0, count)),
-    drop: (count: number) => asIterator(items.splice(0).slice(count)),
+    take: (count: number) => asIterator(items.splice(0, count), refusal),
+    drop: (count: number) => asIterator(items.splice(0).slice(count), refusal),
     map: chained(items.map),
     filter: chained(items.filter),
     flatMap: chained(items.flatMap),
