@@ -1833,6 +1833,8 @@ export interface OperationCase extends CaseSubject {
   /** The entries of `ignore` that have matched something. */
   readonly usedIgnores: readonly string[];
   readonly serialResults: readonly SerialResult[];
+  /** The virtual milliseconds of its longest run. */
+  readonly longestRun?: number;
   /** The time for all of its searches. */
   readonly seconds: number;
 }
@@ -2318,7 +2320,9 @@ type InconclusiveCause = "maxStates" | "maxDepth" | "maxTime" | "maxMemory" | "i
 /** With `strict`: every HTTP request was rejected before it reached a store. */
  | "allRejected"
 /** With `strict`: `http` got the requests for a node that never listened, and no other node used a database. */
- | "neverListened"
+ | "neverListened" | "invalidUrl"
+/** With `strict`: data that an operation has changed was not compared, because an endless timer changes it too. */
+ | "timerData"
 /** The saved failure does not fit the code any more. */
  | "staleReplay"
 /** `mergeIdle` merged states that behave differently. */
@@ -2380,9 +2384,10 @@ interface IgnoredData {
   /**
    * `id`, `random` and `time` are generated values. `order` is the order of a list, `absent` a missing cache entry,
    * `expired` a server that dropped expired keys after the operations had ended, `conflict` a status of 409
-   * without an effect, and `unreadable` a part of a store that cannot be inspected.
+   * without an effect, `unreadable` a part of a store that cannot be inspected, and `timer` data that both an operation
+   * and an endless timer change.
    */
-  readonly reason: "id" | "random" | "time" | "order" | "absent" | "expired" | "conflict" | "unreadable";
+  readonly reason: "id" | "random" | "time" | "order" | "absent" | "expired" | "conflict" | "unreadable" | "timer";
 }
 /** How an operation, or the final read, has ended in the serial runs of one case. */
 interface SerialResult {
