@@ -70,7 +70,8 @@ const races = Object.entries({
   "a fallback is not atomic": systemOf(fallingBack, { fail: 1 }),
 });
 
-export function operationFaultTests({ isExtended }: Sample) {
+export function operationFaultTests(sample: Sample) {
+  const { isExtended } = sample;
   const verdictOf = async (system) => (await outcomeOf(system)).verdict;
   const modes = isExtended ? [{ delays: 0 }, { delays: "all" }, { seeds: 20 }, { faultsUntil: 5000 }] : [{}];
 
