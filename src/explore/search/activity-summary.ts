@@ -2,7 +2,7 @@
 
 import type { ExploreOutcome, Omission } from "../outcome/outcome.ts";
 import { standardAssumptions } from "../outcome/standard-assumptions.ts";
-import { type Failure, messageOf, sourceOf } from "../outcome/violations.ts";
+import { type Failure, headlineOf, messageOf, sourceOf } from "../outcome/violations.ts";
 import { type CallSite, errorSite, type HttpHosts } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { UserCode } from "../scenario/user-code.ts";
@@ -188,6 +188,13 @@ export class ActivitySummary {
           until === Number.POSITIVE_INFINITY
             ? "let the nodes finish their work, or check with `always`, or with `until` and `atUntil`"
             : "check with `atUntil` what must be true by the time `until`, raise `until`, or let the code clear its timers",
+      };
+    if (this.#unfinished?.kind === "deadlock")
+      return {
+        cause: "unfinishedRun",
+        reason: `a run that \`until\` has cut may be a deadlock: ${headlineOf(this.#unfinished.message)}`,
+        advice:
+          "if a later timer ends that wait, raise `until`; if it is meant to last, let the node return without it",
       };
     if (this.#unfinished)
       return {

@@ -23,12 +23,14 @@ export class Replay implements Search {
     const { counts } = this;
     const run = this.#run;
     const { enabled, clock } = run.checked.system;
+    let endsInStall = false;
     for (let [at, further] = [0, 0]; ; at++) {
       Object.assign(counts, { states: at + 1, transitions: at, depth: at });
       const failure = run.examine();
       if (failure) return { failure, run };
       counts.addProgress(run.checked);
       const label = this.#labels[at];
+      if (at === this.#labels.length) endsInStall = enabled.isStalled(run.row);
       if (label !== undefined) {
         if (label.startsWith("disconnect ") && !run.moves.some((move) => run.labelOf(move) === label))
           run.addDisconnects();
@@ -43,7 +45,11 @@ export class Replay implements Search {
         // A run waits for `unref`ed timers only for a limited time.
         if (run.moves[0] === clock.advance && !enabled.hasWorkLeft(run.row)) further = 0;
         run.take(run.moves[0]!);
-      } else return undefined;
+      } else {
+        // An older saved deadlock ends before the `unref`ed timers, and stands unless they have ended the wait.
+        const deadlock = endsInStall ? run.checked.stallIn(run.row) : undefined;
+        return deadlock && { failure: deadlock, run };
+      }
       yield;
     }
   }

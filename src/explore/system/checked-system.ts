@@ -24,7 +24,7 @@ export class CheckedSystem {
   readonly polling = { mostIdleRounds: 0, hasFolded: false, hasSkipped: false, hasSkippedUserPolls: false };
   /** Whether an exhaustive search has tried slow waits only with a bound on delays. */
   hasBoundedWaits = false;
-  /** The first failure of `atEnd` in a row that `until` has cut. */
+  /** The first failure of `atEnd`, or the first possible deadlock, in a row that `until` has cut. */
   unfinished: Failure | undefined;
   readonly observers: readonly Observer<unknown>[];
   /** The progress of the row that `examine` saw last. */
@@ -81,7 +81,7 @@ export class CheckedSystem {
     // A single run has no other outcome to fall back on.
     if (this.#isReduced) system.enabled.omitEarlyEnds(row);
     if (this.progress === "running") return undefined;
-    if (this.progress === "cut") this.unfinished ??= this.#atEnd?.of(row) ?? undefined;
+    if (this.progress === "cut") this.unfinished ??= this.stallIn(row) ?? this.#atEnd?.of(row) ?? undefined;
     const atEnd = this.progress === "end" ? (this.#deadlockIn(row) ?? this.#atEnd?.of(row)) : undefined;
     // Nothing happens between this row and `until`, except that keys expire.
     return atEnd ?? this.#atUntil?.of(system.clock.rowAt(row, this.#until)) ?? system.stages?.judge(row);
@@ -92,6 +92,11 @@ export class CheckedSystem {
     const branches = this.system.transitions.apply(row, move, branch, target);
     if (this.#projection && target[columns.violation] === 0) this.#follow(target);
     return branches;
+  }
+
+  /** The deadlock that a row has, unless an `unref`ed timer ends the wait later. */
+  stallIn(row: Row): Failure | undefined {
+    return this.system.enabled.isStalled(row) ? this.#deadlockIn(row) : undefined;
   }
 
   #follow(row: Row): void {
@@ -107,7 +112,9 @@ export class CheckedSystem {
     const waiting = nodes.filter((node) => node.valueIn(row).state.status !== "returned" && !looping.includes(node));
     if (waiting.length === 0) return undefined;
     const lines = waiting.map((node) => {
-      const { calls, timers } = node.valueIn(row).state;
+      const { calls, timers, keepsTimers } = node.valueIn(row).state;
+      if (calls.length === 0 && keepsTimers)
+        return `${node.name} waits for a promise that its unref'ed timers have not settled`;
       if (calls.length === 0 && timers.some(({ site }) => !site.isInPackage))
         return `${node.name} waits for a promise, but all of its timers are unref'ed, so Node would exit`;
       const statements = calls.flatMap((call) => {

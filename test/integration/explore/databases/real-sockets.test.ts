@@ -144,3 +144,32 @@ it("replays a saved failure that lacks the timers beside a connection", async ()
   const { replay, violation } = await counterexampleOf(system(false));
   expect((await counterexampleOf({ ...system(true), replay })).violation.kind).toBe(violation.kind);
 });
+
+describe("a node that waits beside a server and an unref'ed interval", () => {
+  const systemOf = (hasTimer: boolean, wait: () => Promise<unknown>) => ({
+    stores: { log: new Log() },
+    nodes: {
+      async worker({ load, log }) {
+        await load(file).handles["a server"]();
+        if (hasTimer) setInterval(() => {}, 1000).unref();
+        await log.add("begun");
+        await wait();
+      },
+    },
+  });
+  const forever = () => new Promise(() => {});
+  const backOff = () => wait(3000, "done", { ref: false });
+
+  it("is inconclusive if `until` cuts the wait", async () => {
+    const undecided = { verdict: "inconclusive", cause: "unfinishedRun", reason: expect.stringContaining("deadlock") };
+    expect(await outcomeOf({ ...systemOf(true, forever), until: 5000 })).toMatchObject(undecided);
+    expect(await outcomeOf({ ...systemOf(true, backOff), until: 2000 })).toMatchObject(undecided);
+    expect((await outcomeOf({ ...systemOf(true, backOff), until: 5000 })).verdict).toBe("holds");
+  });
+
+  it.each([{}, { until: 5000 }])("keeps a saved deadlock with %j, unless a timer ends the wait", async (bound) => {
+    const { replay } = await counterexampleOf(systemOf(false, forever));
+    expect((await counterexampleOf({ ...systemOf(true, forever), ...bound, replay })).violation.kind).toBe("deadlock");
+    expect((await outcomeOf({ ...systemOf(true, backOff), ...bound, replay })).verdict).toBe("holds");
+  });
+});
