@@ -16,14 +16,15 @@ export function waitForBody(socket: object, onSlow?: (isWaiting: boolean) => voi
   const parser: Parser = Reflect.get(socket, "parser");
   const { onIncoming } = parser;
   parser.onIncoming = (message, ...rest) => {
-    holdFirstRead(message, onSlow);
-    return onIncoming.call(parser, message, ...rest);
+    // Before Node 24, a value that the handler sets with `enterWith` stays in this context for the events of the body.
+    const context = new HandleContext();
+    holdFirstRead(message, context, onSlow);
+    return context.runInAsyncScope(onIncoming, parser, message, ...rest);
   };
 }
 
 /** The parser cannot be kept between steps (see `parsers.ts`), so the body is in the message's buffer during the wait. */
-function holdFirstRead(message: IncomingMessage, onSlow: ((isWaiting: boolean) => void) | undefined): void {
-  const context = new HandleContext();
+function holdFirstRead(message: IncomingMessage, context: HandleContext, onSlow?: (isWaiting: boolean) => void): void {
   let isArriving = true;
   currentActivity()?.deferred.push(() => (isArriving = false));
   let isSlow = false;

@@ -86,6 +86,15 @@ export const contexts = {
   "a socket that is upgraded to TLS": conversation(upgraded, end),
   "a GET": exchange(undefined, (response, done) => response.end("ok", done)),
   "a POST": exchange("body", (response, done) => response.end("ok", done)),
+  "a handler that calls enterWith": recording(async ({ watch }) => {
+    const server = http.createServer((incoming, response) => {
+      storage.enterWith("handler");
+      watch("incoming", incoming, "data end").on("end", () => response.end());
+    });
+    const { port } = (await listening(server)).address();
+    await closing(http.request({ host, port, method: "POST", agent: false }).end("body"));
+    await closing(server.close());
+  }),
   "a request that the server drops": exchange(undefined, (response) => response.destroy()),
   "a response that the client drops": exchange(
     undefined,
