@@ -48,6 +48,9 @@ function failedSerialRun(thrown: unknown): CaseResult {
   throw thrown;
 }
 
+const renewalAssumption =
+  "an outcome that a serial run has only with a fault in each operation is no race; to rule one out, let the compared results show whether an operation has failed, as with `bodies: true`";
+
 export class CaseSearch {
   readonly #input: CaseInput;
   /** The nodes of the operations. */
@@ -219,7 +222,8 @@ export class CaseSearch {
 
   #withSerialNotes(outcome: ExploreOutcome): ExploreOutcome {
     const warnings = [...outcome.warnings, ...(outcome.verdict === "violated" ? this.#serial.warnings : [])];
-    if (!this.#isRetry) return { ...outcome, warnings };
+    const renewal = this.#finder.hasUsedRenewedFaults ? [renewalAssumption] : [];
+    if (!this.#isRetry) return { ...outcome, warnings, assumptions: [...outcome.assumptions, ...renewal] };
     // The faults and the retries are Lockstep's own, so advice about them does not apply.
     const { omissions = [], ...rest } = outcome;
     const own = omissions.filter(({ kind }) => kind === "downtime" && this.#input.systems.hasOneService);

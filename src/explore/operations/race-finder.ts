@@ -39,6 +39,8 @@ export class RaceFinder {
   readonly resultRaces = new Set<Race>();
   /** Once it is set to one of those, only a difference in data is a race. */
   resultRace: Race | undefined;
+  /** Whether only a serial run with more faults than the user's budget has explained some outcome. */
+  hasUsedRenewedFaults = false;
   readonly #serial: SerialRuns;
   readonly #reader: OutcomeReader;
   readonly #twins: ReadonlyMap<string, string>;
@@ -77,6 +79,7 @@ export class RaceFinder {
     this.ignored.push(...ignored.map(({ path, reason }) => ({ path: this.#named(path), reason })));
     if (race && !isExplained && sameData.length > 0) this.resultRaces.add(race);
     if (race) return race;
+    if (serial.hasRenewedFaults) this.hasUsedRenewedFaults = true;
     for (const path of events?.reordered ?? []) this.ignored.push({ path, reason: "order" });
     for (const node of refused) this.ignored.push({ path: reader.nameOf(node), reason: "conflict" });
     return undefined;

@@ -30,6 +30,8 @@ export interface RunOutcome extends Pick<RunEnd, "time" | "writeTimes" | "hasFau
   readonly entries: readonly Entry[];
   /** By node. Undefined for one that has not ended by `until`. */
   readonly results: ReadonlyMap<string, OperationResult | undefined>;
+  /** Set for a serial run in which each operation had the whole budget of faults. */
+  readonly hasRenewedFaults?: true;
 }
 
 /** The table, key or field of an entry. Keys that differ only in their numbers or random parts have the same one. */

@@ -212,7 +212,7 @@ export class SerialRuns {
     const mode = { isForRetry: false, isShared: true, renewedFaults: systems.sharedFaultsOf(actual) };
     const found: RunOutcome[] = [];
     for (const nodes of this.orders) {
-      const judge = (end: RunEnd) => void found.push(reader.read(end, nodes, true));
+      const judge = (end: RunEnd) => void found.push({ ...reader.read(end, nodes, true), hasRenewedFaults: true });
       const { outcome } = await systems.explore({ kind: "serial", nodes, judge, ...mode });
       if (outcome.verdict === "inconclusive") throw new SerialFailure({ outcome }, nodes);
     }

@@ -84,6 +84,20 @@ export function operationFaultTests(sample: Sample) {
     await counterexampleOf(systemOf(racy, { [fault]: 1 }));
   });
 
+  it("names the assumption if only a fault in each serial operation explains an outcome", async () => {
+    async function reserve({ db }) {
+      const old = await db.add();
+      const isInTime = await Promise.race([db.get().then(() => true), sleep(500)]);
+      if (!isInTime) await db.set(old);
+      return { isInTime };
+    }
+    const system = { stores: { db }, operations: { reserve }, faults: { late: 1 } };
+    const assumption = expect.stringContaining("only with a fault in each operation");
+    expect((await outcomeOf(system)).assumptions).toContainEqual(assumption);
+    expect((await outcomeOf({ ...system, faults: {} })).assumptions).not.toContainEqual(assumption);
+    await counterexampleOf({ ...system, bodies: true });
+  });
+
   it("two requests may share a call that fails", async () => {
     expect(await verdictOf(systemOf(sharingRead, { fail: 1, late: Number(isExtended) }))).toBe("holds");
   });
