@@ -22,6 +22,9 @@ it.each([
   ["fetch with a bad port", (port) => fetch(`http://bank.invalid:${port}/`)],
   ["Request", () => fetch(new Request("/check"))],
   ["URL", (base) => fetch(new URL("/check", base))],
+  ["URL with a host as its base", () => fetch(new URL("/check", "bank.invalid"))],
+  ["URL with an empty base", () => fetch(new URL("/check", ""))],
+  ["URL with a bad port", (port) => fetch(new URL(`http://bank.invalid:${port}/`))],
   ["the URL of node:url", (base) => fetch(new ImportedUrl(`${base}/check`))],
   ["node:http", (base) => http.get(`${base}/check`)],
   ["node:https", () => request("/check").end()],
@@ -40,6 +43,7 @@ it("a search that is not strict passes, and names the URL and the line", async (
 
 it.each([
   ["a test of a text", () => new URL("no address")],
+  ["a test of a link", () => new URL("//", "http://shop.invalid")],
   ["a valid URL", (_, load) => load("../../clients/http/axios-buyer.mjs").buy("http://bank.invalid/")],
 ])("%s is no mistake", async (_, send) => {
   expect(await outcomeOf({ ...systemOf(send), strict: true })).toMatchObject({ verdict: "holds", warnings: [] });

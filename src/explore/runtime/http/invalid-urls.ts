@@ -19,12 +19,12 @@ const notingInvalidUrl: Substitute = ({ activity, original }, url: unknown) => {
 };
 
 /**
- * Code also calls `new URL` to test a text, so it counts only if the base or the start of the URL is `undefined`. `fetch`,
- * `Request` and axios always pass such a base.
+ * Code also calls `new URL` to test a text, so it counts only if it gets an invalid base, as it always does from `fetch`,
+ * `Request` and axios, or if a part of the URL is `undefined`.
  */
-const parseUrl: Substitute = (invocation, ...given) =>
-  given.some((part: unknown) => part === undefined || (typeof part === "string" && part.startsWith("undefined")))
-    ? notingInvalidUrl(invocation, ...given)
+const parseUrl: Substitute = (invocation, url: unknown, ...base: unknown[]) =>
+  (base.length > 0 && !URL.canParse(String(base[0]))) || String(url).includes("undefined")
+    ? notingInvalidUrl(invocation, url)
     : invocation.original();
 
 export function hookInvalidUrls(patches: Patches, realm: Realm): void {
