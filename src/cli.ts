@@ -10,6 +10,11 @@ if (!process.getBuiltinModule) {
 }
 
 const args = process.argv.slice(2);
+// In `npx --no lockstep --strict FILE`, npm takes the option for itself. No process that this one starts may get it again.
+if (process.env.npm_command === "exec" && process.env.npm_config_strict === "true") {
+  delete process.env.npm_config_strict;
+  if (!args.includes("--strict")) args.splice(args.includes("--") ? args.indexOf("--") : args.length, 0, "--strict");
+}
 const { tryPlainCheck } = await import("./apps/cli/fast-start.ts");
 
 if (!(await tryPlainCheck(args, import.meta.url))) {

@@ -1,8 +1,8 @@
 /** Checks that a command that runs unattended cannot download a package, and that npm takes none of its options. */
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { documentation } from "./documentation.ts";
 
@@ -21,14 +21,26 @@ it("puts no option directly after `npx --no lockstep`", () => {
   expect(linesWith(/npx --no (?:lockstep|check) -/, [...unattended, ...documentation()])).toEqual([]);
 });
 
+/** The options that run npx offline, in a project whose command `lockstep` is this shell script. */
+function projectWith(script: string) {
+  const cwd = mkdtempSync(join(tmpdir(), "lockstep-npx-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  mkdirSync(join(cwd, "node_modules/.bin"), { recursive: true });
+  writeFileSync(join(cwd, "node_modules/.bin/lockstep"), `#!/bin/sh\n${script}`, { mode: 0o755 });
+  const env = { PATH: process.env.PATH, HOME: cwd, npm_config_offline: "true", npm_config_update_notifier: "false" };
+  return { cwd, env, encoding: "utf8" } as const;
+}
+
 it.each(["--no lockstep models --all --json --strict", "--no -- lockstep --replay bug.json --strict"])(
   "`npx %s` passes on every argument",
-  (line) => {
-    const cwd = mkdtempSync(join(tmpdir(), "lockstep-npx-"));
-    onTestFinished(() => rmSync(cwd, { recursive: true }));
-    mkdirSync(join(cwd, "node_modules/.bin"), { recursive: true });
-    writeFileSync(join(cwd, "node_modules/.bin/lockstep"), '#!/bin/sh\nprintf %s "$*"', { mode: 0o755 });
-    const env = { PATH: process.env.PATH, HOME: cwd, npm_config_offline: "true", npm_config_update_notifier: "false" };
-    expect(execFileSync("npx", line.split(" "), { cwd, env, encoding: "utf8" })).toBe(line.split("lockstep ")[1]);
-  },
+  (line) =>
+    expect(execFileSync("npx", line.split(" "), projectWith('printf %s "$*"'))).toBe(line.split("lockstep ")[1]),
 );
+
+it("is strict although npm has taken `--strict` for itself", () => {
+  const project = projectWith(`exec node "${resolve("dist/cli.js")}" "$@"`);
+  const model = "model Unused state x: 0..1 = 0 action flip { x := 1 - x } action never when x > 1 { x := 0 }";
+  writeFileSync(join(project.cwd, "a.spec"), model);
+  const exitOf = (line: string) => spawnSync("npx", ["--no", "lockstep", ...line.split(" ")], project).status;
+  expect(["a.spec", "a.spec --strict", "--strict a.spec"].map(exitOf)).toEqual([0, 15, 15]);
+});
