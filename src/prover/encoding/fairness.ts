@@ -42,6 +42,10 @@ export class Fairness {
   /**
    * Whether the condition surely has a step that changes the state. Unlike in a search, a step that is cut does not
    * count, and neither does one from outside the constraints. Otherwise no behaviour that reaches a bound would be fair.
+   *
+   * `state` must be arbitrary: made of symbols, and not the result of a step. The encoding skips a branch whose condition
+   * is a constant, so it can be sure of more after `verbose := False` than in an arbitrary state with the same values.
+   * A proof that compared the two would take weak fairness for strong.
    */
   isEnabled(family: FairnessFamily, key: Value, state: State): Term {
     const someStep = (test: (step: Transition) => Term) => this.#someStep(family.steps, key, state, "surely", test);

@@ -139,7 +139,7 @@ export function isPropertyDefined(system: System, { formula }: ProgressProperty,
   );
 }
 
-/** What is known of a tail. The caller changes `facts`, `settled`, `constant` and `moving` only as it has proved. */
+/** What is known of a tail. The caller changes `facts`, `idle`, `settled`, `constant` and `moving` only as it has proved. */
 export class Tail {
   readonly start: Position;
   /** The values of the bound names for which the property fails. */
@@ -151,11 +151,11 @@ export class Tail {
   readonly ranks: readonly Rank[];
   /** For some of the ranks: a condition that holds at some moment, and so at all if the rank is settled. */
   readonly recurring: ReadonlyMap<Rank, Condition>;
-  /** For each family: the condition that none of its fairness conditions is surely enabled. */
-  readonly idle: ReadonlyMap<FairnessFamily, Condition>;
 
   /** Conditions that hold at all moments. */
   readonly facts = new Set<Condition>();
+  /** The families of which no fairness condition is surely enabled at any moment. */
+  readonly idle = new Set<FairnessFamily>();
   /** The ranks and the slots that have the same value at all moments. */
   readonly settled = new Set<Rank>();
   readonly constant = new Set<Slot>();
@@ -191,12 +191,6 @@ export class Tail {
       ...ranks.map((rank) => writtenRank(rank, this.#frameAt, evaluator)),
       ...this.recurring.keys(),
     ];
-    this.idle = new Map(
-      evaluator.model.progress!.fairness.map((family) => [
-        family,
-        { name: `idle ${family.name}`, holds: (state) => fairness.isIdle(family, state) },
-      ]),
-    );
     this.moving = new Set(evaluator.model.actions);
   }
 
@@ -211,8 +205,29 @@ export class Tail {
     return [presentPartOf(this.#formula, state, true), ...[...this.facts].map(({ holds }) => holds(state))];
   }
 
-  /** What is known of the states at any two moments. */
-  between(a: State, b: State): readonly Term[] {
+  /** What `idle` adds to `at`, for a state that is arbitrary in the sense of `Fairness.isEnabled`. */
+  idleAt(state: State): readonly Term[] {
+    return [...this.idle].map((family) => this.#fairness.isIdle(family, state));
+  }
+
+  /** An arbitrary state that is the result of a step if `isSame` holds. */
+  copyOf(before: State, after: State): { readonly state: State; readonly isSame: Term } {
+    const changed = [...after.keys()].filter((slot) => after.get(slot) !== before.get(slot));
+    const next = this.#system.anyState([call("next", Moment)]);
+    const state = mapValues(next, (value, slot) => (changed.includes(slot) ? value : before.get(slot)!));
+    return { state, isSame: agree(state, after, changed) };
+  }
+
+  /** What is known of a step between two moments. */
+  ofStep(before: State, after: State): readonly Term[] {
+    const known = [...this.#between(before, after), ...this.idleAt(before)];
+    if (this.idle.size === 0) return known;
+    const { state, isSame } = this.copyOf(before, after);
+    return [...known, isSame, ...this.idleAt(state)];
+  }
+
+  /** What is known of the states at any two moments, apart from `idle`. */
+  #between(a: State, b: State): readonly Term[] {
     const mayDiffer = ({ slot }: Rank) => !slot || (a.get(slot) !== b.get(slot) && !this.constant.has(slot));
     return [
       ...this.at(a),
@@ -245,17 +260,18 @@ export class Tail {
         (kind === "always" ? throughout : ever)((other) => holds(body, other)),
       );
     const first = stateAt(call("first", Moment));
-    const facts = (state: State) => [...invariants(state), ...this.between(first, state), holds(this.#formula, state)];
+    const known = (state: State) => [...this.#between(first, state), ...this.idleAt(state)];
+    const facts = (state: State) => [...invariants(state), ...known(state), holds(this.#formula, state)];
 
     // This means the same as `ever`, but gives the solver the terms that it needs.
-    const sometime = (test: (state: State) => Term) => ever((state) => and(test(state), ...this.between(first, state)));
+    const sometime = (test: (state: State) => Term) => ever((state) => and(test(state), ...known(state)));
     // A fair step leads to another moment. That is expensive, and matters only if it enables another condition.
     const isMoment = (state: State) => (families.length > 1 ? ever((other) => agree(other, state)) : True);
     const isMet = (family: FairnessFamily): Term =>
       fairness.everyCondition(family, (key) => {
         const steps = family.steps.filter(({ action }) => this.moving.has(action));
         const isTaken = (state: State) =>
-          fairness.isTaken(steps, key, state, (after) => and(...this.between(state, after), isMoment(after)));
+          fairness.isTaken(steps, key, state, (after) => and(...this.#between(state, after), isMoment(after)));
         const isDisabled = (state: State) => not(fairness.isEnabled(family, key, state));
         return or((family.strength === "weak" ? sometime : throughout)(isDisabled), sometime(isTaken));
       });

@@ -1,6 +1,6 @@
 /** The formulas of one claim of progress, for all sizes or for an instance. */
 import { cached } from "../../base/support/index.ts";
-import type { Action, ProgressProperty } from "../../language/ir/index.ts";
+import type { Action, FairnessFamily, ProgressProperty } from "../../language/ir/index.ts";
 import { Fairness, type State, type System, type Tail, tailsOf } from "../encoding/index.ts";
 import type { Term } from "../logic/index.ts";
 import { type Claim, propertyOf } from "./claims.ts";
@@ -33,6 +33,10 @@ export class ProgressEncoding {
     this.property = subject.kind === "progress" ? subject.property : undefined;
     this.tails = this.property ? tailsOf(system, this.fairness, this.property) : [];
     this.reachable = this.invariants(before);
+  }
+
+  get families(): readonly FairnessFamily[] {
+    return this.system.evaluator.model.progress!.fairness;
   }
 
   readonly invariants = (state: State): readonly Term[] => [

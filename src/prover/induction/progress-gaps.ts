@@ -3,7 +3,7 @@
  * What the proof for all sizes has shown of a tail carries over to the instance by name.
  */
 import type { Label, Machine, State } from "../../checker/interpreter/index.ts";
-import type { Action } from "../../language/ir/index.ts";
+import type { Action, FairnessFamily } from "../../language/ir/index.ts";
 import { agree, type State as SymbolicState, type Tail, withWorkLimit } from "../encoding/index.ts";
 import { not, type Term } from "../logic/index.ts";
 import type { Attempts } from "./attempts.ts";
@@ -61,12 +61,13 @@ export class ProgressGaps {
 
   /** `general` is the tail with this index in the proof for all sizes. A stuck state comes first, since no rank helps then. */
   async inTail(index: number, general: Tail, obstacles: ReadonlyMap<object, Place>): Promise<ProgressGap | undefined> {
-    const tailOf = ({ tails }: ProgressEncoding): Tail => withKnowledge(tails[index]!, general);
+    const tailOf = ({ tails, families }: ProgressEncoding): Tail => withKnowledge(tails[index]!, families, general);
     const stuck = (isStillAsked: boolean) =>
       this.#stuck((encoding) => {
-        const [tail, { before }] = [tailOf(encoding), encoding];
-        const conditions = [...tail.idle.values(), ...(isStillAsked ? tail.once : [])];
-        return { tail, assertions: [tail.canStayIn(before), ...conditions.map(({ holds }) => holds(before))] };
+        const [tail, { before, fairness, families }] = [tailOf(encoding), encoding];
+        const idle = families.map((family) => fairness.isIdle(family, before));
+        const asked = isStillAsked ? tail.once.map(({ holds }) => holds(before)) : [];
+        return { tail, assertions: [tail.canStayIn(before), ...idle, ...asked] };
       }, whyNoFairStep);
     const plain = await stuck(true);
     if (plain) return plain;
@@ -79,7 +80,7 @@ export class ProgressGaps {
         const action = encoding.system.evaluator.model.actions.find((one) => isSameAction(one, wanted));
         if (!action) return undefined;
         const [tail, { before }, { after, given }] = [tailOf(encoding), encoding, encoding.step(action)];
-        return { action, tail, assertions: [...given, ...tail.between(before, after), test(tail, before, after)] };
+        return { action, tail, assertions: [...given, ...tail.ofStep(before, after), test(tail, before, after)] };
       });
     for (const rank of general.ranks) {
       if (!rank.written || general.settled.has(rank)) continue;
@@ -171,10 +172,11 @@ export class ProgressGaps {
   }
 }
 
-function withKnowledge(tail: Tail, { facts, settled }: Tail): Tail {
+function withKnowledge(tail: Tail, families: readonly FairnessFamily[], { facts, settled, idle }: Tail): Tail {
   const names = new Set([...facts, ...settled].map(({ name }) => name));
-  for (const one of [...tail.once, ...tail.guesses, ...tail.recurring.values(), ...tail.idle.values()])
+  for (const one of [...tail.once, ...tail.guesses, ...tail.recurring.values()])
     if (names.has(one.name)) tail.facts.add(one);
+  for (const family of families) if ([...idle].some(({ name }) => name === family.name)) tail.idle.add(family);
   for (const rank of tail.ranks) if (names.has(rank.name)) tail.settled.add(rank);
   return tail;
 }

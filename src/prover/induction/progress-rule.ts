@@ -45,7 +45,7 @@ export class TailRefutation {
     this.#encoding = encoding;
     this.#tail = tail;
     this.#firstUnproved = firstUnproved;
-    this.#active = new Set(encoding.system.evaluator.model.progress!.fairness);
+    this.#active = new Set(encoding.families);
   }
 
   /** Step 1. The conditions in `earlier` hold from `position` on. */
@@ -132,14 +132,17 @@ export class TailRefutation {
 
   async #deactivate(family: FairnessFamily): Promise<void> {
     const { before, fairness } = this.#encoding;
-    const { moving, facts } = this.#tail;
+    const { moving, idle } = this.#tail;
     if (family.steps.some(({ action }) => moving.has(action))) return;
-    const staysEnabled = (after: State) =>
-      fairness.everyCondition(family, (key) =>
-        implies(fairness.isEnabled(family, key, before), fairness.isEnabled(family, key, after)),
+    const staysEnabled = (after: State) => {
+      const { state, isSame } = this.#tail.copyOf(before, after);
+      const isKept = fairness.everyCondition(family, (key) =>
+        implies(fairness.isEnabled(family, key, before), fairness.isEnabled(family, key, state)),
       );
+      return implies(isSame, isKept);
+    };
     if (family.strength === "weak" && !(await this.#holdsOfSteps(family, moving, staysEnabled, true))) return;
-    facts.add(this.#tail.idle.get(family)!);
+    idle.add(family);
     this.#active.delete(family);
   }
 
@@ -161,7 +164,7 @@ export class TailRefutation {
     actions: Iterable<Action>,
     goal: (after: State) => Term,
     isGuess: boolean,
-    known = (after: State) => this.#tail.between(this.#encoding.before, after),
+    known = (after: State) => this.#tail.ofStep(this.#encoding.before, after),
   ): Promise<boolean> {
     // The action that failed last time is the most likely to fail again.
     const hasFailed = (action: Action) => Number(action === this.obstacles.get(subject));

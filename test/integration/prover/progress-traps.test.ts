@@ -153,6 +153,40 @@ fair weak flip
 fair «weak|strong» finish`,
   );
   trap(
+    "a constant in a step does not make a weak condition strong, by hiding code that cannot be encoded",
+    `${goal}
+param N = 2
+state light: Bool = False
+state x: 0..N = 0
+action switchOn { light := True }
+action switchOff { light := False }
+action finish when light { «if ¬light { for k in 1..N { x := x div 2 } }|»  done := True }
+fair weak switchOn, switchOff
+fair «weak|strong» finish`,
+    { outcome: { status: expect.not.stringMatching(/proved/) } },
+  );
+  trap(
+    "nor by hiding a send that may block",
+    `message Job from Node to Node
+message Note from Node to Node
+network unordered capacity 3« overflow block|»
+state open: Bool = False
+state verbose: Bool = False
+process Node as node {
+  durable began: Bool = False
+  durable done: Bool = False
+  action begin when ¬began { began := True; send Job to self; send Note to self }
+  on Job when open { if verbose { send Note to self }  send Note to self; done := True }
+  on Note when done { }
+}
+action opens { open := True; verbose := False }
+action closes { open := False }
+fair weak opens, closes
+fair «weak|strong» deliver Job
+lemma Waiting: node.began ∧ ¬node.done → inFlight(Job) ∧ inFlight(Note)
+property Live: node.began ⇝ node.done`,
+  );
+  trap(
     "a strong one excuses an action that stays disabled",
     `${goal}\n${light}
 action finish when light { done := True }
