@@ -68,7 +68,10 @@ function phraseOf(formula: string, bound: ReadonlySet<string>, isPremise: boolea
 
 /** The last field that a term mentions: `Term` for `p.log[i].term`, and `LogLength` for `len(p.log)`. */
 function nounOf(term: string, bound: ReadonlySet<string>): string {
-  const words = term.replace(/\[[^\]]*\]|(?<!\b\w)\.value\b|\bSome\b/g, "").match(/[\p{L}_][\p{L}\w]*/gu) ?? [];
+  const named = term.replace(/(\w+): (True|False)\b/g, (_, field, value) =>
+    value === "True" ? field : `not${capitalized(field)}`,
+  );
+  const words = named.replace(/\[[^\]]*\]|(?<!\b\w)\.value\b|\bSome\b/g, "").match(/[\p{L}_][\p{L}\w]*/gu) ?? [];
   const word = words.findLast(
     (one) => !bound.has(one) && (one.length > 1 || one === words[0] || term.includes(`.${one}`)),
   );

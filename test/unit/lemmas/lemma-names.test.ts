@@ -13,6 +13,8 @@ it.each([
   ["p.role = Leader", "isQuorum(p.votes)", "VotesQuorumIfLeader"],
   ["p.role = Leader", "q.log = p.log[..len(q.log)]", "LogIsPrefixIfLeader"],
   ["p.ready", "p.offset = -1", "OffsetIsMinus1IfReady"],
+  ["bus = Some({ by: p, write: True })", "p.dirty", "DirtyIfBusIsWrite"],
+  ["bus = Some({ by: p, write: False })", "p.clean", "CleanIfBusIsNotWrite"],
 ])("%s → %s is %s", (premises, conclusion, name) => {
   const clause = { prefix: "∀ p, q ∈ Node, t ∈ Term: ", premises: premises.split(" ∧ "), conclusions: [conclusion] };
   expect(namesOfClause(clause)[0]).toBe(name);
