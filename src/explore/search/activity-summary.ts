@@ -6,7 +6,7 @@ import { type Failure, headlineOf, messageOf, sourceOf } from "../outcome/violat
 import { type CallSite, errorSite, type HttpHosts } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { UserCode } from "../scenario/user-code.ts";
-import type { CheckedSystem } from "../system/checked-system.ts";
+import type { CheckedSystem, Stall } from "../system/checked-system.ts";
 import { maxSpins } from "../system/event-loop.ts";
 import { idleRounds } from "../system/idle-timers.ts";
 import { maxHeldTimers } from "../system/pauses.ts";
@@ -60,6 +60,7 @@ export class ActivitySummary {
   #hasSkippedPolls = false;
   #leaseStore: string | undefined;
   #unfinished: Failure | undefined;
+  #stall: Stall | undefined;
   #cutDelay = Number.POSITIVE_INFINITY;
 
   constructor(settings: Settings, hosts: HttpHosts) {
@@ -67,11 +68,12 @@ export class ActivitySummary {
     this.#hosts = hosts;
   }
 
-  add({ system, observers, polling, unfinished, hasBoundedWaits }: CheckedSystem): void {
+  add({ system, observers, polling, unfinished, cutStall, hasBoundedWaits }: CheckedSystem): void {
     if (hasBoundedWaits) this.#overtakenNode ??= system.facts.overtakenNode;
     this.#hasFoldedPolls ||= polling.hasFolded;
     this.#hasSkippedPolls ||= polling.hasSkipped;
     this.#unfinished ??= unfinished;
+    if (this.#stall?.hasCalls !== false) this.#stall = cutStall ?? this.#stall;
     this.#leaseStore ??= system.deadlines.limitedStore;
     this.#hasLimitedStarts ||= system.pauses.hasLimitedStarts;
     this.#hasReadClock ||= system.facts.hasStoreReadClock;
@@ -165,6 +167,15 @@ export class ActivitySummary {
     return reason === undefined ? undefined : { cause: "invalidUrl", reason, advice };
   }
 
+  #possibleDeadlock(): Inconclusive | undefined {
+    if (!this.#stall) return undefined;
+    return {
+      cause: "unfinishedRun",
+      reason: `a run that \`until\` has cut may be a deadlock: ${headlineOf(this.#stall.failure.message)}`,
+      advice: "if a later timer ends that wait, raise `until`; if it is meant to last, let the node return without it",
+    };
+  }
+
   /** Why the requests have probably missed the code under test. */
   #miss(): Inconclusive | undefined {
     const hasMissedDatabase = [...this.#isReached.values()].includes(false);
@@ -189,19 +200,13 @@ export class ActivitySummary {
             ? "let the nodes finish their work, or check with `always`, or with `until` and `atUntil`"
             : "check with `atUntil` what must be true by the time `until`, raise `until`, or let the code clear its timers",
       };
-    if (this.#unfinished?.kind === "deadlock")
-      return {
-        cause: "unfinishedRun",
-        reason: `a run that \`until\` has cut may be a deadlock: ${headlineOf(this.#unfinished.message)}`,
-        advice:
-          "if a later timer ends that wait, raise `until`; if it is meant to last, let the node return without it",
-      };
     if (this.#unfinished)
       return {
         cause: "unfinishedRun",
         reason: `\`atEnd\` is not true in a run that \`until\` has cut (${this.#unfinished.message.split("\n")[0]})`,
         advice: `if it must be true by then, rename it to \`atUntil\` to see that run; otherwise raise \`until\`${faults.pause ? ", and set a lower `maxPause`" : ""}`,
       };
+    if (this.#stall && (strict || !this.#stall.hasCalls)) return this.#possibleDeadlock();
     const [blind] = [...this.#isBlind].find(([, isBlind]) => isBlind) ?? [];
     if (blind === undefined) return strict ? this.#miss() : undefined;
     return {
@@ -317,8 +322,8 @@ export class ActivitySummary {
     for (const miss of verdict === "inconclusive" ? [] : [this.#absence(), this.#invalidUrl()])
       if (miss) warnings.push(`${miss.reason}; ${miss.advice}`);
     if (verdict !== "holds") return warnings;
-    const rejection = this.#rejection();
-    if (rejection) warnings.push(`${rejection.reason}; ${rejection.advice}`);
+    for (const doubt of [this.#rejection(), this.#possibleDeadlock()])
+      if (doubt) warnings.push(`${doubt.reason}; ${doubt.advice}`);
     if (mode === "random" || mode === "replay") return warnings;
     for (const [fault, why] of [
       ["crash", "no node has work in progress"],

@@ -47,8 +47,8 @@ export class Replay implements Search {
         run.take(run.moves[0]!);
       } else {
         // An older saved deadlock ends before the `unref`ed timers, and stands unless they have ended the wait.
-        const deadlock = endsInStall ? run.checked.stallIn(run.row) : undefined;
-        return deadlock && { failure: deadlock, run };
+        const stall = endsInStall ? run.checked.stallIn(run.row) : undefined;
+        return stall?.hasCalls === false ? { failure: stall.failure, run } : undefined;
       }
       yield;
     }

@@ -10,10 +10,19 @@ import type { Learned, SearchPlan } from "../scenario/search-plan.ts";
 import { awaitedStatement } from "../servers/index.ts";
 import { UnexplorableError } from "../stores/index.ts";
 import type { Progress } from "./enabled-moves.ts";
-import type { NodeMove } from "./node-column.ts";
+import type { NodeColumn, NodeMove } from "./node-column.ts";
 import { Observer } from "./observer.ts";
 import { columns, type Row } from "./rows.ts";
 import { System, type SystemOptions } from "./system.ts";
+
+const isRunning = (node: NodeColumn, row: Row): boolean => node.valueIn(row).state.status === "running";
+
+/** A deadlock, unless an `unref`ed timer ends the wait (decision 0116). */
+export interface Stall {
+  readonly failure: Failure;
+  /** Whether a call had no answer. That may be meant to last, as for a subscription. */
+  readonly hasCalls: boolean;
+}
 
 export class CheckedSystem {
   readonly system: System;
@@ -24,11 +33,14 @@ export class CheckedSystem {
   readonly polling = { mostIdleRounds: 0, hasFolded: false, hasSkipped: false, hasSkippedUserPolls: false };
   /** Whether an exhaustive search has tried slow waits only with a bound on delays. */
   hasBoundedWaits = false;
-  /** The first failure of `atEnd`, or the first possible deadlock, in a row that `until` has cut. */
+  /** The first failure of `atEnd` in a row that `until` has cut. */
   unfinished: Failure | undefined;
+  /** A stall of a node that has not returned in a row that `until` has cut. One without calls comes first. */
+  cutStall: Stall | undefined;
   readonly observers: readonly Observer<unknown>[];
   /** The progress of the row that `examine` saw last. */
   progress: Progress = "running";
+  readonly #stalls = new Map<NodeColumn, Stall>();
   readonly #always: Observer<Failure | null> | undefined;
   readonly #atEnd: Observer<Failure | null> | undefined;
   readonly #atUntil: Observer<Failure | null> | undefined;
@@ -78,10 +90,13 @@ export class CheckedSystem {
     const failure = this.#always?.of(row);
     if (failure) return failure;
     this.progress = system.enabled.list(row);
+    if (this.progress !== "end" && system.enabled.isStalled(row)) this.#noteStall(row);
     // A single run has no other outcome to fall back on.
     if (this.#isReduced) system.enabled.omitEarlyEnds(row);
     if (this.progress === "running") return undefined;
-    if (this.progress === "cut") this.unfinished ??= this.stallIn(row) ?? this.#atEnd?.of(row) ?? undefined;
+    if (this.progress === "cut") this.unfinished ??= this.#atEnd?.of(row) ?? undefined;
+    if (this.progress === "cut" && this.cutStall?.hasCalls !== false)
+      this.cutStall = this.stallIn(row) ?? this.cutStall;
     const atEnd = this.progress === "end" ? (this.#deadlockIn(row) ?? this.#atEnd?.of(row)) : undefined;
     // Nothing happens between this row and `until`, except that keys expire.
     return atEnd ?? this.#atUntil?.of(system.clock.rowAt(row, this.#until)) ?? system.stages?.judge(row);
@@ -94,9 +109,20 @@ export class CheckedSystem {
     return branches;
   }
 
-  /** The deadlock that a row has, unless an `unref`ed timer ends the wait later. */
-  stallIn(row: Row): Failure | undefined {
-    return this.system.enabled.isStalled(row) ? this.#deadlockIn(row) : undefined;
+  /** An earlier stall of a node that has still not returned. The row itself may be in the middle of a timer's work. */
+  stallIn(row: Row): Stall | undefined {
+    const stalls = [...this.#stalls].flatMap(([node, one]) => (isRunning(node, row) ? one : []));
+    return stalls.find(({ hasCalls }) => !hasCalls) ?? stalls[0];
+  }
+
+  #noteStall(row: Row): void {
+    const { nodes } = this.system;
+    const hasCalls = nodes.some((node) => node.valueIn(row).state.calls.length > 0);
+    for (const node of nodes) {
+      const known = this.#stalls.get(node);
+      const failure = isRunning(node, row) && (!known || (known.hasCalls && !hasCalls)) && this.#deadlockIn(row);
+      if (failure) this.#stalls.set(node, { failure, hasCalls });
+    }
   }
 
   #follow(row: Row): void {

@@ -1,6 +1,5 @@
 /** Decides which moves a row enables: the pending work, the passing of time, and the faults that have budget left. */
 
-import type { NodeState } from "../runtime/index.ts";
 import { httpMethodOf } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { Clock } from "./clock.ts";
@@ -32,9 +31,6 @@ export interface SystemParts {
   readonly scheduling: ServerScheduling | undefined;
   nodeAt(index: number): NodeColumn | undefined;
 }
-
-const awaitsEvent = ({ calls, timers }: NodeState): boolean => calls.length > 0 || timers.some(({ hasRef }) => hasRef);
-const mayNeedTimers = ({ keepsTimers, status }: NodeState): boolean => keepsTimers && status === "running";
 
 export class EnabledMoves {
   /** The moves that `list` found last: `moveCount` of them, of which the first `regularCount` are not faults. */
@@ -242,16 +238,19 @@ export class EnabledMoves {
     return isReady && loop.checking === 0 && (!loop.isPolling || call!.isPolled);
   }
 
-  /** Whether some node awaits a call or a timer with `ref`, or may need an `unref`ed one to return. */
-  hasWorkLeft(row: Row): boolean {
-    return this.#system.nodes.some(
-      (node) => awaitsEvent(node.valueIn(row).state) || mayNeedTimers(node.valueIn(row).state),
-    );
+  /** Whether only `unref`ed timers can do anything in the row that was listed last, which is not the end of its run. */
+  isStalled(row: Row): boolean {
+    const { nodes, clock } = this.#system;
+    if (this.regularCount > 1 || (this.regularCount === 1 && this.moves[0] !== clock.advance)) return false;
+    const hasRef = nodes.some((node) => node.valueIn(row).state.timers.some((timer) => timer.hasRef));
+    return !hasRef && !Number.isFinite(this.#serverDue(row));
   }
 
-  /** Whether a run goes on only because an `unref`ed timer may end the wait of a node. */
-  isStalled(row: Row): boolean {
-    const states = this.#system.nodes.map((node) => node.valueIn(row).state);
-    return !states.some(awaitsEvent) && states.some(mayNeedTimers);
+  /** Whether some node awaits a call or a timer with `ref`, or may need an `unref`ed one to return. */
+  hasWorkLeft(row: Row): boolean {
+    return this.#system.nodes.some((node) => {
+      const { status, keepsTimers, calls, timers } = node.valueIn(row).state;
+      return calls.length > 0 || timers.some(({ hasRef }) => hasRef) || (keepsTimers && status === "running");
+    });
   }
 }

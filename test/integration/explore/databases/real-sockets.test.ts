@@ -145,25 +145,34 @@ it("replays a saved failure that lacks the timers beside a connection", async ()
   expect((await counterexampleOf({ ...system(true), replay })).violation.kind).toBe(violation.kind);
 });
 
-describe("a node that waits beside a server and an unref'ed interval", () => {
+const forever = () => new Promise(() => {});
+const possibleDeadlock = {
+  verdict: "inconclusive",
+  cause: "unfinishedRun",
+  reason: expect.stringContaining("deadlock"),
+};
+
+describe.each([
+  ["does nothing", () => {}],
+  ["sleeps", () => sleep(50)],
+  ["makes calls", (flags) => flags.has("a").then(() => flags.has("b"))],
+])("a node that waits beside a server and an unref'ed interval that %s", (_, round) => {
   const systemOf = (hasTimer: boolean, wait: () => Promise<unknown>) => ({
-    stores: { log: new Log() },
+    stores: { flags: new Set() },
     nodes: {
-      async worker({ load, log }) {
+      async worker({ load, flags }) {
         await load(file).handles["a server"]();
-        if (hasTimer) setInterval(() => {}, 1000).unref();
-        await log.add("begun");
+        if (hasTimer) setInterval(() => round(flags), 1000).unref();
+        await flags.add("begun");
         await wait();
       },
     },
   });
-  const forever = () => new Promise(() => {});
   const backOff = () => wait(3000, "done", { ref: false });
 
   it("is inconclusive if `until` cuts the wait", async () => {
-    const undecided = { verdict: "inconclusive", cause: "unfinishedRun", reason: expect.stringContaining("deadlock") };
-    expect(await outcomeOf({ ...systemOf(true, forever), until: 5000 })).toMatchObject(undecided);
-    expect(await outcomeOf({ ...systemOf(true, backOff), until: 2000 })).toMatchObject(undecided);
+    expect(await outcomeOf({ ...systemOf(true, forever), until: 5000 })).toMatchObject(possibleDeadlock);
+    expect(await outcomeOf({ ...systemOf(true, backOff), until: 2000 })).toMatchObject(possibleDeadlock);
     expect((await outcomeOf({ ...systemOf(true, backOff), until: 5000 })).verdict).toBe("holds");
   });
 
@@ -172,4 +181,19 @@ describe("a node that waits beside a server and an unref'ed interval", () => {
     expect((await counterexampleOf({ ...systemOf(true, forever), ...bound, replay })).violation.kind).toBe("deadlock");
     expect((await outcomeOf({ ...systemOf(true, backOff), ...bound, replay })).verdict).toBe("holds");
   });
+});
+
+it("warns about a request that hangs beside an unref'ed interval, which fails a strict search", async () => {
+  const systemOf = (answer) => {
+    const app = () => {
+      setInterval(() => {}, 1000).unref();
+      return { answer };
+    };
+    return { nodes: { app, client: ({ app }) => app.answer() }, until: 3000 };
+  };
+  const warnings = [expect.stringContaining("may be a deadlock: client waits for the answer to app.answer()")];
+  expect(await outcomeOf(systemOf(forever))).toMatchObject({ verdict: "holds", warnings });
+  expect(await outcomeOf({ ...systemOf(forever), strict: true })).toMatchObject(possibleDeadlock);
+  const slow = systemOf(() => wait(2500, "done", { ref: false }));
+  expect(await outcomeOf({ ...slow, strict: true })).toMatchObject({ verdict: "holds", warnings: [] });
 });
