@@ -22,7 +22,7 @@ const notingInvalidUrl: Substitute = ({ activity, original }, url: unknown) => {
  * Code also calls `new URL` to test a text, so it counts only if it gets an invalid base, as it always does from `fetch`,
  * `Request` and axios, or if a part of the URL is `undefined`.
  */
-const parseUrl: Substitute = (invocation, url: unknown, ...base: unknown[]) =>
+const parseUrl: Substitute = (invocation, url, ...base) =>
   (base.length > 0 && !URL.canParse(String(base[0]))) || String(url).includes("undefined")
     ? notingInvalidUrl(invocation, url)
     : invocation.original();
