@@ -1,4 +1,4 @@
-/** The async context in which a socket or a server was opened. Node runs its events there, whoever has caused them. */
+/** The async context in which a socket or a server was opened. Node runs its events there, even if another request has caused them. */
 import { AsyncResource } from "node:async_hooks";
 import type { EventEmitter } from "node:events";
 
