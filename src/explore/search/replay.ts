@@ -23,14 +23,15 @@ export class Replay implements Search {
     const { counts } = this;
     const run = this.#run;
     const { enabled, clock } = run.checked.system;
-    let endsInStall = false;
+    /** The numbers of the further steps after which the run was stalled. */
+    const stalls: number[] = [];
     for (let [at, further] = [0, 0]; ; at++) {
       Object.assign(counts, { states: at + 1, transitions: at, depth: at });
       const failure = run.examine();
       if (failure) return { failure, run };
       counts.addProgress(run.checked);
       const label = this.#labels[at];
-      if (at === this.#labels.length) endsInStall = enabled.isStalled(run.row);
+      if (label === undefined && enabled.isStalled(run.row)) stalls.push(at - this.#labels.length);
       if (label !== undefined) {
         if (label.startsWith("disconnect ") && !run.moves.some((move) => run.labelOf(move) === label))
           run.addDisconnects();
@@ -46,8 +47,9 @@ export class Replay implements Search {
         if (run.moves[0] === clock.advance && !enabled.hasWorkLeft(run.row)) further = 0;
         run.take(run.moves[0]!);
       } else {
-        // An older saved deadlock ends before the `unref`ed timers, and stands unless they have ended the wait.
-        const stall = endsInStall ? run.checked.stallIn(run.row) : undefined;
+        // An older saved deadlock ends before the `unref`ed timers. It stands if the second half of their steps stalls too.
+        const hasLasted = stalls[0] === 0 && 2 * stalls.at(-1)! >= at - this.#labels.length;
+        const stall = hasLasted ? run.checked.stallIn(run.row) : undefined;
         return stall?.hasCalls === false ? { failure: stall.failure, run } : undefined;
       }
       yield;

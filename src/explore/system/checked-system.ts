@@ -17,6 +17,10 @@ import { System, type SystemOptions } from "./system.ts";
 
 const isRunning = (node: NodeColumn, row: Row): boolean => node.valueIn(row).state.status === "running";
 
+/** A wait for an answer is over once the node takes a step. Other waits outlast the steps of the node's own timers. */
+const stallKeyOf = (node: NodeColumn, row: Row, hasCalls: boolean): string =>
+  hasCalls ? `${node.index} ${node.valueIn(row).local}` : `${node.index}`;
+
 /** A deadlock, unless an `unref`ed timer ends the wait (decision 0116). */
 export interface Stall {
   readonly failure: Failure;
@@ -40,7 +44,7 @@ export class CheckedSystem {
   readonly observers: readonly Observer<unknown>[];
   /** The progress of the row that `examine` saw last. */
   progress: Progress = "running";
-  readonly #stalls = new Map<NodeColumn, Stall>();
+  readonly #stalls = new Map<string, Stall>();
   readonly #always: Observer<Failure | null> | undefined;
   readonly #atEnd: Observer<Failure | null> | undefined;
   readonly #atUntil: Observer<Failure | null> | undefined;
@@ -109,19 +113,22 @@ export class CheckedSystem {
     return branches;
   }
 
-  /** An earlier stall of a node that has still not returned. The row itself may be in the middle of a timer's work. */
+  /** An earlier stall of a node that may still be in it. The row itself may be in the middle of a timer's work. */
   stallIn(row: Row): Stall | undefined {
-    const stalls = [...this.#stalls].flatMap(([node, one]) => (isRunning(node, row) ? one : []));
-    return stalls.find(({ hasCalls }) => !hasCalls) ?? stalls[0];
+    const running = this.system.nodes.filter((node) => isRunning(node, row));
+    const keys = [false, true].flatMap((hasCalls) => running.map((node) => stallKeyOf(node, row, hasCalls)));
+    return keys.flatMap((key) => this.#stalls.get(key) ?? [])[0];
   }
 
   #noteStall(row: Row): void {
     const { nodes } = this.system;
     const hasCalls = nodes.some((node) => node.valueIn(row).state.calls.length > 0);
-    for (const node of nodes) {
-      const known = this.#stalls.get(node);
-      const failure = isRunning(node, row) && (!known || (known.hasCalls && !hasCalls)) && this.#deadlockIn(row);
-      if (failure) this.#stalls.set(node, { failure, hasCalls });
+    for (const node of nodes.filter((one) => isRunning(one, row))) {
+      // A timeout, such as that of `AbortSignal.timeout`, ends the wait for an answer.
+      if (hasCalls && node.valueIn(row).state.timers.some(({ repeats }) => !repeats)) continue;
+      const key = stallKeyOf(node, row, hasCalls);
+      const failure = !this.#stalls.has(key) && this.#deadlockIn(row);
+      if (failure) this.#stalls.set(key, { failure, hasCalls });
     }
   }
 

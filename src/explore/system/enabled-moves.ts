@@ -241,6 +241,7 @@ export class EnabledMoves {
   /** Whether only `unref`ed timers can do anything in the row that was listed last, which is not the end of its run. */
   isStalled(row: Row): boolean {
     const { nodes, clock } = this.#system;
+    if (row[columns.paused] !== 0) return false;
     if (this.regularCount > 1 || (this.regularCount === 1 && this.moves[0] !== clock.advance)) return false;
     const hasRef = nodes.some((node) => node.valueIn(row).state.timers.some((timer) => timer.hasRef));
     return !hasRef && !Number.isFinite(this.#serverDue(row));

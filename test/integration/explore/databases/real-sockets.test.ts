@@ -181,6 +181,14 @@ describe.each([
     expect((await counterexampleOf({ ...systemOf(true, forever), ...bound, replay })).violation.kind).toBe("deadlock");
     expect((await outcomeOf({ ...systemOf(true, backOff), ...bound, replay })).verdict).toBe("holds");
   });
+
+  it("does not keep a saved deadlock if the node loops after the wait", async () => {
+    const { replay } = await counterexampleOf(systemOf(false, forever));
+    const loop = async () => {
+      for (await backOff(); ; ) await sleep(700);
+    };
+    expect((await outcomeOf({ ...systemOf(true, loop), replay })).verdict).toBe("holds");
+  });
 });
 
 it("warns about a request that hangs beside an unref'ed interval, which fails a strict search", async () => {
@@ -196,4 +204,22 @@ it("warns about a request that hangs beside an unref'ed interval, which fails a 
   expect(await outcomeOf({ ...systemOf(forever), strict: true })).toMatchObject(possibleDeadlock);
   const slow = systemOf(() => wait(2500, "done", { ref: false }));
   expect(await outcomeOf({ ...slow, strict: true })).toMatchObject({ verdict: "holds", warnings: [] });
+});
+
+it.each([
+  ["whose request times out", forever, {}],
+  ["that pauses", () => "ok", { faults: { pause: 1 }, maxPause: 1500, delays: 0 }],
+])("does not suspect a polling client %s of a deadlock", async (_, answer, options) => {
+  const app = () => {
+    setInterval(() => {}, 1000).unref();
+    return { answer };
+  };
+  async function client({ app }) {
+    for (;;) {
+      await Promise.race([app.answer(), once(AbortSignal.timeout(300), "abort")]);
+      await sleep(500);
+    }
+  }
+  const outcome = await outcomeOf({ nodes: { app, client }, until: 1700, strict: true, ...options });
+  expect(outcome).toMatchObject({ verdict: "holds", warnings: [] });
 });
