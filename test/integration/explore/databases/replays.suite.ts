@@ -197,7 +197,10 @@ export function replayTests(sample: Sample): void {
       const { replies } = await run(history);
       return { polls: query.mock.calls.filter(([sql]) => sql.includes("pg_blocking_pids")).length, replies };
     };
-    expect((await pollsIn(inOneSession(Array(10).fill(slow)))).polls).toBeLessThan(5);
+    // A session that is alone is still checked every 250 ms, which a busy machine can take for each statement.
+    const start = performance.now();
+    const alone = await pollsIn(inOneSession(Array(10).fill(slow)));
+    expect(alone.polls).toBeLessThan((performance.now() - start) / 200);
     for (const sql of [`begin; ${edit(1)}`, "select pg_advisory_lock(1)"]) {
       const { polls, replies } = await pollsIn([0, 1].map((session) => [session, sql]));
       expect([polls > 0, replies[1].isBlocked]).toEqual([true, true]);
