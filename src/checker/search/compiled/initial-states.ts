@@ -9,6 +9,7 @@ import type { Findings } from "../generic/findings.ts";
 import type { SearchOptions } from "../generic/search.ts";
 import type { Edge, Searchable } from "../generic/searchable.ts";
 import type { Engine } from "./engine.ts";
+import type { EventTest } from "./instance.ts";
 
 interface InitialStates<State> {
   readonly states: readonly State[];
@@ -18,6 +19,8 @@ interface InitialStates<State> {
   readonly excluded: number;
   readonly cutBy: CutCounts;
   readonly overflow: CapacityOverflow | undefined;
+  /** Selects the engine's events that the search must ignore, because the interpreter's search does not look for them. */
+  readonly isIgnored: EventTest;
   /** Checks the states that were left to the engine, for a search that cannot store them. */
   checkRest(): void;
 }
@@ -30,7 +33,7 @@ export function checkInitialStates<State, Step extends Edge<State>, Label, Failu
   machine: Searchable<State, Step, Label, Failure>,
   engine: Engine<State>,
   findings: Findings<State, Step, Label, Failure>,
-  { watch }: SearchOptions,
+  { watch, deadlock }: SearchOptions,
   offer: (words: Uint32Array, ordinal: number) => void,
 ): InitialStates<State> {
   const { states, failures } = machine.initial((count) => watch.show(`${count} initial states`));
@@ -64,5 +67,9 @@ export function checkInitialStates<State, Step extends Edge<State>, Label, Failu
     for (let ordinal = interpreted; ordinal < states.length; ordinal++)
       findings.check(states[ordinal]!, undefined, true, 1, { parent: undefined, ordinal });
   };
-  return { states, constrained, excluded: constrained + failed, cutBy, overflow, checkRest };
+  // The engine evaluates a claim until it meets the claim itself, which may be later or never.
+  const { metClaims } = findings;
+  const isIgnored: EventTest = (notice, id) =>
+    notice === "failed property" ? metClaims.has(id) : deadlock === false && notice === "deadlock";
+  return { states, constrained, excluded: constrained + failed, cutBy, overflow, isIgnored, checkRest };
 }

@@ -40,6 +40,9 @@ export interface KeyedEvent extends Event {
   readonly key: string;
 }
 
+/** A test of what an event reports, apart from its state. */
+export type EventTest = (notice: Notice, id: number) => boolean;
+
 export interface Counts {
   readonly states: number;
   readonly transitions: number;
@@ -74,6 +77,8 @@ export class SearchInstance {
   readonly exports: SearchExports;
   /** Set once a state has violated a property. The remaining states of the level are then checked but not expanded. */
   foundViolation = false;
+  /** Selects the events that are neither recorded nor set `foundViolation`. */
+  isIgnored: EventTest = () => false;
   readonly #assembly: Assembly;
   readonly #memory: WebAssembly.Memory;
   #view: Uint8Array;
@@ -238,6 +243,7 @@ export class SearchInstance {
       this.#compare(id);
       return;
     }
+    if (this.isIgnored(notice, id)) return;
     const name = `${kind} ${id} ${isExpanding} ${notice.startsWith("failed") ? site.value : ""}`;
     if (this.#recordedEvents.has(name)) return;
     this.#recordedEvents.add(name);

@@ -181,6 +181,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     this.#excluded = initial.excluded;
     this.#initialCutBy = initial.cutBy;
     this.#crowded = initial.overflow?.crowded;
+    this.#explorer.instance.isIgnored = initial.isIgnored;
     this.#explorer.finishLevel();
     if (this.#explorer.hasLostStates) initial.checkRest();
     return this.#crowded === undefined ? this.#explorer.states : 1;
@@ -211,9 +212,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
       else if (event.notice === "reached") {
         this.#findings.reach(event.id);
         this.#witnesses.push(event);
-      } else if (event.notice !== "deadlock" || this.#options.deadlock !== false) {
-        this.#events.push({ event, level: this.#explorer.level });
-      }
+      } else this.#events.push({ event, level: this.#explorer.level });
     }
   }
 

@@ -10,6 +10,7 @@
 import { Cancelled, type StopReason, type Supervisor } from "../../../base/support/index.ts";
 import type { CapacityOverflow } from "../../engine/index.ts";
 import type { CompiledSearchOptions } from "../compiled/engine.ts";
+import type { EventTest } from "../compiled/instance.ts";
 import type { Limit, SearchStatistics } from "../generic/outcome.ts";
 import { pauseSearch } from "../generic/search.ts";
 import type { Expansion } from "./expander.ts";
@@ -26,7 +27,11 @@ export type Ending =
       readonly isPartial?: boolean;
     };
 
-type DriverOptions = Omit<CompiledSearchOptions, "startWorker"> & { readonly storage: SearchStorage };
+interface DriverOptions extends Omit<CompiledSearchOptions, "startWorker"> {
+  readonly storage: SearchStorage;
+  /** Selects the events that are not recorded. */
+  readonly isIgnored: EventTest;
+}
 
 /** An expanded chunk, whose candidates before `from` have been absorbed. Initial states have no slot. */
 interface Unabsorbed {
@@ -159,7 +164,7 @@ export class LevelDriver {
       if (event.notice === "crowded") this.#ending ??= { kind: "crowded", crowded: event.id };
       // A worker may have expanded this chunk before an earlier one ended the search.
       else if (event.expanding && !this.#isExpanding) continue;
-      else if (event.notice !== "deadlock" || this.#options.deadlock !== false) this.#exploration.record(event, slot);
+      else if (!this.#options.isIgnored(event.notice, event.id)) this.#exploration.record(event, slot);
       if (this.#hasShortestCounterexample) this.#isExpanding = false;
     }
     const isNeeded = this.#isExpanding && !this.#ending;

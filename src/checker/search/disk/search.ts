@@ -91,12 +91,12 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
     this.#pipeline = pipeline;
     this.#machine = withSymmetryReduction(this.#machine, this.#engine, pipeline.expander.instance);
     this.#findings = new Findings(this.#machine, options.only);
-    const { overflow, constrained, excluded, cutBy } = watch.cancellable(() =>
+    const { overflow, constrained, excluded, cutBy, isIgnored } = watch.cancellable(() =>
       this.#checkInitialStates(pipeline, saved),
     );
     if (overflow) return overflow;
     if (saved?.isComplete) return { statistics: saved.statistics };
-    const driver = new LevelDriver(exploration, pipeline, options, this.#findings.any);
+    const driver = new LevelDriver(exploration, pipeline, { ...options, isIgnored }, this.#findings.any);
     if (saved) return driver.resume();
     const { counts, ...initial } = pipeline.expander.finish();
     return driver.start({

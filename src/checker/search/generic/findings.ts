@@ -76,6 +76,11 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
     this.#reachedElsewhere.add(position);
   }
 
+  /** The `reachable` properties that have been reached so far. */
+  get metClaims(): ReadonlySet<number> {
+    return new Set(this.#reached);
+  }
+
   /** Whether a `reachable` property has yet to be reached. */
   get hasOpenClaim(): boolean {
     return [...this.#open].some((position) => this.#machine.properties[position]!.kind === "reachable");

@@ -24,8 +24,12 @@ function modelOf(dice: Dice): string {
     `invariant Implied: ${rare()} → y ≤ 4`,
     `reachable Met: ${rare()}`,
     `step invariant Step: ¬${rare()}`,
-    // The engine goes on evaluating a claim that only an excluded initial state has met, and so finds more errors.
-    ...dice.one([[`reachable Risky: ${failing()} ∧ ${rare()}`], [`constraint ¬${rare()}`, `constraint ${failing()}`]]),
+    // The evaluators check excluded successors in different orders, so the claim must not depend on those.
+    ...dice.one([
+      [`reachable Risky: ${failing()} ∧ ${rare()}`],
+      [`constraint ¬${rare()}`, `constraint ${failing()}`],
+      [`constraint x ≠ 0\nreachable Risky: x = 0 ∨ (${failing()} ∧ ${rare()})`],
+    ]),
     `initially ¬${rare()}`,
   ];
   return `model Starts
@@ -58,6 +62,12 @@ async function checked(text: string, options: CheckOptions) {
   return { verdict, property, warnings };
 }
 
+function temporaryFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), "lockstep-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
 export function initialStateTests(sample: Sample): void {
   it.each([
     ["y = 1 ∨ 1 div (x - 1100) = 7", "error"],
@@ -67,6 +77,19 @@ export function initialStateTests(sample: Sample): void {
       action leave { y := 1 } constraint y = 0 reachable Met: ${claim}`;
     expect(await checked(text, {})).toMatchObject({ verdict });
     expect(await searched(text, "compiled", false)).toEqual(await searched(text, "interpreter", false));
+  });
+
+  it.each([
+    ["an excluded", "x ≠ 0", "x = 0 ∨ 6 div (x - 2) = 100", "x ≠ 3", "violated"],
+    ["an excluded", "x ≠ 0", "x = 0 ∨ 6 div (x - 2) = 100", "x ≤ 3", "holds"],
+    ["a later", "y = 0", "x = 1 ∨ 6 div (y - 1) = 100", "x ≠ 3", "violated"],
+  ])("ignores the errors of a claim that %s initial state has met (%#)", async (_state, kept, claim, rule, verdict) => {
+    const text = `model Starts state x: 0..3 in 0..1 state y: 0..1 = 0 constraint ${kept}
+      action go when x < 3 { x += 1 } action leave when x = 0 { y := 1 }
+      reachable Met: ${claim} invariant Rule: ${rule} terminal when True`;
+    expect(await searched(text, "compiled", false)).toEqual(await searched(text, "interpreter", false));
+    for (const options of [{}, { disk: temporaryFolder() }])
+      expect(await checked(text, options)).toMatchObject({ verdict });
   });
 
   it("checks the initial states that do not fit in memory", async () => {
@@ -79,11 +102,8 @@ export function initialStateTests(sample: Sample): void {
 
   it("agrees with the interpreter on generated models", { timeout: 900_000 }, async () => {
     const defaults = { ...initialStateDefaults };
-    const folder = mkdtempSync(join(tmpdir(), "lockstep-"));
-    onTestFinished(() => {
-      Object.assign(initialStateDefaults, defaults);
-      rmSync(folder, { recursive: true });
-    });
+    const folder = temporaryFolder();
+    onTestFinished(() => void Object.assign(initialStateDefaults, defaults));
     const verdicts = new Set<string>();
     const [seed] = sample.seeds(1);
     for (let run = 0; run < (sample.isExtended ? 300 : 20); run++) {
