@@ -23,6 +23,8 @@ export interface Assembly {
   readonly search: Uint8Array<ArrayBuffer>;
   readonly table: Uint8Array<ArrayBuffer>;
   readonly wordCount: number;
+  /** The number of actions. As the id of a failed action, it stands for the `terminal` conditions. */
+  readonly actionCount: number;
   readonly addresses: SearchAddresses;
   readonly tables: number;
   readonly exact: boolean;
@@ -150,5 +152,5 @@ export function assemble(model: Model, layout: Layout, options: AssemblyOptions 
     labels: recording.classes.labels,
     images: graphImages(recording, layout),
   };
-  return { ...assembled, marks, cutCounters, images, symmetric, recorded };
+  return { ...assembled, actionCount: compiled.actions.length, marks, cutCounters, images, symmetric, recorded };
 }

@@ -9,7 +9,7 @@ import type { Findings } from "../generic/findings.ts";
 import type { SearchOptions } from "../generic/search.ts";
 import type { Edge, Searchable } from "../generic/searchable.ts";
 import type { Engine } from "./engine.ts";
-import type { EventTest } from "./instance.ts";
+import { type EventTest, isOfDeadlockCheck } from "./instance.ts";
 
 interface InitialStates<State> {
   readonly states: readonly State[];
@@ -70,6 +70,8 @@ export function checkInitialStates<State, Step extends Edge<State>, Label, Failu
   // The engine evaluates a claim until it meets the claim itself, which may be later or never.
   const { metClaims } = findings;
   const isIgnored: EventTest = (notice, id) =>
-    notice === "failed property" ? metClaims.has(id) : deadlock === false && notice === "deadlock";
+    notice === "failed property"
+      ? metClaims.has(id)
+      : deadlock === false && isOfDeadlockCheck(engine.assembly, notice, id);
   return { states, constrained, excluded: constrained + failed, cutBy, overflow, isIgnored, checkRest };
 }

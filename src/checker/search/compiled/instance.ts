@@ -43,6 +43,13 @@ export interface KeyedEvent extends Event {
 /** A test of what an event reports, apart from its state. */
 export type EventTest = (notice: Notice, id: number) => boolean;
 
+/** Whether an event belongs to the deadlock check: a deadlock, or a `terminal` condition that cannot be evaluated. */
+export const isOfDeadlockCheck = (
+  { actionCount }: Pick<Assembly, "actionCount">,
+  notice: Notice,
+  id: number,
+): boolean => notice === "deadlock" || (notice === "failed action" && id === actionCount);
+
 export interface Counts {
   readonly states: number;
   readonly transitions: number;

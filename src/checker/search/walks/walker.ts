@@ -15,6 +15,7 @@ import {
   type ViewLayout,
 } from "../../engine/index.ts";
 import { AbstractSteps } from "../compiled/abstract-steps.ts";
+import { isOfDeadlockCheck } from "../compiled/instance.ts";
 import { createGenerator, type Generator } from "./generator.ts";
 import { randomsOf } from "./randoms.ts";
 import { type Route, routeFollower } from "./route.ts";
@@ -160,7 +161,8 @@ export class Walker {
     this.#assignment = assignment;
     const { assembly, deadlock } = assignment;
     const mark = (notice: Notice) => (id: number) => {
-      this.#failure ??= { notice, id, expanding: this.#expanding };
+      if (deadlock || !isOfDeadlockCheck(assembly, notice, id))
+        this.#failure ??= { notice, id, expanding: this.#expanding };
     };
     this.#probe = openProbe(assembly, {
       emit: (action) => this.#addSuccessor(action),
@@ -169,9 +171,7 @@ export class Walker {
       failed: mark("failed property"),
       image: (property) => this.#compare(property),
       fail: mark("failed action"),
-      deadlock: () => {
-        if (deadlock) mark("deadlock")(0);
-      },
+      deadlock: () => mark("deadlock")(0),
       crowded: (id) => {
         this.#crowded ??= id;
       },

@@ -169,7 +169,7 @@ const compileToy =
       cut,
       marks: undefined,
       touched: numbers.map((counter) => [counter]),
-      actions: [],
+      actions: [expand.index],
       atoms: undefined,
       tables: [],
       images: new Map(),
