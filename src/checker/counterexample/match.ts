@@ -3,6 +3,7 @@
 import type { RunTarget } from "../../language/ir/index.ts";
 import {
   type Envelope,
+  ImmutableSet,
   is,
   type Label,
   type Machine,
@@ -17,7 +18,8 @@ export function matches(machine: Machine, target: RunTarget, label: Label, state
   if (target.forged !== label.forged) return false;
   if (target.self !== undefined && machine.value(target.self, state) !== label.self) return false;
   for (const [index, argument] of target.arguments.entries()) {
-    if (!sameValue(machine.value(argument, state), label.parameters[index]?.value)) return false;
+    const value = machine.value(argument, state);
+    if (!sameValue(value, label.parameters[index]?.value) && !sameValue(value, otherSide(label))) return false;
   }
   if (
     !hasPicks(
@@ -27,6 +29,14 @@ export function matches(machine: Machine, target: RunTarget, label: Label, state
   )
     return false;
   return target.envelope === undefined || matchesEnvelope(machine, target.envelope, label.envelope, state);
+}
+
+/** For a partition, the side that its label does not name. */
+function otherSide({ action, parameters }: Label): Value | undefined {
+  const type = action.parameters[0]?.local.type;
+  if (action.kind !== "partition" || type?.kind !== "set" || type.item.kind !== "process") return undefined;
+  const all = ImmutableSet<Value>(type.item.kinds.flatMap(({ members }) => members));
+  return all.subtract(parameters[0]!.value as ImmutableSet<Value>);
 }
 
 type WantedEnvelope = NonNullable<RunTarget["envelope"]>;

@@ -1,0 +1,31 @@
+/** Tests that a line of a scenario matches every step that it names, since `expect disabled` passes if none matches. */
+import { expect, test } from "vitest";
+import { machineOf, scenarioOf } from "./fixtures.ts";
+
+const model = `model Lines
+message Ask { n: 1..2 } from Client to Server
+network unordered capacity 1 overflow bound
+process Server as server { on Ask { } }
+process Client as c[1..2] {
+  durable last: Option<1..2> = None
+  durable count: 0..3 = 0
+  action ask(n in 1..2) { send Ask { n } to server }
+  action note { pick n in 1..2; last := Some(n) }
+  action more when count < 2 bound count < 1 { pick n in 1..2; count += n }
+  action post { pick n in 1..2; require n = 1; send Ask { n } to server }
+}
+fault partition { total: 1 }
+fault disconnect { total: 1 }
+terminal when True`;
+
+const textOf = (lines: string): string => `${model}\nrun story { ${lines} }`;
+const outcomeOf = (lines: string): string => scenarioOf(machineOf(textOf(lines)), "story");
+
+test.each(["{server}", "{c1, c2}", "{c1}", "{server, c2}"])("`partition %s` names a side", (side) => {
+  expect(outcomeOf(`expect disabled partition ${side}`)).toContain("is enabled here");
+  expect(outcomeOf(`partition ${side}; expect partitioned(server, c1)`)).toBe("passes");
+});
+
+test("no partition has all processes on one side", () => {
+  expect(outcomeOf("expect disabled partition {server, c1, c2}")).toBe("passes");
+});
