@@ -55,6 +55,8 @@ export function runScenario(machine: Machine, run: Run): RunResult {
     }
     const next: State[] = [];
     for (const state of candidates) {
+      const invalid = argumentError(machine, run, step.target, state);
+      if (invalid) return fail(invalid, state);
       const expansion = machine.expand(state, step.target.actions, {
         parameters: integerArguments(machine, step.target, state),
       });
@@ -87,6 +89,22 @@ export function runScenario(machine: Machine, run: Run): RunResult {
     }
   }
   return { run, trace: traceTo(candidates[0]) };
+}
+
+/** Reports the first value of a line that causes a model error. Such a line would match no step. */
+function argumentError(
+  machine: Machine,
+  run: Run,
+  { self, arguments: given, picks, envelope }: RunTarget,
+  state: State,
+): Omit<Diagnostic, "rule"> | undefined {
+  const named = [...picks, ...(envelope?.fields ?? [])].map(({ value }) => value);
+  const failing = [self, ...given, ...named, envelope?.from, envelope?.to].find(
+    (part) => part && machine.value(part, state) === undefined,
+  );
+  const result = failing && machine.evaluate(failing, state);
+  if (!failing || !result || !("failure" in result)) return undefined;
+  return { span: failing.span, message: `run ${run.name}: this value cannot be evaluated: ${result.failure.message}` };
 }
 
 /** The integers that a line gives for the parameters of its action. Their ranges then need not be enumerated. */

@@ -29,3 +29,13 @@ test.each(["{server}", "{c1, c2}", "{c1}", "{server, c2}"])("`partition %s` name
 test("no partition has all processes on one side", () => {
   expect(outcomeOf("expect disabled partition {server, c1, c2}")).toBe("passes");
 });
+
+test.each([
+  "expect disabled c1.ask(c1.last.value)",
+  "expect disabled c1.note with { n: c1.last.value }",
+  "c1.ask(1); expect disabled deliver Ask { n: c1.last.value }",
+  "c1.ask(1); expect disabled deliver Ask from (choose c in Client where c.count = 1)",
+  "c1.note; c1.ask(1 div (c1.last.value - 1))",
+])("a model error in a value fails the scenario: %s", (lines) => {
+  expect(outcomeOf(lines)).toContain("this value cannot be evaluated");
+});
