@@ -6,7 +6,7 @@
 
 import { type Diagnostic, positionAt, spanText } from "../../base/source/index.ts";
 import { type Run, type RunStep, type RunTarget, readsOld } from "../../language/ir/index.ts";
-import type { Machine, State, Step, Value } from "../interpreter/index.ts";
+import type { Expansion, Machine, State, Step, Value } from "../interpreter/index.ts";
 import type { Trace } from "./behaviours/trace.ts";
 import { explain } from "./explain.ts";
 import { distance, matches, matchesEnvelope } from "./match.ts";
@@ -18,6 +18,8 @@ export interface RunResult {
   readonly run: Run;
   /** Why the scenario fails. Absent if it passes. */
   readonly failure?: Diagnostic;
+  /** The warnings about a scenario that passes. */
+  readonly warnings?: readonly Diagnostic[];
   /** One trace that follows the scenario to its end, or to a state in which it fails. */
   readonly trace?: Trace;
 }
@@ -45,6 +47,7 @@ export function runScenario(machine: Machine, run: Run): RunResult {
   let candidates = distinct(machine, initial.states);
   /** The candidates before duplicates are merged. Equal states may differ in what `old` reads. */
   let reached = candidates;
+  const onlyCut = new Set<RunTarget>();
   for (const step of run.steps) {
     if (step.kind === "expect") {
       for (const state of readsOld(step.condition) ? reached : candidates) {
@@ -73,6 +76,7 @@ export function runScenario(machine: Machine, run: Run): RunResult {
           state,
         );
       }
+      if (step.kind === "disabled" && isCut(machine, step.target, expansion, state)) onlyCut.add(step.target);
       for (const item of found) arrivals.set(item.target, { from: state, step: item });
       next.push(...found.map((item) => item.target));
     }
@@ -88,8 +92,19 @@ export function runScenario(machine: Machine, run: Run): RunResult {
       });
     }
   }
-  return { run, trace: traceTo(candidates[0]) };
+  return { run, trace: traceTo(candidates[0]), warnings: [...onlyCut].map((target) => cutWarning(run, target)) };
 }
+
+/** Whether a bound cut a step that the line names. A `bound` clause does so before the picks are made. */
+const isCut = (machine: Machine, target: RunTarget, { cuts }: Expansion, state: State): boolean =>
+  cuts.some((label) => matches(machine, label.picks.length === 0 ? { ...target, picks: [] } : target, label, state));
+
+const cutWarning = (run: Run, target: RunTarget): Diagnostic => ({
+  rule: "no-effect",
+  span: target.span,
+  message: `run ${run.name}: ${text(target)} is not disabled here, but only cut by a bound`,
+  hint: "a bound limits only the search; raise it, or add a guard if the system must not take the step",
+});
 
 /** Reports the first value of a line that causes a model error. Such a line would match no step. */
 function argumentError(

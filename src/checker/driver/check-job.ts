@@ -157,7 +157,7 @@ async function runJob(job: Job, request: JobRequest, watch: CheckerSupervisor): 
     runs: runs ?? [],
     profile: profiled,
     coverage: measured,
-    warnings: [...job.warnings, ...(warnings ?? [])],
+    warnings: [...job.warnings, ...(warnings ?? []), ...(runs ?? []).flatMap((run) => run.warnings ?? [])],
     unfinished,
     expectation: request.compares && comparable.length > 0 ? checkExpectation(comparable, verdict) : undefined,
     ...(unsought.length > 0 && { unsought }),

@@ -1,6 +1,6 @@
 /**
- * Generates `run` scenarios for a reference model, and predicts whether they pass. Each has a few steps, named with
- * varying precision, and an expectation.
+ * Generates `run` scenarios for a reference model, and predicts whether they pass without a warning. Each has a few
+ * steps, named with varying precision, and an expectation.
  */
 import type { Label } from "../reference/actions.ts";
 import { truth } from "../reference/expressions.ts";
@@ -34,7 +34,8 @@ export function scenarios(
   const end = (line: string, passes: boolean) =>
     found.push({ text: `run ${gen.fresh("story")} { ${[...lines, line].join("; ")} }`, passes });
   for (let states = starts(); lines.length < 5 && states.length > 0 && states.length < 10; ) {
-    const all = states.flatMap((state) => steps(state, notes)).filter(({ kind }) => kind !== "cut");
+    const enabled = states.flatMap((state) => steps(state, notes));
+    const all = enabled.filter(({ kind }) => kind !== "cut");
     const meant = (line: string) => all.filter(({ label }) => linesFor(label).includes(line));
     const possible = all.flatMap(({ label }) => linesFor(label));
     if (possible.length === 0) break;
@@ -44,7 +45,7 @@ export function scenarios(
       `expect ${formula.text}`,
       states.every((state) => formula.of(envIn(state, notes))),
     );
-    end(`expect disabled ${other}`, meant(other).length === 0);
+    end(`expect disabled ${other}`, !enabled.some(({ label }) => linesFor(label).includes(other)));
     end(other, meant(other).length > 0 && meant(other).every(({ kind }) => kind === "to"));
     if (meant(next).some(({ kind }) => kind === "failed")) break;
     lines.push(next);

@@ -42,11 +42,10 @@ async function walkThrough(model: TwinModel, print: boolean) {
   const machine = checker.createMachine(jobIn(text, "Twin").model);
   const differences = [
     ...new Walk(model, machine).differences(),
-    ...runs.flatMap(({ text: scenario, passes }, at) =>
-      !runScenario(machine, machine.model.runs[at]!).failure === passes
-        ? []
-        : [`${passes ? "fails" : "passes"}: ${scenario}`],
-    ),
+    ...runs.flatMap(({ text: scenario, passes }, at) => {
+      const { failure, warnings = [] } = runScenario(machine, machine.model.runs[at]!);
+      return (!failure && warnings.length === 0) === passes ? [] : [`${passes ? "fails" : "passes"}: ${scenario}`];
+    }),
   ];
   return differences.length === 0 ? undefined : { differences, shrunk: async () => text };
 }

@@ -10,11 +10,12 @@ import type { CheckRequest } from "./requests.ts";
 export function runScenarios(
   job: Job,
   { scenario, json, quiet }: CheckRequest,
-  { print, paint, width, listener }: CommandContext,
+  { print, paint, width, listener, warn }: CommandContext,
 ): readonly Checked[] {
   const runs = job.model.runs.filter(({ name }) => scenario?.includes(name) ?? true);
   return runs.map((run) => {
     const result = runScenario(createMachine(job.model), run);
+    warn(result.warnings ?? []);
     const check = checkOfScenario(job, result);
     if (!json && result.failure) print(diagnosticText(result.failure, paint, width));
     if (!json && (result.failure || !quiet))

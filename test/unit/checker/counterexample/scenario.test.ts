@@ -1,5 +1,6 @@
 /** Tests that a line of a scenario matches every step that it names, since `expect disabled` passes if none matches. */
 import { expect, test } from "vitest";
+import { runScenario } from "../../../../src/checker/counterexample/index.ts";
 import { machineOf, scenarioOf } from "./fixtures.ts";
 
 const model = `model Lines
@@ -39,3 +40,22 @@ test.each([
 ])("a model error in a value fails the scenario: %s", (lines) => {
   expect(outcomeOf(lines)).toContain("this value cannot be evaluated");
 });
+
+function warningsOf(lines: string): readonly string[] | undefined {
+  const machine = machineOf(textOf(lines));
+  return runScenario(machine, machine.model.runs[0]!).warnings?.map(({ message }) => message);
+}
+
+test.each([
+  "c1.more with { n: 1 }; expect disabled c1.more",
+  "c1.more with { n: 1 }; expect disabled c1.more with { n: 2 }",
+  "c1.ask(1); expect disabled c2.ask(2)",
+  "c1.ask(1); expect disabled c2.post with { n: 1 }",
+])("`expect disabled` gets a warning for a cut step: %s", (lines) => {
+  expect(warningsOf(lines)).toEqual([expect.stringContaining("only cut by a bound")]);
+});
+
+test.each(["c1.more with { n: 2 }; expect disabled c1.more", "c1.ask(1); expect disabled c2.post with { n: 2 }"])(
+  "a false guard or `require` disables a step beyond a bound: %s",
+  (lines) => expect(warningsOf(lines)).toEqual([]),
+);
