@@ -190,6 +190,13 @@ function environmentTarget(context: Context, scope: Scope, node: Extract<TargetN
     subject.type.kind === "set"
       ? subject
       : { kind: "set", items: [subject], type: { kind: "set", item: subject.type }, span: subject.span };
+  if (verb === "disconnect" && set.kind === "set" && set.items.length !== 2)
+    context.warn({
+      rule: "no-effect",
+      span: node.span,
+      message: "this line matches no step, because a connection has two ends",
+      hint: "name both processes: `disconnect {p, q}`",
+    });
   return { actions, arguments: [set] };
 }
 

@@ -1,7 +1,7 @@
 /** Tests that a line of a scenario matches every step that it names, since `expect disabled` passes if none matches. */
 import { expect, test } from "vitest";
 import { runScenario } from "../../../../src/checker/counterexample/index.ts";
-import { machineOf, scenarioOf } from "./fixtures.ts";
+import { machineOf, modelOf, scenarioOf } from "./fixtures.ts";
 
 const model = `model Lines
 message Ask { n: 1..2 } from Client to Server
@@ -59,3 +59,9 @@ test.each(["c1.more with { n: 2 }; expect disabled c1.more", "c1.ask(1); expect 
   "a false guard or `require` disables a step beyond a bound: %s",
   (lines) => expect(warningsOf(lines)).toEqual([]),
 );
+
+test("`disconnect` gets a warning unless it names two processes", () => {
+  const rulesOf = (ends: string) =>
+    modelOf(textOf(`expect disabled disconnect ${ends}`)).deprecations.map(({ rule }) => rule);
+  expect(["{server}", "{server, c1}", "{server, c1, c2}"].map(rulesOf)).toEqual([["no-effect"], [], ["no-effect"]]);
+});
