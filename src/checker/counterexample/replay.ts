@@ -13,12 +13,20 @@ import {
   type Variable,
   withSampling,
 } from "../../language/ir/index.ts";
-import type { Expansion, Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
+import {
+  asSearchable,
+  type Expansion,
+  type Failure,
+  type Label,
+  type Machine,
+  type State,
+  type Step,
+} from "../interpreter/index.ts";
 import { asTemporal, conditionsOf, validateFairnessViolation } from "./abstract-fairness.ts";
 import { validateTemporalTrace } from "./behaviours/lasso.ts";
 import { reachingBySearch } from "./behaviours/reaching.ts";
 import { timelockIn } from "./behaviours/timelock.ts";
-import { stateBeforeLast, type Trace } from "./behaviours/trace.ts";
+import { stateAt, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
 import { failingProperties } from "./failing-property.ts";
 import {
   actionName,
@@ -176,16 +184,30 @@ const emptyLabel: Omit<Label, "action"> = { parameters: [], picks: [], forged: f
 function confirmViolation(machine: Machine, trace: Trace, origin: TraceOrigin, document: ItfDocument): Replay {
   const stale = (reason: string): Replay => ({ kind: "stale", reason, trace });
   const state = trace.steps.at(-1)?.target ?? trace.initial;
+  const { inside, terminal } = asSearchable(machine);
+  const isInside = (one: State): boolean => {
+    const result = inside(one);
+    return "value" in result && result.value;
+  };
+  // A state outside the constraints is checked, but only steps that change nothing are taken from it.
+  const excluded = trace.steps.findIndex(
+    ({ target }, at) => !isInside(stateAt(trace, at)) && machine.key(target) !== machine.key(stateAt(trace, at)),
+  );
+  if (excluded >= 0) return stale(`step ${excluded + 1} starts in a state outside the constraints`);
   if (origin.kind === "deadlock") {
-    return machine.expand(state).deadlocked
+    const mayStop = terminal(state);
+    return isInside(state) && machine.expand(state).deadlocked && "value" in mayStop && !mayStop.value
       ? { kind: "confirmed", finding: { kind: "deadlock", trace } }
       : stale("its last state is no longer a deadlock");
   }
   if (origin.kind === "error" || origin.kind === "assertion") {
-    const found = sameFailure(machine.expand(state), origin, document);
+    const expansion = isInside(state) ? machine.expand(state) : undefined;
+    const found = expansion && sameFailure(expansion, origin, document);
     if (found) return { kind: "confirmed", finding: { kind: "error", ...found, trace } };
     const [inProperty] = origin.kind === "error" ? failingProperties(trace, machine) : [];
-    if (inProperty) return { kind: "confirmed", finding: { kind: "error", failure: inProperty.failure, trace } };
+    const inClause = expansion?.deadlocked ? terminal(state) : inside(state);
+    const inFormula = inProperty ?? (origin.kind === "error" && "failure" in inClause ? inClause : undefined);
+    if (inFormula) return { kind: "confirmed", finding: { kind: "error", failure: inFormula.failure, trace } };
     const failure = origin.kind === "error" ? timelockIn(machine, state, maxReachabilityStates) : undefined;
     return typeof failure === "object"
       ? { kind: "confirmed", finding: { kind: "error", failure, trace } }
@@ -210,6 +232,7 @@ function confirmViolation(machine: Machine, trace: Trace, origin: TraceOrigin, d
   }
   const property = machine.model.properties.find((item) => item.name === origin.property);
   if (!property) return stale(`the model no longer has a property ${origin.property ?? ""}`);
+  if (property.kind === "reachable") return stale(`${property.name} is a \`reachable\` claim, which no trace violates`);
   if (property.kind === "refinement" && typeof document.loop === "number") {
     const lasso: Trace = { ...trace, loop: document.loop };
     const problems = conditionsOf(property).map((condition) => ({
