@@ -6,6 +6,13 @@ export function addFlags(command: Command, name: string): Command {
   const specs = Object.values(optionsOf(name));
   for (const group of [...optionGroups, undefined])
     for (const spec of specs) if (spec.flag && spec.group === group) command.addOption(optionOf(spec.flag, spec));
+  // Commander takes any word as the value, so `--junit $UNSET --strict` would lose `--strict`.
+  for (const option of command.options.filter(({ required }) => required))
+    command.on(`option:${option.name()}`, (value: string) => {
+      const [word] = value.split("=");
+      if (command.options.some(({ long, short }) => word === long || word === short))
+        command.error(`option '${option.flags}' argument missing`);
+    });
   return command;
 }
 
