@@ -69,8 +69,10 @@ function someFairness(gen: GenContext, acts: readonly Act[], strength: Condition
         () => {
           const [one, other] = [dice.one(acts), dice.one(acts)];
           const fits = (label: Label) => isOwn(label) && (label.name === one.name || label.name === other.name);
-          const isOfEach = one.owner !== undefined && one.owner === other.owner;
-          const target = `(${one.name} | ${other.name}) as ${gen.fresh("Group")}`;
+          // `heal` belongs to no process, so its group is a single condition even if it never occurs.
+          const hasHeal = one === other && !hasFault(world, "partition");
+          const isOfEach = one.owner !== undefined && one.owner === other.owner && !hasHeal;
+          const target = `(${one.name} | ${hasHeal ? "heal" : other.name}) as ${gen.fresh("Group")}`;
           return fair(target, isOfEach ? each(one.owner.sort.members, fits) : [fits]);
         },
       ],

@@ -94,6 +94,7 @@ export function declareEnvironment(
   for (const [kind, given] of settings.faults) {
     if (kind === "attacker") continue;
     const plan = isCrash(kind) ? crashPlans.find((one) => one.kind === kind) : planFault(context, names, kind, given);
+    if (plan) names.affected.set(kind, plan.of.kinds);
     if (plan && context.sizes) recordLimits(context.sizes, names, plan, given);
     if (!plan || plan.total === 0 || plan.atOnce === 0) continue;
     // `disconnect` reports an error instead.

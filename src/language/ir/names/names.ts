@@ -190,6 +190,8 @@ export class Names implements ConstantNames {
   readonly outer?: Names;
   /** The faults that are declared or set, including those with a budget of 0. */
   readonly faults = new Set<string>();
+  /** The process types in the `of` of each fault, even if its budget is 0. */
+  readonly affected = new Map<string, readonly ProcessKind[]>();
   readonly hidden: Hidden = {
     up: new Map(),
     paused: new Map(),

@@ -90,12 +90,24 @@ function conditionsOf(context: Context, names: Names, node: FairDeclaration, tar
     kinds.length === 1 || target.grouped || isDelivery
       ? [actions]
       : kinds.map((kind) => actions.filter(({ process }) => process === kind));
+  const absent = atoms.flatMap((item) => (item.actions.length === 0 ? ownersOf(names, item.atom) : []));
   return groups.flatMap((group) => {
     const [kind] = [...new Set(group.map(({ process }) => process))];
-    const isOneKind = group.every(({ process }) => process === kind);
+    const isOneKind = group.every(({ process }) => process === kind) && absent.every((owner) => owner === kind);
     const own = kind && isOneKind && !isDelivery ? kind : undefined;
     return instancesOf(context, node, target.span, group, own, name);
   });
+}
+
+/**
+ * The process types of an alternative that has no steps in this configuration, with undefined for steps of no process.
+ * They count towards the types that its group spans, or turning a fault off would make the group fair to each member.
+ */
+function ownersOf(names: Names, atom: FairAtom): readonly (ProcessKind | undefined)[] {
+  if (atom.kind !== "name") return [undefined];
+  const kind = names.kinds.get((atom.process ?? atom.name).text);
+  const fault = atom.name.text === "restart" ? "crash" : atom.name.text === "resume" ? "pause" : undefined;
+  return kind || !fault ? [kind] : (names.affected.get(fault) ?? names.everyone().kinds);
 }
 
 /** One instance of a fairness condition, for a particular member and parameter values. */
