@@ -64,6 +64,13 @@ export function actionReference(
       context.report("unknown-action", node.span, "unknown action", {
         expected: "`action`, `P.action` or `P.on Message`",
       });
+    } else if (node.kind === "field" && actions().every((action) => !action.process)) {
+      context.warn({
+        rule: "no-effect",
+        span: node.object.span,
+        message: `this has no effect, because \`${wanted}\` belongs to no process, so all its steps count`,
+        hint: `write only \`${wanted}\`; to refer to the steps of one process, declare the action in that process`,
+      });
     }
   });
   return { actions, process };
