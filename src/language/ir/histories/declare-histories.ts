@@ -104,6 +104,13 @@ export function declareHistories(
       : monitorOf(terms, history, signature, by, capacity, (part, ...rest) =>
           add("monitor", `${name}.${part}`, ...rest),
         );
+    if (monitor && !statementsOf(unit).some((one) => one.kind === "respond" && one.history.text === name))
+      context.warn({
+        rule: "no-effect",
+        span,
+        message: `\`linearizable(${name})\` is always true, because no statement responds to an operation of \`${name}\``,
+        hint: `add \`respond ${name}\` or \`respond ${name} with …\` where a client gets its response`,
+      });
     return { history, by, call, operationNames: whole.operations.map((one) => one.name), pending, monitor };
   };
 
@@ -118,9 +125,12 @@ export function declareHistories(
   return variables;
 }
 
+/** The nodes of a unit, for finding statements by their kind. */
+const statementsOf = ({ declarations }: Unit): readonly Statement[] => nodesIn(declarations) as readonly Statement[];
+
 /** Removes the operations that are never invoked, which would only make states larger. */
 function withInvokedOperations(object: TypedObject, history: string, unit: Unit): TypedObject {
-  const invoked = (nodesIn(unit.declarations) as readonly Statement[]).flatMap((node) =>
+  const invoked = statementsOf(unit).flatMap((node) =>
     node.kind === "invoke" && node.history.text === history ? [node.operation.text] : [],
   );
   const operations = object.operations.filter(({ name }) => invoked.includes(name));

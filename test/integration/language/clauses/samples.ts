@@ -32,7 +32,7 @@ const declarations: Group = {
     theory: `${others}\n---\n${theory} ${satisfying}`,
     "imported theory": `${theory}\n---\n${satisfying}`,
     object: `model M object O { state x: 0..9 = 0\nHERE\nop get(): Bool { return USE } } history h: O by C
-      process C as c { action a { invoke h.get() } } invariant I: linearizable(h)`,
+      process C as c { action a { invoke h.get() respond h with True } } invariant I: linearizable(h)`,
   },
   samples: [
     ["param Q = 1", "x < Q"],
