@@ -107,7 +107,9 @@ export class QueuedChecks {
     const shared = { ...this.#shared, bundle: bundleModels([job.path], this.#library) };
     return ({ model, slots, walks, depth, watch }) => {
       const perJob = walksPerBlock * Math.max(1, Math.round(stepsPerJob / depth / walksPerBlock));
-      const common = { slots: slots.map((count) => count ?? null), hasAllProperties: model !== job.model };
+      // With sampled ranges, the model is a copy that shares the job's properties.
+      const hasAllProperties = model.properties !== job.model.properties;
+      const common = { slots: slots.map((count) => count ?? null), hasAllProperties };
       function* jobs(): Generator<readonly [string, ModelJob]> {
         for (let from = 0; from < walks; from += perJob)
           yield [String(from), { ...address, walks: { ...common, from, to: Math.min(walks, from + perJob) } }];

@@ -96,6 +96,19 @@ process Node as n[1..2] {
 `,
   ],
   [
+    "own/sampled.spec",
+    `model Sampled
+state x: 0..1000000 = 0
+state n: 0..3 = 0
+action put(v in 0..1000000) { x := v }
+action up when n < 3 { n += 1 }
+invariant Small: n < 3
+invariant Natural: x ≥ 0
+check default {} expect holds
+check stale {} expect violates Natural
+`,
+  ],
+  [
     "own/rare.spec",
     `model Rare
 param Bad = 9
@@ -135,6 +148,8 @@ describe("a queued check equals a local one", () => {
     [`own/rare.spec --simulate --walks 9000 --depth 12 ${reports}`, 12],
     ["own/rare.spec --simulate --walks 2500 --set Bad=10 --seed 7 --json", 3],
     ["own/counter.spec --all --simulate --walks 5", 1],
+    ["own/sampled.spec --simulate --walks 5", 12],
+    ["own/sampled.spec --config stale --simulate --walks 5", 12],
   ];
   it.each(cases)("for %s", async (command, exit) => {
     expect((await expectSame(command)).exit).toBe(exit);
