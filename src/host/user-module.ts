@@ -9,6 +9,7 @@ import { type Cancellable, Cancelled } from "../base/support/index.ts";
 import { loadingWithHooks, packageOf, pathOfScript } from "../instrumentation/interception/index.ts";
 import { readSource } from "./files.ts";
 import type { Host } from "./host.ts";
+import { ImportedNames } from "./imported-names.ts";
 import { isOwn, ownLibrary } from "./own-modules.ts";
 
 /** The options with which jiti compiles and resolves as the `tsconfig.json` of each file says. */
@@ -56,10 +57,15 @@ export async function loadModule(
   try {
     // Coverage needs the source maps.
     const loader = await createLoader(filename, { sourceMaps: true, followsProject });
+    const imported = new ImportedNames(loader);
     const load = async () =>
       cancellable(() => loader.evalModule(read.source.text, { id: filename, filename, async: true }));
     const exports = await (interceptsIo ? loadingWithHooks(load) : load());
-    return { exports: Object(exports) as Readonly<Record<string, unknown>> };
+    const missing = await imported.findMissing();
+    if (!missing) return { exports: Object(exports) as Readonly<Record<string, unknown>> };
+    const span = spanOf(host, missing.file, (_, line) => line === missing.line);
+    const message = `cannot load \`${path}\`: the module '${missing.specifier}' has no export named '${missing.name}'`;
+    return { diagnostic: { rule, ...(span ? { span } : {}), message } };
   } catch (problem) {
     if (problem instanceof Cancelled) throw problem;
     const span = errorLocation(host, problem);

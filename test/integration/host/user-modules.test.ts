@@ -1,0 +1,70 @@
+/** Tests that a user's module cannot turn a failure into a pass by its imports or by its shutdown handlers. */
+import { spawnSync } from "node:child_process";
+import { resolve } from "node:path";
+import { describe, expect, it } from "vitest";
+import { project } from "../explore/project.ts";
+
+/** Runs `explore` on the first file. */
+function explore(files: Record<string, string>) {
+  const args = [resolve("dist/cli.js"), "explore", project(files)];
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: "utf8", env: {}, timeout: 120_000 });
+  return { status, text: stdout + stderr };
+}
+
+const system = (head: string) => `${head}
+export default { stores: { db: new Set() }, nodes: { app: ({ db }) => db.add(1) }, always: () => true, atEnd: condition };`;
+
+describe("a condition that is imported under a name that its module lacks is an error", () => {
+  const other = "export const other = () => false; export default { condition: other };";
+  it.each([
+    ["main.mjs", "checks.mjs", other],
+    ["main.ts", "checks.mjs", other],
+    ["main.ts", "checks.ts", other],
+    ["main.ts", "checks.ts", 'export * from "./other.ts"; export * from "./checks.ts";'],
+    ["main.mjs", "checks.cjs", "module.exports = { other: () => false, condition: () => false };"],
+  ])("in %s, from %s with `%s`", (main, name, text) => {
+    const head = `import { condition } from "./${name}";`;
+    expect(explore({ [main]: system(head), [name]: text, "other.ts": other })).toEqual({
+      status: 150,
+      text: expect.stringContaining(`the module './${name}' has no export named 'condition'`),
+    });
+  });
+
+  it("also as the default export, in a file that the first one imports", () => {
+    const { status, text } = explore({
+      "main.ts": system('import { condition } from "./checks.ts";'),
+      "checks.ts": '\nimport wanted from "./other.ts";\nexport const condition = wanted as unknown;',
+      "other.ts": "export const wanted = () => false;",
+    });
+    expect(status).toBe(150);
+    expect(text).toMatch(/checks\.ts:2:1 .*no export\s+named 'default'/s);
+  });
+});
+
+it("types, tested names, cycles and CommonJS are not missing imports", () => {
+  const { status, text } = explore({
+    "main.ts": system(`import { condition, Shape, Declared, optional } from "./index.ts";
+      import { second } from "./plain.cjs";
+      export { Shape };
+      class Square implements Shape { constructor(readonly like?: Shape) {} }
+      const unused = () => [Declared.One, typeof optional === "function" && optional, second, {} as Shape];`),
+    "index.ts": 'export * from "./checks.ts";',
+    "checks.ts": `import { result } from "./index.ts";
+      export * from "./result.ts";
+      export interface Shape {}
+      export declare const enum Declared { One }
+      export const condition = ({ db }) => db.has(1) === result;`,
+    "result.ts": "export const result = true;",
+    "plain.cjs": "module.exports = { first: () => 1, second: () => 2 };",
+  });
+  expect(status, text).toBe(0);
+});
+
+it.each([
+  ['process.on("beforeExit", async () => process.exit(0));', false, 12],
+  ['process.on("exit", () => process.exit(0));', false, 12],
+  ['process.on("exit", () => process.exit(0)); process.exit(0);', false, 70],
+  ['process.on("exit", () => process.exit(0));', true, 0],
+])("with `%s`, a condition that is %s gives the exit code %i", (handler, result, code) => {
+  expect(explore({ "main.mjs": system(`${handler} const condition = () => ${result};`) }).status).toBe(code);
+});
