@@ -54,6 +54,9 @@ export async function mainOfProcess(args: readonly string[], host: Host): Promis
     process.exitCode = 70;
   };
   process.once("exit", onEarlyExit);
+  // A shutdown handler often calls `process.exit(0)`, as late as on `beforeExit` or `exit`. That must not hide a failure.
+  const { exit } = process;
+  process.exit = (code) => exit(Number(code) || process.exitCode);
   process.exitCode = await main(args, host);
   process.off("exit", onEarlyExit);
   // The top level of the file may have connected a client, which nothing closes.
