@@ -60,6 +60,11 @@ export class MessageViews {
     return this.#last.pattern;
   }
 
+  /** Drops the cached pattern, whose fields depend on which member each logged id stands for. */
+  forgetPattern(): void {
+    this.#last = undefined;
+  }
+
   #convert(view: MessageView): LoggedMessage {
     const message = this.#messageOf(view);
     if (!message) throw new ConversionError(`\`${view.message}\` is not a message in the model`);

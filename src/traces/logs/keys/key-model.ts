@@ -92,8 +92,11 @@ export class KeyModel {
 
   /** Forgets which member of a symmetric type each logged id stands for. Each key has its own ids. */
   forgetIds(): void {
-    for (const model of [this, this.#retaining, this.#faultless])
-      if (model?.values.members.size) model.values.members.clear();
+    for (const model of [this, this.#retaining, this.#faultless]) {
+      if (!model?.values.members.size) continue;
+      model.values.members.clear();
+      model.moves.context.matcher.views.forgetPattern();
+    }
   }
 
   /** Returns an event in the matcher's form, once for each process that may have performed it or sent its message. */

@@ -165,3 +165,24 @@ describe("the events of a process", () => {
     expect(report).toContain("skipped 1 crash or restart");
   });
 });
+
+describe("the ids in the messages of a key", () => {
+  const model = `type Txn = symmetric t[1..2]
+    network unordered capacity 2
+    message Charge { txn: Txn } from Node to Node
+    process Node as node {
+      action ask(txn in Txn) { send Charge { txn } to node }
+      on Charge { }
+    }`;
+  const linesOf = (key: string, asked: string, charged: string) => [
+    ...[...asked].map((txn) => ({ key, action: "ask", args: { txn } })),
+    { key, action: "on Charge", args: { txn: charged } },
+  ];
+  const runs = ["x", "y", "xy", "yx"].flatMap((asked) => ["x", "y"].map((charged) => [asked, charged] as const));
+
+  it.each(runs)("do not depend on a key before it that asks for %s and charges %s", async (asked, charged) => {
+    const lines = runs.flatMap((run) => [...linesOf(`before ${run}`, asked, charged), ...linesOf(`${run}`, ...run)]);
+    const { failures } = await checkModel(model, lines);
+    expect(failures.flatMap(({ keys }) => keys).filter((key) => !key.startsWith("before"))).toEqual(["x,y", "y,x"]);
+  });
+});
