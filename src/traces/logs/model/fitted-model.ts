@@ -49,7 +49,9 @@ type IdCounter = (model: Model, mayGrow: (type: SymmetricType) => boolean) => Re
 export class ModelFitter {
   readonly #program: Program;
   readonly #unit: Unit;
-  readonly #fixed: readonly Setting[];
+  readonly #fixed: Setting[];
+  /** The parameters that may be bounds, whether or not a setting gives them. */
+  readonly #limiting: ReadonlySet<string>;
   readonly bounds: RaisedBounds;
   #built: { readonly key: string; readonly result: Phase<FittedModel> } | undefined;
   /** The model before any bound was raised. */
@@ -76,6 +78,7 @@ export class ModelFitter {
     const model = lower(program, unit, this.#fixed, { largeSets: true }).value;
     this.#original = model;
     const { raised, limiting } = fittedParameters(unit);
+    this.#limiting = limiting;
     this.bounds = new RaisedBounds(model, {
       raised: new Set([...raised].filter((name) => !set.has(name))),
       limiting: new Set([...limiting].filter((name) => !(name in survey.header.constants))),
@@ -131,10 +134,17 @@ export class ModelFitter {
     }
   }
 
-  /** Uses the mapping's bounds as the initial values, and leaves out the properties that it ignores. */
+  /**
+   * Uses the mapping's bounds as the initial values, and leaves out the properties that it ignores. A parameter that
+   * describes the system is never raised, and takes the mapping's value only if no setting gives it one.
+   */
   startWith({ bounds = {}, properties = {} }: Mapping): void {
     this.#ignoredProperties = Object.keys(properties);
-    for (const [name, bound] of Object.entries(bounds)) this.bounds.set(name, bound);
+    for (const [name, bound] of Object.entries(bounds)) {
+      if (this.#limiting.has(name)) this.bounds.set(name, bound);
+      else if (!this.#fixed.some((setting) => settingName(setting) === name))
+        this.#fixed.push(...parsed([`${name} = ${bound}`]));
+    }
   }
 
   /** Returns the same result until a bound changes. */

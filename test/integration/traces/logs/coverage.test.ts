@@ -94,6 +94,23 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
     },
   );
 
+  it("never raises a parameter of the system that `bounds` names", async () => {
+    const more = `param Limit = 1
+      type Cents = 0..Limit
+      state spent: Cents = 0
+      action pay(cents in Cents) when cents <= Limit { spent := cents }`;
+    const pay = async (cents: number, set = {}) => {
+      const event = { action: "pay", args: { cents } };
+      const isOwn = format === "Lockstep's format";
+      const lines = isOwn ? [header, { node: "app", i: 1, ...event }, { end: { app: 1 } }] : [event];
+      const mapping = { ...(!isOwn && { read }), bounds: { Limit: 500 } };
+      return (await conform(modelOf(more), { lines }, { mapping, set })).verdict;
+    };
+    expect(await pay(500)).toBe("accepted");
+    expect(await pay(501)).not.toBe("accepted");
+    expect(await pay(500, { Limit: 100 })).not.toBe("accepted");
+  });
+
   it("names a refinement as not checked", async () => {
     const result = await check("refines Growth with { total = n }", "up");
     expect(result).toMatchObject({ report: "", notChecked: [{ name: "refinement Growth" }] });
