@@ -1,15 +1,18 @@
-/** Tells identical lines of different containers apart. */
+/** Tells identical lines apart by the prefix that a container tool has added. */
 
 import { cached } from "../../../base/support/index.ts";
 import { hash } from "../fingerprint.ts";
 import type { KeyEvent } from "./key-event.ts";
 
-/** Gives such lines different identities. A line without a prefix may still be a copy of the first container's. */
-export function separateContainers(events: KeyEvent[]): void {
-  const firstWriters = new Map<number, string>();
+/**
+ * Gives different identities to lines whose prefixes differ in `part`. A line whose prefix lacks that part may still be
+ * a copy of the first.
+ */
+export function separateByPrefix(events: KeyEvent[], part: "container" | "stamp"): void {
+  const firstValues = new Map<number, string | number>();
   for (const [at, event] of events.entries()) {
-    const { identity, container } = event;
-    if (identity !== undefined && container && cached(firstWriters, identity, () => container) !== container)
-      events[at] = { ...event, identity: hash(`${identity} ${container}`, 0) };
+    const { identity, [part]: value } = event;
+    if (identity !== undefined && value && cached(firstValues, identity, () => value) !== value)
+      events[at] = { ...event, identity: hash(`${identity} ${value}`, 0) };
   }
 }

@@ -13,6 +13,8 @@ export interface KeyEvent extends Position, Pick<ValidEvent, "content" | "time" 
   readonly identity: number | undefined;
   /** The container that wrote the line, if its prefix names one and the event has no `id`. */
   readonly container?: string;
+  /** A hash of the time in the line's prefix, if it has one and the event has no `id`. */
+  readonly stamp?: number;
   /** Whether an equal `identity` proves a copy. Two real events can have identical lines if only a time differs. */
   readonly isUnique: boolean;
 }

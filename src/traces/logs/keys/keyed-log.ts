@@ -11,7 +11,7 @@ import { withCheckpoints } from "../checkpoints.ts";
 import { hash } from "../fingerprint.ts";
 import { spanOfLine } from "../log/log-errors.ts";
 import type { LogEvent, Mapping } from "../model/mapping.ts";
-import { separateContainers } from "./containers.ts";
+import { separateByPrefix } from "./containers.ts";
 import { EventReader } from "./event-reader.ts";
 import type { KeyEvent } from "./key-event.ts";
 import { type LogFile, type LogLine, messageOf, readLogLines, textsAt } from "./log-lines.ts";
@@ -83,6 +83,7 @@ export class KeyedLog {
   readonly #sequenceIds = new Map<LogFile, Map<string, number>>();
   /** The files in which a record spans several lines or shares its line. */
   readonly #irregular = new Set<LogFile>();
+  #hasStamps = false;
 
   constructor(model: Model, mapping: Mapping) {
     this.#mapping = mapping;
@@ -142,7 +143,8 @@ export class KeyedLog {
   finish(files: readonly LogFile[]): Diagnostic | undefined {
     const lists = [this.#keyless, ...this.keys.values()];
     assert(lists.reduce((sum, { length }) => sum + length, 0) === this.events, "every event that was read is kept");
-    if (this.#containers.size > 1) for (const events of lists) separateContainers(events);
+    if (this.#containers.size > 1) for (const events of lists) separateByPrefix(events, "container");
+    if (this.#hasStamps) for (const events of lists) separateByPrefix(events, "stamp");
     this.#convertTimes();
     if (this.#keyless.length === 0) return undefined;
     if (this.hasKeys) {
@@ -187,6 +189,8 @@ export class KeyedLog {
     const prefix = raw[0] === "{" ? "" : decorationOf(raw);
     const name = prefix && containerOf(prefix);
     const container = name && cached(this.#containers, name, () => name);
+    const stamp = prefix && found.loggedAt !== undefined ? hash(String(found.loggedAt), 0) : undefined;
+    this.#hasStamps ||= stamp !== undefined;
     const results = this.#apply(found, file.path, prefix);
     if (!this.#hasEvents.get(file)) this.#hasEvents.set(file, results.some(Boolean));
     let part = 0;
@@ -203,7 +207,7 @@ export class KeyedLog {
         throw new MappingError("this event has no `time`, which the mapping's `deadline` needs");
       const added = { content, time, version, file, line, entry, part, sequence, identity, isUnique };
       if (event.key !== undefined || !event.isProcessFault) this.#checkKeyed(event.key);
-      this.#addEvent(event.key, container && id === undefined ? { ...added, container } : added);
+      this.#addEvent(event.key, prefix && id === undefined ? { ...added, container, stamp } : added);
       part += 1;
     }
     if (part > 0) this.used += lines;

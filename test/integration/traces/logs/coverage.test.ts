@@ -152,6 +152,19 @@ describe("several files and containers", () => {
     expect(outcomeOf(await check([lines], {}, false))).toBe(outcome);
   });
 
+  it.each([
+    ["2025-03-01T08:07:00Z ", { version: 2 }, "rejected"],
+    ["2025-03-01T08:07:00Z ", {}, "rejected"],
+    ["web-1  | 2025-03-01T08:07:00Z ", { version: 2 }, "rejected"],
+    ["2025-03-01T08:07:00Z ", { id: 7 }, "accepted"],
+    ["2025-03-01T08:00:00Z ", { version: 2 }, "accepted"],
+    ["web-1  | ", { version: 2 }, "accepted"],
+  ])("judges a line with a timestamp that is repeated after %j, with %j", async (prefix, more, outcome) => {
+    const reset = line("reset", 2, more);
+    const lines = [line("up", 1), `web-1  | 2025-03-01T08:00:00Z ${reset}`, prefix + reset];
+    expect(outcomeOf(await check([lines], {}, false))).toBe(outcome);
+  });
+
   it("warns if one late time postpones the rest of an ordered file", async () => {
     const files = (time: number) => [[line("up", 1), line("reset", time), line("reset", 3)], [line("up", 900)]];
     expect(outcomeOf(await check(files(2), { ordered: "file" }))).toBe("rejected");
