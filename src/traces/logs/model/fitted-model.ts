@@ -24,6 +24,7 @@ import { leanModel } from "./lean-model.ts";
 import { logProperties, type UnevaluatedProperty } from "./log-properties.ts";
 import type { Mapping } from "./mapping.ts";
 import { doubled, largestBound, type RaisedBound, RaisedBounds } from "./raised-bounds.ts";
+import { type WeakenedProperty, weakenedProperties } from "./weakened-properties.ts";
 
 export interface FittedModel {
   /** The full model. Its properties are those that are evaluated along the path. */
@@ -31,6 +32,8 @@ export interface FittedModel {
   readonly lean: Model;
   /** The model's other properties. */
   readonly unevaluated: readonly UnevaluatedProperty[];
+  /** The evaluated properties that say less because of `lifted` or `widened`. */
+  readonly weakened: readonly WeakenedProperty[];
   /** The faults as declared by the model and the command line, before their budgets were adjusted to the log. */
   readonly declaredFaults: Model["faults"];
   /** The declared budget of each fault kind; undefined means unlimited. */
@@ -180,6 +183,7 @@ export class ModelFitter {
         whole,
         lean: leanModel(whole, this.#logged),
         unevaluated,
+        weakened: weakenedProperties(whole, lifted, widened),
         declaredFaults,
         budgets,
         bounding,

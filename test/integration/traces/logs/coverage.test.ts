@@ -111,6 +111,30 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
     expect(await pay(500, { Limit: 100 })).not.toBe("accepted");
   });
 
+  it.each([
+    ["invariant P: tries <= Max", "jump", "P was evaluated with Max raised"],
+    ["invariant P: n > 0 => Max >= tries", "jump", "P was evaluated with Max raised"],
+    ["invariant P: n <= Max", "jump", ""],
+    ["invariant P: tries <= Max => n >= 0", "jump", ""],
+    ["invariant P: tries <= Max", "up up", ""],
+    ["invariant P: forall i in Id: i in seen => i < 3", "see see see", "P ranges over only the declared values"],
+    ["invariant P: forall i in 1..2: i in seen => i < 3", "see see see", "P ranges over only the declared values"],
+    ["invariant P: forall i in seen: i < 9", "see see see", ""],
+    ["invariant P: forall i in 1..2: last + i > 0", "see see see", ""],
+    ["invariant P: forall i in Id: i in seen => i < 3", "see see", ""],
+  ])("warns if fitting the model weakens `%s` after %s", async (invariant, actions, warning) => {
+    const more = `type Id = 1..2
+      state last: 0..2 = 0
+      state seen: Set<Id> = {}
+      action see { last += 1; insert last into seen }
+      state tries: 0..Max + 1 = 0
+      action jump { n += 5; tries += 5 }
+      ${invariant}`;
+    const { warnings = [], verdict } = await check(more, actions);
+    expect(warnings.map(({ message }) => message)).toEqual(warning ? [expect.stringContaining(warning)] : []);
+    expect(verdict).toBe(warning ? "unknown" : "accepted");
+  });
+
   it("names a refinement as not checked", async () => {
     const result = await check("refines Growth with { total = n }", "up");
     expect(result).toMatchObject({ report: "", notChecked: [{ name: "refinement Growth" }] });

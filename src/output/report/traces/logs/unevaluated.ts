@@ -45,7 +45,21 @@ export function unevaluatedNotes({ unevaluated, whole }: FittedModel): readonly 
   ];
 }
 
-export function unevaluatedWarnings({ unevaluated }: FittedModel): readonly LogWarning[] {
+export const unevaluatedWarnings = (fitted: FittedModel): readonly LogWarning[] => [
+  ...unsupportedWarnings(fitted),
+  ...fitted.weakened.map(weakenedWarning),
+];
+
+const weakenedWarning = (property: FittedModel["weakened"][number]): LogWarning => ({
+  rule: "unevaluated-property",
+  name: `${property.name} is evaluated as written`,
+  text:
+    "bound" in property
+      ? `${property.name} was evaluated with ${property.bound.name} raised to ${property.bound.to}; if that limit is a rule, give its real value, as in \`--set ${property.bound.name}=${property.bound.from}\``
+      : `${property.name} ranges over only the declared values of ${property.type}, which the log exceeds; quantify over the stored values, or size the type with a bounding parameter`,
+});
+
+function unsupportedWarnings({ unevaluated }: FittedModel): readonly LogWarning[] {
   const unsupported = unevaluated.flatMap(({ property, cause }) => (cause === "unsupported" ? property.name : []));
   const [first] = unsupported;
   if (first === undefined) return [];
