@@ -1,4 +1,4 @@
-/** Finds the names in a log's header and in its network faults that mean nothing in the model. */
+/** Finds the names in a log that mean nothing in the model, or that have no effect where they stand. */
 
 import type { HeaderLine } from "../../base/log/index.ts";
 import type { Model } from "../../language/ir/index.ts";
@@ -8,7 +8,7 @@ import type { Survey } from "./log/survey.ts";
 import { type Unchecked, UncheckedData } from "./log/unchecked-data.ts";
 import { LoggedInputs } from "./logged-inputs.ts";
 import type { MessageViews } from "./message-views.ts";
-import { type Mapping, suggest } from "./model/mapping.ts";
+import { actionNamesOf, type Mapping, suggest } from "./model/mapping.ts";
 
 export function unknownNames(
   survey: Survey,
@@ -27,6 +27,18 @@ export function unknownNames(
       found.add(
         `a lost or duplicated \`${view.message}\` from ${view.from} to ${view.to} is not a message of the model; correct its name, nodes or fields, or remove the line`,
       );
+  }
+  for (const { place, owner, name, line } of survey.strayFields ?? []) {
+    const declared =
+      place === "args"
+        ? model.actions
+            .filter((action) => actionNamesOf(mapping, owner).includes(action.name))
+            .flatMap(({ parameters }) => parameters.map(({ local }) => local.name))
+        : model.messages
+            .filter((message) => message.name === (mapping.messages?.[owner] ?? owner))
+            .flatMap(({ fields }) => fields.map((field) => field.name));
+    if (declared.includes(name))
+      found.add(`\`${name}\` of \`${owner}\` is not in \`${place}\`, so it may have any value; move it there`, line);
   }
   return found.all;
 }

@@ -38,6 +38,8 @@ export interface ParsedLine {
   readonly record: JsonObject;
   /** The line's own `ts`, or else the logger's. */
   readonly ts: Json | undefined;
+  /** The record's `msg`, with the unknown fields of its messages. */
+  readonly msg: Json | undefined;
   /** The names of fields that belong to neither the format nor a logger. */
   readonly ignored: readonly string[];
 }
@@ -81,6 +83,7 @@ class LogFormat implements JsonFormat<ParsedLine> {
 
   #parse(record: JsonObject, kind: Kind): ParsedLine {
     const ignored: string[] = [];
+    const { msg } = record;
     const line = ownFields(record, kinds[kind], kind, ignored);
     if ((kind === "fault" || kind === "gap") && Array.isArray(record.ts)) ignored.push("ts");
     if (kind === "fault") checkFault(line, ignored);
@@ -89,7 +92,7 @@ class LogFormat implements JsonFormat<ParsedLine> {
       if (line.msg !== undefined) line.msg = ownMessages(line.msg as JsonObject, ignored);
       if (line !== record) for (const key in record) if (!kinds.action.has(key)) this.#checkIgnored(key, record, line);
     } else if (kind === "trace") this.#enterHeader(line);
-    return { line: line as unknown as TraceLine, record, ts: record.ts ?? undefined, ignored };
+    return { line: line as unknown as TraceLine, record, ts: record.ts ?? undefined, msg, ignored };
   }
 
   #enterHeader(line: Record<string, Json>): void {
@@ -171,7 +174,7 @@ function ownFields(record: JsonObject, fields: Fields, kind: string, ignored: st
 
 function ownMessages(msg: JsonObject, ignored: string[]): Json {
   const before = ignored.length;
-  const own = ownFields(msg, messagesFields, "msg", ignored);
+  const own = { ...ownFields(msg, messagesFields, "msg", ignored) };
   const stray = ignored.length > before && ignored.slice(before).find((key) => [msg[key]].flat().some(isMessage));
   if (stray || isMessage(msg)) throw new LineProblem("a message in `msg` must be under `received` or `sent`");
   if (own.received) own.received = ownMessage(own.received, ignored);

@@ -10,6 +10,7 @@ import { layoutOf, type Marker, type Part } from "./layout.ts";
 import type { LogErrors } from "./log-errors.ts";
 import { type LogEntry, type ParsedLine, readLog } from "./parse-line.ts";
 import { RangeSet } from "./range-set.ts";
+import { type StrayField, StrayFields } from "./stray-fields.ts";
 import { TimeCheck } from "./time-check.ts";
 import { type Unchecked, UncheckedData } from "./unchecked-data.ts";
 import { unusedFieldsOfEvent, unusedFieldsOfFault } from "./unused-fields.ts";
@@ -54,6 +55,8 @@ export interface Survey {
   readonly notes: readonly string[];
   /** The names and fields that have no effect, whatever the model. */
   readonly unchecked: readonly Unchecked[];
+  /** The unknown fields that may be misplaced arguments or fields of a message. Only the model can tell. */
+  readonly strayFields?: Iterable<StrayField>;
 }
 
 const maxIgnoredShown = 8;
@@ -90,6 +93,7 @@ class Surveyor {
   readonly #ledger = new Ledger();
   readonly #ignored = new Set<string>();
   readonly #unchecked = new UncheckedData();
+  readonly #strayFields = new StrayFields();
   #times: TimeCheck | undefined;
   /** The first event that may really be an ordinary log line, and the number of such events. */
   #suspect: { readonly line: number; readonly text: string; count: number } | undefined;
@@ -128,6 +132,10 @@ class Surveyor {
     this.#text = "";
     this.#checkCompleteness();
     if (this.#reportSuspectLine()) return undefined;
+    if (events > 0 && header.order.includes("ts") && [...nodes.values()].every(({ lastTimed }) => lastTimed === 0))
+      this.#unchecked.add(
+        'no event has a `ts`, so none is ordered by time; log it, or remove "ts" from the header\'s `order`',
+      );
     const ignored = [...this.#ignored].map((name) => `\`${name}\``);
     const shown = `${ignored.slice(0, maxIgnoredShown).join(", ")}${ignored.length > maxIgnoredShown ? ", …" : ""}`;
     const notes = [
@@ -150,6 +158,7 @@ class Surveyor {
       input,
       notes,
       unchecked: this.#unchecked.all,
+      strayFields: this.#strayFields.all,
     };
   }
 
@@ -261,6 +270,7 @@ class Surveyor {
     }
     if ("action" in line) {
       this.#enterEvent(line, this.#header, parsed.ts !== undefined);
+      if (parsed.ignored.length > 0) this.#strayFields.add(line, parsed, this.#header, this.#number);
       this.#times?.enter(line, parsed, this.#number, this.#text, loggedAt);
     } else if ("fault" in line) this.#enterFault(line);
     else if ("gap" in line) this.#enterGap(line.gap, line.from, line.to);

@@ -240,3 +240,35 @@ describe("the ids in the messages of a key", () => {
     expect(failures.flatMap(({ keys }) => keys).filter((key) => !key.startsWith("before"))).toEqual(["x,y", "y,x"]);
   });
 });
+
+describe("data in the wrong place of an event", () => {
+  const text = `model M
+    network unordered capacity 2
+    message Ping { n: 1..2 } from Node to Node
+    process Node as node {
+      action ping(n in 1..2) { send Ping { n } to node }
+      on Ping { }
+    }`;
+  const sent = (more: object) => ({ msg: { sent: [{ message: "Ping", from: "node", to: "node", ...more }] } });
+  const valid = { args: { n: 1 }, ...sent({ fields: { n: 1 } }) };
+
+  it.each([
+    [{ ...valid, n: 2, host: "a" }, [], ""],
+    [{ ...valid, ...sent({ fields: { n: 1 }, id: 7 }) }, [], ""],
+    [{ ...valid, ...sent({ n: 2 }) }, [], "`n` of `Ping` is not in `fields`"],
+    [{ ...valid, ...sent({ body: { n: 2 } }) }, [], "`n` of `Ping` is not in `fields`"],
+    [{ ...valid, args: null, n: 2 }, [], "`n` of `ping` is not in `args`"],
+    [{ ...valid, args: null, params: { n: 2 } }, [], "`n` of `ping` is not in `args`"],
+    [{ ...valid, ts: 5 }, ["ts"], ""],
+    [{ ...valid, at: 5 }, ["ts"], "no event has a `ts`"],
+  ])("judges %j with the order %j", async (event, order, warning) => {
+    const lines = [
+      { ...header, nodes: ["node"], logged: { ...header.logged, msg: true }, order },
+      { node: "node", i: 1, action: "ping", ...event },
+      { end: { node: 1 } },
+    ];
+    const { verdict, warnings = [] } = await conform({ file: "m.spec", text }, { lines });
+    expect(verdict).toBe("accepted");
+    expect(warnings.map(({ message }) => message)).toEqual(warning ? [expect.stringContaining(warning)] : []);
+  });
+});
