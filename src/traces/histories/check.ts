@@ -167,14 +167,14 @@ export function checkHistory(
   return check.result();
 }
 
-/** Groups operations by key, in order of first appearance. */
+/** Groups operations by key, in order of first appearance. A key of `null` is the same as none. */
 function byKey(
   operations: readonly Operation[],
 ): readonly { readonly key?: Datum; readonly operations: readonly Operation[] }[] {
   const found = new Map<string, { readonly key?: Datum; readonly operations: Operation[] }>();
   for (const operation of operations) {
     const { key } = operation.call;
-    const name = key === undefined ? "" : canonical(key);
+    const name = canonical(key ?? null);
     const partition = found.get(name) ?? { ...(key === undefined ? {} : { key }), operations: [] };
     partition.operations.push(operation);
     found.set(name, partition);

@@ -10,7 +10,7 @@ import { type HistoryFile, maxErrors, readHistory, sourceOf } from "./history-fi
 import { detectKeys } from "./independent-keys.ts";
 import { type Choices, type HistoryOptions, type InterpretedHistory, interpret } from "./interpret.ts";
 import { isWeakIsolation } from "./isolation-levels.ts";
-import { mixedTypes } from "./mixed-types.ts";
+import { mixedTypes, nullKey } from "./mixed-types.ts";
 import { prefixOf } from "./pairing.ts";
 import type { Specification } from "./sequential-object.ts";
 import { strayFieldDoubt } from "./stray-fields.ts";
@@ -97,6 +97,7 @@ export function prepareHistory(
     ...[...(file.strayFields ?? [])].map(([field, line]) => strayFieldDoubt(field, line)),
     ...(interpretation.object?.unclearResults ?? []).map((one) => unclearResultDoubt(one, options)),
     ...mixedTypes(interpretation.operations, options.ignoredFields),
+    ...(interpretation.object?.isOnePerKey === false ? [] : nullKey(interpretation.operations)),
   ];
   const warnings = doubts.slice(0, maxErrors).map(
     ({ line, problem, hint }): Diagnostic => ({

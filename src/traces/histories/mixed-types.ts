@@ -23,6 +23,14 @@ function eachScalar(
   for (const name in more) if (!ignored.includes(name)) enter("argument", more[name]);
 }
 
+/** For a history with one object per key: `null` among other keys is more likely a key that was not logged. */
+export function nullKey(operations: readonly Operation[]): readonly Doubt[] {
+  const found = operations.find(({ call, outcome }) => call.key === null && outcome !== "fail");
+  if (!found || operations.every(({ call }) => (call.key ?? null) === null)) return [];
+  const problem = "the key of this operation is `null`, so it is checked apart from all other keys";
+  return [{ line: found.firstLine, problem, hint: "log the key in every invocation" }];
+}
+
 /** Returns at most one doubt for the keys, and one for the other arguments. */
 export function mixedTypes(operations: readonly Operation[], ignoredFields: readonly string[] = []): readonly Doubt[] {
   // Only a keyword, or a string that spells a number or a Boolean, can have a twin. Most histories have few.

@@ -69,6 +69,9 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
   ["a transaction's key of two types", lostWrite, 15],
   ["the same, at a weaker level", lostWrite, 15, "--isolation serializable"],
   ["an element of two types", op("add", "7") + op("contains", '"7"', "false"), 15],
+  ["a null key among other keys", calls(put(), get("null")), 15],
+  ["a null key and no key", calls(['{"kind":"write","key":null,"value":1}'], ['{"kind":"read"}', "null"]), 12],
+  ["only null keys", calls(get("null"), get("null")), 0],
 ];
 
 it.each(['"0 errors"', '"wrote 3 bytes"', "1024", "[1,2]", '{"bytes":3}'])(
