@@ -29,6 +29,12 @@ export const meansFailure = (word: string): boolean =>
     normalize(word),
   );
 
+/** Whether a status, which is a word or an HTTP code, reports a failure or a miss. */
+export const isNegativeStatus = (status: unknown): boolean =>
+  typeof status === "string"
+    ? meansFailure(status) || meansAbsence(status)
+    : typeof status === "number" && status >= 400;
+
 /** A boolean field that says whether the operation succeeded. */
 export const isSuccessFlag = isPlainSuccess;
 

@@ -10,6 +10,9 @@ const get = (key: string, result = "null") => [`{"kind":"get","key":${key}}`, re
 const jepsenAdd = (more: string) => event("invoke", "add", "1") + event("ok", "add", "1", 0, more);
 const interval = (more: string) => `{"Input":{"op":"add","value":1},"Call":1,"Return":2,${more}}\n`;
 const lostWrite = op("txn", "[[:w 7 1]]") + op("txn", '[[:r "7" nil]]');
+const taggedWrite = (kind: string) =>
+  calls(['{"kind":"txn","value":[["w","x",1]]}', `{"kind":"${kind}","ops":[["w","x",1]]}`]);
+const taggedDrain = (kind: string) => calls(['{"kind":"drain"}', `{"kind":"${kind}","items":[]}`]);
 
 const cases: readonly (readonly [title: string, history: string, strictExit: number, options?: string])[] = [
   ["sums as strings", adds('"1"', '"2"', '"3"'), 0],
@@ -72,6 +75,11 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
   ["a null key among other keys", calls(put(), get("null")), 15],
   ["a null key and no key", calls(['{"kind":"write","key":null,"value":1}'], ['{"kind":"read"}', "null"]), 12],
   ["only null keys", calls(get("null"), get("null")), 0],
+  ["a transaction that reports its commit", taggedWrite("committed"), 0],
+  ["a transaction that reports its abort", taggedWrite("aborted"), 151],
+  ["the same, at a weaker level", taggedWrite("aborted"), 151, "--isolation read-committed"],
+  ["a drain that reports success", taggedDrain("drained"), 0],
+  ["a drain that reports an error", taggedDrain("error"), 151],
 ];
 
 it.each(['"0 errors"', '"wrote 3 bytes"', "1024", "[1,2]", '{"bytes":3}'])(
