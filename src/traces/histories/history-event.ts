@@ -13,6 +13,7 @@ import {
   neverReturned,
 } from "./interval-record.ts";
 import type { Call, Time } from "./operation.ts";
+import { isNegativeStatus } from "./result-words.ts";
 import { argumentLike, type FieldRole, roleOf } from "./stray-fields.ts";
 import { isTransaction, withReadPlaceholders } from "./transactions.ts";
 
@@ -201,7 +202,7 @@ export class EventReader {
       if (known.includes(field) || field === resultField) continue;
       const role = this.#roleOf(field);
       if (role.isBookkeeping || !this.#isUnread(record, field)) continue;
-      const isOwn = !this.#invocationFields.has(field);
+      const isOwn = !this.#invocationFields.has(field) || (role.isStatus && isNegativeStatus(record[field]));
       if (isOwn) this.resultAnnotations.add(field);
       if (role.isResult || (isOwn && (role.isArgument || !hasResult()))) stray.push(field);
     }

@@ -31,12 +31,14 @@ const isBookkeeping = (field: string): boolean =>
 export interface FieldRole {
   readonly isArgument: boolean;
   readonly isResult: boolean;
+  readonly isStatus: boolean;
   readonly isBookkeeping: boolean;
 }
 
 export const roleOf = (field: string): FieldRole => ({
   isArgument: resemblesArgument(field),
   isResult: resemblesResult(field),
+  isStatus: /^(status|state|reason|(status_?)?code)$/i.test(field),
   isBookkeeping: isBookkeeping(field),
 });
 

@@ -13,6 +13,8 @@ const lostWrite = op("txn", "[[:w 7 1]]") + op("txn", '[[:r "7" nil]]');
 const taggedWrite = (kind: string) =>
   calls(['{"kind":"txn","value":[["w","x",1]]}', `{"kind":"${kind}","ops":[["w","x",1]]}`]);
 const taggedDrain = (kind: string) => calls(['{"kind":"drain"}', `{"kind":"${kind}","items":[]}`]);
+const withStatus = (before: string, after: string) =>
+  renamed("status", calls([`{"kind":"acquire"},"status":${before}`, after]));
 
 const cases: readonly (readonly [title: string, history: string, strictExit: number, options?: string])[] = [
   ["sums as strings", adds('"1"', '"2"', '"3"'), 0],
@@ -80,6 +82,9 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
   ["the same, at a weaker level", taggedWrite("aborted"), 151, "--isolation read-committed"],
   ["a drain that reports success", taggedDrain("drained"), 0],
   ["a drain that reports an error", taggedDrain("error"), 151],
+  ["a status that invocations also have", withStatus('"sent"', '"completed"'), 0],
+  ["the same, with a refusal", withStatus('""', '"busy"'), 15],
+  ["the same, with an HTTP error", withStatus("0", "409"), 15],
 ];
 
 it.each(['"0 errors"', '"wrote 3 bytes"', "1024", "[1,2]", '{"bytes":3}'])(
