@@ -201,10 +201,12 @@ export class EventReader {
     for (const field in record) {
       if (known.includes(field) || field === resultField) continue;
       const role = this.#roleOf(field);
-      if (role.isBookkeeping || !this.#isUnread(record, field)) continue;
+      const result = record[resultField];
+      const isSelected = field === this.#options.resultField && !(isFields(result) && Object.hasOwn(result, field));
+      if ((role.isBookkeeping && !isSelected) || !this.#isUnread(record, field)) continue;
       const isOwn = !this.#invocationFields.has(field) || (role.isStatus && isNegativeStatus(record[field]));
       if (isOwn) this.resultAnnotations.add(field);
-      if (role.isResult || (isOwn && (role.isArgument || !hasResult()))) stray.push(field);
+      if (role.isResult || isSelected || (isOwn && (role.isArgument || !hasResult()))) stray.push(field);
     }
     return stray;
   }

@@ -85,6 +85,8 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
   ["a status that invocations also have", withStatus('"sent"', '"completed"'), 0],
   ["the same, with a refusal", withStatus('""', '"busy"'), 15],
   ["the same, with an HTTP error", withStatus("0", "409"), 15],
+  ["a selected field beside a result", calls(['{"kind":"acquire"}', '"ok","won":false']), 15, "--result-field won"],
+  ["a selected field inside it too", calls(['{"kind":"acquire"}', '{"won":true},"won":true']), 0, "--result-field won"],
 ];
 
 it.each(['"0 errors"', '"wrote 3 bytes"', "1024", "[1,2]", '{"bytes":3}'])(
