@@ -29,7 +29,11 @@ export function withoutGuessedResults(
   return isChanged ? { ...file, history: { ...file.history, operations }, strayFields } : undefined;
 }
 
-export function unclearResultDoubt({ operation, problem, hint }: InvalidOperation, options: EventOptions): Doubt {
+export function unclearResultDoubt(
+  { operation, problem, hint, isInResult }: InvalidOperation,
+  options: EventOptions,
+): Doubt {
+  if (!isInResult) return { line: operation.firstLine, problem, hint };
   const field = guessedFieldOf(operation, options);
   const remedy = field ? `if \`${field}\` is not the result, pass \`--ignore-field ${field}\`; ${hint}` : hint;
   return { line: operation.lastLine!, problem, hint: remedy };

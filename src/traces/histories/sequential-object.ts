@@ -69,7 +69,7 @@ export interface SequentialObject extends ObjectBehaviour {
   readonly isOnePerKey: boolean;
   /** The fields of results that are not checked, other than those in `ignoredFields`. */
   readonly uncheckedFields?: readonly string[];
-  /** For each name, the first operation whose result was taken for success or for a miss, although it may say more. */
+  /** For each name, the first operation whose result or arguments may say more than was read from them. */
   readonly unclearResults?: readonly InvalidOperation[];
   /**
    * Reports an operation whose meaning is only a guess, because it has an unused argument or a result of an unexpected

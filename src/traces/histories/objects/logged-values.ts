@@ -26,6 +26,8 @@ const allDefined = <Item>(items: readonly (Item | undefined)[]): Item[] | undefi
 export class LoggedValues {
   /** The values seen so far for each open type, by type name. */
   readonly members = new Map<string, Set<string>>();
+  /** The fields of converted records and variants that their types do not have, with their values. */
+  readonly unknownFields: [name: string, value: Datum][] = [];
 
   /** If `hasTexts` is set, a string given for a sequence is its characters rather than its only item. */
   constructor(
@@ -67,7 +69,7 @@ export class LoggedValues {
         const [tag, ...rest] = isFields(json) ? [json.kind] : isList(json) ? json : [json];
         const index = type.cases.findIndex(({ name }) => isWord(tag, name));
         const found = type.cases[index];
-        const items = found && this.#fields(found.fields, isFields(json) ? json : (rest as Datum[]));
+        const items = found && this.#fields(found.fields, isFields(json) ? json : (rest as Datum[]), "kind");
         return items && variant(found.name, index, items);
       }
       case "record": {
@@ -101,8 +103,12 @@ export class LoggedValues {
     return this.hasStrings && typeof json === "string" ? [...json] : [json];
   }
 
-  /** Reads fields by name from a record, or by position from a list. */
-  #fields(fields: readonly Field[], json: Datum): Value[] | undefined {
+  /** Reads fields by name from a record, or by position from a list. The caller has read the field `tag`. */
+  #fields(fields: readonly Field[], json: Datum, tag?: string): Value[] | undefined {
+    if (isFields(json))
+      for (const [name, value] of Object.entries(json))
+        if (value !== null && name !== tag && !fields.some((field) => field.name === name))
+          this.unknownFields.push([name, value]);
     const given = isFields(json) ? fields.map(({ name }) => json[name] ?? null) : json;
     if (!isList(given) || given.length !== fields.length) return undefined;
     return allDefined(fields.map(({ type }, at) => this.value(type, given[at]!)));

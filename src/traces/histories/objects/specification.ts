@@ -19,6 +19,7 @@ import { LoggedValues } from "./logged-values.ts";
 import { objectOfOneKey } from "./per-key.ts";
 import { primitiveObject } from "./primitive-object.ts";
 import { setObject } from "./set-object.ts";
+import { reportUnknownFields } from "./unknown-fields.ts";
 import { partsIn, WrittenValues } from "./written-values.ts";
 
 interface Lowered {
@@ -121,6 +122,7 @@ function objectFor(
   }
   const values = new LoggedValues(open, hasTexts(object, [...alike.values()], initial));
   const interpreted = () => {
+    reportUnknownFields(calls, values.hasStrings, context);
     // Build it twice: first to collect the logged values, then with types that contain them.
     interpretedObject(object, calls, values, initial);
     const sized = lowered(declared, values.members).value;

@@ -115,3 +115,29 @@ for (const [title, history, strictExit, options] of cases)
     const { output } = await runHistory(history, [...given, "--json"]);
     expect(JSON.parse(output)).toMatchObject({ exit: 0, results: [{ warnings: [{ rule: "history-unchecked" }] }] });
   });
+
+const account = `theory T
+type Value
+type Info = { total: Int, holder: Option<Value> }
+type Reply = Ok | Refused
+object Account {
+  state total: Int = 0
+  op reset(given: Info): Reply { total := given.total; return Ok }
+  op info(): Info { return { total: total, holder: None } }
+}`;
+const info = (result: string) => calls(['{"kind":"info"}', result]);
+const reset = (given: string, result: string) => calls([`{"kind":"reset","given":${given}}`, result]);
+
+it.each<readonly [history: string, strictExit: number, options?: string]>([
+  [info('{"total":0,"holder":"bob"}'), 12],
+  [info('{"total":0,"Holder":"bob"}'), 15],
+  [info('{"total":0,"Holder":"bob"}'), 0, "--ignore-field Holder"],
+  [info('{"total":0,"ok":true,"revision":4,"error":null}'), 0],
+  [reset('{"total":1}', '{"kind":"ok"}'), 0],
+  [reset('{"total":1}', '{"kind":"ok","total":99}'), 15],
+  [reset('{"total":1,"owner":"bob"}', '"ok"'), 15],
+])("warns of a field that the object's type lacks: %#", async (history, strictExit, options) => {
+  const given = ["--object", "o.spec", "--strict", ...(options?.split(" ") ?? [])];
+  const { exit, text } = await runHistory(history, given, { files: { "o.spec": account } });
+  expect(exit, text).toBe(strictExit);
+});
