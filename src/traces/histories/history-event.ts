@@ -35,6 +35,8 @@ export interface HistoryEvent {
   /** The event happened between these two times. */
   readonly from?: Time;
   readonly to?: Time;
+  /** The timestamp as written, if it is text in an unknown format. */
+  readonly timeText?: string;
   /** Jepsen's `:index`. */
   readonly index?: number;
   /** Set for an invocation whose record also holds the completion. */
@@ -83,6 +85,13 @@ export class EventReader {
   }
 
   read(record: Fields): Interpretation<HistoryEvent> {
+    const found = this.#eventOf(record);
+    if (!("value" in found) || found.value.from !== undefined) return found;
+    const timeText = timeFieldOf(record);
+    return typeof timeText === "string" && timeText !== "" ? { value: { ...found.value, timeText } } : found;
+  }
+
+  #eventOf(record: Fields): Interpretation<HistoryEvent> {
     const newer = newerLogProblem(record.trace);
     if (newer) return newer;
     const ownKind = kinds.find((kind) => kind === record.operation);

@@ -28,7 +28,7 @@ import {
 import { formatOf, type HistoryFormat } from "./history-format.ts";
 import { intervalFields } from "./interval-record.ts";
 import { jepsenTextEntries } from "./jepsen-text.ts";
-import type { History } from "./operation.ts";
+import type { Doubt, History } from "./operation.ts";
 import { Pairing } from "./pairing.ts";
 import { TimeCheck, type TimeConflict } from "./time-order.ts";
 
@@ -47,6 +47,8 @@ export interface HistoryFile {
   /** The ignored fields that may hold an argument or a result, each with its first line. */
   readonly strayFields?: ReadonlyMap<string, number>;
   readonly timeConflict?: TimeConflict;
+  /** Set if timestamps that cannot be read seem to contradict the line order. */
+  readonly timeDoubt?: Doubt;
 }
 
 export const maxErrors = 20;
@@ -99,6 +101,7 @@ function read(path: string, open: ByteSource, options: EventOptions): HistoryFil
     resultAnnotations: [...events.resultAnnotations],
     strayFields,
     timeConflict: times.conflict,
+    timeDoubt: times.doubt,
   };
 }
 

@@ -36,7 +36,7 @@ export function prepareHistory(
 ): HistoryInput {
   const open = sourceOf(source);
   const spanAt = (line: number) => lineSpan(path, line, lineText(open, line));
-  const { timeConflict } = file;
+  const { timeConflict, timeDoubt } = file;
   const detected = options.keyed === undefined ? detectKeys(file.history.operations) : undefined;
   const hasIntervals = file.history.operations.some(({ isInterval }) => isInterval);
   const choices: Choices = {
@@ -94,6 +94,7 @@ export function prepareHistory(
   }
   const unchecked = new Set([...(interpretation.object?.uncheckedFields ?? []), ...(file.resultAnnotations ?? [])]);
   const doubts = [
+    ...(timeDoubt && !options.order && !isWeakIsolation(options.isolation) ? [timeDoubt] : []),
     ...[...(file.strayFields ?? [])].map(([field, line]) => strayFieldDoubt(field, line)),
     ...(interpretation.object?.unclearResults ?? []).map((one) => unclearResultDoubt(one, options)),
     ...mixedTypes(interpretation.operations, options.ignoredFields),

@@ -3,7 +3,7 @@
  * `:index` is checked in the same way if the times show no conflict.
  */
 import type { HistoryEvent } from "./history-event.ts";
-import type { InvalidOperation, Operation, Time } from "./operation.ts";
+import type { Doubt, InvalidOperation, Operation, Time } from "./operation.ts";
 
 export type Clock = "time" | "index";
 
@@ -15,12 +15,12 @@ export interface TimeConflict {
 }
 
 /** Only the order between an invocation and a completion affects a verdict, so only that is compared. */
-class ClockCheck {
+class ClockCheck<Moment extends Time | string = Time> {
   conflict: Omit<TimeConflict, "clock"> | undefined;
   /** The latest completion and the latest invocation so far. */
-  readonly #latest: ({ readonly time: Time; readonly line: number } | undefined)[] = [];
+  readonly #latest: ({ readonly time: Moment; readonly line: number } | undefined)[] = [];
 
-  add(isInvocation: boolean, from: Time | undefined, to: Time | undefined, line: number): void {
+  add(isInvocation: boolean, from: Moment | undefined, to: Moment | undefined, line: number): void {
     if (this.conflict || from === undefined || to === undefined) return;
     const [own, other] = [this.#latest[Number(isInvocation)], this.#latest[Number(!isInvocation)]];
     if (other && to < other.time) this.conflict = { line, earlierLine: other.line };
@@ -31,17 +31,33 @@ class ClockCheck {
 export class TimeCheck {
   readonly #times = new ClockCheck();
   readonly #indexes = new ClockCheck();
+  readonly #texts = new ClockCheck<string>();
   readonly #seenIndexes = new Set<number>();
   /** Indexes that restart, as in concatenated files, do not define an order. */
   #repeatsIndex = false;
 
-  add({ kind, from, to, index }: HistoryEvent, line: number): void {
+  add({ kind, from, to, timeText, index }: HistoryEvent, line: number): void {
     if (kind === "info") return;
     this.#times.add(kind === "invoke", from, to, line);
+    // The padding puts `9:59` before `10:00`.
+    const text = from === undefined ? timeText?.replace(/^\d+/, (digits) => digits.padStart(20, "0")) : undefined;
+    this.#texts.add(kind === "invoke", text, text, line);
     if (index === undefined || this.#repeatsIndex) return;
     this.#repeatsIndex = this.#seenIndexes.has(index);
     this.#seenIndexes.add(index);
     this.#indexes.add(kind === "invoke", index, index, line);
+  }
+
+  /** Set if timestamps in an unknown format, compared as text, contradict the line order. */
+  get doubt(): Doubt | undefined {
+    const { conflict } = this.#texts;
+    return (
+      conflict && {
+        line: conflict.line,
+        problem: `this line's timestamp has an unknown format and is not checked, but seems earlier than that of line ${conflict.earlierLine}`,
+        hint: "log numbers or ISO 8601 times; `--order lines` ignores timestamps",
+      }
+    );
   }
 
   get conflict(): TimeConflict | undefined {

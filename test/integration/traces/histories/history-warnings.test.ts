@@ -15,6 +15,9 @@ const taggedWrite = (kind: string) =>
 const taggedDrain = (kind: string) => calls(['{"kind":"drain"}', `{"kind":"${kind}","items":[]}`]);
 const withStatus = (before: string, after: string) =>
   renamed("status", calls([`{"kind":"acquire"},"status":${before}`, after]));
+/** A read that finds nothing and then a write, with a timestamp for each of the four lines. */
+const timed = (format: string, ...seconds: number[]) =>
+  calls(get("7"), put()).replaceAll('"client"', () => `"time":"${format.replace("S", `${seconds.shift()}`)}","client"`);
 
 const cases: readonly (readonly [title: string, history: string, strictExit: number, options?: string])[] = [
   ["sums as strings", adds('"1"', '"2"', '"3"'), 0],
@@ -87,6 +90,12 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
   ["the same, with an HTTP error", withStatus("0", "409"), 15],
   ["a selected field beside a result", calls(['{"kind":"acquire"}', '"ok","won":false']), 15, "--result-field won"],
   ["a selected field inside it too", calls(['{"kind":"acquire"}', '{"won":true},"won":true']), 0, "--result-field won"],
+  ["times that gain a digit", timed("S.5", 8, 9, 10, 11), 0],
+  ...["170000000S.25", "08:00:0S.123", "2025-03-01 08:00:0S.1 +0000 UTC", "2025/03/01 08:00:0S"].flatMap((format) => [
+    [`times like ${format} in order`, timed(format, 1, 2, 2, 4), 0] as const,
+    [`times like ${format} out of order`, timed(format, 3, 4, 1, 2), 15] as const,
+  ]),
+  ["the same, in line order", timed("08:00:0S", 3, 4, 1, 2), 0, "--order lines"],
 ];
 
 it.each(['"0 errors"', '"wrote 3 bytes"', "1024", "[1,2]", '{"bytes":3}'])(
