@@ -4,7 +4,12 @@
  */
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import { type ByteSource, lineSpan, lineText } from "../input/index.ts";
-import { type AlternativeInterpretation, findAlternatives } from "./alternative-interpretations.ts";
+import {
+  type AlternativeInterpretation,
+  findAlternatives,
+  findStricter,
+  type StricterInterpretation,
+} from "./alternative-interpretations.ts";
 import { unclearResultDoubt, withoutGuessedResults } from "./guessed-results.ts";
 import { type HistoryFile, maxErrors, readHistory, sourceOf } from "./history-file.ts";
 import { detectKeys } from "./independent-keys.ts";
@@ -19,6 +24,7 @@ export interface HistoryInput extends HistoryFile {
   /** The primary interpretation. Undefined if errors leave nothing to check. */
   readonly about?: InterpretedHistory;
   readonly alternatives: readonly AlternativeInterpretation[];
+  readonly stricter?: StricterInterpretation;
   /** The history was cut at an unsupported operation, so the object or the interpretation may be wrong. */
   readonly hasInvalidOperations: boolean;
   /** Notes on the assumptions made while reading. */
@@ -114,11 +120,11 @@ export function prepareHistory(
   if (input.diagnostics.length > 0)
     return choices.clock || (timeConflict && !options.order) ? input : { ...input, about: interpretation };
 
-  const others = findAlternatives(
-    { path, file, interpretation, choices, mayHaveKeys: detected === "possible", spanAt },
-    options,
-  );
-  return Array.isArray(others) ? { ...input, about: interpretation, alternatives: others } : refused(others);
+  const primary = { path, file, interpretation, choices, mayHaveKeys: detected === "possible", spanAt };
+  const others = findAlternatives(primary, options);
+  if (!Array.isArray(others)) return refused(others);
+  const stricter = findStricter(primary, { ...options, specify: specifyOnce });
+  return { ...input, about: interpretation, alternatives: others, stricter };
 }
 
 const maxListedFields = 10;

@@ -4,6 +4,7 @@
  */
 import type { HistoryEvent } from "./history-event.ts";
 import type { Doubt, InvalidOperation, Operation, Time } from "./operation.ts";
+import { sessionsOf } from "./sessions.ts";
 
 export type Clock = "time" | "index";
 
@@ -100,6 +101,27 @@ export function inTimeOrder(operations: readonly Operation[], clock: Clock): rea
     ordered[at]!.chain = ordered[before]!.chain;
   }
   return ordered;
+}
+
+/**
+ * For a history with one record per operation: lists the operations as if each client whose intervals do not overlap had
+ * logged its events in order, so that `inTimeOrder` chains those that touch. Undefined if none touch.
+ */
+export function withSequentialClients(operations: readonly Operation[]): readonly Operation[] | undefined {
+  if (!operations.every(({ isInterval }) => isInterval)) return undefined;
+  const compare = (a: Time = Number.POSITIVE_INFINITY, b: Time = Number.POSITIVE_INFINITY) =>
+    a < b ? -1 : a > b ? 1 : 0;
+  const listed = operations
+    .toSorted((a, b) => compare(a.beginTime, b.beginTime) || compare(a.endTime, b.endTime))
+    .map((one, at) => ({ ...one, begin: 2 * at, end: one.outcome === "pending" ? one.end : 2 * at + 1 }));
+  let hasTouching = false;
+  for (const session of sessionsOf(listed, (one) => one)) {
+    const gaps = session.slice(1).map((one, at) => compare(one.beginTime, session[at]!.endTime));
+    if (gaps.includes(-1) || !gaps.includes(0)) continue;
+    hasTouching = true;
+    for (const one of session) one.isInterval = false;
+  }
+  return hasTouching ? listed : undefined;
 }
 
 const nouns = { time: "timestamp", index: "`index`" } as const;

@@ -69,6 +69,8 @@ const reasons = {
 
 /** The number of search steps between yields to the event loop. */
 const stepsPerSlice = 16_384;
+/** The least budget of a search whose only result is a warning. */
+const minConfigurationsToWarn = 200_000;
 
 export async function decideHistory(path: string, settings: HistorySettings, host: Host): Promise<Decision> {
   const watch = new Supervisor(withProgressLine(host, path, Boolean(settings.quiet || settings.json)), settings);
@@ -164,7 +166,12 @@ class Phases {
       isInterrupted: watch.limit === "interrupted",
       ...more,
     });
-    if (deciding.verdict === "linearizable") return { diagnostics, explanation: reportOf() };
+    if (deciding.verdict === "linearizable") {
+      const { stricter, warnings = [] } = input;
+      const budget = Math.max(minConfigurationsToWarn, 10 * check.configurations);
+      const isDoubtful = stricter && (await this.#check(stricter, options, budget)).verdict === "violated";
+      return { diagnostics, explanation: reportOf(isDoubtful ? { warnings: [...warnings, stricter.warning] } : {}) };
+    }
     if (deciding.verdict === "unknown") {
       const limit =
         deciding.check.verdict === "violated"
@@ -211,22 +218,23 @@ class Phases {
   async #check(
     { operations, specification, object, graph }: InterpretedHistory,
     options: HistoryOptions,
+    maxConfigurations = this.#settings.maxStates,
   ): Promise<Attempt> {
     const { isolation = "strict-serializable" } = options;
     if (graph) {
-      const check = await this.#search(operations, { graph, isolation });
+      const check = await this.#search(operations, { graph, isolation, maxConfigurations });
       if (!object || check.verdict !== "linearizable") return { check, verdict: check.verdict, method: "graph" };
     }
     assert(object, "a history has a graph or an object");
     // A linearization satisfies every level, and real time makes it much easier to find than other serial orders.
-    const strict = await this.#search(operations, { object });
+    const strict = await this.#search(operations, { object, maxConfigurations });
     if (strict.verdict !== "violated" || !isWeakIsolation(isolation))
       return { check: strict, verdict: strict.verdict, method: "search" };
     const { reads, order } = isolationLevels[isolation];
     const concurrent = order ? withSessionChains(withoutRealTime(operations)) : withoutRealTime(operations);
     const same = await this.#phase("preparing", () => specification.objectFor(concurrent, options.initial, options));
     assert(typeof same !== "string", "an object does not depend on the order of its operations");
-    const check = await this.#search(concurrent, { object: same });
+    const check = await this.#search(concurrent, { object: same, maxConfigurations });
     // The search asks for more than a level with snapshots does, and also orders a client's overlapping operations.
     const isOpen = check.verdict === "violated" && (reads !== "latest" || (order && hasOverlapInSession(operations)));
     return { check, verdict: isOpen ? "unknown" : check.verdict, method: "search" };
@@ -235,8 +243,7 @@ class Phases {
   /** Searches until there is a verdict or a limit is reached. */
   async #search(operations: readonly Operation[], against: HistoryCheckOptions): Promise<HistoryCheck> {
     const watch = this.#watch;
-    const maxConfigurations = this.#settings.maxStates;
-    const check = await this.#phase("preparing", () => new HistoryCheck(operations, { ...against, maxConfigurations }));
+    const check = await this.#phase("preparing", () => new HistoryCheck(operations, against));
     watch.enter("searching");
     try {
       while (!check.finished && !(await watch.pause())) {

@@ -18,6 +18,11 @@ const withStatus = (before: string, after: string) =>
 /** A read that finds nothing and then a write, with a timestamp for each of the four lines. */
 const timed = (format: string, ...seconds: number[]) =>
   calls(get("7"), put()).replaceAll('"client"', () => `"time":"${format.replace("S", `${seconds.shift()}`)}","client"`);
+const during = (client: number, call: number, end: number, input: string, output = "null") =>
+  `{"ClientId":${client},"Input":${input},"Call":${call},"Return":${end},"Output":${output}}\n`;
+const written = during(1, 10, 20, put()[0]);
+const appendThenRead =
+  during(1, 10, 20, '[["append",7,1]]', '[["append",7,1]]') + during(1, 20, 20, '[["r",7,null]]', '[["r",7,[]]]');
 
 const cases: readonly (readonly [title: string, history: string, strictExit: number, options?: string])[] = [
   ["sums as strings", adds('"1"', '"2"', '"3"'), 0],
@@ -96,6 +101,13 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
     [`times like ${format} out of order`, timed(format, 3, 4, 1, 2), 15] as const,
   ]),
   ["the same, in line order", timed("08:00:0S", 3, 4, 1, 2), 0, "--order lines"],
+  ["a client that misses its own write at one instant", written + during(1, 20, 30, ...get("7")), 15],
+  ["the same, in reverse lines", during(1, 20, 20, ...get("7")) + written, 15],
+  ["the same, by another client", written + during(2, 20, 30, ...get("7")), 0],
+  ["the same, by a client with overlaps", written + written + during(1, 20, 30, ...get("7")), 0],
+  ["a client that sees its own write at one instant", written + during(1, 20, 30, ...get("7", "1")), 0],
+  ["a session that touches", appendThenRead, 15, "--isolation strong-session-snapshot-isolation"],
+  ["the same, at a level without sessions", appendThenRead, 0, "--isolation serializable"],
 ];
 
 it.each(['"0 errors"', '"wrote 3 bytes"', "1024", "[1,2]", '{"bytes":3}'])(
