@@ -55,6 +55,8 @@ export class Implementation {
   readonly #snapshots = new WeakMap<object, DataSnapshot>();
   readonly #prober = new Prober();
   readonly #calls: Repeatable[] = [];
+  /** The results of all calls, if the search watches for side effects. */
+  readonly #results: { readonly answer: unknown; readonly snapshot: DataSnapshot }[] = [];
 
   constructor(
     process: Processes[string],
@@ -149,8 +151,18 @@ export class Implementation {
     return after;
   }
 
-  /** Stops the child program, if the implementation is one. */
+  /**
+   * Warns if a result has been modified, because the search has then continued from data that the code never returned.
+   * Stops the child program, if the implementation is one.
+   */
   end(): void {
+    const modified = this.#results.find(({ answer, snapshot }) => !snapshot.matches(answer));
+    if (modified)
+      this.#hiddenState?.warnOfModifiedResult(
+        this.me.name,
+        modified.snapshot.text,
+        exactText(modified.answer, { aliases: false }),
+      );
     endProgram(this.process);
   }
 
@@ -272,6 +284,7 @@ export class Implementation {
     const repeatable = { assertUnchanged, again, start: name === "step" ? this.#start : undefined };
     if (this.#calls.length < maxRepeatedCalls) this.#calls.push(repeatable);
     if (!isProgram(process)) this.#hiddenState?.record(repeatable);
+    if (this.#hiddenState && answer !== undefined) this.#results.push({ answer, snapshot: resultSnapshot });
     this.#cache.set(key, answer);
     payloads.variants.require(variants, (...data) => isEquivalent(this.#ask(name, argumentsOf(...data))));
     return answer;

@@ -81,6 +81,12 @@ export class HiddenState {
     if (this.#calls.length < maxCalls) this.#calls.push(call);
   }
 
+  /** `before` and `after` are the texts of a result of `step` or `recover`, as it was returned and as it is at the end. */
+  warnOfModifiedResult(node: string, before: string, after: string): void {
+    const message = `a result of ${node} was modified after it was returned, from ${before} to ${after}; functions such as \`shows\`, \`contract\` and \`within\` must not change their arguments, for example with \`sort()\``;
+    this.#observer.warnings.set("modified result", { message, call: "step" });
+  }
+
   /** Throws `ImpureCodeError` if a recorded call depends on hidden state. */
   check(): void {
     if (this.#checked === this.#calls.length) return;

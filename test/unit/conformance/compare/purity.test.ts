@@ -4,7 +4,7 @@
  */
 import { Set as ImmutableSet } from "immutable";
 import { expect, it } from "vitest";
-import { lockstep, type Process, persistentMap } from "../../../../src/index.ts";
+import { lockstep, type Process, type Protocol, persistentMap } from "../../../../src/index.ts";
 import { failureOf } from "./failure.ts";
 import { server } from "./lock.ts";
 
@@ -72,4 +72,31 @@ it.each([
   ["sets of `immutable`", queueingServer((names) => ImmutableSet(names))],
 ])("distinguishes equal %s if the code depends on their order", async (_what, line) => {
   expect(await lockstep("line.spec", { Server: line })).toMatchObject({ pairs: 182, never: [] });
+});
+
+/** The server, with a list in its state that a step leaves unsorted. */
+const listing: Process = {
+  recover: (disk) => ({ holder: disk.holder, names: [] }),
+  step(state, input, me) {
+    const step = server.step(state, input, me) as { readonly state?: object } | undefined;
+    return step?.state ? { ...step, state: { ...step.state, names: ["b", "a"] } } : step;
+  },
+};
+
+type Look = (state: { names: string[] }) => unknown;
+
+it.each<[string, (look: Look) => Partial<Protocol>]>([
+  [
+    "shows",
+    (look) => ({ processes: { Server: { ...listing, shows: { holder: (state) => look(state) && state.holder } } } }),
+  ],
+  ["contract", (look) => ({ contract: { sorts: ({ after }) => void look(after) } })],
+  ["within", (look) => ({ within: (states) => [...states.values()].every(look) })],
+])("warns if `%s` modifies a state", async (_name, partsWith) => {
+  const warningsWith = async (look: Look) =>
+    (await lockstep({ model: "lock.spec", processes: { Server: listing }, ...partsWith(look) })).warnings ?? [];
+  expect(await warningsWith(({ names }) => names.toSorted())).toEqual([]);
+  expect(await warningsWith(({ names }) => names.sort())).toMatchObject([
+    { rule: "side-effect", message: expect.stringContaining("a result of server was modified") },
+  ]);
 });
