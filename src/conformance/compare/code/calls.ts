@@ -100,11 +100,14 @@ export class Calls {
     }
     const { whole, parts } = node.step(before, input);
     const { steps, after, sent, writes } = whole;
+    const call = { me: node.me, before: before.memory, input, steps, after: after.memory };
+    node.standForTimer(before.memory, input, (timer) => {
+      const rule = this.violationOf({ ...call, input: timer })?.rule;
+      return rule === undefined || rule === this.violationOf(call)?.rule;
+    });
     const bound = node.boundOf(after);
     if (bound) return { whole, parts: [], isIdle: false, exceeded: bound };
-    const breach =
-      (state.up ? undefined : this.recovery(node, before)) ??
-      this.violationOfStep(node, { me: node.me, before: before.memory, input, steps, after: after.memory });
+    const breach = (state.up ? undefined : this.recovery(node, before)) ?? this.violationOfStep(node, call);
     const isIdle = node.isUnchanged(before, after) && sent.length + writes.size === 0;
     return { whole, parts, isIdle, ...(breach ? { breach } : {}) };
   }

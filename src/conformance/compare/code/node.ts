@@ -138,18 +138,11 @@ export class CodeNode {
     this.requests = new NodeRequests(this, this.#actions, values, process);
     const textOf = ({ from: _sender, ...input }: object & { readonly from?: unknown }) =>
       canonicalText(input, "an input");
-    const own = this.ownInputs()?.map(textOf);
+    const inputs = this.ownInputs() as readonly Input[] | undefined;
+    const own = inputs?.map(textOf);
     this.#redundantTimers = new RedundantTimers(
+      inputs?.map(({ type }) => type) ?? this.#actions.flatMap(({ kind, name }) => (kind === "action" ? name : [])),
       (timer) => own?.includes(textOf(timer)) ?? isAlwaysAvailable(timer, this.#actions, values),
-      (memory, input) => {
-        const [one, other] = [input, { ...input, from: this.name }].map((each) =>
-          this.#implementation.steps(memory, each),
-        );
-        return (
-          canonicalText(one, "a step") === canonicalText(other, "a step") &&
-          this.#implementation.isEquivalent(one, other)
-        );
-      },
     );
   }
 
@@ -326,7 +319,6 @@ export class CodeNode {
    */
   step(before: NodeState, input: Input): { readonly whole: StepEffects; readonly parts: readonly StepEffects[] } {
     const steps = this.#implementation.steps(before.memory, input);
-    if (input.from !== this.name) this.#redundantTimers.record(before.memory, input);
     const effects = this.#implementation.partsOf(steps).flatMap(splitMulticast);
     const lasting = effects.filter(({ kind }) => kind !== "state" && kind !== "later").length;
     const { history } = before;
@@ -373,6 +365,23 @@ export class CodeNode {
     const call = { node: this, before, input };
     const whole = { after, steps, sent, answers, writes, started, asked, call };
     return { whole, parts: parts.map((part) => Object.assign(part, { whole })) };
+  }
+
+  /**
+   * Lets a call stand for that of a timer with the same input, if both have the same steps and `isJudgedAlike` accepts
+   * the timer's input. Otherwise the search restarts and tracks the timer.
+   */
+  standForTimer(memory: unknown, input: Input, isJudgedAlike: (timer: Input) => boolean): void {
+    if (input.from === this.name) return;
+    this.#redundantTimers.record(input.type, () => {
+      const timer = { ...input, from: this.name };
+      const [one, other] = [input, timer].map((each) => this.#implementation.steps(memory, each));
+      return (
+        canonicalText(one, "a step") === canonicalText(other, "a step") &&
+        this.#implementation.isEquivalent(one, other) &&
+        isJudgedAlike(timer)
+      );
+    });
   }
 
   /** Whether an input without readings or shared memory makes the code send a message or change a compared variable. */

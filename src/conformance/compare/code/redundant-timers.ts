@@ -1,47 +1,48 @@
 /**
  * Identifies timers that need not be tracked because the same input is available at any time, either as a model action
- * or because the code declares it. This is valid as long as the code treats the input the same whether it comes from
- * the node itself or from a client; otherwise the timer is tracked.
+ * or because the code declares it. This is valid as long as the code and its contract treat the input the same whether
+ * it comes from the node itself or from a client; otherwise the timer is tracked.
  */
-import type { TypedData } from "../../protocol/runtime/index.ts";
+import { ImplementationError, ImpureCodeError, type TypedData } from "../../protocol/runtime/index.ts";
 
-type Call = readonly [memory: unknown, input: TypedData];
-
-/** Code that inspects the sender does so consistently, so a few calls reveal it. */
-const maxCalls = 200;
+/** Tests whether a call has the same outcome if its input comes from the node itself. */
+type IsAlike = () => boolean;
 
 export class RedundantTimers {
   readonly #isAlwaysAvailable: (timer: TypedData) => boolean;
-  readonly #isAlike: (...call: Call) => boolean;
-  /** Calls with inputs from other senders, by input type. */
-  readonly #calls = new Map<string, Call[]>();
+  /** For each input type whose timer has not been started, the tests of the calls so far. */
+  readonly #postponed: Map<string, IsAlike[]>;
   readonly #started = new Set<string>();
   readonly senderDependent = new Set<string>();
 
-  /** `isAlike` tests whether the code behaves the same if the input comes from the node itself. */
-  constructor(isAlwaysAvailable: (timer: TypedData) => boolean, isAlike: (...call: Call) => boolean) {
+  /** `types` includes the type of every input that is always available. */
+  constructor(types: readonly string[], isAlwaysAvailable: (timer: TypedData) => boolean) {
+    this.#postponed = new Map(types.map((type) => [type, []]));
     this.#isAlwaysAvailable = isAlwaysAvailable;
-    this.#isAlike = isAlike;
   }
 
   has(timer: TypedData): boolean {
     const { type } = timer;
     if (this.senderDependent.has(type) || !this.#isAlwaysAvailable(timer)) return false;
-    if (!this.#started.has(type)) for (const call of this.#calls.get(type) ?? []) this.#compare(call);
+    for (const isAlike of this.#postponed.get(type) ?? []) this.#test(type, isAlike);
+    this.#postponed.delete(type);
     this.#started.add(type);
     return !this.senderDependent.has(type);
   }
 
-  /** Records an input that did not come from the node itself. */
-  record(memory: unknown, input: TypedData): void {
-    const calls = this.#calls.get(input.type) ?? [];
-    if (calls.length >= maxCalls) return;
-    this.#calls.set(input.type, calls);
-    calls.push([memory, input]);
-    if (this.#started.has(input.type)) this.#compare([memory, input]);
+  /** Records a call whose input did not come from the node itself. */
+  record(type: string, isAlike: IsAlike): void {
+    if (this.#started.has(type)) this.#test(type, isAlike);
+    else this.#postponed.get(type)?.push(isAlike);
   }
 
-  #compare([memory, input]: Call): void {
-    if (!this.#isAlike(memory, input)) this.senderDependent.add(input.type);
+  #test(type: string, isAlike: IsAlike): void {
+    try {
+      if (this.senderDependent.has(type) || isAlike()) return;
+    } catch (problem) {
+      // The timer may not be running in this state. If it is, the search that tracks it reports the error.
+      if (problem instanceof ImpureCodeError || !(problem instanceof ImplementationError)) throw problem;
+    }
+    this.senderDependent.add(type);
   }
 }

@@ -46,3 +46,26 @@ it.each(Object.entries(plantedBugs))("finds a bug behind a timer %s", async (_wh
     "the code takes a step that the model does not allow",
   );
 });
+
+it("checks the contract for a timer's own sender", async () => {
+  const check = (isBroken: (state: { readonly tries: number }) => boolean) =>
+    lockstep({
+      model: "retry.spec",
+      processes: { Client: client },
+      contract: {
+        "the timer": ({ me, before, input }) =>
+          input?.type === "retry" && input.from === me.name && isBroken(before) ? "it fired" : undefined,
+      },
+    });
+  await expect(check(({ tries }) => tries === 1)).rejects.toThrow("it fired");
+  // The timer is not running before the first request.
+  await check(({ tries }) => tries === 0);
+});
+
+it("accepts code that throws for a timer that cannot be running", async () => {
+  const step: Process["step"] = (state, input, me) => {
+    if (input.type === "retry" && input.from === me.name && state.tries === 0) throw new Error("not running");
+    return client.step(state, input, me);
+  };
+  await lockstep("retry.spec", { Client: { ...client, step } });
+});
