@@ -93,7 +93,8 @@ export class CodeNode {
   readonly #abstraction: NodeAbstraction;
   readonly #actions: readonly Action[];
   readonly #redundantTimers: RedundantTimers;
-  readonly #delayedTimers = new Set<string>();
+  /** The running timers that fire only after some time. Undefined if the model has no urgent action to be late for. */
+  readonly #delayedTimers: WeakSet<object> | undefined;
   readonly #sender: Sender;
   /** Interns the node's states. */
   readonly #known = new Map<string, NodeState>();
@@ -135,6 +136,7 @@ export class CodeNode {
     this.#abstraction = new NodeAbstraction(this, this.#implementation, this.#sender, model, values);
     const kinds = this.parts.map(({ kind }) => kind);
     this.#actions = model.actions.filter((one) => one.process && kinds.includes(one.process));
+    this.#delayedTimers = this.#actions.some(({ urgent }) => urgent) ? new WeakSet() : undefined;
     this.requests = new NodeRequests(this, this.#actions, values, process);
     const textOf = ({ from: _sender, ...input }: object & { readonly from?: unknown }) =>
       canonicalText(input, "an input");
@@ -457,7 +459,8 @@ export class CodeNode {
     selfSent: readonly Envelope[],
   ): NodeState {
     const own = `${this.textOf(memory)} ${this.#implementation.idOf(disk, "the disk")}`;
-    const text = `${own} ${timers.map((timer) => this.keyOf(timer)).join()}${this.#selfSentText(selfSent)}`;
+    const keys = timers.map((timer) => `${this.keyOf(timer)}${this.#delayedTimers?.has(timer) ? " delayed" : ""}`);
+    const text = `${own} ${keys.join()}${this.#selfSentText(selfSent)}`;
     return this.#intern(text, () => {
       const kept = this.#abstraction.of(this.#implementation.recover(disk));
       return {
@@ -502,7 +505,7 @@ export class CodeNode {
     const text = canonicalText(input, "a timer");
     const others = timers.filter((timer) => canonicalText(timer, "a timer") !== text);
     if (after === null) return others;
-    if (after !== 0 && !isDiskCompletion(input)) this.#delayedTimers.add(text);
+    if (after !== 0 && !isDiskCompletion(input)) this.#delayedTimers?.add(input);
     // Timers that share the name of a model's timer stay in the order in which they were started.
     const keyOf = (timer: TypedData) => canonicalText(this.#isModelTimer(timer) ? { type: timer.type } : timer, "");
     return [...(others as TypedData[]), input]
@@ -515,9 +518,10 @@ export class CodeNode {
     return this.#model.variables.some(({ role, name }) => role === "timer" && name === type);
   }
 
-  /** Whether the code has ever set this timer to fire only after some time. */
-  isDelayed({ from: _itself, ...timer }: Input): boolean {
-    return this.#delayedTimers.has(canonicalText(timer, "a timer"));
+  /** Whether this running timer was set to fire only after some time, in a node that has an urgent action. */
+  isDelayed({ timers }: NodeState, { from: _itself, ...timer }: Input): boolean {
+    const text = canonicalText(timer, "a timer");
+    return timers.some((one) => this.#delayedTimers?.has(one) && canonicalText(one, "a timer") === text);
   }
 }
 

@@ -230,7 +230,7 @@ export class Successors {
     const { nodes, model } = this.#sides;
     const isOfModel =
       trigger.kind === "timer" && !trigger.isSuperseded && model.clocks.has(nodes[at]!, trigger.input.type);
-    const isLate = trigger.kind === "timer" && !isOfModel && nodes[at]!.isDelayed(trigger.input);
+    const isLate = trigger.kind === "timer" && !isOfModel && nodes[at]!.isDelayed(pair.nodes[at]!, trigger.input);
     if (isLate && model.rules.applies("timer-duration")) return false;
     const isUrgent = successor.ways?.some(({ steps }) => steps.some(({ label }) => label.action.urgent));
     if (isUrgent || successor.kind === "cut") return isUrgent ?? true;

@@ -43,6 +43,16 @@ const lingers =
       : undefined;
   };
 
+/** Like `lingers`, but the delay is `later` if the guest has seen a repeated confirmation, which it then forgets. */
+const lingersSometimes =
+  (first: number, later: number): Process["step"] =>
+  (state, input, me) => {
+    const { hasRepeat, ...plain } = state;
+    if (input.type === "Confirm" && state.phase === "Staying" && !state.isLate)
+      return { state: { ...state, hasRepeat: true } };
+    return lingers(hasRepeat ? later : first, "grace")(plain, input, me);
+  };
+
 /** The guest extends its stay with a second timer, and leaves the first one running. */
 const setsSecond =
   (ignoresFirst: boolean): Process["step"] =>
@@ -121,4 +131,13 @@ it.each<[string, Protocol]>([
 it("says that validated runs do not compare timers", async () => {
   const { notChecked } = await simulate({ ...booking(2000), contract: { any: () => undefined } }, { seeds: 1 });
   expect(notChecked).toContainEqual(expect.objectContaining({ name: "restarts and durations of timers" }));
+});
+
+it.each([
+  [0, 5000],
+  [5000, 0],
+])("finds a grace period that is %i ms on a short path and %i ms on a longer one", async (first, later) => {
+  const protocol = booking(2000, lingersSometimes(first, later), { strict: true });
+  await expect(lockstep(protocol)).rejects.toThrow("lets time pass");
+  await expect(lockstep(protocol, {}, { engine: "interpreter" })).rejects.toThrow("lets time pass");
 });
