@@ -9,8 +9,8 @@ import { type Action, conjunctsOf, type Expr, isFixed, type Type } from "../../.
 import { ConversionError, type RequestedAction } from "../../../traces/logs/index.ts";
 import { canonicalText, type TypedData } from "../../protocol/runtime/index.ts";
 import type { Actor } from "../model/adversary.ts";
-import { readsOnlyEnvironment } from "./environment-reads.ts";
-import { excludedArguments } from "./excluded-arguments.ts";
+import { readsOnlyEnvironment, rolesIn } from "./environment-reads.ts";
+import { type DomainScope, excludedArguments } from "./excluded-arguments.ts";
 import type { Values } from "./values.ts";
 
 interface InputContext {
@@ -59,7 +59,7 @@ export function actionInputs(
     const outside = environmentConditionsOf(action);
     const fields = parameters.map(({ local }) => local);
     return rows
-      .filter(({ locals }) => outside.every((condition) => machine.value(condition, state, undefined, locals, self)))
+      .filter(({ locals }) => outside.every((condition) => isOffered(condition, { machine, state, self, locals })))
       .map(({ locals, isExcluded }) => {
         const input = { type, from: "client", ...values.writeFields(fields, locals.values()) };
         if (isExcluded) excludedRequests.add(input);
@@ -138,7 +138,20 @@ const known = new WeakMap<Action, readonly Expr[]>();
  * everything else itself.
  */
 function environmentConditionsOf(action: Action): readonly Expr[] {
-  return cached(known, action, () =>
-    conjunctsOf(action.guard).filter((part) => isFixed(part) || readsOnlyEnvironment(part)),
-  );
+  return cached(known, action, () => conjunctsOf(action.guard).filter(isEnvironmentCondition));
+}
+
+const isEnvironmentCondition = (part: Expr): boolean => isFixed(part) || readsOnlyEnvironment(part);
+
+/** Evaluates such a conjunct. The body of a definition may have further conjuncts, which the code must check itself. */
+function isOffered(condition: Expr, scope: DomainScope): boolean {
+  const { machine, state, self, locals } = scope;
+  const evaluate = (expr: Expr): Value | undefined => machine.value(expr, state, undefined, locals, self);
+  if (evaluate(condition)) return true;
+  if (condition.kind !== "apply" || (condition.self && condition.self.kind !== "self")) return false;
+  const passed = condition.arguments.map((one) => (rolesIn(one).length === 0 ? evaluate(one) : undefined));
+  if (isFixed(condition) || passed.includes(undefined)) return false;
+  const { parameters, body } = condition.define;
+  const inner = { ...scope, locals: new Map(parameters.map(({ id }, at) => [id, passed[at]!])) };
+  return conjunctsOf(body).every((part) => !isEnvironmentCondition(part) || isOffered(part, inner));
 }

@@ -120,3 +120,26 @@ process Shop as shop {
     await lockstep(failingOn(withheld));
   });
 });
+
+describe("a guard about both the environment and an argument", () => {
+  const giver = (guard: string, limit: number): Protocol =>
+    protocolOf(
+      `process Peer as peer { volatile idle: Bool = True }
+process Shop as shop {
+  volatile given: 0..3 = 0
+  define mayGive(amount: 1..3) = ¬up(peer) ∧ amount ≤ 2
+  define isAllowed(amount: 1..3) = amount ≥ 1 ∧ mayGive(amount)
+  action give(n in 1..3) when ${guard} { given := n }
+}
+fault crash { of: Peer, total: 1 }`,
+      {
+        recover: () => ({ given: 0 }),
+        step: (_state, { type, n }) => (type === "give" && n <= limit ? { state: { given: n } } : undefined),
+      },
+    );
+
+  it.each(["¬up(peer) ∧ n ≤ 2", "mayGive(n)", "isAllowed(n)"])("leaves the argument to the code: %s", async (guard) => {
+    await expect(lockstep(giver(guard, 3))).rejects.toThrow("the model does not allow");
+    expect((await lockstep(giver(guard, 2))).never).toEqual([]);
+  });
+});
