@@ -56,9 +56,13 @@ export async function mainOfProcess(args: readonly string[], host: Host): Promis
   process.once("exit", onEarlyExit);
   // A shutdown handler often calls `process.exit(0)`, as late as on `beforeExit` or `exit`. That must not hide a failure.
   const { exit } = process;
-  process.exit = (code) => exit(Number(code) || process.exitCode);
-  process.exitCode = await main(args, host);
-  process.off("exit", onEarlyExit);
+  let verdict: number | undefined;
+  process.exit = (code) => exit(Number(code) || process.exitCode || verdict);
+  verdict = await main(args, host);
+  process.exitCode = verdict;
+  process.off("exit", onEarlyExit).on("exit", () => {
+    process.exitCode ||= verdict;
+  });
   // The top level of the file may have connected a client, which nothing closes.
   if (args[0] === "explore") exitAfterVerdict();
 }

@@ -64,6 +64,8 @@ it.each([
   ['process.on("beforeExit", async () => process.exit(0));', false, 12],
   ['process.on("exit", () => process.exit(0));', false, 12],
   ['process.on("exit", () => process.exit(0)); process.exit(0);', false, 70],
+  ['process.on("beforeExit", () => { process.exitCode = 0; });', false, 12],
+  ['process.on("exit", () => { process.exitCode = 0; });', false, 12],
   ['process.on("exit", () => process.exit(0));', true, 0],
 ])("with `%s`, a condition that is %s gives the exit code %i", (handler, result, code) => {
   expect(explore({ "main.mjs": system(`${handler} const condition = () => ${result};`) }).status).toBe(code);
