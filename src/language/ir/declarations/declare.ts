@@ -70,6 +70,7 @@ export function declare(
     return exported.names;
   });
   const names = new Names(unit, imports, context.sizes);
+  context.root ??= names;
   context.sizes?.units.add(unit);
   for (const fault of settings.faults.keys()) names.faults.add(fault);
   const structured = declareParameters(context, unit, settings, names);

@@ -29,7 +29,7 @@ export function membership(
   process: Expr,
   span: Span,
 ): Expr {
-  const { hidden } = scope.names;
+  const { hidden } = context.root!;
   if (what === "byzantine") {
     if (!hidden.byzantine) return afterEvaluating(context, [process], withoutFault(context, what, false, span));
     return isIn(process, readOf(hidden.byzantine, undefined, span), span);
@@ -81,7 +81,7 @@ export function correct(context: Context, scope: Scope, process: Expr, span: Spa
  */
 export function partitioned(context: Context, scope: Scope, node: Extract<Expression, { kind: "call" }>): Expr {
   const { span } = node;
-  const { side } = scope.names.hidden;
+  const { side } = context.root!.hidden;
   const [first, second] = node.arguments.map((argument) => expression(context, scope, argument));
   warnOfExtraArguments(context, node, 2);
   for (const argument of [first, second]) if (argument) warnOfNonProcess(context, argument);

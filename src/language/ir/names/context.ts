@@ -36,6 +36,8 @@ export class Context extends Reporter {
   readonly openDefines: OpenDefine[] = [];
   /** The symbol tables of the theories from which names were imported. */
   readonly imported = new Map<Unit, Names>();
+  /** The symbol tables of the unit that is being lowered. Fault queries refer to its faults, even in a theory's text. */
+  root: Names | undefined;
   /** Set before any unit is declared. */
   theorySettings: TheorySettings = new Map();
   /** The locals that some expression has referred to. */
