@@ -32,7 +32,7 @@ import { declareEnvironment, type Environment } from "./environment/environment.
 import { environmentActions } from "./environment/fault-actions.ts";
 import { warnOfIneffective } from "./environment/ineffective.ts";
 import { checkEnvironmentStepNames } from "./environment/step-names.ts";
-import { elaborateDefine } from "./expressions/defines.ts";
+import { elaborateDefine, forgetFaultQueries } from "./expressions/defines.ts";
 import { condition } from "./expressions/expected.ts";
 import { lowerExpression } from "./expressions/expressions.ts";
 import { checkFrozenNamesOfAction } from "./expressions/frozen-names.ts";
@@ -169,6 +169,7 @@ function lowerUnit(
   const ownParameters = shownParameters(program, unit, declared.names, chosen, replacements);
   const parameters = given ? ownParameters : importedValues.shownWith(ownParameters, chosen);
   const environment = declareEnvironment(context, unit, declared, chosen, declared.variables.length);
+  forgetFaultQueries(context, declared.names);
   const firstId = declared.variables.length + environment.hidden.length;
   const hidden = [
     ...environment.hidden,

@@ -141,6 +141,13 @@ export function structuredValue(context: Context, names: Names, name: string, no
     : expression(context, scope, node);
   if (usage.variables.size > 0)
     context.report("constant-expected", node.span, "the value of a parameter cannot depend on the state");
+  else if (usage.faults)
+    context.warn({
+      rule: "constant-expected",
+      span: node.span,
+      message: `\`${name}\` is a parameter, so its value does not follow the faults that it asks about`,
+      hint: "use a `define`, which is evaluated in each state",
+    });
   return value;
 }
 

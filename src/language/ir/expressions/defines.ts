@@ -62,6 +62,16 @@ export function elaborateDefine(context: Context, names: Names, entry: DefineEnt
   return entry.define;
 }
 
+/**
+ * Discards the lowered definitions that query faults, so that their next use lowers them again. Parameters and fault
+ * settings use definitions before the hidden variables exist, when each such query is a constant.
+ */
+export function forgetFaultQueries(context: Context, own: Names): void {
+  for (const { defines, processDefines } of [own, ...context.imported.values()])
+    for (const table of [defines, ...processDefines.values()])
+      for (const entry of table.values()) if (entry.usage?.faults) entry.define = undefined;
+}
+
 function lowerBody(
   context: Context,
   names: Names,

@@ -9,10 +9,18 @@ import { canFail } from "../model/failing.ts";
 import type { Expr } from "../model/model.ts";
 import { bool, type ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
+import type { Names } from "../names/names.ts";
 import type { Scope } from "../names/scope.ts";
 import type { FaultKind } from "../program/settings.ts";
 import { Deduction } from "./deduction.ts";
 import { expression, wrongCount } from "./expected.ts";
+
+/** Records a query about `fault`, and returns the model's hidden variables. */
+function queryFault(context: Context, { usage }: Scope, fault: FaultKind): Names["hidden"] {
+  const { faults, hidden } = context.root!;
+  if (usage && faults.has(fault)) usage.faults = true;
+  return hidden;
+}
 
 /** The answer to a query about a fault that cannot occur. */
 function withoutFault(context: Context, fault: FaultKind, value: boolean, span: Span): Expr {
@@ -29,13 +37,14 @@ export function membership(
   process: Expr,
   span: Span,
 ): Expr {
-  const { hidden } = context.root!;
+  const fault = ({ up: "crash", paused: "pause", byzantine: "byzantine" } as const)[what];
+  const hidden = queryFault(context, scope, fault);
   if (what === "byzantine") {
     if (!hidden.byzantine) return afterEvaluating(context, [process], withoutFault(context, what, false, span));
     return isIn(process, readOf(hidden.byzantine, undefined, span), span);
   }
   const table = what === "up" ? hidden.up : hidden.paused;
-  const usual = withoutFault(context, what === "up" ? "crash" : "pause", what === "up", span);
+  const usual = withoutFault(context, fault, what === "up", span);
   const kinds = process.type.kind === "process" ? process.type.kinds : [];
   const answer = (kind: ProcessKind): Expr => {
     const variable = table.get(kind);
@@ -81,7 +90,7 @@ export function correct(context: Context, scope: Scope, process: Expr, span: Spa
  */
 export function partitioned(context: Context, scope: Scope, node: Extract<Expression, { kind: "call" }>): Expr {
   const { span } = node;
-  const { side } = context.root!.hidden;
+  const { side } = queryFault(context, scope, "partition");
   const [first, second] = node.arguments.map((argument) => expression(context, scope, argument));
   warnOfExtraArguments(context, node, 2);
   for (const argument of [first, second]) if (argument) warnOfNonProcess(context, argument);
@@ -147,7 +156,7 @@ export function isKnown(context: Context, scope: Scope, node: Extract<Expression
   if (!scope.ghosts) context.report("ghost-read", span, "`known` can be used only in properties and ghosts");
   if (scope.usage) scope.usage.ghosts = true;
   const value = expression(context, scope, only);
-  const { attacker } = scope.names.hidden;
+  const { attacker } = queryFault(context, scope, "attacker");
   return attacker ? new Deduction(context, attacker.knowledge, span).canDerive(value) : literalOf(false, span);
 }
 

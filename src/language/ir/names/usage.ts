@@ -6,6 +6,8 @@ import type { Variable } from "../model/model.ts";
 export interface Usage {
   ghosts: boolean;
   inFlight: boolean;
+  /** Whether it queries a fault that the model has, as `up(p)` does. */
+  faults: boolean;
   /** The first non-`shared` field or task that it reads from its own process. */
   ownPrivate?: Variable;
   /** The first non-`shared` field or task that it reads from another process. */
@@ -20,6 +22,7 @@ export interface Usage {
 export const noUsage = (): Usage => ({
   ghosts: false,
   inFlight: false,
+  faults: false,
   old: false,
   temporal: false,
   reaching: false,
@@ -37,6 +40,7 @@ export const worstPrivate = (...reads: readonly (Variable | undefined)[]): Varia
 export function addUsage(caller: Usage, called: Usage, isOnOther: boolean): void {
   caller.ghosts ||= called.ghosts;
   caller.inFlight ||= called.inFlight;
+  caller.faults ||= called.faults;
   caller.old ||= called.old;
   caller.temporal ||= called.temporal;
   caller.reaching ||= called.reaching;

@@ -43,3 +43,16 @@ describe("in a theory", () => {
     expect(code).toBe(12);
   });
 });
+
+describe("in a parameter", () => {
+  it.each(conditions)("it gets a warning under `fault %s`: %s", async (fault, condition) => {
+    const body = `param Calm = ${condition} invariant I: Calm`;
+    expect((await run("", body)).text).not.toContain("constant-expected");
+    expect((await run("", `fault ${fault} ${body}`)).text).toContain("warning[constant-expected]");
+  });
+
+  it.each(conditions)("other users of its definition still see `fault %s`: %s", async (fault, condition) => {
+    const body = `fault ${fault} define inner = ${condition} define calm = inner param P = calm invariant I: calm`;
+    expect((await run("", body)).code).toBe(12);
+  });
+});
