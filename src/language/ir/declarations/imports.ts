@@ -57,6 +57,10 @@ export function importsOf(context: Context, unit: Unit, declare: DeclareUnit): I
       (nodesIn(visibleTheories(unit)) as readonly TypeNode[]).some(
         (node) => node.kind === "variantType" && node.cases.some((one) => one.name.text === name),
       ),
+    hasValue: (name) =>
+      cached(exporters, name, () => exportersOf(unit, name)).some(({ declarations }) =>
+        declarations.some((node) => !(node.kind === "define" && node.parameters) && declares([node], name)),
+      ),
     advice: (name, from) => {
       const hint = whyNotImported(unit.visibleUnits?.().filter((one) => !from || one.name.text === from) ?? [], name);
       return hint === undefined ? undefined : { hint };

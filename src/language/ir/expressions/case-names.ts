@@ -10,10 +10,11 @@ export const isCapitalized = ({ text }: Name): boolean => /^\p{Lu}/u.test(text);
 /**
  * Checks `name`, which binds `local` in a pattern or as a plain binder. In a pattern, a case of the local's own type is
  * always an error. Any other case name is an error unless the model reads it as a variable, which is only deprecated.
+ * A pattern that hides an imported value gets a warning unless the model reads the name.
  */
 export function rejectCaseName(
   context: Context,
-  { names }: Scope,
+  { names, self }: Scope,
   name: Name,
   local: Local,
   place: "pattern" | "binder",
@@ -35,5 +36,15 @@ export function rejectCaseName(
   else if (isOwnCase || (place === "pattern" && isCapitalized(name) && names.isCase(text)))
     context.postpone(() => {
       if (!context.readLocals.has(local)) reject();
+    });
+  else if (place === "pattern" && !names.isTaken(text, self) && names.imports.hasValue(text) && !names.isCase(text))
+    context.postpone(() => {
+      if (!context.readLocals.has(local))
+        context.warn({
+          rule: "shadowed-name",
+          span,
+          message: `\`${text}\` binds a name here and matches every value, not only the imported \`${text}\``,
+          hint: `bind a name such as \`value\`, and test it with \`value = ${text}\`; to match every value, write \`_\``,
+        });
     });
 }

@@ -142,6 +142,8 @@ export interface Imports {
   theory(name: string): Names | undefined;
   /** Whether a visible theory declares a case with this name. */
   hasCase(name: string): boolean;
+  /** Whether this is the name of an imported member, parameter or other value. A definition with parameters is none. */
+  hasValue(name: string): boolean;
   /** Says why a name of another unit, or of the unit `from`, was not imported. */
   advice(name: string, from?: string): Guidance | undefined;
 }

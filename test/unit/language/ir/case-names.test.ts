@@ -42,3 +42,26 @@ describe.each([
     expect(deprecations).toMatchObject([{ message: expect.stringContaining("matches any value") }]);
   });
 });
+
+describe("an imported value in a pattern", () => {
+  const warningsOf = (formula: string) =>
+    modelOf(`theory T type Level = level[0..2] ordered param Top = 2 define bottom = 0 define twice(n: Int) = 2 * n
+      model M state last: Option<Level> = None state votes: Set<(0..2, Level)> = {} invariant I: ${formula}`)
+      .deprecations;
+
+  it.each([
+    "match last { Some(level0): True, _: False }",
+    "exists (_, level2) in votes: True",
+    "exists (Top, _) in votes: True",
+    "exists (bottom, _) in votes: True",
+  ])("gets a warning in %s", (formula) => {
+    expect(warningsOf(formula)).toMatchObject([{ rule: "shadowed-name" }]);
+  });
+
+  it.each(["exists (bottom, _) in votes: bottom > 0", "exists (twice, _) in votes: True"])(
+    "is hidden without a warning in %s",
+    (formula) => {
+      expect(warningsOf(formula)).toEqual([]);
+    },
+  );
+});
