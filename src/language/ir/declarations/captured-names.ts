@@ -27,14 +27,15 @@ export function warnOfCapturedNames(reporter: Reporter, program: Program, unit: 
     for (const { node, process } of parts.filter((part) => spans.has(part.node.span)))
       for (const name of namesUsedBy(node)) {
         const [theory] = exportersOf(base, name);
-        if (!theory && !builtinNames.has(name)) continue;
+        const isRound = name === "round" && ofBase.some(({ node }) => isSynchronous(node));
+        if (!theory && !isRound && !builtinNames.has(name)) continue;
         const declarationIn = (all: readonly Part[]): Declaration | undefined =>
           all.find((one) => (!one.process || one.process === process) && declares([one.node], name))?.node;
         const now = declarationIn(parts) ?? declarationIn(exportersOf(unit, name).flatMap(partsOf));
         if (!now || declarationIn(ofBase)) continue;
         const isCaptured = theory
           ? !isSameTree(now, declarationIn(partsOf(theory))) && !isSharedParameter(unit, now)
-          : calls(node, name) && now.kind === "define" && now.parameters !== undefined;
+          : isRound || (calls(node, name) && now.kind === "define" && now.parameters !== undefined);
         if (isCaptured)
           reporter.warn({
             rule: "variant",
@@ -53,6 +54,8 @@ const partsOf = ({ declarations }: Unit): readonly Part[] =>
       ? [{ node: { ...node, body: [] } }, ...node.body.map((inner) => ({ node: inner, process: node.name.text }))]
       : [{ node }],
   );
+
+const isSynchronous = (node: Declaration): boolean => node.kind === "network" && node.discipline === "synchronous";
 
 const calls = (node: Declaration, name: string): boolean =>
   (nodesIn(node) as readonly Expression[]).some(

@@ -5,6 +5,7 @@
 import type { Declaration, Name, Unit } from "../../syntax/tree.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
+import { declares } from "../program/exports.ts";
 import { collidingName } from "../program/legacy.ts";
 
 interface ValueName {
@@ -26,9 +27,12 @@ function valueNamesOf(declarations: readonly Declaration[], owner?: string): rea
 export function reportShadowedNames(context: Context, unit: Unit, names: Names): void {
   const report = (name: Name, what: string, shadowed: string) =>
     context.deprecate(collidingName(name, `\`${name.text}\` is both ${what} and ${shadowed}`));
+  // The members of a type that a mapping substitutes are not written in this unit.
+  const types = unit.declarations.filter(({ kind }) => kind === "type" || kind === "process");
   for (const { name, what } of valueNamesOf(unit.declarations)) {
-    const shadowed =
-      names.describeShadowed(name.text) ?? (what === "a parameter" ? names.memberOf(name.text) : undefined);
+    const member = names.memberOf(name.text);
+    const hidesMember = member && (what === "a parameter" || (what === "a definition" && declares(types, name.text)));
+    const shadowed = names.describeShadowed(name.text) ?? (hidesMember ? member : undefined);
     if (shadowed !== undefined) report(name, what, shadowed);
   }
   for (const node of unit.declarations) {

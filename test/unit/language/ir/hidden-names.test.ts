@@ -1,0 +1,25 @@
+/** Tests the warnings for declarations that hide a member or the built-in `round`. */
+import { expect, it } from "vitest";
+import { modelOf } from "./program.ts";
+
+it.each(["process Node as n[1..2] ordered { }", "type Node = n[1..2] ordered"])(
+  "warns if a definition hides a member of %s",
+  (declaration) => {
+    const warningsOf = (name: string) => modelOf(`model M ${declaration} define ${name} = n2`).deprecations;
+    expect(warningsOf("n1")).toMatchObject([{ message: expect.stringContaining("a definition and a member") }]);
+    expect(warningsOf("n3")).toEqual([]);
+  },
+);
+
+it("warns if a variant hides the `round` that its base reads", () => {
+  const warningsOf = (formula: string) =>
+    modelOf(`model Base
+      message Hello from Node to Node
+      network synchronous rounds 2
+      process Node as n[1..2] { on round 0 { broadcast Hello } }
+      invariant I: ${formula}
+      model Variant from Base
+      ghost round: 0..2 = 0`).deprecations.filter(({ rule }) => rule === "variant");
+  expect(warningsOf("round < 2")).toMatchObject([{ message: expect.stringContaining("the built-in `round`") }]);
+  expect(warningsOf("True")).toEqual([]);
+});
