@@ -136,13 +136,17 @@ export class TemporalChecker {
       if (!trace) return { verdict: unknown(property), open: "bounds" };
       return { verdict: { name, verdict: "violated" }, finding: { kind: "liveness", property, trace } };
     }
+    let { heldUp } = found;
     if (this.#isDoubtful) {
-      const doubtful = await this.#find(property, true, false, this.#insideOnly);
+      let doubtful = await this.#find(property, true, false);
+      // In states just outside the constraints, count only definite violations.
+      if (doubtful.kind !== "none" && this.#inside !== undefined)
+        doubtful = await this.#find(property, true, false, this.#insideOnly);
       if (doubtful.kind === "stopped") return { verdict: unknown(property) };
       if (doubtful.kind === "large") return { verdict: unknown(property), open: "formula" };
       if (doubtful.kind !== "none") return { verdict: unknown(property), open: "bounds" };
+      heldUp = [...new Set([...heldUp, ...doubtful.heldUp])];
     }
-    const { heldUp } = found;
     return { verdict: { name, verdict: "holds", ...(heldUp.length > 0 && { heldUp }) } };
   }
 

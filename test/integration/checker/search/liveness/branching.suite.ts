@@ -58,6 +58,20 @@ export function branchingTests(sample: Sample): void {
       expect(Math.max(...open)).toBeGreaterThan(0);
     });
 
+    it("never hold outright if a property needs a goal that no state meets", async () => {
+      await compareGenerated(runs, async (run) => {
+        const text = livenessModel(sample.seed(79), run, "small").replace(
+          /^property Wanted:.*$/m,
+          "fair weak model\nproperty Wanted: eventually canReach(level > 99)",
+        );
+        const { verdict } = await check(text, { maxStates: 500 });
+        if (verdict.limit !== undefined && verdict.limit !== "bounds")
+          throw new NothingCompared("the state graph is incomplete");
+        const found = verdict.properties.find(({ name }) => name === "Wanted")!;
+        expect(found.verdict !== "holds" || found.heldUp !== undefined, `model ${run}\n${text}`).toBe(true);
+      });
+    });
+
     it("satisfy `possible ¬P` exactly when they violate `property P`", async () => {
       await compareGenerated(runs, async (run) => {
         const text = livenessModel(sample.seed(78), run);

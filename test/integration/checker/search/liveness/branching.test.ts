@@ -60,6 +60,21 @@ describe("canReach", () => {
     const behaviours = await check(small("property P: eventually canReach(x = N)", "bound x < 2"));
     expect(summary(behaviours)).toBe("P: unknown");
   });
+
+  it.each([
+    ["bound x < 3", "", "eventually always not canReach(x = 7)", "P: holds, held up by up"],
+    ["bound x < 3", "", "x = 1 leadsto canReach(x = 0)", "P: holds, held up by up"],
+    ["bound x < 3", "", "eventually canReach(x = 3)", "P: holds"],
+    ["", "constraint x < 3", "eventually always not canReach(x = 7)", "P: holds, held up by up"],
+    ["", "constraint x < 3", "eventually (x = 3 and canReach(x = 3))", "P: holds"],
+    ["", "constraint x < 3", "always (x = 0 or canReach(x = 2))", "P: holds"],
+  ])("names the cut fair steps that hide an unknown answer: %s%s, %s", async (bound, constraint, claim, expected) => {
+    const text = `model Count state x: 0..9 = 0 action up ${bound} { x += 1 } fair weak up
+      ${constraint}
+      property P: ${claim}`;
+    for (const engine of ["compiled", "interpreter"] as const)
+      expect(summary(await check(text, { engine }))).toBe(expected);
+  });
 });
 
 describe("possible", () => {
