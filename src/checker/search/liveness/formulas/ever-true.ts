@@ -1,7 +1,7 @@
 /** Tests whether a formula can hold in a graph, by looking only at single states and the steps from them. */
 
 import { InternalError } from "../../../../base/support/index.ts";
-import type { StateGraph } from "../graph/graph.ts";
+import { outside, type StateGraph } from "../graph/graph.ts";
 import { constantsIn } from "./constants.ts";
 import { type Formula, normalForm } from "./formula.ts";
 
@@ -38,6 +38,8 @@ function isEverTrue(graph: StateGraph, formula: Formula): boolean {
     const valuation = graph.valuation[state] as number;
     const end = graph.offsets[state + 1] as number;
     for (let step = graph.offsets[state] as number; step < end; step++) {
+      // No behaviour within the bounds takes a cut step.
+      if (graph.target(step) === outside) continue;
       const label = graph.label(step);
       const name = valuation * graph.labels.length + label;
       if (known.has(name)) continue;

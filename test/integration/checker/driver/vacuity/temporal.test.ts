@@ -175,6 +175,7 @@ describe.each(["when", "bound"])("after a search that `%s` limits", (limit) => {
     ["always (not x = 3 or eventually mode)", "not x = 3"],
     ["not always x = 1 or eventually mode", "not always x = 1"],
     ["always (if x = 3 then eventually mode else always x < 3)", "eventually mode"],
+    ["always (taken(inc) and x = 2 => eventually mode)", "taken(inc) and x = 2"],
     ["possible P: x = 3 leadsto mode", "x = 3"],
     ["fair weak inc  property P: (always x = 0) => eventually x = 3", "always x = 0"],
   ])("`%s` is vacuous", (claim, part) => expectResult(counter(claim, limit), "holds", [part]));
@@ -190,6 +191,7 @@ describe.each(["when", "bound"])("after a search that `%s` limits", (limit) => {
     "forall i, j in 1..1: i != j => (x = 3 leadsto mode)",
     "forall i in 0..3: eventually always x = i => eventually x >= i",
     "always (not taken(inc) or x < 3)",
+    "always (taken(inc) and x = 1 => eventually x = 2)",
     "always exists i in 0..1: 3 div (1 - i) = x => mode",
     "(x = 3 => mode) leadsto x < 3",
     "eventually not mode or eventually mode or eventually (forall i in 0..1: (1 div (1 - i) = x => mode) and x = 3)",
