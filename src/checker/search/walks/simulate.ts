@@ -112,6 +112,7 @@ function prepareWalks<State, Step extends Edge<State>, Label, Failure>(
     seed: options.seed,
     depth: options.depth,
     deadlock: options.deadlock,
+    metClaims: findings.metClaims,
     stop: new SharedArrayBuffer(4),
   };
   return { findings, starts, assignment, machine, followed };

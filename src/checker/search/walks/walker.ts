@@ -34,6 +34,8 @@ export interface WalkAssignment {
   readonly depth: number;
   /** Whether a state with no step counts as a deadlock. */
   readonly deadlock: boolean;
+  /** The indices of the `reachable` properties that an initial state has met. Walks do not evaluate them. */
+  readonly metClaims: ReadonlySet<number>;
   /** Present for guided walks. */
   readonly views?: ViewLayout;
   /** Present for guided walks that follow a route. */
@@ -159,7 +161,7 @@ export class Walker {
 
   constructor(assignment: WalkAssignment) {
     this.#assignment = assignment;
-    const { assembly, deadlock } = assignment;
+    const { assembly, deadlock, metClaims } = assignment;
     const mark = (notice: Notice) => (id: number) => {
       if (deadlock || !isOfDeadlockCheck(assembly, notice, id))
         this.#failure ??= { notice, id, expanding: this.#expanding };
@@ -184,7 +186,7 @@ export class Walker {
     this.#tally = this.#newTally();
     this.#successors = new Uint32Array(64 * assembly.wordCount);
     this.#stateProperties = assembly.properties
-      .filter(({ isStepProperty }) => !isStepProperty)
+      .filter(({ isStepProperty, position }) => !isStepProperty && !metClaims.has(position))
       .map(({ position }) => position);
     this.#ofSteps = assembly.properties.filter(({ isStepProperty }) => isStepProperty).map(({ position }) => position);
   }

@@ -194,6 +194,24 @@ describe("random numbers", () => {
   });
 });
 
+it.each([
+  ["an excluded", "constraint x ≠ 0", 1],
+  ["an excluded", "constraint x ≠ 0", 2],
+  ["another", "", 1],
+])("walks past the error of a claim that %s initial state has met (%#)", async (_state, constraint, workers) => {
+  const machine = machineOf(`model Met
+state x: 0..3 in 0..1
+${constraint}
+action go when x in 1..2 { x += 1 }
+reachable Met: x = 0 ∨ 6 div (x - 2) = 100
+invariant Small: x ≠ 3
+terminal when True`);
+  for (const seed of [1, 2, 3, 4])
+    expect(await walk(machine, { walks: 20, seed, workers, startWorker: bundle.startWorker })).toMatchObject({
+      outcome: { kind: "violated", violations: [{ kind: "property", property: "Small" }] },
+    });
+});
+
 describe("visited states", () => {
   it("are counted once each", () => {
     const seen = new SeenStates();
