@@ -5,6 +5,7 @@
 import type { Envelope, State, Step } from "../../../checker/interpreter/index.ts";
 import { comparedFields } from "../code/compared-fields.ts";
 import type { CodeNode, Input } from "../code/node.ts";
+import { widenedEnvelope } from "../code/widening.ts";
 import type { Explained } from "../model/adversary.ts";
 import { enumeratedLimitOf } from "./enumerated-cut.ts";
 import type { Disagreement, ModelSide } from "./model-side.ts";
@@ -102,7 +103,11 @@ function* matchRound(
       ),
     );
     const messages = adopted.flatMap(({ effects }) => effects.sent.map((one) => ({ ...one, fields: [...one.fields] })));
-    const { outcomes } = side.synchrony.outcomes(states, () => ({ extent: "intermediate", targets, messages }));
+    const received = event.received.map((one) => widenedEnvelope(side.machine.model, one));
+    const names = shares.flatMap(({ node }) => node.parts.map(({ name }) => name));
+    const outcomes = side.synchrony
+      .outcomes(states, () => ({ extent: "intermediate", targets, messages }))
+      .outcomes.filter((outcome) => side.synchrony.isReceived(outcome, received, names));
     const further = follow(side, states[0]!, outcomes, adopted);
     if (further.found.length > 0 || further.unsent)
       return model.cutCauses.ofLargerSteps(pair.states, further.found[0]?.steps ?? []);

@@ -1,0 +1,64 @@
+/** Tests wrong steps that another path, another choice of the adversary or a model with larger bounds could excuse. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { lockstep, type Options, type Process, type Protocol } from "../../../../src/index.ts";
+
+const folder = mkdtempSync(path.join(tmpdir(), "lockstep-overlooked-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+let models = 0;
+
+function modelOf(text: string): string {
+  const file = path.join(folder, `${models++}.spec`);
+  writeFileSync(file, `model Sample\n${text}\nterminal when True\n`);
+  return file;
+}
+
+type Failure = Pick<Error, "message"> & Pick<Options, "replay">;
+
+const failureOf = (protocol: Protocol, options: Options): Promise<Failure> =>
+  lockstep({ ...protocol, strict: true }, {}, options).then(
+    () => ({ message: "nothing was found" }),
+    (error: Failure) => error,
+  );
+
+/** Expects that the search fails with this text, and that its saved trace does too. */
+async function expectFailure(protocol: Protocol, options: Options, text: string): Promise<void> {
+  const { message, replay } = await failureOf(protocol, options);
+  expect(message).toContain(text);
+  expect(replay).toBeDefined();
+  expect((await failureOf(protocol, { ...options, replay: replay! })).message).toContain(text);
+}
+
+const expectPass = async (protocol: Protocol, options: Options): Promise<void> =>
+  expect((await failureOf(protocol, options)).message).toBe("nothing was found");
+
+const notAllowed = "the code takes a step that the model does not allow";
+
+describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine) => {
+  const options = { engine };
+
+  it("does not cut a round that is right only for another message of a Byzantine process", async () => {
+    const model = modelOf(`type Order = Retreat | Attack
+    message Say { order: Order } from General to General
+    network synchronous rounds 1
+    process General as g[1..2] ordered {
+      volatile decision: Option<Order> = None
+      on round 0 { if self = g1 { send Say { order: Attack } to g2 } }
+      on round 1 {
+        if self = g2 { decision := Some(if inbox(Say)[g1] = Some({ order: Attack }) then Attack else Retreat) }
+      }
+    }
+    fault byzantine { atOnce: 1 }`);
+    const assuming = (order: string): Protocol => {
+      const step: Process["step"] = (_state, { round, inbox }, { name }) => {
+        if (round === 0 && name === "g1") return { send: { type: "Say", to: "g2", order: "Attack" } };
+        return round === 1 && name === "g2" ? { state: { decision: inbox.Say?.g1?.order ?? order } } : undefined;
+      };
+      return { model, processes: { General: { recover: () => ({ decision: null }), step } } };
+    };
+    await expectPass(assuming("Retreat"), options);
+    await expectFailure(assuming("Attack"), options, notAllowed);
+  });
+});
