@@ -98,10 +98,10 @@ export function replayPath(
       return { pairs, divergence: { pair: pairs[0]!, lost: { text, possible: [...possible].sort() } } };
     pairs = next;
   }
-  // The path to a message that is held forever ends with a state, not with the event that diverges.
-  for (const pair of pairs.filter(({ nodes }) => nodes.some(({ held }) => held)))
+  // The path to a message that is held forever, or to an overdue action, ends with a state and not with an event.
+  for (const pair of pairs.filter(({ nodes }) => successors.hasUrgent || nodes.some(({ held }) => held)))
     for (const successor of successors.of(pair))
-      if (successor.kind === "divergence" && successor.divergence.heldForever)
+      if (successor.kind === "divergence" && !successor.divergence.event)
         return { pairs, divergence: successor.divergence };
   return { pairs };
 }

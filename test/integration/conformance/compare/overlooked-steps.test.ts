@@ -61,4 +61,24 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
     await expectPass(assuming("Retreat"), options);
     await expectFailure(assuming("Attack"), options, notAllowed);
   });
+
+  it("replays a trace that ends with an overdue urgent action", async () => {
+    const model = modelOf(`process Server as server {
+      volatile held: Bool = False
+      volatile timer lease: 0..2
+      action take when ¬held { held := True; start lease }
+      urgent action giveUp when held ∧ expired(lease) { held := False; stop lease }
+    }`);
+    const waiting = (after: number): Protocol => {
+      const step: Process["step"] = ({ held }, { type }) => {
+        if (type === "take" && !held) return { state: { held: true }, later: { type: "lease", after: 2000 } };
+        if (type === "lease") return { later: { type: "drop", after } };
+        return type === "drop" ? { state: { held: false } } : undefined;
+      };
+      return { model, processes: { Server: { recover: () => ({ held: false }), step } } };
+    };
+    await expectFailure(waiting(5000), options, "server lets time pass");
+    const { replay } = await failureOf(waiting(5000), options);
+    await expectPass(waiting(0), { ...options, replay: replay! });
+  });
 });
