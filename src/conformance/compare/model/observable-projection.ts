@@ -24,6 +24,9 @@ const observableRoles: ReadonlySet<Variable["role"]> = new Set([
   "over",
 ]);
 
+/** Whether the model declares the variable outside its processes. */
+export const isGlobalField = ({ process, role }: Variable): boolean => !process && role === "field";
+
 export class ObservableProjection {
   readonly #machine: Machine;
   readonly #messages: InFlightMessages;
@@ -62,6 +65,16 @@ export class ObservableProjection {
   /** Groups states that the implementation cannot distinguish. */
   grouped(list: readonly Explained[]): readonly (readonly Explained[])[] {
     return groupsOf(list, ({ state }) => this.#observableKey(state)).map((group) => this.distinct(group));
+  }
+
+  /**
+   * Groups the adversary's steps from a single model state. The adversary chooses what it writes to a global variable,
+   * so the code has to conform for each choice, and not just for one of them.
+   */
+  groupedByChoice(list: readonly Explained[]): readonly (readonly Explained[])[] {
+    if (![...this.#hidden].some(isGlobalField)) return this.grouped(list);
+    const isKnown = (variable: Variable) => !this.#hidden.has(variable) || isGlobalField(variable);
+    return groupsOf(list, ({ state }) => this.#textOf(state, isKnown)).map((group) => this.distinct(group));
   }
 
   /**

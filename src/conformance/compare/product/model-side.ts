@@ -158,7 +158,9 @@ export class ModelSide {
     source?: MoveSource,
   ): { readonly groups: readonly (readonly Explained[])[]; readonly cuts: readonly Bound[] } {
     const { found, cuts } = this.#adversary.moves(states, source);
-    return { groups: this.projection.grouped(found), cuts };
+    // Among several states, separate groups would also decide the hidden choices of the code.
+    const groups = states.length === 1 ? this.projection.groupedByChoice(found) : this.projection.grouped(found);
+    return { groups, cuts };
   }
 
   /** Returns the distinct messages that may be delivered now. */

@@ -1,8 +1,9 @@
 /** The transition tables for the adversary's steps: one for each action of each process, and for each inbox of a fault. */
-import type { Envelope } from "../../../checker/interpreter/index.ts";
+import { type Envelope, equal } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import { actionsOfNode, type Reader, readSetOf } from "../memo/read-set.ts";
 import type { MoveSource } from "../model/adversary.ts";
+import { isGlobalField } from "../model/observable-projection.ts";
 import type { ModelSide } from "../product/model-side.ts";
 import type { Successors } from "../product/successors.ts";
 import type { InboxColumn } from "./inbox-column.ts";
@@ -24,12 +25,16 @@ export class AdversaryTables {
   readonly #cursor: Cursor;
   readonly #successors: Successors;
   readonly #tables: readonly SourceTable[];
+  /** The positions of the global variables in the column of hidden variables. */
+  readonly #globals: readonly number[];
   /** Buffers for the targets of one row. */
   readonly #targets: Row[] = [];
 
   constructor(cursor: Cursor, { machine: { model }, moveSources }: ModelSide, successors: Successors) {
     this.#cursor = cursor;
     this.#successors = successors;
+    const cells = cursor.layout.variables[cursor.layout.hidden]?.cells ?? [];
+    this.#globals = cells.flatMap(({ variable }, at) => (isGlobalField(variable) ? [at] : []));
     this.#tables = moveSources.flatMap((source, at) => {
       const reader = { ...readerOf(model, source), conditions: model.constraints };
       if ("node" in source || !source.action.affectedMessages) return [this.#tableOf(model, source, at, reader)];
@@ -42,7 +47,7 @@ export class AdversaryTables {
 
   /**
    * Calls `visit` with each transition of the cursor's row and its target, if it has one. Targets that differ only in
-   * hidden variables are merged, because the code cannot tell which of those steps was taken.
+   * hidden variables are merged as in `ModelSide.moves`, because the code cannot tell which of those steps was taken.
    */
   expand(visit: (transition: Transition, target: Row | undefined) => void): void {
     const cursor = this.#cursor;
@@ -71,9 +76,11 @@ export class AdversaryTables {
   }
 
   #looksSame(one: Row, other: Row): boolean {
-    const { hidden, width } = this.#cursor.layout;
+    const { hidden, width, variables, stateCount } = this.#cursor.layout;
     for (let at = width - 1; at >= 0; at--) if (one[at] !== other[at] && at !== hidden) return false;
-    return true;
+    if (this.#globals.length === 0 || this.#cursor.row[stateCount]! > 1) return true;
+    const [own, others] = [one, other].map((row) => variables[hidden]!.values[row[hidden]!]!.valuations[0]!);
+    return this.#globals.every((at) => equal(own![at]!, others![at]!));
   }
 
   #tableOf(model: Model, source: MoveSource, position: number, reader: Reader, inbox?: InboxColumn): SourceTable {

@@ -81,4 +81,23 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
     const { replay } = await failureOf(waiting(5000), options);
     await expectPass(waiting(0), { ...options, replay: replay! });
   });
+
+  it.each([
+    "action close { open := False } action reopen { open := True }",
+    "action switchTo(value in Bool) { open := value }",
+    "action flip { pick value in Bool; open := value }",
+  ])("compares the code for each value that the adversary gives a global variable: %s", async (actions) => {
+    const model = modelOf(`state open: Bool = True\n${actions}
+    process Server as server {
+      volatile sold: Bool = False
+      action sell when open { sold := True }
+    }`);
+    const selling = (uses: readonly string[]): Protocol => {
+      const step: Process["step"] = (_state, { type, shared }) =>
+        type === "sell" && (shared?.open ?? true) ? { state: { sold: true } } : undefined;
+      return { model, processes: { Server: { uses, recover: () => ({ sold: false }), step } } };
+    };
+    await expectPass(selling(["open"]), options);
+    await expectFailure(selling([]), options, notAllowed);
+  });
 });
