@@ -330,6 +330,17 @@ export class ModelSide {
     return this.matcher.nearMisses(effects.interrupted ? { ...step, whole: effects } : step);
   }
 
+  /** Returns those near misses that the rule for requests allows. */
+  requestedNearMisses(
+    states: readonly State[],
+    actor: Actor,
+    opening: Opening,
+    effects: StepEffects,
+  ): readonly Explained[] {
+    const step = this.#codeStep(states, actor, opening, effects);
+    return this.matcher.requested(step, this.matcher.nearMisses(step));
+  }
+
   agrees = (explained: Explained, actor: Actor, effects: Pick<StepEffects, "after">): boolean =>
     this.differences(explained, actor, effects).next().done === true;
 

@@ -265,7 +265,7 @@ export class NodeSteps {
     const adopted = side.adoptedEffects(node, effects);
     const type =
       enumeratedLimitOf(side, [{ node, effects: adopted }], () =>
-        side.nearMisses(states, node, side.adoptedOpening(opening), adopted),
+        side.requestedNearMisses(states, node, side.adoptedOpening(opening), adopted),
       ) ?? missingKeyLimitOf(side, states, node, adopted);
     if (type) return cutCauses.ofEnumeratedType(type);
     // The whole step says nothing about a crash within it.

@@ -100,4 +100,18 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
     await expectPass(selling(["open"]), options);
     await expectFailure(selling([]), options, notAllowed);
   });
+
+  it("applies the rule for requests beyond a limit that the action enumerates up to", async () => {
+    const model = modelOf(`process Server as server {
+      volatile balance: 0..3 = 0
+      action deposit(n in 1..3) { balance += n }
+    }`);
+    const crediting = (largest: number): Protocol => {
+      const step: Process["step"] = ({ balance }, { type, n }) =>
+        type === "deposit" ? { state: { balance: balance + (n === 3 ? largest : n) } } : undefined;
+      return { model, processes: { Server: { recover: () => ({ balance: 0 }), step } } };
+    };
+    await expectPass(crediting(3), options);
+    await expectFailure(crediting(6), options, "one request takes deposit more than once");
+  });
 });
