@@ -32,6 +32,11 @@ export class VisitedRows {
     return true;
   }
 
+  /** Returns the index of a row, or undefined if it is not known. */
+  indexOf(row: Int32Array): number | undefined {
+    return this.#rows.lookUp(row);
+  }
+
   read(index: number, into: Int32Array): void {
     this.#rows.read(index, into);
   }

@@ -5,9 +5,8 @@
 import type { Expr } from "../../language/ir/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
 import { ExtraPayloadKeys } from "./code/extra-payloads.ts";
-import type { FaultFreeStart } from "./goal/fault-free-run.ts";
 import type { LegacyStatistics } from "./legacy-statistics.ts";
-import type { Explorer } from "./product/explored-states.ts";
+import type { Explorer, TimedGraph } from "./product/explored-states.ts";
 import type { FaultFreeStarts } from "./product/fault-free-starts.ts";
 import type { ModelSide } from "./product/model-side.ts";
 import type { Sides } from "./product/outcome.ts";
@@ -34,7 +33,8 @@ export class PlainExplorer implements Explorer {
   readonly #legacy: LegacyStatistics;
   readonly #keyOf: (state: ProductState) => string;
   readonly #states: ProductState[] = [];
-  readonly #known = new Set<string>();
+  readonly #indexes = new Map<string, number>();
+  #expanded = 0;
 
   constructor({ model }: Sides, successors: Successors, tally: Tally, legacy: LegacyStatistics) {
     this.#model = model;
@@ -64,14 +64,23 @@ export class PlainExplorer implements Explorer {
     return (index) => holdsInSome(this.#model.machine, condition, this.at(index));
   }
 
-  faultFreeStarts(starts: FaultFreeStarts): (index: number) => FaultFreeStart {
-    return (index) => starts.of(this.at(index));
+  timedGraph(starts: FaultFreeStarts): TimedGraph {
+    return {
+      expanded: this.#expanded,
+      timersOf: (index) => starts.running.along(this.at(index)),
+      startOf: (index, timers) => starts.of(this.at(index), timers),
+      eachStep: (index, visit) => {
+        for (const one of this.#successors.of(this.at(index)))
+          if (one.kind === "pair")
+            visit(this.#indexes.get(this.#keyOf(one.pair))!, starts.running.effects.idOf(one.event));
+      },
+    };
   }
 
   add(state: ProductState): void {
     const key = this.#keyOf(state);
-    if (this.#known.has(key)) return;
-    this.#known.add(key);
+    if (this.#indexes.has(key)) return;
+    this.#indexes.set(key, this.size);
     this.#states.push(state);
   }
 
@@ -90,6 +99,7 @@ export class PlainExplorer implements Explorer {
       throw implementationError;
     }
     this.#legacy.expanded(state);
+    this.#expanded = index + 1;
     return undefined;
   }
 }

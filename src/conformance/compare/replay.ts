@@ -8,7 +8,7 @@ import { messageText, valueFormatter } from "../../checker/counterexample/index.
 import type { Machine, Step } from "../../checker/interpreter/index.ts";
 import { canonicalText, serviceEventText } from "../protocol/runtime/index.ts";
 import { isInjected } from "./model/in-flight-messages.ts";
-import type { Successor } from "./product/outcome.ts";
+import { afterIdleEvent, type Successor } from "./product/outcome.ts";
 import type { Divergence, ProductEvent, ProductState } from "./product/product-state.ts";
 import type { Successors } from "./product/successors.ts";
 import { readingsText, roundReadingsText } from "./trace-rows.ts";
@@ -88,8 +88,8 @@ export function replayPath(
         if (found !== text) continue;
         if (successor.kind === "divergence") return { pairs, divergence: successor.divergence };
         if (successor.kind === "pair") next.push(successor.pair);
-        // The event no longer has any effect, so the replay continues from the same state.
-        else if (successor.kind === "nothing") next.push(pair);
+        // The event has no effect, so the replay continues from the same state.
+        else if (successor.kind === "nothing") next.push(afterIdleEvent(pair, successor.event));
         else isBeyond = true;
       }
     // A step that the model allows only with larger bounds is not an error.

@@ -18,6 +18,8 @@ import { type CutSummary, summarizeCuts } from "./bounds/cut-summary.ts";
 import { type ClaimResults, checkClaims } from "./claims.ts";
 import { Calls } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
+import type { Livelock } from "./goal/fault-free-run.ts";
+import { FewerTimers } from "./goal/fewer-timers.ts";
 import { GoalChecker } from "./goal-checker.ts";
 import { type LegacyCounts, type LegacyOptions, LegacyStatistics } from "./legacy-statistics.ts";
 import type { ReadRecorder } from "./memo/read-recorder.ts";
@@ -270,20 +272,31 @@ class ProductSearch {
     const stride = legacy?.progress ?? 1;
     if (!protocol.goal || stride === 0) return;
     const livelocks = new GoalChecker(sides, successors, timerEffects, protocol.goal, protocol.output);
-    const startOf = explorer.faultFreeStarts(livelocks.starts);
+    const graph = explorer.timedGraph(livelocks.starts);
     let givenUp = 0;
+    /** Records a failed run, and returns whether the check ends with it. */
+    const endsWith = (livelock: Livelock, pathOf: () => ProductState): boolean => {
+      if (livelock.ending === "endless") {
+        found.goal.givenUp ??= { pair: pathOf(), livelock };
+        return ++givenUp === maxRunsGivenUp;
+      }
+      found.divergence = { pair: pathOf(), livelock };
+      return true;
+    };
     for (let at = 0; at < explorer.size; at += stride) {
       if (isPausePoint(at / stride)) yield;
-      const livelock = livelocks.from(startOf(at));
+      const livelock = livelocks.from(graph.startOf(at, graph.timersOf(at)));
       if (!livelock) found.goal.reached++;
-      else if (livelock.ending === "endless") {
-        found.goal.givenUp ??= { pair: explorer.withPath(at), livelock };
-        if (++givenUp === maxRunsGivenUp) return;
-      } else {
-        found.divergence = { pair: explorer.withPath(at), livelock };
-        return;
-      }
+      else if (endsWith(livelock, () => explorer.withPath(at))) return;
       found.goal.longest = livelocks.longest;
+    }
+    const { running } = livelocks.starts;
+    const visits = new FewerTimers(this.#pass, graph, running);
+    for (let at = 0; stride === 1 && running.hasTimers && at < visits.size && this.#isPassValid(); at++) {
+      if (isPausePoint(at)) yield;
+      const start = visits.expand(at);
+      const livelock = start && livelocks.from(start);
+      if (livelock && endsWith(livelock, () => visits.withPath(at))) return;
     }
     found.goal.isFinished = true;
   }

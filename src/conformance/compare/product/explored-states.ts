@@ -20,11 +20,23 @@ export interface ExploredStates {
   testOf(condition: Expr): (index: number) => boolean;
 }
 
+/** The product states as the goal check sees them. Sets of running timers are ids from `RunningTimers`. */
+export interface TimedGraph {
+  /** The number of product states whose successors were explored. They come first. */
+  readonly expanded: number;
+  /** Returns the timers that run after the first path to a product state. */
+  timersOf(index: number): number;
+  /** Returns the start of the fault-free run from a product state in which these timers run. */
+  startOf(index: number, timers: number): FaultFreeStart;
+  /** Calls `visit` with the target of each step from an expanded product state, and its id from `TimerEffects`. */
+  eachStep(index: number, visit: (target: number, timerEffect: number) => void): void;
+}
+
 export interface Explorer extends ExploredStates {
   /** Adds an initial product state, unless it is known. */
   add(state: ProductState): void;
   /** Adds and counts the successors of a product state, up to the first divergence, which it returns. */
   expand(index: number): Divergence | undefined;
-  /** Returns a function from a product state to the start of its fault-free run. Call it once, after the search. */
-  faultFreeStarts(starts: FaultFreeStarts): (index: number) => FaultFreeStart;
+  /** Call it once, after the search. */
+  timedGraph(starts: FaultFreeStarts): TimedGraph;
 }

@@ -42,13 +42,13 @@ export class FaultFreeStarts {
     this.#restarts = nodes.map((node, at) => calls.internMessage(at, restartOf(node)));
   }
 
-  /** Returns the start for a product state, which must have its path. */
-  of(state: ProductState): FaultFreeStart {
+  /** Returns the start for a product state in which the timers with the id `running` run. */
+  of(state: ProductState, running: number): FaultFreeStart {
     const envelopes = (this.deliversMessages ? this.#sides.model.machine.model.networks : []).flatMap(({ id }) =>
       state.states[0]!.envelopes(id).flatMap(({ envelope, count }) => new Array<Envelope>(count).fill(envelope)),
     );
     const environment = this.environmentOf(state);
-    const lists = this.running.get(this.running.along(state));
+    const lists = this.running.get(running);
     return {
       nodes: state.nodes.map((own, at) => this.nodeOf(at, own, environment.isSilent[at] ? noTimers : lists[at]!)),
       first: this.firstInputs(state),

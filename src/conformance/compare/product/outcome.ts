@@ -128,6 +128,13 @@ function payloadsAfter(model: ModelSide, pair: ProductState, event: ProductEvent
   return extraPayloadsAfter(pair.payload, sent ?? [], state, mail);
 }
 
+/** Appends an event without an effect to the path of a product state. It may still fire or stop a timer. */
+export const afterIdleEvent = (pair: ProductState, event: ProductEvent): ProductState => ({
+  ...pair,
+  depth: pair.depth + 1,
+  from: { pair, event, steps: [] },
+});
+
 export const withoutSteps = (state: State): Explained => ({ state, steps: [] });
 
 /**

@@ -1,7 +1,7 @@
 /**
- * Computes the running timers of a product state: those started on the path that first reached it, and not since fired
- * or cleared by a crash. The search does not track timers that are model actions, since those are always available, but
- * the fault-free run needs them.
+ * Computes the running timers of a product state: those started on a path to it, and not since fired or cleared by a
+ * crash. The search does not track timers that are model actions, since those are always available, but the fault-free
+ * run needs them.
  */
 
 import { Interner, PairMemo } from "../../../base/row-search/index.ts";
@@ -52,10 +52,13 @@ export class TimerEffects {
     return this.#effects.values[id]!;
   }
 
-  #effectOf(code: CodeNode, { from: _sender, ...input }: Input, { interrupted, steps }: StepEffects): TimerEffect {
+  #effectOf(code: CodeNode, { from, ...input }: Input, { interrupted, steps, after }: StepEffects): TimerEffect {
     const node = this.#nodes.indexOf(code);
     if (interrupted) return { node, clears: true, fired: "", changed: [] };
-    const fired = canonicalText(input, "a timer");
+    const text = canonicalText(input, "a timer");
+    // An input from another sender stands only for a timer that is not tracked.
+    const isOther = from !== code.name && after.timers.some((timer) => canonicalText(timer, "a timer") === text);
+    const fired = isOther ? "" : text;
     return { node, clears: input.type === "restart", fired, changed: timersOf(code, steps) };
   }
 
@@ -70,7 +73,7 @@ export const noTimers = 0;
 
 /** Numbers the sets of running timers of all nodes. The initial one has the id 0. */
 export class RunningTimers {
-  readonly #effects: TimerEffects;
+  readonly effects: TimerEffects;
   readonly #lists = new Interner<readonly RunningTimer[]>();
   readonly #all = new Interner<readonly number[]>();
   readonly #after = new PairMemo((running, effect) => this.#apply(running, effect));
@@ -78,9 +81,14 @@ export class RunningTimers {
 
   /** `first` holds the timers that run after starting all nodes whose start only sets timers. */
   constructor(effects: TimerEffects, first: readonly (readonly RunningTimer[])[]) {
-    this.#effects = effects;
+    this.effects = effects;
     this.#listOf([]);
     this.#intern(first.map((timers) => this.#listOf(timers)));
+  }
+
+  /** Whether any set that was computed so far has a timer. */
+  get hasTimers(): boolean {
+    return this.#lists.values.length > 1;
   }
 
   /** Returns the timers in a list. */
@@ -98,6 +106,14 @@ export class RunningTimers {
     return effect === 0 ? running : this.#after.get(running, effect);
   }
 
+  /** Whether every timer of the set `some` also runs in the set `all`, whatever its duration. */
+  includes(all: number, some: number): boolean {
+    return this.get(some).every((list, at) => {
+      const others = this.list(this.get(all)[at]!);
+      return this.list(list).every(({ text }) => others.some((other) => other.text === text));
+    });
+  }
+
   /** Returns the running timers at the end of a product state's path. */
   along(state: ProductState): number {
     // Walk back to the nearest product state with a cached result.
@@ -106,7 +122,7 @@ export class RunningTimers {
     for (; at.from && !this.#known.has(at); at = at.from.pair) path.push(at);
     let running = this.#known.get(at) ?? 0;
     for (const one of path.toReversed()) {
-      running = this.after(running, this.#effects.idOf(one.from!.event));
+      running = this.after(running, this.effects.idOf(one.from!.event));
       this.#known.set(one, running);
     }
     return running;
@@ -114,7 +130,7 @@ export class RunningTimers {
 
   #apply(running: number, effect: number): number {
     const lists = [...this.get(running)];
-    for (const { node, clears, fired, changed } of this.#effects.get(effect)) {
+    for (const { node, clears, fired, changed } of this.effects.get(effect)) {
       const kept = clears ? [] : this.list(lists[node]!).filter(({ text }) => text !== fired);
       const timers = new Map([...kept, ...changed].map((timer) => [timer.text, timer]));
       lists[node] = this.#listOf([...timers.values()].filter(({ after }) => after !== null));

@@ -11,10 +11,9 @@ import { IntList, VisitedRows } from "../../../base/row-search/index.ts";
 import { assert, cached } from "../../../base/support/index.ts";
 import type { Expr } from "../../../language/ir/index.ts";
 import { ImplementationError } from "../../protocol/runtime/index.ts";
-import type { FaultFreeStart } from "../goal/fault-free-run.ts";
 import type { ReadRecorder } from "../memo/read-recorder.ts";
 import { readSetOf } from "../memo/read-set.ts";
-import type { Explorer } from "../product/explored-states.ts";
+import type { Explorer, TimedGraph } from "../product/explored-states.ts";
 import type { FaultFreeStarts } from "../product/fault-free-starts.ts";
 import type { Sides, Successor } from "../product/outcome.ts";
 import { type Divergence, holdsInSome, type ProductState } from "../product/product-state.ts";
@@ -51,8 +50,11 @@ export class TableExplorer implements Explorer {
   /** The number of transitions from the cursor's row so far, and how many of them are crashes of nodes. */
   #transitions = 0;
   #crashes = 0;
+  #expanded = 0;
+  /** Set once the search has ended. It then receives the transitions, which are not counted again. */
+  #revisit: ((target: number, timerEffect: number) => void) | undefined;
 
-  /** `timerEffects` must be given if `faultFreeStarts` will be called. */
+  /** `timerEffects` must be given if `timedGraph` will be called. */
   constructor(
     sides: Sides & { readonly recorder: ReadRecorder },
     successors: Successors,
@@ -99,6 +101,7 @@ export class TableExplorer implements Explorer {
       if (!(implementationError instanceof ImplementationError)) throw implementationError;
       this.#divergence = { pair: this.#cursor.state, implementationError };
     }
+    this.#expanded = index + 1;
     if (!this.#divergence) return undefined;
     const found: Divergence = this.#divergence;
     const { from, depth } = this.withPath(index);
@@ -122,16 +125,30 @@ export class TableExplorer implements Explorer {
     return (index) => table.get(this.#moveTo(index), learn);
   }
 
-  faultFreeStarts(starts: FaultFreeStarts): (index: number) => FaultFreeStart {
+  timedGraph(starts: FaultFreeStarts): TimedGraph {
     const rowStarts = new RowStarts(this.#cursor, this.#sides, starts);
     // Parents precede their children, so one pass can replace each effect by the id of the timers that are running.
     const timers = this.#timerEffects!;
     let converted = this.#initial.length;
-    return (index) => {
-      for (; converted <= index; converted++)
-        timers.set(converted, starts.running.after(timers.get(this.#rows.parentOf(converted)), timers.get(converted)));
-      this.#moveTo(index);
-      return rowStarts.startOf(timers.get(index));
+    return {
+      expanded: this.#expanded,
+      timersOf: (index) => {
+        for (; converted <= index; converted++)
+          timers.set(
+            converted,
+            starts.running.after(timers.get(this.#rows.parentOf(converted)), timers.get(converted)),
+          );
+        return timers.get(index);
+      },
+      startOf: (index, running) => {
+        this.#moveTo(index);
+        return rowStarts.startOf(running);
+      },
+      eachStep: (index, visit) => {
+        this.#moveTo(index);
+        this.#revisit = visit;
+        this.#expandByTables();
+      },
     };
   }
 
@@ -193,8 +210,13 @@ export class TableExplorer implements Explorer {
   };
 
   readonly #count = (transition: Transition, target: Row | undefined): void => {
-    transition.counter!.count++;
     this.#transitions++;
+    if (this.#revisit) {
+      if (transition.hasTarget)
+        this.#revisit(target ? this.#rows.indexOf(target)! : this.#index, transition.timerEffect);
+      return;
+    }
+    transition.counter!.count++;
     if (target && this.#rows.add(target, this.#index))
       this.#timerEffects?.set(this.#rows.size - 1, transition.timerEffect);
   };

@@ -39,6 +39,44 @@ const notAllowed = "the code takes a step that the model does not allow";
 describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine) => {
   const options = { engine };
 
+  const outbox = (step: Process["step"]): Protocol => ({
+    model: modelOf(`process Server as server {
+      volatile dirty: Bool = False
+      action create { dirty := True }
+      action update { dirty := True }
+      action flush when dirty { dirty := False }
+    }`),
+    processes: { Server: { recover: () => ({ dirty: false }), step } },
+    goal: {
+      missing: (states: ReadonlyMap<string, { readonly dirty: boolean }>) =>
+        states.get("server")!.dirty ? "not flushed" : undefined,
+    },
+  });
+
+  it("checks the goal after each step that leads to a product state, and not only after the first", async () => {
+    const forgetting = (input: string) =>
+      outbox((_state, { type }) => {
+        if (type === "flush") return { state: { dirty: false } };
+        if (type === "start") return undefined;
+        return { state: { dirty: true }, ...(type !== input && { later: { type: "flush", after: 100 } }) };
+      });
+    await expectPass(forgetting("none"), options);
+    for (const input of ["create", "update"]) await expectFailure(forgetting(input), options, "not flushed");
+  });
+
+  it.each(["flush", "poll"])("checks the goal after the timer %s has fired without an effect", async (timer) => {
+    const later = { type: timer, after: 100 };
+    const polling = (isRepeated: boolean) =>
+      outbox(({ dirty }, { type }) => {
+        if (type === "start") return { later };
+        if (type === "create") return { state: { dirty: true } };
+        if (type !== timer) return undefined;
+        return dirty || isRepeated ? { state: { dirty: false }, later } : undefined;
+      });
+    await expectPass(polling(true), options);
+    await expectFailure(polling(false), options, "not flushed");
+  });
+
   it("does not cut a round that is right only for another message of a Byzantine process", async () => {
     const model = modelOf(`type Order = Retreat | Attack
     message Say { order: Order } from General to General
