@@ -8,8 +8,8 @@ import { bool, type ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { codeScope } from "../names/scope.ts";
-import { evaluateUnpinned } from "../program/constants.ts";
-import type { FaultKind, FaultSetting, FaultSettings } from "../program/settings.ts";
+import { type Constant, evaluateUnpinned } from "../program/constants.ts";
+import { type FaultKind, type FaultSetting, type FaultSettings, hasSetting } from "../program/settings.ts";
 import { nameList } from "./name-lists.ts";
 
 /** Removes from `given.values` the limits that are `any`, and the settings that others replace. */
@@ -21,11 +21,24 @@ export function resolveSettings(context: Context, names: Names, kind: FaultKind,
   const off = [...values.keys()].findLast((name) => turnsOff(names, given, name));
   if (off) warnOfSettingsAfter(context, names, kind, given, off);
   removeLimitsSetToAny(context, names, kind, given);
-  if (kind === "byzantine" && !off) resolveByzantine(context, names, given);
+  if (off) return;
+  if (kind === "byzantine") resolveByzantine(context, names, given);
+  else if (kind !== "partition" && hasSetting(kind, "atOnce")) warnOfUnreachableLimit(context, names, kind, given);
 }
 
 const isOverridden = ({ values, declared }: FaultSettings, name: FaultSetting): boolean =>
   values.get(name) !== declared.get(name);
+
+/** Whether a check or a flag sets `name` over a declaration or a check that has set `other`. */
+function isSetLater(given: FaultSettings, name: FaultSetting, other: FaultSetting): boolean {
+  const order = [...given.values.keys()];
+  const pathOf = (setting: FaultSetting): string | undefined => given.values.get(setting)?.span.source.path;
+  return (
+    isOverridden(given, name) &&
+    order.indexOf(name) > order.indexOf(other) &&
+    (!isOverridden(given, other) || pathOf(name) !== pathOf(other))
+  );
+}
 
 function turnsOff(names: Names, { values }: FaultSettings, name: FaultSetting): boolean {
   const node = values.get(name);
@@ -43,14 +56,9 @@ function warnOfSettingsAfter(
   off: FaultSetting,
 ): void {
   const { span } = given.values.get(off)!;
-  const order = [...given.values.keys()];
   for (const [name, node] of given.values) {
-    const isLater =
-      isOverridden(given, name) &&
-      order.indexOf(name) > order.indexOf(off) &&
-      (!isOverridden(given, off) || node.span.source.path !== span.source.path);
     const contradicts = name === "active" && !turnsOff(names, given, name) && !isOverridden(given, off);
-    if (isLater || contradicts)
+    if (isSetLater(given, name, off) || contradicts)
       context.warn({
         rule: "no-effect",
         span: node.span,
@@ -58,6 +66,30 @@ function warnOfSettingsAfter(
         hint: `change \`${kind}.${off}\` too, or remove this setting`,
       });
   }
+}
+
+/**
+ * Warns if a check or a flag raises one limit beyond what the other allows. `total` always caps `atOnce`, and `atOnce`
+ * caps `total` if no process restarts.
+ */
+function warnOfUnreachableLimit(context: Context, names: Names, kind: FaultKind, given: FaultSettings): void {
+  const evaluate = (node: Expression | undefined): Constant | undefined => node && evaluateUnpinned(node, names);
+  const check = (name: FaultSetting, cap: FaultSetting, proviso: string): void => {
+    const node = given.values.get(name);
+    const [wanted, allowed] = [evaluate(node), evaluate(given.values.get(cap))];
+    if (!node || typeof wanted !== "number" || typeof allowed !== "number" || wanted <= allowed) return;
+    const declared = evaluate(given.declared.get(name));
+    if (!isSetLater(given, name, cap) || (typeof declared === "number" && wanted <= declared)) return;
+    context.warn({
+      rule: "no-effect",
+      span: node.span,
+      message: `\`${kind}.${name} = ${wanted}\` cannot be reached, because \`${kind}.${cap}\` is ${allowed}${proviso}`,
+      hint: `raise \`${kind}.${cap}\` too`,
+    });
+  };
+  check("atOnce", "total", "");
+  if (kind === "crash" && evaluate(given.values.get("restart")) === false)
+    check("total", "atOnce", " and no process restarts");
 }
 
 /** `total = any` and `atOnce = any` leave a fault without that limit, unless the model gives `any` a meaning. */

@@ -122,6 +122,25 @@ describe("the settings of faults", () => {
     expectOutcome(await check(on, "crash.total=0"), holds);
   });
 
+  it.each<[declared: string, flags: string[], exit: number, diagnostic?: string]>([
+    ["crash { atOnce: 1, total: 1 }", ["crash.atOnce=2"], holds, "because `crash.total` is 1"],
+    ["pause { total: 1 }", ["pause.atOnce=2"], holds, "because `pause.total` is 1"],
+    ["crash { atOnce: 1, total: 1, restart: False }", ["crash.total=2"], holds, "is 1 and no process restarts"],
+    ["crash { atOnce: 1, total: 1 }", ["crash.atOnce=2", "crash.total=2"], violated],
+    ["crash { atOnce: 1, total: 1 }", ["crash.total=2", "crash.atOnce=3"], violated],
+    ["crash { atOnce: 1, total: 1 }", ["crash.total=2"], holds],
+    ["crash { atOnce: 1, total: 1 }", ["crash.atOnce=any"], holds],
+    ["crash { atOnce: 2, total: 2 }", ["crash.total=1"], holds],
+    ["crash { atOnce: 3, total: 1 }", ["crash.atOnce=2"], holds],
+  ])("warns only of a raised limit that the other one caps: %s with %j", async (declared, flags, exit, diagnostic) => {
+    const model = `model M
+      process Node as n[1..3] { }
+      fault ${declared}
+      invariant Majority: count(p in Node where ${declared.startsWith("pause") ? "not paused" : "up"}(p)) >= 2
+      terminal when True`;
+    expectOutcome(await check(model, ...flags), exit, diagnostic);
+  });
+
   it("turns the attacker on over a declared total of 0", async () => {
     const model = `${calls("attacker")}\nfault attacker { total: 0 }\ninvariant Asked: server.asked => c1.busy`;
     expectOutcome(await check(model), holds);
