@@ -18,6 +18,7 @@ import {
   self,
   setType,
 } from "../model/builders.ts";
+import { readsState } from "../model/mentions.ts";
 import type { Binder, Expr, Stmt, Variable } from "../model/model.ts";
 import { bool, integer, type ProcessKind, type ProcessType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -126,7 +127,7 @@ function resets(
 ): Stmt[] {
   const volatile = variables.filter((variable) => variable.process === kind && variable.storage === "volatile");
   const owner = self(kind, span);
-  return volatile.map((variable): Stmt => {
+  return volatile.flatMap((variable): Stmt | Stmt[] => {
     if (staysDown && variable.role === "timer")
       return assignment(
         variable,
@@ -137,13 +138,25 @@ function resets(
     const { mode, value } = variable.initial;
     if (mode === "value") return assignment(variable, owner, value, span);
     const local = context.local(variable.name, variable.type);
-    return {
+    const pick: Stmt = {
       kind: "pick",
       binders: [{ local, domain: value }],
       body: [assignment(variable, owner, localOf(local, span), span)],
       span,
     };
+    return readsState(value) ? [hasInitialValue(variable), pick] : pick;
   });
+}
+
+/** Asserts that the set of initial values of `variable` is not empty, which would rule out the crash or the restart. */
+function hasInitialValue({ name, span, initial: { value } }: Variable): Stmt {
+  const none: Expr = { kind: "set", items: [], type: value.type, span };
+  return {
+    kind: "assert",
+    condition: comparison("!=", value, none, span),
+    why: `\`${name}\` cannot be reset, because its set of initial values is empty`,
+    span,
+  };
 }
 
 interface EnvironmentParts {
