@@ -23,3 +23,4 @@ export {
   spanText,
   wordsOfText,
 } from "./text.ts";
+export { vacuityRules } from "./vacuity-rules.ts";

@@ -3,7 +3,7 @@
  * count and examples per verdict. Only one row per member is kept, because there may be thousands.
  */
 
-import { type Diagnostic, positionAt } from "../../base/source/index.ts";
+import { type Diagnostic, positionAt, vacuityRules } from "../../base/source/index.ts";
 import { verdictKind } from "../../checker/counterexample/index.ts";
 import type { Expectation, Family, JobResult } from "../../checker/driver/index.ts";
 import { type Checked, checkedWarning } from "./checks/checked.ts";
@@ -38,13 +38,16 @@ interface Row {
   readonly met: Expectation["met"];
 }
 
+/** It is normal that an individual member never takes some action, or has no process that a fault could affect. */
+const isAboutUnusedPart = ({ rule }: Diagnostic): boolean => rule === "no-effect" || rule in vacuityRules;
+
+const isAmong = (one: Diagnostic, others: readonly Diagnostic[]): boolean =>
+  others.some(({ rule, span }) => rule === one.rule && span?.start === one.span?.start);
+
 export class FamilySummary {
   /** The limit that left some members unchecked, if any. */
   limit: "time" | "memory" | "interrupted" | undefined;
-  /**
-   * The warnings common to all members. Others are dropped: it is normal that an individual member never takes some
-   * action, for example.
-   */
+  /** The warnings of the members, each once. One about an unused part is kept only if every member has it. */
   warnings: readonly Diagnostic[] = [];
   readonly #family: Family;
   readonly #rows: Row[] = [];
@@ -87,13 +90,10 @@ export class FamilySummary {
       this.#notes.add(`some members started again: the checkpoint of each ${restartReason}`);
     if (result.disk?.isCheckpointMissing) this.#withoutCheckpoint += 1;
     const bounds = boundTexts(job.model);
-    const isShared = (one: Diagnostic) =>
-      warnings.some(({ rule, span }) => rule === one.rule && span?.start === one.span?.start);
     this.#bounds = this.#first ? this.#bounds.filter((one) => bounds.includes(one)) : bounds;
-    // A released text is reported even if only one member uses it.
-    const released = [...this.warnings, ...warnings].find(({ rule }) => rule === "released-text");
-    const shared = this.#first ? this.warnings.filter(isShared) : warnings;
-    this.warnings = !released || shared.includes(released) ? shared : [released, ...shared];
+    const kept = this.warnings.filter((one) => !isAboutUnusedPart(one) || isAmong(one, warnings));
+    const added = warnings.filter((one) => !this.#first || !(isAboutUnusedPart(one) || isAmong(one, kept)));
+    this.warnings = [...kept, ...added];
     this.#first ??= result;
   }
 

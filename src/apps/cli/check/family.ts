@@ -56,7 +56,7 @@ export async function checkFamily(
       }
       summary.add(result);
       checked += 1;
-      // Only the warnings that all members share are reported, by the summary.
+      // The summary reports the warnings of the members.
       const member = { ...result, warnings: [] };
       const checks = checksOfResult(member, request);
       const worse = worstExitCode([code, conclusionOf(checks).exit]);

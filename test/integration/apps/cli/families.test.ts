@@ -85,3 +85,23 @@ describe("a family's expectation is unchecked if it is stopped", () => {
     expect(await check(text, [], { interruptAfter: 5 })).toMatchObject({ exit: 130, families: [{ met: "unchecked" }] });
   });
 });
+
+it.each([
+  ["{1, 13}", 15, ["silence-not-checked"]],
+  ["{1, 13, 14}", 15, ["silence-not-checked"]],
+  ["{1}", 0, []],
+])("a warning about what was not checked counts even if only some members have it: %s", async (sizes, exit, rules) => {
+  const text = `model Votes
+    param V = 1
+    message Vote { v: 1..V } from Node to Node
+    network set
+    process Node as n[1..2] {
+      durable missed: Bool = False
+      action look { missed := V > 1 ∧ ∃ p ∈ Node: byzantine(p) ∧ ∀ v ∈ 1..V: ¬sent(Vote { v } from p) }
+    }
+    fault byzantine { of: Node, total: 1 }
+    invariant Heard: ∀ p ∈ Node: ¬p.missed
+    check sizes for V in ${sizes} { } expect holds`;
+  const report = await check(text, ["--strict", "--engine", "interpreter"]);
+  expect(report).toMatchObject({ exit, families: [{ warnings: rules.map((rule) => ({ rule })) }] });
+});
