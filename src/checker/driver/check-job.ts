@@ -68,9 +68,10 @@ async function runWithAllProperties(job: Job, request: JobRequest, watch: Checke
 }
 
 /** Random walks cannot show that the expectation is stale, but they can still find another violation. */
-function isExpectedViolationAbsent({ mismatch, verdict }: JobResult, { simulate, compares }: JobRequest): boolean {
-  if (!simulate) return mismatch !== undefined && verdictKind(verdict) === "holds";
-  return !compares && verdict.findings.length === 0 && verdict.limit !== "time" && verdict.limit !== "interrupted";
+function isExpectedViolationAbsent({ job, verdict }: JobResult, { simulate, compares }: JobRequest): boolean {
+  if (compares || !job.withAllProperties) return false;
+  if (!simulate) return verdictKind(verdict) === "holds";
+  return verdict.findings.length === 0 && verdict.limit !== "time" && verdict.limit !== "interrupted";
 }
 
 /**

@@ -105,3 +105,19 @@ it.each([
   const report = await check(text, ["--strict", "--engine", "interpreter"]);
   expect(report).toMatchObject({ exit, families: [{ warnings: rules.map((rule) => ({ rule })) }] });
 });
+
+it.each([
+  ["N=0", 0],
+  ["N=2", 12],
+])("a member that `--set %s` selects has its other properties checked if the expected one holds", async (set, exit) => {
+  const text = `model Count
+    param N = 2
+    state x: 0..5 = 0
+    action up when x < N { x += 1 }
+    terminal when True
+    invariant Low: x < 3
+    invariant NotOne: x ≠ 1
+    check many for N in 3..4 { } expect violates Low`;
+  const host = createFakeHost(new Map([["m.spec", text]]));
+  expect(await main(["m.spec", "--config", "many", "--set", set, "--engine", "interpreter"], host)).toBe(exit);
+});
