@@ -126,6 +126,8 @@ interface SelectionOptions extends RequestedNames {
   readonly judged?: string;
   /** Look for all violations, not only the expected ones. */
   readonly continue?: boolean;
+  /** Whether the caller judges each property by itself, and not the configuration by its expectation. */
+  readonly judgesEach?: boolean;
   /** Whether the caller supports families. If not, selecting one is an error. */
   readonly families?: boolean;
   /** Allow sets of any size. Only the interpreter supports them. */
@@ -319,6 +321,10 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
   if (unknown.length > 0) return { diagnostics: unknown };
   const isAsWritten = choice.settings.length === 0;
   const proofs = proofsOf(unit).map(({ name }) => name);
+  // Once an expected failure is found, the other properties do not count, even if they are searched.
+  const expectsFailure = configuration.outcomes.some(({ kind }) => kind === "violates" || kind === "deadlocks");
+  const ignoresOthers = expectsFailure && !choice.judgesEach && (choice.all || member.length > 0);
+  const isOmitted = (name: string): boolean => ignoresOthers || (wanted !== undefined && !isListed(name, wanted));
   const job = {
     path,
     configuration,
@@ -352,9 +358,7 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
       ...unusedSettings(program, unit, override(settings, choice.settings)).map((one) =>
         locatedInFile(one, configuration.span),
       ),
-      ...(context.isFirst && wanted && choice.only.length === 0
-        ? unclaimedProperties(program, unit, model, (name) => !isListed(name, wanted))
-        : []),
+      ...(context.isFirst && choice.only.length === 0 ? unclaimedProperties(program, unit, model, isOmitted) : []),
     ],
     withRuns: isStandard && isAsWritten,
     skippedRuns: isStandard && !isAsWritten ? unit.declarations.filter((node) => node.kind === "run").length : 0,

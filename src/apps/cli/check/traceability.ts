@@ -120,7 +120,7 @@ export async function traceTheories(
       for (const theory of claimed) if (!open.includes(theory)) rows.get(theory)?.skipped.push(unit.name.text);
       if (open.length === 0) continue;
       const names = { model: unit.name.text, config: selection, only: [], settings, skips: !isAsWritten };
-      const choice = { ...names, all: true, continue: true, families: config === undefined };
+      const choice = { ...names, all: true, continue: true, judgesEach: true, families: config === undefined };
       const selected = watch.child(request).cancellable(() => selectJobs(path, library, choice));
       diagnostics.push(...selected.diagnostics);
       if (!selected.value) continue;

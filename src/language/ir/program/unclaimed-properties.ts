@@ -4,7 +4,7 @@ import type { Declaration, Unit } from "../../syntax/tree.ts";
 import type { TemporalProperty } from "../model/behaviours.ts";
 import type { Model, Property } from "../model/model.ts";
 import { configurations, expectedViolations, proofsOf } from "./configurations.ts";
-import type { Program } from "./program.ts";
+import type { Configuration, Program } from "./program.ts";
 
 /**
  * The warnings for a check or a proof, about the properties for which `isOmitted` is true. A variant inherits the claims
@@ -52,11 +52,16 @@ function declarationsOf({ span, theory }: Property | TemporalProperty, { declara
   return direct.length > 0 ? direct : mappings;
 }
 
-/** A check that expects a violation looks for nothing else. The implicit `default` has no expectation. */
+/**
+ * A check that expects a violation looks for nothing else, and one that expects a deadlock stops there. The implicit
+ * `default` has no expectation.
+ */
 const checksProperty = (unit: Unit, name: string, countsImplicit: boolean): boolean =>
   configurations(unit)
     .filter(({ outcomes }) => countsImplicit || outcomes.length > 0)
-    .some((one) => (expectedViolations(one) ?? one.checks)?.includes(name) ?? true);
+    .some((one) => (expectedViolations(one) ?? (expectsDeadlock(one) ? [] : one.checks))?.includes(name) ?? true);
+
+const expectsDeadlock = ({ outcomes }: Configuration): boolean => outcomes.some(({ kind }) => kind === "deadlocks");
 
 /** A proof also proves whatever its claims and the lemmas name after `using`. One without a list claims only safety. */
 function provesProperty(unit: Unit, name: string, isSafety: boolean): boolean {

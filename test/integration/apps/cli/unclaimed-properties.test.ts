@@ -60,6 +60,26 @@ it.each([
   expect({ code, warned }, output).toEqual({ code: names.length > 0 ? 15 : 0, warned: names });
 });
 
+it.each([
+  ["check default { } expect deadlocks", [], 15],
+  ["check default { } checks Low, deadlock expect deadlocks", [], 15],
+  ["check sizes for N in 4..5 { } expect deadlocks", [], 15],
+  ["check default { } expect violates Zero", ["--continue"], 15],
+  ["check default { } expect deadlocks\ncheck short { N = 3 } checks Low expect holds", [], 0],
+])("a property whose violation does not count is unclaimed: %j %j", async (checks, args, exit) => {
+  const text = `model Stuck
+    param N = 5
+    state x: 0..5 = 0
+    state stuck: Bool = False
+    action stop when x = 0 ∧ ¬stuck { stuck := True }
+    action up when ¬stuck ∧ x < N { x += 1 }
+    invariant Low: x < 4
+    ${checks.includes("Zero") ? "invariant Zero: x = 0" : ""}
+    ${checks}`;
+  const { code, output } = await run(text, "--model", "Stuck", "--all", "--strict", ...args);
+  expect([code, /claims\s+`Low`/.test(output)], output).toEqual([exit, exit === 15]);
+});
+
 it("is in the JSON output, and fails only a strict check", async () => {
   const { code, output } = await run(small, "--json");
   expect(code).toBe(0);
