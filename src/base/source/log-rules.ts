@@ -25,7 +25,7 @@ export const logRules = {
   "unevaluated-property": {
     title: "A property that a log could violate was not evaluated",
     explanation:
-      'On a log, `conform` evaluates invariants, step invariants and `always P`. Restate the property in one of these forms, or exclude it in the mapping. The warning also names an invariant whose limit was raised to fit the log, or that ranges over a type that the log exceeds.\n\n    properties: { Name: { ignore: "checked on the model" } }',
+      'On a log, `conform` evaluates invariants, step invariants and `always P`. Restate the property in one of these forms, or exclude it in the mapping. The warning also names an invariant whose limit was raised to fit the log, that ranges over a type that the log exceeds, or that depends on a ghost with several initial values.\n\n    properties: { Name: { ignore: "checked on the model" } }',
   },
   "unchecked-log-data": {
     title: "Part of a log was not compared with the model",

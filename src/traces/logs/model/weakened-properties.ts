@@ -1,29 +1,44 @@
-/** Finds the properties that say less in a model that was fitted to a log than in the model as it was written. */
+/** Finds the properties that say less when they are evaluated on a log than in the model as it was written. */
 
 import { spanText, wordsOfText } from "../../../base/source/index.ts";
-import { allCodeIn, declaredSizeOf, type Expr, type Model, type Type } from "../../../language/ir/index.ts";
-import { variablesOf } from "../../matching/index.ts";
+import {
+  allCodeIn,
+  declaredSizeOf,
+  type Expr,
+  type Model,
+  type Type,
+  type Variable,
+} from "../../../language/ir/index.ts";
+import { summaryOf, variablesOf } from "../../matching/index.ts";
 import { sizedTypesIn } from "./enumerated-limits.ts";
 import type { RaisedBound } from "./raised-bounds.ts";
 import { limitText } from "./widened-types.ts";
 
-/** A property whose upper limit was raised with a `bound`, or that misses the further values of a widened `type`. */
+/**
+ * A property whose upper limit was raised with a `bound`, that misses the further values of a widened `type`, or that
+ * depends on a `ghost` with a choice of initial values, of which a path has only one.
+ */
 export type WeakenedProperty = { readonly name: string } & (
   | { readonly bound: RaisedBound }
   | { readonly type: string }
+  | { readonly ghost: string }
 );
 
 /** `widened` names types as `limitText` does. */
 export function weakenedProperties(
-  { properties, messages }: Model,
+  model: Model,
   lifted: readonly RaisedBound[],
   widened: readonly string[],
 ): readonly WeakenedProperty[] {
+  const { properties, messages } = model;
+  const chosen = chosenGhostsBehind(model);
   const fields = messages.flatMap((message) => message.fields);
   return properties.flatMap(({ name, formula }): readonly WeakenedProperty[] => {
     const words = upperLimitsOf(formula).flatMap(({ span }) => wordsOfText(spanText(span)));
     const bound = lifted.find((one) => one.to > one.from && words.includes(one.name));
     if (bound) return [{ name, bound }];
+    const ghost = chosenIn(formula, chosen);
+    if (ghost !== undefined) return [{ name, ghost }];
     if (widened.length === 0) return [];
     const type = [...variablesOf(formula), ...fields]
       .flatMap((one) => sizedTypesIn(one.type))
@@ -31,6 +46,25 @@ export function weakenedProperties(
     return type ? [{ name, type: limitText(type) }] : [];
   });
 }
+
+/** Maps each ghost that may depend on the choice of a ghost's initial value to the name of the latter. */
+function chosenGhostsBehind({ variables, actions }: Model): ReadonlyMap<Variable, string> {
+  const ghosts = variables.filter(({ storage }) => storage === "ghost");
+  const chosen = new Map(ghosts.filter(({ initial }) => initial.mode === "choice").map((one) => [one, one.name]));
+  // The iteration also visits the entries that it adds.
+  for (const [source, name] of chosen) {
+    const readers = actions.filter(({ body }) => variablesOf(body).has(source));
+    for (const ghost of ghosts) {
+      const depends =
+        variablesOf(ghost.initial.value).has(source) || readers.some((action) => summaryOf(action).writes.has(ghost));
+      if (depends && !chosen.has(ghost)) chosen.set(ghost, name);
+    }
+  }
+  return chosen;
+}
+
+const chosenIn = (formula: Expr, chosen: ReadonlyMap<Variable, string>): string | undefined =>
+  [...chosen].find(([ghost]) => variablesOf(formula).has(ghost))?.[1];
 
 /**
  * Returns the constants below which a formula requires a value to stay, although its type goes beyond them. So `Max`

@@ -135,6 +135,24 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
     expect(verdict).toBe(warning ? "unknown" : "accepted");
   });
 
+  it.each([
+    ["in 1..2", "n != watched or n = 1", true],
+    ["in 1..2", "hits <= 1", true],
+    ["in 1..2", "twice < 4", true],
+    ["in 1..2", "n <= 2 and steps <= 2", false],
+    ["= 1", "hits <= 1", false],
+  ])("warns if a ghost `%s` leaves `%s` partly unchecked: %s", async (initial, formula, warns) => {
+    const more = `ghost watched: 1..2 ${initial}
+      ghost twice: 2..4 = 2 * watched
+      ghost hits: 0..2 = 0
+      ghost steps: 0..2 = 0
+      action hit { hits += if watched = 2 then 1 else 0 }
+      action count { steps += 1 }
+      invariant P: ${formula}`;
+    const { warnings = [] } = await check(more, "up up hit hit count");
+    expect(warnings.map(({ message }) => message)).toEqual(warns ? [expect.stringContaining("ghost `watched`")] : []);
+  });
+
   it("names a refinement as not checked", async () => {
     const result = await check("refines Growth with { total = n }", "up");
     expect(result).toMatchObject({ report: "", notChecked: [{ name: "refinement Growth" }] });

@@ -56,7 +56,9 @@ const weakenedWarning = (property: FittedModel["weakened"][number]): LogWarning 
   text:
     "bound" in property
       ? `${property.name} was evaluated with ${property.bound.name} raised to ${property.bound.to}; if that limit is a rule, give its real value, as in \`--set ${property.bound.name}=${property.bound.from}\``
-      : `${property.name} ranges over only the declared values of ${property.type}, which the log exceeds; quantify over the stored values, or size the type with a bounding parameter`,
+      : "ghost" in property
+        ? `${property.name} was evaluated with only one initial value of the ghost \`${property.ghost}\`; keep a ghost entry for each value, and quantify over them`
+        : `${property.name} ranges over only the declared values of ${property.type}, which the log exceeds; quantify over the stored values, or size the type with a bounding parameter`,
 });
 
 function unsupportedWarnings({ unevaluated }: FittedModel): readonly LogWarning[] {
