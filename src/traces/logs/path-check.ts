@@ -16,6 +16,7 @@ import {
 } from "../../checker/interpreter/index.ts";
 import type { Action, Property, Variable } from "../../language/ir/index.ts";
 import { largePicksOf, type ObservingMachine } from "../matching/index.ts";
+import { actionName } from "./action-text.ts";
 import { type AssumedFault, AssumedFaults } from "./assumed-faults.ts";
 import { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
 import { isSameEnvelope } from "./implementation-steps.ts";
@@ -65,7 +66,7 @@ export interface PathReport {
   readonly cost: number;
   /** How often each action was taken, by action id. Handlers of one message with different guards count separately. */
   readonly taken: ReadonlyMap<number, number>;
-  /** The names of the actions that explain a line, as opposed to silent steps and guesses. */
+  /** The `actionName` of each action that explains a line, as opposed to silent steps and guesses. */
   readonly logged: ReadonlySet<string>;
 }
 
@@ -202,7 +203,7 @@ export class PathCheck {
   #take(step: Step, searchNode: SearchNode): void {
     const { action, self, parameters, picks, envelope } = step.label;
     this.#taken.set(action.id, (this.#taken.get(action.id) ?? 0) + 1);
-    if (searchNode.via?.kind === "event" || searchNode.via?.kind === "fault") this.#logged.add(action.name);
+    if (searchNode.via?.kind === "event" || searchNode.via?.kind === "fault") this.#logged.add(actionName(action));
     if (!this.#state) return;
     if (this.#unchanged.has(action)) {
       this.#complete(step, this.#state, searchNode);

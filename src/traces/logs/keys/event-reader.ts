@@ -4,6 +4,7 @@ import type { EventLine } from "../../../base/log/index.ts";
 import { cached, isRecord } from "../../../base/support/index.ts";
 import type { Action, Message, Model, Type } from "../../../language/ir/index.ts";
 import { isBigInteger, parseTimestamp, showJson } from "../../input/index.ts";
+import { actionName } from "../action-text.ts";
 import { actionNamesOf, type Mapping, suggest } from "../model/mapping.ts";
 import { withCapturedValues } from "./captured-values.ts";
 import { MappingError } from "./mapping-error.ts";
@@ -50,14 +51,13 @@ const renamedHint = "check that the line has the field that `read` takes it from
 
 export class EventReader {
   readonly timeUnits: TimeUnits;
-  /** The names of the model's actions that the events so far stand for. */
-  readonly actions = new Set<string>();
   /** The logged names of the handlers for which `args` was present but undefined, so that any message matches. */
   readonly withUndefinedArgs = new Set<string>();
   readonly #model: Model;
   readonly #mapping: Mapping;
   readonly #signatures = new Map<string, Signature>();
   readonly #variables: Declared;
+  readonly #logged = new Set<Action>();
 
   constructor(model: Model, mapping: Mapping) {
     this.#model = model;
@@ -66,6 +66,11 @@ export class EventReader {
     const typesOf = (logged: string) => typesNamed(model.variables, mapping.variables?.[logged] ?? logged);
     const names = [...model.variables.map(({ name }) => name), ...Object.keys(mapping.variables ?? {})];
     this.#variables = new Map(names.map((name) => [name, typesOf(name)]));
+  }
+
+  /** The `actionName` of each action that the events so far may stand for. */
+  get actions(): ReadonlySet<string> {
+    return new Set([...this.#logged].map(actionName));
   }
 
   /** Returns undefined for an event that the mapping ignores. Throws `MappingError` for an invalid one. */
@@ -103,13 +108,17 @@ export class EventReader {
         "this event is ordered by its `time`, but the mapping has no `lag`",
         "add how many milliseconds an event may happen before the time on its line, such as `lag: 100`, or give each event a `version`",
       );
+    const node = this.#nodeOf(event.node, actions);
+    const member = node === undefined ? undefined : (this.#mapping.nodes?.[node] ?? node);
+    for (const one of actions)
+      if (member === undefined || (one.process?.members.includes(member) ?? true)) this.#logged.add(one);
     return {
       key: "key" in event ? identifierOf("`key`", event.key) : undefined,
       content: contentOf({
         action,
         args: message && args ? only(args, parameters) : args,
         set,
-        node: this.#nodeOf(event.node, actions),
+        node,
         received: message && this.#receivedOf(message, signature, event.from, args),
       }),
       time,
@@ -121,7 +130,6 @@ export class EventReader {
 
   #signatureOf(logged: string): Signature {
     const actions = this.#actionsNamed(logged);
-    for (const { name } of actions) this.actions.add(name);
     const locals = actions.flatMap((one) => one.parameters.map(({ local }) => local));
     const parameters = locals.map(({ name }) => name);
     const handlers = actionNamesOf(this.#mapping, logged).flatMap(

@@ -49,6 +49,19 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
     }
   });
 
+  it("requires an action that two processes share of each of them", async () => {
+    const text = "model M process A as a { action timeout { } } process B as b { action timeout { } }";
+    const reportOf = async (nodes: readonly string[], required: Mapping["required"]) => {
+      const events = nodes.map((node) => ({ node, action: "timeout" }));
+      const end = { a: 1, b: nodes.length - 1 };
+      const own = [{ ...header, nodes: ["a", "b"] }, ...events.map((event) => ({ ...event, i: 1 })), { end }];
+      const [lines, mapping] = format === "a service's log" ? [events, { read, required }] : [own, { required }];
+      return (await conform({ file: "m.spec", text }, { lines }, { mapping })).report;
+    };
+    expect(await reportOf(["a"], true)).toContain("the log has no `B.timeout`");
+    expect([await reportOf(["a", "b"], true), await reportOf(["a"], ["timeout"])]).toEqual(["", ""]);
+  });
+
   it("does not take a silent step for a required action", async () => {
     const silent = { up: "not logged" };
     expect((await check("", "reset", { silent, required: true })).verdict).toBe("accepted");
