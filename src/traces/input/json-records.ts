@@ -112,6 +112,8 @@ class RecordReader<T> {
   readonly #unclosed = new Set<number>();
   /** True once a record has been found after a logger's prefix. */
   #hasPrefixes = false;
+  /** True if an array opens on the first line. */
+  #beginsWithArray = false;
   #lastLine = 0;
   /** The current line and the last line that contained a record, including their prefixes. */
   #rawText = "";
@@ -168,12 +170,17 @@ class RecordReader<T> {
     yield { line: last, text: "", problem, truncated: true };
   }
 
-  /** Whether a line is text for `interpretText`. Many text lines begin with `[`, so only the first may open an array. */
+  /**
+   * Whether a line is text for `interpretText`. Many text lines begin with `[`, so a later line may open an array only if
+   * the first one does.
+   */
   #isText({ number, text, illegible }: Line): boolean {
     const start = text.search(/\S/);
     if (!illegible && !this.#array && emptyObject.test(text)) return true;
     if (illegible || start < 0 || matchesAt(objectStart, text, start)) return false;
-    return !(this.#array ? arrayPart.test(text) : number === 1 && objectArrayStart.test(text));
+    return !(this.#array
+      ? arrayPart.test(text)
+      : (number === 1 || this.#beginsWithArray) && objectArrayStart.test(text));
   }
 
   #textEntry(line: number, text: string): JsonEntry<T> {
@@ -215,6 +222,7 @@ class RecordReader<T> {
   #readBracket({ text, number }: Line, at: number): boolean {
     if (!this.#array && matchesAt(arrayStart, text, at)) this.#array = { line: number, depth: 0, isEmpty: true };
     if (!this.#array || (text[at] !== "[" && text[at] !== "]")) return false;
+    this.#beginsWithArray ||= number === 1;
     this.#array.depth += text[at] === "[" ? 1 : -1;
     if (this.#array.depth > inputLimits.depth) throw tooDeep(this.#array.line);
     if (this.#array.depth === 0) this.#array = undefined;

@@ -10,6 +10,7 @@ it.each(
   Object.entries({
     "JSON lines among text": `[main] starting {"port":80}\n\n${each((json) => json)}`,
     "a compact array": JSON.stringify(records),
+    "an array on each line": each((json) => `[${json}]`),
     "an indented array": JSON.stringify(records, undefined, 2),
     "docker compose": each((json) => `\x1b[32mshop-1  |\x1b[0m ${json}`),
     "Docker's files": each((json) => JSON.stringify({ log: `${json}\n`, stream: "stdout" })),
