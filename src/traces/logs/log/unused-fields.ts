@@ -1,5 +1,20 @@
 /** Describes the fields of the log format that have no effect in the line in which they appear. */
-import type { EventLine, FaultLine, HeaderLine } from "../../../base/log/index.ts";
+import type { EventLine, FaultLine, HeaderLine, Variables } from "../../../base/log/index.ts";
+import { isObject } from "../../input/index.ts";
+
+/** The fields of each kind of delta. */
+const deltaFields: readonly (readonly string[])[] = [["#keep", "#append"], ["#insert", "#remove"], ["#put"]];
+
+function unusedFieldsOfDeltas(set: Variables = {}): string[] {
+  return Object.values(set).flatMap((value) => {
+    if (!isObject(value)) return [];
+    const fields = deltaFields.find((names) => names.some((name) => name in value));
+    const unused = fields && Object.keys(value).find((name) => !fields.includes(name));
+    return unused
+      ? `\`${unused}\` has no effect in a delta, which has only \`${fields.join("` and `")}\`; correct or remove it`
+      : [];
+  });
+}
 
 /** `start` is the first event of the step that this event continues. It is empty for a restart. */
 export function unusedFieldsOfEvent(
@@ -8,7 +23,7 @@ export function unusedFieldsOfEvent(
   start: Partial<EventLine> | undefined,
 ): readonly string[] {
   const { input, msg, vc, ts } = event;
-  const texts: string[] = [];
+  const texts = unusedFieldsOfDeltas(event.set);
   if (order.length === 0 && (vc || ts))
     texts.push(`\`${vc ? "vc" : "ts"}\` has no effect, and the events are unordered; add it to the header's \`order\``);
   if (!logged.steps && (input || msg?.held || msg?.finished || msg?.released))
@@ -46,5 +61,8 @@ export function unusedFieldsOfFault(line: FaultLine): readonly string[] {
     )
     .map(([name]) => name);
   if (line.fault === "restart" && line.msg?.received) names.push("msg.received");
-  return names.map((name) => `\`${name}\` has no effect in a \`${line.fault}\` line; log it in an event, or remove it`);
+  return [
+    ...unusedFieldsOfDeltas(line.fault === "restart" ? line.set : undefined),
+    ...names.map((name) => `\`${name}\` has no effect in a \`${line.fault}\` line; log it in an event, or remove it`),
+  ];
 }

@@ -212,6 +212,11 @@ describe("names and fields", () => {
       logOf([add(1), { fault: "loss", msg: { ...charge(1), message: "Chrage" } }]),
       /^accepted: .*`Chrage`/,
     ],
+    [
+      "a misspelt field of a delta",
+      logOf([{ action: "mark", set: { marks: { "#insert": [1, 2], "#delete": [1] } } }]),
+      /^accepted: `#delete` has no effect/,
+    ],
     ["times without an order", logOf([{ ...add(1), ts: [1, 2] }], {}, { order: [] }), /^accepted: `ts` has no effect/],
     ["the `set` of a crash", logOf([add(1), { fault: "crash", set: { total: 7 } }]), /^accepted: `set` has no effect/],
     ["an input without steps", logOf([{ ...add(1), input: "order" }]), /^accepted: `input` has no effect/],
