@@ -115,7 +115,7 @@ export function prepareSearch(
     new Matcher(machine, header, mapping, values, assumptions.guessing, request.requests, survey);
   const faults = new MessageFaults(matcher, survey);
   const messages = new MessageTracker(machine, faults, assumptions.guessing);
-  const unknown = unknownNames(survey, fitted.whole, mapping, matcher.views);
+  const unknown = unknownNames(survey, fitted, mapping, matcher.views);
   const uncompared = new UncheckedData();
   const items = from ? from.moves.context.items : new LogItems(request.open, survey);
   const defaultSilent = silentSteps(fitted, survey, mapping, {

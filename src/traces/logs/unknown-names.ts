@@ -1,6 +1,6 @@
 /** Finds the names in a log that mean nothing in the model, or that have no effect where they stand. */
 
-import type { HeaderLine } from "../../base/log/index.ts";
+import type { HeaderLine, MessageView } from "../../base/log/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { sequencesProblem, withoutLabels } from "../matching/index.ts";
 import { loggedFields } from "./log/line-kinds.ts";
@@ -8,11 +8,12 @@ import type { Survey } from "./log/survey.ts";
 import { type Unchecked, UncheckedData } from "./log/unchecked-data.ts";
 import { LoggedInputs } from "./logged-inputs.ts";
 import type { MessageViews } from "./message-views.ts";
+import type { FittedModel } from "./model/fitted-model.ts";
 import { actionNamesOf, type Mapping, suggest } from "./model/mapping.ts";
 
 export function unknownNames(
   survey: Survey,
-  model: Model,
+  { whole: model, declaredFaults }: FittedModel,
   mapping: Mapping,
   views: MessageViews,
 ): readonly Unchecked[] {
@@ -20,14 +21,22 @@ export function unknownNames(
   const found = new UncheckedData();
   for (const text of headerProblems(header, model, mapping)) found.add(text);
   if (header.logged.steps) for (const text of new LoggedInputs(survey, model, mapping).problems()) found.add(text);
-  for (const view of [...losses, ...duplications]) {
-    // Code may exchange further messages, which its steps do not log.
-    const isOutside = !views.patternIfValid(view) || ![view.from, view.to].every((node) => survey.nodes.has(node));
-    if (isOutside && !header.logged.steps)
+  const checkLine = (fault: "loss" | "duplication", view: MessageView): void => {
+    // Code may exchange further messages, which its steps do not log, and may hide the faults of its transport.
+    if (header.logged.steps) return;
+    const message = views.patternIfValid(view)?.message;
+    const isDeclared = declaredFaults.some(({ kind }) => kind === fault || (kind === "disconnect" && fault === "loss"));
+    if (!message || ![view.from, view.to].every((node) => survey.nodes.has(node)))
       found.add(
         `a lost or duplicated \`${view.message}\` from ${view.from} to ${view.to} is not a message of the model; correct its name, nodes or fields, or remove the line`,
       );
-  }
+    else if (!isDeclared && !model.attacker && model.networks[message.network]?.discipline !== "set")
+      found.add(
+        `the log records a ${fault}, but the model has no \`fault ${fault}\`; declare it, and check the model again`,
+      );
+  };
+  for (const view of losses) checkLine("loss", view);
+  for (const view of duplications) checkLine("duplication", view);
   for (const { place, owner, name, line } of survey.strayFields ?? []) {
     const declared =
       place === "args"

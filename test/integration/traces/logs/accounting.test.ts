@@ -217,6 +217,12 @@ describe("names and fields", () => {
       logOf([{ action: "mark", set: { marks: { "#insert": [1, 2], "#delete": [1] } } }]),
       /^accepted: `#delete` has no effect/,
     ],
+    ["an undeclared loss", logOf([order(1), { fault: "loss", msg: charge(1) }]), /^accepted: .*no `fault loss`/],
+    [
+      "an undeclared duplication",
+      logOf([order(1), { fault: "duplication", msg: charge(1) }]),
+      /^accepted: .*no `fault duplication`/,
+    ],
     ["times without an order", logOf([{ ...add(1), ts: [1, 2] }], {}, { order: [] }), /^accepted: `ts` has no effect/],
     ["the `set` of a crash", logOf([add(1), { fault: "crash", set: { total: 7 } }]), /^accepted: `set` has no effect/],
     ["an input without steps", logOf([{ ...add(1), input: "order" }]), /^accepted: `input` has no effect/],
