@@ -2,7 +2,7 @@
 import type { ComparisonOperator, Expr } from "../../../language/ir/index.ts";
 import { fieldOf } from "../expressions/paths.ts";
 import type { CaseValue } from "../values/values.ts";
-import { type Cell, has, isAbove, isBelow, itemAt, type Projection } from "./cells.ts";
+import { Cell, has, isAbove, isBelow, itemAt, type Projection } from "./cells.ts";
 import { type Code, type Context, itemCount } from "./context.ts";
 import { inputsOf } from "./inputs.ts";
 import type { TrackedState } from "./tracked-state.ts";
@@ -34,20 +34,23 @@ export function compileStateRead(context: Context, expr: Expr): Code | undefined
   };
 }
 
-/** Compiles code that finds the cell of a part. If the part does not exist, the code fails as the interpreter would. */
+/**
+ * Compiles code that finds the cell of a part. A part that is not stored is left to the interpreter, which fails or, for
+ * a further key of a widened map, computes its value.
+ */
 function compilePath(context: Context, expr: Expr): Code<Cell> | undefined {
   const { graph, universe, exactKey } = context;
   const partOf = (whole: Expr, project: Projection, argumentOf: () => Code): Code<Cell> | undefined => {
     const locate = compilePath(context, whole);
     if (!locate) return undefined;
     const argument = argumentOf();
-    const fail = context.interpret(expr);
+    const interpreted = context.interpret(expr);
     return (scope) => {
       const parent = locate(scope);
       const value = argument(scope);
       const cell = parent.part(graph, project, value, exactKey(value));
-      if (cell.value === undefined) fail(scope);
-      return cell;
+      // The new cell never changes. The interpreter reads the whole collection, which records the dependency.
+      return cell.value === undefined ? new Cell(interpreted(scope)) : cell;
     };
   };
   switch (expr.kind) {

@@ -4,7 +4,7 @@
  */
 import type { Dice } from "../../../fuzz/soundness/dice.ts";
 
-const declarations = `model Logs
+const declarations = (keys: string) => `model Logs
 type Slot = 1..7
 type Entry = { term: 0..2, tag: Bool }
 message Vote { slot: Slot, term: 0..2, tag: Option<Bool> }
@@ -13,7 +13,7 @@ state seen: Set<0..8> = {}
 state tally: Bag<0..2, 6> = {}
 process Node as n[1..2] {
   shared log: Seq<Entry, 7> = []
-  durable marks: Map<Slot, Option<Entry>> = { i: None for i in Slot }
+  durable marks: Map<${keys}, Option<Entry>> = { i: None for i in ${keys} }
   durable commit: 0..7 = 0
   define size = len(log)
   define entries = log
@@ -42,7 +42,8 @@ interface Names {
   readonly depth: number;
 }
 
-export function modelWithFormulas(dice: Dice): string {
+/** `keys` is the key type of a map that is indexed by every `Slot`, so a smaller one needs widening. */
+export function modelWithFormulas(dice: Dice, keys = "Slot"): string {
   let names = 0;
   const pick = (...makers: readonly (() => string)[]) => dice.one(makers)();
   const past = (scope: Names, text: string) => (scope.isStep && dice.chance(35) ? `old(${text})` : text);
@@ -143,5 +144,5 @@ export function modelWithFormulas(dice: Dice): string {
     const claim = bound(scope, (binders, inner) => `∀ a, b ∈ Node, ${binders}: ${formula(inner)}`);
     return `${isStep ? "step " : ""}invariant P${at}: ${claim}`;
   });
-  return `${declarations}${properties.join("\n")}\n`;
+  return `${declarations(keys)}${properties.join("\n")}\n`;
 }

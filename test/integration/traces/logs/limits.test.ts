@@ -25,6 +25,21 @@ it.each([
 });
 
 it.each([
+  ["node.owner[node.n] ≠ None", 12],
+  ["node.n > 2 → node.owner[node.n] = None", 0],
+  ["node.row[node.n].paid ≠ False", 12],
+  ["node.row[node.n].due ≥ node.n", 0],
+  ["node.row[node.n].due ≤ 2", 12],
+])("reads the initial value of a further key in an invariant: %s", async (formula, exit) => {
+  const maps = `durable owner: Map<Count, Option<Bool>> = { i: if i ≤ 2 then Some(True) else None for i in Count }
+  durable row: Map<Count, { paid: Bool, due: Count }> = { i: { paid: i ≤ 2, due: i } for i in Count }`;
+  const log = logOf("Ticker", ["node"], [1, 2, 3].map(add), { variables: ["n"] });
+  const { code, text } = await runConform(`${model.replace("MORE", maps)}\ninvariant P: ${formula}`, log);
+  expect(text).not.toContain("cannot be evaluated");
+  expect(code).toBe(exit);
+});
+
+it.each([
   [[1, 2, 3, 5, 9], 0],
   [[1, 2, 3, 1], 12],
 ])("raises the parameter of a choice that runs out: %j", async (values, exit) => {
