@@ -41,21 +41,42 @@ export function at(collection: Value, key: Value, expr: Extract<Expr, { kind: "i
   return item(collection, expr.collection, index, expr.span, () => contributingValues(expr, scope), scope);
 }
 
-/** The type of a value, and the variable that contains it if that is known. */
-interface Origin {
-  readonly type: Type;
-  readonly variable?: Variable | undefined;
+/** The expression that gave a value, or else its type and the variable that contains it if that is known. */
+type Origin = Expr | { readonly kind?: undefined; readonly type: Type; readonly variable?: Variable | undefined };
+
+/** The variable of which a value is a part, if that is evident. */
+function variableOf(origin: Origin): Variable | undefined {
+  switch (origin.kind) {
+    case undefined:
+    case "read":
+      return origin.variable;
+    case "old":
+    case "checked":
+      return variableOf(origin.operand);
+    case "index":
+      return variableOf(origin.collection);
+    case "field":
+      return variableOf(origin.record);
+    case "with":
+      return variableOf(origin.base);
+    case "apply":
+      return variableOf(origin.define.body);
+    default:
+      // The type then decides a further key's value, if all variables of that type agree on it.
+      return undefined;
+  }
 }
 
 /** The value of a map for a key that only its widened type has. */
-function newEntry({ type, variable }: Origin, key: Value, scope: Scope): Value | undefined {
+function newEntry(origin: Origin, key: Value, scope: Scope): Value | undefined {
+  const { type } = origin;
   const {
     model: { widening },
     order,
   } = scope.universe;
   if (!widening || type.kind !== "map" || findTypeMismatch(widening.storedType(type.key), key, order)) return undefined;
   if (type.value.kind === "option") return none;
-  const entry = widening.newEntry(type, variable);
+  const entry = widening.newEntry(type, variableOf(origin));
   if (entry?.key) scope.locals.set(entry.key.id, key);
   return entry && evaluate(entry.value, scope);
 }
@@ -99,7 +120,7 @@ export function slice(sequence: Value, low: number, high: number): Value {
 export function change(value: Value, origin: Origin, path: readonly PathStep[], part: Value, scope: Scope): Value {
   const [step, ...rest] = path;
   if (!step) return part;
-  const within = rest.length === 0 ? origin : { type: typeAt(origin.type, step), variable: origin.variable };
+  const within = rest.length === 0 ? origin : { type: typeAt(origin.type, step), variable: variableOf(origin) };
   if (step.kind === "field") {
     const changed = rest.length === 0 ? part : change(fieldOf(value, step.name), within, rest, part, scope);
     if (List.isList(value)) return value.set(Number(step.name), changed);

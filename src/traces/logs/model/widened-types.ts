@@ -23,7 +23,12 @@ export type Margin = (type: Type, end?: "low" | "high") => number;
 
 export function withWidenedTypes(model: Model, margin: Margin = () => Infinity): Model {
   const entries = new Map(model.variables.map((one) => [one, new Map(newEntries(one.type, one.initial.value))]));
-  const byType = new Map([...entries.values()].flatMap((found) => [...found]));
+  const all = [...entries.values()].flatMap((found) => [...found]);
+  const textOf = ({ value }: NewEntry): string => spanText(value.span);
+  // Variables of one type may start with different entries. A map of unknown origin then has none.
+  const byType = new Map(
+    all.filter(([type, entry]) => all.every(([other, its]) => other !== type || textOf(its) === textOf(entry))),
+  );
   return {
     ...model,
     widening: {

@@ -40,6 +40,23 @@ it.each([
 });
 
 it.each([
+  ["step invariant P: old(node.paid)[node.n]", 12, "does not hold"],
+  ["step invariant P: old(node.valid)[node.n]", 0, "holds"],
+  ["define flags = node.paid\ninvariant P: flags[node.n]", 12, "does not hold"],
+  ["invariant P: node.rows[True][node.n]", 12, "does not hold"],
+  ["define has(flags: Flags) = flags[node.n]\ninvariant P: has(node.paid)", 12, "3 is not a key"],
+])("does not take a further key's value from another variable of the type: %s", async (property, exit, phrase) => {
+  const maps = `durable paid: Flags = { i: i ≤ 2 for i in Count }
+  durable rows: Map<Bool, Flags> = { b: { i: i ≤ 2 for i in Count } for b in Bool }
+  durable valid: Flags = { i: True for i in Count }`;
+  const log = logOf("Ticker", ["node"], [1, 2, 3].map(add), { variables: ["n"] });
+  const source = `${model.replace("MORE", maps)}\ntype Flags = Map<Count, Bool>\n${property}`;
+  const { code, text } = await runConform(source, log);
+  expect(text).toContain(phrase);
+  expect(code).toBe(exit);
+});
+
+it.each([
   [[1, 2, 3, 5, 9], 0],
   [[1, 2, 3, 1], 12],
 ])("raises the parameter of a choice that runs out: %j", async (values, exit) => {
