@@ -7,6 +7,7 @@ import {
   Node,
   type PropertyAccessExpression,
   SyntaxKind,
+  type VariableDeclaration,
   VariableDeclarationKind,
 } from "ts-morph";
 import { type Callee, CallMatcher, unwrap } from "./calls.ts";
@@ -121,7 +122,7 @@ export class SideEffects {
         : (operator === SyntaxKind.ExclamationEqualsEqualsToken || operator === SyntaxKind.ExclamationEqualsToken) &&
           !holds;
     const name = lastName(left);
-    return isEqual && name !== undefined && name === lastName(right) && left.getText() !== right.getText()
+    return isEqual && name !== undefined && name === lastName(right) && areVersions(unwrap(left), unwrap(right), name)
       ? this.#named([name])
       : [];
   }
@@ -181,6 +182,42 @@ function lastName(node: Node): string | undefined {
   const inner = unwrap(node);
   if (Node.isIdentifier(inner)) return inner.getText();
   return Node.isPropertyAccessExpression(inner) ? inner.getName() : undefined;
+}
+
+const previousValueName = /before|old|prev|last|initial|original|snapshot|saved|stored|persisted|durable|disk/i;
+
+/**
+ * Whether two expressions that end in `name` are versions of one variable. `message.term === this.term` compares two
+ * variables, and holds after `this.term = message.term`.
+ */
+function areVersions(one: Node, other: Node, name: string): boolean {
+  if (one.getText() === other.getText()) return false;
+  if ([one, other].some((side) => previousValueName.test(side.getText().slice(0, -name.length)))) return true;
+  const field = one.getSymbol()?.getDeclarations()[0];
+  if (field && field === other.getSymbol()?.getDeclarations()[0]) return true;
+  return originOf(one, name) === originOf(other, name);
+}
+
+/** Returns the name of the object that a value was read from, following local variables and copies. */
+function originOf(expression: Node, field: string): string {
+  const node = unwrap(expression);
+  let source: Node | undefined;
+  if (Node.isPropertyAccessExpression(node)) source = node.getExpression();
+  else if (Node.isIdentifier(node)) source = localOf(node)?.getInitializer();
+  else if (Node.isCallExpression(node) && node.getExpression().getText() === "structuredClone")
+    source = node.getArguments()[0];
+  else if (Node.isObjectLiteralExpression(node))
+    source =
+      node.getProperty(field)?.asKind(SyntaxKind.PropertyAssignment)?.getInitializer() ??
+      node.getProperties()[0]?.asKind(SyntaxKind.SpreadAssignment)?.getExpression();
+  return source ? originOf(source, field) : node.getText();
+}
+
+/** Returns the earlier declaration of a variable, which may destructure its value. */
+function localOf(name: Node): VariableDeclaration | undefined {
+  let declared = name.getSymbol()?.getDeclarations()[0];
+  if (Node.isBindingElement(declared)) declared = declared.getParent().getParent();
+  return Node.isVariableDeclaration(declared) && declared.getEnd() <= name.getStart() ? declared : undefined;
 }
 
 /** Returns the fields that an object certainly has: those of a literal, or else the non-optional fields of its type. */

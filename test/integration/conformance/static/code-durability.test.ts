@@ -219,6 +219,36 @@ describe("promises", () => {
   ])("%s", (_what, body, expected) => expect(rules(body, keep)).toEqual(expected));
 });
 
+describe("comparisons", () => {
+  it.each<readonly [string, string, string, readonly string[]]>([
+    ["with a field of a message", `this.x = message.x; if (message.x === this.x) ${send} ${persist}`, "", before],
+    [
+      "with a destructured field of a message",
+      `const { x } = message; this.x = x; if (x !== this.x) { ${persist} return; } ${send} ${persist}`,
+      "",
+      before,
+    ],
+    [
+      "with a parameter",
+      `this.take(1); ${persist}`,
+      `take(x: number) { this.x = x; if (x === this.x) ${send} }`,
+      before,
+    ],
+    ...["const { x } = this;", "const x = this.x;"].map(
+      (copy) => [copy, `${copy} this.x = 1; if (x !== this.x) ${persist} ${send}`, "", []] as const,
+    ),
+    ...["{ ...this }", "{ x: this.x }", "structuredClone(this)"].map(
+      (copy) => [copy, `const a = ${copy}; this.x = 1; if (a.x !== this.x) ${persist} ${send}`, "", []] as const,
+    ),
+    [
+      "with a value of the same type",
+      `this.x = 1; this.keep(message); ${send}`,
+      `keep(a: P) { if (a.x !== this.x) ${persist} }`,
+      [],
+    ],
+  ])("%s", (_what, body, more, expected) => expect(rules(body, more)).toEqual(expected));
+});
+
 describe("annotations and options", () => {
   it("a `not durable:` comment with a reason suppresses the finding", () => {
     const excused = (comment: string) => rules(`${comment}\n    this.x = 1;\n    ${send}\n    ${persist}`);
