@@ -42,6 +42,24 @@ export function unwrap(node: Node): Node {
     : node;
 }
 
+/** Whether the value of an expression is dropped, or only tested. */
+export function isDiscarded(node: Node): boolean {
+  const parent = node.getParentOrThrow();
+  if (Node.isArrowFunction(parent)) {
+    const call = parent.getParent();
+    return Node.isCallExpression(call) && calleeOf(call)?.name === "forEach";
+  }
+  const isLogical =
+    Node.isBinaryExpression(parent) && ["&&", "||", "??", ","].includes(parent.getOperatorToken().getText());
+  if (isLogical || Node.isConditionalExpression(parent) || unwrap(parent) !== parent) return isDiscarded(parent);
+  return (
+    Node.isExpressionStatement(parent) ||
+    Node.isVoidExpression(parent) ||
+    Node.isIfStatement(parent) ||
+    Node.isPrefixUnaryExpression(parent)
+  );
+}
+
 /** Resolves a name to a function, following imports and constants. */
 export function declarationOf(name: Node): FunctionNode | undefined {
   const symbol = name.getSymbol();

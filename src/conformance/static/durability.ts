@@ -9,7 +9,7 @@
  */
 import { type CallExpression, Node, SyntaxKind } from "ts-morph";
 import type { Diagnostic, Span } from "../../base/source/index.ts";
-import type { Model } from "../../language/ir/index.ts";
+import type { Model, Type } from "../../language/ir/index.ts";
 import { calleeOf, declarationOf, type FunctionNode, isFunction, nameOf } from "./calls.ts";
 import type { Codebase } from "./code.ts";
 import type { CodeNames } from "./names.ts";
@@ -35,7 +35,7 @@ const maxSteps = 12;
 
 export function checkDurability(code: Codebase, model: Model, names: CodeNames): Durability {
   const durable = durableNames(model, names);
-  const effects = new SideEffects(names, durable, ownedNames(model, names));
+  const effects = new SideEffects(names, durable, ownedNames(model, names), compoundNames(model, names));
   /** For each call site and each change, the first path on which that change is still unpersisted there. */
   const sent = new Map<Node, Causes>();
   const left = new Map<Node, Causes>();
@@ -183,6 +183,17 @@ function pathsOf(causes: ReadonlyMap<string, PathState>): readonly PathState[] {
 function durableNames(model: Model, names: CodeNames): ReadonlyMap<string, string> {
   const durable = model.variables.filter(({ storage, role }) => storage === "durable" && role === "field");
   return new Map(durable.map(({ name }) => [names.variables.get(name) ?? name, name]));
+}
+
+function compoundNames(model: Model, names: CodeNames): ReadonlySet<string> {
+  const compound = model.variables.filter(({ storage, type }) => storage === "durable" && hasParts(type));
+  return new Set(compound.map(({ name }) => names.variables.get(name) ?? name));
+}
+
+function hasParts(type: Type): boolean {
+  if (type.kind === "option") return hasParts(type.item);
+  if (type.kind === "variant") return type.cases.some(({ fields }) => fields.length > 0);
+  return ["seq", "set", "bag", "map", "record", "tuple"].includes(type.kind);
 }
 
 function ownedNames(model: Model, names: CodeNames): ReadonlyMap<string, ReadonlySet<string>> {

@@ -10,7 +10,7 @@ import {
   type VariableDeclaration,
   VariableDeclarationKind,
 } from "ts-morph";
-import { type Callee, CallMatcher, unwrap } from "./calls.ts";
+import { type Callee, CallMatcher, calleeOf, isDiscarded, unwrap } from "./calls.ts";
 import type { CodeNames } from "./names.ts";
 
 export class SideEffects {
@@ -21,12 +21,16 @@ export class SideEffects {
   readonly #durable: ReadonlyMap<string, string>;
   /** For each model process (lower-cased), the code's names for its durable variables. */
   readonly #owned: ReadonlyMap<string, ReadonlySet<string>>;
+  /** The code's names for the durable variables whose values have parts. */
+  readonly #compound: ReadonlySet<string>;
 
   constructor(
     names: CodeNames,
     durable: ReadonlyMap<string, string>,
-    owned: ReadonlyMap<string, ReadonlySet<string>> = new Map(),
+    owned: ReadonlyMap<string, ReadonlySet<string>>,
+    compound: ReadonlySet<string>,
   ) {
+    this.#compound = compound;
     this.#owned = owned;
     this.#updating = new CallMatcher(names.update);
     this.#persisting = new CallMatcher(names.persist);
@@ -78,23 +82,61 @@ export class SideEffects {
    */
   assigned(target: Node): readonly string[] {
     const node = unwrap(target);
-    if (Node.isPropertyAccessExpression(node)) return isNew(node) ? [] : this.#named([node.getName()], classOf(node));
+    if (Node.isPropertyAccessExpression(node)) {
+      if (isNew(node.getExpression())) return [];
+      const own = this.#named([node.getName()], classOf(node));
+      return own.length > 0 ? own : this.#containing(node.getExpression());
+    }
     if (Node.isElementAccessExpression(node)) {
       const index = node.getArgumentExpression();
-      if (index && Node.isStringLiteral(index)) return this.#named([index.getLiteralText()]);
-      // `log[3] = entry` changes `log`.
-      return this.assigned(node.getExpression());
+      if (!Node.isStringLiteral(index)) return this.#reachedBy(node.getExpression());
+      const own = this.#named([index.getLiteralText()]);
+      return own.length > 0 ? own : this.#containing(node.getExpression());
     }
     if (Node.isIdentifier(node)) return isModuleVariable(node) ? this.#named([node.getText()]) : [];
     if (Node.isArrayLiteralExpression(node)) return node.getElements().flatMap((element) => this.assigned(element));
+    if (Node.isObjectLiteralExpression(node))
+      return node
+        .getProperties()
+        .flatMap((one) => (Node.isPropertyAssignment(one) ? this.assigned(one.getInitializerOrThrow()) : []));
     return [];
   }
 
-  /** Returns the variables changed by a mutating method whose result is unused, as in `this.log.push(entry);`. */
+  /** Returns the variables that change if this object does: it is their value or a part of it, under any local name. */
+  #reachedBy(object: Node): readonly string[] {
+    const node = unwrap(object);
+    if (Node.isCallExpression(node)) {
+      const callee = calleeOf(node);
+      return callee?.receiver && lookups.has(callee.name) ? this.#containing(callee.receiver) : [];
+    }
+    const own = this.assigned(node);
+    const value = own.length === 0 && Node.isIdentifier(node) ? localOf(node)?.getInitializer() : undefined;
+    if (!value) return own;
+    const element = node.getSymbol()?.getDeclarations()[0]?.asKind(SyntaxKind.BindingElement);
+    if (!element) return this.#reachedBy(value);
+    return this.#named([(element.getPropertyNameNode() ?? element.getNameNode()).getText()]);
+  }
+
+  /** Like `#reachedBy`, for a change to a field. An object that only shares its name with a scalar is not that variable. */
+  #containing(object: Node): readonly string[] {
+    return this.#reachedBy(object).filter((name) => this.#compound.has(name));
+  }
+
+  /**
+   * Returns the variables changed by `Object.assign` or a mutating method, as in `this.log.push(entry)`. If the result
+   * is used, the method may be that of an immutable collection, so it counts only for a built-in one.
+   */
   mutatedBy(call: CallExpression): readonly string[] {
     const target = unwrap(call.getExpression());
-    if (!Node.isPropertyAccessExpression(target) || !mutators.has(target.getName())) return [];
-    return Node.isExpressionStatement(call.getParentOrThrow()) ? this.assigned(target.getExpression()) : [];
+    if (!Node.isPropertyAccessExpression(target)) return [];
+    const [first, ...others] = call.getArguments();
+    if (first && target.getText() === "Object.assign")
+      return Node.isObjectLiteralExpression(unwrap(first)) || isNew(first)
+        ? []
+        : [...this.#containing(first), ...this.#named(others.flatMap((other) => fieldsOf(other)))];
+    if (!mutators.has(target.getName())) return [];
+    const object = target.getExpression();
+    return isDiscarded(call) || isBuiltInCollection(object) ? this.#reachedBy(object) : [];
   }
 
   /** Returns the variables changed by an immutable update such as `{ ...state, votedFor: candidate }`. */
@@ -132,6 +174,27 @@ const mutators: ReadonlySet<string> = new Set(
   "push pop shift unshift splice sort reverse fill copyWithin set add delete clear append insert remove".split(" "),
 );
 
+/** Methods that return an item of a collection. */
+const lookups: ReadonlySet<string> = new Set(["get", "at", "find", "findLast"]);
+
+/** Whether a field or variable is declared or initialized as an array, a `Set` or a `Map`. */
+function isBuiltInCollection(object: Node): boolean {
+  return (unwrap(object).getSymbol()?.getDeclarations() ?? []).some((declared) => {
+    const type = Node.isTyped(declared) ? declared.getTypeNode() : undefined;
+    // In JavaScript, an assignment declares a field.
+    const value = Node.isBinaryExpression(declared)
+      ? declared.getRight()
+      : Node.isInitializerExpressionGetable(declared)
+        ? declared.getInitializer()
+        : undefined;
+    return (
+      Node.isArrayTypeNode(type) ||
+      Node.isArrayLiteralExpression(value) ||
+      (Node.isNewExpression(value) && ["Array", "Set", "Map"].includes(value.getExpression().getText()))
+    );
+  });
+}
+
 /** Whether a leading spread such as `...state` copies an existing object. */
 function isCopied(expression: Node): boolean {
   const node = unwrap(expression);
@@ -149,12 +212,12 @@ function classOf(access: PropertyAccessExpression): string | undefined {
 }
 
 /**
- * Whether the access initializes a new object, as in `const server = new Server(); server.votedFor = …`. As in a
+ * Whether a change to `target` initializes a new object, as in `const server = new Server(); server.votedFor = …`. As in a
  * constructor, this is not a change. It applies only until the object escapes through a method call or by being passed
  * elsewhere.
  */
-function isNew(access: PropertyAccessExpression): boolean {
-  const object = unwrap(access.getExpression());
+function isNew(target: Node): boolean {
+  const object = unwrap(target);
   const declared = Node.isIdentifier(object) ? object.getSymbol()?.getDeclarations()[0] : undefined;
   if (!declared || !Node.isVariableDeclaration(declared)) return false;
   const value = declared.getInitializer();
@@ -162,10 +225,10 @@ function isNew(access: PropertyAccessExpression): boolean {
   const block = statement?.getParent();
   const isFresh = value !== undefined && Node.isNewExpression(unwrap(value));
   // It must be in the same block, and thus not in a later loop or closure.
-  const isInSameBlock = access.getFirstAncestor(Node.isStatement)?.getParent() === block;
+  const isInSameBlock = target.getFirstAncestor(Node.isStatement)?.getParent() === block;
   if (!isFresh || !isInSameBlock || statement?.getDeclarationKind() !== VariableDeclarationKind.Const) return false;
   const earlier = block?.getDescendantsOfKind(SyntaxKind.Identifier).filter((name) => {
-    const isBetween = name.getPos() > declared.getEnd() && name.getPos() < access.getPos();
+    const isBetween = name.getPos() > declared.getEnd() && name.getPos() < target.getPos();
     return isBetween && name.getText() === object.getText();
   });
   return (earlier ?? []).every((name) => {

@@ -128,7 +128,7 @@ export class ExpressionWalker {
         this.#context.send(call, after);
         return after;
       case "update":
-        return this.#change(effects.updatedBy(call), call, after);
+        return this.#change(effects.updatedBy(call), call, this.#runCallbacks(closures, after));
       case "persist": {
         if (callee && returnsPromise(callee) && !isAwaited(call)) {
           this.#context.reportUnawaited(call);

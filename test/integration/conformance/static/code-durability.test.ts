@@ -58,6 +58,14 @@ describe("changes to a variable", () => {
     ["an update with a variable", "const change = { x: 1 }; this.update(change);"],
     ["an update with the result of a call", "this.update(made()); function made() { return { x: 1, y: 2 }; }"],
     ["a copy with a change", "this.state = { ...this.state, x: 1 };"],
+    ["destructuring an object", "({ x: this.x } = message);"],
+    ["Object.assign", "Object.assign(this, { x: 1 });"],
+    ["an update with a function", "this.update((state) => { state.x = 1; });"],
+    ["a mutating method in forEach", "message.forEach((item) => this.x.push(item));"],
+    ["a mutating method after &&", "other && this.x.push(1);"],
+    ["a mutating method as a condition", "if (!this.x.delete(1)) other();"],
+    ["a mutating method of an alias", "const list = this.x; list.push(1);"],
+    ["a mutating method of a destructured alias", "const { x: list } = this; list.push(1);"],
     ["in an argument", "compute(this.x = 1);"],
     ["in a condition", "if ((this.x = 1)) other();"],
   ])("%s", (_what, body) => {
@@ -71,8 +79,22 @@ describe("changes to a variable", () => {
     ["reading", "const copy = this.x + 1;"],
     ["an object literal that does not copy the state", "const record = { x: 1, y: 2 };"],
     ["a method whose result is used", "const log = this.x.push(1);"],
+    ["a field of an object that is named like a scalar", "this.x.role = 1;"],
+    ["reassigning an alias", "let list = this.x; list = 1;"],
+    ["a mutating method of a copy", "const list = [...this.x]; list.push(1);"],
     ["an update of another variable", "this.update({ y: 1 });"],
   ])("not: %s", (_what, body) => expect(rules(`${body} ${send}`)).toEqual([]));
+
+  it.each([
+    "this.items.length = 0;",
+    "this.items[0].term = 1;",
+    "this.items.at(-1).votes.add(1);",
+    "const item = this.items[0]; item.term = 1;",
+    "const first = this.items.shift();",
+  ])("a part of a collection: %s", (body) => {
+    expect(rules(`${body} ${send} this.persist(this);`, "items: any[] = [];")).toEqual(before);
+    expect(rules(`${body} this.persist(this); ${send}`, "items: any[] = [];")).toEqual([]);
+  });
 
   it("a module-level variable is state", () => {
     const code =

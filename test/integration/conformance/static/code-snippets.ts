@@ -1,4 +1,4 @@
-/** Helpers that check code snippets against a small model in which `x` and `z` are durable and `y` is not. */
+/** Helpers that check code snippets against a small model in which `x`, `z` and `items` are durable and `y` is not. */
 
 import { positionAt } from "../../../../src/base/source/index.ts";
 import { checkCode } from "../../../../src/conformance/static/check-code.ts";
@@ -11,6 +11,7 @@ process Client as c { volatile x: 0..1 = 0  action rest { x := 0 } }
 process P as p[1..2] {
   durable x: 0..1 = 0
   durable z: 0..1 = 0
+  durable items: Seq<0..1, 2> = []
   volatile y: 0..1 = 0
   action act { x := 1; z := 1; y := 1 }
   on M { y := 0 }
