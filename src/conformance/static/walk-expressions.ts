@@ -60,6 +60,8 @@ export class ExpressionWalker {
         this.walk(node.getExpression(), paths),
       );
     const after = node.forEachChildAsArray().reduce((before, child) => this.walk(child, before), paths);
+    if (Node.isNewExpression(node) && node.getExpression().getText() === "Promise")
+      return this.#runCallbacks(node.getArguments().filter(isFunction), after);
     return this.#change(this.#context.effects.replacedBy(node), node, after);
   }
 

@@ -24,15 +24,23 @@ import { ExpressionWalker, setFlag, type WalkContext } from "./walk-expressions.
 /** The maximum call depth. */
 const maxCallDepth = 16;
 
+/** The states in which a function returns, and all that it passes through, in any of which it may throw. */
+interface Summary {
+  readonly ends: readonly PathState[];
+  readonly reached: readonly PathState[];
+}
+
 export class StatementWalker {
   readonly #expressions: ExpressionWalker;
   readonly #active: FunctionNode[] = [];
   /** Memoized results for each function and entry state. */
-  readonly #known = new Map<FunctionNode, Map<string, readonly PathState[]>>();
+  readonly #known = new Map<FunctionNode, Map<string, Summary>>();
   /** The index in `active` of the outermost function inside which a recursive or too deep call was skipped. */
   #cutAt = Number.POSITIVE_INFINITY;
-  /** For each enclosing `try`, all path states reached inside it. */
-  readonly #tries: PathState[][] = [];
+  /** The path states reached so far in the innermost `try` block or function. */
+  #reached: PathState[] = [];
+  /** The paths at each `break` or `continue` with a label, until they arrive at the labelled statement. */
+  readonly #jumps = { broken: new Map<Node, PathStates>(), continued: new Map<Node, PathStates>() };
 
   constructor(context: Omit<WalkContext, "enter">) {
     const enter: WalkContext["enter"] = (fn, paths, call) => this.enter(fn, paths, call);
@@ -53,30 +61,54 @@ export class StatementWalker {
     const body = fn.getBody();
     if (!body) return [path];
     const called = call ? withStep(path, call, `calls ${nameOf(fn)}`) : path;
-    const results = this.#known.get(fn) ?? new Map<string, readonly PathState[]>();
+    const results = this.#known.get(fn) ?? new Map<string, Summary>();
     this.#known.set(fn, results);
     const key = pathKey(path);
     let result = results.get(key);
     if (!result) {
       this.#active.push(fn);
       const from = pathStatesOf([called]);
-      const left = Node.isBlock(body) ? this.#statement(body, from) : exits(this.#expressions.walk(body, from));
+      const [left, reached] = this.#collecting(() =>
+        Node.isBlock(body) ? this.#statement(body, from) : exits(this.#expressions.walk(body, from)),
+      );
       this.#active.pop();
-      for (const collected of this.#tries) collected.push(...left.returned.values());
-      result = [...mergePaths(left.normal, left.returned).values()].map((end) => rebased(end, called.steps.length, []));
+      const relative = (paths: PathStates) => [...paths.values()].map((end) => rebased(end, called.steps.length, []));
+      result = {
+        ends: relative(mergePaths(left.normal, left.returned)),
+        reached: relative(mergePaths(reached, left.returned)),
+      };
       // Do not memoize a result that was truncated because of an enclosing call.
       if (this.#cutAt >= this.#active.length) {
         results.set(key, result);
         this.#cutAt = Number.POSITIVE_INFINITY;
       }
     }
-    return result.map((end) => {
+    const absolute = (end: PathState): PathState => {
       const changesMore = [...end.changed].some(([name, { node }]) => path.changed.get(name)?.node !== node);
       const all = rebased(end, 0, called.steps);
       // Omit a function that changed nothing from the reported path, and keep the original positions of earlier
       // changes.
       return changesMore ? all : { ...all, steps: path.steps, changed: kept(all.changed, path.changed) };
-    });
+    };
+    this.#reached.push(...result.reached.map(absolute));
+    return result.ends.map(absolute);
+  }
+
+  /** Returns the result of `walk` and the states that it reaches, which the caller must pass on. */
+  #collecting(walk: () => Exits): readonly [Exits, PathStates] {
+    const outer = this.#reached;
+    this.#reached = [];
+    const result = walk();
+    const reached = pathStatesOf(this.#reached);
+    this.#reached = outer;
+    return [result, reached];
+  }
+
+  /** Returns the paths that have jumped to this statement's label, and forgets them. */
+  #arrivals(kind: "broken" | "continued", statement: Node): PathStates {
+    const paths = this.#jumps[kind].get(statement) ?? noPaths;
+    this.#jumps[kind].delete(statement);
+    return paths;
   }
 
   #statements(nodes: readonly Node[], paths: PathStates): Exits {
@@ -91,7 +123,7 @@ export class StatementWalker {
   #statement(node: Node, paths: PathStates): Exits {
     if (paths.size === 0) return exits(noPaths);
     const result = this.#follow(node, paths);
-    for (const collected of this.#tries) collected.push(...paths.values(), ...result.normal.values());
+    this.#reached.push(...paths.values(), ...result.normal.values());
     return result;
   }
 
@@ -142,14 +174,20 @@ export class StatementWalker {
     }
     if (Node.isThrowStatement(node)) {
       const thrown = expressions.walk(node.getExpression(), paths);
-      for (const collected of this.#tries) collected.push(...thrown.values());
+      this.#reached.push(...thrown.values());
       return exits(noPaths);
     }
-    if (Node.isBreakStatement(node)) return exits(noPaths, { broken: paths });
-    if (Node.isContinueStatement(node)) return exits(noPaths, { continued: paths });
+    if (Node.isBreakStatement(node) || Node.isContinueStatement(node)) {
+      const kind = Node.isBreakStatement(node) ? "broken" : "continued";
+      const label = node.getLabel()?.getText();
+      const target = node.getFirstAncestor((one) => Node.isLabeledStatement(one) && one.getLabel().getText() === label);
+      if (!target) return exits(noPaths, { [kind]: paths });
+      this.#jumps[kind].set(target, mergePaths(this.#arrivals(kind, target), paths));
+      return exits(noPaths);
+    }
     if (Node.isLabeledStatement(node)) {
       const inner = this.#statement(node.getStatement(), paths);
-      return exits(mergePaths(inner.normal, inner.broken), { returned: inner.returned });
+      return { ...inner, normal: mergePaths(inner.normal, this.#arrivals("broken", node)) };
     }
     return exits(this.#simple(node, paths));
   }
@@ -180,7 +218,8 @@ export class StatementWalker {
       const tested = condition ? expressions.walk(condition, known) : known;
       const entered = condition ? expressions.assume(condition, true, tested) : tested;
       const inner = this.#statement(body, entered);
-      const round = mergePaths(inner.normal, inner.continued);
+      const labelled = body.getParentOrThrow().getParentOrThrow();
+      const round = mergePaths(inner.normal, inner.continued, this.#arrivals("continued", labelled));
       known = mergePaths(known, next ? expressions.walk(next, round) : round);
       const left = condition ? expressions.assume(condition, false, tested) : tested;
       all = exits(mergePaths(all.normal, left, inner.broken), { returned: mergePaths(all.returned, inner.returned) });
@@ -205,12 +244,12 @@ export class StatementWalker {
   }
 
   #tryStatement(node: TryStatement, paths: PathStates): Exits {
-    const collected: PathState[] = [...paths.values()];
-    this.#tries.push(collected);
-    const body = this.#statement(node.getTryBlock(), paths);
-    this.#tries.pop();
+    const [body, tried] = this.#collecting(() => this.#statement(node.getTryBlock(), paths));
     const handler = node.getCatchClause()?.getBlock();
-    const caught = handler ? this.#statement(handler, pathStatesOf(collected)) : exits(noPaths);
+    const [caught, uncaught] = handler
+      ? this.#collecting(() => this.#statement(handler, tried))
+      : [exits(noPaths), tried];
+    this.#reached.push(...tried.values(), ...uncaught.values());
     const all = mergeExits(body, caught);
     const last = node.getFinallyBlock();
     if (!last) return all;
@@ -218,6 +257,7 @@ export class StatementWalker {
     const normal = after(all.normal);
     return mergeExits(
       normal,
+      { ...after(uncaught), normal: noPaths },
       { ...normal, normal: noPaths, returned: after(all.returned).normal },
       { ...normal, normal: noPaths, broken: after(all.broken).normal },
       { ...normal, normal: noPaths, continued: after(all.continued).normal },

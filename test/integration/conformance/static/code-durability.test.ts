@@ -271,6 +271,41 @@ describe("comparisons", () => {
   ])("%s", (_what, body, more, expected) => expect(rules(body, more)).toEqual(expected));
 });
 
+describe("exceptions, labels and executors", () => {
+  it.each<readonly [string, string, string, readonly string[]]>([
+    ["finally sends after a failed write", `try { this.x = 1; ${persist} } finally { ${send} }`, "", before],
+    [
+      "finally sends after a second failed write",
+      `this.x = 1; try { ${persist} } catch { ${persist} } finally { ${send} }`,
+      "",
+      before,
+    ],
+    ["finally sends after the write", `this.x = 1; ${persist} try { other(); } finally { ${send} }`, "", []],
+    [
+      "a method that was called before throws",
+      `this.bump(); try { this.bump(); } catch {} ${send}`,
+      `bump() { this.x = 1; ${persist} }`,
+      before,
+    ],
+    ...["break", "continue"].map(
+      (jump) =>
+        [
+          `${jump} with a label`,
+          `outer: for (const a of message) { for (const b of a) { this.x = 1; if (b) ${jump} outer; } ${persist} } ${send}`,
+          "",
+          before,
+        ] as const,
+    ),
+    ["break out of a block", `block: { this.x = 1; if (other) break block; } ${persist} ${send}`, "", []],
+    [
+      "sending in a new promise",
+      `this.x = 1; await new Promise((done) => this.send("p2", done)); ${persist}`,
+      "",
+      before,
+    ],
+  ])("%s", (_what, body, more, expected) => expect(rules(body, more)).toEqual(expected));
+});
+
 describe("annotations and options", () => {
   it("a `not durable:` comment with a reason suppresses the finding", () => {
     const excused = (comment: string) => rules(`${comment}\n    this.x = 1;\n    ${send}\n    ${persist}`);
