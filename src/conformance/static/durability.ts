@@ -13,7 +13,14 @@ import type { Model, Type } from "../../language/ir/index.ts";
 import { calleeOf, declarationOf, type FunctionNode, isFunction, nameOf } from "./calls.ts";
 import type { Codebase } from "./code.ts";
 import type { CodeNames } from "./names.ts";
-import { initialPathState, type PathState, type PathStates, pathStatesOf, type Waypoint } from "./path-state.ts";
+import {
+  initialPathState,
+  mapPaths,
+  type PathState,
+  type PathStates,
+  pathStatesOf,
+  type Waypoint,
+} from "./path-state.ts";
 import { SideEffects } from "./side-effects.ts";
 import { StatementWalker } from "./walk-statements.ts";
 
@@ -75,7 +82,11 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
   const isEntry = (fn: FunctionNode) => !called.has(fn);
   for (const fn of [...functions.filter(isEntry), ...functions.filter((item) => !isEntry(item))]) {
     const reached = walker.enter(fn, pathStatesOf([initialPathState]));
-    if (isEntry(fn)) keep(left, fn, reached);
+    const unwritten = (path: PathState): PathState => ({
+      ...path,
+      changed: new Map([...path.changed].filter(([, change]) => !change.isBeingWritten)),
+    });
+    if (isEntry(fn)) keep(left, fn, mapPaths(reached, unwritten));
   }
   /** A change that is reported at a send is not reported again at the function's end. */
   const reported = new Set([...sent.values()].flatMap((causes) => [...causes.keys()]));
@@ -143,29 +154,13 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
 
   function count(file: Node): void {
     for (const node of file.getDescendants()) {
-      for (const name of namesChangedBy(node)) seen.changed.add(name);
+      for (const name of effects.changedBy(node)) seen.changed.add(name);
       if (!Node.isCallExpression(node)) continue;
       const callee = calleeOf(node);
       const kind = callee && effects.kindOf(callee);
       if (kind === "send") seen.sends.add(node);
       if (kind === "persist") seen.persists.add(node);
     }
-  }
-
-  function namesChangedBy(node: Node): readonly string[] {
-    if (Node.isCallExpression(node)) {
-      const callee = calleeOf(node);
-      return callee && effects.kindOf(callee) === "update" ? effects.updatedBy(node) : effects.mutatedBy(node);
-    }
-    if (Node.isBinaryExpression(node)) {
-      const operator = node.getOperatorToken().getKind();
-      const assigns = operator >= SyntaxKind.FirstAssignment && operator <= SyntaxKind.LastAssignment;
-      return assigns ? effects.assigned(node.getLeft()) : [];
-    }
-    if (Node.isPostfixUnaryExpression(node) || Node.isDeleteExpression(node)) {
-      return effects.assigned(Node.isDeleteExpression(node) ? node.getExpression() : node.getOperand());
-    }
-    return effects.replacedBy(node);
   }
 }
 

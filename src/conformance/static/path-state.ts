@@ -19,6 +19,8 @@ interface Change {
   readonly node: Node;
   /** The number of path steps before the change. */
   readonly at: number;
+  /** Whether a write of it has begun that the function does not wait for. The function may then return, but not send. */
+  readonly isBeingWritten?: boolean;
 }
 
 export interface PathState {
@@ -37,7 +39,7 @@ export type PathStates = ReadonlyMap<string, PathState>;
 export const noPaths: PathStates = new Map();
 
 export function pathKey(path: PathState): string {
-  const changed = [...path.changed.keys()].sort();
+  const changed = [...path.changed].map(([cause, { isBeingWritten }]) => (isBeingWritten ? `${cause}…` : cause)).sort();
   const flags = [...path.flags].map(([name, value]) => `${name}=${value}`).sort();
   return `${changed.join(" ")}|${flags.join(" ")}`;
 }
@@ -89,6 +91,12 @@ export function withChange(path: PathState, name: string, node: Node): PathState
   const forgotten = new Set(same.slice(0, Math.max(0, same.length + 1 - maxChangesPerVariable)));
   const changed = new Map(others.filter(([other]) => !forgotten.has(other)));
   return { ...path, changed: changed.set(cause, { name, node, at: path.steps.length }) };
+}
+
+/** Adds the changes of `start` that `end` has written, as changes whose write is still in progress. */
+export function withUnfinishedWrites(end: PathState, start: PathState): PathState {
+  const written = [...start.changed].map(([cause, change]) => [cause, { ...change, isBeingWritten: true }] as const);
+  return { ...end, changed: new Map<string, Change>([...written, ...end.changed]) };
 }
 
 export function withoutChanges(path: PathState, names: readonly string[] | "all"): PathState {

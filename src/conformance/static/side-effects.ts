@@ -139,6 +139,25 @@ export class SideEffects {
     return isDiscarded(call) || isBuiltInCollection(object) ? this.#reachedBy(object) : [];
   }
 
+  /** Returns the variables that this node itself changes, in any way. */
+  changedBy(node: Node): readonly string[] {
+    if (Node.isCallExpression(node)) {
+      const callee = calleeOf(node);
+      return callee && this.kindOf(callee) === "update" ? this.updatedBy(node) : this.mutatedBy(node);
+    }
+    if (Node.isBinaryExpression(node)) {
+      const operator = node.getOperatorToken().getKind();
+      const assigns = operator >= SyntaxKind.FirstAssignment && operator <= SyntaxKind.LastAssignment;
+      return assigns ? this.assigned(node.getLeft()) : [];
+    }
+    if (Node.isPrefixUnaryExpression(node) || Node.isPostfixUnaryExpression(node)) {
+      const operator = node.getOperatorToken();
+      const assigns = operator === SyntaxKind.PlusPlusToken || operator === SyntaxKind.MinusMinusToken;
+      return assigns ? this.assigned(node.getOperand()) : [];
+    }
+    return Node.isDeleteExpression(node) ? this.assigned(node.getExpression()) : this.replacedBy(node);
+  }
+
   /** Returns the variables changed by an immutable update such as `{ ...state, votedFor: candidate }`. */
   replacedBy(object: Node): readonly string[] {
     if (!Node.isObjectLiteralExpression(object)) return [];

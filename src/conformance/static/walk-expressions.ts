@@ -4,7 +4,7 @@
  * passed to a persist call run after it.
  */
 import { type BinaryExpression, type CallExpression, Node, SyntaxKind } from "ts-morph";
-import { type Callee, calleeOf, declarationOf, type FunctionNode, isClosure, isFunction, unwrap } from "./calls.ts";
+import { calleeOf, declarationOf, type FunctionNode, isClosure, isDiscarded, isFunction, unwrap } from "./calls.ts";
 import {
   mapPaths,
   mergePaths,
@@ -13,7 +13,9 @@ import {
   pathStatesOf,
   withChange,
   withoutChanges,
+  withUnfinishedWrites,
 } from "./path-state.ts";
+import { isAwaited, isChained, returnsPromise } from "./promises.ts";
 import type { SideEffects } from "./side-effects.ts";
 
 /** The services and callbacks that the expression walker needs. */
@@ -38,7 +40,11 @@ export class ExpressionWalker {
 
   walk(node: Node, paths: PathStates): PathStates {
     if (paths.size === 0 || isFunction(node) || Node.isClassExpression(node)) return paths;
-    if (Node.isCallExpression(node)) return this.#call(node, paths);
+    if (Node.isCallExpression(node))
+      return isChained(node) && isDiscarded(node) ? this.#detached(node, paths) : this.#call(node, paths);
+    // The items of `Promise.all([…])` do not wait for each other.
+    if (Node.isArrayLiteralExpression(node) && isPromiseArgument(node))
+      for (const item of node.getElements()) this.walk(item, paths);
     if (Node.isBinaryExpression(node)) return this.#binary(node, paths);
     if (Node.isConditionalExpression(node)) {
       const tested = this.walk(node.getCondition(), paths);
@@ -132,7 +138,7 @@ export class ExpressionWalker {
       case "update":
         return this.#change(effects.updatedBy(call), call, this.#runCallbacks(closures, after));
       case "persist": {
-        if (callee && returnsPromise(callee) && !isAwaited(call)) {
+        if (!isAwaited(call) && returnsPromise(call)) {
           this.#context.reportUnawaited(call);
           return after;
         }
@@ -149,8 +155,17 @@ export class ExpressionWalker {
     if (isClosure(target) && isFunction(target)) return this.#context.enter(target, after);
     const given = this.#runCallbacks(closures, after);
     if (!callee?.declaration) return given;
-    if (!returnsPromise(callee) || isAwaited(call)) return this.#context.enter(callee.declaration, given, call);
+    if (isAwaited(call) || !returnsPromise(call)) return this.#context.enter(callee.declaration, given, call);
     return this.#enterUnawaited(callee.declaration, given, call);
+  }
+
+  /** Analyses a chain such as `save().then(…)` that is not awaited. The statements after it run before it has written. */
+  #detached(call: CallExpression, paths: PathStates): PathStates {
+    return pathStatesOf(
+      [...paths.values()].flatMap((path) =>
+        [...this.#call(call, pathStatesOf([path])).values()].map((end) => withUnfinishedWrites(end, path)),
+      ),
+    );
   }
 
   /** Analyses an async function that is not awaited. It persists only later, so earlier changes remain unpersisted. */
@@ -160,9 +175,22 @@ export class ExpressionWalker {
       for (const end of this.#context.enter(fn, pathStatesOf([path]), call).values()) {
         const open = [...path.changed].filter(([name]) => !end.changed.has(name));
         if (open.length > 0) this.#context.reportUnawaited(call);
-        results.push({ ...end, changed: new Map([...end.changed, ...open]) });
+        const ended = { ...end, changed: new Map([...end.changed, ...open]) };
+        results.push(withUnfinishedWrites(ended, this.#untilSuspended(fn, path)));
       }
     return pathStatesOf(results);
+  }
+
+  /** Returns the path with the changes that a function makes before it first waits, and so returns to its caller. */
+  #untilSuspended(fn: FunctionNode, path: PathState): PathState {
+    const { effects } = this.#context;
+    const own = fn.getDescendants().filter((node) => node.getFirstAncestor(isFunction) === fn);
+    const end = own.find(Node.isAwaitExpression)?.getEnd() ?? (Node.isAsyncable(fn) && fn.isAsync() ? 0 : fn.getEnd());
+    let result = path;
+    for (const node of own)
+      for (const name of node.getEnd() <= end ? effects.changedBy(node) : [])
+        if (!this.#context.isExcused(node)) result = withChange(result, name, node);
+    return result;
   }
 
   /** Models callbacks that each run zero or more times, by iterating to a fixed point. */
@@ -176,30 +204,10 @@ export class ExpressionWalker {
   }
 }
 
+const isPromiseArgument = (node: Node): boolean =>
+  /^Promise\./.test(node.getParentIfKind(SyntaxKind.CallExpression)?.getExpression().getText() ?? "");
+
 const isObject = (node: Node): boolean => Node.isObjectLiteralExpression(unwrap(node));
-
-/** Whether the callee is `async` or is declared to return a promise. */
-function returnsPromise({ declaration }: Callee): boolean {
-  if (!declaration) return false;
-  if ("isAsync" in declaration && typeof declaration.isAsync === "function" && declaration.isAsync()) return true;
-  const type =
-    "getReturnTypeNode" in declaration && typeof declaration.getReturnTypeNode === "function"
-      ? (declaration.getReturnTypeNode() as Node | undefined)
-      : undefined;
-  return type !== undefined && /^Promise(Like)?\b/.test(type.getText());
-}
-
-/** Whether the call's result is awaited, returned or chained with `then`. */
-function isAwaited(call: Node): boolean {
-  const parent = call.getParent();
-  if (parent === undefined) return false;
-  if (Node.isParenthesizedExpression(parent)) return isAwaited(parent);
-  if (Node.isAwaitExpression(parent) || Node.isReturnStatement(parent) || isClosure(parent)) return true;
-  // A call inside `Promise.all([…])` is awaited if the outer call is.
-  if (Node.isArrayLiteralExpression(parent) && Node.isCallExpression(parent.getParentOrThrow()))
-    return isAwaited(parent.getParentOrThrow());
-  return Node.isPropertyAccessExpression(parent) && ["then", "finally"].includes(parent.getName());
-}
 
 /** Identifies a local variable by the location of its declaration. */
 function flagName(node: Node): string | undefined {

@@ -276,4 +276,4 @@ function rebased(path: PathState, later: number, before: readonly Waypoint[]): P
 }
 
 const kept = (changed: PathState["changed"], before: PathState["changed"]): PathState["changed"] =>
-  new Map([...changed].map(([name, change]) => [name, before.get(name) ?? change]));
+  new Map([...changed].map(([name, change]) => [name, { ...change, at: (before.get(name) ?? change).at }]));

@@ -306,6 +306,66 @@ describe("exceptions, labels and executors", () => {
   ])("%s", (_what, body, more, expected) => expect(rules(body, more)).toEqual(expected));
 });
 
+describe("writes that have not finished", () => {
+  it.each<readonly [string, string, string, readonly string[]]>([
+    [
+      "a method of an interface",
+      `this.x = 1; this.disk.persist(); ${send}`,
+      "disk: { persist(): Promise<void> };",
+      ["unawaited-persist", ...before],
+    ],
+    [
+      "a synchronous method of an interface",
+      `this.x = 1; this.disk.persist(); ${send}`,
+      "disk: { persist(): void };",
+      [],
+    ],
+    [
+      "a function that is awaited elsewhere",
+      `await db.persist(); this.x = 1; db.persist(); ${send}`,
+      "",
+      ["unawaited-persist", ...before],
+    ],
+    [
+      "a method that returns the promise",
+      `this.x = 1; this.keep(); ${send}`,
+      `keep() { return this.save(); } async save() { ${persist} }`,
+      ["unawaited-persist", ...before],
+    ],
+    ["sending after a chain", `this.x = 1; this.save().then(log); ${send}`, `async save() { ${persist} }`, before],
+    [
+      "sending after an awaited chain",
+      `this.x = 1; await this.save().then(log); ${send}`,
+      `async save() { ${persist} }`,
+      [],
+    ],
+    [
+      "sending beside the write",
+      `this.x = 1; await Promise.all([this.save(), this.send("p2", 1)]);`,
+      `async save() { ${persist} }`,
+      before,
+    ],
+    [
+      "sending after a method that changes and writes",
+      `this.bump(); ${send}`,
+      "async bump() { this.x = 1; await db.persist(); }",
+      before,
+    ],
+    [
+      "returning after a method that changes and writes",
+      "this.bump(); this.other();",
+      "async bump() { this.x = 1; await db.persist(); } other() {}",
+      [],
+    ],
+    [
+      "sending after a method that changes later",
+      `this.bump(); ${send}`,
+      "async bump() { await sleep(); this.x = 1; await db.persist(); }",
+      [],
+    ],
+  ])("%s", (_what, body, more, expected) => expect(rules(body, more)).toEqual(expected));
+});
+
 describe("annotations and options", () => {
   it("a `not durable:` comment with a reason suppresses the finding", () => {
     const excused = (comment: string) => rules(`${comment}\n    this.x = 1;\n    ${send}\n    ${persist}`);
