@@ -69,9 +69,6 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
     },
   });
 
-  const checkedSources = new Set(
-    [...code.sources.values()].filter((file) => file.isChecked).map((file) => file.source),
-  );
   const functions = code.project
     .getSourceFiles()
     .filter((file) => code.isChecked(file))
@@ -90,17 +87,22 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
   }
   /** A change that is reported at a send is not reported again at the function's end. */
   const reported = new Set([...sent.values()].flatMap((causes) => [...causes.keys()]));
+  const hasCheckedChange = (path: PathState) => [...path.changed.values()].some(({ node }) => code.isChecked(node));
   const changed = [...durable].filter(([name]) => seen.changed.has(name)).map(([, modelName]) => modelName);
   return {
     diagnostics: [
       ...[...unawaited].filter(code.isChecked).map(unawaitedDiagnostic),
-      ...[...sent].flatMap(([at, causes]) => pathsOf(causes).map((path) => describe("sent-before-durable", path, at))),
-      ...[...left].flatMap(([at, causes]) =>
-        pathsOf(new Map([...causes].filter(([cause]) => !reported.has(cause)))).map((path) =>
-          describe("left-not-durable", path, at),
-        ),
+      ...[...sent].flatMap(([at, causes]) =>
+        pathsOf(causes)
+          .filter((path) => code.isChecked(at) || hasCheckedChange(path))
+          .map((path) => describe("sent-before-durable", path, at)),
       ),
-    ].filter(({ span }) => span && checkedSources.has(span.source)),
+      ...[...left].flatMap(([at, causes]) =>
+        pathsOf(new Map([...causes].filter(([cause]) => !reported.has(cause))))
+          .filter(hasCheckedChange)
+          .map((path) => describe("left-not-durable", path, at)),
+      ),
+    ],
     changed,
     unseen: [...durable.values()].filter((name) => !changed.includes(name)),
     sends: seen.sends.size,

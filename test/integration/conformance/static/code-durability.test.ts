@@ -387,6 +387,14 @@ describe("annotations and options", () => {
     );
   });
 
+  it("a send in an imported file is reported if the change is in a checked one", () => {
+    const library = "export function broadcast(p) { p.send(); }\nexport function other(p) { p.x = 1; p.send(); }";
+    const code = (body: string) =>
+      `import { broadcast, other } from "./library.ts";\nfunction go(p) { ${body} persist(); }`;
+    expect(durabilityFindings(code("p.x = 1; broadcast(p);"), {}, library)).toEqual(["sent-before-durable 1"]);
+    expect(durabilityFindings(code("other(p);"), {}, library)).toEqual([]);
+  });
+
   it("code that does not parse is a syntax error", () => {
     expect(durabilityFindings("class P {\n  go( {\n}")).toEqual(
       expect.arrayContaining([expect.stringContaining("code-syntax")]),

@@ -30,9 +30,16 @@ export function tracePointFindings(code: string, names: Partial<CodeNames> = {})
 }
 
 /** Returns the errors and the durability findings as `rule line`. Findings about trace points are omitted. */
-export function durabilityFindings(code: string, names: Partial<CodeNames> = {}): readonly string[] {
+export function durabilityFindings(code: string, names: Partial<CodeNames> = {}, library = ""): readonly string[] {
   const source = { path: "snippet.ts", text: code };
-  const report = checkCode([{ source, isChecked: true }], model, { ...defaultNames, ...names });
+  const report = checkCode(
+    [
+      { source, isChecked: true },
+      { source: { path: "library.ts", text: library }, isChecked: false },
+    ],
+    model,
+    { ...defaultNames, ...names },
+  );
   return [...report.errors, ...report.durability.diagnostics].map(({ rule, span }) =>
     span ? `${rule} ${positionAt(span.source, span.start).line}` : rule,
   );
