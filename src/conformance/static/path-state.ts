@@ -99,9 +99,14 @@ export function withUnfinishedWrites(end: PathState, start: PathState): PathStat
   return { ...end, changed: new Map<string, Change>([...written, ...end.changed]) };
 }
 
-export function withoutChanges(path: PathState, names: readonly string[] | "all"): PathState {
+export function withoutChanges(
+  path: PathState,
+  names: readonly string[] | "all",
+  stays?: (node: Node) => boolean,
+): PathState {
   if (path.changed.size === 0) return path;
-  const changed = names === "all" ? [] : [...path.changed].filter(([, { name }]) => !names.includes(name));
+  const changed =
+    names === "all" ? [] : [...path.changed].filter(([, { name, node }]) => !names.includes(name) || stays?.(node));
   return { ...path, changed: new Map(changed) };
 }
 

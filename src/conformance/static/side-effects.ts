@@ -10,7 +10,7 @@ import {
   type VariableDeclaration,
   VariableDeclarationKind,
 } from "ts-morph";
-import { type Callee, CallMatcher, calleeOf, isDiscarded, unwrap } from "./calls.ts";
+import { type Callee, CallMatcher, calleeOf, isClosure, isDiscarded, isFunction, unwrap } from "./calls.ts";
 import type { CodeNames } from "./names.ts";
 
 export class SideEffects {
@@ -192,6 +192,15 @@ export class SideEffects {
 const mutators: ReadonlySet<string> = new Set(
   "push pop shift unshift splice sort reverse fill copyWithin set add delete clear append insert remove".split(" "),
 );
+
+/**
+ * Whether a change is a mutating method call, after which the variable still equals its previous value. One in a
+ * closure may work on a draft, from which a library makes a new value.
+ */
+export const keepsIdentity = (change: Node): boolean =>
+  Node.isCallExpression(change) &&
+  mutators.has(calleeOf(change)?.name ?? "") &&
+  !isClosure(change.getFirstAncestor(isFunction) ?? change);
 
 /** Methods that return an item of a collection. */
 const lookups: ReadonlySet<string> = new Set(["get", "at", "find", "findLast"]);

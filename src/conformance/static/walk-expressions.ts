@@ -16,7 +16,7 @@ import {
   withUnfinishedWrites,
 } from "./path-state.ts";
 import { isAwaited, isChained, returnsPromise } from "./promises.ts";
-import type { SideEffects } from "./side-effects.ts";
+import { keepsIdentity, type SideEffects } from "./side-effects.ts";
 
 /** The services and callbacks that the expression walker needs. */
 export interface WalkContext {
@@ -79,7 +79,7 @@ export class ExpressionWalker {
       mergePaths(
         new Map([...paths].filter(([, path]) => name === undefined || (path.flags.get(name) ?? value) === value)),
       ),
-      (path) => withoutChanges(path, unchanged),
+      (path) => withoutChanges(path, unchanged, keepsIdentity),
     );
   }
 

@@ -263,6 +263,12 @@ describe("comparisons", () => {
       (copy) => [copy, `const a = ${copy}; this.x = 1; if (a.x !== this.x) ${persist} ${send}`, "", []] as const,
     ),
     [
+      "after a mutation in place",
+      `const old = { ...this }; this.x.push(1); if (this.x !== old.x) ${persist} ${send}`,
+      "",
+      before,
+    ],
+    [
       "with a value of the same type",
       `this.x = 1; this.keep(message); ${send}`,
       `keep(a: P) { if (a.x !== this.x) ${persist} }`,
