@@ -109,5 +109,9 @@ ${more}
 terminal when True
 `;
 
-export const roundWith = (members: number, body: string): string =>
-  globalsWith(members, `on round 0 { ${body} }`, "message Nothing from Node to Node network synchronous rounds 1");
+export const roundWith = (members: number, guard: string, body: string): string =>
+  globalsWith(
+    members,
+    `on round 0 when ${guard} { ${body} }`,
+    "message Nothing from Node to Node network synchronous rounds 1",
+  );

@@ -71,6 +71,9 @@ export function loopOrderTests(sample: Sample): void {
     // A round without messages is equivalent to a loop over all members.
     it("get the same verdict as the equivalent rounds", () => {
       const alike = bodies.filter((body) => !/send|mark|return/.test(body));
+      // The last guard fails where `p.x` is 0.
+      const guards = fc.constantFrom("¬done", "¬done", "p.x = g", "2 div p.x = 2");
+      const ofSelf = (code: string) => code.replaceAll(/\bp\b/g, "self");
       const judged = (text: string) => {
         const machine = createMachine(modelIn(text));
         return machine
@@ -78,12 +81,13 @@ export function loopOrderTests(sample: Sample): void {
           .states.map((state) => machine.expand(state).failures.some(({ failure }) => failure.rule === "order"));
       };
       fc.assert(
-        fc.property(alike, fc.integer({ min: 3, max: 4 }), (body, members) => {
-          expect(judged(roundWith(members, body.replaceAll(/\bp\b/g, "self")))).toEqual(
-            judged(globalsWith(members, "", `action go when ¬done { done := True for p in Node { ${body} } }`)),
+        fc.property(guards, alike, fc.integer({ min: 3, max: 4 }), (guard, body, members) => {
+          const loop = `for p in Node { if old(${guard}) { ${body} } }`;
+          expect(judged(roundWith(members, ofSelf(guard), ofSelf(body)))).toEqual(
+            judged(globalsWith(members, "", `action go when ¬done { done := True ${loop} }`)),
           );
         }),
-        { numRuns: runs / 2, seed: sample.seed(14) },
+        { numRuns: runs / 2, seed: sample.seed(14), examples: [["2 div p.x = 2", "require g = 1", 3]] },
       );
     });
   });

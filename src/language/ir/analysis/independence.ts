@@ -56,6 +56,8 @@ export function iterationsCommute({ binders, body }: Loop, model: Model, isProve
 /** Whether the processes of a round provably commute. */
 export function roundCommutes(rounds: readonly RoundHandler[], model: Model, isProved: IsProved): boolean {
   const effects = new IterationEffects(1, model, isProved);
+  // A guard reads the state before the round, so only its errors can depend on the order.
+  if (!model.hasBasicOrderProofs && rounds.some(({ guard }) => guard && canFail(guard))) effects.mayFail();
   return rounds.every(({ body }) => effects.run(body, new Map([["self", 0]]), true)) && effects.commute();
 }
 
@@ -148,6 +150,11 @@ class IterationEffects {
       default:
         return unreachable(statement);
     }
+  }
+
+  /** Records that an iteration may fail outside its statements. */
+  mayFail(): void {
+    this.#earlyExits.add("failed");
   }
 
   /** Records locals that may differ between iterations. */

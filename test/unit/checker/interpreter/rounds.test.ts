@@ -56,3 +56,13 @@ test("a Byzantine process may send each receiver a different message, or none", 
     "Bit from p1 to p3: Some({b: True})",
   ]);
 });
+
+test("a process that blocks a round does not hide the error in another process's guard", async () => {
+  const text = (first: string) => `model M network synchronous rounds 0
+    process P as p[1..2] ordered {
+      durable ready: Option<Bool> = if self = p1 then ${first} else None
+      on round when ready.value { require False }
+    } terminal when True`;
+  expect(await verdict(text("Some(True)"))).toMatch(/^order at depth 2: the round fails only in some orders/);
+  expect(await verdict(text("None"))).toMatch(/^missing at depth 2/);
+});
