@@ -1,6 +1,6 @@
 /**
  * Checks that a step does not depend on the order of unordered members. A loop over them must have the same effect in
- * every order, and the processes of a round must not see each other's changes. If static analysis (`row-order.ts` in
+ * every order, and the processes of a round must not see each other's changes. If static analysis (`loop-order.ts` in
  * the IR) cannot prove this, it is checked at run time by running the other orders and comparing the results. Any
  * difference is a model error.
  */
