@@ -62,7 +62,7 @@ export function builtin(expr: BuiltinCall, scope: Scope): Value {
       return after([held.before, sum.start, eachItem(routine, held.value, sum.add)], sum.value);
     }
     case "index":
-      return numberOf(first, scope);
+      return numberOf(first, expr.arguments[0]!.type, scope);
     case "memberAt":
       return memberAt(expr.type, first, scope);
     case "head":
@@ -169,10 +169,12 @@ function extremeOf(name: "min" | "max", set: Value, { routine }: Scope): Value {
   return shapes.isScalar(item) ? scalar(item, [before, load(at)]) : stored(item, at, before);
 }
 
-/** Returns the index of an ordered member. */
-function numberOf(member: Value, { routine }: Scope): Value {
+/**
+ * Returns the index of a member of the ordered `type`. The value's own type may include other process types, because a
+ * membership test binds a comprehension's names to parts of the tested value.
+ */
+function numberOf(member: Value, type: Type, { routine }: Scope): Value {
   const { shapes } = routine.unit;
-  const { type } = member;
   if (type.kind === "symmetric") {
     const first = type.firstIndex;
     const bounds: Type = { kind: "int", low: first, high: first + type.members.length - 1 };

@@ -64,4 +64,16 @@ describe("sets that are too large to build", () => {
   });
 });
 
+test("a sender of several process types has the index of the type that it is tested against", () => {
+  const condition = "(who, 1) in { (p, n) for p in B, n in 0..99 where index(p) = 1 }";
+  const text = `
+    model Senders
+    message Hi from A | B to Server
+    network set
+    process A as a[1..2] ordered { action greet { send Hi to server } }
+    process B as b[1..2] ordered { action greet { send Hi to server } }
+    process Server as server { durable found: Bool = False on Hi from who { found := ${condition} } }`;
+  expect(compare(modelOfText(text)).difference).toBeUndefined();
+});
+
 membershipTests(standardSample);
