@@ -290,7 +290,7 @@ export const semanticRules = {
   "uncounted-values": {
     title: "The values of a type cannot be enumerated",
     explanation:
-      "The compiled engine enumerates a type by numbering its values. It cannot number a type that has few values but whose components have very many. An example is `exists x in T`, where T is a set of at most one subset of a 40-element type. Write the set of values that you need explicitly, or use `--engine interpreter`.\n\n    pick one in { s for s in subsets(Node) where len(s) = 2 }",
+      "The compiled engine enumerates a type by numbering its values. It cannot number a type that has few values but whose components have very many. An example is `exists x in T`, where T is a set of at most one subset of a 40-element type. Write the set of values that you need explicitly, or use `--engine interpreter`.\n\n    pick one in { s for s in subsets(Node) where len(s) = 2 }\n\nIt also enumerates every message that a Byzantine process can forge. A message can have about a million contents if a handler receives it, and about two billion if a round does. Use smaller types for the fields of a larger one.",
   },
   unfair: {
     title: "A fault is declared fair",

@@ -1,6 +1,6 @@
 /**
- * Reports, before compilation, what the engine cannot handle: very large states, and types whose values it cannot
- * enumerate. The interpreter handles both, but slowly.
+ * Reports, before compilation, what the engine cannot handle: very large states, and types or forged messages whose
+ * values it cannot enumerate. The interpreter handles most of these, but slowly.
  */
 
 import { type Diagnostic, type Span, spanText } from "../../base/source/index.ts";
@@ -14,14 +14,18 @@ import {
   codeOf,
   type Expr,
   isTestedByStructure,
+  type Message,
   type Model,
+  suspectsOf,
   type Type,
   testedTypes,
 } from "../../language/ir/index.ts";
 import { makeCapacities } from "./layout/capacities.ts";
 import { contentType } from "./layout/plan.ts";
 import { maxBits, Shapes } from "./layout/shapes.ts";
+import { maxContents } from "./network/envelopes.ts";
 import { canEnumerate } from "./values/enumeration.ts";
+import { maxCell } from "./values/integers.ts";
 import { itemTypeOf } from "./values/items.ts";
 
 /** The maximum number of cells in one variable or message. */
@@ -55,7 +59,24 @@ export function limitsOf(model: Model): readonly Diagnostic[] {
     const message = `the ${expr.kind === "mapOf" ? "keys" : "values"} of \`${spanText(span)}\` cannot be enumerated`;
     found.push({ rule: "uncounted-values", span, message, hint });
   }
+  for (const { name, span } of model.messages.filter((message) => hasTooManyForgeries(model, shapes, message))) {
+    found.push({
+      rule: "uncounted-values",
+      span,
+      message: `the \`${name}\` messages that a Byzantine process can forge cannot be enumerated`,
+      hint: "use smaller types for its fields",
+    });
+  }
   return found;
+}
+
+/** Whether the model receives forgeries of a message that has more contents than the engine can number. */
+function hasTooManyForgeries({ byzantine, actions }: Model, shapes: Shapes, message: Message): boolean {
+  if (!byzantine?.forges.includes(message) || suspectsOf(byzantine, message.from).length === 0) return false;
+  const contents = shapes.space(contentType(message));
+  if (actions.some(({ receives }) => receives?.message === message)) return contents > maxContents;
+  // A round chooses among the contents and silence, and keeps the number of alternatives in one cell.
+  return contents >= maxCell && actions.some(({ rounds = [] }) => rounds.some(({ reads }) => reads.includes(message)));
 }
 
 /** Whether the engine can evaluate an expression that is not part of the model, under the same limits. */

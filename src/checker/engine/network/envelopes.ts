@@ -167,8 +167,12 @@ export function contentFromOrdinal(
 export const contentCount = (routine: Routine, message: Message): number =>
   routine.unit.shapes.product(message.fields.map((field) => field.type));
 
+/** The maximum number of contents that `eachContent` enumerates. */
+export const maxContents = 2 ** 20;
+
 /** Whether a message has few enough possible contents to enumerate them. */
-export const canForgeAll = (routine: Routine, message: Message): boolean => contentCount(routine, message) <= 2 ** 20;
+export const canForgeAll = (routine: Routine, message: Message): boolean =>
+  contentCount(routine, message) <= maxContents;
 
 /** Runs `body` for every possible content of a message. */
 export function eachContent(routine: Routine, message: Message, body: (content: Value) => Code): Code {

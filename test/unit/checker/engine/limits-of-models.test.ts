@@ -37,3 +37,26 @@ describe("the engine's limits", () => {
     expect(found(text)).toEqual(expected);
   });
 });
+
+describe("the contents of forged messages", () => {
+  const receivers = {
+    round:
+      "network synchronous rounds 1 process B as b { durable x: Bool = False on round 1 { x := inbox(V)[a] is Some } }",
+    handler: "network unordered capacity 2 process B as b { on V { } }",
+  };
+
+  it.each([
+    ["round", "t: Map<1..20, 0..3>", "of: A", true],
+    ["round", "t: 0..4000000000", "of: A", true],
+    ["round", "t: 0..2000, u: 0..2000, v: 0..2000", "of: A", true],
+    ["round", "t: 1..2147483647", "of: A", true],
+    ["round", "t: 0..2000, u: 0..2000", "of: A", false],
+    ["round", "t: Map<1..20, 0..3>", "of: B", false],
+    ["handler", "t: 0..2000, u: 0..2000", "of: A", true],
+    ["handler", "t: 1..1024, u: 1..1024", "of: A", false],
+    ["handler", "t: 0..2000, u: 0..2000", "of: B", false],
+  ] as const)("in a %s: { %s } with byzantine { %s }", (receiver, fields, settings, isRefused) => {
+    const text = `message V { ${fields} } from A to B process A as a { } ${receivers[receiver]} fault byzantine { ${settings} }`;
+    expect(found(text).map((limit) => limit.split(":")[0])).toEqual(isRefused ? ["uncounted-values"] : []);
+  });
+});
