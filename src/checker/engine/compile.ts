@@ -23,6 +23,7 @@ import { evaluateForm } from "./expressions/forms.ts";
 import { atomsFunction, type LabelTables, setLabel } from "./labels.ts";
 import type { Layout } from "./layout/layout.ts";
 import type { Plan } from "./layout/plan.ts";
+import { hasTooManyForgeries } from "./limits.ts";
 import { ReceiverIndex } from "./network/receivers.ts";
 import { compileProperties } from "./properties.ts";
 import { defineOrbits } from "./symmetry/representatives.ts";
@@ -37,6 +38,9 @@ interface StateSlots {
 }
 
 export const compile: Compile = (model, layout, module, runtime, options = {}): CompiledModel => {
+  // Not every caller tests `limitsOf`. This fails like any other allocation, so that the interpreter takes over.
+  if (model.messages.some((message) => hasTooManyForgeries(model, layout.plan.shapes, message)))
+    throw new RangeError("cannot allocate the forged messages of a compiled model");
   const unit = makeUnit(layout, module, runtime, options);
   const { plan } = layout;
   const slots: StateSlots = {

@@ -71,7 +71,7 @@ export function limitsOf(model: Model): readonly Diagnostic[] {
 }
 
 /** Whether the model receives forgeries of a message that has more contents than the engine can number. */
-function hasTooManyForgeries({ byzantine, actions }: Model, shapes: Shapes, message: Message): boolean {
+export function hasTooManyForgeries({ byzantine, actions }: Model, shapes: Shapes, message: Message): boolean {
   if (!byzantine?.forges.includes(message) || suspectsOf(byzantine, message.from).length === 0) return false;
   const contents = shapes.space(contentType(message));
   if (actions.some(({ receives }) => receives?.message === message)) return contents > maxContents;

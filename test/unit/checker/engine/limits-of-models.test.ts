@@ -3,7 +3,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { spanText } from "../../../../src/base/source/index.ts";
-import { limitsOf } from "../../../../src/checker/engine/index.ts";
+import { assemble, layOut, limitsOf } from "../../../../src/checker/engine/index.ts";
 import { modelOfText } from "./differential.ts";
 
 const found = (text: string) =>
@@ -58,5 +58,7 @@ describe("the contents of forged messages", () => {
   ] as const)("in a %s: { %s } with byzantine { %s }", (receiver, fields, settings, isRefused) => {
     const text = `message V { ${fields} } from A to B process A as a { } ${receivers[receiver]} fault byzantine { ${settings} }`;
     expect(found(text).map((limit) => limit.split(":")[0])).toEqual(isRefused ? ["uncounted-values"] : []);
+    const model = modelOfText(`model M ${text}`);
+    if (isRefused) expect(() => assemble(model, layOut(model))).toThrow(/cannot allocate the forged messages/);
   });
 });
