@@ -143,10 +143,40 @@ export class RequestRule {
     for (const [at, step] of steps.entries()) {
       const next = positions.flatMap((position) => this.#next(position, step, steps[at - 1]?.target ?? origin));
       positions = next.filter((one) => typeof one !== "string");
-      if (positions.length === 0)
-        return { steps, why: next.at(-1) as string, declaration: this.#declarationFor(steps, origin) };
+      if (positions.length > 0) continue;
+      const first = steps.find((one, index) => this.#isVisible(one, steps[index - 1]?.target ?? origin));
+      const wrong = steps.find((one) => this.#undeclaredArguments(one, one === first));
+      return wrong
+        ? {
+            steps,
+            why: this.#argumentProblem(wrong)!,
+            declaration: [`${this.#input.type}:`, wrong.label.action.name],
+          }
+        : { steps, why: next.at(-1) as string, declaration: this.#declarationFor(steps, origin) };
     }
     return undefined;
+  }
+
+  /**
+   * Whether a step takes the request's action with other arguments, and no entry allows that. Only an entry that
+   * consists of this action alone does, so that declaring further actions does not end the comparison of arguments.
+   */
+  #undeclaredArguments(step: Step, isFirst: boolean): boolean {
+    const { request } = this.#input;
+    const { action } = step.label;
+    if (!request || action.receives || !(request.action === undefined ? isFirst : request.action === action.name))
+      return false;
+    const isAlone = ([item, ...others]: readonly string[]): boolean =>
+      others.length === 0 && isNamedBy(item, action) && !item!.endsWith("+");
+    return !this.#sequences.some(isAlone) && this.#argumentProblem(step) !== undefined;
+  }
+
+  /** Says how the parameters of a step differ from the request's arguments. Undefined if they agree. */
+  #argumentProblem({ label: { action, parameters } }: Step): string | undefined {
+    const given = this.#input.request!.argumentsOf(action);
+    if (typeof given === "string") return `the request's \`${given}\` is not of the type that ${action.name} takes`;
+    const other = parameters.find(({ name, value }) => !equal(given.get(name) ?? value, value));
+    return other && `${action.name} is taken with another \`${other.name}\` than the request has`;
   }
 
   /** Returns the entry of `sequences` that allows a path for this type of input. */
@@ -192,6 +222,7 @@ export class RequestRule {
     if (position.kind === "declared") {
       if (this.#isFinished(position) && this.#input.initiatorOf(step) === "node") return [position];
       const counts = nextInSequence(this.#sequences[position.index]!, position.count, action, isVisible);
+      if (counts.length > 0 && this.#undeclaredArguments(step, isVisible && position.count === 0)) return [];
       return counts.map((count) => ({ ...position, count }));
     }
     if (position.kind === "start") {
@@ -226,12 +257,12 @@ export class RequestRule {
       : this.#afterOwn(step, before);
   }
 
-  #afterOwn({ label: { action, parameters }, target, sent }: Step, before: State): Position | string {
+  #afterOwn(step: Step, before: State): Position | string {
+    const problem = this.#argumentProblem(step);
+    if (problem !== undefined) return problem;
+    const { label, target, sent } = step;
+    const { action } = label;
     const own = action.name;
-    const given = this.#input.request!.argumentsOf(action);
-    if (typeof given === "string") return `the request's \`${given}\` is not of the type that ${own} takes`;
-    const other = parameters.find(({ name, value }) => !equal(given.get(name) ?? value, value));
-    if (other) return `${own} is taken with another \`${other.name}\` than the request has`;
     const changes = this.#targets
       .map(({ variable, owner, value }) => [target.get(variable, owner), before.get(variable, owner), value] as const)
       .filter(([value, old]) => !equal(value, old));
