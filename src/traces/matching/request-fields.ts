@@ -22,18 +22,26 @@ export function requestFieldsOf<T>(fields: Fields<T>, action: Action): Fields<T>
   return names.length === 1 ? { [names[0]!]: payload, ...others } : fields;
 }
 
-/** Returns a data parameter that none of the requests gives, if they have other fields that may hold its value. */
+/** Returns a parameter that none of the requests gives, if they have other fields that may hold its value. */
 export function missingArgumentOf(
   requests: readonly Fields<unknown>[],
   action: Action,
 ): { readonly parameter: string; readonly fields: readonly string[] } | undefined {
-  const given = new Map(requests.flatMap((request) => Object.entries(requestFieldsOf(request, action))));
+  const given = requests.flatMap((request) => Object.entries(requestFieldsOf(request, action)));
+  const isGiven = (name: string): boolean => given.some(([field]) => field === name);
   const names = action.parameters.map(({ local }) => local.name);
-  const parameter = dataParametersOf(action).find((name) => !given.has(name));
-  // Beside other arguments, an object is usually content that the model leaves out.
-  const hasArguments = names.some((name) => given.has(name));
-  const fields = [...given.keys()].filter(
-    (name) => ![...names, "type", "from", "to"].includes(name) && !(hasArguments && isRecord(given.get(name))),
-  );
-  return parameter !== undefined && fields.length > 0 ? { parameter, fields } : undefined;
+  const hasArguments = names.some(isGiven);
+  const others = given.filter(([field]) => ![...names, "type", "from", "to"].includes(field));
+  for (const { name, type } of action.parameters.map(({ local }) => local)) {
+    const mayHold = (value: unknown): boolean => {
+      if (isRecord(value) && Object.hasOwn(value, name)) return true;
+      // A node often chooses a process by itself, so only the name of one suggests an argument.
+      if (type.kind === "process") return type.kinds.some(({ members }) => members.some((one) => one === value));
+      // Beside other arguments, an object is usually content that the model leaves out.
+      return !(hasArguments && isRecord(value));
+    };
+    const fields = isGiven(name) ? [] : others.flatMap(([field, value]) => (mayHold(value) ? field : []));
+    if (fields.length > 0) return { parameter: name, fields: [...new Set(fields)] };
+  }
+  return undefined;
 }
