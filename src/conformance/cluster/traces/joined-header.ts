@@ -45,7 +45,7 @@ export function joinHeaders(all: readonly Part[]): Joined {
   const source = `${first.header.source?.split(";")[0] ?? "processes"}; joined from ${all.length} files`;
   // A Byzantine node may be the only one whose header says so.
   const byzantineNodes = new Set(all.flatMap(({ header }) => header.byzantine ?? []));
-  const byzantineField = byzantineNodes.size > 0 ? { byzantine: [...byzantineNodes] } : {};
+  const byzantineField = all.some(({ header }) => header.byzantine) ? { byzantine: [...byzantineNodes] } : {};
   const [only] = withEvents;
   if (withEvents.length < 2) return { header: { ...(only ?? first).header, ...byzantineField, source }, dropped: [] };
 
@@ -75,7 +75,20 @@ export function joinHeaders(all: readonly Part[]): Joined {
     faults: joinFaults(withEvents.map(({ header }) => header.logged.faults)),
     ...(withEvents.some(({ header }) => header.logged.steps) ? { steps: true } : {}),
   };
-  return { header: { ...first.header, ...byzantineField, logged, order, source }, dropped };
+  return { header: { ...first.header, ...byzantineField, ...joinDeclarations(all), logged, order, source }, dropped };
+}
+
+/** Collects what any file declares about the nodes. A node's own file has the last word on its requests. */
+function joinDeclarations(all: readonly Part[]): Pick<HeaderLine, "requests" | "sequences" | "watched"> {
+  const entries = all.flatMap(({ header }) => Object.entries(header.requests ?? {}));
+  const own = all.flatMap(({ header, node }) => Object.entries(header.requests ?? {}).filter(([one]) => one === node));
+  const sequences = new Map(all.flatMap(({ header }) => header.sequences ?? []).map((items) => [items.join(), items]));
+  const watched = new Set(all.flatMap(({ header }) => header.watched ?? []));
+  return {
+    ...(entries.length > 0 && { requests: Object.fromEntries([...entries, ...own]) }),
+    ...(sequences.size > 0 && { sequences: [...sequences.values()] }),
+    ...(watched.size > 0 && { watched: [...watched] }),
+  };
 }
 
 /** Returns one list of variables if all nodes log the same ones, and otherwise one list per node. */
