@@ -51,6 +51,11 @@ export const rules = {
     explanation:
       "In a bulleted list, the `∧` or `∨` bullets are aligned in one column. Each item must be indented to the right of its bullet, and is parsed as if in parentheses. Outside a list, an operator at the start of a line continues everything above it that is indented further.\n\n    ∧ ∀ p ∈ Node: p.x > 0     // two items\n    ∧ done → x = 1\n\n    ∀ p ∈ Node:               // one formula that contains a list\n      ∧ p.x > 0\n      ∧ done → x = 1\n\nTo use a whole list as an operand, put it in parentheses.\n\nOutside a list, a quantifier, `=>`, `else` or `let … in` extends as far to the right as it can, whatever the indentation. If the lines suggest otherwise, a warning shows both groupings, and `fmt` leaves the file unchanged. Add parentheses for the one that you mean, or indent the line as far as the part that it continues.\n\n    (∀ p ∈ Node:\n       p.x > 0)\n    ∧ done",
   },
+  "misleading-precedence": {
+    title: "Precedence gives an expression a grouping that is rarely meant",
+    explanation:
+      "A quantifier, `else` and the right side of `=>` extend as far to the right as they can, and `union` and `intersect` have the same precedence. The warning shows the parsed grouping and the likely one. Add parentheses for the one that you mean.\n\n    (a => b) and (c => d)\n    (exists p in Node: p.leader) => term > 0\n    (if a then 1 else 0) + (if b then 1 else 0)\n    s union (t intersect u)",
+  },
   "comment-as-division": {
     title: "A comment looks like an integer division",
     explanation:

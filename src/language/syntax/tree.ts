@@ -3,3 +3,4 @@ export { isSameTree } from "./tree/equality.ts";
 export type * from "./tree/index.ts";
 export { namesIn, nodesIn } from "./tree/walk.ts";
 export { divisionWarningsOf } from "./warnings/division.ts";
+export { precedenceWarningsOf } from "./warnings/precedence.ts";

@@ -29,7 +29,7 @@ import { saveTrace, traceDocument } from "./trace-document.ts";
 
 const diagnosticKey = ({ span, message }: Diagnostic): string => `${span?.source.path} ${span?.start} ${message}`;
 const isAboutFile = ({ rule }: Diagnostic): boolean =>
-  ["deprecated", "released-text", "misleading-layout", "comment-as-division"].includes(rule);
+  ["deprecated", "released-text", "misleading-layout", "misleading-precedence", "comment-as-division"].includes(rule);
 
 export class Results {
   readonly json: JsonResult[] = [];

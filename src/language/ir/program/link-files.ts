@@ -2,7 +2,7 @@
  * Links a file and everything that it uses into one program. Each file is loaded once, and import cycles are reported.
  */
 import { type Phase, replace } from "../../../base/source/index.ts";
-import { divisionWarningsOf, type File, type Unit } from "../../syntax/tree.ts";
+import { divisionWarningsOf, type File, precedenceWarningsOf, type Unit } from "../../syntax/tree.ts";
 import { reportLookAlikes } from "./look-alikes.ts";
 import type { Library, Program } from "./program.ts";
 import { Reporter } from "./reporter.ts";
@@ -78,6 +78,7 @@ export function linkFiles(path: string, library: Library): Phase<Program> {
   const deprecations = files.flatMap((file) => [
     ...(file.deprecations ?? []),
     ...(file.warnings ?? []),
+    ...precedenceWarningsOf(file),
     ...divisionWarningsOf(file, files),
   ]);
   return {

@@ -1,5 +1,5 @@
 /** Quotes source text in warnings. */
-import type { Source } from "../../../base/source/index.ts";
+import type { Source, Span } from "../../../base/source/index.ts";
 
 const maxWords = 16;
 
@@ -12,4 +12,10 @@ export function excerpt({ text }: Source, start: number, end: number): string {
     .split(/\s+/);
   const half = maxWords / 2;
   return (words.length > maxWords ? [...words.slice(0, half), "…", ...words.slice(-half)] : words).join(" ");
+}
+
+/** The text of `whole`, with parentheses from `start` to `end`. */
+export function grouped(whole: Span, start: number, end: number): string {
+  const part = (from: number, to: number): string => excerpt(whole.source, from, to);
+  return `${part(whole.start, start)} (${part(start, end)}) ${part(end, whole.end)}`.trim();
 }

@@ -9,7 +9,7 @@ import { level, operatorForSpelling } from "../lexer/operators.ts";
 import type { Expression, Unit } from "../tree/index.ts";
 import { childrenOf } from "../tree/walk.ts";
 import { usesBoundName } from "./bound-uses.ts";
-import { excerpt } from "./excerpt.ts";
+import { excerpt, grouped } from "./excerpt.ts";
 import { regroupedList } from "./regrouped-lists.ts";
 
 /** A construct whose last part, `body`, has no closing token. */
@@ -177,8 +177,8 @@ class LayoutChecker {
     const whole = { ...owner.span, end: body.span.end };
     this.#report(owner, operator, {
       problem: `the \`${keyword}\` extends over this \`${symbol}\``,
-      parsed: this.#grouped(whole, this.#bodyStart(outermost), whole.end),
-      suggested: this.#grouped(whole, whole.start, lineBreak.before.span.end),
+      parsed: grouped(whole, this.#bodyStart(outermost), whole.end),
+      suggested: grouped(whole, whole.start, lineBreak.before.span.end),
       confirmation: this.#isFlat(outermost)
         ? `indent the lines below the \`${keyword}\``
         : `indent the line as far as \`${excerpt(this.#source, body.span.start, lineBreak.before.span.end)}\``,
@@ -202,8 +202,8 @@ class LayoutChecker {
     const end = this.#lineBreaks(right)[0]?.before.span.end ?? node.span.end;
     this.#report(node, lineBreak.operator, {
       problem: `the following \`${symbol}\` applies to both sides of this \`${lineBreak.symbol}\``,
-      parsed: this.#grouped(node.span, left.span.start, left.span.end),
-      suggested: this.#grouped(node.span, lineBreak.after.span.start, end),
+      parsed: grouped(node.span, left.span.start, left.span.end),
+      suggested: grouped(node.span, lineBreak.after.span.start, end),
       confirmation: `start a new line at \`${symbol}\``,
     });
   }
@@ -218,16 +218,10 @@ class LayoutChecker {
     const whole = { ...before.span, end: after.span.end };
     this.#report(before, operator, {
       problem: `the \`${prefix.symbol}\` ends before this \`${symbol}\``,
-      parsed: this.#grouped(whole, whole.start, before.span.end),
-      suggested: this.#grouped(whole, operand, whole.end),
+      parsed: grouped(whole, whole.start, before.span.end),
+      suggested: grouped(whole, operand, whole.end),
       confirmation: "indent the line less",
     });
-  }
-
-  /** The text of `whole`, with parentheses from `start` to `end`. */
-  #grouped(whole: Span, start: number, end: number): string {
-    const part = (from: number, to: number): string => excerpt(this.#source, from, to);
-    return `${part(whole.start, start)} (${part(start, end)}) ${part(end, whole.end)}`.trim();
   }
 
   #report(

@@ -1,4 +1,4 @@
-/** Tests how `check`, `fmt` and the editor treat a misleading layout, and a comment that looks like a division. */
+/** Tests how `check`, `fmt` and the editor treat a misleading layout or precedence, and a comment like a division. */
 import { describe, expect, it } from "vitest";
 import { createSession } from "../../../e2e/docs/session.ts";
 import { opened } from "../../../unit/apps/lsp/language/files.ts";
@@ -70,4 +70,16 @@ it("`fmt` does not move such a division to where it is no longer reported", () =
 it("`fmt` reports a grouping that it rewrites", async () => {
   const result = await sessionWith({ "m.spec": model("a => b <=> c") }).run(["fmt", "--write", "m.spec"]);
   expect(result).toMatchObject({ code: 0, text: expect.stringContaining("formatted as `(a => b) <=> c`") });
+});
+
+it("warns of a misleading precedence, which fails --strict, also through an import", async () => {
+  const session = sessionWith({
+    "m.spec": model("if guests = {} then seats <= 1 else True and seats >= 0"),
+    "meant.spec": model("(if guests = {} then seats <= 1 else True) and seats >= 0"),
+    "v.spec": variant,
+  });
+  const text = expect.stringContaining("warning[misleading-precedence]");
+  expect(await session.run(["m.spec"])).toMatchObject({ code: 0, text });
+  expect(await session.run(["v.spec", "--strict"])).toMatchObject({ code: 15, text });
+  expect((await session.run(["meant.spec"])).code).toBe(12);
 });

@@ -1,7 +1,7 @@
 /** Tests the warnings about text that is parsed otherwise than it appears, and that formatting never hides them. */
 import { describe, expect, it } from "vitest";
 import { type File, format, print } from "../../../../src/language/syntax/index.ts";
-import { divisionWarningsOf } from "../../../../src/language/syntax/tree.ts";
+import { divisionWarningsOf, precedenceWarningsOf } from "../../../../src/language/syntax/tree.ts";
 import { parseCleanly } from "../../../unit/language/syntax/compare.ts";
 
 /** Each kind of place for a formula, which starts at `$`. */
@@ -95,6 +95,54 @@ describe("a layout", () => {
     [" forall i in S:\n  and a\n  and (b => c <=> d)", 0],
   ])("of %j after a declaration's name has %i warnings", (formula, count) => {
     expect(parseCleanly(`model M\ninvariant I:${formula}`).warnings ?? []).toHaveLength(count);
+  });
+});
+
+describe("precedence", () => {
+  const property = (formula: string): File => placed("invariant I: $", formula);
+
+  it.each([
+    ["a => b and c => d", "a => (b and c => d)", "(a => b) and (c => d)"],
+    ["s ∩ t ∪ u ∩ v", "(s ∩ t ∪ u) ∩ v", "s ∩ t ∪ (u ∩ v)"],
+    ["s ∪ t ∖ u ∩ v", "(s ∪ t ∖ u) ∩ v", "s ∪ (t ∖ u ∩ v)"],
+    ["if a then 1 else 0 + b + c", "if a then 1 else (0 + b + c)", "(if a then 1 else 0) + b + c"],
+    ["if a then b else True and c", "if a then b else (True and c)", "(if a then b else True) and c"],
+    ["if a then s else {} ∪ t", "if a then s else ({} ∪ t)", "(if a then s else {}) ∪ t"],
+    ["∃ i ∈ S: f(i) → b", "∃ i ∈ S: (f(i) → b)", "(∃ i ∈ S: f(i)) → b"],
+    ["a ∧ □ ∀ j ∈ S: ∃ i ∈ S: i ⇝ j", "∃ i ∈ S: (i ⇝ j)", "(∃ i ∈ S: i) ⇝ j"],
+  ])("is misleading in %j, also after formatting", (formula, parsed, suggested) => {
+    const file = property(formula);
+    for (const one of [file, parseCleanly(format(file).value!)])
+      expect(precedenceWarningsOf(one)).toMatchObject([
+        { message: expect.stringContaining(`\`${parsed}\``), hint: expect.stringContaining(`\`${suggested}\``) },
+      ]);
+    for (const meant of [parsed, suggested]) expect(precedenceWarningsOf(property(meant))).toEqual([]);
+  });
+
+  it.each([
+    "a => b => c",
+    "a and b => c and d",
+    "a => (b and c) => d",
+    "s ∩ t ∪ u ∖ v",
+    "if a then 0 else 1 + f(b)",
+    "if a then b else 0 - b",
+    "if a then b else 0 < c and d",
+    "∃ i ∈ S: a → f(i)",
+    "∃ i ∈ S: f(i) → g(i)",
+    "a → ∃ i ∈ S: f(i) → b",
+    "∀ i ∈ S: f(i) → b",
+  ])("is clear in %j", (formula) => {
+    expect(precedenceWarningsOf(property(formula))).toEqual([]);
+  });
+
+  it("is not reported together with the layout of the same expression", () => {
+    const file = property("a => b\nand c => d");
+    expect(file.warnings).toBeDefined();
+    expect(precedenceWarningsOf(file)).toEqual([]);
+  });
+
+  it("does not apply to an `if` statement", () => {
+    expect(precedenceWarningsOf(parseCleanly("model M\naction go { if a { } if b { } else { } }"))).toEqual([]);
   });
 });
 

@@ -1,0 +1,122 @@
+/**
+ * Warns where precedence gives an expression a grouping that is rarely meant, whatever its layout. Each warning shows
+ * both groupings, and parentheses for either one remove it.
+ */
+import { type Diagnostic, encloses } from "../../../base/source/index.ts";
+import type { Declaration, Expression, File } from "../tree/index.ts";
+import { nodesIn } from "../tree/walk.ts";
+import { usesBoundName } from "./bound-uses.ts";
+import { excerpt, grouped } from "./excerpt.ts";
+
+interface Misreading {
+  readonly problem: string;
+  /** The expression with parentheses, as it is parsed and as it was probably meant. */
+  readonly parsed: string;
+  readonly suggested: string;
+}
+
+/** The text of `whole`, with parentheses from the start of `first` to the end of `last`. */
+const withGroup = (whole: Expression, first: Expression, last: Expression = first): string =>
+  grouped(whole.span, first.span.start, last.span.end);
+
+/** `a ∪ b ∩ c`. In most languages that accept it, `∩` binds more tightly. */
+function intersectedUnion(node: Expression): Misreading | undefined {
+  if (node.kind !== "binary" || node.operator !== "intersect") return undefined;
+  let union: Expression = node.left;
+  while (union.kind === "binary" && union.operator === "minus") union = union.left;
+  if (union.kind !== "binary" || union.operator !== "union") return undefined;
+  return {
+    problem: `\`${union.symbol}\` and \`${node.symbol}\` have the same precedence`,
+    parsed: withGroup(node, node.left),
+    suggested: withGroup(node, union.right, node),
+  };
+}
+
+/** `a => b and c => d`, which looks like two implications. */
+function joinedImplications(node: Expression): Misreading | undefined {
+  if (node.kind !== "binary" || node.operator !== "implies") return undefined;
+  if (node.right.kind !== "binary" || node.right.operator !== "implies") return undefined;
+  const middle = node.right.left;
+  if (middle.kind !== "junction" || middle.operator !== "and" || middle.leading) return undefined;
+  const [conclusion, premise] = [middle.items.at(-2)!, middle.items.at(-1)!];
+  const part = (first: Expression, last: Expression): string =>
+    excerpt(node.span.source, first.span.start, last.span.end);
+  return {
+    problem: `the first \`${node.symbol}\` extends over the \`${middle.symbol}\``,
+    parsed: withGroup(node, node.right),
+    suggested: `(${part(node, conclusion)}) ${middle.symbol} (${part(premise, node)})`,
+  };
+}
+
+/** The formula itself, or its parts below parentheses, `and`, `forall`, `not` and `always`. */
+function clausesOf(node: Expression): readonly Expression[] {
+  if (node.kind === "paren") return clausesOf(node.inner);
+  if (node.kind === "junction" && node.operator === "and") return node.items.flatMap(clausesOf);
+  if (node.kind === "quantifier" && node.quantifier === "forall") return clausesOf(node.body);
+  return node.kind === "unary" && node.operator !== "eventually" ? clausesOf(node.operand) : [node];
+}
+
+/** The clauses of a define or a property. An implication in a goal has its own warning, `implication-as-goal`. */
+function clausesIn(node: Declaration): readonly Expression[] {
+  if (node.kind === "define") return clausesOf(node.value);
+  return node.kind === "property" && !["reachable", "possible"].includes(node.form) ? clausesOf(node.formula) : [];
+}
+
+/** The clause `exists i in S: f(i) => b`, which holds as soon as `f` is false for one element. */
+function quantifiedPremise(node: Expression): Misreading | undefined {
+  if (node.kind !== "quantifier" || node.quantifier !== "exists") return undefined;
+  const { body } = node;
+  if (body.kind !== "binary" || !["implies", "leadsto", "iff"].includes(body.operator)) return undefined;
+  if (!usesBoundName(node, body.span.start) || usesBoundName(node, body.right.span.start)) return undefined;
+  return {
+    problem: `the \`${node.symbol}\` extends over the \`${body.symbol}\``,
+    parsed: withGroup(node, body),
+    suggested: withGroup(node, node, body.left),
+  };
+}
+
+/** Whether it is pointless to write `operand` on the left of `operator`, as in `0 + e` and `True and e`. */
+function isPointless(operand: Expression, operator: string): boolean {
+  if (operand.kind === "boolean") return ["and", "or", "implies"].includes(operator);
+  if (operand.kind === "integer") return operator === "+" ? operand.value === 0 : operator === "*" && operand.value < 2;
+  const isEmpty = (operand.kind === "set" || operand.kind === "sequence") && operand.items.length === 0;
+  return isEmpty && ["+", "union", "intersect", "minus"].includes(operator);
+}
+
+/** `if c then 1 else 0 + e`, where the constant was meant to be the whole branch. */
+function extendedElse(node: Expression): Misreading | undefined {
+  // An `if` statement has the same kind.
+  if (node.kind !== "if" || "elseIf" in node) return undefined;
+  let part: Expression = node.otherwise;
+  while (part.kind === "binary" || (part.kind === "junction" && !part.leading)) {
+    const first: Expression = part.kind === "binary" ? part.left : part.items[0]!;
+    if (isPointless(first, part.operator)) {
+      const problem = `the \`else\` extends over the \`${part.symbol}\``;
+      return { problem, parsed: withGroup(node, node.otherwise), suggested: withGroup(node, node, first) };
+    }
+    part = first;
+  }
+  return undefined;
+}
+
+/** The warnings for `file`, except for expressions that already have one about their layout. */
+export function precedenceWarningsOf(file: File): readonly Diagnostic[] {
+  const nodes = nodesIn(file.units);
+  const clauses = new Set((nodes as readonly unknown[] as readonly Declaration[]).flatMap(clausesIn));
+  return (nodes as readonly Expression[]).flatMap((node): Diagnostic[] => {
+    const found =
+      intersectedUnion(node) ??
+      joinedImplications(node) ??
+      extendedElse(node) ??
+      (clauses.has(node) ? quantifiedPremise(node) : undefined);
+    if (!found || file.warnings?.some(({ span }) => encloses(node.span, span!))) return [];
+    return [
+      {
+        rule: "misleading-precedence",
+        span: node.span,
+        message: `${found.problem}, so the expression means \`${found.parsed}\``,
+        hint: `if you mean \`${found.suggested}\`, write those parentheses. To keep the meaning, write the ones above`,
+      },
+    ];
+  });
+}
