@@ -98,8 +98,9 @@ class LayoutChecker {
       if (!before || !source.text.slice(before.span.end, after.span.start).includes("\n")) return [];
       const operator = this.#operatorBetween(before, after);
       const [symbol, offset] = [spanText(operator), operator.start];
-      // A line that ends in `=>` or `+` is plainly unfinished.
-      const starts = node.kind === "junction" ? [offset, after.span.start] : [offset];
+      // A line that ends in `=>` or `=` is plainly unfinished, but one that ends in `and` or `+` may be a whole term.
+      const joinsTerms = node.kind === "junction" || operatorForSpelling(symbol)?.level === level.sum;
+      const starts = joinsTerms ? [offset, after.span.start] : [offset];
       const start = starts.find((one) => startsLine(source, one));
       return start === undefined ? [] : [{ operator, symbol, start, before, after }];
     });
