@@ -240,7 +240,9 @@ function cautionLines(report: ConformanceReport): readonly string[] {
   );
   const { survey, fitted } = conformance;
   const copies = survey.duplications.length;
+  // In other logs, an undeclared duplication is unchecked data.
   if (
+    survey.header.logged.steps &&
     copies > 0 &&
     !fitted.whole.actions.some(({ kind }) => kind === "duplication") &&
     fitted.whole.networks.some(({ discipline }) => discipline !== "set")
