@@ -158,7 +158,13 @@ function parseWith(
     addHelp(one, columns);
   }
   const errors: Diagnostic[] = [];
-  program.hook("preAction", (_, invoked) => void errors.push(...expandPatterns(invoked, files)));
+  program.hook("preAction", (_, invoked) => {
+    errors.push(...expandPatterns(invoked, files));
+    // A warning that `--strict` has no effect would fail nothing, so the subcommand gets the option.
+    if (invoked === program || !program.opts().strict || !flagsOf(invoked).includes("--strict")) return;
+    invoked.setOptionValueWithSource("strict", true, "cli");
+    program.setOptionValueWithSource("strict", false, "default");
+  });
 
   try {
     program.parse(normalizeCoverageOption(args), { from: "user" });

@@ -74,6 +74,8 @@ function report(request: ConformRequest, context: CommandContext, outcome: LogRe
     checks,
     errors,
     errorCode,
+    // The summary has applied `--strict` to the log, and printed its verdict.
+    strict: request.strict && context.warnings.some(({ rule }) => rule === "ignored-option"),
     json: (conclusion) => jsonDocument([{ ...summary.json(), seconds }], errors, conclusion),
   });
 }

@@ -39,6 +39,7 @@ type Budgets = Readonly<Record<string, number>>;
 /** The flags that the command reads itself. `forwardedFlags` has the others. */
 interface ExploreRequest extends ReportRequest, PictureRequest {
   readonly only?: readonly string[];
+  readonly strict?: boolean;
   readonly workers?: number;
   readonly fault?: Budgets;
   /** The lcov output path, or the empty string to print coverage only. */
@@ -131,6 +132,7 @@ class ExploreRun {
     return conclude(this.#request, this.#context, {
       checks,
       errors,
+      strict: this.#request.strict,
       json: (conclusion) =>
         jsonDocument([], errors, conclusion, {
           explored: explored(),

@@ -204,6 +204,11 @@ export default { name: text, stores: { [text]: new Map() }, nodes: { ["a" + text
   }
 });
 
+it("fails `--strict` on an option without an effect", async () => {
+  const args = [both, "--only", "one", "--max-states", "1", "--max-states", "99"];
+  expect([(await run(args)).exit, (await run([...args, "--strict"])).exit]).toEqual([0, 15]);
+});
+
 describe("finds the system", () => {
   it("in CommonJS", async () => {
     expect((await run([write("default.cjs", `${counter}module.exports = one;\n`)])).text).toMatch(

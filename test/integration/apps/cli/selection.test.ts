@@ -101,6 +101,7 @@ it.each<Case>([
   ["two.spec --model Fast --as-run --coverage", 12, "overage"],
   ["eval one.spec Max -c large -c default", 0, "`--config large` has no effect"],
   ["--set Max=5 eval one.spec Max", 0, "`--set` has no effect in front of `eval`"],
+  ["--strict eval one.spec Max", 0, "`--strict` has no effect in front of `eval`"],
   ["prove one.spec -c lrage -c default", 151, "did you mean `large`?"],
   ["prove two.spec --model Fats --model Slow", 151, "no model Fats"],
   ["prove two.spec --only Low --only Positive --set Max=5", 12, "0 of 2 proofs"],
