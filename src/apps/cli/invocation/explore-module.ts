@@ -34,7 +34,9 @@ export function withOverrides(options: unknown, overrides: Overrides): unknown {
   if (typeof options !== "object" || options === null) return options;
   // A flag that selects a mode replaces the mode in the file.
   const modes = { replay: undefined, seeds: undefined, delays: undefined };
-  return { ...options, ...(Object.keys(modes).some((name) => name in overrides) && modes), ...overrides };
+  const own = { ...options, ...(Object.keys(modes).some((name) => name in overrides) && modes), ...overrides };
+  // A condition may be a method of a class.
+  return Object.setPrototypeOf(own, Object.getPrototypeOf(options));
 }
 
 type Origin = (position: ScenarioSource["position"]) => Pick<AsyncSystem, "scenario" | "realTime">;

@@ -218,6 +218,11 @@ describe("finds the system", () => {
     expect(text.match(/^. \w+ (holds|fails)/gm)).toEqual(["✓ one holds", "✗ two fails"]);
   });
 
+  it("in an instance of a class, with its methods", async () => {
+    const source = "class System { nodes = { a() {} }; atEnd() { return false; } }\nexport default new System();\n";
+    expect((await run([write("class.mjs", source)])).exit).toBe(12);
+  });
+
   it("in TypeScript, with the lines of the source", async () => {
     const types = "interface Unused {\n  readonly a: number;\n}\n";
     const { text } = await run([write("typed.ts", `${types}${counter}export default two as object;\n`)]);
