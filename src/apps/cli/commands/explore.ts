@@ -110,7 +110,10 @@ class ExploreRun {
     if ("ended" in loaded)
       return concludeWhileLoading("explore", path, { limit: loaded.ended, isForced: true }, request, context);
     if ("diagnostic" in loaded.value) this.#fail(loaded.value.diagnostic);
-    else await this.#exploreAll(loaded.value.systems);
+    else {
+      context.warn(loaded.value.warnings ?? []);
+      await this.#exploreAll(loaded.value.systems);
+    }
     if (this.#explorations.length > 0 && this.#explorations.every(({ outcome }) => !outcome.operations)) {
       const input =
         request.replay === undefined ? "on a system without `operations`" : "on a replay without `operations`";

@@ -5,6 +5,7 @@
 
 import { basename, resolve } from "node:path";
 import { withExploreHandler } from "../../../api/internal/explore-calls.ts";
+import { isOptionsObject } from "../../../base/options/index.ts";
 import { closest, type Diagnostic, requireNode } from "../../../base/source/index.ts";
 import { createdStores } from "../../../explore/databases/index.ts";
 import type { ExploreOutcome, ScenarioSource } from "../../../explore/index.ts";
@@ -41,7 +42,9 @@ export function withOverrides(options: unknown, overrides: Overrides): unknown {
 
 type Origin = (position: ScenarioSource["position"]) => Pick<AsyncSystem, "scenario" | "realTime">;
 
-type Found = { readonly systems: readonly AsyncSystem[] } | { readonly diagnostic: Diagnostic };
+type Found =
+  | { readonly systems: readonly AsyncSystem[]; readonly warnings?: readonly Diagnostic[] }
+  | { readonly diagnostic: Diagnostic };
 
 /** Node evaluates a module only once, even if a process runs the command again. */
 const serversByFile = new Map<string, ScenarioSource["servers"]>();
@@ -74,7 +77,7 @@ export async function loadSystems(
     return { scenario: { file: resolve(path), position, globals, servers }, realTime: Date.now() };
   };
   const passed: ExploreOutcome[] = [];
-  let calls = 0;
+  const called: unknown[] = [];
   let queue: Promise<unknown> = Promise.resolve();
   let abandon = () => {};
   let crash = (_problem: unknown) => {};
@@ -83,7 +86,7 @@ export async function loadSystems(
     crash = fail;
   });
   function onCall(options: unknown, file = resolve(path)): Promise<ExploreOutcome> {
-    const name = `${basename(path)}${++calls > 1 ? ` (call ${calls})` : ""}`;
+    const name = `${basename(path)}${called.push(options) > 1 ? ` (call ${called.length})` : ""}`;
     const turn = queue.then(async () => {
       const outcome = await run({ name, file, options, ...originOf([...passed]) }).catch(crash);
       if (outcome?.verdict === "holds") {
@@ -99,15 +102,17 @@ export async function loadSystems(
   async function load() {
     const loaded = await loadModule(host, path, "explore-module", { interceptsIo: false, followsProject: true });
     // A script without top-level `await` makes its next call when the previous one has resolved.
-    for (let awaited = 0; awaited < calls; await host.yieldToEventLoop()) {
-      awaited = calls;
+    for (let awaited = 0; awaited < called.length; await host.yieldToEventLoop()) {
+      awaited = called.length;
       await queue;
     }
     return loaded;
   }
   const loaded = await unrefIntervalsOf(() => withExploreHandler(onCall, () => Promise.race([load(), abandoned])));
   if (loaded && "diagnostic" in loaded) return loaded;
-  return loaded && calls === 0 ? exportedSystems(loaded.exports, path, only, originOf) : { systems: [] };
+  if (!loaded) return { systems: [] };
+  if (called.length === 0) return exportedSystems(loaded.exports, path, only, originOf);
+  return { systems: [], warnings: unexploredExports(valuesOf(loaded.exports), called) };
 }
 
 /** An interval that a module starts when it loads would keep the command from exiting. */
@@ -156,15 +161,39 @@ function refusalOf(path: string, host: Host): Diagnostic | undefined {
 const isSystem = (value: unknown): boolean =>
   typeof value === "object" && value !== null && ("nodes" in value || "operations" in value);
 
-function exportedSystems(
-  exports: Readonly<Record<string, unknown>>,
-  path: string,
-  only: readonly string[] | undefined,
-  originOf: Origin,
-): Found {
-  // `module.exports = options` is the default export of a CommonJS module, and `module.exports = { a, b }` has two.
-  const all =
-    isSystem(exports) && !isSystem(exports.default) ? { default: exports } : { ...Object(exports.default), ...exports };
+type Exports = Readonly<Record<string, unknown>>;
+
+/** `module.exports = options` is the default export of a CommonJS module, and `module.exports = { a, b }` has two. */
+const valuesOf = (exports: Exports): Exports =>
+  isSystem(exports) && !isSystem(exports.default) ? { default: exports } : { ...Object(exports.default), ...exports };
+
+/** Returns a warning for each export that is evidently meant to be explored, and is not among the `explored` options. */
+function unexploredExports(all: Exports, explored: readonly unknown[]): readonly Diagnostic[] {
+  // A script may explore a copy of an export, with other faults or limits.
+  const codeOf = (system: unknown): unknown => Object(system).operations ?? Object(system).nodes;
+  const isMissed = (value: unknown): boolean =>
+    isSystem(value) && !explored.some((one) => codeOf(one) === codeOf(value));
+  const remedyFor = (value: unknown): string | undefined => {
+    if (isSystem(value))
+      return isMissed(value) ? "the file calls `explore` itself, so pass this export to it too" : undefined;
+    if (value instanceof Promise) return "it is a promise; `await` it";
+    if (!Array.isArray(value) && !isOptionsObject(value)) return undefined;
+    const parts = Object.getOwnPropertyDescriptors<object>(value);
+    if (Object.values(parts).some((part) => isMissed(part.value) && "stores" in part.value))
+      return "export each of its systems under a name of its own";
+    const isScenario = ["stores", "always", "atEnd"].some((key) => key in parts);
+    const typo = Object.keys(parts).find((key) => /^(?:nodes?|operations?)$/i.test(key));
+    return isScenario && typo ? `it has \`${typo}\`, but neither \`nodes\` nor \`operations\`` : undefined;
+  };
+  const own = new Set(Object.values(Object(isSystem(all.default) && all.default)));
+  return Object.entries(all).flatMap(([name, value]): readonly Diagnostic[] => {
+    const hint = name === "module.exports" || own.has(value) ? undefined : remedyFor(value);
+    return hint ? [{ rule: "no-effect", message: `the export \`${name}\` is not explored`, hint }] : [];
+  });
+}
+
+function exportedSystems(exports: Exports, path: string, only: readonly string[] | undefined, originOf: Origin): Found {
+  const all = valuesOf(exports);
   const names = Object.keys(all).filter((name) => isSystem(all[name]) && name !== "module.exports");
   if (names.length === 0 && "processes" in all && "model" in all) {
     const message = `\`${path}\` exports a protocol definition, not options for \`explore\``;
@@ -191,5 +220,6 @@ function exportedSystems(
     options: all[name],
     ...originOf(name),
   }));
-  return { systems };
+  const explored = systems.map(({ options }) => options);
+  return { systems, warnings: only ? [] : unexploredExports(all, explored) };
 }

@@ -209,6 +209,19 @@ it("fails `--strict` on an option without an effect", async () => {
   expect([(await run(args)).exit, (await run([...args, "--strict"])).exit]).toEqual([0, 15]);
 });
 
+it.each([
+  ["promise", 15, "export { one }; export const other = Promise.resolve(two);"],
+  ["list", 15, "export { one }; export const other = [one, two];"],
+  ["typo", 15, "export { one }; export const other = { stores: two.stores, node: two.nodes };"],
+  ["script", 15, "await explore(one); export const other = two;"],
+  ["parts", 0, "export { one }; export const base = { stores: {}, atEnd() {} }, all = [one];"],
+  ["copy", 0, "await explore({ ...one, faults: {} }); export default one;"],
+])("warns of an export that it does not explore: %s", async (name, code, rest) => {
+  const path = write(`unexplored-${name}.ts`, `import { explore } from "lockstep";\n${counter}${rest}\n`);
+  const { exit, text } = await run([path, "--strict"]);
+  expect([exit, text.includes("the export `other` is not explored")]).toEqual([code, code === 15]);
+});
+
 describe("finds the system", () => {
   it("in CommonJS", async () => {
     expect((await run([write("default.cjs", `${counter}module.exports = one;\n`)])).text).toMatch(
