@@ -4,6 +4,7 @@
  */
 
 import { basename, resolve } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { withExploreHandler } from "../../../api/internal/explore-calls.ts";
 import { isOptionsObject } from "../../../base/options/index.ts";
 import { closest, type Diagnostic, requireNode } from "../../../base/source/index.ts";
@@ -99,25 +100,58 @@ export async function loadSystems(
     queue = turn;
     return turn;
   }
-  async function load() {
+  const warnings: Diagnostic[] = [];
+  async function load(hasTimers: () => boolean) {
+    const ownResources = process.getActiveResourcesInfo();
     const loaded = await loadModule(host, path, "explore-module", { interceptsIo: false, followsProject: true });
-    // A script without top-level `await` makes its next call when the previous one has resolved.
-    for (let awaited = 0; awaited < called.length; await host.yieldToEventLoop()) {
+    // A script without top-level `await` makes its next call after the previous one, and after any other work.
+    for (let awaited = passed.length; awaited < called.length; ) {
       awaited = called.length;
       await queue;
+      for (let polls = 0; awaited === called.length; polls++) {
+        await sleep(pollMilliseconds);
+        if (!hasTimers() && !hasResourcesBeyond(ownResources)) break;
+        if (polls * pollMilliseconds < patienceMilliseconds) continue;
+        warnings.push(unfinishedScript(path));
+        break;
+      }
     }
     return loaded;
   }
-  const loaded = await unrefIntervalsOf(() => withExploreHandler(onCall, () => Promise.race([load(), abandoned])));
+  const loaded = await unrefIntervalsOf((hasTimers) =>
+    withExploreHandler(onCall, () => Promise.race([load(hasTimers), abandoned])),
+  );
   if (loaded && "diagnostic" in loaded) return loaded;
   if (!loaded) return { systems: [] };
   if (called.length === 0) return exportedSystems(loaded.exports, path, only, originOf);
-  return { systems: [], warnings: unexploredExports(valuesOf(loaded.exports), called) };
+  return { systems: [], warnings: [...warnings, ...unexploredExports(valuesOf(loaded.exports), called)] };
 }
 
-/** An interval that a module starts when it loads would keep the command from exiting. */
-async function unrefIntervalsOf<Result>(work: () => Promise<Result>): Promise<Result> {
+const pollMilliseconds = 10;
+/** How long a script may work between two calls that its top level does not await. It may also have left a socket open. */
+const patienceMilliseconds = 3000;
+
+const unfinishedScript = (path: string): Diagnostic => ({
+  rule: "no-effect",
+  message: `\`${path}\` has not finished, and its later calls of \`explore\` are not checked`,
+  hint: "await the calls at the top level, as in `await main()`, or close the script's timers and connections",
+});
+
+/** Whether more requests or handles of some kind keep the process alive than in `earlier`. */
+function hasResourcesBeyond(earlier: readonly string[]): boolean {
+  const active = process.getActiveResourcesInfo().filter((kind) => kind !== "Timeout");
+  const count = (kinds: readonly string[], kind: string): number => kinds.filter((one) => one === kind).length;
+  return active.some((kind) => count(active, kind) > count(earlier, kind));
+}
+
+/**
+ * An interval that a module starts when it loads would keep the command from exiting. `work` gets a function that tells
+ * whether a timer that was started since then keeps the process alive.
+ */
+async function unrefIntervalsOf<Result>(work: (hasTimers: () => boolean) => Promise<Result>): Promise<Result> {
   const intervals: NodeJS.Timeout[] = [];
+  const timers: NodeJS.Timeout[] = [];
+  const hasTimers = (): boolean => timers.some((timer) => timer.hasRef() && !Reflect.get(timer, "_destroyed"));
   const sample = setTimeout(() => {});
   clearTimeout(sample);
   const prototype = Object.getPrototypeOf(sample);
@@ -126,10 +160,11 @@ async function unrefIntervalsOf<Result>(work: () => Promise<Result>): Promise<Re
     configurable: true,
     set(this: NodeJS.Timeout, value: number | null) {
       Object.defineProperty(this, "_repeat", { value, configurable: true, enumerable: true, writable: true });
+      timers.push(this);
       if (value) intervals.push(this);
     },
   });
-  return work().finally(() => {
+  return work(hasTimers).finally(() => {
     Reflect.deleteProperty(prototype, "_repeat");
     for (const interval of intervals) interval.unref();
   });

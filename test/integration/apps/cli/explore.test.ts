@@ -246,6 +246,7 @@ describe("finds the system", () => {
   it.each([
     ["await", "await explore(one);\nawait explore(two);\nawait explore(one);"],
     ["then", "explore(one).then(() => explore(two));"],
+    ["pause", "explore(one).then(() => new Promise((done) => setTimeout(done, 200))).then(() => explore(two));"],
   ])("in a script that calls explore, with %s", async (name, calls) => {
     const path = write(`${name}.ts`, `import { explore } from "lockstep";\n${counter}${calls}\n`);
     const { exit, text } = await run([path]);
