@@ -95,6 +95,10 @@ export function claimsOf(
     uses ? fullNames([name]).map((full) => [full, fullNames(uses)] as const) : [],
   );
   const claimsNoError = requested.some(({ kind }) => kind === "no model error");
+  // Lemmas beside a temporal property serve its proof, so they do not make up for leaving it out.
+  const hasTemporal = model.behaviours.properties.some(isAboutAllBehaviours);
+  const isGoal = (claim: Claim): boolean =>
+    isAuxiliary(claim) ? !hasTemporal || isListed(claim.name, checks ?? []) : claim.kind !== "no model error";
   const value = {
     provable,
     requested,
@@ -108,7 +112,7 @@ export function claimsOf(
       ...(claimsNoError ? monitorErrorsIn(model, [...configured, ...requested]) : []),
     ],
     refused,
-    isEmpty: only.length === 0 && !proves && requested.length === 1,
+    isEmpty: only.length === 0 && !proves && !requested.some(isGoal),
   };
   return { value, diagnostics: [] };
 }

@@ -76,6 +76,16 @@ describe("the claims", () => {
     expect(parameters(text, { set: { N: 3 } })).toEqual(["N fixed", "Step arbitrary"]);
   });
 
+  it("need more than lemmas if the model has a temporal property, unless a list names one", () => {
+    const lemmaOnly = "model A\nstate x: Bool = True\naction a { }\nlemma Stays: x\n";
+    const text = `${lemmaOnly}property Ends: ◇ ¬x\n`;
+    for (const rest of ["", "proof default { }", "check default { } checks Ends expect holds"])
+      expect(proofJob(text + rest).isEmpty, rest).toBe(true);
+    for (const rest of ["invariant Safe: x", "proof a { } proves Stays", "check a { } checks Stays expect holds"])
+      expect(proofJob(text + rest).isEmpty, rest).toBe(false);
+    expect([proofJob(text, { only: ["Stays"] }).isEmpty, proofJob(lemmaOnly).isEmpty]).toEqual([false, false]);
+  });
+
   it("come from a proof rather than from a check of the same name", () => {
     const text = `${counter}check a { } expect holds\ncheck b { } expect holds\nproof b { N = 3 }`;
     for (const config of [undefined, "b"]) expect(parameters(text, { config })).toEqual(["N fixed", "Step arbitrary"]);
