@@ -6,8 +6,8 @@ import { jsonDiagnostic, printableLines } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 
 /**
- * Returns the options under their main names. Throws if one is invalid, or warns if a release accepted its value. Such a
- * warning is also added to `warnings`.
+ * Returns the options under their main names, without those that are undefined, which must not replace a default. Throws
+ * if one is invalid, or warns if a release accepted its value. Such a warning is also added to `warnings`.
  */
 export function readOptions<Options>(
   command: CommandName,
@@ -22,5 +22,5 @@ export function readOptions<Options>(
   }
   for (const warning of result.warnings) process.emitWarning(printableLines(warning), "LockstepWarning");
   for (const message of result.warnings) warnings.push({ rule: "usage", message });
-  return result.options as Options;
+  return Object.fromEntries(Object.entries(result.options).filter(([, value]) => value !== undefined)) as Options;
 }
