@@ -1,5 +1,6 @@
 /** The `lockstep` function: checks an implementation against its model in every reachable state. */
 
+import { isOptionsObject } from "../base/options/index.ts";
 import type { Diagnostic } from "../base/source/index.ts";
 import { memoryFor, uniqueDiagnostics } from "../checker/driver/index.ts";
 import { validateReplayFormat, withReplacedCode } from "../conformance/compare/index.ts";
@@ -13,6 +14,7 @@ import {
   type UntypedKinds,
 } from "../conformance/protocol/definition/index.ts";
 import type { ReadingDomain } from "../conformance/protocol/runtime/index.ts";
+import { bundledOriginalOf } from "../host/model-path.ts";
 import {
   assumptionFields,
   codeWarningChecks,
@@ -32,7 +34,7 @@ import { suitedSearches } from "./internal/inherited-settings.ts";
 import { compareSearches } from "./internal/searches.ts";
 import { isStrict } from "./internal/strictness.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
-import { readOptions } from "./options.ts";
+import { emitUsageWarning, readOptions } from "./options.ts";
 import { resolveProtocolModel } from "./protocol-model.ts";
 import { rejectWarnings } from "./strict.ts";
 
@@ -105,6 +107,7 @@ async function compare(
   if (replay && selected.names.length > 1)
     throw fail("`replay` is a trace of one search; name only that one in `search`");
   const { config, set, maxStates, partial, ...others } = options;
+  warnings.push(...lostInputs(given, processes, search === undefined ? set : undefined).map(emitUsageWarning));
   const strict =
     options.strict ?? isStrict(given, path, { ...options, processes, replay, maxTime, maxMemory, warnings }, files);
   const runner = librarySupervisor(signal, maxTime);
@@ -157,6 +160,25 @@ async function compare(
     ),
     total.checks,
   );
+}
+
+/**
+ * Describes the code and the settings that the caller has written, but that the search leaves out. `set` is the object
+ * that replaces the definition's own, if any.
+ */
+function lostInputs(protocol: Protocol, processes: Protocol["processes"], set: Options["set"]): readonly string[] {
+  const inherited = bundledOriginalOf(protocol)?.set;
+  const dropped = Object.entries(protocol.set ?? {}).flatMap(([name, value]) =>
+    set && !(name in set) && inherited?.[name] !== value ? `\`${name}\`` : [],
+  );
+  const messages: string[] = [];
+  if (dropped.length > 0)
+    messages.push(
+      `the option \`set\` replaces the definition's \`set\`, so the search runs without its ${dropped.join(", ")}; write \`set: { ...protocol.set, … }\` to keep the definition's values, or pass \`{ ...protocol, set }\` as the definition to drop them`,
+    );
+  if (Object.keys(processes).length === 0 && !isOptionsObject(processes))
+    messages.push("the argument `processes` is ignored, because it is not an object such as `{ Server: server }`");
+  return messages;
 }
 
 const countsOf = ({ pairs, steps, cut, unsent, never, ...others }: Report): Report => ({

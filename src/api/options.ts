@@ -20,7 +20,12 @@ export function readOptions<Options>(
     const diagnostics = [jsonDiagnostic({ rule: "usage", message: result.problem })];
     throw Object.assign(errorAt(caller, printableLines(result.problem)), { diagnostics });
   }
-  for (const warning of result.warnings) process.emitWarning(printableLines(warning), "LockstepWarning");
-  for (const message of result.warnings) warnings.push({ rule: "usage", message });
+  warnings.push(...result.warnings.map(emitUsageWarning));
   return Object.fromEntries(Object.entries(result.options).filter(([, value]) => value !== undefined)) as Options;
+}
+
+/** Emits a warning about a call's arguments, and returns it for a strict check. */
+export function emitUsageWarning(message: string): Diagnostic {
+  process.emitWarning(printableLines(message), "LockstepWarning");
+  return { rule: "usage", message };
 }

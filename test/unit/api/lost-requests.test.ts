@@ -17,3 +17,20 @@ it.each([{ config: "small" }, { set: { Max: 1 } }])("an undefined option keeps t
   const options = { config: undefined, set: undefined };
   await expect(lockstep({ model: file, processes, ...own }, {}, options)).rejects.toThrow("does not allow");
 });
+
+it("warns if the option `set` drops an entry of the definition's", async () => {
+  const warn = emitted();
+  const protocol = { model: file, processes, set: { Max: 3 }, strict: true };
+  await lockstep(protocol, {}, { set: { Max: 2, Step: 1 } });
+  expect(warn).not.toHaveBeenCalled();
+  await expect(lockstep(protocol, {}, { set: { Step: 1 } })).rejects.toThrow("runs without its `Max`");
+  expect(warn).toHaveBeenCalledOnce();
+});
+
+it.each([Promise.resolve(processes), new Map(Object.entries(processes)), () => processes])(
+  "warns if the processes are %o",
+  async (given) => {
+    emitted();
+    await expect(lockstep({ model: file, processes, strict: true }, given)).rejects.toThrow("`processes` is ignored");
+  },
+);
