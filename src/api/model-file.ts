@@ -8,7 +8,7 @@ import type { Diagnostic } from "../base/source/index.ts";
 import type { Job } from "../checker/driver/index.ts";
 import type { Files } from "../host/files.ts";
 import { disk } from "../host/host.ts";
-import { pathOfModel } from "../host/model-path.ts";
+import { configOf, pathOfModel } from "../host/model-path.ts";
 import { createPaint, diagnosticText, jsonDiagnostic, printableLines } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { jobsOf, type ModelChoice, type ModelOptions } from "./internal/jobs.ts";
@@ -31,7 +31,7 @@ export function jobOf(
   search: Pick<ModelChoice, "isSearched" | "stored"> = {},
 ): Job {
   const { path, files } = locateModel(of, caller);
-  const found = jobsOf(path, { ...options, ...search }, files);
+  const found = jobsOf(path, { ...options, ...search, config: configOf({ ...options, model: of }) }, files);
   if ("diagnostics" in found) throw diagnosticsError(caller, found.diagnostics);
   const [job, ...others] = found.jobs;
   if (others.length === 0) return job;

@@ -5,6 +5,7 @@ import { Supervisor } from "../base/support/index.ts";
 import { parseSettings, settingTexts } from "../checker/driver/index.ts";
 import { createLibrary, writeTexts } from "../host/files.ts";
 import { disk } from "../host/host.ts";
+import { configOf } from "../host/model-path.ts";
 import { allHold, type CheckItem, checkItems, printableLines } from "../output/report/index.ts";
 import { checksOfProof, type ProofSummary, proofText, summaryOf } from "../output/report/prover/index.ts";
 import type { ProofJob } from "../prover/index.ts";
@@ -105,7 +106,8 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
 
 async function proofJobOf(of: string | URL | ModelText, options: ProveOptions, caller: Caller): Promise<ProofJob> {
   const { selectProofs } = await import("../prover/index.ts");
-  const { model, config, set = {}, only = [], action = [] } = options;
+  const { model, set = {}, only = [], action = [] } = options;
+  const config = configOf({ ...options, model: of });
   const { path, files: from } = locateModel(of, caller);
   const texts = settingTexts(set);
   const { value: settings, diagnostics } = parseSettings(texts.set, texts.fault);

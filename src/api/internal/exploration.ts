@@ -156,10 +156,11 @@ function loadSavedFailure(
 
 function loadModel(
   model: NonNullable<Settings["model"]>,
-  { config, set, sequences = [] }: Settings,
+  { config: named, set, sequences = [] }: Settings,
   { file, files }: ExplorationHost,
 ): FittedMachine | Invalid {
-  const { file: given = model, text } = Object(model);
+  const { file: given = model, text, config: own } = Object(model);
+  const config: string | undefined = named ?? own;
   const path = text === undefined ? pathOfModel(String(given), file, files) : String(given);
   if (path === undefined)
     return { problem: `cannot find the model \`${given}\` next to the calling file or in ${resolve(".")}` };

@@ -1,6 +1,6 @@
 /** Tests that a library call does not silently lose a part of what the caller or the definition asks for. */
 import { afterEach, expect, it, vi } from "vitest";
-import { lockstep } from "../../../src/index.ts";
+import { check, explore, load, lockstep, prove } from "../../../src/index.ts";
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -34,3 +34,13 @@ it.each([Promise.resolve(processes), new Map(Object.entries(processes)), () => p
     await expect(lockstep({ model: file, processes, strict: true }, given)).rejects.toThrow("`processes` is ignored");
   },
 );
+
+it("every function uses the configuration that comes with a model", async () => {
+  const model = { file, config: "small" };
+  expect((await load(model)).config).toBe("small");
+  expect((await load(model, { config: "default" })).config).toBe("default");
+  const missing = { file, config: "absent" };
+  await expect(check(missing)).rejects.toThrow("`absent`");
+  await expect(prove(missing)).rejects.toThrow("`absent`");
+  await expect(explore({ nodes: { a: () => {} }, model: missing, as: () => ({}) })).rejects.toThrow("`absent`");
+});
