@@ -19,7 +19,7 @@ import type { ComparedFile, NotCompared } from "./comparison-outcome.ts";
 import { validateUnchecked, withDesignCheck } from "./design-check.ts";
 import { emptySearchOf, mayModelReach } from "./empty-search.ts";
 import { hasAdaptedDesign, validateSequences, withSuitedSettings } from "./inherited-settings.ts";
-import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";
+import { enlarged, jobForCode, jobsOf, type ModelChoice } from "./jobs.ts";
 import { compareRelaxed } from "./relaxed-comparison.ts";
 
 export interface ComparisonRequest extends Pick<ComparisonInput, "legacy" | "onCalls"> {
@@ -73,7 +73,7 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
   const selected = runner.runBriefly(() => jobsOf(path, selection, files));
   if ("stop" in selected) return selected.stop;
   if ("diagnostics" in selected.value) return selected.value;
-  const [job] = selected.value.jobs;
+  const job = jobForCode(selected.value.jobs, Object.keys(processes));
   const { model } = job;
   const problem =
     validateComparison(model, processes, goal) ??

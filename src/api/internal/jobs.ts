@@ -67,6 +67,27 @@ export function jobsOf(
   };
 }
 
+/**
+ * Returns the job against which code for the process types `kinds` is checked, which is the first. Its model gets a
+ * warning for each later model that has those types too, unless the first refines that model.
+ */
+export function jobForCode([job, ...others]: readonly [Job, ...Job[]], kinds: readonly string[]): Job {
+  const { model } = job;
+  const warnings = others
+    .filter((other) => kinds.every((kind) => other.model.processes.some(({ name }) => name === kind)))
+    .filter((other) => !model.properties.some(({ abstraction }) => abstraction?.model.name === other.model.name))
+    .map(
+      (other): Diagnostic => ({
+        rule: "usage",
+        span: other.configuration.span,
+        message: `the code is checked against ${model.name}, the file's first model, and not against ${other.model.name}`,
+        hint: "give the model that the code implements a file of its own",
+      }),
+    );
+  if (warnings.length === 0) return job;
+  return { ...job, model: { ...model, deprecations: [...model.deprecations, ...warnings] } };
+}
+
 /** Returns the job's model in a form that grows to fit the values that code shows. */
 export function fittedMachineOf({ path, model }: Job, wanted: ModelChoice, from: Files): FittedMachine {
   const unit = link(path, createLibrary(from)).value?.units.find(({ name }) => name.text === model.name);

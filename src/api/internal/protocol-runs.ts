@@ -25,7 +25,7 @@ import { boundingParameters } from "../../traces/logs/index.ts";
 import { describeDefinitionError } from "./comparison.ts";
 import type { Definition } from "./definition.ts";
 import { validateSequences, withSuitedSettings } from "./inherited-settings.ts";
-import { jobsOf } from "./jobs.ts";
+import { jobForCode, jobsOf } from "./jobs.ts";
 import { resized, type Sizes, sizesIn } from "./node-count.ts";
 import { objectOfProtocol } from "./objects.ts";
 import { validationSettings } from "./validation-settings.ts";
@@ -106,7 +106,7 @@ export function protocolModels(
     const wanted = { config, set: defined, settings: [...given, ...more], faults };
     // Runs never pack model states, so sets may be large.
     const found = jobsOf(path, { ...wanted, largeSets: true }, files);
-    return "diagnostics" in found ? found : found.jobs[0].model;
+    return "diagnostics" in found ? found : jobForCode(found.jobs, Object.keys(protocol.processes)).model;
   };
   // A setting may be valid only after resizing: three traitors need more than four generals.
   const first = lowered([], nodes === undefined ? set : []);

@@ -1,6 +1,6 @@
 /** Tests that a library call does not silently lose a part of what the caller or the definition asks for. */
 import { afterEach, expect, it, vi } from "vitest";
-import { check, explore, load, lockstep, prove } from "../../../src/index.ts";
+import { check, explore, load, lockstep, prove, simulate } from "../../../src/index.ts";
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -43,4 +43,10 @@ it("every function uses the configuration that comes with a model", async () => 
   await expect(check(missing)).rejects.toThrow("`absent`");
   await expect(prove(missing)).rejects.toThrow("`absent`");
   await expect(explore({ nodes: { a: () => {} }, model: missing, as: () => ({}) })).rejects.toThrow("`absent`");
+});
+
+it("a strict check of code fails if a later model of the file is left out", async () => {
+  const protocol = { model: new URL("two-tallies.spec", import.meta.url), processes, strict: true };
+  await expect(lockstep(protocol)).rejects.toThrow("not against Tight");
+  await expect(simulate(protocol, { seeds: 1 })).rejects.toThrow("not against Tight");
 });
