@@ -1,11 +1,12 @@
 /** The `load` function: step through a model from a program, to build custom tools. */
 
 import { createMachine } from "../checker/interpreter/index.ts";
+import { diagnosticText, printableLines } from "../output/report/index.ts";
 import { reasonLines } from "../output/report/traces/index.ts";
 import { explainEvent, type ModelEvent } from "../traces/logs/index.ts";
 import { callerOf } from "./caller.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
-import { jobOf, type ModelText, width } from "./model-file.ts";
+import { jobOf, type ModelText, paint, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
 import { type ModelState, type ModelStep, modelState, stateFrom, stepData } from "./state-data.ts";
 
@@ -17,7 +18,10 @@ export interface LoadedModel {
   readonly config: string;
   /** Returns the initial states. */
   start(): readonly ModelState[];
-  /** Returns every step that is enabled in `state`, except those that would exceed a bound of the model. */
+  /**
+   * Returns every step that is enabled in `state`, except those that would exceed a bound of the model. A step that ends
+   * in a model error or a failed assertion has no next state, so it is omitted too, with one warning for each place.
+   */
   steps(state: ModelState): readonly ModelStep[];
   /**
    * Matches an event against the model. `next` lists the states that the event can lead to from `state`; fields that
@@ -51,6 +55,7 @@ export async function load(model: string | URL | ModelText, options: LoadOptions
   signal?.throwIfAborted();
   const job = jobOf(model, selection, caller);
   const machine = createMachine(job.model);
+  const reported = new Set<string>();
   return {
     name: job.model.name,
     config: job.configuration.name,
@@ -62,7 +67,17 @@ export async function load(model: string | URL | ModelText, options: LoadOptions
     },
     steps(state) {
       signal?.throwIfAborted();
-      return machine.expand(stateFrom(machine, state)).steps.map((step) => stepData(machine, step));
+      const { steps, failures } = machine.expand(stateFrom(machine, state));
+      for (const { label, failure } of failures) {
+        const { rule, span } = failure;
+        const place = `${span.source.path}:${span.start}`;
+        if (reported.has(place)) continue;
+        reported.add(place);
+        const message = `\`steps\` omits a step of \`${label.action.name}\` that fails: ${failure.message}`;
+        const text = diagnosticText({ rule, span, message }, paint, width, "warning");
+        process.emitWarning(printableLines(text), "LockstepWarning");
+      }
+      return steps.map((step) => stepData(machine, step));
     },
     explain(state, event) {
       signal?.throwIfAborted();

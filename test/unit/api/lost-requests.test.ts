@@ -50,3 +50,11 @@ it("a strict check of code fails if a later model of the file is left out", asyn
   await expect(lockstep(protocol)).rejects.toThrow("not against Tight");
   await expect(simulate(protocol, { seeds: 1 })).rejects.toThrow("not against Tight");
 });
+
+it("`steps` warns once about a step that fails", async () => {
+  const warn = emitted();
+  const model = await load({ file: "m.spec", text: "model M\nstate x: 0..1 = 1\naction up { x += 1 }\n" });
+  const [start] = model.start();
+  expect([model.steps(start), model.steps(start)]).toEqual([[], []]);
+  expect(warn.mock.calls).toEqual([[expect.stringContaining("a step of `up` that fails"), "LockstepWarning"]]);
+});
