@@ -111,8 +111,9 @@ export interface CheckResult {
   readonly model: string;
   readonly config: string;
   /**
-   * The overall outcome. `violated`: a property is false. `error`: the model failed at run time, for example with an
-   * index out of range. `inconclusive`: a limit was reached first.
+   * The outcome of the search. `violated`: a property is false. `error`: the model failed at run time, for example with
+   * an index out of range. `inconclusive`: a limit was reached first. Unlike `report`, it does not cover scenarios or the
+   * `expect` clause.
    */
   readonly verdict: "holds" | "violated" | "deadlock" | "error" | "assertion" | "inconclusive";
   /** The name of the violated property, if any. */
@@ -210,12 +211,12 @@ export interface CheckResult {
  * `model` is a path, a file URL or the model's text. A relative path is resolved against the calling file's folder,
  * then against the working directory.
  *
- * A violation or an inconclusive search resolves normally, so inspect `verdict`. The promise rejects if the model or
+ * A violation or an inconclusive search resolves normally, so inspect `report`. The promise rejects if the model or
  * the options are invalid; the error has the command line's message and a `diagnostics` array.
  *
  * @example
- * const { verdict, report } = await check("lock.spec", { set: { Clients: 3 } });
- * if (verdict !== "holds") console.error(report);
+ * const { report } = await check("lock.spec", { set: { Clients: 3 } });
+ * assert.equal(report, "");
  */
 export async function check(model: string | URL | ModelText, options: CheckOptions = {}): Promise<CheckResult> {
   const caller = callerOf(check);
