@@ -65,10 +65,12 @@ function listedSizes(system: SizedSystem, listed: readonly Overrides[]): readonl
   return found;
 }
 
-const settingsOf = ({ parameters, faults, actions }: Model): string =>
+const settingsOf = ({ parameters, faults, actions, byzantine }: Model): string =>
   JSON.stringify([
     parameters.map(({ shown }) => shown),
-    faults.map(({ kind, of, total, atOnce }) => [kind, of, total, atOnce]),
+    faults.map(({ span: _span, ...settings }) => settings),
+    byzantine?.forges.map(({ name }) => name),
+    byzantine?.remarks,
     actions.map(({ name }) => name),
   ]);
 

@@ -58,3 +58,10 @@ it("`steps` warns once about a step that fails", async () => {
   expect([model.steps(start), model.steps(start)]).toEqual([[], []]);
   expect(warn.mock.calls).toEqual([[expect.stringContaining("a step of `up` that fails"), "LockstepWarning"]]);
 });
+
+it("simulates sizes that differ only in the target of a fault", async () => {
+  const model = new URL("tallies.spec", import.meta.url);
+  const sizes = [{ "crash.who": "s1" }, { "crash.who": "s2" }];
+  const result = await simulate({ model, processes }, { seeds: 2, sizes });
+  expect(result.sizes?.map(({ set }) => set)).toEqual([{}, ...sizes]);
+});
