@@ -4,17 +4,17 @@
  * Only the minimal sets matter, because the search itself lets a further timer fire.
  */
 
-import { IntList, PairMemo } from "../../../base/row-search/index.ts";
-import { assert, cached } from "../../../base/support/index.ts";
-import { canonicalText } from "../../protocol/runtime/index.ts";
-import { productStateKeys } from "../plain-explorer.ts";
-import type { ExploredStates, TimedGraph } from "../product/explored-states.ts";
-import { afterIdleEvent, type Sides, sharedIn } from "../product/outcome.ts";
-import type { ProductEvent, ProductState } from "../product/product-state.ts";
-import type { RunningTimers } from "../product/running-timers.ts";
-import type { Successors } from "../product/successors.ts";
-import type { Environment, FaultFreeStart } from "./fault-free-run.ts";
-import type { TimedNode } from "./timed-nodes.ts";
+import { IntList, PairMemo } from "../../base/row-search/index.ts";
+import { assert, cached } from "../../base/support/index.ts";
+import { canonicalText } from "../protocol/runtime/index.ts";
+import type { Environment, FaultFreeStart } from "./goal/fault-free-run.ts";
+import type { TimedNode } from "./goal/timed-nodes.ts";
+import { productStateKeys } from "./plain-explorer.ts";
+import type { ExploredStates, TimedGraph } from "./product/explored-states.ts";
+import { afterIdleEvent, type Sides, sharedIn } from "./product/outcome.ts";
+import type { ProductEvent, ProductState } from "./product/product-state.ts";
+import type { RunningTimers } from "./product/running-timers.ts";
+import type { Successors } from "./product/successors.ts";
 
 interface Search {
   readonly sides: Sides;
