@@ -5,6 +5,7 @@ import type { Expression } from "../../syntax/tree.ts";
 import { type BitFunction, bitwiseBounds } from "../model/bits.ts";
 import { literalOf, negation, readFor, readOf } from "../model/builders.ts";
 import type { Builtin, Expr } from "../model/model.ts";
+import { reaches } from "../model/other-states.ts";
 import { compatible, includes } from "../model/relations.ts";
 import { indexRange, isOrderedType, sizeOf } from "../model/type-facts.ts";
 import { bool, integer, never, type Type } from "../model/types.ts";
@@ -159,6 +160,37 @@ function extreme(name: "min" | "max"): BuiltIn {
     const type = integer(pick(...bounds.map((bound) => bound.low)), pick(...bounds.map((bound) => bound.high)));
     return { kind: "builtin", name, arguments: values, type, span: node.span };
   };
+}
+
+const sumOfSet = one(
+  "sum",
+  (type) => type.kind === "set" && type.item.kind === "int",
+  "a set of integers, or `e for x in S`",
+  () => integer(-Infinity, Infinity),
+);
+
+const sum: BuiltIn = (context, scope, node) => {
+  const call = sumOfSet(context, scope, node);
+  if (call.kind === "builtin" && call.name === "sum" && mergesStoredValues(context, call.arguments[0]!))
+    context.warn({
+      rule: "type-mismatch",
+      span: node.span,
+      message: "this is the sum of a set, so equal values are added only once",
+      hint: "to add every value, write `sum(e for x in S)` or `a + b`; to add the distinct values, write `sum(v for v in { … })`",
+    });
+  return call;
+};
+
+/** Whether `set` collects values that it looks up in several places, as `{ p.balance for p in Node }` does. */
+function mergesStoredValues(context: Context, set: Expr): boolean {
+  const isLookedUp = (value: Expr): boolean =>
+    reaches(value, ({ kind }) => kind === "read" || kind === "index" || kind === "field" || kind === "caseField");
+  if (set.kind === "setOf") return isLookedUp(set.value);
+  if (set.kind === "set") return set.items.length > 1 && set.items.some(isLookedUp);
+  if (set.kind === "apply") return mergesStoredValues(context, set.define.body);
+  if (set.kind === "old" || set.kind === "checked") return mergesStoredValues(context, set.operand);
+  const binding = set.kind === "local" ? context.bindings.get(set.local.id) : undefined;
+  return binding !== undefined && "values" in binding && mergesStoredValues(context, binding.values[0]!);
 }
 
 const index: BuiltIn = (context, scope, node) => {
@@ -355,12 +387,7 @@ const builtins: Readonly<Record<string, BuiltIn>> = Object.assign(Object.create(
     "a set, a sequence or a bag",
     (type) => integer(0, sizeOf(type)),
   ),
-  sum: one(
-    "sum",
-    (type) => type.kind === "set" && type.item.kind === "int",
-    "a set of integers, or `e for x in S`",
-    () => integer(-Infinity, Infinity),
-  ),
+  sum,
   min: extreme("min"),
   max: extreme("max"),
   abs: one("abs", (type) => type.kind === "int", "an integer", absolute),
