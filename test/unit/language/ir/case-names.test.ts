@@ -65,3 +65,27 @@ describe("an imported value in a pattern", () => {
     },
   );
 });
+
+describe("a value in other capitalization in a pattern", () => {
+  const warningsOf = (formula: string) =>
+    modelOf(`model M type Vote = Yes | No state flag: Option<Bool> = None state last: Option<Vote> = None
+      state votes: Set<(Bool, Vote)> = {} invariant I: ${formula}`).deprecations;
+
+  it.each([
+    ["match flag { Some(true): True, _: False }", "value = True"],
+    ["match last { Some(yes): True, _: False }", "value is Yes"],
+    ["exists (false, _) in votes: True", "value = False"],
+    ["exists (_, no) in votes: True", "value is No"],
+    ["exists (_, none) in {(1, last)}: True", "value is None"],
+  ])("gets a warning in %s", (formula, test) => {
+    expect(warningsOf(formula)).toMatchObject([{ rule: "shadowed-name", hint: expect.stringContaining(test) }]);
+  });
+
+  it.each([
+    "match last { Some(yes): yes = Yes, _: False }",
+    "match flag { Some(yes): True, _: False }",
+    "exists (_, vote) in votes: True",
+  ])("is an ordinary name in %s", (formula) => {
+    expect(warningsOf(formula)).toEqual([]);
+  });
+});
