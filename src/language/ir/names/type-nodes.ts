@@ -187,7 +187,7 @@ function named(context: Context, names: Names, node: Extract<TypeNode, { kind: "
   const word = node.name.text;
   if (word === "Bool" && node.arguments.length === 0) return bool;
   if (word === "Int" && node.arguments.length === 0) return integer(Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);
-  if (word in collections) return collection(context, names, node, word as keyof typeof collections);
+  if (Object.hasOwn(collections, word)) return collection(context, names, node, word as keyof typeof collections);
   const known = names.resolve(node.name);
   if (known) {
     if (node.arguments.length > 0) context.report("type-arguments", node.span, `${word} takes no type arguments`);
