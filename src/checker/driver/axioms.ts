@@ -72,8 +72,10 @@ export async function checkAxioms(
     const machine = createMachine(job.model);
     const asked = { ...request, deadlock: checksProperty("deadlock", job) };
     const verdict = await checkModel(machine, asked, supervisorOf(job));
-    // It is normal that one member of a family satisfies an axiom vacuously.
-    const found = job.member.length > 0 ? [] : vacuityWarnings(machine, verdict, theories);
+    // It is normal that an implication is vacuous in one member of a family.
+    const found = vacuityWarnings(machine, verdict, theories).filter(
+      ({ rule }) => job.member.length === 0 || rule === "held-up",
+    );
     return { verdict, warnings: [...job.warnings, ...found] };
   });
   const checked: CheckedAxiom[] = [];

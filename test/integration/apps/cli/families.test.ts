@@ -106,6 +106,44 @@ it.each([
   expect(report).toMatchObject({ exit, families: [{ warnings: rules.map((rule) => ({ rule })) }] });
 });
 
+describe("a property that holds only because a bound cut fair steps", () => {
+  const text = (sizes: string, claim: string) => `model Retries
+    param N = 1
+    process Client as c[1..N] {
+      durable term: 0..3 = 0
+      durable done: Bool = False
+      action retry when N > 1 bound term < 2 { term += 1 }
+      action finish when N = 1 ∧ ¬done { done := True }
+    }
+    fair weak Client
+    terminal when True
+    ${claim}
+    check sizes for N in ${sizes} { } expect holds`;
+
+  it.each([
+    ["1..3", 15, ["held-up"]],
+    ["1..1", 0, []],
+  ])("is reported if one member of %s has it", async (sizes, exit, rules) => {
+    const model = text(sizes, "property Finishes: ◇ ∀ p ∈ Client: p.done");
+    const report = await check(model, ["--strict", "--engine", "interpreter"]);
+    expect(report).toMatchObject({ exit, families: [{ warnings: rules.map((rule) => ({ rule })) }] });
+  });
+
+  it("is reported for the member that represents its family in the axiom table", async () => {
+    const model = text("2..3", "satisfies Ending with { over = ∀ p ∈ Client: p.done }");
+    const files = new Map<string, string | Uint8Array>([
+      ["t.spec", "theory Ending state over: Bool axiom Ends: ◇ over"],
+      [
+        "m.spec",
+        `use "t.spec"\n${model.replace("check sizes", "check first { } checks deadlock expect holds check sizes")}`,
+      ],
+    ]);
+    const host = createFakeHost(files);
+    await main(["t.spec", "--models", "m.spec", "--json", "--engine", "interpreter"], host);
+    expect(host.written.map(({ text }) => text).join("")).toContain("held-up");
+  });
+});
+
 it.each([
   ["N=0", 0],
   ["N=2", 12],
