@@ -36,9 +36,9 @@ export const vacuityRules = {
       "A temporal formula is evaluated at the start of a behaviour, so a condition outside all temporal operators says nothing about later states. Put it under `always`, or mark it with `initially(…)` if you mean the initial state.\n\n    property Served: waiting => eventually served                 // only if waiting at the start\n    property Served: always (waiting => eventually served)        // whenever waiting\n    property Served: initially(waiting) => eventually served      // the first, on purpose",
   },
   "always-scope": {
-    title: "`always` covers only the left side of an implication",
+    title: "A temporal operator covers only the left side of a formula",
     explanation:
-      "`always` binds as tightly as `not`, so `always A => B` says nothing about a behaviour in which A is ever false. Add parentheses for either meaning.\n\n    property Served: always (waiting => eventually served)      // whenever waiting\n    property Served: (always online) => eventually served       // if online throughout",
+      "`always` binds as tightly as `not`, so `always A => B` says nothing about a behaviour in which A is ever false. Likewise, `always A and B` and `eventually A and B` test B only in the current state. Add parentheses for either meaning.\n\n    property Served: always (waiting => eventually served)      // whenever waiting\n    property Served: (always online) => eventually served       // if online throughout",
   },
   "implication-as-goal": {
     title: "A goal is an implication, which a false premise satisfies",

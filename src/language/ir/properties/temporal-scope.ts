@@ -1,7 +1,7 @@
 /**
  * Warns if the temporal operators of a formula cover less of it than they appear to: if a part is outside all of them,
- * and so tests only the initial state, or if `always` covers only the left side of an implication. Also warns
- * about an implication that needs to hold in only one state.
+ * and so tests only the initial state, or if one covers only the left side of a connective. Also warns about an
+ * implication that needs to hold in only one state.
  */
 import { encloses, type Span, spanText } from "../../../base/source/index.ts";
 import { shorten } from "../expressions/expected.ts";
@@ -32,7 +32,11 @@ export function checkTemporalScopes(
     const parts = allCodeIn(formula).filter(isExpr);
     const misread = parts.filter((part) => hasNarrowAlways(context, part));
     const reported = new Set(misread.map(({ span }) => span));
-    for (const part of misread) warnOfNarrowAlways(context, part);
+    for (const part of misread) warnOfNarrowOperator(context, partsOf(part)[0] as Operation, part);
+    for (const junction of allCodeIn(parts.flatMap(laterOperandsOf)).filter(isExpr)) {
+      const narrow = narrowOperandOf(junction, canChange);
+      if (narrow) warnOfNarrowOperator(context, narrow, junction);
+    }
     for (const part of initialParts(formula, formula, canChange, reported))
       warnOfInitialPart(context, part, kind, parts);
     for (const goal of [...goalsOf(formula), ...parts.flatMap(existentialGoalOf)])
@@ -147,14 +151,39 @@ const isUpQuery = ({ absentFaults }: Context, expr: Expr): boolean =>
     ? expr.variable.role === "up"
     : expr.kind === "literal" && expr.value === true && absentFaults.has(expr);
 
-function warnOfNarrowAlways(reporter: Reporter, expr: Expr): void {
-  const always = partsOf(expr)[0]!;
-  const closed = `(${textOf(always.span)})`;
+/** The operands that `expr` evaluates in later states. */
+const laterOperandsOf = (expr: Expr): readonly Expr[] =>
+  expr.kind === "temporal" && expr.operator !== "initially" ? expr.operands : [];
+
+/**
+ * The `always P` of `always P and Q` or `always P or Q`, or the `eventually P` of `eventually P and Q`, where Q is a
+ * state predicate. `eventually P or Q` is harmless, because it implies `eventually (P or Q)`.
+ */
+function narrowOperandOf(junction: Expr, canChange: (code: Code) => boolean): Operation | undefined {
+  if (junction.kind !== "logic" || (junction.operator !== "and" && junction.operator !== "or")) return undefined;
+  return junction.operands.find((operand, at): operand is Operation => {
+    const next = junction.operands[at + 1];
+    if (operand.kind !== "temporal" || !isPrefix(operand) || !encloses(junction.span, operand.span)) return false;
+    if (!next || isTemporal(next) || !reaches(next, canChange)) return false;
+    if (
+      junction.operator === "or" &&
+      !reaches(operand, (part) => part.kind === "temporal" && part.operator === "always")
+    )
+      return false;
+    // A parenthesis or the end of the line shows where the operand ends.
+    return !/^[ \t]*(?:[)\r\n]|\/\/)/.test(spanText({ ...junction.span, start: operand.span.end }));
+  });
+}
+
+/** `narrow` is an operand of `whole`, and appears to cover the rest of it. */
+function warnOfNarrowOperator(reporter: Reporter, narrow: Operation, whole: Expr): void {
+  const closed = `(${textOf(narrow.span)})`;
+  const rest = { ...whole, span: { ...whole.span, start: narrow.span.start } };
   reporter.warn({
     rule: "always-scope",
-    span: always.span,
-    message: `\`always\` covers only the left side, so this means \`${closed} ${textOf({ ...expr.span, start: always.span.end })}\``,
-    hint: `to cover both sides, write \`${widened(always, expr)}\`; to keep this meaning, write \`${closed}\``,
+    span: narrow.span,
+    message: `\`${narrow.operator}\` covers only the left side, so this means \`${closed} ${textOf({ ...whole.span, start: narrow.span.end })}\``,
+    hint: `to cover both sides, write \`${widened(narrow, rest)}\`; to keep this meaning, write \`${closed}\``,
   });
 }
 

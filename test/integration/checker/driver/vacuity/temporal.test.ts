@@ -57,6 +57,10 @@ describe("before the search", () => {
     ["□ x = 1 ⇔ ◇ x = 3", "always-scope: □ x = 1"],
     ["always x = 1 leadsto x = 3\nfair weak inc", "always-scope: always x = 1"],
     ["always not x = 1 or eventually x = 0", "always-scope: always not x = 1"],
+    ["always (x = 1 => always x > 0 and x < 2)", "always-scope: always x > 0"],
+    ["always (x = 1 => x < 3 and always x > 0 and x < 2)", "always-scope: always x > 0"],
+    ["always (x = 1 => always x = 3 or x = 1)", "always-scope: always x = 3"],
+    ["always (x = 1 => eventually x = 2 and x < 2)\nfair weak inc", "always-scope: eventually x = 2"],
   ])("`%s` gets a warning, whose hint has both meanings", async (claim, expected) => {
     const warnings = modelIn(counter(claim)).deprecations;
     expect(warnings.map(shown)).toEqual([expected]);
@@ -124,6 +128,10 @@ describe("before the search", () => {
     "always x < 2 => (x = 1 leadsto x > 0)",
     "always eventually x = 1 => eventually x = 0",
     "always x = 0 or eventually x = 1",
+    "always (eventually x = 2 or x = 0)",
+    "always (x = 1 => x < 2 and always x > 0)",
+    "always (x = 1 => always x > 0 and mode)",
+    "always (x = 1 =>\n  ∧ always x > 0\n  ∧ x < 2)",
     "invariant P: x = 0 => canReach(x = 1)",
     "\n  initially(x = 0)\n  and initially(x < 1)\ninitially (mode)",
     "process Node as n[1..2] { }  fault byzantine { atOnce: 1 }  property P: forall p in correct(Node): always x < 3",
