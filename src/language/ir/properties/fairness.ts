@@ -42,12 +42,24 @@ export const canBeFair = ({ kind, repairs }: Action): boolean =>
 
 export function lowerFairness(context: Context, names: Names, node: FairDeclaration): readonly Fairness[] {
   const conditions = node.targets.flatMap((target) => conditionsOf(context, names, node, target));
-  if (!fairnessApplies(context, names, node)) return [];
+  if (!fairnessApplies(context, names, node)) {
+    if (conditions.some(isWeakTick))
+      context.warn({
+        rule: "no-effect",
+        span: node.span,
+        message: "`tick` stays weakly fair although this `when` is false, because it is so by default",
+        hint: "remove `tick` from this declaration; to let a timeout be delayed for ever, leave the action that handles it unfair",
+      });
+    return [];
+  }
   for (const atom of node.targets.flatMap(({ atoms }) => atoms))
     if (atom.kind !== "name")
       rejectHandshakeDelivery(context, names, names.messages.get(atom.message.text), atom.message.span);
   return conditions;
 }
+
+const isWeakTick = ({ strength, patterns }: Fairness): boolean =>
+  strength === "weak" && patterns.length > 0 && patterns.every(({ action }) => action.kind === "tick");
 
 /** The implicit weak fairness of `tick`, unless the model declares fairness for it. */
 export function implicitTickFairness(names: Names, declared: readonly Fairness[]): readonly Fairness[] {
