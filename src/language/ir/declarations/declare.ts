@@ -31,7 +31,7 @@ import { declareMessages } from "./declare-messages.ts";
 import { importsOf } from "./imports.ts";
 import { checkParameterTypes, declareParameters, lowerStructured, type MappedValue } from "./parameters.ts";
 import { reportShadowedNames } from "./shadowed-names.ts";
-import { warnOfOtherFields } from "./substituted-variants.ts";
+import { warnOfSubstitutions } from "./substitutions.ts";
 
 export type MutableVariable = { -readonly [K in keyof Variable]: Variable[K] };
 
@@ -49,7 +49,7 @@ export interface Declared {
 /** Types and process types from another model that replace the declarations with these names. */
 export interface TypeSubstitution {
   readonly types: ReadonlyMap<string, Type>;
-  /** The types that `refines` has matched by name, each with its location. */
+  /** The types that `refines` has matched by name, and such parameters if their defaults differ. Each has its location. */
   readonly namesakes?: ReadonlyMap<string, Span>;
   /** Each with the location of the mapping that binds it. */
   readonly kinds: ReadonlyMap<string, { readonly kind: ProcessKind; readonly span: Span }>;
@@ -79,7 +79,7 @@ export function declare(
   const processes = declareProcesses(context, unit, names, given);
   declareTypes(context, unit, names, given.types);
   const { namesakes } = given;
-  if (namesakes) context.postpone(() => warnOfOtherFields(context, unit, names, namesakes));
+  if (namesakes) context.postpone(() => warnOfSubstitutions(context, unit, names, namesakes));
   checkParameterTypes(context, unit, names);
   const variables: Declared["variables"] = [];
   const code: { node: CodeDeclaration; kind?: ProcessKind }[] = [];

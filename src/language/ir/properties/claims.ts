@@ -42,7 +42,7 @@ export function lowerClaims(
         if (axiom.mapping === node) lowerAxiom(context, axiom, claims);
         else inherited.push(axiom);
     } else if (node.kind === "refines") {
-      lowerRefinement(context, program, names, node, claims, lowerModel);
+      lowerRefinement(context, program, unit, names, node, claims, lowerModel);
     }
   }
   for (const axiom of inherited) if (!isExceptedBy(unit, axiom)) lowerInheritedAxiom(context, axiom, claims);

@@ -6,6 +6,7 @@
 import { closest, cover, type Diagnostic, didYouMean, type Phase, type Span } from "../../../base/source/index.ts";
 import {
   type Expression,
+  isSameTree,
   type MappingDeclaration,
   namesIn,
   type Setting,
@@ -39,6 +40,7 @@ type Entry = MappingDeclaration["mapping"][number];
 export function lowerRefinement(
   context: Context,
   program: Program,
+  concrete: Unit,
   names: Names,
   node: MappingDeclaration,
   claims: Claims,
@@ -56,7 +58,7 @@ export function lowerRefinement(
   rejectTheoryClauses(context, node);
   const mapping = new Mapping(context, names, node, unit);
   const before = context.diagnostics.length;
-  const types = mapping.given();
+  const types = mapping.given(concrete);
   const settings = mapping.settings();
   const values = mapping.structuredValues(settings);
   if (context.diagnostics.length > before) return;
@@ -170,7 +172,7 @@ class Mapping {
   }
 
   /** The types and processes that replace those of the abstract model. */
-  given(): TypeSubstitution {
+  given(concrete: Unit): TypeSubstitution {
     const types = new Map<string, Type>();
     const namesakes = new Map<string, Span>();
     const kinds = new Map<string, { readonly kind: ProcessKind; readonly span: Span }>();
@@ -202,6 +204,10 @@ class Mapping {
           { expected },
         );
       }
+    }
+    for (const { name, value } of ownParameters(this.#unit)) {
+      const isSame = ownParameters(concrete).some((one) => one.name.text === name.text && isSameTree(one.value, value));
+      if (!isSame && !this.#entry(name.text)) namesakes.set(name.text, this.#node.target.span);
     }
     return { types, namesakes, kinds };
   }
