@@ -1,6 +1,7 @@
 /**
  * Splits a model into the protocol, which repair may edit, and the specification, which it may not. The specification
- * consists of the properties and everything they use, assertions, histories, ghosts, bounds, faults and checks.
+ * consists of the properties and everything they use, assertions, histories, ghosts, bounds, faults and checks. It
+ * includes the local variables and the procedure calls that serve only those.
  */
 
 import { encloses, type Source, type Span, spanText } from "../../../../base/source/index.ts";
@@ -74,6 +75,8 @@ export class ModelStructure {
   /** The names that the specification depends on. */
   readonly claimed: ReadonlySet<string>;
   readonly #ghosts: ReadonlySet<string>;
+  /** The calls, and the declarations and assignments of local variables, that serve only the specification. */
+  readonly #helpers = new Set<Statement>();
   readonly #types = new Map<string, Type>();
 
   /**
@@ -99,6 +102,8 @@ export class ModelStructure {
       ...model.variables.filter(({ storage }) => storage === "ghost").map(({ name }) => name),
       ...still.filter((name) => written.includes(name) && times(name, mentioned) === times(name, written)),
     ]);
+    const steps = code.flatMap((node) => (node.kind === "task" ? node.steps : [])) as unknown as readonly Statement[];
+    this.#noteHelpers([...statements, ...steps].flatMap(innerBlocks));
     const claims = this.declarations.filter(({ kind }) => specificationKinds.includes(kind));
     const claimed = new Set(wordsIn([claims, statements.filter((node) => this.isClaim(node))]));
     for (const name of claimed)
@@ -121,6 +126,7 @@ export class ModelStructure {
 
   /** Whether a statement belongs to the specification, i.e. it only observes the protocol. */
   isClaim(node: Statement): boolean {
+    if (this.#helpers.has(node)) return true;
     if ("place" in node) return wordsIn(node.place).some(this.isGhost);
     const inner = innerBlocks(node).flatMap(({ statements }) => statements);
     if (inner.length > 0) return inner.every((statement) => this.isClaim(statement));
@@ -141,6 +147,32 @@ export class ModelStructure {
     if (!/[∧∨¬∀∃≠≤≥◇□]/.test(spanText(this.unit.span))) return text;
     const words = /\b(?:and|or|notin|forall|exists)\b|\bnot |[!<>]=(?!>)/g;
     return text.replace(words, (word) => symbols[word as keyof typeof symbols]);
+  }
+
+  /** Repeats until nothing is added, because one helper may serve another. */
+  #noteHelpers(blocks: readonly Block[]): void {
+    const known = this.#helpers.size;
+    for (const { statements } of blocks)
+      for (const [at, node] of statements.entries()) {
+        if (node.kind === "call" && this.#callsOnlyClaims(node.call)) this.#helpers.add(node);
+        if (node.kind !== "let") continue;
+        const name = node.name.text;
+        const later = nodesIn(statements.slice(at + 1)) as unknown as readonly Statement[];
+        const writes = later.filter((one) => "place" in one && namesIn(one.place)[0] === name);
+        const owners = [...writes, ...later.filter((one) => this.isClaim(one))];
+        const uses = expressionsIn(statements.slice(at + 1)).filter((one) => one.kind === "name" && one.name === name);
+        if (uses.length > 0 && uses.every((use) => owners.some(({ span }) => encloses(span, use.span))))
+          for (const one of [node, ...writes]) this.#helpers.add(one);
+      }
+    if (this.#helpers.size > known) this.#noteHelpers(blocks);
+  }
+
+  #callsOnlyClaims(call: Expression): boolean {
+    const [name] = namesIn(call);
+    const body = this.declarations.flatMap((node) =>
+      node.kind === "procedure" && node.name.text === name ? node.body.statements : [],
+    );
+    return body.length > 0 && body.every((node) => this.isClaim(node));
   }
 
   #partsOf(node: ModelStructure["declarations"][number]): readonly CodePart[] {

@@ -1,0 +1,47 @@
+/** Tests that the advice and the suggestions of an MCP answer claim no more than was checked. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { connect } from "../../../unit/apps/mcp/client.ts";
+
+const maxTime = 3000;
+const patient = { maxTime, suggestSeconds: maxTime };
+
+let folder: string;
+let agent: Awaited<ReturnType<typeof connect>>;
+beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), "mcp-"));
+  agent = await connect(folder);
+});
+afterAll(async () => {
+  await agent.client.close();
+  rmSync(folder, { recursive: true });
+});
+
+const counter = (name: string, top: number | string, type = "0..3") => `model ${name}
+state x: ${type} = 0
+action up when x < ${top} { x += 1 }
+action down when x > 0 { x -= 1 }
+invariant Small: x < 3
+`;
+
+it.each([
+  ["a `let`", "", 'let limit = 2\n let isSmall = x <= limit\n assert isSmall, "small"'],
+  ["a `var`", "", 'var above = 0\n if x > 2 { above += 1 }\n assert above = 0, "small"'],
+  ["a procedure", 'procedure verify() { let limit = 2; assert x <= limit, "small" }', "verify()"],
+])("does not suggest weakening an assertion through %s", async (_, declaration, claim) => {
+  const text = `model Checked
+state x: 0..3 = 0
+${declaration}
+action up when x < 3 {
+  x += 1
+  ${claim}
+}
+action down when x > 0 { x -= 1 }
+`;
+  const { suggestions = [] } = await agent.ask("check", { text, ...patient });
+  expect(suggestions).not.toEqual([]);
+  for (const { oldText } of suggestions.flatMap(({ edits }) => edits))
+    expect(oldText).not.toMatch(/limit|above|verify/);
+});
