@@ -156,7 +156,7 @@ function withSuggestions(answer: ToolAnswer, { suggestions, tried, candidates }:
   }
   return {
     ...answer,
-    next: `The \`suggestions\` pass the check, but may not match your intent. If one does, apply its edits and call again. Otherwise: ${answer.next}`,
+    next: `Each of the \`suggestions\` passed only what its \`checked\` states. If one matches your intent, apply its edits and call again. Otherwise: ${answer.next}`,
     suggestions: suggestions.map(({ checked, assumes, ...fix }) => ({
       ...jsonFix(widenToLines(fix)),
       checked,

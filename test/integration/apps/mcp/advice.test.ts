@@ -45,3 +45,11 @@ action down when x > 0 { x -= 1 }
   for (const { oldText } of suggestions.flatMap(({ edits }) => edits))
     expect(oldText).not.toMatch(/limit|above|verify/);
 });
+
+it("does not say that a suggestion passes if the edited model fails", async () => {
+  for (const text of [counter("A", 3, "int"), `${counter("A", 2, "int")}run wrong { up; expect x = 2 }`]) {
+    const { next, suggestions } = await agent.ask("check", { text, ...patient });
+    expect(suggestions?.[0]?.checked).toContain("does not hold yet");
+    expect(next).not.toContain("pass the check");
+  }
+});

@@ -13,7 +13,7 @@ import {
   spanText,
   wordsOfText,
 } from "../../../../base/source/index.ts";
-import { verdictKind } from "../../../../checker/counterexample/index.ts";
+import { allHold, checksOfResult } from "../../../../output/report/index.ts";
 import { type CandidateFix, candidateFix, searchFixes, type Validation } from "../search/search.ts";
 import { checkCandidate, holdsText, type RepairContext } from "./validator.ts";
 
@@ -30,7 +30,7 @@ export async function repairCompileError(error: Diagnostic, span: Span, context:
     });
     if (open.length >= known.length || open.some(({ message }) => !known.includes(message))) return undefined;
     const result = job && (await checkCandidate(job, context));
-    if (result && verdictKind(result.verdict) === "holds")
+    if (result && allHold(checksOfResult(result)))
       return { checked: holdsText(result), penalty: result.warnings.length * 3 };
     return { checked: "this error is fixed, but the model does not hold yet", penalty: 2 + diagnostics.length };
   }
