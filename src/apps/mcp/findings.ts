@@ -20,7 +20,10 @@ import { keysVerdict, logsName, logVerdict } from "../../output/report/traces/in
 import { answerLocation, type ToolAnswer } from "./answer.ts";
 import { suspectsOf } from "./repair/index.ts";
 
-/** `next` is the advice to give if this part is the first failure. */
+/**
+ * `next` is the advice to give if this part is the first failure. If `verdict` is `holds` or `inconclusive`, the advice
+ * applies only if the whole call has that verdict.
+ */
 export type AnswerPart = Partial<ToolAnswer>;
 
 const adviceFor = {
@@ -40,7 +43,7 @@ const adviceFor = {
 const adviceOnVariant = " To keep the lemmas that were found, write `variant` to a new .spec file beside the model.";
 
 const adviceOnProof = {
-  proved: "Nothing to fix. The proof covers only what `within` states; include that when you report it.",
+  proved: "The proof covers only what `within` states; include that when you report it.",
   violated:
     "The trace in `report` is a real run. Fix the model, or the lemma if a lemma is false. Do not weaken a property.",
   error: "The trace in `report` is a real run. Guard the failing expression, widen its type, or add an `assume`.",
@@ -48,7 +51,13 @@ const adviceOnProof = {
     "The claims in `checks` are not proved, but may be true. Follow the hints in `report`: usually, add a `lemma` that excludes the state shown, or `decreases` if a rank is `missing`. If the time limit was reached, call again with a higher `maxTime`; finished queries are cached.",
 };
 
+const expectedViolation: AnswerPart = {
+  verdict: "holds",
+  next: "The file expects a violation, and it was found, so the model does not hold there. Report that, with the bounds and notes in `report`.",
+};
+
 function adviceOn(finding: Finding, model: Model): string {
+  if (finding.kind === "error" && finding.failure.kind === "assertion") return adviceFor.violated;
   const network = finding.kind === "error" && fullNetworkOf(finding.failure, model);
   if (!network) return adviceFor[finding.kind];
   return `The network is full. Unless a bug makes messages pile up (see \`report\`), ${fullNetworkHint(network)}.`;
@@ -73,15 +82,16 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
     case "diagnostics":
       return { [event.severity === "error" ? "diagnostics" : "warnings"]: event.diagnostics.map(jsonDiagnostic) };
     case "model": {
-      const { job, verdict, warnings, expectation, simulation } = event.result;
+      const { job, verdict, warnings, expectation, simulation, runs } = event.result;
       const {
         findings: [finding],
         statistics,
         limit,
       } = verdict;
       const isFine = allHold(event.checks);
+      const passFields = finding ? expectedViolation : {};
       // The report already summarizes the members of a family.
-      if (isFine && job.member.length > 0) return {};
+      if (isFine && job.member.length > 0) return passFields;
       const others = job.otherConfigurations.map(({ name }) => name);
       const result = {
         name: job.name,
@@ -101,11 +111,12 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
         partialOrderUnused: verdict.partialOrderUnused,
         limit,
       };
-      const failureFields = !isFine && {
-        places: suspectsOf(event.result).map(answerLocation),
-        next: finding ? adviceOn(finding, job.model) : simulation && nothingFound,
-      };
-      return { results: [result], warnings: warnings.map(jsonDiagnostic), ...failureFields };
+      const part = { results: [result], warnings: warnings.map(jsonDiagnostic) };
+      if (isFine) return { ...part, ...passFields };
+      if (simulation && !finding && !runs.some(({ failure }) => failure))
+        return { ...part, verdict: "inconclusive", next: nothingFound };
+      const places = suspectsOf(event.result).map(answerLocation);
+      return { ...part, places, next: finding && adviceOn(finding, job.model) };
     }
     case "proof": {
       const { model, config, verdict, scope, claims, lemmaSearch } = event.summary;
@@ -114,7 +125,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       const missing = gaps.length > 0 ? Object.fromEntries(gaps) : undefined;
       const caveat = verdict === "proved" && scope.caveat ? ` Also report that ${scope.caveat}.` : "";
       return {
-        verdict: verdict === "not proved" ? "inconclusive" : undefined,
+        verdict: verdict === "proved" ? "holds" : verdict === "not proved" ? "inconclusive" : undefined,
         results: [{ name: model, config, verdict, proved, missing, within: scope, variant: lemmaSearch?.variant }],
         next: `${adviceOnProof[verdict]}${caveat}${lemmaSearch?.variant ? adviceOnVariant : ""}`,
       };

@@ -88,7 +88,7 @@ async function runCommand({ args, seconds, warnings }: ToolCall, main: Main, hos
     const part = answerPartOf(event);
     if (event.kind === "conclusion")
       codes.push(...event.conclusion.checks.map(exitCodeOf).filter((code) => code !== exitCodes.interrupted));
-    const isProblem = part.verdict !== "inconclusive" && (part.next || part.places?.length || part.diagnostics?.length);
+    const isProblem = mayBeFailure(part) && (part.next || part.places?.length || part.diagnostics?.length);
     if (!failure && isProblem) {
       failure = event;
       parts.unshift(part);
@@ -103,14 +103,17 @@ async function runCommand({ args, seconds, warnings }: ToolCall, main: Main, hos
   // Random runs exit with 0 if they pass, although they prove nothing.
   const isSample = code === exitCodes.holds && parts.some((part) => part.verdict === "inconclusive");
   const verdict = isSample ? "inconclusive" : (verdicts[code] ?? "violated");
-  const first = parts.find((part) => part.verdict === verdict) ?? parts[0];
+  const first = parts.find((part) => part.verdict === verdict) ?? parts.find(mayBeFailure);
   const text = written.output + (verdict === "failed" ? written.errors : "");
   // Remove underlines, which would be misaligned once the padding is collapsed.
   const report = reportLines(text.replace(/^ *│ *\^+$/gm, "").replace(/ {3,}/g, "  "));
-  const next = code === exitCodes.warning ? afterStrictFailure : (first?.next ?? nextAfter(verdict, lists));
+  const advice = verdict === "holds" ? nextAfterPass(parts, lists) : (first?.next ?? nextAfter(verdict, lists));
+  const next = code === exitCodes.warning ? afterStrictFailure : advice;
   const answer: ToolAnswer = { verdict, next, ...lists, report };
   return { answer, wrong: failure };
 }
+
+const mayBeFailure = ({ verdict }: AnswerPart): boolean => verdict !== "holds" && verdict !== "inconclusive";
 
 const afterStrictFailure =
   "The check is strict, so resolve each warning or assumption in `checks` and `warnings`, and call again.";
@@ -127,12 +130,17 @@ const verdicts: Readonly<Partial<Record<ExitCode, ToolAnswer["verdict"]>>> = {
   [exitCodes.usage]: "rejected",
 };
 
-function nextAfter(verdict: ToolAnswer["verdict"], { warnings = [], diagnostics = [] }: AnswerPart): string {
+function nextAfterPass(parts: readonly AnswerPart[], { warnings = [] }: AnswerPart): string {
+  const caveats = new Set(parts.flatMap(({ verdict, next }) => (verdict === "holds" && next ? [next] : [])));
+  return [
+    warnings.length > 0 ? "The check passes, but possibly vacuously or in part. Review `warnings`." : "Nothing to fix.",
+    [...caveats].join(" ") ||
+      "The verdict is valid only for the bounds in `within` and the notes in `report`; include them when you report it.",
+  ].join(" ");
+}
+
+function nextAfter(verdict: ToolAnswer["verdict"], { diagnostics = [] }: AnswerPart): string {
   switch (verdict) {
-    case "holds":
-      return warnings.length > 0
-        ? "The properties hold, but possibly vacuously. Review `warnings`."
-        : "Nothing to fix. The verdict is valid only for the bounds in `within` and the notes in `report`; include them when you report it.";
     case "rejected":
       return diagnostics.some((one) => "fix" in one)
         ? "Apply the edits of each `fix` in `diagnostics`, last to first, fix the remaining diagnostics by hand, and call again."

@@ -53,3 +53,21 @@ it("does not say that a suggestion passes if the edited model fails", async () =
     expect(next).not.toContain("pass the check");
   }
 });
+
+it.each([
+  ["prove", {}],
+  ["simulate", { runs: 20 }],
+])("advises on the model that fails in `%s`, even if an earlier one does not", async (tool, given) => {
+  const answer = await agent.ask(tool, { text: counter("A", 2) + counter("B", 3), maxTime, ...given });
+  expect(answer).toMatchObject({ verdict: "violated", next: expect.stringContaining("Do not weaken") });
+});
+
+it("says if a check passes only because its violation is expected", async () => {
+  const text = `${counter("A", 3)}check default { } expect violates Small`;
+  expect((await agent.ask("check", { text, all: true, maxTime })).next).toContain("expects a violation");
+});
+
+it("does not advise guarding a failed assertion", async () => {
+  const text = `model A state x: 0..1 = 0 action raise { x := 1; assert x = 0, "zero" }`;
+  expect((await agent.ask("check", { text, maxTime, suggestSeconds: 0 })).next).toContain("Do not weaken");
+});
