@@ -16,7 +16,7 @@ import {
 import { type Exploration, explorationContent, exploredTrace } from "../../output/report/explore/index.ts";
 import { allHold, boundsText, checkItems, isProblem, jsonDiagnostic, plural } from "../../output/report/index.ts";
 import { historyVerdict, verdictName } from "../../output/report/traces/histories/history-outcome.ts";
-import { keysVerdict, logsName, logVerdict } from "../../output/report/traces/index.ts";
+import { keysVerdict, type LogReport, logSummary, logsName, logVerdict } from "../../output/report/traces/index.ts";
 import { answerLocation, type ToolAnswer } from "./answer.ts";
 import { suspectsOf } from "./repair/index.ts";
 
@@ -69,6 +69,8 @@ const differencesOf = (account: DivergenceExplanation | undefined) =>
 /** The report has the trace. */
 const withoutTrace = ({ trace: _trace, ...warning }: ProtocolWarning): object => warning;
 
+const warningsOfLog = (report: LogReport) => logSummary(report).json().warnings as ToolAnswer["warnings"];
+
 export function answerPartOf(event: CommandEvent): AnswerPart {
   switch (event.kind) {
     case "conclusion":
@@ -76,6 +78,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
         checks: checkItems(event.conclusion.checks.filter((check) => isProblem(check) && check.verdict !== "error")),
       };
     case "family":
+      return { warnings: event.summary.warnings.map(jsonDiagnostic) };
     case "replay":
     case "scenario":
       return {};
@@ -222,6 +225,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
             within: `this log of ${plural(survey.events, "event")}`,
           },
         ],
+        warnings: warningsOfLog(event),
         places: [
           ...(broken
             ? [
@@ -243,6 +247,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       const name = `${logsName(event.paths)} against ${fitted.whole.name}`;
       return {
         results: [{ name, verdict: keysVerdict(event), within: `this log of ${plural(log.events, "event")}` }],
+        warnings: warningsOfLog(event),
         places: results.failures.flatMap(({ cause: { span }, example: { failure } }) => [
           { role: "not explained", file: failure.event.file.path, line: failure.event.line },
           ...(span ? [answerLocation({ role: "blocking condition", span })] : []),
@@ -315,6 +320,7 @@ function explorationPart(exploration: Exploration): AnswerPart {
   return {
     verdict: verdict === "holds" ? undefined : verdict,
     results: [result],
+    warnings: outcome.warnings.map((message) => ({ message })),
     places: source ? [{ role: "throws", file: showPath(source.file), line: source.line }] : [],
     next: advice[verdict],
   };

@@ -71,3 +71,33 @@ it("does not advise guarding a failed assertion", async () => {
   const text = `model A state x: 0..1 = 0 action raise { x := 1; assert x = 0, "zero" }`;
   expect((await agent.ask("check", { text, maxTime, suggestSeconds: 0 })).next).toContain("Do not weaken");
 });
+
+const idle = `model Idle param N = 1
+process P as p { volatile n: 0..1 = 0 action flip { n := 1 - n } action never when n > N { n := 0 } }
+property Stays: always (p.n = 1 => always p.n <= 1)
+check sizes for N in 1..2 { } expect holds`;
+const logged = { variables: ["n"], args: true, msg: false, pre: false, faults: true };
+const log = [
+  { trace: "lockstep/1", model: "Idle", constants: {}, nodes: ["p"], logged, order: ["lines"] },
+  { node: "p", i: 1, action: "flip", set: { n: 1 } },
+  { end: { p: 1 } },
+];
+const files = {
+  "idle.spec": idle,
+  "idle.jsonl": log.map((line) => `${JSON.stringify(line)}\n`).join(""),
+  "size.mjs":
+    "export default { stores: { db: () => new Map() }, nodes: { a: async ({ db }) => { await db.get(1); } }, always: ({ db }) => db.size };",
+};
+
+it.each([
+  ["check", { path: "idle.spec", config: "sizes" }, "never enabled"],
+  ["conform", { model: "idle.spec", log: "idle.jsonl" }, "not fully checked"],
+  ["explore", { path: "size.mjs" }, "returned 0"],
+])("lists the warnings of a pass in `%s`", async (tool, given, message) => {
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  expect(await agent.ask(tool, { ...given, maxTime })).toMatchObject({
+    verdict: "holds",
+    next: expect.stringContaining("Review `warnings`"),
+    warnings: [{ message: expect.stringContaining(message) }],
+  });
+});
