@@ -79,12 +79,13 @@ const bytesOf = (value: unknown): number => Buffer.byteLength(JSON.stringify(val
 
 /**
  * Removes empty lists and truncates strings that could never fit. Edits are never truncated: an oversized one is
- * dropped.
+ * dropped. The text of a variant is kept whole if an answer has room for it.
  */
 export function compacted(answer: ToolAnswer): ToolAnswer {
   const shorten = (key: string, value: unknown) => {
     if (Array.isArray(value) && value.length === 0) return undefined;
     if (key === "fix" && bytesOf(value ?? "") > maxAnswerBytes / 4) return undefined;
+    if (key === "variant" && bytesOf(value ?? "") < maxAnswerBytes * 0.75) return value;
     const isLong = typeof value === "string" && value.length > maxTextLength && key !== "oldText" && key !== "newText";
     return isLong ? `${value.slice(0, maxTextLength)}…` : value;
   };

@@ -13,3 +13,8 @@ it("keeps both ends of a long report, and records the omitted range", () => {
   expect([short.report?.[0], short.report?.at(-1)]).toEqual([report[0], report.at(-1)]);
   expect(short.places?.[0]?.text).toMatch(/^状+…$/);
 });
+
+it("keeps the text of a variant whole, because the caller saves it", () => {
+  const results = [{ variant: "lemma Small: x < 3\n".repeat(100) }];
+  expect(compacted({ next: "Save it.", results }).results).toEqual(results);
+});
