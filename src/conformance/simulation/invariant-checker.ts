@@ -57,9 +57,12 @@ export class InvariantChecker {
 
   stepped(call: StepCall, eventNumber: number): void {
     this.#checkCall(call as Call, eventNumber);
-    const { me, after } = call;
-    if (this.states.get(me.name) === after && this.states.has(me.name)) return;
-    this.states.set(me.name, after);
+    // Even the same object may have new contents, if the code has modified it in place.
+    this.states.set(call.me.name, call.after);
+    this.checkProperties(eventNumber);
+  }
+
+  checkProperties(eventNumber: number): void {
     this.#check("property", this.#properties, this.states, eventNumber);
   }
 

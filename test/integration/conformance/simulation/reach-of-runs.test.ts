@@ -1,0 +1,48 @@
+/** Tests that simulated runs reach the states, timers, clients and crashes that their checks are about. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { simulate } from "lockstep";
+import { afterAll, expect, it } from "vitest";
+
+const home = mkdtempSync(path.join(tmpdir(), "lockstep-reach-"));
+afterAll(() => rmSync(home, { recursive: true }));
+
+let models = 0;
+function modelOf(text: string): string {
+  const file = path.join(home, `model-${++models}.spec`);
+  writeFileSync(file, text);
+  return file;
+}
+
+const switches = (faults = "") =>
+  modelOf(`model Switches
+param Nodes = 2
+process Node as n[1..Nodes] {
+  durable lit: Bool = False
+  action light { lit := True }
+}
+${faults}`);
+
+/** Nodes whose states must never be `bad`. */
+const nodesWith = (step, more = {}) => ({
+  model: switches(),
+  processes: { Node: { recover: (disk) => ({ lit: false, ...disk }), step } },
+  properties: () => ({ Good: (states) => ([...states.values()].some(({ bad }) => bad) ? "it is bad" : undefined) }),
+  sizes: [],
+  ...more,
+});
+
+const lit = (state) => ({ state: { ...state, lit: true }, store: { lit: true } });
+
+it("checks the properties of a state that is modified in place", async () => {
+  const protocol = nodesWith((state, { type }) => {
+    if (type !== "light") return undefined;
+    if (!state.lit) return lit(state);
+    state.bad = true;
+    return { state };
+  });
+  await expect(simulate(protocol, { seeds: 1, seed: 1 })).rejects.toThrow("Good does not hold");
+  const alone = { ...protocol, set: { Nodes: 1 } };
+  await expect(simulate(alone, { seeds: 3 })).rejects.toThrow("Good does not hold");
+});
