@@ -131,6 +131,12 @@ export class ModelWalk {
     try {
       for (const [at, node] of this.#setup.sides.nodes.entries())
         this.#checker.recovered(node.me, pair.nodes[at]!.memory, 0);
+      // A `start` without an effect is no step of the walk, so such a node runs from the beginning.
+      for (const [at, node] of this.#setup.sides.nodes.entries())
+        if (!pair.waiting.includes(at)) this.#checker.states.set(node.me.name, pair.nodes[at]!.memory);
+      if (pair.waiting.length === 0) this.#checker.checkProperties(0);
+      const initial = this.#checker.violation;
+      if (initial) return this.#ended({ pair, breach: { rule: initial.rule, why: initial.why } });
       while (this.#path.length < maxSteps && this.#now < maxTime) {
         yield;
         const candidates: Reached[] = [];

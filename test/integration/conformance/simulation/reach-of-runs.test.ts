@@ -46,3 +46,26 @@ it("checks the properties of a state that is modified in place", async () => {
   const alone = { ...protocol, set: { Nodes: 1 } };
   await expect(simulate(alone, { seeds: 3 })).rejects.toThrow("Good does not hold");
 });
+
+const lobby = () =>
+  modelOf(`model Lobby
+param Clients = 2
+message Join from Client to Server
+process Server as s[1..2] { on Join { } }
+process Client as c[1..Clients] { action join { pick server in Server; send Join to server } }`);
+
+it("gives the properties of a model-driven run the nodes that have not taken a step", async () => {
+  const protocol = {
+    model: lobby(),
+    processes: {
+      Server: {
+        recover: () => ({ leads: true }),
+        step: (_state, { type }) => (type === "Join" ? { state: { leads: false } } : undefined),
+      },
+    },
+    properties: () => ({
+      One: (states) => ([...states.values()].filter(({ leads }) => leads).length > 1 ? "two leaders" : undefined),
+    }),
+  };
+  await expect(simulate(protocol, { seeds: 2 })).rejects.toThrow("two leaders");
+});
