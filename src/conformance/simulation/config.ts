@@ -145,6 +145,7 @@ export function createSimulationConfig(
     inputs: inputsOf(protocol, model),
     actionKeys: new Map(nodes.map(({ me }) => [me.name, actionKeysByInput(model, me)])),
     parameters: parametersOf(model),
+    clients: Math.max(0, ...clientsOf(protocol, model).map(({ members }) => members.length)),
     header: { ...header, nodes: header.nodes.filter((node) => !clients.includes(node)) },
     // Client messages are unordered and do not say which process of a node they are for.
     tracesClients: clients.length > 0 && queues.length === 0 && nodes.every(({ names }) => names.parts.length === 1),
@@ -195,13 +196,14 @@ export function plansForSeed(config: SimulationConfig, seed: number): readonly R
 
 /** Returns the plan of a seed's first run. */
 export function planForSeed(
-  { protocol, nodes, enabledFaults, scale, byzantineSets }: SimulationConfig,
+  { protocol, nodes, enabledFaults, scale, byzantineSets, clients }: SimulationConfig,
   seed: number,
 ): RunPlan {
   const random = createRandom(seed);
   const names = nodes.map(({ me }) => me.name);
   const { longestDelay, clockDrift = 0 } = protocol;
-  const drawn = drawPlan(random.fork(), names, enabledFaults, paceOf(scale, longestDelay));
+  const usual = drawPlan(random.fork(), names, enabledFaults, paceOf(scale, longestDelay));
+  const drawn = { ...usual, clients: Math.max(usual.clients, clients) };
   const mayDrift = nodes.filter(
     ({ me }) => clockDrift > 0 && processesOf(me).some((one) => enabledFaults.drift.includes(one)),
   );

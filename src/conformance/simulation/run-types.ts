@@ -32,6 +32,8 @@ export interface SimulationConfig {
   readonly inputs: (node: string) => readonly TypedData[];
   /** For each node, the keys of the actions that its input types stand for. */
   readonly actionKeys: ReadonlyMap<string, ReadonlyMap<string, string>>;
+  /** The number of the model's clients that the workload stands for, of the type that has the most. */
+  readonly clients: number;
   readonly header: HeaderLine;
   /** Whether clients are processes in the model, and therefore appear in traces. */
   readonly tracesClients: boolean;

@@ -69,3 +69,22 @@ it("gives the properties of a model-driven run the nodes that have not taken a s
   };
   await expect(simulate(protocol, { seeds: 2 })).rejects.toThrow("two leaders");
 });
+
+it("runs the workload on as many clients as the model has", async () => {
+  const protocol = {
+    model: lobby(),
+    processes: {
+      Server: {
+        recover: () => ({ guests: 0 }),
+        step: ({ guests }, { type }) => (type === "Join" ? { state: { guests: guests + 1 } } : undefined),
+      },
+    },
+    *workload() {
+      yield { to: "s1", request: { type: "Join" }, within: 0 };
+    },
+    properties: () => ({ Room: (states) => (states.get("s1")?.guests > 3 ? "too many guests" : undefined) }),
+    sizes: [],
+  };
+  await simulate(protocol, { seeds: 2 });
+  await expect(simulate(protocol, { seeds: 2, set: { Clients: 4 } })).rejects.toThrow("too many guests");
+});
