@@ -54,6 +54,7 @@ export interface RunPlan {
 
 /** The possible lengths of the fault phase. Some runs are short and dense with faults. */
 const faultPhaseLengths = [1500, 4000] as const;
+export const shortestFaultPhase: number = Math.min(...faultPhaseLengths);
 const lateLatencies = [400, 1500] as const;
 const maxOperations = 40;
 const maxChanges = 8;

@@ -23,7 +23,7 @@ import { InvariantChecker } from "./invariant-checker.ts";
 import { MembershipChanger } from "./membership-changer.ts";
 import { scheduleFaults } from "./planned-faults.ts";
 import { createRandom, type Random } from "./random.ts";
-import { paceOf, type RunPlan } from "./run-plan.ts";
+import { paceOf, type RunPlan, shortestFaultPhase } from "./run-plan.ts";
 import type { RunSettings, SimulatedRun, SimulationConfig } from "./run-types.ts";
 import { type InFlight, SimulatedNetwork } from "./simulated-network.ts";
 import { type NodeEnvironment, SimulatedNode } from "./simulated-node.ts";
@@ -32,6 +32,8 @@ import { Activity } from "./taken-actions.ts";
 /** The time, in milliseconds at a scale of 1, that a run has after the fault phase to finish all outstanding work. */
 const faultFreePhaseLength = 7000;
 export const maxRunSteps = 200_000;
+/** The maximum number of scheduled events for which a finished run waits for its long timers. */
+const maxWaitingEvents = 20_000;
 const inputInterval = [1, 400] as const;
 
 /** Starts a run that yields after each event. */
@@ -192,6 +194,7 @@ class Simulation implements NodeEnvironment {
         isUnfinished = !this.#isSettled;
         if (!isUnfinished) this.#checkOutput();
       }
+      if (!isCutShort) yield* this.#awaitLongTimers();
     } catch (problem) {
       if (!(problem instanceof ImplementationError)) throw problem;
       checker.recordViolation("code", problem.message, problem.details.join("\n"), [this.#eventLog.last]);
@@ -221,15 +224,42 @@ class Simulation implements NodeEnvironment {
     };
   }
 
+  /**
+   * Continues a finished run until the timers that outlast a fault phase have expired, since otherwise no run might test
+   * them. This follows the goal and the final output, which such a timer may undo, as the end of a session does.
+   */
+  *#awaitLongTimers(): Pausable<void> {
+    const { protocol, scale, warn } = this.#config;
+    const phaseLength = shortestFaultPhase * paceOf(scale, protocol.longestDelay);
+    const timers = this.#nodes.flatMap((node) => node.timers).filter(({ maxDelay }) => maxDelay > phaseLength);
+    for (let events = 0; !this.#checker.violation && !this.#isLongEnough; events++) {
+      const timer = timers.find(({ isRunning }) => isRunning());
+      if (!timer) return;
+      if (events === maxWaitingEvents)
+        return warn?.({
+          rule: "incomplete-simulation",
+          call: `timer ${timer.type}`,
+          message: `the timer \`${timer.type}\` is too long to expire in a run`,
+          hint: "give it a shorter duration in the definition that you simulate, for example through `waits`",
+        });
+      this.#eventQueue.runNext(Number.POSITIVE_INFINITY);
+      yield;
+    }
+  }
+
   #endTrace(): void {
     this.log?.end();
     this.log = undefined;
     this.#clientTracer = undefined;
   }
 
+  get #isLongEnough(): boolean {
+    return this.#maxEvents !== undefined && this.#eventLog.last >= this.#maxEvents;
+  }
+
   /** Whether the run can stop because it is long enough, or because no later event could reveal anything. */
   get #isDone(): boolean {
-    if (this.#maxEvents !== undefined && this.#eventLog.last >= this.#maxEvents) return true;
+    if (this.#isLongEnough) return true;
     if (this.#changer?.isDone === false) return false;
     return !this.#isFaultPhase && this.#isSettled && this.#goal.isReached(this.#checker.states);
   }

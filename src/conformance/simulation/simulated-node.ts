@@ -53,6 +53,13 @@ export interface NodeEnvironment {
   mayLoseHeld(type: string, isUnhandled: boolean): boolean;
 }
 
+interface RunningTimer {
+  readonly type: string;
+  maxDelay: number;
+  /** False once the timer has expired, or has been restarted, cancelled or lost in a crash. */
+  isRunning(): boolean;
+}
+
 export class SimulatedNode implements NodeBackend {
   readonly plan: NodePlan;
   readonly sources: Sources;
@@ -66,12 +73,11 @@ export class SimulatedNode implements NodeBackend {
   readonly #environment: NodeEnvironment;
   #live: LiveNode | undefined;
   #disk: DiskData = {};
-  /** For each timer key, the id of its latest start. An expiry with another id is stale. */
-  readonly #timers = new Map<string, number>();
+  /** For each timer key, its latest start. The expiry of any other start is stale. */
+  readonly #timers = new Map<string, RunningTimer>();
   /** The keys of the running timers that have no delay, in the order of their expiry. */
   readonly #immediate = new Set<string>();
   readonly #livelock = new LivelockDetector();
-  #started = 0;
   #runEvent: RunEvent | undefined;
   /** The messages that the node held when its current step began. */
   #heldBefore: readonly HeldMessage[] = [];
@@ -92,6 +98,10 @@ export class SimulatedNode implements NodeBackend {
 
   get heldMessages(): readonly HeldMessage[] {
     return this.#live?.heldMessages ?? [];
+  }
+
+  get timers(): readonly Readonly<RunningTimer>[] {
+    return [...this.#timers.values()];
   }
 
   /** Starts or restarts the node. Returns the state recovered from its disk. */
@@ -200,17 +210,17 @@ export class SimulatedNode implements NodeBackend {
       this.#timers.delete(key);
       return;
     }
-    const start = ++this.#started;
+    const timer: RunningTimer = { type: input.type, maxDelay: 0, isRunning: () => this.#timers.get(key) === timer };
     const cause = this.#runEvent?.number;
-    this.#timers.set(key, start);
+    this.#timers.set(key, timer);
     this.timed.add(input.type);
-    const maxDelay = this.#environment.startTimer(this.name, after, () => {
-      if (this.#timers.get(key) !== start) return false;
+    timer.maxDelay = this.#environment.startTimer(this.name, after, () => {
+      if (!timer.isRunning()) return false;
       if (this.isPaused) return true;
       this.#timers.delete(key);
       this.take(input, undefined, cause, this.#immediate.delete(key));
       return false;
     });
-    if (maxDelay === 0) this.#immediate.add(key);
+    if (timer.maxDelay === 0) this.#immediate.add(key);
   }
 }

@@ -88,3 +88,25 @@ it("runs the workload on as many clients as the model has", async () => {
   await simulate(protocol, { seeds: 2 });
   await expect(simulate(protocol, { seeds: 2, set: { Clients: 4 } })).rejects.toThrow("too many guests");
 });
+
+/** Nodes that go bad when a timer expires. They also have a heartbeat if `beat` is set. */
+const expiring =
+  (after: number, beat?: number) =>
+  (state, { type }) => {
+    const heartbeat = beat ? [{ type: "beat", after: beat }] : [];
+    if (type === "start") return { later: [{ type: "expire", after }, ...heartbeat] };
+    if (type === "beat") return { later: heartbeat };
+    return type === "expire" ? { state: { ...state, bad: true } } : lit(state);
+  };
+
+it.each([
+  [600_000, {}],
+  [200, { longestDelay: 100 }],
+])("waits for a timer of %i ms with %j", async (after, more) => {
+  await expect(simulate(nodesWith(expiring(after), more), { seeds: 2 })).rejects.toThrow("Good does not hold");
+});
+
+it("warns of a timer that a run cannot wait for", async () => {
+  const options = { seeds: 1, validate: "none", strict: true } as const;
+  await expect(simulate(nodesWith(expiring(86_400_000, 1000)), options)).rejects.toThrow("`expire` is too long");
+});
