@@ -169,6 +169,7 @@ function* runBatches(own: SizeRuns, others: readonly OtherSize[], campaign: Camp
         one.run(runs, (steps * stepsAtOtherSizes) / usable.length),
       );
       if (found) return found;
+      if (!own.isActivityInDoubt) yield* skipIfInactive(other);
     }
     const work = (steps * validationWork) / (usable.length + 1);
     const rejected = yield* own.validate(work);
@@ -180,6 +181,18 @@ function* runBatches(own: SizeRuns, others: readonly OtherSize[], campaign: Camp
   }
   yield* own.confirmInactivity();
   return undefined;
+}
+
+/** Code that does nothing at a size violates no rule there, so that size must not count as passed. */
+function* skipIfInactive(other: OtherSize): Pausable<void> {
+  const { runs } = other;
+  if (!runs) return;
+  yield* runs.confirmInactivity();
+  if (!runs.isActivityInDoubt) return;
+  other.runs = undefined;
+  other.skipped = runs.totals.isActive
+    ? "no client receives a result from the code at this size"
+    : "the code never changes its state or sends a message at this size";
 }
 
 /** Does some work at another size. Skips the size from then on if it cannot be simulated, or if the code does not support it. */

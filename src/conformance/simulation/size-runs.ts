@@ -146,7 +146,7 @@ export class SizeRuns {
 
   /** Runs extra seeds to distinguish a small, unlucky campaign from code that does nothing. They count for nothing else. */
   *confirmInactivity(): Pausable<void> {
-    for (let { runs } = this.totals; runs < minRunsForActivity && this.#isActivityInDoubt; runs++) {
+    for (let { runs } = this.totals; runs < minRunsForActivity && this.isActivityInDoubt; runs++) {
       const attempt = yield* this.simulator.start(this.#from + runs);
       this.#addActivity(attempt);
       if (attempt.isCutShort) break;
@@ -178,7 +178,7 @@ export class SizeRuns {
     this.totals.isAnswered ||= isAnswered;
   }
 
-  get #isActivityInDoubt(): boolean {
+  get isActivityInDoubt(): boolean {
     const { cutShortSeeds, isActive, isAnswered, expectsAnswer, operations } = this.totals;
     const isUnanswered = this.simulator.scope.hasWorkload && !isAnswered && (expectsAnswer || operations === 0);
     return cutShortSeeds.length === 0 && (!isActive || isUnanswered);

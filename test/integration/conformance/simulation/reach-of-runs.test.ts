@@ -110,3 +110,26 @@ it("warns of a timer that a run cannot wait for", async () => {
   const options = { seeds: 1, validate: "none", strict: true } as const;
   await expect(simulate(nodesWith(expiring(86_400_000, 1000)), options)).rejects.toThrow("`expire` is too long");
 });
+
+/** A register on the first node. It replies to a read in `field`, and to nothing if it has more than `maxPeers` peers. */
+const register = (field: string, maxPeers: number) =>
+  nodesWith(
+    (state, { type, from, value }, { peers }) => {
+      if (peers.length > maxPeers) return undefined;
+      if (type === "read") return { send: { type: "Done", to: from, [field]: state.value ?? null } };
+      if (type === "write") return { ...lit({ ...state, value }), send: { type: "Done", to: from, value: "ok" } };
+      return undefined;
+    },
+    {
+      object: "register",
+      *workload({ kind, value }) {
+        return kind === "cas" ? undefined : (yield { to: "n1", request: { type: kind, value }, within: 2000 })?.value;
+      },
+    },
+  );
+
+it("does not pass a size at which the code does nothing", async () => {
+  const options = { seeds: 3, sizes: [{ Nodes: 3 }], strict: true };
+  await simulate(register("value", 2), options);
+  await expect(simulate(register("value", 1), options)).rejects.toThrow("was skipped: the code never changes");
+});
