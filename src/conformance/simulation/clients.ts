@@ -20,6 +20,9 @@ export interface Connection {
   record(line: OperationLine): void;
 }
 
+/** The operations of the built-in objects without whose results every history is linearizable. */
+const readKinds: readonly unknown[] = ["read", "get", "dequeue", "acquire"];
+
 export class Clients {
   readonly #clients: readonly WorkloadClient[];
   readonly #connection: Connection;
@@ -38,6 +41,11 @@ export class Clients {
    * result.
    */
   isAnswered = false;
+  /** The number of operations that observe the object, and how many of them got a result. */
+  reads = 0;
+  readResults = 0;
+  /** Clients whose current operation is one of those. */
+  readonly #reading = new Set<WorkloadClient>();
 
   constructor(
     { workload }: Protocol,
@@ -100,8 +108,18 @@ export class Clients {
     });
   }
 
+  #countRead(client: WorkloadClient, { operation, call }: OperationLine): void {
+    if (this.#reading.delete(client) && operation === "ok") this.readResults++;
+    if (operation !== "invoke" || !readKinds.includes(Object(call).kind)) return;
+    this.#reading.add(client);
+    this.reads++;
+  }
+
   #execute(client: WorkloadClient, { historyLines, ask, within }: ClientAction): void {
-    for (const line of historyLines) this.#connection.record(line);
+    for (const line of historyLines) {
+      this.#connection.record(line);
+      if (this.#hasObject) this.#countRead(client, line);
+    }
     if (ask) this.#connection.ask(ask);
     this.expectsAnswer ||= ask !== undefined && (this.#hasObject || within !== 0);
     this.isAnswered ||= this.#hasReply.has(client) && historyLines.some(({ operation }) => operation === "ok");

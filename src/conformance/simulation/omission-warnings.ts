@@ -12,6 +12,9 @@ interface CampaignTotals extends Readonly<RunTotals> {
   })[];
 }
 
+/** Faults can keep the reads of one run from getting a result, but are very unlikely to do so for this many. */
+const minReads = 100;
+
 /** `isTimeUp` says that a campaign without a number of seeds has ended normally. */
 export function omissionWarnings(
   result: CampaignTotals,
@@ -32,6 +35,12 @@ export function omissionWarnings(
       "sizes",
       "the code could not be simulated at a larger size",
       "list the sizes that it supports in the definition's `sizes`, or set `sizes: []`",
+    );
+  if (result.isAnswered && result.reads >= minReads && result.readResults === 0)
+    warn(
+      "workload",
+      "no operation that reads the `object` got a result, so the histories show nothing about its state",
+      "make the code answer these operations, and the `workload` return the answer; `undefined` is an unknown outcome",
     );
   const moreTime = "raise the time limit, or give a number of seeds instead";
   for (const { set, isDerived, isUnsuited, skipped, runs } of result.sizes) {

@@ -66,6 +66,9 @@ export interface SimulatedRun {
   /** Whether a client of the workload waited for an answer, and whether one got an answer that it could use. */
   readonly expectsAnswer: boolean;
   readonly isAnswered: boolean;
+  /** The number of operations that observe the `object`, and how many of them got a result. */
+  readonly reads: number;
+  readonly readResults: number;
   /** The keys of the actions that honest nodes evidently took. */
   readonly taken: readonly string[];
   readonly eventLog: EventLog;

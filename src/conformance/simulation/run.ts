@@ -214,6 +214,8 @@ class Simulation implements NodeEnvironment {
       isActive: this.#activity.isActive,
       expectsAnswer: this.#clients.expectsAnswer,
       isAnswered: this.#clients.isAnswered,
+      reads: this.#clients.reads,
+      readResults: this.#clients.readResults,
       taken: [...this.#activity.taken],
       eventLog: this.#eventLog,
       steps: this.#steps,

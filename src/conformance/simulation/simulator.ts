@@ -66,7 +66,15 @@ export interface Attempt
     Partial<
       Pick<
         SimulatedRun,
-        "isUndecided" | "isCutShort" | "isStalled" | "isUnfinished" | "expectsAnswer" | "isAnswered" | "changes"
+        | "isUndecided"
+        | "isCutShort"
+        | "isStalled"
+        | "isUnfinished"
+        | "expectsAnswer"
+        | "isAnswered"
+        | "changes"
+        | "reads"
+        | "readResults"
       >
     > {
   /** Describes the limit on matching, or the limit of the model, that left a model-driven run undecided. */
@@ -234,6 +242,8 @@ const combine = (first: Attempt, second: Attempt): Attempt => ({
   ...second,
   steps: first.steps + second.steps,
   operations: first.operations + second.operations,
+  reads: (first.reads ?? 0) + (second.reads ?? 0),
+  readResults: (first.readResults ?? 0) + (second.readResults ?? 0),
   taken: [...new Set([...first.taken, ...second.taken])],
   isActive: first.isActive || second.isActive,
   isUndecided: first.isUndecided || second.isUndecided,

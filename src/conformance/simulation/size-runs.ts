@@ -16,6 +16,9 @@ export interface RunTotals {
   operations: number;
   /** The number of times that `join` or `leave` succeeded. */
   changes: number;
+  /** The number of operations that observe the `object`, and how many of them got a result. */
+  reads: number;
+  readResults: number;
   /** Seeds for which the linearizability check reached its limit. */
   undecidedSeeds: number[];
   /** Seeds whose runs were abandoned at `maxRunSteps`, or at `matchLimit`. */
@@ -50,7 +53,7 @@ interface SeedWithReason {
 
 export const emptyTotals = (): RunTotals => ({
   ...{ runs: 0, steps: 0, operations: 0, changes: 0, undecidedSeeds: [], cutShortSeeds: [], unfinishedSeeds: [] },
-  ...{ isActive: false, expectsAnswer: false, isAnswered: false },
+  ...{ isActive: false, expectsAnswer: false, isAnswered: false, reads: 0, readResults: 0 },
   validated: { seeds: [], events: 0, undecided: [], inapplicable: [] },
 });
 
@@ -108,6 +111,8 @@ export class SizeRuns {
       totals.steps += attempt.steps;
       totals.operations += attempt.operations;
       totals.changes += attempt.changes ?? 0;
+      totals.reads += attempt.reads ?? 0;
+      totals.readResults += attempt.readResults ?? 0;
       this.#stepsLeft -= attempt.steps;
       if (attempt.isUndecided) totals.undecidedSeeds.push(seed);
       if (attempt.isCutShort) totals.cutShortSeeds.push(seed);

@@ -69,6 +69,8 @@ const seedRunSchema = z.object({
       steps: whole,
       operations: whole,
       changes: whole.optional(),
+      reads: whole.optional(),
+      readResults: whole.optional(),
       isActive: z.boolean(),
       taken: z.array(z.string()).readonly(),
       nameUses: z.array(z.string()).readonly().optional(),

@@ -133,3 +133,8 @@ it("does not pass a size at which the code does nothing", async () => {
   await simulate(register("value", 2), options);
   await expect(simulate(register("value", 1), options)).rejects.toThrow("was skipped: the code never changes");
 });
+
+it("warns if only the writes of a history get results", async () => {
+  await simulate(register("value", 1), { seeds: 10, strict: true });
+  await expect(simulate(register("other", 1), { seeds: 10, strict: true })).rejects.toThrow("no operation that reads");
+});
