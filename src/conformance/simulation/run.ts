@@ -21,7 +21,7 @@ import { GoalSeeker } from "./goal-seeker.ts";
 import { checkOperations, type TimedOperation } from "./history.ts";
 import { InvariantChecker } from "./invariant-checker.ts";
 import { MembershipChanger } from "./membership-changer.ts";
-import { scheduleFaults } from "./planned-faults.ts";
+import { type FaultInjector, scheduleFaults } from "./planned-faults.ts";
 import { createRandom, type Random } from "./random.ts";
 import { paceOf, type RunPlan, shortestFaultPhase } from "./run-plan.ts";
 import type { RunSettings, SimulatedRun, SimulationConfig } from "./run-types.ts";
@@ -34,6 +34,8 @@ const faultFreePhaseLength = 7000;
 export const maxRunSteps = 200_000;
 /** The maximum number of scheduled events for which a finished run waits for its long timers. */
 const maxWaitingEvents = 20_000;
+/** In a run with crashes but without message loss, the fraction of the calls with a late write that a crash interrupts. */
+const tearFraction = 0.2;
 const inputInterval = [1, 400] as const;
 
 /** Starts a run that yields after each event. */
@@ -52,6 +54,8 @@ class Simulation implements NodeEnvironment {
   readonly #maxEvents: number | undefined;
   readonly #eventQueue = new EventQueue();
   readonly #random: Random;
+  readonly #tearRandom: Random;
+  #injector: FaultInjector | undefined;
   readonly #nodes: readonly SimulatedNode[];
   /** Nodes by process name. A node may implement several processes. */
   readonly #nodesByName: ReadonlyMap<string, SimulatedNode>;
@@ -87,6 +91,7 @@ class Simulation implements NodeEnvironment {
     const [networkRandom, clientRandom, otherRandom] = [random.fork(), random.fork(), random.fork()];
     this.#random = otherRandom;
     this.sources = { now: () => Math.floor(this.now()), random: random.fork().fraction };
+    this.#tearRandom = random.fork();
     const { liars } = plan;
     const byzantine = config.nodes.flatMap(({ me }) => (this.#isByzantine(me.name) ? processesOf(me) : []));
     const nodePlans = config.nodes.map((node) =>
@@ -307,6 +312,13 @@ class Simulation implements NodeEnvironment {
     this.#checker.stepped(what.call, number);
   }
 
+  /** A plan has crashes within a step only if messages may be lost, so other models get those that lose none. */
+  mayTear(node: SimulatedNode, effects: number): void {
+    if (this.#config.enabledFaults.loss || !this.#isFaultPhase) return;
+    const crash = this.#plan.faults.find(({ kind }) => kind === "crash");
+    if (crash && this.#tearRandom.chance(tearFraction)) this.#injector?.crashMidStep(node.name, effects, crash.lasts);
+  }
+
   crashed(node: SimulatedNode): void {
     node.isPaused = false;
     this.#checker.down(node.name);
@@ -444,6 +456,7 @@ class Simulation implements NodeEnvironment {
       driver: () => this.#driver,
       isFaultPhase: () => this.#isFaultPhase,
     });
+    this.#injector = injector;
     scheduleFaults(this.#plan.faults, this.#eventQueue, injector);
     this.#eventQueue.after(this.#plan.calm, () => {
       for (const node of this.#nodes) node.crashAfter = undefined;

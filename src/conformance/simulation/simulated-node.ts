@@ -1,5 +1,6 @@
 /** A node in a simulated run: its implementation, its disk, which survives a crash, and its timers, which do not. */
 import type { TraceLog } from "../../base/log/index.ts";
+import { type Call, effectsOf } from "../protocol/definition/index.ts";
 import {
   type Code,
   type DiskData,
@@ -44,6 +45,8 @@ export interface NodeEnvironment {
   startTimer(node: string, after: unknown, runOut: () => boolean): number;
   /** Records the start of a step in the event log. */
   recordEvent(node: SimulatedNode, what: RunEvent["what"], cause?: number): RunEvent;
+  /** Called before a step that a crash after `effects` of its effects would tear without losing a message. */
+  mayTear(node: SimulatedNode, effects: number): void;
   /** Called after a step has taken effect. */
   stepped(node: SimulatedNode, runEvent: RunEvent): void;
   /** Called if the node crashed in the middle of a step. */
@@ -58,6 +61,17 @@ interface RunningTimer {
   maxDelay: number;
   /** False once the timer has expired, or has been restarted, cancelled or lost in a crash. */
   isRunning(): boolean;
+}
+
+/**
+ * Finds a write that follows a write or a message of the same call, and that no message follows. Returns the number of
+ * effects before it, as `isUp` counts them.
+ */
+function effectsBeforeLateWrite({ steps }: Pick<Call, "steps">): number | undefined {
+  const at = steps.findLastIndex(({ store, append }) => store || append);
+  if (at <= 0 || effectsOf({ steps: steps.slice(at) }).sent.length > 0) return undefined;
+  const { sent, written, timers } = effectsOf({ steps: steps.slice(0, at) });
+  return sent.length + written.length > 0 ? at + sent.length + timers.length : undefined;
 }
 
 export class SimulatedNode implements NodeBackend {
@@ -130,6 +144,9 @@ export class SimulatedNode implements NodeBackend {
     // Merge the sender's clock even if the message changes nothing, to preserve happens-before.
     if (flight?.clock) environment.log?.events(name, [], flight.clock);
     this.#heldBefore = live.heldMessages;
+    const effects = call.steps.length > 1 ? effectsBeforeLateWrite(call as Call) : undefined;
+    if (effects !== undefined && this.crashAfter === undefined && !this.plan.code.holds)
+      environment.mayTear(this, effects);
     const { happened, unsent } = live.apply(call, isMessage);
     if (flight && !flight.isForged && !happened) environment.lost(flight);
     for (const outgoing of unsent) environment.lost(outgoing);

@@ -138,3 +138,13 @@ it("warns if only the writes of a history get results", async () => {
   await simulate(register("value", 1), { seeds: 10, strict: true });
   await expect(simulate(register("other", 1), { seeds: 10, strict: true })).rejects.toThrow("no operation that reads");
 });
+
+it("crashes between two writes of a step although the model loses no messages", async () => {
+  const writing = (stores) =>
+    nodesWith(
+      (state, { type }) => (type === "light" ? [lit(state), ...stores.map((store) => ({ store }))] : undefined),
+      { model: switches("fault crash { total: 1 }") },
+    );
+  await simulate(writing([{ bad: false }, { count: 1 }]), { seeds: 10, validate: "all", strict: true });
+  await expect(simulate(writing([{ bad: true }, { bad: false }]), { seeds: 10 })).rejects.toThrow("Good does not hold");
+});
