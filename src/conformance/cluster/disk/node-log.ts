@@ -54,8 +54,8 @@ export interface NodeLog<R> {
   sync(): void;
   /** The size of the log in bytes. */
   readonly size: number;
-  /** Atomically replaces all records with these, which must be equivalent to them. */
-  compact(...records: readonly R[]): void;
+  /** Atomically replaces all entries with these, and syncs. */
+  compact(...entries: readonly Entry<R>[]): void;
   close(): void;
 }
 
@@ -186,8 +186,7 @@ export function openNodeLog<R>(
     get size() {
       return length;
     },
-    compact(...contents) {
-      const kept = contents.map((content) => ({ record: content, events: [] }));
+    compact(...kept) {
       const records = [found ?? identity, ...begun.map((start) => ({ start })), ...kept];
       const bytes = encodeRecords(records);
       // A crash leaves either log, so the marker must hold for both.

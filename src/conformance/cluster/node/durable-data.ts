@@ -90,14 +90,35 @@ export class DurableData {
     if (log.size > this.#limit) {
       const disk = this.#codec.store(this.content);
       // Rewriting a log that has grown with its content would only pause the node.
-      if (log.size > minSavingFactor * sizeOf(disk)) log.compact(...(version > 1 ? [{ version }] : []), { disk });
+      if (log.size > minSavingFactor * sizeOf(disk)) this.#compact(disk, []);
       this.#limit = Math.max(minCompactionBytes, maxGrowthFactor * log.size);
     }
-    for (const { change } of pending) this.#apply(change, invalidAppend);
+    let clearsField = false;
+    for (const { change } of pending) {
+      clearsField ||= this.#clearsField(change);
+      this.#apply(change, invalidAppend);
+    }
+    const entries = pending.map(({ entry }) => entry);
+    if (clearsField) {
+      const events = entries.flatMap((entry) => entry.events);
+      this.#compact(this.#codec.store(this.content), events);
+      return;
+    }
     if (this.#storedVersion < version) log.append({ record: { version }, events: [] });
     this.#storedVersion = version;
-    log.append(...pending.map(({ entry }) => entry));
+    log.append(...entries);
     log.sync();
+  }
+
+  /** Whether a change sets a field that has a value to `undefined`. JSON omits such a field, so it needs a snapshot. */
+  #clearsField({ fields }: Change): boolean {
+    return Object.keys(fields).some((name) => fields[name] === undefined && this.#fields.get(name) !== undefined);
+  }
+
+  #compact(disk: Json, events: readonly DurableLine[]): void {
+    const version = this.#version;
+    this.#log.compact(...(version > 1 ? [{ record: { version }, events: [] }] : []), { record: { disk }, events });
+    this.#storedVersion = version;
   }
 
   #replay(written: Written, at: number): void {

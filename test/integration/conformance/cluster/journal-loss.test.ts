@@ -48,7 +48,7 @@ function run(folder: string, steps: readonly string[] = [], acknowledge = (_: nu
   try {
     log.begin(start.start);
     for (const step of steps) {
-      if (step === "compact") log.compact({ disk: value });
+      if (step === "compact") log.compact({ record: { disk: value }, events: [] });
       else {
         log.append(...[++value, ++value].map((change) => ({ record: { change }, events: [] })));
         log.sync();

@@ -90,6 +90,21 @@ describe("the disk of a node", () => {
     expect(system.output.join("\n")).toContain("server has ended: store.holder cannot store Set");
   });
 
+  it("forgets a field that is stored as `undefined`", async () => {
+    const system = await lock({
+      step: (state, input, me) =>
+        input.type === "Release"
+          ? { state: { holder: undefined }, store: { holder: undefined } }
+          : server.step(state, input, me),
+    });
+    await system.ask("c1: Request server");
+    await system.ask("c1: Release server");
+    await system.kill("server");
+    await system.begin("server");
+    expect(await system.ask("c2: Request server")).toBe("server: Grant c2");
+    expect(await system.verdict()).toBe("accepted");
+  });
+
   it("stores any value with a custom encoding", async () => {
     const encoding: Protocol["encoding"] = {
       encode: (value) =>
