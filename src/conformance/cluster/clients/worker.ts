@@ -11,6 +11,7 @@ import {
   type Outgoing,
   WorkloadClient,
 } from "../../protocol/runtime/index.ts";
+import { maxDelay } from "../node/timers.ts";
 import { Attempts, type NoEffectNotice } from "./attempts.ts";
 import type { ClientTransport } from "./client-transport.ts";
 
@@ -146,7 +147,8 @@ export class Worker {
     if (this.#timeoutTimer !== undefined || within === undefined) return;
     // If no node is running, an operation gives up immediately. A command may loop until a node is back.
     const isHopeless = !this.#client.isInCommand && this.#transport.links.living.length === 0;
-    this.#timeoutTimer = setTimeout(() => this.#act(() => this.#client.timeOut()), isHopeless ? 0 : within);
+    const delay = isHopeless ? 0 : Math.min(within, maxDelay);
+    this.#timeoutTimer = setTimeout(() => this.#act(() => this.#client.timeOut()), delay);
   }
 
   #execute({ historyLines, ask, within, returned, failure }: ClientAction): void {

@@ -3,6 +3,8 @@ export type Range = readonly [number, number];
 
 /** The number of zero-delay timers that fire before the node reads its connections again. */
 const maxBurst = 256;
+/** The longest delay of `setTimeout` in milliseconds. It fires at once for a longer one. */
+export const maxDelay = 2 ** 31 - 1;
 
 export class Timers {
   readonly #running = new Map<string, NodeJS.Timeout>();
@@ -23,11 +25,16 @@ export class Timers {
       this.#burst ??= setImmediate(this.#fireDue);
       return;
     }
+    this.#wait(timer, to === Infinity ? to : from + Math.random() * (to - from));
+  }
+
+  #wait(timer: string, delay: number): void {
     const end = () => {
       this.#running.delete(timer);
-      this.#expire(timer);
+      if (delay > maxDelay) this.#wait(timer, delay - maxDelay);
+      else this.#expire(timer);
     };
-    this.#running.set(timer, setTimeout(end, from + Math.random() * (to - from)));
+    this.#running.set(timer, setTimeout(end, Math.min(delay, maxDelay)));
   }
 
   stop(timer: string): void {

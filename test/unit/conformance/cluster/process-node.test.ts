@@ -1,12 +1,13 @@
 /** Tests how a node handles invalid requests, values that its disk cannot store, and a growing log. */
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { afterEach, describe, expect, it } from "vitest";
+import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { type Identity, isFailure, openNodeLog } from "../../../../src/conformance/cluster/index.ts";
 import { ClientRegistry } from "../../../../src/conformance/cluster/node/client-registry.ts";
 import { DurableData, writtenShape } from "../../../../src/conformance/cluster/node/durable-data.ts";
 import { codecOf } from "../../../../src/conformance/cluster/node/encoding.ts";
 import { InputValidator } from "../../../../src/conformance/cluster/node/input-validator.ts";
+import { Timers } from "../../../../src/conformance/cluster/node/timers.ts";
 import type { Process, Protocol } from "../../../../src/index.ts";
 import { server } from "../compare/lock.ts";
 import { Memory } from "./memory.ts";
@@ -169,4 +170,18 @@ it("a node sends its reply for an unknown client on every open client connection
   clients.remember("ann", programs[1]!);
   clients.answer("ann", {});
   expect(heard).toEqual(["one", "other", "other"]);
+});
+
+it("a timer runs for its whole duration, even beyond the limit of `setTimeout`", () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const month = 30 * 86_400_000;
+  const expired: string[] = [];
+  const timers = new Timers((timer) => expired.push(timer));
+  timers.start("month", [month, month]);
+  timers.start("never", [Infinity, Infinity]);
+  vi.advanceTimersByTime(month - 1);
+  expect(expired).toEqual([]);
+  vi.advanceTimersByTime(1);
+  expect(expired).toEqual(["month"]);
 });
