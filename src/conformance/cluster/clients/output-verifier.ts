@@ -30,10 +30,13 @@ export class OutputVerifier {
     else this.#hasAllMessages = false;
   }
 
-  /** Waits up to `timeout` milliseconds for the goal. Throws `ImplementationError` if a function of the definition throws. */
-  async verify(control: NodeControl, timeout: number): Promise<Feedback> {
+  /**
+   * Waits up to `timeout` milliseconds for the workload's clients and the goal. Throws `ImplementationError` if a
+   * function of the definition throws.
+   */
+  async verify(control: NodeControl, timeout: number, isWorking: () => boolean): Promise<Feedback> {
     for (const end = performance.now() + timeout; ; await sleep(pollInterval, undefined, { ref: false })) {
-      const states = await this.#states(control);
+      const states = isWorking() ? "the workload is still running" : await this.#states(control);
       const missing = typeof states === "string" ? states : this.#missing(states);
       if (missing === undefined) return this.#check(states as ReadonlyMap<string, unknown>);
       if (performance.now() > end)

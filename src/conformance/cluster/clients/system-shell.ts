@@ -70,6 +70,8 @@ class SystemShell implements Shell {
   /** Set if the definition has an `output`. */
   readonly #verifier: OutputVerifier | undefined;
   #written = 0;
+  /** The number of commands that are running the workload. */
+  #workingCount = 0;
 
   constructor(protocol: Protocol, system: System, settings: SystemShellSettings) {
     this.#protocol = protocol;
@@ -130,19 +132,19 @@ class SystemShell implements Shell {
     const operation = workload && object && operationOf(words, object);
     if (operation) {
       const problem = whyUnsendable(operation);
-      return problem === undefined ? this.#guarded(() => this.#operate(operation)) : refuse(problem);
+      return problem === undefined ? this.#runWorkload(() => this.#operate(operation)) : refuse(problem);
     }
     if (workload && object && verb === "load" && numbers.length > 0) {
       const load = parseLoad(numbers, object);
       if (typeof load === "string") return refuse(load, `write \`${loadUsage(object)}\``);
-      return load && this.#guarded(() => this.#load(load));
+      return load && this.#runWorkload(() => this.#load(load));
     }
     if (workload && !object && verb === "run" && numbers.length === 0)
-      return this.#guarded(() => this.#operate(undefined));
+      return this.#runWorkload(() => this.#operate(undefined));
     const request = requestOf(words, this.#system, this.#names.anonymous());
     if (this.#verifier && words.join(" ") === "verify" && typeof request !== "object") {
       const timeout = this.#settings.answerTimeout ?? defaultAnswerTimeout;
-      return this.#guarded(() => this.#verifier!.verify(this.control, timeout));
+      return this.#guarded(() => this.#verifier!.verify(this.control, timeout, () => this.#workingCount > 0));
     }
     if (request === undefined) return undefined;
     if (typeof request === "string") return refuse(request);
@@ -317,6 +319,11 @@ class SystemShell implements Shell {
     const fieldTexts = Object.entries(fields).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
     const receiver = this.#names.isAnonymous(to) ? [] : [to];
     this.#settings.printLine?.([`${from}:`, type, ...fieldTexts, ...receiver].join(" "));
+  }
+
+  #runWorkload(work: () => Promise<Feedback>): Promise<Feedback> {
+    this.#workingCount++;
+    return this.#guarded(work).finally(() => this.#workingCount--);
   }
 
   /** Reports refusals and errors in the workload as ordinary feedback. */

@@ -151,6 +151,21 @@ describe("the disk of a node", () => {
   });
 });
 
+it("`verify` waits for a workload that runs in the background", async () => {
+  const system = await lock(
+    {},
+    {
+      *workload() {
+        yield { within: 100 };
+        return (yield { request: { type: "Request" }, within: 5000 })?.type;
+      },
+      output: { "nothing is granted": ({ responses }) => (responses.length > 0 ? "it is" : undefined) },
+    },
+  );
+  const [, verdict] = await Promise.all([system.ask("run"), system.ask("verify")]);
+  expect(verdict).toBe("✗ final output: nothing is granted: it is");
+});
+
 it("a node remembers a bounded number of clients", () => {
   const clients = new ClientRegistry();
   const heard: unknown[] = [];
