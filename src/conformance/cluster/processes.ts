@@ -10,6 +10,7 @@ import { createInterface } from "node:readline";
 import { type ClusterFolder, recordStartedNodes, startedNodesOf } from "./disk/started-nodes.ts";
 import { wipeFolder } from "./disk/wipe.ts";
 import { type Address, findFreeAddresses, showAddress } from "./network/addresses.ts";
+import { lostInputLine } from "./node/process-node.ts";
 import { type Failure, isFailure } from "./outside/failure.ts";
 
 export interface ClusterSettings extends ClusterFolder {
@@ -55,7 +56,10 @@ const timeouts = { start: 60_000, stop: 5_000 };
 
 export class Cluster {
   readonly addresses: ReadonlyMap<string, Address>;
-  /** The nodes that exited unexpectedly, failed during shutdown, or had a message that was too large to send. */
+  /**
+   * The nodes that exited unexpectedly, failed during shutdown, lost an input because of an error, or had a message that
+   * was too large to send.
+   */
   readonly failures: { readonly node: string; readonly reason: string }[] = [];
   readonly #settings: ClusterSettings;
   readonly #members: ReadonlyMap<string, Member>;
@@ -160,6 +164,7 @@ export class Cluster {
     return new Promise((resolve) => {
       const killTimer = setTimeout(() => child.kill("SIGKILL"), timeouts.start);
       let isListening = false;
+      let previous = "";
       const lines = createInterface({ input: child.stdout });
       lines.on("line", (line) => {
         const text = line.startsWith(`${node} `) ? line.slice(node.length + 1) : line;
@@ -169,6 +174,8 @@ export class Cluster {
           resolve(recordStartedNodes(this.#settings.folder, [node]));
         }
         if (/^cannot send .* bytes, and the limit is /.test(text)) this.failures.push({ node, reason: text });
+        if (text === lostInputLine) this.failures.push({ node, reason: `${text}: ${previous}` });
+        previous = text;
         this.#settings.onOutput(node, text);
       });
       child.once("error", (error) => resolve({ about: "usage", failure: `cannot start ${node}: ${error.message}` }));

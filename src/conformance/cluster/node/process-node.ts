@@ -45,6 +45,9 @@ export interface NodeResources extends PeerLinkSettings {
   readonly crashPoint: CrashPoint;
 }
 
+/** The status line that follows the first error that has cost the node an input. A cluster counts it as a failure. */
+export const lostInputLine = "has lost an input because of this error";
+
 const peerHint = "restart every node with a larger `--max-data`, and with a longer `--wait` if they then time out";
 
 export class ProcessNode implements NodeBackend {
@@ -210,7 +213,7 @@ export class ProcessNode implements NodeBackend {
   #onPeerMessage(from: string, value: unknown): boolean {
     if (this.#links.handleReset(from, value)) return true;
     const received = this.#validator.message(value, from);
-    if (typeof received === "string") this.#reportOnce(`rejects a message from ${from}: ${received}`);
+    if (typeof received === "string") this.#reportLostInput(`rejects a message from ${from}: ${received}`);
     else {
       if (from !== this.#name) this.#limit?.notePeer(from, received.size);
       this.#take(received, true);
@@ -309,7 +312,7 @@ export class ProcessNode implements NodeBackend {
     } catch (problem) {
       if (!call && problem instanceof ImplementationError && !(problem instanceof LostStateError)) {
         // The step had no effect, so treat the input as lost.
-        this.#reportOnce([this.#withoutNodeName(problem), ...problem.details].join("; "));
+        this.#reportLostInput([this.#withoutNodeName(problem), ...problem.details].join("; "));
         return this.#withoutNodeName(problem);
       }
       // The earlier steps of the batch are not at fault.
@@ -342,6 +345,11 @@ export class ProcessNode implements NodeBackend {
     const name = this.#name;
     const own = [`${name}: `, `${name} `].find((beginning) => message.startsWith(beginning)) ?? "";
     return message.slice(own.length);
+  }
+
+  #reportLostInput(error: string): void {
+    this.#reportOnce(error);
+    this.#reportOnce(lostInputLine);
   }
 
   /** Reports each distinct message only once, so that a repeated error does not flood the terminal. */

@@ -54,6 +54,7 @@ writeFileSync(
     if (type === "nap") return { later: { type: "wake", after: 3600000 } };
     if (type === "explode") throw new Error("boom");
     if (type === "fuse") return { later: { type: "explode", after: 200 } };
+    if (type === "restart" && process.env.EXPLODES) return { later: { type: "explode", after: 0 } };
     if (type === "poison") return { later: { type: "storeSet", after: 5 } };
     if (type === "storeSet") return { store: { members: new Set() } };
   },
@@ -91,6 +92,12 @@ describe("a script", () => {
   ])("exits with 3 if the code throws for a request, or ignores it: %s", async (script, reason) => {
     const { exit, output } = await cluster(script, ...patient);
     expect([exit, output]).toEqual([3, expect.stringMatching(reason)]);
+  });
+
+  it("exits with 3 if the code throws for an input that no client has caused", async () => {
+    const args = ["cluster", ".", "--do", "kill server; start server; status"];
+    const { exit, output } = await runProgram(args, { cwd, variables: { EXPLODES: "1" } });
+    expect([exit, output]).toEqual([3, expect.stringMatching(/boom.*\nserver has lost an input/)]);
   });
 
   it("exits with 3 if a node exits unexpectedly", async () => {
