@@ -40,6 +40,8 @@ interface Member {
   /** Whether it was asked to stop. */
   isStopRequested: boolean;
   isPaused: boolean;
+  /** Whether it has started listening, and has not yet reported that it has stopped. */
+  isServing?: boolean;
   /** The nodes from which it is cut. */
   readonly cut: Set<string>;
   /** Resolves once its latest process is listening or has failed to start. */
@@ -51,8 +53,8 @@ interface Member {
 /** The exit code of a node that ran out of disk space. */
 const diskFullExitCode = 3;
 
-/** The time in milliseconds that a node has to start listening, and to shut down gracefully. */
-const timeouts = { start: 60_000, stop: 5_000 };
+/** The time in milliseconds that a node has to start listening, to shut down gracefully, and in addition if it is busy. */
+const timeouts = { start: 60_000, stop: 5_000, busy: 15_000 };
 
 export class Cluster {
   readonly addresses: ReadonlyMap<string, Address>;
@@ -158,6 +160,7 @@ export class Cluster {
     member.process = child;
     member.isStopRequested = false;
     member.isPaused = false;
+    member.isServing = false;
     member.errors = [];
     child.stdin.on("error", () => {}); // The child has died, which the `close` event reports.
     createInterface({ input: child.stderr }).on("line", (line) => member.errors.push(line));
@@ -171,9 +174,11 @@ export class Cluster {
         if (text.startsWith("listens at ")) {
           clearTimeout(killTimer);
           isListening = true;
+          member.isServing = true;
           resolve(recordStartedNodes(this.#settings.folder, [node]));
         }
         if (/^cannot send .* bytes, and the limit is /.test(text)) this.failures.push({ node, reason: text });
+        if (text === "stopped") member.isServing = false;
         if (text === lostInputLine) this.failures.push({ node, reason: `${text}: ${previous}` });
         previous = text;
         this.#settings.onOutput(node, text);
@@ -250,7 +255,16 @@ export class Cluster {
     if (signal === "SIGTERM" && process.platform === "win32") child.stdin?.end();
     else child.kill(signal);
     if (member.isPaused) this.resume(node); // A paused process handles the signal only after it is resumed.
-    const killTimer = setTimeout(() => child.kill("SIGKILL"), timeouts.stop);
+    const giveUp = () => {
+      const reason = "does not stop: its code may be in an endless loop";
+      this.failures.push({ node, reason });
+      this.#settings.onOutput(node, reason);
+      child.kill("SIGKILL");
+    };
+    let killTimer = setTimeout(() => {
+      if (member.isServing && signal === "SIGTERM") killTimer = setTimeout(giveUp, timeouts.busy);
+      else child.kill("SIGKILL");
+    }, timeouts.stop);
     await gone;
     clearTimeout(killTimer);
   }

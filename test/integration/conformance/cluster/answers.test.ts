@@ -55,6 +55,8 @@ writeFileSync(
     if (type === "explode") throw new Error("boom");
     if (type === "fuse") return { later: { type: "explode", after: 200 } };
     if (type === "restart" && process.env.EXPLODES) return { later: { type: "explode", after: 0 } };
+    if (type === "stall") return { later: { type: "hang", after: 200 } };
+    if (type === "hang") Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
     if (type === "poison") return { later: { type: "storeSet", after: 5 } };
     if (type === "storeSet") return { store: { members: new Set() } };
   },
@@ -103,6 +105,11 @@ describe("a script", () => {
   it("exits with 3 if a node exits unexpectedly", async () => {
     const { exit, output } = await cluster("c1: poison server", ...patient);
     expect([exit, output]).toEqual([3, expect.stringContaining("server has ended: store.members cannot store")]);
+  });
+
+  it("exits with 3 if a step never returns", { timeout: 90_000 }, async () => {
+    const { exit, output } = await cluster("c1: stall server; wait 1", "--answer-timeout", "0.2");
+    expect([exit, output]).toEqual([3, expect.stringContaining("server does not stop")]);
   });
 
   it("does not wait for a timer of a killed node", async () => {
