@@ -26,7 +26,7 @@ const backoff = { first: 20, longest: 1000 };
  * The maximum number of buffered bytes. Further messages to a receiver that is not reading are dropped, since they
  * would be stale.
  */
-const maxWaiting = 8 * 1024 * 1024;
+export const maxWaiting = 8 * 1024 * 1024;
 
 const failures = {
   stranger: "the program at that address is not a Lockstep node",

@@ -4,7 +4,7 @@ import type { TypedData } from "../../protocol/runtime/index.ts";
 import type { Identity } from "../disk/node-log.ts";
 import type { Address } from "../network/addresses.ts";
 import type { OnOversized } from "../network/channel.ts";
-import { Link } from "../network/link.ts";
+import { Link, maxWaiting } from "../network/link.ts";
 import { ConnectionResets, isResetFrame } from "./connection-resets.ts";
 import type { System, SystemNode } from "./system.ts";
 
@@ -31,12 +31,20 @@ export interface PeerEvents {
   notice(input: TypedData): void;
 }
 
+/** The frames that wait for a connection to one peer. */
+interface Outbox {
+  readonly frames: { readonly frame: unknown; readonly onOversized: OnOversized }[];
+  /** In bytes. */
+  size: number;
+}
+
 export class PeerLinks {
   readonly #settings: PeerLinkSettings;
   readonly #events: PeerEvents;
   /** By peer, for the connections to which the model's `fault disconnect` applies. */
   readonly #resets = new Map<string, ConnectionResets>();
   readonly #links = new Map<string, Link>();
+  readonly #outboxes = new Map<string, Outbox>();
   readonly #cut: Set<string>;
 
   constructor(settings: PeerLinkSettings, events: PeerEvents) {
@@ -76,17 +84,33 @@ export class PeerLinks {
     return resets !== undefined;
   }
 
-  /** Returns whether the link cannot take a message now. If so, the message counts as lost. */
-  dropsMessage(peer: string): boolean {
+  /**
+   * Returns whether the link cannot take a message now. If so, the message counts as lost. `isReliable` says that the
+   * model cannot lose it.
+   */
+  dropsMessage(peer: string, isReliable: boolean): boolean {
     const link = this.#links.get(peer);
-    if (link && !link.isBlocked) return false;
+    if (link && (!link.isBlocked || this.#holdsMessage(peer, isReliable))) return false;
     this.#resets.get(peer)?.dropped(link);
     return true;
   }
 
-  send(peer: string, frame: unknown, onOversized: OnOversized): void {
+  send(peer: string, frame: unknown, isReliable: boolean, onOversized: OnOversized): void {
     const link = this.#links.get(peer);
-    if (!link?.send(frame, onOversized)) this.#resets.get(peer)?.dropped(link);
+    if (this.#holdsMessage(peer, isReliable)) {
+      const outbox: Outbox = this.#outboxes.get(peer) ?? { frames: [], size: 0 };
+      this.#outboxes.set(peer, outbox);
+      if (outbox.size === 0) link?.reconnectNow();
+      outbox.frames.push({ frame, onOversized });
+      outbox.size += Buffer.byteLength(JSON.stringify(frame));
+    } else if (!link?.send(frame, onOversized)) this.#resets.get(peer)?.dropped(link);
+  }
+
+  /** Whether a message waits for the connection. With `fault disconnect`, it is lost instead, and both nodes are told. */
+  #holdsMessage(peer: string, isReliable: boolean): boolean {
+    if (!isReliable || this.#resets.has(peer) || this.#links.get(peer)?.isUp !== false) return false;
+    // Half of what the link buffers leaves room for the headers of the frames.
+    return (this.#outboxes.get(peer)?.size ?? 0) < maxWaiting / 2;
   }
 
   /** Closes the connection to a peer, and makes no new one until `heal`. */
@@ -94,6 +118,7 @@ export class PeerLinks {
     const link = this.#links.get(peer);
     this.#cut.add(peer);
     this.#links.delete(peer);
+    this.#outboxes.delete(peer);
     const wasUp = link?.isUp;
     link?.close();
     if (wasUp) this.#reportLoss(peer);
@@ -120,7 +145,10 @@ export class PeerLinks {
       up: (size: number | undefined) => {
         this.#events.reached(peer, size);
         printLine(`is connected to ${peer}`);
-        this.#resets.get(peer)?.opened(this.#links.get(peer)!);
+        const link = this.#links.get(peer)!;
+        for (const { frame, onOversized } of this.#outboxes.get(peer)?.frames ?? []) link.send(frame, onOversized);
+        this.#outboxes.delete(peer);
+        this.#resets.get(peer)?.opened(link);
       },
       down: () => this.#reportLoss(peer),
       refused: (reason: string) => printLine(`was rejected by ${peer}: ${reason}`),

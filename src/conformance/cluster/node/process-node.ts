@@ -384,10 +384,11 @@ export class ProcessNode implements NodeBackend {
     const node = system.nodeCalled(to);
     const receiver = node?.me.name;
     const isPeer = receiver !== undefined && receiver !== this.#name;
+    const isReliable = !system.mayLose(message.type);
     this.#requests.noteEffect();
     if (node) this.#requests.noteMessageToNode();
     // Messages for a peer that is down tend to be large, because it lags behind, so they are not even encoded.
-    if (isPeer && this.#links.dropsMessage(receiver)) return;
+    if (isPeer && this.#links.dropsMessage(receiver, isReliable)) return;
     // A node that implements several processes needs to know which one is the receiver.
     const reported = node && node.kinds.length > 1 ? { ...message, to } : message;
     const packed = {
@@ -400,11 +401,11 @@ export class ProcessNode implements NodeBackend {
       this.#reportOnce(text, `oversized ${message.type} ${receiver}`);
       if (!node) this.#clients.answer(to, { oversized: text, type: message.type });
     };
-    if (isPeer) this.#batch.send(() => this.#links.send(receiver, packed, onOversized));
+    if (isPeer) this.#batch.send(() => this.#links.send(receiver, packed, isReliable, onOversized));
     else if (node) setImmediate(() => this.#onPeerMessage(this.#name, packed));
     else this.#batch.send(() => this.#clients.answer(to, packed, onOversized));
     // A crash loses all messages of a batch, even if its later writes survive, and a held message could cross a reset.
-    if (system.mayLose(message.type) && !(isPeer && this.#links.reportsResets(receiver))) return;
+    if (!isReliable && !(isPeer && this.#links.reportsResets(receiver))) return;
     this.#batch.commit();
     flushChannels();
   }

@@ -166,6 +166,27 @@ it("`verify` waits for a workload that runs in the background", async () => {
   expect(verdict).toBe("✗ final output: nothing is granted: it is");
 });
 
+it("a message that the model cannot lose waits until its receiver is connected", async () => {
+  const received: unknown[] = [];
+  const hello = (n: number) => ({ state: { done: n }, store: { done: n }, send: { type: "Hello", n, to: "b" } });
+  const processes: Protocol["processes"] = {
+    A: {
+      recover: () => ({ done: 0 }),
+      step: (_, { type }) => (type === "start" ? hello(1) : type === "second" ? hello(2) : undefined),
+    } as Process,
+    B: {
+      recover: () => ({ got: 0, count: 0 }),
+      step: (_, { type, n }) => void (type === "Hello" && received.push(n)),
+    } as Process,
+  };
+  running = await RunningSystem.start({ model: "pair.spec", processes }, "test/unit/conformance/cluster/pair.spec");
+  await expect.poll(() => received).toEqual([1]);
+  await running.kill("b");
+  await running.ask("second");
+  await running.begin("b");
+  await expect.poll(() => received, { timeout: 5000 }).toEqual([1, 2]);
+});
+
 it("a node remembers a bounded number of clients", () => {
   const clients = new ClientRegistry();
   const heard: unknown[] = [];

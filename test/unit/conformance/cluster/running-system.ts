@@ -110,7 +110,7 @@ export class RunningSystem {
     else if (!line.startsWith("listens")) this.output.push(`${name} ${line}`);
   }
 
-  /** Waits until all running nodes are connected. Messages between nodes are lost until then. */
+  /** Waits until all running nodes are connected. Until then, messages that the model can lose are lost. */
   async connected(): Promise<void> {
     const isWhole = () => {
       const running = [...this.#nodes.keys()];
