@@ -4,8 +4,8 @@
  */
 
 import { type Verdict, verdictKind } from "../../checker/counterexample/index.ts";
-import { isResumable, type Job, type JobResult } from "../../checker/driver/index.ts";
-import { type Model, namedOrders } from "../../language/ir/index.ts";
+import { fairRefinements, isResumable, type Job, type JobResult } from "../../checker/driver/index.ts";
+import { type Formula, type Model, namedOrders } from "../../language/ir/index.ts";
 import { diskText, diskWarnings, type EngineOptions, fallbackNotes, memoryAdvice } from "./disk.ts";
 import {
   guidedWalksText,
@@ -57,6 +57,7 @@ export function footnotesOf(result: JobResult, options: NoteOptions, isUnderPass
           "cut by",
           verdict.statistics.cutBy?.map(({ bound }) => bound),
         )),
+    ...livelockNotes(job.model, verdict),
     ...(simulation ? undecidedByWalks(job.model, verdict).map(warning) : []),
     ...fallbackNotes(result).map(warning),
     ...auditNotes(verdict).map(warning),
@@ -117,6 +118,33 @@ function undecidedNotes({ limit, properties, marks }: Verdict): readonly Footnot
   const isExplored = limit === "bounds" || limit === "formula" || (limit === "memory" && marks !== undefined);
   if (!isExplored || open.length === 0) return [];
   return [warning(`undecided: ${open.map(({ name }) => name).join(", ")}`)];
+}
+
+/**
+ * Names the claims of progress that hold in a search with cut steps. A livelock that counts up, as competing proposers do,
+ * exceeds every bound, so a larger one does not reveal it. A claim with `heldUp` has a warning instead.
+ */
+function livelockNotes(model: Model, verdict: Verdict): readonly Footnote[] {
+  if (verdict.statistics.cut === 0 || verdictKind(verdict) !== "holds") return [];
+  const claims = [
+    ...model.behaviours.properties.filter(({ kind, formula }) => kind !== "possible" && hasEventuality(formula, true)),
+    ...fairRefinements(model),
+  ];
+  const names = verdict.properties
+    .filter((one) => one.verdict === "holds" && !one.heldUp && claims.some(({ name }) => name === one.name))
+    .map(({ name }) => name);
+  if (names.length === 0) return [];
+  return [warning(["not checked for livelocks that exceed the bounds:", ...firstItems(names, 5)].join(" "))];
+}
+
+/** Whether the formula, or else its negation, requires something to happen eventually. */
+function hasEventuality(formula: Formula, isPositive: boolean): boolean {
+  if (formula.kind === "not") return hasEventuality(formula.operand, !isPositive);
+  if ("operands" in formula) return formula.operands.some((operand) => hasEventuality(operand, isPositive));
+  if (formula.kind === "until")
+    return isPositive || hasEventuality(formula.left, false) || hasEventuality(formula.right, false);
+  if (!("operand" in formula)) return false;
+  return (formula.kind === "eventually") === isPositive || hasEventuality(formula.operand, isPositive);
 }
 
 export function partialOrderNotes({ partialOrderUnused, findings }: Verdict): readonly string[] {
