@@ -77,7 +77,7 @@ export class Calls {
     };
     let breach = this.violationOf(call);
     // A cached result may come from a copy of `before`, and a rule may compare their parts with `===`.
-    if (breach && call.after !== call.before)
+    if (call.after !== call.before && !node.isProgram)
       breach = violationOfSteps(call.before, call.input, node.uncachedSteps(call.before, call.input));
     node.requireOfVariants(
       call.before,

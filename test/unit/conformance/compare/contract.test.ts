@@ -73,3 +73,20 @@ it("reports a rule that throws or returns an invalid value", async () => {
   const wordless = { odd: () => false as never };
   expect(await failureOf({ Server: server }, wordless)).toContain("must return an error message or undefined");
 });
+
+it("finds that a step has kept a part of the state, which a rule compares by identity", async () => {
+  const auditing = (isRecorded: boolean): Process => ({
+    recover: (disk, me) => ({ ...server.recover(disk, me), audit: [] }),
+    step(state, input, me) {
+      const step = server.step(state, input, me);
+      if (!step?.state) return step;
+      return { ...step, state: { ...step.state, audit: isRecorded ? [input.type] : state.audit } };
+    },
+  });
+  const contract = {
+    "the first grant is audited": ({ before, input, after }: Call) =>
+      input?.type === "Request" && !before.holder && after.audit === before.audit ? "no audit entry" : undefined,
+  };
+  expect(await failureOf({ Server: auditing(false) }, contract)).toMatch(/no audit entry +2 steps/);
+  expect(await failureOf({ Server: auditing(true) }, contract)).toBe("nothing was found");
+});
