@@ -6,7 +6,7 @@
 
 import { IntList, PairMemo } from "../../base/row-search/index.ts";
 import { assert, cached } from "../../base/support/index.ts";
-import { canonicalText } from "../protocol/runtime/index.ts";
+import { deliveredText } from "./code/timers.ts";
 import type { Environment, FaultFreeStart } from "./goal/fault-free-run.ts";
 import type { TimedNode } from "./goal/timed-nodes.ts";
 import { productStateKeys } from "./plain-explorer.ts";
@@ -134,9 +134,10 @@ export class FewerTimers {
     const { sides, successors } = this.#search;
     const [node, own] = [sides.nodes[at]!, state.nodes[at]!];
     const inputs = successors.triggersOf(state, at).last.flatMap((one) => ("input" in one ? one.input : []));
-    return this.#running.list(this.#running.get(timers)[at]!).flatMap(({ text }) => {
+    return this.#running.list(this.#running.get(timers)[at]!).flatMap((timer) => {
+      const text = deliveredText(timer.input);
       // A tracked timer comes after a request of the same name.
-      const input = inputs.findLast(({ from: _sender, ...timer }) => canonicalText(timer, "a timer") === text);
+      const input = inputs.findLast((one) => deliveredText(one) === text);
       // A timer of the model does not fire early.
       if (!input || sides.model.clocks.has(node, input.type)) return [];
       return node.readings.choices(input.type, own.history, state.states[0]!).flatMap((readings) => {

@@ -11,6 +11,7 @@ import type { Bound } from "../model/bound.ts";
 import { exactText } from "../purity/exact-text.ts";
 import type { CodeNode, Input, StepEffects } from "./node.ts";
 import type { NodeState } from "./node-state.ts";
+import { deliveredText } from "./timers.ts";
 
 /** A contract rule that a call violates. */
 export interface ContractViolation {
@@ -133,8 +134,10 @@ function checked(rule: string, check: () => unknown): string | undefined {
 function stateForInput(node: CodeNode, state: NodeState, input: Input): NodeState {
   if (!state.up) return node.recovered(state);
   if (input.from !== node.name) return state;
-  const { from: _itself, ...timer } = input;
-  const text = canonicalText(timer, "a timer");
-  const timers = state.timers.filter((other) => canonicalText(other, "a timer") !== text);
+  const text = deliveredText(input);
+  const alike = state.timers.filter((timer) => deliveredText(timer) === text);
+  // Among timers that differ only in `from`, the input does not tell which has fired, so those may fire again.
+  const fired = alike.length === 1 ? alike[0] : alike.find((timer) => canonicalText(timer, "a timer") === text);
+  const timers = state.timers.filter((timer) => timer !== fired);
   return timers.length === state.timers.length ? state : node.withTimers(state, timers);
 }

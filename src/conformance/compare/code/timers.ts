@@ -12,6 +12,13 @@ export interface RunningTimer {
   readonly after: unknown;
 }
 
+/**
+ * Returns a text that is equal for a timer and the input that it delivers. That input comes from the node itself, even
+ * if the timer has another `from`, as in `later: { ...input, type: "retry", after: 100 }`.
+ */
+export const deliveredText = ({ from: _sender, ...fields }: object & { readonly from?: unknown }): string =>
+  canonicalText(fields, "a timer");
+
 /** Returns the timers that the steps start or stop. */
 export const timersOf = ({ name }: CodeNode, steps: readonly Step[]): readonly RunningTimer[] =>
   steps

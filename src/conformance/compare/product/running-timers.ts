@@ -6,9 +6,8 @@
 
 import { Interner, PairMemo } from "../../../base/row-search/index.ts";
 import { cached } from "../../../base/support/index.ts";
-import { canonicalText } from "../../protocol/runtime/index.ts";
 import type { CodeNode, Input, StepEffects } from "../code/node.ts";
-import { type RunningTimer, timersOf } from "../code/timers.ts";
+import { deliveredText, type RunningTimer, timersOf } from "../code/timers.ts";
 import type { ProductEvent, ProductState } from "./product-state.ts";
 
 /** What an event does to the timers of one node. */
@@ -16,7 +15,7 @@ interface TimerEffect {
   readonly node: number;
   /** Whether all of its timers are cleared first. */
   readonly clears: boolean;
-  /** The text of the input. A timer with this text has fired. */
+  /** The `deliveredText` of the input. One timer with this text has fired. */
   readonly fired: string;
   /** The timers that it starts or stops. */
   readonly changed: readonly RunningTimer[];
@@ -52,12 +51,12 @@ export class TimerEffects {
     return this.#effects.values[id]!;
   }
 
-  #effectOf(code: CodeNode, { from, ...input }: Input, { interrupted, steps, after }: StepEffects): TimerEffect {
+  #effectOf(code: CodeNode, input: Input, { interrupted, steps, after }: StepEffects): TimerEffect {
     const node = this.#nodes.indexOf(code);
     if (interrupted) return { node, clears: true, fired: "", changed: [] };
-    const text = canonicalText(input, "a timer");
+    const text = deliveredText(input);
     // An input from another sender stands only for a timer that is not tracked.
-    const isOther = from !== code.name && after.timers.some((timer) => canonicalText(timer, "a timer") === text);
+    const isOther = input.from !== code.name && after.timers.some((timer) => deliveredText(timer) === text);
     const fired = isOther ? "" : text;
     return { node, clears: input.type === "restart", fired, changed: timersOf(code, steps) };
   }
@@ -131,7 +130,9 @@ export class RunningTimers {
   #apply(running: number, effect: number): number {
     const lists = [...this.get(running)];
     for (const { node, clears, fired, changed } of this.effects.get(effect)) {
-      const kept = clears ? [] : this.list(lists[node]!).filter(({ text }) => text !== fired);
+      const before = clears ? [] : this.list(lists[node]!);
+      const expired = before.find(({ input }) => deliveredText(input) === fired);
+      const kept = before.filter((timer) => timer !== expired);
       const timers = new Map([...kept, ...changed].map((timer) => [timer.text, timer]));
       lists[node] = this.#listOf([...timers.values()].filter(({ after }) => after !== null));
     }

@@ -69,3 +69,32 @@ it("accepts code that throws for a timer that cannot be running", async () => {
   };
   await lockstep("retry.spec", { Client: { ...client, step } });
 });
+
+it.each(["retry", "again"])("ends a timer `%s` that has a `from` when it fires", async (timer) => {
+  const check = (isRepeated: boolean) =>
+    lockstep({
+      model: "ping.spec",
+      sequences: [["again"]],
+      processes: {
+        Sender: {
+          inputs: () => ["ask", "again"].map((type) => ({ type, from: "client" })),
+          recover: () => ({ asked: false }),
+          step({ asked }, input) {
+            const [send, later] = [
+              { type: "Hello", to: "receiver" },
+              { ...input, type: timer, after: 100 },
+            ];
+            if (input.type === "ask" && !asked) return { state: { asked: true }, send, later };
+            return input.type === timer && asked ? { send, ...(isRepeated && { later }) } : undefined;
+          },
+        },
+        Receiver: {
+          recover: () => ({ got: false }),
+          step: (_state, { type }) => (type === "Hello" ? { state: { got: true } } : undefined),
+        },
+      },
+      goal: { missing: (all) => (all.get("sender").asked && !all.get("receiver").got ? "no greeting" : undefined) },
+    });
+  await expect(check(false)).rejects.toThrow("no greeting");
+  await check(true);
+});
