@@ -4,8 +4,10 @@
  */
 import { type Model, symmetricTypesIn } from "../../../language/ir/index.ts";
 import { byzantineCodeOf, type Processes, type Protocol, processProperties } from "../../protocol/definition/index.ts";
-import { isRecord } from "../../protocol/runtime/index.ts";
+import { isRecord, type TypedData } from "../../protocol/runtime/index.ts";
 import { comparedVariables } from "../code/compared-fields.ts";
+import { nodesOf } from "../code/membership.ts";
+import { codeReplacedBy } from "../program/program.ts";
 import { ignoredKeys, ignoredName, type NameWarning } from "./ignored-name.ts";
 
 type Definition = Omit<Protocol, "model"> & Partial<Pick<Protocol, "model">>;
@@ -18,6 +20,7 @@ export function unknownNameWarnings(model: Model, protocol: Definition): readonl
       ? ignoredKeys(reference, ["file", "config", "kinds"], "`model`")
       : []),
     ...Object.entries(processes).flatMap(([name, process]) => showsWarnings(model, name, process)),
+    ...Object.keys(processes).flatMap((name) => replacementWarnings(model, name, processes)),
     ...Object.entries(byzantineCodeOf(protocol) ?? {}).flatMap(([name, process]) =>
       ignoredKeys(process, processProperties, `the Byzantine code of ${name}`),
     ),
@@ -39,6 +42,29 @@ function showsWarnings(model: Model, name: string, { shows, also = [] }: Process
     comparedVariables(model, kind).flatMap((one) => (isQualified ? [one.name, `${kind}.${one.name}`] : one.name)),
   );
   return ignoredKeys(shows, known, where, "a durable or volatile variable of that process");
+}
+
+/** Warns if a program is checked with fewer roles or inputs than the code that it replaces. */
+function replacementWarnings(model: Model, name: string, processes: Processes): readonly NameWarning[] {
+  const process = processes[name]!;
+  const original = codeReplacedBy(process);
+  if (!original) return [];
+  const warning = (property: string, consequence: string): NameWarning =>
+    ignoredName(
+      property,
+      `\`${property}\` of ${name} is ignored, because a program replaces that code; ${consequence}`,
+      [],
+      `declare it for the program, as in \`{ ...program("./node"), ${property} }\``,
+    );
+  const roles = "also" in process ? [] : (original.also ?? []).filter((kind) => !processes[kind]);
+  const nodes = "inputs" in process ? [] : nodesOf(model, { [name]: original });
+  const inputs = nodes.flatMap(({ me }) => original.inputs?.(me) ?? []) as readonly TypedData[];
+  const types = new Set(inputs.map(({ type }) => type));
+  for (const action of model.actions) if (action.kind === "action") types.delete(action.name);
+  return [
+    ...(roles.length > 0 ? [warning("also", `the model runs ${roles.join(", ")} instead of the program`)] : []),
+    ...(types.size > 0 ? [warning("inputs", `a search does not offer it ${[...types].join(", ")}`)] : []),
+  ];
 }
 
 function recipientWarnings(model: Model, goal: Protocol["goal"]): readonly NameWarning[] {

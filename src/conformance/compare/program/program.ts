@@ -20,6 +20,12 @@ export const endProgram = (process: object): void => (process as Partial<Disposa
 
 export const isProgram = (process: object): boolean => Symbol.dispose in process;
 
+const replaced = Symbol("replaced code");
+
+/** Returns the code whose place a program has taken in `withReplacedCode`. */
+export const codeReplacedBy = (process: object): Processes[string] | undefined =>
+  (process as { readonly [replaced]?: Processes[string] })[replaced];
+
 /**
  * Replaces the code of some process types. A program cannot declare `readings`, `uncompared` or `assumeValid`, so it
  * keeps those of the code it replaces.
@@ -33,6 +39,7 @@ export const withReplacedCode = (own: Processes, others: Processes): Processes =
         ...(readings && { readings }),
         ...(uncompared && { uncompared }),
         ...(assumeValid && { assumeValid }),
+        ...(own[kind] && { [replaced]: own[kind] }),
       };
       return [kind, isRecord(code) && isProgram(code) ? { ...kept, ...code } : code];
     }),
