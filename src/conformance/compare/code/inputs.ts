@@ -5,7 +5,7 @@
 
 import { cached } from "../../../base/support/index.ts";
 import type { Machine, State, Value } from "../../../checker/interpreter/index.ts";
-import { type Action, conjunctsOf, type Expr, isFixed, type Type } from "../../../language/ir/index.ts";
+import { type Action, conjunctsOf, type Expr, isFixed, mentions, type Type } from "../../../language/ir/index.ts";
 import { ConversionError, type RequestedAction } from "../../../traces/logs/index.ts";
 import { canonicalText, type TypedData } from "../../protocol/runtime/index.ts";
 import type { Actor } from "../model/adversary.ts";
@@ -143,11 +143,18 @@ function environmentConditionsOf(action: Action): readonly Expr[] {
 
 const isEnvironmentCondition = (part: Expr): boolean => isFixed(part) || readsOnlyEnvironment(part);
 
-/** Evaluates such a conjunct. The body of a definition may have further conjuncts, which the code must check itself. */
+/** Evaluates such a conjunct. The body of a definition or a quantifier may have further conjuncts, which the code must check itself. */
 function isOffered(condition: Expr, scope: DomainScope): boolean {
   const { machine, state, self, locals } = scope;
   const evaluate = (expr: Expr): Value | undefined => machine.value(expr, state, undefined, locals, self);
   if (evaluate(condition)) return true;
+  if (condition.kind === "quantifier" && condition.body.kind === "logic" && condition.body.operator === "and") {
+    const bound = new Set(condition.binders.map(({ local }) => local.id));
+    const operands = conjunctsOf(condition.body).filter(
+      (part) => isEnvironmentCondition(part) || mentions(part, bound),
+    );
+    return operands.length > 0 && Boolean(evaluate({ ...condition, body: { ...condition.body, operands } }));
+  }
   if (condition.kind !== "apply" || (condition.self && condition.self.kind !== "self")) return false;
   const passed = condition.arguments.map((one) => (rolesIn(one).length === 0 ? evaluate(one) : undefined));
   if (isFixed(condition) || passed.includes(undefined)) return false;

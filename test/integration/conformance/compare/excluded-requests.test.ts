@@ -138,8 +138,11 @@ fault crash { of: Peer, total: 1 }`,
       },
     );
 
-  it.each(["¬up(peer) ∧ n ≤ 2", "mayGive(n)", "isAllowed(n)"])("leaves the argument to the code: %s", async (guard) => {
-    await expect(lockstep(giver(guard, 3))).rejects.toThrow("the model does not allow");
-    expect((await lockstep(giver(guard, 2))).never).toEqual([]);
-  });
+  it.each(["¬up(peer) ∧ n ≤ 2", "mayGive(n)", "isAllowed(n)", "∃ p ∈ Peer: ¬up(p) ∧ n ≤ 2"])(
+    "leaves the argument to the code: %s",
+    async (guard) => {
+      await expect(lockstep(giver(guard, 3))).rejects.toThrow("the model does not allow");
+      expect((await lockstep(giver(guard, 2))).never).toEqual([]);
+    },
+  );
 });
