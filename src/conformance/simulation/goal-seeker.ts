@@ -47,7 +47,7 @@ export class GoalSeeker {
     if (
       request &&
       !request.once &&
-      evaluateRule("goal", (answer) => goal?.isAnswer?.(answer, request) ?? true, message)
+      evaluateRule("goal", (answer) => !goal?.isAnswer || goal.isAnswer(answer, request), message)
     )
       this.#nextRequest();
   }

@@ -263,7 +263,8 @@ export class FaultFreeRun {
     const known = this.#answers[this.#request]!;
     let answer = known.get(call);
     if (answer === undefined) {
-      const isAnswer = (one: Input) => guarded("isAnswer", () => this.#goal.isAnswer?.(one, request) ?? true);
+      const goal = this.#goal;
+      const isAnswer = (one: Input) => guarded("isAnswer", () => !goal.isAnswer || goal.isAnswer(one, request));
       answer = call.answers.find(isAnswer) ?? null;
       known.set(call, answer);
     }

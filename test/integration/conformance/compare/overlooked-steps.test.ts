@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { lockstep, type Options, type Process, type Protocol } from "../../../../src/index.ts";
+import { lockstep, type Options, type Process, type Protocol, simulate } from "../../../../src/index.ts";
 
 const folder = mkdtempSync(path.join(tmpdir(), "lockstep-overlooked-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -137,6 +137,18 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
     };
     await expectPass(selling(["open"]), options);
     await expectFailure(selling([]), options, notAllowed);
+  });
+
+  it("does not count a message as an answer if `isAnswer` returns undefined", async () => {
+    const replying = (reply: object): Protocol => ({
+      ...outbox((_state, { type }) =>
+        type === "create" ? { state: { dirty: true }, send: { type: "Reply", to: "client", ...reply } } : undefined,
+      ),
+      goal: { requests: [{ type: "create" }], isAnswer: ({ ok }) => ok, missing: () => undefined },
+    });
+    await expectPass(replying({ ok: true }), options);
+    await expectFailure(replying({ error: "busy" }), options, "no node answered create");
+    await expect(simulate(replying({ error: "busy" }), { seeds: 1 })).rejects.toThrow("no node answered create");
   });
 
   it("applies the rule for requests beyond a limit that the action enumerates up to", async () => {
