@@ -501,10 +501,11 @@ export class CodeNode {
   }
 
   #timersAfter(timers: readonly object[], { input, after }: StepPart & { readonly kind: "later" }) {
-    if (this.#redundantTimers.has(input)) return timers;
+    const isRedundant = this.#redundantTimers.has(input);
+    if (isRedundant && !this.#delayedTimers) return timers;
     const text = canonicalText(input, "a timer");
     const others = timers.filter((timer) => canonicalText(timer, "a timer") !== text);
-    if (after === null) return others;
+    if (after === null || (isRedundant && !this.#decidesUrgency(input, after))) return others;
     if (after !== 0 && !isDiskCompletion(input)) this.#delayedTimers?.add(input);
     // Timers that share the name of a model's timer stay in the order in which they were started.
     const keyOf = (timer: TypedData) => canonicalText(this.#isModelTimer(timer) ? { type: timer.type } : timer, "");
@@ -512,6 +513,12 @@ export class CodeNode {
       .map((timer) => ({ timer, key: keyOf(timer) }))
       .sort((a, b) => (a.key < b.key ? -1 : Number(a.key > b.key)))
       .map(({ timer }) => timer);
+  }
+
+  /** Whether a timer tells if an urgent action is taken in time, so that a request cannot stand for it. */
+  #decidesUrgency({ type }: TypedData, after: unknown): boolean {
+    const isNamed = this.#actions.some(({ urgent, name }) => urgent && name === type);
+    return (after === 0 || isNamed) && this.rules.applies("timer-duration");
   }
 
   #isModelTimer({ type }: TypedData): boolean {

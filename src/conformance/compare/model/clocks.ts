@@ -80,6 +80,11 @@ export class Clocks {
     );
   }
 
+  /** Whether, in each of these states, the expiry of a timer enables an urgent action of the node. */
+  isUrgentByExpiry(states: readonly State[], actor: Actor): boolean {
+    return states.every((state) => this.#timersOf(actor).some((timer) => this.#enablesUrgent(state, actor, timer)));
+  }
+
   /** Whether starting these timers delays an expiry that the model has fixed. Such a step is not idle. */
   postpones(states: readonly State[], actor: Actor, started: CodeTimers["started"]): boolean {
     if (started.size === 0) return false;
@@ -174,7 +179,12 @@ export class Clocks {
 
   /** For a timer without ticks left: whether the code sets it again, although its expiry enables an urgent action. */
   #delaysUrgent(state: State, actor: Actor, timer: Timer, started: CodeTimers["started"]): boolean {
-    if (!started.get(timer.variable.name) || equal(state.get(timer.variable, timer.owner), none)) return false;
+    return Boolean(started.get(timer.variable.name)) && this.#enablesUrgent(state, actor, timer);
+  }
+
+  /** Whether a timer has expired, and that enables an urgent action. */
+  #enablesUrgent(state: State, actor: Actor, timer: Timer): boolean {
+    if (!equal(state.get(timer.variable, timer.owner), some(0))) return false;
     const action = this.urgent(state, actor);
     return action !== undefined && action !== this.urgent(this.#with(state, timer, some(1)), actor);
   }

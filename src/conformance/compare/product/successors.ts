@@ -221,8 +221,9 @@ export class Successors {
 
   /**
    * Whether the node takes an urgent action, or makes progress because a model timer has expired. Any other input could
-   * equally arrive after time has passed, and so could a timer of the code's own that has a delay. Merely restarting
-   * the same timer is not progress.
+   * equally arrive after time has passed, and so could a timer of the code's own that has a delay. So could a request
+   * that such a timer repeats, or whose action is urgent because a timer has expired. Merely restarting the same timer
+   * is not progress.
    */
   preventsDelay(pair: ProductState, at: number, trigger: Trigger, successor: Successor): boolean {
     if (!this.hasUrgent || (successor.kind !== "pair" && successor.kind !== "cut")) return false;
@@ -230,7 +231,8 @@ export class Successors {
     const { nodes, model } = this.#sides;
     const isOfModel =
       trigger.kind === "timer" && !trigger.isSuperseded && model.clocks.has(nodes[at]!, trigger.input.type);
-    const isLate = trigger.kind === "timer" && !isOfModel && nodes[at]!.isDelayed(pair.nodes[at]!, trigger.input);
+    const isDelayed = trigger.kind !== "start" && !isOfModel && nodes[at]!.isDelayed(pair.nodes[at]!, trigger.input);
+    const isLate = isDelayed || (trigger.kind === "input" && model.clocks.isUrgentByExpiry(pair.states, nodes[at]!));
     if (isLate && model.rules.applies("timer-duration")) return false;
     const isUrgent = successor.ways?.some(({ steps }) => steps.some(({ label }) => label.action.urgent));
     if (isUrgent || successor.kind === "cut") return isUrgent ?? true;

@@ -151,6 +151,34 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
     await expect(simulate(replying({ error: "busy" }), { seeds: 1 })).rejects.toThrow("no node answered create");
   });
 
+  it.each(["expired(lease)", "over"])(
+    "does not let a request stand for a timer of an action that is urgent when %s",
+    async (guard) => {
+      const model = modelOf(`process Server as server {
+      volatile held: Bool = False
+      volatile over: Bool = False
+      volatile timer lease: 0..2
+      action take when ¬held { held := True; start lease }
+      action notice when expired(lease) ∧ ¬over { over := True }
+      urgent action giveUp when held ∧ ${guard} { held := False; over := False; stop lease }
+    }`);
+      const waiting = (after: number | null): Protocol => {
+        const step: Process["step"] = ({ held, over }, { type }) => {
+          if (type === "take" && !held) return { state: { held: true, over }, later: { type: "lease", after: 2000 } };
+          if (type === "lease") return { state: { held, over: true }, later: { type: "giveUp", after } };
+          return type === "giveUp" && over ? { state: { held: false, over: false } } : undefined;
+        };
+        return { model, processes: { Server: { recover: () => ({ held: false, over: false }), step } } };
+      };
+      await expectPass(waiting(0), options);
+      await expectFailure(waiting(5000), options, "server lets time pass");
+      // Without any timer, it is the caller's duty to request an action that no expiry enables.
+      if (guard === "over") await expectPass(waiting(null), options);
+      else await expectFailure(waiting(null), options, "server lets time pass");
+      expect((await lockstep(waiting(5000), {}, options)).warnings).toMatchObject([{ rule: "timer-duration" }]);
+    },
+  );
+
   it("applies the rule for requests beyond a limit that the action enumerates up to", async () => {
     const model = modelOf(`process Server as server {
       volatile balance: 0..3 = 0
