@@ -57,6 +57,11 @@ export const codeRules = {
     explanation:
       "Every duration that the timer can have must fit the model's, with ticks of one length for all timers. `after` must be a number of milliseconds, a range, or a name in `waits`. An urgent action must not wait for a further timer that has a delay. This is a violation in a strict check, and a warning otherwise.",
   },
+  "crash-stop": {
+    title: "The goal is reached only if a crashed node restarts",
+    explanation:
+      "With `restart: False` in the model's `fault crash`, a crashed node stays down. The other nodes must reach the goal without it, and `missing` and `output` get only their states. If the goal needs every node, let the model restart them. This is a violation in a strict check, and a warning otherwise.",
+  },
   "broken-design": {
     title: "The code conforms to a model that violates its own properties",
     explanation:

@@ -315,6 +315,12 @@ export class CodeNode {
     return own && report ? [...own, ...ofModel().filter(({ type }) => type === report.type)] : (own ?? ofModel());
   }
 
+  /** Returns the input with which the node's failure detector reports a peer, if it has one. */
+  notificationOf({ name }: CodeNode): Input | undefined {
+    const report = this.#implementation.process.detector?.(name);
+    return report && { ...report, from: this.name };
+  }
+
   /**
    * Returns the effects of the whole step, and of each prefix that a crash can leave and that differs from a crash
    * before or after the step.

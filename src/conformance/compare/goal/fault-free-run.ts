@@ -13,10 +13,12 @@ import type { FaultFreeStep, SharedMemory, TimedNode, TimedNodes } from "./timed
 
 /** What surrounds the nodes at the start of a run. */
 export interface Environment {
-  /** For each node, whether it is Byzantine, and so silent from now on. */
+  /** For each node, whether it is Byzantine or has crashed for good, and so is silent from now on. */
   readonly isSilent: readonly boolean[];
   /** Identifies `isSilent`. */
   readonly silentId: number;
+  /** What failure detectors report about the nodes that have crashed for good, after the messages in flight. */
+  readonly notifications: readonly InFlightMessage[];
   /** The latest time on a clock of the model that the code reads, or 0. */
   readonly time: number;
   readonly shared: SharedMemory;
@@ -125,6 +127,7 @@ export class FaultFreeRun {
     this.#head = this.#tail = this.#request = this.#asked = 0;
     this.#enqueue(first);
     if (silence === 0) this.#enqueue(messages);
+    this.#enqueue(environment.notifications);
   }
 
   get losesMessages(): boolean {

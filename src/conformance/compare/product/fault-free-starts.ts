@@ -18,6 +18,8 @@ export class FaultFreeStarts {
   readonly running: RunningTimers;
   /** Whether in-flight messages matter. Those in a `set` network were either delivered or lost. */
   readonly deliversMessages: boolean;
+  /** Whether the model never restarts a crashed node. */
+  readonly isCrashStop: boolean;
   readonly #sides: Sides;
   readonly #calls: FaultFreeCalls;
   readonly #timed: TimedNodes;
@@ -34,6 +36,7 @@ export class FaultFreeStarts {
     );
     this.running = new RunningTimers(effects, first);
     this.deliversMessages = !model.machine.model.networks.some(({ discipline }) => discipline === "set");
+    this.isCrashStop = !model.machine.model.actions.some(({ repairs }) => repairs);
     this.#sides = sides;
     this.#calls = calls;
     this.#timed = timed;
@@ -91,10 +94,16 @@ export class FaultFreeStarts {
 
   environmentOf(state: ProductState): Environment {
     const { nodes, model } = this.#sides;
-    const isSilent = nodes.map((node) => model.isByzantine(state.states[0]!, node));
+    const stopped = nodes.filter(
+      (node) => this.isCrashStop && !model.isUp(state.states[0]!, node) && model.rules.applies("crash-stop"),
+    );
+    const notifications = nodes.flatMap((node, at) =>
+      stopped.flatMap((peer) => node.notificationOf(peer) ?? []).map((input) => this.#calls.internMessage(at, input)),
+    );
+    const isSilent = nodes.map((node) => stopped.includes(node) || model.isByzantine(state.states[0]!, node));
     const silentId = this.#silent.idOf(isSilent.join(), () => undefined);
     const time = Math.max(...nodes.map(({ readings }) => readings.modelTime(state.states[0]!)));
-    return { isSilent, silentId, time, shared: this.#timed.sharedMemory(sharedIn(this.#sides, state)) };
+    return { isSilent, silentId, notifications, time, shared: this.#timed.sharedMemory(sharedIn(this.#sides, state)) };
   }
 
   messageOf(envelope: Envelope, { payload }: ProductState): InFlightMessage {

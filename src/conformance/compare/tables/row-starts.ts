@@ -27,7 +27,10 @@ export class RowStarts {
     const { layout } = cursor;
     this.#cursor = cursor;
     this.#starts = starts;
-    this.#environments = new RowTable(layout, readSetOf(model.machine.model, { variables: model.memory.has }));
+    const reads = readSetOf(model.machine.model, {
+      variables: (variable) => model.memory.has(variable) || (starts.isCrashStop && variable.role === "up"),
+    });
+    this.#environments = new RowTable(layout, reads);
     this.#timedIndexes = nodes.map((_node, at) => {
       const { values } = layout.variables[at]!;
       return new PairMemo((value, timers) => this.#timed.push(starts.nodeOf(at, values[value]!.node!, timers)) - 1);

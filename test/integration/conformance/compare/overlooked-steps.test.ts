@@ -179,6 +179,43 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
     },
   );
 
+  it("checks the goal without a node that never restarts", async () => {
+    const waiting = (restart: string, hasDetector: boolean): Protocol => ({
+      model: modelOf(`message Copy from Primary to Backup
+      message Ack from Backup to Primary
+      network unordered capacity 1
+      process Primary as primary {
+        volatile phase: Idle | Waiting | Done = Idle
+        action write when phase = Idle { phase := Waiting; send Copy to backup }
+        action notice when ¬up(backup) ∧ phase = Waiting { phase := Done }
+        on Ack { phase := Done }
+      }
+      process Backup as backup { on Copy { reply Ack } }
+      fault crash { of: Backup, total: 1, restart: ${restart} }`),
+      processes: {
+        Primary: {
+          ...(hasDetector && { detector: () => ({ type: "notice" }) }),
+          recover: () => ({ phase: "Idle" }),
+          step: ({ phase }, { type }) => {
+            if (type === "write" && phase === "Idle")
+              return { state: { phase: "Waiting" }, send: { type: "Copy", to: "backup" } };
+            const isOver = type === "Ack" || (type === "notice" && hasDetector && phase === "Waiting");
+            return isOver ? { state: { phase: "Done" } } : undefined;
+          },
+        },
+        Backup: {
+          recover: () => ({}),
+          step: (_state, { type }) => (type === "Copy" ? { send: { type: "Ack", to: "primary" } } : undefined),
+        },
+      },
+      goal: { missing: (states) => (states.get("primary").phase === "Waiting" ? "still waiting" : undefined) },
+    });
+    await expectPass(waiting("True", false), options);
+    await expectPass(waiting("False", true), options);
+    await expectFailure(waiting("False", false), options, "still waiting");
+    expect((await lockstep(waiting("False", false), {}, options)).warnings).toMatchObject([{ rule: "crash-stop" }]);
+  });
+
   it("applies the rule for requests beyond a limit that the action enumerates up to", async () => {
     const model = modelOf(`process Server as server {
       volatile balance: 0..3 = 0
