@@ -30,16 +30,19 @@ interface Known {
 
 export type Sizes = "one size" | "all sizes";
 
+type Selector = (query: Query, isFromCorrect: boolean, isToCorrect: boolean) => boolean;
+
 export class Influences {
-  readonly #counts: (query: Query, isFromCorrect: boolean) => boolean;
+  readonly #counts: Selector;
   readonly #sizes: Sizes | undefined;
   readonly #hasQuery = new Map<Define, boolean>();
 
   /**
-   * `counts` selects the queries. `isFromCorrect` means an evidently correct sender. For `one size`, it skips
-   * what the integer types of this configuration make constant. For `all sizes`, an index may outgrow the keys of its map.
+   * `counts` selects the queries. It is told whether the sender and the receiver are evidently correct. For `one size`,
+   * it skips what the integer types of this configuration make constant. For `all sizes`, an index may outgrow the
+   * keys of its map.
    */
-  constructor(counts: (query: Query, isFromCorrect: boolean) => boolean, sizes?: Sizes) {
+  constructor(counts: Selector, sizes?: Sizes) {
     this.#counts = counts;
     this.#sizes = sizes;
   }
@@ -67,7 +70,7 @@ export class Influences {
         scaled([one], canAvertError(expr, part, at, one.direction, this.#sizes) ? 0 : directionOf(expr, part, at)),
       );
     });
-    const counts = expr.kind === "sent" && this.#counts(expr, isCorrect(expr.from, known));
+    const counts = expr.kind === "sent" && this.#counts(expr, isCorrect(expr.from, known), isCorrect(expr.to, known));
     return counts ? [{ query: expr, direction: 1 }, ...ofParts] : ofParts;
   }
 

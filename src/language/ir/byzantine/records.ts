@@ -20,6 +20,7 @@ import { bool, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { maxBitSetValues } from "../names/type-nodes.ts";
+import { discardedMessages } from "./discarded.ts";
 import type { Query } from "./influence.ts";
 import {
   allCodeOf,
@@ -97,7 +98,8 @@ export function planRecords(
     remarks.push(`states record forged ${message.name} for the \`sent\` on line ${line}`);
   }
   if (inLemmas.some(({ message }) => !plan.has(message.id))) remarks.push("lemmas count forgeable messages as sent");
-  return { plan, warnings, remarks };
+  const discarded = discardedMessages(model, byzantine);
+  return { plan, warnings: [...warnings, ...discarded.warnings], remarks: [...remarks, ...discarded.remarks] };
 }
 
 const notRecorded = ({ message, span }: Query): Diagnostic => ({
