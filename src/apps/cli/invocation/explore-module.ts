@@ -89,7 +89,10 @@ export async function loadSystems(
   function onCall(options: unknown, file = resolve(path)): Promise<ExploreOutcome> {
     const name = `${basename(path)}${called.push(options) > 1 ? ` (call ${called.length})` : ""}`;
     const turn = queue.then(async () => {
+      const { exitCode } = process;
       const outcome = await run({ name, file, options, ...originOf([...passed]) }).catch(crash);
+      // The code under test may set it after an injected fault.
+      process.exitCode = exitCode;
       if (outcome?.verdict === "holds") {
         passed.push(outcome);
         return outcome;
@@ -118,18 +121,28 @@ export async function loadSystems(
     }
     return loaded;
   }
+  const ownExitCode = process.exitCode;
   const loaded = await unrefIntervalsOf((hasTimers) =>
     withExploreHandler(onCall, () => Promise.race([load(hasTimers), abandoned])),
   );
+  const scriptExitCode = Number(process.exitCode ?? 0);
+  process.exitCode = ownExitCode;
   if (loaded && "diagnostic" in loaded) return loaded;
   if (!loaded) return { systems: [] };
   if (called.length === 0) return exportedSystems(loaded.exports, path, only, originOf);
+  if (scriptExitCode !== 0) return { diagnostic: failedScript(path, scriptExitCode) };
   return { systems: [], warnings: [...warnings, ...unexploredExports(valuesOf(loaded.exports), called)] };
 }
 
 const pollMilliseconds = 10;
 /** How long a script may work between two calls that its top level does not await. It may also have left a socket open. */
 const patienceMilliseconds = 3000;
+
+const failedScript = (path: string, exitCode: number): Diagnostic => ({
+  rule: "explore-module",
+  message: `\`${path}\` has failed: it set \`process.exitCode\` to ${exitCode}`,
+  hint: "its later calls of `explore` may not have run; correct the script's error",
+});
 
 const unfinishedScript = (path: string): Diagnostic => ({
   rule: "no-effect",

@@ -258,6 +258,16 @@ describe("finds the system", () => {
 });
 
 it.each([
+  ["script", 150, "explore(one).then(() => JSON.parse('')).catch(() => { process.exitCode = 1; });"],
+  ["node", 0, "await explore(system({ async a(world) { await increment(world); process.exitCode = 1; } }));"],
+])("fails only if the script itself sets an exit code: %s", async (name, code, calls) => {
+  const path = write(`exit-code-${name}.ts`, `import { explore } from "lockstep";\n${counter}${calls}\n`);
+  const { exit, text } = await run([path]);
+  expect([exit, text.includes("it set `process.exitCode` to 1")]).toEqual([code, code !== 0]);
+  expect(process.exitCode).toBeUndefined();
+});
+
+it.each([
   [151, "no such file", [inFolder("absent.mjs")]],
   [151, "is not a JavaScript or TypeScript file", ["models/raft.spec"]],
   [151, "is a test file", [write("a.test.mjs", 'import { test } from "vitest";\n')]],
