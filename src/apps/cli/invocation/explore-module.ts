@@ -80,6 +80,8 @@ export async function loadSystems(
   const passed: ExploreOutcome[] = [];
   const called: unknown[] = [];
   let queue: Promise<unknown> = Promise.resolve();
+  const timers: NodeJS.Timeout[] = [];
+  let hasWorkSinceCall: (() => boolean) | undefined;
   let abandon = () => {};
   let crash = (_problem: unknown) => {};
   const abandoned = new Promise<undefined>((done, fail) => {
@@ -95,6 +97,7 @@ export async function loadSystems(
       process.exitCode = exitCode;
       if (outcome?.verdict === "holds") {
         passed.push(outcome);
+        hasWorkSinceCall = watchWork(timers);
         return outcome;
       }
       abandon();
@@ -104,27 +107,32 @@ export async function loadSystems(
     return turn;
   }
   const warnings: Diagnostic[] = [];
-  async function load(hasTimers: () => boolean) {
-    const ownResources = process.getActiveResourcesInfo();
+  /** Waits while `isBusy`, until the script has made more than `calls` calls. */
+  async function nextCall(calls: number, isBusy: () => boolean): Promise<void> {
+    for (let polls = 0; calls === called.length; polls++) {
+      await sleep(pollMilliseconds);
+      if (!isBusy()) return;
+      if (polls * pollMilliseconds < patienceMilliseconds) continue;
+      warnings.push(unfinishedScript(path));
+      return;
+    }
+  }
+  async function load() {
+    const hasWork = watchWork(timers);
     const loaded = await loadModule(host, path, "explore-module", { interceptsIo: false, followsProject: true });
+    let awaited = passed.length;
+    // After awaited calls, an open connection from before them is no sign of further calls.
+    if (hasWorkSinceCall) await nextCall(awaited, hasWorkSinceCall);
     // A script without top-level `await` makes its next call after the previous one, and after any other work.
-    for (let awaited = passed.length; awaited < called.length; ) {
+    while (awaited < called.length) {
       awaited = called.length;
       await queue;
-      for (let polls = 0; awaited === called.length; polls++) {
-        await sleep(pollMilliseconds);
-        if (!hasTimers() && !hasResourcesBeyond(ownResources)) break;
-        if (polls * pollMilliseconds < patienceMilliseconds) continue;
-        warnings.push(unfinishedScript(path));
-        break;
-      }
+      await nextCall(awaited, hasWork);
     }
     return loaded;
   }
   const ownExitCode = process.exitCode;
-  const loaded = await unrefIntervalsOf((hasTimers) =>
-    withExploreHandler(onCall, () => Promise.race([load(hasTimers), abandoned])),
-  );
+  const loaded = await recordTimers(timers, () => withExploreHandler(onCall, () => Promise.race([load(), abandoned])));
   const scriptExitCode = Number(process.exitCode ?? 0);
   process.exitCode = ownExitCode;
   if (loaded && "diagnostic" in loaded) return loaded;
@@ -150,6 +158,14 @@ const unfinishedScript = (path: string): Diagnostic => ({
   hint: "await the calls at the top level, as in `await main()`, or close the script's timers and connections",
 });
 
+/** Returns a function that tells whether a timer, request or handle from after this moment keeps the process alive. */
+function watchWork(timers: readonly NodeJS.Timeout[]): () => boolean {
+  const [first, earlier] = [timers.length, process.getActiveResourcesInfo()];
+  return () =>
+    timers.slice(first).some((timer) => timer.hasRef() && !Reflect.get(timer, "_destroyed")) ||
+    hasResourcesBeyond(earlier);
+}
+
 /** Whether more requests or handles of some kind keep the process alive than in `earlier`. */
 function hasResourcesBeyond(earlier: readonly string[]): boolean {
   const active = process.getActiveResourcesInfo().filter((kind) => kind !== "Timeout");
@@ -158,13 +174,11 @@ function hasResourcesBeyond(earlier: readonly string[]): boolean {
 }
 
 /**
- * An interval that a module starts when it loads would keep the command from exiting. `work` gets a function that tells
- * whether a timer that was started since then keeps the process alive.
+ * Adds the timers that start during `work` to `timers`. Intervals are then unreferenced, because they would keep the
+ * command from exiting.
  */
-async function unrefIntervalsOf<Result>(work: (hasTimers: () => boolean) => Promise<Result>): Promise<Result> {
+async function recordTimers<Result>(timers: NodeJS.Timeout[], work: () => Promise<Result>): Promise<Result> {
   const intervals: NodeJS.Timeout[] = [];
-  const timers: NodeJS.Timeout[] = [];
-  const hasTimers = (): boolean => timers.some((timer) => timer.hasRef() && !Reflect.get(timer, "_destroyed"));
   const sample = setTimeout(() => {});
   clearTimeout(sample);
   const prototype = Object.getPrototypeOf(sample);
@@ -177,7 +191,7 @@ async function unrefIntervalsOf<Result>(work: (hasTimers: () => boolean) => Prom
       if (value) intervals.push(this);
     },
   });
-  return work(hasTimers).finally(() => {
+  return work().finally(() => {
     Reflect.deleteProperty(prototype, "_repeat");
     for (const interval of intervals) interval.unref();
   });

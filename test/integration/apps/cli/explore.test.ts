@@ -247,6 +247,7 @@ describe("finds the system", () => {
     ["await", "await explore(one);\nawait explore(two);\nawait explore(one);"],
     ["then", "explore(one).then(() => explore(two));"],
     ["pause", "explore(one).then(() => new Promise((done) => setTimeout(done, 200))).then(() => explore(two));"],
+    ["mixed", "await explore(one);\nsetTimeout(() => explore(two), 200);"],
   ])("in a script that calls explore, with %s", async (name, calls) => {
     const path = write(`${name}.ts`, `import { explore } from "lockstep";\n${counter}${calls}\n`);
     const { exit, text } = await run([path]);
@@ -255,6 +256,12 @@ describe("finds the system", () => {
       [`✓ ${name}.ts holds`, `✗ ${name}.ts (call 2) fails`],
     ]);
   });
+});
+
+it("does not wait for a timer from before the last awaited call", async () => {
+  const calls = "setTimeout(() => {}, 20_000);\nawait explore(one);";
+  const path = write("earlier-timer.ts", `import { explore } from "lockstep";\n${counter}${calls}\n`);
+  expect((await run([path, "--strict"])).exit).toBe(0);
 });
 
 it.each([
