@@ -233,19 +233,20 @@ const valuesOf = (exports: Exports): Exports =>
 function unexploredExports(all: Exports, explored: readonly unknown[]): readonly Diagnostic[] {
   // A script may explore a copy of an export, with other faults or limits.
   const codeOf = (system: unknown): unknown => Object(system).operations ?? Object(system).nodes;
+  const copies = explored.filter((one) => !Object.values(all).includes(one));
   const isMissed = (value: unknown): boolean =>
-    isSystem(value) && !explored.some((one) => codeOf(one) === codeOf(value));
+    isSystem(value) && !explored.includes(value) && !copies.some((one) => codeOf(one) === codeOf(value));
+  const hasScenarioKey = (value: object): boolean => ["stores", "always", "atEnd"].some((key) => key in value);
   const remedyFor = (value: unknown): string | undefined => {
     if (isSystem(value))
       return isMissed(value) ? "the file calls `explore` itself, so pass this export to it too" : undefined;
     if (value instanceof Promise) return "it is a promise; `await` it";
     if (!Array.isArray(value) && !isOptionsObject(value)) return undefined;
     const parts = Object.getOwnPropertyDescriptors<object>(value);
-    if (Object.values(parts).some((part) => isMissed(part.value) && "stores" in part.value))
+    if (Object.values(parts).some((part) => isMissed(part.value) && hasScenarioKey(part.value)))
       return "export each of its systems under a name of its own";
-    const isScenario = ["stores", "always", "atEnd"].some((key) => key in parts);
     const typo = Object.keys(parts).find((key) => /^(?:nodes?|operations?)$/i.test(key));
-    return isScenario && typo ? `it has \`${typo}\`, but neither \`nodes\` nor \`operations\`` : undefined;
+    return hasScenarioKey(parts) && typo ? `it has \`${typo}\`, but neither \`nodes\` nor \`operations\`` : undefined;
   };
   const own = new Set(Object.values(Object(isSystem(all.default) && all.default)));
   return Object.entries(all).flatMap(([name, value]): readonly Diagnostic[] => {

@@ -214,6 +214,9 @@ it.each([
   ["list", 15, "export { one }; export const other = [one, two];"],
   ["typo", 15, "export { one }; export const other = { stores: two.stores, node: two.nodes };"],
   ["script", 15, "await explore(one); export const other = two;"],
+  ["variants", 15, "export { one }; export const other = [1, 2].map((crash) => ({ ...one, faults: { crash } }));"],
+  ["variant", 15, "await explore(one); export { one }; export const other = { ...one, faults: { crash: 1 } };"],
+  ["no-stores", 15, "export { one }; export const other = [{ nodes: { a() {} }, atEnd: () => false }];"],
   ["parts", 0, "export { one }; export const base = { stores: {}, atEnd() {} }, all = [one];"],
   ["copy", 0, "await explore({ ...one, faults: {} }); export default one;"],
 ])("warns of an export that it does not explore: %s", async (name, code, rest) => {
