@@ -96,7 +96,7 @@ export class LoggedInputs {
       }
       for (const [type, args] of inputs) {
         const action = named.get(type);
-        const missing = action && missingArgumentOf([args], action);
+        const missing = action && missingArgumentOf([args], action, [node]);
         if (missing && (logged.args || closest(missing.parameter, missing.fields)))
           yield `the \`args\` of \`${type}\` have \`${missing.fields.join("`, `")}\` but no \`${missing.parameter}\`, so any value matches; log it under that name`;
       }

@@ -159,7 +159,7 @@ function* missingArguments({ model, owner, code, me }: UsedCode): Generator<Name
   for (const type of requestTypesOf(inputs, me) ?? []) {
     const action = actions.find(({ name }) => name === actionNamedBy(type, names));
     const requests = inputs.filter((one) => one.type === type);
-    const missing = action && missingArgumentOf(requests, action);
+    const missing = action && missingArgumentOf(requests, action, Object.entries(me.names).flat());
     if (!missing) continue;
     const { parameter, fields } = missing;
     const isReportedAsTypo = action.name === type && requests.some((one) => closest(parameter, Object.keys(one)));

@@ -49,6 +49,10 @@ it.each([
   ["a process under another name", "grant", { clientId: "c1" }, { holder: "c2" }, 15],
   ["a process as the payload", "grant", { payload: "c1" }, { holder: "c2" }, 15],
   ["an argument inside an object", "payFor", { id: 1, body: { amount: 1 } }, { paid: 3 }, 15],
+  ["an argument named `to`", "pay", { to: 1 }, { paid: 3 }, 15],
+  ["an argument named `from`", "pay", { from: 1 }, { paid: 3 }, 15],
+  ["a process as the sender", "grant", { type: "grant", from: "c1" }, { holder: "c2" }, 15],
+  ["the addresses of a whole input", "pay", { type: "pay", from: "client", to: "shop" }, { paid: 3 }, 0],
   ["a field that names no process", "grant", { reason: "idle" }, { holder: "c2" }, 0],
   ["an object without the argument", "payFor", { id: 1, body: { note: 1 } }, { paid: 3 }, 0],
 ])("warns only if a field may hold a missing argument: %s", async (_name, input, args, set, code) => {
