@@ -30,6 +30,12 @@ function valueNamesOf(type: Type): readonly string[] {
   return type.kind === "symmetric" ? type.members : [];
 }
 
+/** Whether an object has a field of a record type. */
+const hasFieldOf = (type: Type, value: object): boolean =>
+  type.kind === "option"
+    ? hasFieldOf(type.item, value)
+    : type.kind === "record" && type.fields.some(({ name }) => Object.hasOwn(value, name));
+
 /**
  * Returns a parameter that none of the requests gives, if they have other fields that may hold its value. `receivers`
  * are the names of the node that gets the requests.
@@ -57,7 +63,7 @@ export function missingArgumentOf(
       // A node often chooses a process by itself, so only the name of one suggests an argument.
       if (type.kind === "process") return isNamed;
       // Beside other arguments, an object is usually content that the model leaves out.
-      return !(hasArguments && isRecord(value));
+      return !hasArguments || !isRecord(value) || hasFieldOf(type, value);
     };
     const fields = isGiven(name) ? [] : others.flatMap(([field, value]) => (mayHold(field, value) ? field : []));
     if (fields.length > 0) return { parameter: name, fields: [...new Set(fields)] };

@@ -3,12 +3,15 @@ import { describe, expect, it } from "vitest";
 import { logOf, runConform } from "./command-run.ts";
 
 const model = `model Shop
+type Bill = { cents: 1..3 }
 process Server as shop {
   durable paid: 0..3 = 0
   durable shipped: Bool = False
+  durable billed: 0..3 = 0
   durable holder: Option<Client> = None
   action pay(amount in 1..3) when paid = 0 { paid := amount }
   action payFor(id in 1..2, amount in 1..3) when paid = 0 and not shipped { paid := amount }
+  action settle(id in 1..2, bill in Bill) { billed := bill.cents }
   action ship when paid > 0 and not shipped { shipped := True }
   action grant(client in Client) when holder = None { holder := Some(client) }
 }
@@ -53,6 +56,8 @@ it.each([
   ["an argument named `from`", "pay", { from: 1 }, { paid: 3 }, 15],
   ["a process as the sender", "grant", { type: "grant", from: "c1" }, { holder: "c2" }, 15],
   ["the addresses of a whole input", "pay", { type: "pay", from: "client", to: "shop" }, { paid: 3 }, 0],
+  ["a record under another name", "settle", { id: 1, value: { cents: 1 } }, { billed: 3 }, 15],
+  ["an object that is not the record", "settle", { id: 1, value: { note: 1 } }, { billed: 3 }, 0],
   ["a field that names no process", "grant", { reason: "idle" }, { holder: "c2" }, 0],
   ["an object without the argument", "payFor", { id: 1, body: { note: 1 } }, { paid: 3 }, 0],
 ])("warns only if a field may hold a missing argument: %s", async (_name, input, args, set, code) => {
