@@ -44,8 +44,8 @@ const chainReplication: Protocol = {
     "two-failures": { set: { Updates: 2, "crash.total": 2, "crash.restart": false } },
     // A server fails again while it rejoins, or both servers are down.
     "repeated-crashes": { set: { Servers: 2, "crash.total": 2 } },
-    // Two servers ask to join at once, and any server fails for good.
-    "two-joins": { set: { Founders: 1, "crash.restart": false } },
+    // Two servers ask to join at once, and either fails for good. The chain would not survive its only founder.
+    "two-joins": { set: { Founders: 1, "crash.restart": false, "crash.who": "{s2, s3}" } },
     // One update is copied to a new tail while another is forwarded, and either server restarts.
     "updates-during-join": { set: { Servers: 2, Founders: 1, Updates: 2 } },
     // The head, the old tail or the new tail fails during a join, and restarts.

@@ -11,7 +11,7 @@ export const chainReplication: Subject = {
     rejoin: 1643,
     "two-failures": 7927,
     "repeated-crashes": 5252,
-    "two-joins": 4252,
+    "two-joins": 2916,
     "updates-during-join": 5266,
     "interrupted-join": 15_684,
   },
