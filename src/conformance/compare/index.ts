@@ -13,6 +13,7 @@ export { unofferedRequestsOf } from "./code/excluded-arguments.ts";
 export { actionInputs } from "./code/inputs.ts";
 export { type Membership, nodesOf, parametersOf } from "./code/membership.ts";
 export { CodeNode } from "./code/node.ts";
+export { deliveredText } from "./code/timers.ts";
 export { Values } from "./code/values.ts";
 export { type ComparisonInput, type ComparisonOutcome, compareWithModel } from "./comparison.ts";
 export { validateCode, validateComparison, validateMessages } from "./configuration.ts";

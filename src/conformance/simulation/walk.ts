@@ -13,6 +13,7 @@ import {
   Calls,
   type CodeNode,
   type Divergence,
+  deliveredText,
   isActiveStep,
   matchLimitOf,
   type ProductState,
@@ -246,8 +247,8 @@ export class ModelWalk {
 
   #dueOf({ event }: Reached): number | undefined {
     if (event.kind !== "code" || !isLocalInput(event)) return undefined;
-    const { from, ...timer } = event.input;
-    return from === event.node.name ? this.#due.get(timerKey(event.node, timer)) : undefined;
+    const { node, input } = event;
+    return input.from === node.name ? this.#due.get(timerKey(node, input)) : undefined;
   }
 
   #startTimers(node: CodeNode, call: Pick<Call, "steps">, random: Random): void {
@@ -315,4 +316,4 @@ export class ModelWalk {
 const isLocalInput = ({ opening, received }: Extract<Reached["event"], { readonly kind: "code" }>): boolean =>
   !received && opening !== "restart";
 
-const timerKey = (node: CodeNode, timer: object): string => `${node.name} ${canonicalText(timer, "a timer")}`;
+const timerKey = (node: CodeNode, timer: object): string => `${node.name} ${deliveredText(timer)}`;

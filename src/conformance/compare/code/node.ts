@@ -31,6 +31,7 @@ import { isSameEnvelope, type NodeState, type SurvivingState } from "./node-stat
 import { RedundantTimers } from "./redundant-timers.ts";
 import { NodeRequests } from "./requests.ts";
 import { Sender, type SentEnvelope } from "./sender.ts";
+import { deliveredText } from "./timers.ts";
 import type { Values } from "./values.ts";
 
 /** A message, a timer or any other input to a node. */
@@ -532,9 +533,9 @@ export class CodeNode {
   }
 
   /** Whether this running timer was set to fire only after some time, in a node that has an urgent action. */
-  isDelayed({ timers }: NodeState, { from: _itself, ...timer }: Input): boolean {
-    const text = canonicalText(timer, "a timer");
-    return timers.some((one) => this.#delayedTimers?.has(one) && canonicalText(one, "a timer") === text);
+  isDelayed({ timers }: NodeState, input: Input): boolean {
+    const text = deliveredText(input);
+    return timers.some((one) => this.#delayedTimers?.has(one) && deliveredText(one) === text);
   }
 }
 
