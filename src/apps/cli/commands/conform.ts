@@ -48,7 +48,7 @@ async function conformLog(request: ConformRequest, context: CommandContext): Pro
     );
     return report(request, context, stopped, seconds());
   }
-  if (!request.json && !request.quiet) context.printDiagnostics(model.deprecations, "warning");
+  context.warn(model.deprecations, !request.json && !request.quiet);
   const watch = new Supervisor(host, { maxTime: request.maxTime, started });
   host.tuneForConformance?.();
   try {
@@ -74,8 +74,8 @@ function report(request: ConformRequest, context: CommandContext, outcome: LogRe
     checks,
     errors,
     errorCode,
-    // The summary has applied `--strict` to the log, and printed its verdict.
-    strict: request.strict && context.warnings.some(({ rule }) => rule === "ignored-option"),
+    // The summary has applied `--strict` to the log. A model that is merely written for an earlier release still passes.
+    strict: request.strict && context.warnings.some(({ rule }) => rule !== "deprecated" && rule !== "released-text"),
     json: (conclusion) => jsonDocument([{ ...summary.json(), seconds }], errors, conclusion),
   });
 }

@@ -1,5 +1,5 @@
 /** Tests that every checking command, library function and MCP tool fails a pass with a warning if it is strict. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
@@ -46,7 +46,7 @@ const lines = {
   history: ["history run.edn --object object.spec"],
 };
 
-it("`conform` fails on an ignored option only with --strict, also in front of its name", async () => {
+it("`conform` fails on an ignored option or a misleading model only with --strict, also in front of its name", async () => {
   const [spec, log] = [join(home, "flip.spec"), join(home, "flip.jsonl")];
   writeFileSync(
     spec,
@@ -63,6 +63,9 @@ it("`conform` fails on an ignored option only with --strict, also in front of it
   expect(await runLine(`${line} --max-time 98`, {})).toMatchObject({ exit: 0 });
   expect(await runLine(`${line} --max-time 98 --strict`, {})).toMatchObject({ exit: 15 });
   expect(await runLine(`--strict ${line} --max-time 98`, {})).toMatchObject({ exit: 15 });
+  appendFileSync(spec, "invariant Both: p.lit => True and p.lit => True\n");
+  expect(await runLine(line, {})).toMatchObject({ exit: 0, errors: expect.stringContaining("misleading-precedence") });
+  expect(await runLine(`${line} --strict`, {})).toMatchObject({ exit: 15 });
 });
 
 it("covers every command that reports checks", () => {
