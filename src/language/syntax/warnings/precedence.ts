@@ -3,7 +3,7 @@
  * both groupings, and parentheses for either one remove it.
  */
 import { type Diagnostic, encloses } from "../../../base/source/index.ts";
-import type { Declaration, Expression, File } from "../tree/index.ts";
+import type { Declaration, Expression, File, RunStep, Statement } from "../tree/index.ts";
 import { nodesIn } from "../tree/walk.ts";
 import { usesBoundName } from "./bound-uses.ts";
 import { excerpt, grouped } from "./excerpt.ts";
@@ -48,18 +48,60 @@ function joinedImplications(node: Expression): Misreading | undefined {
   };
 }
 
-/** The formula itself, or its parts below parentheses, `and`, `forall`, `not` and `always`. */
+const isImplication = (node: Expression): boolean => node.kind === "binary" && node.operator === "implies";
+
+/** `(a => b) and c => d`, which looks like a list of implications whose last one lacks its parentheses. */
+function lastImplication(node: Expression): Misreading | undefined {
+  if (node.kind !== "binary" || node.operator !== "implies") return undefined;
+  const { left } = node;
+  if (left.kind !== "junction" || left.operator !== "and" || left.leading) return undefined;
+  const firstOther = left.items.findIndex((item) => item.kind !== "paren" || !isImplication(item.inner));
+  if (firstOther < 1) return undefined;
+  return {
+    problem: `the last \`${node.symbol}\` applies to both sides of the \`${left.symbol}\``,
+    parsed: withGroup(node, left),
+    suggested: withGroup(node, left.items[firstOther]!, node),
+  };
+}
+
+const isQuantified = (node: Expression): boolean =>
+  node.kind === "quantifier" || (node.kind === "unary" && isQuantified(node.operand));
+
+/** `not exists i in S: f(i) and not exists j in S: g(j)`, where the second claim is negated with the first. */
+function negatedClaims(node: Expression): Misreading | undefined {
+  if (node.kind !== "unary" || node.operator !== "not" || node.operand.kind !== "quantifier") return undefined;
+  const { operand } = node;
+  const { body } = operand;
+  if (body.kind !== "junction" || body.leading) return undefined;
+  const second = body.items.findIndex((item) => isQuantified(item) && !usesBoundName(operand, item.span.start));
+  if (second < 1) return undefined;
+  return {
+    problem: `the \`${node.symbol} ${operand.symbol}\` extends over the \`${body.symbol}\``,
+    parsed: withGroup(node, body),
+    suggested: withGroup(node, node, body.items[second - 1]),
+  };
+}
+
+/** The formula itself, or its parts below parentheses, `and`, `or`, `let`, `forall`, `not` and `always`. */
 function clausesOf(node: Expression): readonly Expression[] {
   if (node.kind === "paren") return clausesOf(node.inner);
-  if (node.kind === "junction" && node.operator === "and") return node.items.flatMap(clausesOf);
+  if (node.kind === "junction") return node.items.flatMap(clausesOf);
+  if (node.kind === "letIn") return clausesOf(node.body);
   if (node.kind === "quantifier" && node.quantifier === "forall") return clausesOf(node.body);
   return node.kind === "unary" && node.operator !== "eventually" ? clausesOf(node.operand) : [node];
 }
 
-/** The clauses of a define or a property. An implication in a goal has its own warning, `implication-as-goal`. */
-function clausesIn(node: Declaration): readonly Expression[] {
-  if (node.kind === "define") return clausesOf(node.value);
-  return node.kind === "property" && !["reachable", "possible"].includes(node.form) ? clausesOf(node.formula) : [];
+/**
+ * The formulas directly in `node`: a define, a property, a guard, or a condition such as that of an `assert`. An
+ * implication in a goal has its own warning, `implication-as-goal`.
+ */
+function formulasIn(node: Declaration | Statement | RunStep): readonly Expression[] {
+  if (node.kind === "define") return [node.value];
+  if (node.kind === "property" && ["reachable", "possible"].includes(node.form)) return [];
+  if ("formula" in node) return [node.formula];
+  if ("condition" in node) return [node.condition];
+  if (node.kind === "task") return node.steps.flatMap(({ guard }) => guard ?? []);
+  return "guard" in node && node.guard ? [node.guard] : [];
 }
 
 /** The clause `exists i in S: f(i) => b`, which holds as soon as `f` is false for one element. */
@@ -102,11 +144,15 @@ function extendedElse(node: Expression): Misreading | undefined {
 /** The warnings for `file`, except for expressions that already have one about their layout. */
 export function precedenceWarningsOf(file: File): readonly Diagnostic[] {
   const nodes = nodesIn(file.units);
-  const clauses = new Set((nodes as readonly unknown[] as readonly Declaration[]).flatMap(clausesIn));
+  const clauses = new Set(
+    (nodes as readonly unknown[] as readonly Declaration[]).flatMap(formulasIn).flatMap(clausesOf),
+  );
   return (nodes as readonly Expression[]).flatMap((node): Diagnostic[] => {
     const found =
       intersectedUnion(node) ??
       joinedImplications(node) ??
+      lastImplication(node) ??
+      negatedClaims(node) ??
       extendedElse(node) ??
       (clauses.has(node) ? quantifiedPremise(node) : undefined);
     if (!found || file.warnings?.some(({ span }) => encloses(node.span, span!))) return [];

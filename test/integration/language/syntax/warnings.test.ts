@@ -114,6 +114,11 @@ describe("precedence", () => {
     ["if a then s else {} ∪ t", "if a then s else ({} ∪ t)", "(if a then s else {}) ∪ t"],
     ["∃ i ∈ S: f(i) → b", "∃ i ∈ S: (f(i) → b)", "(∃ i ∈ S: f(i)) → b"],
     ["a ∧ □ ∀ j ∈ S: ∃ i ∈ S: i ⇝ j", "∃ i ∈ S: (i ⇝ j)", "(∃ i ∈ S: i) ⇝ j"],
+    ["a ∨ let j = 1 in ∃ i ∈ S: i → j", "∃ i ∈ S: (i → j)", "(∃ i ∈ S: i) → j"],
+    ["(a => b) and c => d", "((a => b) and c) => d", "(a => b) and (c => d)"],
+    ["(a → b) ∧ (c → d) ∧ e ∧ f → g", "((a → b) ∧ (c → d) ∧ e ∧ f) → g", "(a → b) ∧ (c → d) ∧ (e ∧ f → g)"],
+    ["¬∃ i ∈ S: i ∧ ¬∃ j ∈ S: j", "¬∃ i ∈ S: (i ∧ ¬∃ j ∈ S: j)", "(¬∃ i ∈ S: i) ∧ ¬∃ j ∈ S: j"],
+    ["¬∀ i ∈ S: i ∨ ∀ j ∈ S: j", "¬∀ i ∈ S: (i ∨ ∀ j ∈ S: j)", "(¬∀ i ∈ S: i) ∨ ∀ j ∈ S: j"],
   ])("is misleading in %j, also after formatting", (formula, parsed, suggested) => {
     const file = property(formula);
     for (const one of [file, parseCleanly(format(file).value!)])
@@ -135,8 +140,28 @@ describe("precedence", () => {
     "∃ i ∈ S: f(i) → g(i)",
     "a → ∃ i ∈ S: f(i) → b",
     "∀ i ∈ S: f(i) → b",
+    "(a => b) and (b => c) => d",
+    "a and (b => c) => d",
+    "¬∃ i ∈ S: f(i) ∧ b",
+    "¬∃ i ∈ S: f(i) ∧ ∃ j ∈ S: g(i, j)",
+    "¬∃ i ∈ S: f(i) ∧ ∀ j ∈ T(i): g(j)",
+    "∃ i ∈ S: f(i) ∧ ∃ j ∈ S: g(j)",
   ])("is clear in %j", (formula) => {
     expect(precedenceWarningsOf(property(formula))).toEqual([]);
+  });
+
+  it.each([
+    'action a { assert $, "why" }',
+    "action a { require $ }",
+    "action a { if $ { } }",
+    "action a when $ { }",
+    "on M when $ { }",
+    "task t { step s when $ { } }",
+    "terminal when $",
+    "loop invariant L in a for k: $",
+    "run r { expect $ }",
+  ])("of `exists` over `=>` is misleading in %j", (place) => {
+    expect(precedenceWarningsOf(placed(place, "∃ i ∈ S: f(i) → b"))).toHaveLength(1);
   });
 
   it("is not reported together with the layout of the same expression", () => {
