@@ -31,6 +31,23 @@ export function matches(machine: Machine, target: RunTarget, label: Label, state
   return target.envelope === undefined || matchesEnvelope(machine, target.envelope, label.envelope, state);
 }
 
+/**
+ * Like `matches`, for a step that failed or was cut. Its label lacks the arguments, message and picks that were not
+ * chosen yet, so those may have any value.
+ */
+export function matchesSoFar(machine: Machine, target: RunTarget, label: Label, state: State): boolean {
+  const { envelope } = target;
+  const countOf = (picks: readonly { readonly name: string }[], name: string): number =>
+    picks.filter((pick) => pick.name === name).length;
+  const chosen: RunTarget = {
+    ...target,
+    ...(envelope && !label.envelope && { self: envelope.to, envelope: undefined, forged: label.forged }),
+    arguments: target.arguments.slice(0, label.parameters.length),
+    picks: target.picks.filter(({ name }, at, all) => countOf(all.slice(0, at), name) < countOf(label.picks, name)),
+  };
+  return matches(machine, chosen, label, state);
+}
+
 /** For a partition, the side that its label does not name. */
 function otherSide({ action, parameters }: Label): Value | undefined {
   const type = action.parameters[0]?.local.type;

@@ -6,10 +6,10 @@
 
 import { type Diagnostic, positionAt, spanText } from "../../base/source/index.ts";
 import { type Run, type RunStep, type RunTarget, readsOld } from "../../language/ir/index.ts";
-import type { Expansion, Machine, State, Step, Value } from "../interpreter/index.ts";
+import type { Machine, State, Step, Value } from "../interpreter/index.ts";
 import type { Trace } from "./behaviours/trace.ts";
 import { explain } from "./explain.ts";
-import { distance, matches, matchesEnvelope } from "./match.ts";
+import { distance, matches, matchesEnvelope, matchesSoFar } from "./match.ts";
 import { oneLine } from "./text/expressions.ts";
 import { actionText, actor, messageText } from "./text/label.ts";
 import { valueFormatter } from "./text/show.ts";
@@ -64,7 +64,9 @@ export function runScenario(machine: Machine, run: Run): RunResult {
         parameters: integerArguments(machine, step.target, state),
       });
       const found = expansion.steps.filter((item) => matches(machine, step.target, item.label, state));
-      const failed = expansion.failures.find((item) => matches(machine, step.target, item.label, state));
+      // A step is not known to be disabled if it fails before the choices that the line names.
+      const isNamed = step.kind === "disabled" ? matchesSoFar : matches;
+      const failed = expansion.failures.find((item) => isNamed(machine, step.target, item.label, state));
       if (failed)
         return fail({ span: step.span, message: `run ${run.name}: this step fails: ${failed.failure.message}` }, state);
       if (step.kind === "disabled" && found.length > 0) {
@@ -76,7 +78,8 @@ export function runScenario(machine: Machine, run: Run): RunResult {
           state,
         );
       }
-      if (step.kind === "disabled" && isCut(machine, step.target, expansion, state)) onlyCut.add(step.target);
+      if (step.kind === "disabled" && expansion.cuts.some((label) => matchesSoFar(machine, step.target, label, state)))
+        onlyCut.add(step.target);
       for (const item of found) arrivals.set(item.target, { from: state, step: item });
       next.push(...found.map((item) => item.target));
     }
@@ -94,10 +97,6 @@ export function runScenario(machine: Machine, run: Run): RunResult {
   }
   return { run, trace: traceTo(candidates[0]), warnings: [...onlyCut].map((target) => cutWarning(run, target)) };
 }
-
-/** Whether a bound cut a step that the line names. A `bound` clause does so before the picks are made. */
-const isCut = (machine: Machine, target: RunTarget, { cuts }: Expansion, state: State): boolean =>
-  cuts.some((label) => matches(machine, label.picks.length === 0 ? { ...target, picks: [] } : target, label, state));
 
 const cutWarning = (run: Run, target: RunTarget): Diagnostic => ({
   rule: "no-effect",

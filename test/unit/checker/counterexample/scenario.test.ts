@@ -14,6 +14,7 @@ process Client as c[1..2] {
   action note { pick n in 1..2; last := Some(n) }
   action more when count < 2 bound count < 1 { pick n in 1..2; count += n }
   action post { pick n in 1..2; require n = 1; send Ask { n } to server }
+  action twice { pick n in 1..2; send Ask { n } to server; pick k in 1..2; last := Some(k) }
 }
 fault partition { total: 1 }
 fault disconnect { total: 1 }
@@ -41,6 +42,37 @@ test.each([
   expect(outcomeOf(lines)).toContain("this value cannot be evaluated");
 });
 
+const failing = `model Failing
+message Ask from Node to Node
+state x: 0..2000000000 = 0
+process Node as n[1..2] {
+  durable last: Option<1..2> = None
+  on Ask when last.value = 1 { }
+}
+action wide { pick n in 0..2000000000; x := n }
+action pair(a in 0..2000000000, b in 0..2000000000) { x := a }
+action early(a in 0..1) { require a = 0; assert x > 0, "positive"; pick n in 0..1; x := n }
+action late { pick n in 0..2; require n < 2; assert n = 1, "one"; pick k in 0..1; x := k }`;
+
+const failingOutcomeOf = (lines: string): string =>
+  scenarioOf(machineOf(`${failing}\nrun story { ${lines} }`), "story");
+
+test.each([
+  "wide with { n: 5 }",
+  "pair(5)",
+  "early(0) with { n: 1 }",
+  "late with { n: 0, k: 1 }",
+  "deliver Ask from n2 to n1",
+])("`expect disabled %s` fails, because the step fails before that choice", (step) => {
+  expect(failingOutcomeOf(`expect disabled ${step}`)).toContain("this step fails");
+});
+
+test.each([
+  "expect disabled early(1) with { n: 1 }",
+  "expect disabled late with { n: 2, k: 1 }",
+  "late with { n: 1, k: 1 }",
+])("a failure after another choice does not count: %s", (lines) => expect(failingOutcomeOf(lines)).toBe("passes"));
+
 function warningsOf(lines: string): readonly string[] | undefined {
   const machine = machineOf(textOf(lines));
   return runScenario(machine, machine.model.runs[0]!).warnings?.map(({ message }) => message);
@@ -51,6 +83,7 @@ test.each([
   "c1.more with { n: 1 }; expect disabled c1.more with { n: 2 }",
   "c1.ask(1); expect disabled c2.ask(2)",
   "c1.ask(1); expect disabled c2.post with { n: 1 }",
+  "c1.ask(1); expect disabled c2.twice with { n: 1, k: 2 }",
 ])("`expect disabled` gets a warning for a cut step: %s", (lines) => {
   expect(warningsOf(lines)).toEqual([expect.stringContaining("only cut by a bound")]);
 });
