@@ -78,6 +78,11 @@ export class MessageTracker {
     return sends.get(key, List<number>()).size <= this.faults.remaining("loss", key, faults);
   }
 
+  /** Whether the log has a `loss` line that may be about the message, and that the path has not used. */
+  hasLossLine(envelope: Envelope, { faults }: Tracked): boolean {
+    return this.faults.hasVagueLosses || this.faults.remaining("loss", this.#keyOf(envelope), faults) > 0;
+  }
+
   /** Whether a step is a loss or duplication for which the log has a line that the path has not used. */
   isLogged({ label: { action, envelope } }: Step, { faults }: Tracked): boolean {
     const { kind } = action;

@@ -207,6 +207,9 @@ export class Moves {
         ? this.#inOrder(different, searchNode, item, preference)
         : different;
     const compared = this.#withComparedSet(searchNode, node, item);
+    const skipped = reset?.steps
+      .flatMap(({ label }) => label.envelope ?? [])
+      .find((envelope) => !this.context.messages.hasLossLine(envelope, searchNode));
     return [...(compared ?? []), ...ordered].map((explanation) => {
       const { steps, target } = explanation;
       const others =
@@ -219,6 +222,7 @@ export class Moves {
           node,
           item,
           steps,
+          skipped,
           unchecked:
             compared?.includes(explanation) === false
               ? unfinishedText

@@ -177,7 +177,7 @@ export class PathCheck {
       states,
       isComplete,
       gaps,
-      faults: this.#faults.all,
+      faults: [...this.#faults.all, ...this.#faults.unnoticedResets],
       invariants: this.#tracked.map(({ property, states, work, ending }) => ({
         property,
         states,

@@ -1,7 +1,7 @@
 /**
  * The nodes of the log search. Each records how much of every node's log has been matched, and the model state reached.
  */
-import type { ImmutableMap, ImmutableSet, List, State, Step } from "../../checker/interpreter/index.ts";
+import type { Envelope, ImmutableMap, ImmutableSet, List, State, Step } from "../../checker/interpreter/index.ts";
 import type { Item } from "./log/items.ts";
 
 /**
@@ -18,6 +18,8 @@ export interface Move {
   readonly others?: readonly State[];
   /** Set for a silent step that is a logged loss or duplication. */
   readonly isLogged?: boolean;
+  /** A message that a connection reset discarded before the event, and for which the log has no `loss` line. */
+  readonly skipped?: Envelope | undefined;
   /** The warning about a part of the item that the steps were not compared with. */
   readonly unchecked?: string | undefined;
 }

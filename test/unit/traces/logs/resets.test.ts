@@ -1,5 +1,6 @@
 /** Tests logs of a model with `fault disconnect`: a FIFO queue may skip messages only directly after a notice. */
 import { expect, it } from "vitest";
+import { logOf, runConform } from "./command-run.ts";
 import { checkLog, verdictOf } from "./logs.ts";
 
 const model = `model Line
@@ -40,4 +41,23 @@ it("rejects a notice if the model has no such fault", () => {
 
 it("accepts any gap if the receiver is not notified", () => {
   expect(verdict([1, 2, 3], [1, 3], model.replace("on disconnect { }", ""))).toBe("accepted");
+});
+
+const number = (n: number) => ({ message: "Number", from: "sender", to: "receiver", fields: { n } });
+const notice = { message: "disconnect", from: "receiver", to: "sender", fields: {} };
+
+it.each([
+  ["nothing", 15, []],
+  ["the sender's notice", 0, [{ node: "sender", action: "on disconnect", msg: { received: notice } }]],
+  ["a loss line", 0, [{ fault: "loss", msg: number(1) }]],
+])("assumes a reset for a skipped message if %s shows it: exit %d", async (_name, code, more) => {
+  const text = model.replace("on disconnect { }", "").replace("to receiver } }", "to receiver } on disconnect { } }");
+  const lines = [
+    ...[1, 2].map((n) => ({ node: "sender", action: "say", args: { n }, msg: { sent: [number(n)] } })),
+    { node: "receiver", action: "on Number", msg: { received: number(2) } },
+    ...more,
+  ];
+  const result = await runConform(text, logOf("Line", ["sender", "receiver"], lines, { msg: true }), ["--strict"]);
+  expect(result.code).toBe(code);
+  expect(result.text.includes("assumed 1 disconnect")).toBe(code !== 0);
 });
