@@ -7,6 +7,7 @@
 import type { Json } from "../../base/log/index.ts";
 import type { ImmutableMap, ImmutableSet, List, Value } from "../../checker/interpreter/index.ts";
 import type { SymmetricType, Type } from "../../language/ir/index.ts";
+import { exactInteger, isBigInteger, showJson } from "../input/index.ts";
 import { canonical } from "./log/canonical-json.ts";
 import { isObject } from "./log/parse-line.ts";
 import { extendedMembers } from "./model/further-members.ts";
@@ -98,12 +99,11 @@ export class ValueReader {
       this.members.set(type.name, known);
     }
     if (json === undefined) return throwTypeMismatch(json, `a value of ${type.name}`);
-    // The key of an object is a string, although the same id is a number elsewhere.
     const isFromCode = this.#source === "code";
     const text = canonical(
       isFromCode && (typeof json !== "object" || json instanceof Date) ? String(json?.valueOf()) : json,
     );
-    let member = known.get(text);
+    let member = known.get(text) ?? known.get(otherSpellingOf(json) ?? text);
     if (member === undefined) {
       const used = new Set(isFromCode ? known.values() : []);
       const free = isFromCode ? type.members.filter((one) => !used.has(one)) : [type.members[known.size]];
@@ -113,6 +113,15 @@ export class ValueReader {
     }
     return member;
   }
+}
+
+/**
+ * Returns the JSON text of an integer as a string, or of such a string as an integer. Both are the same id, because the
+ * key of an object and a capture of a regular expression are always strings.
+ */
+function otherSpellingOf(json: Json): string | undefined {
+  if (typeof json === "string") return /^(?:0|-?[1-9]\d*)$/.test(json) ? canonical(exactInteger(json)) : undefined;
+  return Number.isInteger(json) || isBigInteger(json) ? `"${showJson(json)}"` : undefined;
 }
 
 /** Whether a value is logged as a delta. */

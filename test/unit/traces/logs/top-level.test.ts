@@ -43,3 +43,12 @@ it.each([
   expect([code, new Set(text.match(/row\d+/g)).size]).toEqual([12, 1]);
   expect(text).toContain(expected);
 });
+
+it.each([
+  [12, { args: { id: "7" } }],
+  [0, { args: { id: "07" } }],
+  [0, { args: { id: 8 }, set: { uses: { 7: 1, 8: 1 } } }],
+])("reads an integer and the string of its digits as one id: exit %d for %j", async (code, last) => {
+  const lines = [{ args: { id: 7 } }, last].map((line) => ({ node: "server", action: "spend", ...line }));
+  expect((await runConform(table.replace("200", "2"), logOf("Table", ["server"], lines))).code).toBe(code);
+});
