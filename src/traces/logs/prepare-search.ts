@@ -19,6 +19,7 @@ import { whyNotLocal } from "./model/locality.ts";
 import type { Mapping } from "./model/mapping.ts";
 import { initialStatesInBounds } from "./model/out-of-bounds.ts";
 import { type Assumptions, Moves } from "./moves.ts";
+import { RestartSends } from "./restart-sends.ts";
 import { Search, type SearchResult } from "./search.ts";
 import type { SearchNode } from "./search-node.ts";
 import { SendLookahead } from "./send-lookahead.ts";
@@ -117,6 +118,7 @@ export function prepareSearch(
   const messages = new MessageTracker(machine, faults, assumptions.guessing);
   const unknown = unknownNames(survey, fitted, mapping, matcher.views);
   const uncompared = new UncheckedData();
+  const restartSends = new RestartSends(header, machine, messages);
   const items = from ? from.moves.context.items : new LogItems(request.open, survey);
   const defaultSilent = silentSteps(fitted, survey, mapping, {
     isGuessing: assumptions.guessing !== undefined,
@@ -146,6 +148,7 @@ export function prepareSearch(
     commit: (places) => {
       onCommit(places, moves);
       for (const { via } of places) if (via?.unchecked) uncompared.add(via.unchecked, via.item?.line);
+      for (const place of places) restartSends.follow(place);
       committed.push(...places.slice(-8));
       committed.splice(0, committed.length - 8);
       const last = places.at(-1);
@@ -180,7 +183,7 @@ export function prepareSearch(
     result,
     committed,
     local,
-    unchecked: [...unknown, ...survey.unchecked, ...uncompared.all],
+    unchecked: [...unknown, ...survey.unchecked, ...uncompared.all, ...(result.last ? restartSends.unchecked : [])],
   });
   return {
     starts,
