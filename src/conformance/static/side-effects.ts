@@ -110,7 +110,10 @@ export class SideEffects {
       return callee?.receiver && lookups.has(callee.name) ? this.#containing(callee.receiver) : [];
     }
     const own = this.assigned(node);
-    const value = own.length === 0 && Node.isIdentifier(node) ? localOf(node)?.getInitializer() : undefined;
+    const local = own.length === 0 && Node.isIdentifier(node) ? localOf(node) : undefined;
+    const items = local?.getParent().getParentIfKind(SyntaxKind.ForOfStatement)?.getExpression();
+    if (items && items.getEnd() <= node.getStart()) return this.#containing(items);
+    const value = local?.getInitializer();
     if (!value) return own;
     const element = node.getSymbol()?.getDeclarations()[0]?.asKind(SyntaxKind.BindingElement);
     if (!element) return this.#reachedBy(value);
@@ -130,6 +133,7 @@ export class SideEffects {
     const target = unwrap(call.getExpression());
     if (!Node.isPropertyAccessExpression(target)) return [];
     const [first, ...others] = call.getArguments();
+    if (isAssignedCopy(call)) return this.#named(fieldsOf(call));
     if (first && target.getText() === "Object.assign")
       return Node.isObjectLiteralExpression(unwrap(first)) || isNew(first)
         ? []
@@ -158,13 +162,24 @@ export class SideEffects {
     return Node.isDeleteExpression(node) ? this.assigned(node.getExpression()) : this.replacedBy(node);
   }
 
-  /** Returns the variables changed by an immutable update such as `{ ...state, votedFor: candidate }`. */
+  /**
+   * Returns the variables changed by an immutable update such as `{ ...state, votedFor: candidate }`, or by the result
+   * of a function that is passed to an update.
+   */
   replacedBy(object: Node): readonly string[] {
     if (!Node.isObjectLiteralExpression(object)) return [];
     const [first] = object.getProperties();
-    if (!first || !Node.isSpreadAssignment(first)) return [];
-    if (!isCopied(first.getExpression())) return [];
-    return this.#named(fieldsOf(object));
+    const isCopy = Node.isSpreadAssignment(first) && isCopied(first.getExpression());
+    return isCopy || this.#isResultOfUpdater(object) ? this.#named(fieldsOf(object)) : [];
+  }
+
+  #isResultOfUpdater(value: Node): boolean {
+    const parent = value.getParentOrThrow();
+    if (Node.isConditionalExpression(parent) || unwrap(parent) !== parent) return this.#isResultOfUpdater(parent);
+    const fn = Node.isReturnStatement(parent) ? parent.getFirstAncestor(isFunction) : parent;
+    const call = fn && isClosure(fn) ? fn.getParentIfKind(SyntaxKind.CallExpression) : undefined;
+    const callee = call && calleeOf(call);
+    return callee !== undefined && this.kindOf(callee) === "update";
   }
 
   /** Returns the variables known to be unchanged when the condition has this value, as with `log === before.log`. */
@@ -202,8 +217,8 @@ export const keepsIdentity = (change: Node): boolean =>
   mutators.has(calleeOf(change)?.name ?? "") &&
   !isClosure(change.getFirstAncestor(isFunction) ?? change);
 
-/** Methods that return an item of a collection. */
-const lookups: ReadonlySet<string> = new Set(["get", "at", "find", "findLast"]);
+/** Methods that return items of a collection. */
+const lookups: ReadonlySet<string> = new Set(["get", "at", "find", "findLast", "values", "entries"]);
 
 /** Whether a field or variable is declared or initialized as an array, a `Set` or a `Map`. */
 function isBuiltInCollection(object: Node): boolean {
@@ -227,6 +242,13 @@ function isBuiltInCollection(object: Node): boolean {
 function isCopied(expression: Node): boolean {
   const node = unwrap(expression);
   return Node.isIdentifier(node) || Node.isPropertyAccessExpression(node);
+}
+
+/** Whether the node is `Object.assign({}, state, …)`, which means `{ ...state, … }`. */
+export function isAssignedCopy(node: Node): boolean {
+  if (!Node.isCallExpression(node) || node.getExpression().getText() !== "Object.assign") return false;
+  const [target, source] = node.getArguments();
+  return source !== undefined && Node.isObjectLiteralExpression(unwrap(target!)) && isCopied(source);
 }
 
 /** Returns the class that declares the member, or undefined if it cannot be determined. */
@@ -320,12 +342,13 @@ function fieldsOf(node: Node): readonly string[] {
       .flatMap((property, at) =>
         !Node.isSpreadAssignment(property)
           ? "getName" in property
-            ? [property.getName()]
+            ? [property.getName().replace(/^["']|["']$/g, "")]
             : []
           : at === 0 && isCopied(property.getExpression())
             ? []
             : fieldsOf(property.getExpression()),
       );
+  if (Node.isCallExpression(object) && isAssignedCopy(object)) return object.getArguments().slice(2).flatMap(fieldsOf);
   if (Node.isConditionalExpression(object))
     return [...fieldsOf(object.getWhenTrue()), ...fieldsOf(object.getWhenFalse())];
   if (!Node.isIdentifier(object) && !Node.isCallExpression(object)) return [];

@@ -16,7 +16,7 @@ import {
   withUnfinishedWrites,
 } from "./path-state.ts";
 import { isAwaited, isChained, returnsPromise } from "./promises.ts";
-import { keepsIdentity, type SideEffects } from "./side-effects.ts";
+import { isAssignedCopy, keepsIdentity, type SideEffects } from "./side-effects.ts";
 
 /** The services and callbacks that the expression walker needs. */
 export interface WalkContext {
@@ -207,7 +207,7 @@ export class ExpressionWalker {
 const isPromiseArgument = (node: Node): boolean =>
   /^Promise\./.test(node.getParentIfKind(SyntaxKind.CallExpression)?.getExpression().getText() ?? "");
 
-const isObject = (node: Node): boolean => Node.isObjectLiteralExpression(unwrap(node));
+const isObject = (node: Node): boolean => Node.isObjectLiteralExpression(unwrap(node)) || isAssignedCopy(node);
 
 /** Identifies a local variable by the location of its declaration. */
 function flagName(node: Node): string | undefined {

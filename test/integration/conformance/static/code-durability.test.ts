@@ -61,6 +61,11 @@ describe("changes to a variable", () => {
     ["destructuring an object", "({ x: this.x } = message);"],
     ["Object.assign", "Object.assign(this, { x: 1 });"],
     ["an update with a function", "this.update((state) => { state.x = 1; });"],
+    ["an update with a function that returns fields", "this.update((state) => ({ x: state.x + 1 }));"],
+    ["an update with a function that may return fields", "this.update(() => { return other ? { x: 1 } : null; });"],
+    ["an update with a quoted key", `this.update({ "x": 1 });`],
+    ["a copy made by Object.assign", "this.state = Object.assign({}, this.state, { x: 1 });"],
+    ["an update with such a copy", "this.update(Object.assign({}, this.state, { x: 1 }));"],
     ["a mutating method in forEach", "message.forEach((item) => this.x.push(item));"],
     ["a mutating method after &&", "other && this.x.push(1);"],
     ["a mutating method as a condition", "if (!this.x.delete(1)) other();"],
@@ -82,6 +87,10 @@ describe("changes to a variable", () => {
     ["a field of an object that is named like a scalar", "this.x.role = 1;"],
     ["reassigning an alias", "let list = this.x; list = 1;"],
     ["a mutating method of a copy", "const list = [...this.x]; list.push(1);"],
+    ["a function that returns fields to another call", "message.map(() => ({ x: 1 }));"],
+    ["a copy that is sent", `this.send("p2", Object.assign({}, message, { x: 1 }));`],
+    ["a copy without a change", "const copy = Object.assign({}, this.state);"],
+    ["an item of another collection", "for (const item of message.list) item.term = 1;"],
     ["an update of another variable", "this.update({ y: 1 });"],
   ])("not: %s", (_what, body) => expect(rules(`${body} ${send}`)).toEqual([]));
 
@@ -91,6 +100,8 @@ describe("changes to a variable", () => {
     "this.items.at(-1).votes.add(1);",
     "const item = this.items[0]; item.term = 1;",
     "const first = this.items.shift();",
+    "for (const item of this.items) item.term = 1;",
+    "for (const [at, item] of this.items.entries()) item.term = at;",
   ])("a part of a collection: %s", (body) => {
     expect(rules(`${body} ${send} this.persist(this);`, "items: any[] = [];")).toEqual(before);
     expect(rules(`${body} this.persist(this); ${send}`, "items: any[] = [];")).toEqual([]);
