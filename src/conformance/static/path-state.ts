@@ -102,11 +102,13 @@ export function withUnfinishedWrites(end: PathState, start: PathState): PathStat
 export function withoutChanges(
   path: PathState,
   names: readonly string[] | "all",
-  stays?: (node: Node) => boolean,
+  stays?: (node: Node, name: string) => boolean,
 ): PathState {
   if (path.changed.size === 0) return path;
   const changed =
-    names === "all" ? [] : [...path.changed].filter(([, { name, node }]) => !names.includes(name) || stays?.(node));
+    names === "all"
+      ? []
+      : [...path.changed].filter(([, { name, node }]) => !names.includes(name) || stays?.(node, name));
   return { ...path, changed: new Map(changed) };
 }
 

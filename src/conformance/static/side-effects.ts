@@ -209,13 +209,17 @@ const mutators: ReadonlySet<string> = new Set(
 );
 
 /**
- * Whether a change is a mutating method call, after which the variable still equals its previous value. One in a
- * closure may work on a draft, from which a library makes a new value.
+ * Whether a change is a mutating method call or an assignment to a part of the variable `name`, after which it still
+ * equals its previous value. One in a closure may work on a draft, from which a library makes a new value.
  */
-export const keepsIdentity = (change: Node): boolean =>
-  Node.isCallExpression(change) &&
-  mutators.has(calleeOf(change)?.name ?? "") &&
-  !isClosure(change.getFirstAncestor(isFunction) ?? change);
+export function keepsIdentity(change: Node, name: string): boolean {
+  if (isClosure(change.getFirstAncestor(isFunction) ?? change)) return false;
+  if (Node.isCallExpression(change)) return mutators.has(calleeOf(change)?.name ?? "");
+  const target = change.forEachChildAsArray()[0];
+  if (Node.isElementAccessExpression(target))
+    return target.getArgumentExpression()?.asKind(SyntaxKind.StringLiteral)?.getLiteralText() !== name;
+  return Node.isPropertyAccessExpression(target) && target.getName() !== name;
+}
 
 /** Methods that return items of a collection. */
 const lookups: ReadonlySet<string> = new Set(["get", "at", "find", "findLast", "values", "entries"]);

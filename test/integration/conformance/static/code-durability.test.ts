@@ -279,6 +279,15 @@ describe("comparisons", () => {
       "",
       before,
     ],
+    ...["this.items.length = 0;", "this.items[0] = 1;", "this.items[0].term++;"].map(
+      (change) =>
+        [
+          change,
+          `const { items } = this; ${change} if (items !== this.items) this.persist(this); ${send}`,
+          "",
+          before,
+        ] as const,
+    ),
     [
       "with a value of the same type",
       `this.x = 1; this.keep(message); ${send}`,
