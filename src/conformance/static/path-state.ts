@@ -21,6 +21,8 @@ interface Change {
   readonly at: number;
   /** Whether a write of it has begun that the function does not wait for. The function may then return, but not send. */
   readonly isBeingWritten?: boolean;
+  /** The variable or field that holds the promise of that write. */
+  readonly promise?: string | undefined;
 }
 
 export interface PathState {
@@ -39,7 +41,9 @@ export type PathStates = ReadonlyMap<string, PathState>;
 export const noPaths: PathStates = new Map();
 
 export function pathKey(path: PathState): string {
-  const changed = [...path.changed].map(([cause, { isBeingWritten }]) => (isBeingWritten ? `${cause}…` : cause)).sort();
+  const changed = [...path.changed]
+    .map(([cause, { isBeingWritten, promise = "" }]) => (isBeingWritten ? `${cause}…${promise}` : cause))
+    .sort();
   const flags = [...path.flags].map(([name, value]) => `${name}=${value}`).sort();
   return `${changed.join(" ")}|${flags.join(" ")}`;
 }
@@ -94,9 +98,21 @@ export function withChange(path: PathState, name: string, node: Node): PathState
 }
 
 /** Adds the changes of `start` that `end` has written, as changes whose write is still in progress. */
-export function withUnfinishedWrites(end: PathState, start: PathState): PathState {
-  const written = [...start.changed].map(([cause, change]) => [cause, { ...change, isBeingWritten: true }] as const);
+export function withUnfinishedWrites(end: PathState, start: PathState, promise?: string): PathState {
+  const written = [...start.changed].map(
+    ([cause, change]) => [cause, { ...change, isBeingWritten: true, promise }] as const,
+  );
   return { ...end, changed: new Map<string, Change>([...written, ...end.changed]) };
+}
+
+/** Removes the changes whose write is complete once the promise in `stored` has settled. */
+export function withFinishedWrites(paths: PathStates, stored: Node): PathStates {
+  const isFinished = ({ promise }: Change) => promise !== undefined && promise === stored.getText();
+  if (![...paths.values()].some(({ changed }) => [...changed.values()].some(isFinished))) return paths;
+  return mapPaths(paths, (path) => ({
+    ...path,
+    changed: new Map([...path.changed].filter(([, one]) => !isFinished(one))),
+  }));
 }
 
 export function withoutChanges(

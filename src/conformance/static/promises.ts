@@ -1,6 +1,6 @@
 /** Determines which calls return a promise, and whether their callers wait for it. */
 import { type CallExpression, Node, type Project, SyntaxKind } from "ts-morph";
-import { calleeOf, isClosure, isFunction, unwrap } from "./calls.ts";
+import { calleeOf, isClosure, isDiscarded, isFunction, unwrap } from "./calls.ts";
 
 /**
  * Whether the callee is `async`, is declared to return a promise, or returns the result of such a call. A callee that
@@ -8,7 +8,7 @@ import { calleeOf, isClosure, isFunction, unwrap } from "./calls.ts";
  */
 export function returnsPromise(call: CallExpression, active: readonly Node[] = []): boolean {
   const target = unwrap(call.getExpression());
-  const fn = calleeOf(call)?.declaration;
+  const fn = isFunction(target) ? target : calleeOf(call)?.declaration;
   const signature = fn ?? signatureOf(target);
   if (!signature)
     return !call.getArguments().some(isClosure) && awaitedCallees(call.getProject()).has(target.getText());
@@ -38,6 +38,24 @@ function signatureOf(target: Node): Node | undefined {
 export const isChained = (call: CallExpression): boolean =>
   ["then", "catch", "finally"].includes(calleeOf(call)?.name ?? "");
 
+/** Whether the call runs a callback for each item, and nothing waits for the promises that the callback returns. */
+export function dropsPromises(call: CallExpression): boolean {
+  const name = calleeOf(call)?.name;
+  const user = isPromiseArgument(call) ? call.getParentOrThrow() : call;
+  return name === "forEach" || (name === "map" && isDiscarded(user));
+}
+
+export const isPromiseArgument = (node: Node): boolean =>
+  /^Promise\./.test(node.getParentIfKind(SyntaxKind.CallExpression)?.getExpression().getText() ?? "");
+
+/** Returns the text of the variable or field that receives the call's result. */
+export function storedAs(call: CallExpression): string | undefined {
+  const parent = call.getParent();
+  if (Node.isVariableDeclaration(parent)) return parent.getName();
+  const isAssignment = Node.isBinaryExpression(parent) && parent.getOperatorToken().isKind(SyntaxKind.EqualsToken);
+  return isAssignment ? parent.getLeft().getText() : undefined;
+}
+
 const awaitedByProject = new WeakMap<Project, ReadonlySet<string>>();
 
 /** Returns the texts of the callees that follow an `await`, such as `this.disk.save`. */
@@ -60,7 +78,8 @@ export function isAwaited(call: Node): boolean {
   const parent = call.getParent();
   if (parent === undefined) return false;
   if (Node.isParenthesizedExpression(parent)) return isAwaited(parent);
-  if (Node.isAwaitExpression(parent) || Node.isReturnStatement(parent) || isClosure(parent)) return true;
+  if (Node.isAwaitExpression(parent) || Node.isReturnStatement(parent)) return true;
+  if (isClosure(parent)) return !isDiscarded(call);
   // A call inside `Promise.all([…])` is awaited if the outer call is.
   if (Node.isArrayLiteralExpression(parent) && Node.isCallExpression(parent.getParentOrThrow()))
     return isAwaited(parent.getParentOrThrow());

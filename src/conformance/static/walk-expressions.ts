@@ -12,10 +12,11 @@ import {
   type PathStates,
   pathStatesOf,
   withChange,
+  withFinishedWrites,
   withoutChanges,
   withUnfinishedWrites,
 } from "./path-state.ts";
-import { isAwaited, isChained, returnsPromise } from "./promises.ts";
+import { dropsPromises, isAwaited, isChained, isPromiseArgument, returnsPromise, storedAs } from "./promises.ts";
 import { isAssignedCopy, keepsIdentity, type SideEffects } from "./side-effects.ts";
 
 /** The services and callbacks that the expression walker needs. */
@@ -41,7 +42,9 @@ export class ExpressionWalker {
   walk(node: Node, paths: PathStates): PathStates {
     if (paths.size === 0 || isFunction(node) || Node.isClassExpression(node)) return paths;
     if (Node.isCallExpression(node))
-      return isChained(node) && isDiscarded(node) ? this.#detached(node, paths) : this.#call(node, paths);
+      return isChained(node) && (isDiscarded(node) || storedAs(node))
+        ? this.#detached(node, paths)
+        : this.#call(node, paths);
     // The items of `Promise.all([…])` do not wait for each other.
     if (Node.isArrayLiteralExpression(node) && isPromiseArgument(node))
       for (const item of node.getElements()) this.walk(item, paths);
@@ -66,6 +69,8 @@ export class ExpressionWalker {
         this.walk(node.getExpression(), paths),
       );
     const after = node.forEachChildAsArray().reduce((before, child) => this.walk(child, before), paths);
+    // Any use of a stored promise is assumed to wait for it.
+    if (Node.isIdentifier(node) || Node.isPropertyAccessExpression(node)) return withFinishedWrites(after, node);
     if (Node.isNewExpression(node) && node.getExpression().getText() === "Promise")
       return this.#runCallbacks(node.getArguments().filter(isFunction), after);
     return this.#change(this.#context.effects.replacedBy(node), node, after);
@@ -152,18 +157,23 @@ export class ExpressionWalker {
     }
     const mutated = effects.mutatedBy(call);
     if (mutated.length > 0) return this.#change(mutated, call, this.#runCallbacks(closures, after));
-    if (isClosure(target) && isFunction(target)) return this.#context.enter(target, after);
-    const given = this.#runCallbacks(closures, after);
-    if (!callee?.declaration) return given;
-    if (isAwaited(call) || !returnsPromise(call)) return this.#context.enter(callee.declaration, given, call);
-    return this.#enterUnawaited(callee.declaration, given, call);
+    const suspended = (dropsPromises(call) ? closures : [])
+      .filter((fn) => Node.isAsyncable(fn) && fn.isAsync())
+      .map((fn) => mapPaths(after, (path) => withUnfinishedWrites(path, this.#untilSuspended(fn, path))));
+    const given = mergePaths(this.#runCallbacks(closures, after), ...suspended);
+    const fn = isFunction(target) ? target : callee?.declaration;
+    if (!fn) return given;
+    if (isAwaited(call) || !returnsPromise(call)) return this.#context.enter(fn, given, call);
+    return this.#enterUnawaited(fn, given, call);
   }
 
   /** Analyses a chain such as `save().then(…)` that is not awaited. The statements after it run before it has written. */
   #detached(call: CallExpression, paths: PathStates): PathStates {
     return pathStatesOf(
       [...paths.values()].flatMap((path) =>
-        [...this.#call(call, pathStatesOf([path])).values()].map((end) => withUnfinishedWrites(end, path)),
+        [...this.#call(call, pathStatesOf([path])).values()].map((end) =>
+          withUnfinishedWrites(end, path, storedAs(call)),
+        ),
       ),
     );
   }
@@ -203,9 +213,6 @@ export class ExpressionWalker {
     return known;
   }
 }
-
-const isPromiseArgument = (node: Node): boolean =>
-  /^Promise\./.test(node.getParentIfKind(SyntaxKind.CallExpression)?.getExpression().getText() ?? "");
 
 const isObject = (node: Node): boolean => Node.isObjectLiteralExpression(unwrap(node)) || isAssignedCopy(node);
 

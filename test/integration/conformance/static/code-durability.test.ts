@@ -365,6 +365,29 @@ describe("writes that have not finished", () => {
       `async save() { ${persist} }`,
       [],
     ],
+    ...(
+      [
+        [`message.forEach(async () => { this.x = 1; await this.save(); }); ${send}`, before],
+        [`message.forEach(async () => { this.x = 1; await this.save(); });`, []],
+        [`message.forEach(() => this.bump()); ${send}`, ["unawaited-persist", ...before]],
+        [`Promise.all(message.map(async () => { this.x = 1; await this.save(); })); ${send}`, before],
+        [`await Promise.all(message.map(async () => { this.x = 1; await this.save(); })); ${send}`, []],
+        [
+          `const all = message.map(async () => { this.x = 1; await this.save(); }); await Promise.all(all); ${send}`,
+          [],
+        ],
+        [`setTimeout(async () => { this.x = 1; await this.save(); }); ${send}`, []],
+        [`this.x = 1; (async () => { await this.save(); })(); ${send}`, ["unawaited-persist", ...before]],
+        [`this.x = 1; await (async () => { await this.save(); })(); ${send}`, []],
+        [`this.x = 1; this.pending = this.save().then(log); ${send}`, before],
+        [`this.x = 1; this.pending = this.save().then(log); await this.pending; ${send}`, []],
+        [`this.x = 1; const done = this.save().then(log); ${send} await done;`, before],
+        [`this.x = 1; const done = this.save().then(log); done.then(() => { ${send} });`, []],
+      ] as const
+    ).map(
+      ([body, expected]) =>
+        [body, body, `async save() { ${persist} } async bump() { this.x = 1; await this.save(); }`, expected] as const,
+    ),
     [
       "sending beside the write",
       `this.x = 1; await Promise.all([this.save(), this.send("p2", 1)]);`,
