@@ -61,7 +61,7 @@ function compute(expr: Expr, scope: Scope): Value {
     case "index":
       return at(evaluate(expr.collection, scope), evaluate(expr.index, scope), expr, scope);
     case "compare":
-      return compareBy(expr.operator, evaluate(expr.left, scope), evaluate(expr.right, scope), scope);
+      return compareBy(expr, evaluate(expr.left, scope), evaluate(expr.right, scope), scope);
     case "logic":
       return evaluateLogic(expr, scope);
     case "not":

@@ -3,16 +3,11 @@ import type { Set as ImmutableSet } from "immutable";
 import { Set as SetOf } from "immutable";
 import { spanText } from "../../../base/source/index.ts";
 import { InternalError, unreachable } from "../../../base/support/index.ts";
-import {
-  type ArithmeticOperator,
-  type ComparisonOperator,
-  type Expr,
-  euclidean,
-  type SetOperator,
-} from "../../../language/ir/index.ts";
+import { type ArithmeticOperator, type Expr, euclidean, type SetOperator } from "../../../language/ir/index.ts";
 import { fail } from "../states/failure.ts";
-import { bagValue, equal, MapOrBag, type Value } from "../values/values.ts";
+import { bagValue, MapOrBag, type Value } from "../values/values.ts";
 import { contributingValues } from "./contributing-values.ts";
+import { areEqual } from "./paths.ts";
 import type { Scope } from "./scope.ts";
 
 export function calculate(
@@ -58,13 +53,14 @@ function operate(operator: ArithmeticOperator, left: number, right: number): num
   }
 }
 
-export function compareBy(operator: ComparisonOperator, left: Value, right: Value, scope: Scope): boolean {
+export function compareBy(expr: Extract<Expr, { kind: "compare" }>, left: Value, right: Value, scope: Scope): boolean {
+  const { operator } = expr;
   const { compare } = scope.universe.order;
   switch (operator) {
     case "=":
-      return equal(left, right);
+      return areEqual(left, right, expr.left, expr.right, scope);
     case "!=":
-      return !equal(left, right);
+      return !areEqual(left, right, expr.left, expr.right, scope);
     case "<":
       return compare(left, right) < 0;
     case "<=":

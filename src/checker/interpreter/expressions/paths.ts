@@ -6,9 +6,10 @@
 import { type Map as ImmutableMap, List } from "immutable";
 import { type Span, spanText } from "../../../base/source/index.ts";
 import { assert, InternalError } from "../../../base/support/index.ts";
-import { type Expr, never, type PathStep, type Type, type Variable } from "../../../language/ir/index.ts";
+import { allCodeIn, type Expr, never, type PathStep, type Type, type Variable } from "../../../language/ir/index.ts";
 import { fail, ModelFailure, type ShownValue } from "../states/failure.ts";
 import { findTypeMismatch } from "../values/domains.ts";
+import { unsharedKeys } from "../values/sharing.ts";
 import { type CaseValue, equal, MapOrBag, mapValue, none, type Value } from "../values/values.ts";
 import { contributingValues } from "./contributing-values.ts";
 import { evaluate, type Scope } from "./scope.ts";
@@ -81,6 +82,34 @@ function newEntry(origin: Origin, key: Value, scope: Scope): Value | undefined {
   return entry && evaluate(entry.value, scope);
 }
 
+/** Whether two values are equal. In a widened map, a further key that only one stores has its initial value in the other. */
+export function areEqual(left: Value, right: Value, leftOrigin: Origin, rightOrigin: Origin, scope: Scope): boolean {
+  if (equal(left, right)) return true;
+  const { widening } = scope.universe.model;
+  if (!widening) return false;
+  const { type } = leftOrigin;
+  const partsAgree = (one: Value | undefined, other: Value | undefined, step: PartStep): boolean =>
+    one !== undefined &&
+    other !== undefined &&
+    areEqual(one, other, originOfPart(leftOrigin, step), originOfPart(rightOrigin, step), scope);
+  const fieldAgrees = (name: string): boolean =>
+    partsAgree(fieldOf(left, name), fieldOf(right, name), { kind: "field", name });
+  if (type.kind === "record") return type.fields.every(({ name }) => fieldAgrees(name));
+  if (type.kind === "tuple") return type.items.every((_, position) => fieldAgrees(String(position)));
+  if (type.kind !== "map") return false;
+  const entryOf = (map: Value, origin: Origin, key: Value): Value | undefined => {
+    const stored = (map as MapOrBag).entries.get(key);
+    const variable = stored === undefined ? variableOf(origin) : undefined;
+    const entry = variable && widening.newEntry(origin.type, variable);
+    // The scope of a comparison has neither the initial state nor the owner of the map.
+    const isKnown = entry && !allCodeIn(entry.value).some(({ kind }) => kind === "read" || kind === "self");
+    return isKnown ? newEntry(origin, key, scope) : stored;
+  };
+  return unsharedKeys((left as MapOrBag).entries, (right as MapOrBag).entries).every((key) =>
+    partsAgree(entryOf(left, leftOrigin, key), entryOf(right, rightOrigin, key), { kind: "index" }),
+  );
+}
+
 function item(
   collection: Value,
   origin: Origin,
@@ -120,7 +149,7 @@ export function slice(sequence: Value, low: number, high: number): Value {
 export function change(value: Value, origin: Origin, path: readonly PathStep[], part: Value, scope: Scope): Value {
   const [step, ...rest] = path;
   if (!step) return part;
-  const within = rest.length === 0 ? origin : { type: typeAt(origin.type, step), variable: variableOf(origin) };
+  const within = rest.length === 0 ? origin : originOfPart(origin, step);
   if (step.kind === "field") {
     const changed = rest.length === 0 ? part : change(fieldOf(value, step.name), within, rest, part, scope);
     if (List.isList(value)) return value.set(Number(step.name), changed);
@@ -143,7 +172,14 @@ const isAbsent = ({ type }: Origin, key: Value, value: Value, { universe: { mode
   equal(value, none) &&
   findTypeMismatch(type.key, key, order) !== undefined;
 
-function typeAt(type: Type, step: PathStep): Type {
+type PartStep = { readonly kind: "index" } | { readonly kind: "field"; readonly name: string };
+
+const originOfPart = (origin: Origin, step: PartStep): Origin => ({
+  type: typeAt(origin.type, step),
+  variable: variableOf(origin),
+});
+
+function typeAt(type: Type, step: PartStep): Type {
   if (step.kind === "index") return type.kind === "map" ? type.value : "item" in type ? type.item : never;
   if (type.kind === "tuple") return type.items[Number(step.name)]!;
   return type.kind === "record" ? type.fields.find(({ name }) => name === step.name)!.type : never;

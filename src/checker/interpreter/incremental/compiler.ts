@@ -226,7 +226,7 @@ export class Compiler implements Context {
   #compileComparison(expr: Extract<Expr, { kind: "compare" }>): Code {
     const { operator } = expr;
     const [left, right] = [this.compile(expr.left), this.compile(expr.right)];
-    if (operator !== "=" && operator !== "!=") return (scope) => compareBy(operator, left(scope), right(scope), scope);
+    if (operator !== "=" && operator !== "!=") return (scope) => compareBy(expr, left(scope), right(scope), scope);
     const outcome = operator === "=";
     const [wrapped] = expr.right.kind === "construct" && expr.right.type.kind === "option" ? expr.right.arguments : [];
     if (wrapped) {
@@ -237,12 +237,12 @@ export class Compiler implements Context {
         return (found !== undefined && equal(found, wanted)) === outcome;
       };
     }
-    if (!isCollection(expr.left)) return (scope) => equal(left(scope), right(scope)) === outcome;
+    if (!isCollection(expr.left)) return (scope) => compareBy(expr, left(scope), right(scope), scope);
     const whole: Code = (scope) => {
       const [one, other] = [left(scope), right(scope)];
       const shared = expr.left.type.kind === "seq" ? sharedPrefix(one as List<Value>, other as List<Value>) : 0;
       this.meter.charge(Math.min(itemCount(one), itemCount(other)) - shared);
-      return equal(one, other) === outcome;
+      return compareBy(expr, one, other, scope);
     };
     const rewritten = asItemwise(expr);
     if (!rewritten) return whole;

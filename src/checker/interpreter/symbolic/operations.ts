@@ -60,7 +60,7 @@ function arithmetic(expr: Of<"arithmetic">, left: Term, right: Term, scope: Scop
 function compare(expr: Of<"compare">, scope: Scope, path: SymbolicPath): boolean {
   const { operator } = expr;
   const [left, right] = [evaluate(expr.left, scope), evaluate(expr.right, scope)];
-  if (!isSymbolic(left) && !isSymbolic(right)) return compareBy(operator, left, right, scope);
+  if (!isSymbolic(left) && !isSymbolic(right)) return compareBy(expr, left, right, scope);
   if (operator === "=" || operator === "!=") return path.isEqual(left, right) === (operator === "=");
   if (!isTerm(left) || !isTerm(right)) throw new Unsupported();
   const [lower, higher] = operator.startsWith("<") ? [left, right] : [right, left];

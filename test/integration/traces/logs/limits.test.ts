@@ -57,6 +57,25 @@ it.each([
 });
 
 it.each([
+  ["node.paid ≠ old(node.paid)", 12],
+  ["node.n > 2 → node.paid = old(node.paid)", 0],
+  ["node.book ≠ old(node.book)", 12],
+  ["node.n > 2 → node.book = old(node.book)", 0],
+  ["node.seen ≠ old(node.seen)", 0],
+  ["node.n > 2 → node.seen = old(node.seen)", 12],
+])("compares a further key that only one map stores with its initial value: %s", async (formula, exit) => {
+  const maps = `durable paid: Map<Count, Bool> = { i: False for i in Count }
+  durable seen: Map<Count, Bool> = { i: False for i in Count }
+  durable book: { due: Map<Bool, Map<Count, Count>> } = { due: { b: { i: 0 for i in Count } for b in Bool } }`;
+  const body = "n += 1; paid[n] := n < 3; seen[n] := True; book.due[True][n] := if n < 3 then 1 else 0";
+  const source = `${model.replace("n += 1", body).replace("MORE", maps)}\nstep invariant P: ${formula}`;
+  const log = logOf("Ticker", ["node"], [1, 2, 3].map(add), { variables: ["n"] });
+  const { code, text } = await runConform(source, log);
+  expect(text).toContain(exit === 0 ? "holds" : "does not hold after line 4");
+  expect(code).toBe(exit);
+});
+
+it.each([
   [[1, 2, 3, 5, 9], 0],
   [[1, 2, 3, 1], 12],
 ])("raises the parameter of a choice that runs out: %j", async (values, exit) => {
