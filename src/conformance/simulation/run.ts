@@ -21,6 +21,7 @@ import { GoalSeeker } from "./goal-seeker.ts";
 import { checkOperations, type TimedOperation } from "./history.ts";
 import { InvariantChecker } from "./invariant-checker.ts";
 import { MembershipChanger } from "./membership-changer.ts";
+import { longTimerWarning } from "./omission-warnings.ts";
 import { type FaultInjector, scheduleFaults } from "./planned-faults.ts";
 import { createRandom, type Random } from "./random.ts";
 import { paceOf, type RunPlan, shortestFaultPhase } from "./run-plan.ts";
@@ -34,6 +35,8 @@ const faultFreePhaseLength = 7000;
 export const maxRunSteps = 200_000;
 /** The maximum number of scheduled events for which a finished run waits for its long timers. */
 const maxWaitingEvents = 20_000;
+/** The length of the chain of messages that such a run follows after its last long timer. */
+const hopsAfterTimer = 10;
 /** In a run with crashes but without message loss, the fraction of the calls with a late write that a crash interrupts. */
 const tearFraction = 0.2;
 const inputInterval = [1, 400] as const;
@@ -232,24 +235,21 @@ class Simulation implements NodeEnvironment {
   }
 
   /**
-   * Continues a finished run until the timers that outlast a fault phase have expired, since otherwise no run might test
-   * them. This follows the goal and the final output, which such a timer may undo, as the end of a session does.
+   * Continues a finished run until the timers that outlast a fault phase have expired and their messages have arrived,
+   * since otherwise no run might test them. This follows the goal and the final output, which such a timer may undo, as
+   * the end of a session does.
    */
   *#awaitLongTimers(): Pausable<void> {
     const { protocol, scale, warn } = this.#config;
     const phaseLength = shortestFaultPhase * paceOf(scale, protocol.longestDelay);
     const timers = this.#nodes.flatMap((node) => node.timers).filter(({ maxDelay }) => maxDelay > phaseLength);
+    if (timers.length === 0) return;
+    let end = Number.POSITIVE_INFINITY;
     for (let events = 0; !this.#checker.violation && !this.#isLongEnough; events++) {
       const timer = timers.find(({ isRunning }) => isRunning());
-      if (!timer) return;
-      if (events === maxWaitingEvents)
-        return warn?.({
-          rule: "incomplete-simulation",
-          call: `timer ${timer.type}`,
-          message: `the timer \`${timer.type}\` is too long to expire in a run`,
-          hint: "give it a shorter duration in the definition that you simulate, for example through `waits`",
-        });
-      this.#eventQueue.runNext(Number.POSITIVE_INFINITY);
+      if (!timer) end = Math.min(end, this.#eventQueue.now + hopsAfterTimer * this.#plan.latency);
+      if (events === maxWaitingEvents) return timer && warn?.(longTimerWarning(timer.type));
+      if (!this.#eventQueue.runNext(end)) return;
       yield;
     }
   }

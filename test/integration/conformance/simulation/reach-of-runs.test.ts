@@ -106,6 +106,15 @@ it.each([
   await expect(simulate(nodesWith(expiring(after), more), { seeds: 2 })).rejects.toThrow("Good does not hold");
 });
 
+it("delivers the messages of a long timer", async () => {
+  const protocol = nodesWith((state, { type }, { peers }) => {
+    if (type === "start") return { later: { type: "expire", after: 600_000 } };
+    if (type === "expire") return { send: { type: "Expired", to: peers } };
+    return type === "Expired" ? { state: { ...state, bad: true } } : lit(state);
+  });
+  await expect(simulate(protocol, { seeds: 2, validate: "none" })).rejects.toThrow("Good does not hold");
+});
+
 it("warns of a timer that a run cannot wait for", async () => {
   const options = { seeds: 1, validate: "none", strict: true } as const;
   await expect(simulate(nodesWith(expiring(86_400_000, 1000)), options)).rejects.toThrow("`expire` is too long");
