@@ -16,6 +16,7 @@ import {
 import type { Protocol } from "../protocol/definition/index.ts";
 import { ImpureCodeError } from "../protocol/runtime/index.ts";
 import { codeOf, type Models, setUpModelWalk } from "./config.ts";
+import { longTimerWarning } from "./omission-warnings.ts";
 import { shrinkPath } from "./shrink.ts";
 import { ModelWalk, type WalkOutcome, type WalkSetup } from "./walk.ts";
 
@@ -40,7 +41,7 @@ export class RelaxedWalks {
   /** Returns the walk that decides a seed. */
   *walk(seed: number): Pausable<{ readonly setup: WalkSetup; readonly outcome: WalkOutcome }> {
     const { protocol, sides } = this.strict;
-    const first = yield* new ModelWalk(this.strict).walkRandomly(seed);
+    const first = yield* this.#walkRandomly(this.strict, seed);
     const suspects = [...sides.model.rules.relevant].sort();
     const isFinal =
       protocol.strict ||
@@ -56,9 +57,15 @@ export class RelaxedWalks {
       if (replayed.violation) return { setup, outcome: replayed };
       yield* this.#warn(first, seed, suspects);
     }
-    const outcome = yield* new ModelWalk(setup).walkRandomly(seed);
+    const outcome = yield* this.#walkRandomly(setup, seed);
     if (first.matchLimit && !outcome.matchLimit) this.#warnings.push(strictRuleWarning(suspects, first.matchLimit));
     return { setup, outcome };
+  }
+
+  *#walkRandomly(setup: WalkSetup, seed: number): Pausable<WalkOutcome> {
+    const outcome = yield* new ModelWalk(setup).walkRandomly(seed);
+    if (outcome.unexpiredTimer !== undefined) this.#warnings.push(longTimerWarning(outcome.unexpiredTimer));
+    return outcome;
   }
 
   /** Warns of a minimal set of rules with which the path of a walk still fails. */

@@ -58,6 +58,8 @@ export interface WalkOutcome {
   readonly divergence?: Divergence;
   /** Describes the limit on matching, or the limit of the model, that left the walk undecided. */
   readonly matchLimit?: string;
+  /** The type of a timer that the walk could not wait for. */
+  readonly unexpiredTimer?: string | undefined;
   /** The number of implementation steps. */
   readonly steps: number;
   /** Whether a step of the code has matched an action of the model. */
@@ -75,13 +77,21 @@ type Choice = (candidates: readonly Reached[]) => Reached | undefined;
 const faultPhaseLength = 3000;
 const maxTime = 10_000;
 const maxSteps = 400;
+/** The maximum number of further steps for which a walk waits for its long timers, and the steps that follow those. */
+const [maxWaitingSteps, stepsAfterTimers] = [400, 50];
+
+interface StartedTimer {
+  readonly type: string;
+  readonly delay: number;
+  readonly expiry: number;
+}
 
 export class ModelWalk {
   readonly #setup: WalkSetup;
   readonly #show: ReturnType<typeof valueFormatter>;
   readonly #checker: InvariantChecker;
-  /** The expiry times of timers that the model does not have, by node and timer. */
-  readonly #due = new Map<string, number>();
+  /** The timers that the model does not have, by node and timer. */
+  readonly #due = new Map<string, StartedTimer>();
   readonly #path: string[] = [];
   readonly #taken = new Set<Action>();
   #now = 0;
@@ -89,6 +99,7 @@ export class ModelWalk {
   #isActive = false;
   /** Describes the first limit that cut a step of the code and could not be raised. */
   #fixedLimit: string | undefined;
+  #unexpiredTimer: string | undefined;
 
   constructor(setup: WalkSetup) {
     const { protocol, sides } = setup;
@@ -102,14 +113,29 @@ export class ModelWalk {
     );
   }
 
-  /** Takes a random walk. */
+  /**
+   * Takes a random walk. If it ends with timers that are too long for walks to test, it waits for them without further
+   * actions, and then goes on briefly.
+   */
   walkRandomly(seed: number): Pausable<WalkOutcome> {
     const random = createRandom(seed);
     const delays = drawMeanDelays(random);
     const faultFreeDelays = withoutFaults(delays);
-    return this.#go(random, (candidates) =>
-      this.#earliest(candidates, this.#now < faultPhaseLength ? delays : faultFreeDelays, random),
-    );
+    const idleDelays = { ...faultFreeDelays, action: Number.POSITIVE_INFINITY, tick: Number.POSITIVE_INFINITY };
+    let longTimers: readonly StartedTimer[] | undefined;
+    let [waitingSteps, stepsLeft] = [0, 0];
+    return this.#go(random, (candidates) => {
+      if (this.#path.length < maxSteps && this.#now < maxTime)
+        return this.#earliest(candidates, this.#now < faultPhaseLength ? delays : faultFreeDelays, random);
+      longTimers ??= [...this.#due.values()].filter(({ delay }) => delay > this.#now / 2);
+      const running = candidates.map((candidate) => this.#timerOf(candidate));
+      const timer = longTimers.find((one) => one.expiry > this.#now && running.includes(one));
+      if (!timer) return stepsLeft-- > 0 ? this.#earliest(candidates, faultFreeDelays, random) : undefined;
+      stepsLeft = stepsAfterTimers;
+      if (waitingSteps++ < maxWaitingSteps) return this.#earliest(candidates, idleDelays, random);
+      this.#unexpiredTimer = timer.type;
+      return undefined;
+    });
   }
 
   /** Replays a path, skipping the steps that are no longer possible. */
@@ -138,7 +164,7 @@ export class ModelWalk {
       if (pair.waiting.length === 0) this.#checker.checkProperties(0);
       const initial = this.#checker.violation;
       if (initial) return this.#ended({ pair, breach: { rule: initial.rule, why: initial.why } });
-      while (this.#path.length < maxSteps && this.#now < maxTime) {
+      for (;;) {
         yield;
         const candidates: Reached[] = [];
         for (const successor of successors.of(pair)) {
@@ -165,7 +191,7 @@ export class ModelWalk {
       if (implementationError instanceof ImplementationError) return this.#ended({ pair, implementationError });
       throw implementationError;
     }
-    return { matchLimit: this.#fixedLimit, ...this.#progress() };
+    return { matchLimit: this.#fixedLimit, unexpiredTimer: this.#unexpiredTimer, ...this.#progress() };
   }
 
   #progress(): Pick<WalkOutcome, "steps" | "isActive" | "path" | "taken"> {
@@ -227,7 +253,7 @@ export class ModelWalk {
       const one = random.pick(group);
       const mean = this.#meanOf(one, delays);
       if (mean === undefined) continue;
-      const at = this.#dueOf(one) ?? this.#now - mean * Math.log(1 - random.fraction());
+      const at = this.#timerOf(one)?.expiry ?? this.#now - mean * Math.log(1 - random.fraction());
       if (!best || at < best.at) best = { at, one };
     }
     if (best) this.#now = Math.max(this.#now, best.at);
@@ -245,7 +271,7 @@ export class ModelWalk {
     return received || input.from === node.name ? delays.delivery : delays.action;
   }
 
-  #dueOf({ event }: Reached): number | undefined {
+  #timerOf({ event }: Reached): StartedTimer | undefined {
     if (event.kind !== "code" || !isLocalInput(event)) return undefined;
     const { node, input } = event;
     return input.from === node.name ? this.#due.get(timerKey(node, input)) : undefined;
@@ -259,7 +285,10 @@ export class ModelWalk {
       );
       // The model controls the timers that it has.
       if (isOfModel || after === null) this.#due.delete(timerKey(node, timer));
-      else this.#due.set(timerKey(node, timer), this.#now + random.between(...waitOf(after, protocol.waits)));
+      else {
+        const delay = random.between(...waitOf(after, protocol.waits));
+        this.#due.set(timerKey(node, timer), { type: timer.type, delay, expiry: this.#now + delay });
+      }
     }
   }
 

@@ -120,6 +120,42 @@ it("warns of a timer that a run cannot wait for", async () => {
   await expect(simulate(nodesWith(expiring(86_400_000, 1000)), options)).rejects.toThrow("`expire` is too long");
 });
 
+/** A server whose session ends after a timer, with the model as its client. It begins a new one in state `next`. */
+const session = (after: number, next: number, beat?: number) => ({
+  model: modelOf(`model Session
+message Ping from Client to Server
+process Client as client { action ping { send Ping to server } }
+process Server as server {
+  volatile phase: 0..2 = 0
+  volatile blinks: Bool = False
+  on Ping { if phase = 0 { phase := 1 } else if phase = 2 { phase := 0 } }
+  action expire when phase = 1 { phase := 2 }
+  action beat { blinks := ¬blinks }
+}`),
+  processes: {
+    Server: {
+      inputs: () => [],
+      recover: () => ({ phase: 0, blinks: false }),
+      step: (state, { type }) => {
+        const to = (phase) => ({ state: { ...state, phase } });
+        const later = beat ? { type: "beat", after: beat } : [];
+        if (type === "start") return { later };
+        if (type === "beat") return { state: { ...state, blinks: !state.blinks }, later };
+        if (type === "expire") return state.phase === 1 ? to(2) : undefined;
+        if (type === "Ping" && state.phase === 0) return { ...to(1), later: { type: "expire", after } };
+        return type === "Ping" && state.phase === 2 ? to(next) : undefined;
+      },
+    },
+  },
+});
+
+it("waits for a long timer in a model-driven run", async () => {
+  const options = { seeds: 1, strict: true };
+  await simulate(session(30_000, 0), options);
+  await expect(simulate(session(30_000, 1), options)).rejects.toThrow("server.phase");
+  await expect(simulate(session(86_400_000, 0, 1000), options)).rejects.toThrow("`expire` is too long");
+}, 30_000);
+
 /** A register on the first node. It replies to a read in `field`, and to nothing if it has more than `maxPeers` peers. */
 const register = (field: string, maxPeers: number) =>
   nodesWith(
