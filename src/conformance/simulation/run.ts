@@ -9,7 +9,7 @@ import { type Pausable, runToEnd } from "../../base/row-search/index.ts";
 import { noticeName } from "../../language/ir/index.ts";
 import { processesOf, withByzantineImplementation } from "../compare/index.ts";
 import { clientMessageOf, clientObjectOf, type Membership, outputViolationOf } from "../protocol/definition/index.ts";
-import { ImplementationError, type Outgoing, viewOf, waitOf } from "../protocol/runtime/index.ts";
+import { ImplementationError, type Outgoing, type TypedData, viewOf, waitOf } from "../protocol/runtime/index.ts";
 import { ClientNetwork } from "./client-network.ts";
 import { ClientTracer } from "./client-tracer.ts";
 import { Clients, type Connection } from "./clients.ts";
@@ -317,6 +317,16 @@ class Simulation implements NodeEnvironment {
     if (this.#config.enabledFaults.loss || !this.#isFaultPhase) return;
     const crash = this.#plan.faults.find(({ kind }) => kind === "crash");
     if (crash && this.#tearRandom.chance(tearFraction)) this.#injector?.crashMidStep(node.name, effects, crash.lasts);
+  }
+
+  modified(node: SimulatedNode, { type }: TypedData): void {
+    if (this.#isByzantine(node.name)) return;
+    this.#config.warn?.({
+      rule: "incomplete-simulation",
+      call: `step ${type}`,
+      message: `\`step\` modifies its state in place on \`${type}\`, and validation cannot see that change`,
+      hint: "return a new state, and copy each list or object that changes",
+    });
   }
 
   crashed(node: SimulatedNode): void {

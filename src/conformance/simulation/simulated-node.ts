@@ -18,6 +18,7 @@ import {
   type Timer,
   type TraceNote,
   type TypedData,
+  variablesText,
 } from "../protocol/runtime/index.ts";
 import type { RunEvent } from "./event-log.ts";
 import { LivelockDetector } from "./livelock-detector.ts";
@@ -49,6 +50,8 @@ export interface NodeEnvironment {
   mayTear(node: SimulatedNode, effects: number): void;
   /** Called after a step has taken effect. */
   stepped(node: SimulatedNode, runEvent: RunEvent): void;
+  /** Called if a traced step has modified a variable of the model in place, which the trace cannot show. */
+  modified(node: SimulatedNode, input: TypedData): void;
   /** Called if the node crashed in the middle of a step. */
   crashed(node: SimulatedNode): void;
   lost(message: Outgoing): void;
@@ -131,7 +134,9 @@ export class SimulatedNode implements NodeBackend {
     const live = this.#live;
     const environment = this.#environment;
     if (!live) return;
+    const variables = this.#tracedVariables(live.state);
     const call = live.computeStep(input);
+    if (variables !== this.#tracedVariables(call.before)) environment.modified(this, input);
     const isMessage = flight !== undefined;
     const runEvent = environment.recordEvent(
       this,
@@ -158,6 +163,10 @@ export class SimulatedNode implements NodeBackend {
       if (happened || isMessage || input.type !== "restart") this.traceFault("crash");
       environment.crashed(this);
     }
+  }
+
+  #tracedVariables(state: unknown): string | undefined {
+    return this.#environment.log && variablesText(this.plan.names, this.plan.code.shows, state);
   }
 
   #checkProgress({ input, before }: StepCall): void {

@@ -138,6 +138,12 @@ function changesOf({ kind, variables }: Part, shows: AppliedStep["shows"], befor
   return changes;
 }
 
+/** Encodes the model's variables in a state. Unlike the state, the text shows a modification in place. */
+export const variablesText = ({ parts }: ModelNames, shows: AppliedStep["shows"], state: unknown): string =>
+  JSON.stringify(
+    parts.map(({ kind, variables }) => variables.map(({ name }) => traceValue(modelValueOf(shows, name, state, kind)))),
+  );
+
 /** Converts a message to its trace encoding. */
 export function viewOf({ to, message: { type, from, ...fields } }: Outgoing, views?: Projections): MessageView {
   return { message: type, from, to, fields: traceValue(projectFields(views, type, fields)) as Variables };

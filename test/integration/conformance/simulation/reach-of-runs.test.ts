@@ -47,6 +47,17 @@ it("checks the properties of a state that is modified in place", async () => {
   await expect(simulate(alone, { seeds: 3 })).rejects.toThrow("Good does not hold");
 });
 
+it("warns of a variable that is modified in place, which validation cannot see", async () => {
+  const unlighting = (isInPlace: boolean) =>
+    nodesWith((state, { type }) => {
+      if (type !== "light") return undefined;
+      return state.lit ? { state: Object.assign(isInPlace ? state : {}, { lit: false }) } : lit(state);
+    });
+  const options = { seeds: 2, validate: "all", strict: true } as const;
+  await expect(simulate(unlighting(false), options)).rejects.toThrow("does not allow");
+  await expect(simulate(unlighting(true), options)).rejects.toThrow("modifies its state in place");
+});
+
 const lobby = () =>
   modelOf(`model Lobby
 param Clients = 2
