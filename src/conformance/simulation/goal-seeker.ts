@@ -46,6 +46,7 @@ export class GoalSeeker {
     const request = goal?.requests?.[this.#request];
     if (
       request &&
+      this.#asked > 0 &&
       !request.once &&
       evaluateRule("goal", (answer) => !goal?.isAnswer || goal.isAnswer(answer, request), message)
     )

@@ -204,3 +204,13 @@ it("crashes between two writes of a step although the model loses no messages", 
   await simulate(writing([{ bad: false }, { count: 1 }]), { seeds: 10, validate: "all", strict: true });
   await expect(simulate(writing([{ bad: true }, { bad: false }]), { seeds: 10 })).rejects.toThrow("Good does not hold");
 });
+
+it("does not take an earlier reply for the answer to a goal's request", async () => {
+  const answering = (types: readonly string[]) =>
+    nodesWith(
+      (state, { type }) => (types.includes(type) ? { ...lit(state), send: { type: "Ok", to: "client" } } : undefined),
+      { goal: { requests: [{ type: "read" }], missing: () => undefined } },
+    );
+  await simulate(answering(["light", "read"]), { seeds: 2 });
+  await expect(simulate(answering(["light"]), { seeds: 2 })).rejects.toThrow("no node answered read");
+});
