@@ -107,7 +107,8 @@ async function compare(
   if (replay && selected.names.length > 1)
     throw fail("`replay` is a trace of one search; name only that one in `search`");
   const { config, set, maxStates, partial, ...others } = options;
-  warnings.push(...lostInputs(given, processes, search === undefined ? set : undefined).map(emitUsageWarning));
+  const replacesSet = search === undefined && set !== undefined;
+  warnings.push(...lostInputs(given, processes, replacesSet ? set : undefined).map(emitUsageWarning));
   const strict =
     options.strict ?? isStrict(given, path, { ...options, processes, replay, maxTime, maxMemory, warnings }, files);
   const runner = librarySupervisor(signal, maxTime);
@@ -116,11 +117,11 @@ async function compare(
       ...given,
       maxStates: given.maxStates ?? given.pairs,
       pairs: undefined,
-      ...(search === undefined ? options : others),
+      ...(replacesSet ? options : others),
       strict,
       processes: withReplacedCode(given.processes, processes),
     },
-    overrides: search === undefined ? {} : { config, set, maxStates, partial },
+    overrides: replacesSet ? {} : { config, set, maxStates, partial },
     maxMemory: memoryFor({ maxMemory }, libraryEnvironment(signal)),
     syntax: "options",
     ...{ names, path, files, replay, runner, engine },
@@ -142,9 +143,11 @@ async function compare(
     });
     throw withChecks(withExtent(error, total.extent), total.checks);
   }
-  warnings.push(...uniqueDiagnostics(searched.compared.flatMap(({ deprecations }) => deprecations)));
+  const deprecations = uniqueDiagnostics(searched.compared.flatMap((one) => one.deprecations));
+  warnings.push(...deprecations);
   if (strict)
     rejectWarnings(caller, total.checks, warnings, codeWarningChecks(total.totals.warnings, total.checks[0]!));
+  for (const { rule, message } of deprecations) if (rule === "usage") emitUsageWarning(message);
   const each = results.flatMap(({ search, statistics }) =>
     search ? [[search.name, withExtent(countsOf(statistics), extentOf([statistics]))]] : [],
   );

@@ -1,7 +1,8 @@
 /** Checks a protocol's code against a model file. Shared by the `lockstep` function and the `compare` command. */
 
 import type { OptionSyntax } from "../../base/options/index.ts";
-import { type CheckerSupervisor, type Job, settingTexts } from "../../checker/driver/index.ts";
+import { type Diagnostic, spanText } from "../../base/source/index.ts";
+import { type CheckerSupervisor, type Job, parseSettings, settingTexts } from "../../checker/driver/index.ts";
 import {
   type ComparisonInput,
   compareWithModel,
@@ -14,6 +15,7 @@ import { type Options, type Protocol, type Search, withSearch } from "../../conf
 import { ImplementationError } from "../../conformance/protocol/runtime/index.ts";
 import type { Files } from "../../host/files.ts";
 import { configOf } from "../../host/model-path.ts";
+import { settingName } from "../../language/ir/index.ts";
 import { comparisonResult, type NamedSearch } from "../../output/report/conformance/index.ts";
 import type { ComparedFile, NotCompared } from "./comparison-outcome.ts";
 import { validateUnchecked, withDesignCheck } from "./design-check.ts";
@@ -89,9 +91,33 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
       const compared = await (protocol.strict ? run(new StrictRules()) : compareRelaxed(run, runner));
       if (!("result" in compared) || compared.result.kind !== "holds") return compared;
       const isAdapted = hasAdaptedDesign(protocol, path, selection, files);
-      return { ...compared, result: await withDesignCheck(compared.result, job, protocol, runner, isAdapted) };
+      const result = await withDesignCheck(compared.result, job, protocol, runner, isAdapted);
+      return { ...compared, result, deprecations: [...compared.deprecations, ...overriddenSettings(job, request)] };
     },
   };
+}
+
+/**
+ * Warns if the caller or a named search selects another configuration than the definition's, and does not get its values
+ * because of the definition's `set`. A value that either of them gives is deliberate.
+ */
+function overriddenSettings(
+  { configuration, settings }: Job,
+  { protocol, search, overrides, choice }: ComparisonRequest,
+): readonly Diagnostic[] {
+  const named = search && protocol.searches?.[search.name];
+  const config = choice?.config ?? overrides?.config ?? named?.config;
+  if (config === undefined || config === configOf(protocol)) return [];
+  const flags = parseSettings(choice?.settings ?? [], choice?.faults ?? []).value ?? [];
+  const deliberate = [...Object.keys({ ...named?.set, ...overrides?.set }), ...flags.map(settingName)];
+  return configuration.settings.flatMap((setting): readonly Diagnostic[] => {
+    const { value, span } = setting;
+    const name = settingName(setting);
+    const used = settings.findLast((one) => settingName(one) === name);
+    if (!used || deliberate.includes(name) || spanText(used.value.span) === spanText(value.span)) return [];
+    const message = `\`${name}\` is ${spanText(used.value.span)}, because the definition's \`set\` overrides this value of the configuration \`${config}\``;
+    return [{ rule: "usage", span, message, hint: `set \`${name}\` together with the configuration` }];
+  });
 }
 
 async function compare(

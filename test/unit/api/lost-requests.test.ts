@@ -65,3 +65,17 @@ it("simulates sizes that differ only in the target of a fault", async () => {
   const result = await simulate({ model, processes }, { seeds: 2, sizes });
   expect(result.sizes?.map(({ set }) => set)).toEqual([{}, ...sizes]);
 });
+
+it("warns if the definition's `set` overrides the configuration that the caller selects", async () => {
+  const warn = emitted();
+  const protocol = { model: file, processes, set: { Max: 2 } };
+  await lockstep({ ...protocol, config: "small" }, {}, { config: "small", strict: true });
+  await lockstep(protocol, {}, { config: "small", set: { Max: 2 }, strict: true });
+  await lockstep({ ...protocol, set: { Max: 1 } }, { Server: counterUpTo(1) }, { config: "small", strict: true });
+  expect(warn).not.toHaveBeenCalled();
+  await expect(lockstep(protocol, {}, { config: "small", strict: true })).rejects.toThrow("`Max` is 2, because");
+  const searched = { ...protocol, searches: { small: { config: "small" } } };
+  await expect(lockstep(searched, {}, { search: "all", strict: true })).rejects.toThrow("`Max` is 2, because");
+  await lockstep(protocol, {}, { config: "small" });
+  expect(warn.mock.calls).toEqual([[expect.stringContaining("`Max` is 2, because"), "LockstepWarning"]]);
+});
