@@ -40,7 +40,7 @@ import type { Diagnostic } from "./diagnostic.ts";
 import { libraryEnvironment } from "./environment.ts";
 import { checkJobOnDisk, diskOptionError, resumedSearches } from "./internal/disk.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
-import { diagnosticsError, jobOf, type ModelText, paint, width } from "./model-file.ts";
+import { diagnosticsError, jobOf, type ModelText, paint, warnOfIgnoredProperties, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
 import { type ModelTrace, traceData } from "./state-data.ts";
 import { rejectWarnings } from "./strict.ts";
@@ -221,7 +221,7 @@ export interface CheckResult {
  */
 export async function check(model: string | URL | ModelText, options: CheckOptions = {}): Promise<CheckResult> {
   const caller = callerOf(check);
-  const warnings: SourceDiagnostic[] = [];
+  const warnings: SourceDiagnostic[] = warnOfIgnoredProperties(model);
   const { signal, ...requested } = readOptions("check", options, caller, warnings);
   signal?.throwIfAborted();
   const job = jobOf(model, requested, caller, { isSearched: true, stored: resumedSearches(requested) });

@@ -27,8 +27,17 @@ import { type Caller, callerOf } from "./caller.ts";
 import { libraryEnvironment } from "./environment.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
 import { checkLogs, readLogModel } from "./internal/log-check.ts";
-import { diagnosticsError, files, locateModel, type ModelText, paint, width } from "./model-file.ts";
+import {
+  diagnosticsError,
+  files,
+  locateModel,
+  type ModelText,
+  paint,
+  warnOfIgnoredProperties,
+  width,
+} from "./model-file.ts";
 import { readOptions } from "./options.ts";
+import { rejectWarnings } from "./strict.ts";
 
 /**
  * A log: a path relative to the working directory, a file URL, its text, or its lines as strings or records. `file`
@@ -117,6 +126,7 @@ export async function conform(
   const texts = settingTexts(set);
   const settings = parseSettings(texts.set, texts.fault);
   if (!settings.value) throw diagnosticsError(caller, settings.diagnostics);
+  const ignored = warnOfIgnoredProperties(model, { usesConfig: false });
   const located = locateModel(model, caller);
   const read = readLogModel(located.path, settings.value, located.files);
   if ("diagnostics" in read) throw diagnosticsError(caller, read.diagnostics);
@@ -127,7 +137,9 @@ export async function conform(
     const report = await checkLogs({ ...read, mapping }, sources, limits, watch, files);
     signal?.throwIfAborted();
     if (report.kind === "refused") throw diagnosticsError(caller, report.diagnostics);
-    return resultOf(report);
+    const result = resultOf(report);
+    if (limits.strict && result.report === "") rejectWarnings(caller, logSummary(report).checks, ignored);
+    return result;
   } finally {
     watch.end();
   }

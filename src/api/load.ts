@@ -6,7 +6,7 @@ import { reasonLines } from "../output/report/traces/index.ts";
 import { explainEvent, type ModelEvent } from "../traces/logs/index.ts";
 import { callerOf } from "./caller.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
-import { jobOf, type ModelText, paint, width } from "./model-file.ts";
+import { jobOf, type ModelText, paint, warnOfIgnoredProperties, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
 import { type ModelState, type ModelStep, modelState, stateFrom, stepData } from "./state-data.ts";
 
@@ -53,6 +53,7 @@ export async function load(model: string | URL | ModelText, options: LoadOptions
   const caller = callerOf(load);
   const { signal, ...selection } = readOptions("load", options, caller);
   signal?.throwIfAborted();
+  warnOfIgnoredProperties(model);
   const job = jobOf(model, selection, caller);
   const machine = createMachine(job.model);
   const reported = new Set<string>();

@@ -12,6 +12,7 @@ import { configOf, pathOfModel } from "../host/model-path.ts";
 import { createPaint, diagnosticText, jsonDiagnostic, printableLines } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { jobsOf, type ModelChoice, type ModelOptions } from "./internal/jobs.ts";
+import { emitUsageWarning } from "./options.ts";
 
 /** A model given as text. `file` names it in messages, and `use` paths are relative to it. */
 export interface ModelText {
@@ -22,6 +23,15 @@ export interface ModelText {
 /** The line width of error messages and of text in results. */
 export const width = 100;
 export const paint = createPaint(false);
+
+/** Emits a warning for each property of a model such as `{ file, config }` that the call does not use, and returns them. */
+export function warnOfIgnoredProperties(of: unknown, { usesConfig = true } = {}): Diagnostic[] {
+  if (typeof of !== "object" || of === null || !("file" in of)) return [];
+  const used = ["file", "text", "kinds", ...(usesConfig ? ["config"] : [])];
+  return Object.entries(of)
+    .filter(([name, value]) => value !== undefined && !used.includes(name))
+    .map(([name]) => emitUsageWarning(`\`${name}\` in the model is ignored; give settings in the options of the call`));
+}
 
 /** Loads the one configuration that the options select. Throws if the model or the options are invalid. */
 export function jobOf(

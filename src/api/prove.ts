@@ -12,7 +12,15 @@ import type { ProofJob } from "../prover/index.ts";
 import { type Caller, callerOf } from "./caller.ts";
 import { libraryEnvironment } from "./environment.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
-import { diagnosticsError, files, locateModel, type ModelText, paint, width } from "./model-file.ts";
+import {
+  diagnosticsError,
+  files,
+  locateModel,
+  type ModelText,
+  paint,
+  warnOfIgnoredProperties,
+  width,
+} from "./model-file.ts";
 import { readOptions } from "./options.ts";
 import { type ModelTrace, traceData } from "./state-data.ts";
 import { rejectWarnings } from "./strict.ts";
@@ -71,7 +79,7 @@ export interface ProveResult extends ProofSummary {
  */
 export async function prove(model: string | URL | ModelText, options: ProveOptions = {}): Promise<ProveResult> {
   const caller = callerOf(prove);
-  const warnings: Diagnostic[] = [];
+  const warnings: Diagnostic[] = warnOfIgnoredProperties(model);
   const { signal, ...request } = readOptions("prove", options, caller, warnings);
   signal?.throwIfAborted();
   const job = await proofJobOf(model, request, caller);

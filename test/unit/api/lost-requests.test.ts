@@ -1,6 +1,6 @@
 /** Tests that a library call does not silently lose a part of what the caller or the definition asks for. */
 import { afterEach, expect, it, vi } from "vitest";
-import { check, explore, load, lockstep, prove, simulate } from "../../../src/index.ts";
+import { check, conform, explore, load, lockstep, prove, simulate } from "../../../src/index.ts";
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -78,4 +78,15 @@ it("warns if the definition's `set` overrides the configuration that the caller 
   await expect(lockstep(searched, {}, { search: "all", strict: true })).rejects.toThrow("`Max` is 2, because");
   await lockstep(protocol, {}, { config: "small" });
   expect(warn.mock.calls).toEqual([[expect.stringContaining("`Max` is 2, because"), "LockstepWarning"]]);
+});
+
+it("warns of the properties of a model that a call ignores", async () => {
+  const warn = emitted();
+  await check({ file, config: "small", kinds: undefined }, { strict: true });
+  expect(warn).not.toHaveBeenCalled();
+  await expect(check({ file, set: { Max: 9 } }, { strict: true })).rejects.toThrow("`set` in the model is ignored");
+  const options = { mapping: { read: (line) => line }, strict: true };
+  const lines = [{ key: "k", node: "server", action: "add" }];
+  expect((await conform({ file }, { lines }, options)).report).toBe("");
+  await expect(conform({ file, config: "small" }, { lines }, options)).rejects.toThrow("`config` in the model");
 });
