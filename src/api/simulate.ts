@@ -1,6 +1,6 @@
 /** The `simulate` function: seeded simulation of a protocol as a test. */
 
-import { againValues, valueText } from "../base/options/index.ts";
+import { againValues, isOptionsObject, valueText } from "../base/options/index.ts";
 import type { Diagnostic } from "../base/source/index.ts";
 import type { Options, Protocol } from "../conformance/protocol/definition/index.ts";
 import { endPrograms, runSeeds, unstartedPrograms } from "../conformance/simulation/index.ts";
@@ -19,7 +19,7 @@ import { emittedWarnings, errorWhileLoading, librarySupervisor, type WithChecks,
 import { prepareCampaign } from "./internal/simulation.ts";
 import { isStrict } from "./internal/strictness.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
-import { readOptions } from "./options.ts";
+import { emitUsageWarning, readOptions } from "./options.ts";
 import { resolveProtocolModel } from "./protocol-model.ts";
 import { rejectWarnings } from "./strict.ts";
 
@@ -79,13 +79,18 @@ export interface SimulateResult extends Assumptions {
  * @example
  * test("the lock survives faults", () => simulate(protocol, { seeds: 1000 }));
  */
+export function simulate(protocol: Protocol, options?: SimulateOptions): Promise<SimulateResult & WithChecks>;
 export async function simulate(
   protocol: Protocol,
   options: SimulateOptions = {},
+  misplaced: unknown = undefined,
 ): Promise<SimulateResult & WithChecks> {
   const caller = callerOf(simulate);
   const warnings: Diagnostic[] = [];
   const given = readOptions("simulate", options, caller, warnings);
+  // `lockstep` takes its options in this position.
+  if (isOptionsObject(misplaced))
+    warnings.push(emitUsageWarning("the third argument is ignored; write `simulate(protocol, options)`"));
   const { config, set, signal, maxTime, seeds = 100, seed = 1, sizes, validate } = given;
   const sized = sizes === undefined ? protocol : { ...protocol, sizes };
   const path = resolveProtocolModel(sized, caller);

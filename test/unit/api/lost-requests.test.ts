@@ -90,3 +90,9 @@ it("warns of the properties of a model that a call ignores", async () => {
   expect((await conform({ file }, { lines }, options)).report).toBe("");
   await expect(conform({ file, config: "small" }, { lines }, options)).rejects.toThrow("`config` in the model");
 });
+
+it("warns if `simulate` gets its options where `lockstep` takes them", async () => {
+  emitted();
+  const simulated = simulate({ model: file, processes, strict: true }, { seeds: 1 }, { config: "small" });
+  await expect(simulated).rejects.toThrow("the third argument is ignored");
+});
