@@ -239,7 +239,8 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
         : await checkJobOnDisk(job, { ...request, disk }, watch);
     if (!result) throw diagnosticsError(caller, diagnostics);
     signal?.throwIfAborted();
-    const checks = checksOfResult(result);
+    // A strict check is undecided if a limit stopped the search for warnings. The warnings themselves reject.
+    const checks = checksOfResult({ ...result, warnings: [] }, { strict: requested.strict });
     if (requested.strict && allHold(checks))
       rejectWarnings(caller, checks, [...warnings, ...ignored, ...result.warnings]);
     return resultData(result, checks, requested);

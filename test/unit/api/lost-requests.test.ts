@@ -1,5 +1,6 @@
 /** Tests that a library call does not silently lose a part of what the caller or the definition asks for. */
 import { afterEach, expect, it, vi } from "vitest";
+import { Cancelled, Supervisor } from "../../../src/base/support/index.ts";
 import { check, conform, explore, load, lockstep, prove, simulate } from "../../../src/index.ts";
 
 afterEach(() => vi.restoreAllMocks());
@@ -95,4 +96,14 @@ it("warns if `simulate` gets its options where `lockstep` takes them", async () 
   emitted();
   const simulated = simulate({ model: file, processes, strict: true }, { seeds: 1 }, { config: "small" });
   await expect(simulated).rejects.toThrow("the third argument is ignored");
+});
+
+it("a strict `check` is undecided if a limit ends the search for warnings", async () => {
+  const { runBriefly } = Supervisor.prototype;
+  vi.spyOn(Supervisor.prototype, "runBriefly").mockImplementation(function (this: Supervisor, work) {
+    if (String(work).includes("warningsOf")) throw new Cancelled("time");
+    return runBriefly.call(this, work);
+  });
+  expect((await check(file)).report).toBe("");
+  expect((await check(file, { strict: true })).report).toContain("1 other check is undecided");
 });
