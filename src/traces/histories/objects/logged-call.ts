@@ -1,6 +1,6 @@
 /** Resolves a logged operation to an operation of the object, with its arguments and result. */
 import { eachStatement, type TypedObject, type TypedOperation } from "../../../language/ir/index.ts";
-import { canonical, type Datum, formatDatum, isFields, isInteger, isList, sameDatum, wordOf } from "../datum.ts";
+import { canonical, type Datum, formatDatum, isInteger, isList, sameDatum, wordOf } from "../datum.ts";
 import type { Operation, Problem } from "../operation.ts";
 import { argumentsOf, hasRole } from "./logged-arguments.ts";
 import {
@@ -8,7 +8,7 @@ import {
   meaningOfResult,
   type ResultContext,
   repeatsArgument,
-  resultOf,
+  reportedValue,
   valueInAcknowledgement,
 } from "./logged-result.ts";
 
@@ -93,11 +93,8 @@ function variantWithResult(
   context: CallContext,
 ): { readonly operation: TypedOperation; readonly answer?: Datum } | undefined {
   if (plain.result || context.ignoredResults?.includes(logged.call.name)) return undefined;
-  const whole = resultOf(logged, context);
   const answer = valueInAcknowledgement(logged, context);
-  const result =
-    answer ??
-    (!isFields(whole) ? whole : (whole.value ?? whole.deleted ?? whole.removed ?? whole.existed ?? logged.result));
+  const result = answer ?? reportedValue(logged, context);
   const name = resultVariants.get(`${plain.name} ${isInteger(result) ? "number" : typeof result}`);
   if (name === undefined) return undefined;
   const mayBeEcho = logged.isJepsen && !context.addsReturnSums && !hasNamedResult(logged, context);

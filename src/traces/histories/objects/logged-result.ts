@@ -74,6 +74,12 @@ export function resultOf({ result, taggedResult }: Operation, { resultField }: C
   return resultField !== undefined && isFields(whole) && Object.hasOwn(whole, resultField) ? whole[resultField] : whole;
 }
 
+/** The result of an `add` or a `delete`, without the record that may wrap it. */
+export function reportedValue(logged: Operation, conventions: Conventions): Datum | undefined {
+  const whole = resultOf(logged, conventions);
+  return isFields(whole) ? (whole.value ?? whole.deleted ?? whole.removed ?? whole.existed ?? logged.result) : whole;
+}
+
 /** Whether `--result-field` selects the result from a field other than `value`. */
 export const hasNamedResult = (logged: Operation, conventions: Conventions): boolean =>
   conventions.resultField !== "value" &&

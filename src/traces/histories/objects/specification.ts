@@ -14,7 +14,7 @@ import { interpretedObject } from "./interpreted-object.ts";
 import { likelyObject } from "./likely-object.ts";
 import { argumentsOf, hasRole } from "./logged-arguments.ts";
 import { type CallContext, type LoggedCall, loggedCall, operationNamed } from "./logged-call.ts";
-import { namesReportingMisses, namesReportingSuccess, repeatsArgument } from "./logged-result.ts";
+import { namesReportingMisses, namesReportingSuccess, repeatsArgument, reportedValue } from "./logged-result.ts";
 import { LoggedValues } from "./logged-values.ts";
 import { objectOfOneKey } from "./per-key.ts";
 import { primitiveObject } from "./primitive-object.ts";
@@ -79,12 +79,11 @@ function objectFor(
   conventions: Conventions,
 ): SequentialObject | string {
   const written = new WrittenValues(() => writtenIn(operations, initial, context));
-  const addsReturnSums = operations.some(
-    (one) =>
-      operationNamed(one.call.name, object)?.name === "add" &&
-      isInteger(one.result) &&
-      !repeatsArgument(one, one.result),
-  );
+  const addsReturnSums = operations.some((one) => {
+    if (operationNamed(one.call.name, object)?.name !== "add") return false;
+    const sum = reportedValue(one, conventions);
+    return isInteger(sum) && !repeatsArgument(one, sum);
+  });
   const reportingSuccess = namesReportingSuccess(operations);
   const uncheckedFields = new Set<string>();
   const unclearResults = new Map<string, InvalidOperation>();

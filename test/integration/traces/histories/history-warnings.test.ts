@@ -23,6 +23,7 @@ const during = (client: number, call: number, end: number, input: string, output
 const written = during(1, 10, 20, put()[0]);
 const appendThenRead =
   during(1, 10, 20, '[["append",7,1]]', '[["append",7,1]]') + during(1, 20, 20, '[["r",7,null]]', '[["r",7,[]]]');
+const wrappedSums = (...sums: number[]) => sums.map((sum) => op("add", "1", `{:value ${sum}}`)).join("");
 
 const cases: readonly (readonly [title: string, history: string, strictExit: number, options?: string])[] = [
   ["sums as strings", adds('"1"', '"2"', '"3"'), 0],
@@ -108,6 +109,10 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
   ["a client that sees its own write at one instant", written + during(1, 20, 30, ...get("7", "1")), 0],
   ["a session that touches", appendThenRead, 15, "--isolation strong-session-snapshot-isolation"],
   ["the same, at a level without sessions", appendThenRead, 0, "--isolation serializable"],
+  ["sums in Jepsen's records", wrappedSums(1, 2, 3), 0],
+  ["the same, with a sum that falls back to the argument", wrappedSums(1, 2, 1), 12],
+  ["the same, with the field selected", wrappedSums(1, 2, 1), 12, "--result-field value"],
+  ["records that only repeat the argument", wrappedSums(1, 1, 1), 0],
 ];
 
 it.each(['"0 errors"', '"wrote 3 bytes"', "1024", "[1,2]", '{"bytes":3}'])(
