@@ -6,7 +6,7 @@ import type { Diagnostic, Span } from "../../base/source/index.ts";
 import type { HistoryFile } from "./history-file.ts";
 import { type Choices, type HistoryOptions, type InterpretedHistory, interpret } from "./interpret.ts";
 import { isolationLevels, isWeakIsolation } from "./isolation-levels.ts";
-import { inTimeOrder, withSequentialClients } from "./time-order.ts";
+import { type Clock, inTimeOrder, reversesSession, withSequentialClients } from "./time-order.ts";
 
 export interface AlternativeInterpretation extends InterpretedHistory {
   /** Returns the error to report if this interpretation's verdict differs from the primary one. */
@@ -39,7 +39,10 @@ export function findAlternatives(
   if (mayHaveKeys) ambiguities.push(pairsAmbiguity);
   else if (options.keyed === undefined && !choices.keys && hasLockNames(interpretation))
     ambiguities.push(lockNamesAmbiguity);
-  if (timeConflict && !options.order && !choices.clock && !isWeakIsolation(options.isolation)) {
+  const { order } = isolationLevels[options.isolation ?? "strict-serializable"];
+  const dependsOn = (clock: Clock) =>
+    order === "realtime" || (order === "process" && reversesSession(operations, clock));
+  if (timeConflict && !options.order && !choices.clock && dependsOn(timeConflict.clock)) {
     const { clock, line, earlierLine } = timeConflict;
     const [noun, plural] = clock === "time" ? ["timestamp", "timestamps"] : ["`index`", "indexes"];
     const cause = `this line has an earlier ${noun} than line ${earlierLine}`;
@@ -69,7 +72,8 @@ export function findAlternatives(
       if (!("specification" in other)) return [];
       const disagreement = (isLinearizable: boolean): Diagnostic => {
         const [holds, fails] = isLinearizable ? readings.toReversed() : readings;
-        const message = `${cause}: the history is linearizable ${holds}, but not ${fails}`;
+        const verdict = isWeakIsolation(options.isolation) ? `satisfies \`${options.isolation}\`` : "is linearizable";
+        const message = `${cause}: the history ${verdict} ${holds}, but not ${fails}`;
         return { rule: "history-event", span: spanAt(line ?? operations[0]!.firstLine), message, hint };
       };
       return [{ ...other, disagreement }];

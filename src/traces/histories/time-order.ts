@@ -67,6 +67,16 @@ export class TimeCheck {
   }
 }
 
+/** Whether the clock says that an operation completed before the one that precedes it in its session was invoked. */
+export const reversesSession = (operations: readonly Operation[], clock: Clock): boolean =>
+  sessionsOf(operations, (one) => one).some((session) =>
+    session.slice(1).some((one, at) => {
+      const before = session[at]!;
+      const [end, begin] = clock === "time" ? [one.endTime, before.beginTime] : [one.endIndex, before.beginIndex];
+      return end !== undefined && begin !== undefined && end < begin;
+    }),
+  );
+
 /**
  * Renumbers the positions of the operations by a clock. An operation that completes at the time when another is invoked
  * overlaps it, unless both belong to one client and the lines show that it completed first.

@@ -24,6 +24,13 @@ const written = during(1, 10, 20, put()[0]);
 const appendThenRead =
   during(1, 10, 20, '[["append",7,1]]', '[["append",7,1]]') + during(1, 20, 20, '[["r",7,null]]', '[["r",7,[]]]');
 const wrappedSums = (...sums: number[]) => sums.map((sum) => op("add", "1", `{:value ${sum}}`)).join("");
+const txnAt = (field: string, time: number, process: number, value: string) =>
+  event("invoke", "txn", value, process, `, :${field} ${time}`) +
+  event("ok", "txn", value, process, `, :${field} ${time + 1}`);
+/** A read that misses an append, which is listed after it but has the earlier time. */
+const rotated = (field: string, reader = 0) =>
+  txnAt(field, 3, reader, "[[:r 7 []]]") + txnAt(field, 1, 0, "[[:append 7 1]]");
+const sessions = "--isolation strong-session-serializable";
 
 const cases: readonly (readonly [title: string, history: string, strictExit: number, options?: string])[] = [
   ["sums as strings", adds('"1"', '"2"', '"3"'), 0],
@@ -113,6 +120,12 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
   ["the same, with a sum that falls back to the argument", wrappedSums(1, 2, 1), 12],
   ["the same, with the field selected", wrappedSums(1, 2, 1), 12, "--result-field value"],
   ["records that only repeat the argument", wrappedSums(1, 1, 1), 0],
+  ["timestamps that reverse a session", rotated("time"), 151, sessions],
+  ["indexes that reverse a session", rotated("index"), 151, "--isolation strong-session-snapshot-isolation"],
+  ["a reversed session in time order", rotated("time"), 12, `${sessions} --order time`],
+  ["a reversed session in line order", rotated("time"), 0, `${sessions} --order lines`],
+  ["a reversed session at a level without sessions", rotated("time"), 0, "--isolation serializable"],
+  ["sessions that are listed one after another", rotated("time", 1) + op("txn", "[[:append 8 1]]"), 0, sessions],
 ];
 
 it.each(['"0 errors"', '"wrote 3 bytes"', "1024", "[1,2]", '{"bytes":3}'])(
