@@ -125,7 +125,9 @@ export class EventReader {
     if ((record.return ?? null) === null && (record.output ?? null) !== null)
       return { problem: "this operation has an `Output`, but no `Return` time", hint: "if it timed out, omit both" };
     const both = { client: record.client ?? 0, id: "" };
-    const invocation = this.#traceEvent({ ...both, call, ts: record.call! }, "invoke");
+    const { keyField } = this.#options;
+    const outerKey = keyField !== undefined && Object.hasOwn(whole, keyField) ? { [keyField]: whole[keyField]! } : {};
+    const invocation = this.#traceEvent({ ...both, call: { ...outerKey, ...call }, ts: record.call! }, "invoke");
     const others = Object.entries(whole).filter(([name]) => !intervalFields.includes(name));
     const returned = {
       ...Object.fromEntries(others),

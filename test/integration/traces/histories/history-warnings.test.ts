@@ -31,6 +31,8 @@ const txnAt = (field: string, time: number, process: number, value: string) =>
 const rotated = (field: string, reader = 0) =>
   txnAt(field, 3, reader, "[[:r 7 []]]") + txnAt(field, 1, 0, "[[:append 7 1]]");
 const sessions = "--isolation strong-session-serializable";
+const onNodes = (reader: string) =>
+  `{"node":"a","Input":{"op":"write","value":1},"Call":1,"Return":2}\n{"node":"${reader}","Input":"read","Call":3,"Return":4,"Output":1}\n`;
 
 const cases: readonly (readonly [title: string, history: string, strictExit: number, options?: string])[] = [
   ["sums as strings", adds('"1"', '"2"', '"3"'), 0],
@@ -126,6 +128,8 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
   ["a reversed session in line order", rotated("time"), 0, `${sessions} --order lines`],
   ["a reversed session at a level without sessions", rotated("time"), 0, "--isolation serializable"],
   ["sessions that are listed one after another", rotated("time", 1) + op("txn", "[[:append 8 1]]"), 0, sessions],
+  ["a key beside `Input`", onNodes("a"), 0, "--key-field node"],
+  ["the same, with a value from another key", onNodes("b"), 12, "--key-field node"],
 ];
 
 it.each(['"0 errors"', '"wrote 3 bytes"', "1024", "[1,2]", '{"bytes":3}'])(
