@@ -3,7 +3,7 @@
  * first path that a search finds may assume more than it needs, so the search is repeated with less.
  */
 
-import { asSorted } from "./event-order.ts";
+import { asSorted, type EventOrder, type Freedom } from "./event-order.ts";
 import type { KeyEvent } from "./key-event.ts";
 import type { KeySearch } from "./key-search.ts";
 
@@ -20,7 +20,7 @@ export interface Assumptions {
   readonly reordering: Reordering | undefined;
   /** Whether the key needs a particular order of events that the logs leave open, such as equal times in two files. */
   readonly isInterleaved: boolean;
-  /** Whether the key is not known to conform if its identical lines are separate events. */
+  /** Whether the key is not known to conform, without a further reordering, if its identical lines are separate events. */
   readonly needsCopies: boolean;
 }
 
@@ -34,12 +34,14 @@ export function assumptionsOf(accepted: KeySearch, slack: number, knownLag: numb
   const fewest = withFewestFaults(accepted, slack);
   const inOrder = withoutReordering(fewest);
   const search = inOrder ?? fewest;
-  const { firstMoved, copies } = search;
+  const { firstMoved, copies, order } = search;
+  // An order that replaces the copies must not be an assumption itself, unless the key needs reordering anyway.
+  const freedom = inOrder ? withinLogOrder(order) : { slack, keepsLines: false };
   return {
     search,
     reordering: inOrder ? undefined : { lag: smallestLag(search, knownLag), firstMoved: firstMoved! },
     isInterleaved: inOrder?.firstMoved !== undefined,
-    needsCopies: copies > 0 && !search.repeat({ slack, keepsLines: false, hasNoCopies: true }).isAccepted,
+    needsCopies: copies > 0 && !search.repeat({ ...freedom, hasNoCopies: true }).isAccepted,
   };
 }
 
@@ -72,6 +74,12 @@ export function withFewestFaults(accepted: KeySearch, slack: number): KeySearch 
   return best;
 }
 
+/** Allows the orders that agree with the times and with the lines of each file. */
+const withinLogOrder = (order: EventOrder): Freedom => ({
+  slack: order.hasTies || !order.isSortedValid ? 0 : asSorted,
+  keepsLines: true,
+});
+
 /**
  * Returns an accepted search with no more faults, whose order agrees with the times and with the lines of each file.
  */
@@ -79,8 +87,7 @@ function withoutReordering(accepted: KeySearch): KeySearch | undefined {
   if (!accepted.firstMoved) return accepted;
   const { order, faults } = accepted;
   if (faults.length === 0 && !order.hasTies) return undefined;
-  const slack = order.hasTies || !order.isSortedValid ? 0 : asSorted;
-  const inOrder = accepted.repeat({ ...(faults.length > 0 && limitedTo(accepted)), slack, keepsLines: true });
+  const inOrder = accepted.repeat({ ...(faults.length > 0 && limitedTo(accepted)), ...withinLogOrder(order) });
   return inOrder.isAccepted ? inOrder : undefined;
 }
 

@@ -101,6 +101,14 @@ describe("a repeated line", () => {
     expect(await checkOrders(twice, { lag: 0 })).toMatchObject({ assumedCopies: [], sharedVersions: ["b"] });
   });
 
+  it("gets a warning if it can be a second event only after a reordering", async () => {
+    const lock = `state held: Bool = False
+      action acquire when not held { held := True }
+      action release when held { held := False }`;
+    const lines = linesOf({ twice: "acquire@0 acquire@0 release@50", again: "acquire@0 release@0 acquire@0" });
+    expect(await checkModel(lock, lines, { lag: 100 })).toMatchObject({ assumedCopies: ["twice"] });
+  });
+
   it("is recognised by its id, and never with `repeats: false`", async () => {
     expect((await checkOrders(keys, { lag: 5, read: (line) => ({ ...line, id: line.action }) })).report).toBe("");
     expect((await checkOrders(keys, { lag: 5, repeats: false })).keys?.failing).toBe(4);
