@@ -3,9 +3,13 @@
 import { spanText, wordsOfText } from "../../../base/source/index.ts";
 import {
   allCodeIn,
+  type Code,
+  childrenOf,
   declaredSizeOf,
   type Expr,
   type Model,
+  type Polarity,
+  polarityOf,
   type Type,
   type Variable,
 } from "../../../language/ir/index.ts";
@@ -15,7 +19,7 @@ import type { RaisedBound } from "./raised-bounds.ts";
 import { limitText } from "./widened-types.ts";
 
 /**
- * A property whose upper limit was raised with a `bound`, that misses the further values of a widened `type`, or that
+ * A property whose limit was raised with a `bound`, that misses the further values of a widened `type`, or that
  * depends on a `ghost` with a choice of initial values, of which a path has only one.
  */
 export type WeakenedProperty = { readonly name: string } & (
@@ -34,7 +38,7 @@ export function weakenedProperties(
   const chosen = chosenGhostsBehind(model);
   const fields = messages.flatMap((message) => message.fields);
   return properties.flatMap(({ name, formula }): readonly WeakenedProperty[] => {
-    const words = upperLimitsOf(formula).flatMap(({ span }) => wordsOfText(spanText(span)));
+    const words = limitsOf(formula, [true]).flatMap(({ span }) => wordsOfText(spanText(span)));
     const bound = lifted.find((one) => one.to > one.from && words.includes(one.name));
     if (bound) return [{ name, bound }];
     const ghost = chosenIn(formula, chosen);
@@ -67,30 +71,36 @@ const chosenIn = (formula: Expr, chosen: ReadonlyMap<Variable, string>): string 
   [...chosen].find(([ghost]) => variablesOf(formula).has(ghost))?.[1];
 
 /**
- * Returns the constants below which a formula requires a value to stay, although its type goes beyond them. So `Max`
- * is one in `n <= Max` if `n` is a `0..Max + 1`, but not if it is a `0..Max`.
+ * Returns the constants within which a formula requires a value to stay, although its type goes beyond them. So `Max`
+ * is one in `n <= Max` and in `n > Max => isApproved` if `n` is a `0..Max + 1`, but not if it is a `0..Max`. `wanted`
+ * has the truth values of `code` that may help the whole formula to hold.
  */
-function upperLimitsOf(formula: Expr): readonly Expr[] {
-  switch (formula.kind) {
-    case "logic":
-      return formula.operands.slice(formula.operator === "implies" ? -1 : 0).flatMap(upperLimitsOf);
-    case "quantifier":
-    case "letIn":
-      return upperLimitsOf(formula.body);
-    case "if":
-      return [formula.then, formula.otherwise].flatMap(upperLimitsOf);
-    case "match":
-      return formula.arms.flatMap(({ body }) => upperLimitsOf(body));
-    case "compare": {
-      const { operator, left, right } = formula;
-      const [{ type }, limit] = operator.startsWith("<") ? [left, right] : [right, left];
-      if (!/^[<>]/.test(operator) || type.kind !== "int" || limit.type.kind !== "int") return [];
-      const { low, high } = limit.type;
-      return low === high && type.high > high ? [limit] : [];
-    }
-    default:
-      return [];
+function limitsOf(code: Code, wanted: readonly boolean[]): readonly Expr[] {
+  if (code.kind === "compare" && /^[<>]/.test(code.operator)) {
+    const { operator, left, right } = code;
+    return wanted.flatMap((one) => (operator.startsWith("<") === one ? limitsIn(left, right) : limitsIn(right, left)));
   }
+  const memberships: readonly string[] = wanted.map((one) => (one ? "in" : "notin"));
+  if (code.kind === "setOperation" && memberships.includes(code.operator) && code.right.kind === "range")
+    return [...limitsIn(code.right.low, code.left), ...limitsIn(code.left, code.right.high)];
+  return childrenOf(code).flatMap((part, at) => {
+    const polarity = polarityOfPart(code, part, at);
+    return limitsOf(part, polarity === "none" ? [true, false] : wanted.map((one) => one === (polarity === "positive")));
+  });
+}
+
+/** The side of `low <= high` that is such a constant. A lower limit gets looser only if it is negative. */
+function limitsIn(low: Expr, high: Expr): readonly Expr[] {
+  const [below, above] = [low.type, high.type];
+  if (below.kind !== "int" || above.kind !== "int" || below.high <= above.low) return [];
+  return above.low === above.high ? [high] : below.low === below.high && below.low < 0 ? [low] : [];
+}
+
+function polarityOfPart(code: Code, part: Code, at: number): Polarity {
+  if (code.kind === "logic" || code.kind === "not") return polarityOf(code, at);
+  if (code.kind === "quantifier" || code.kind === "letIn") return part === code.body ? "positive" : "none";
+  if (code.kind === "if") return part === code.condition ? "none" : "positive";
+  return code.kind === "match" && part !== code.subject ? "positive" : "none";
 }
 
 /**

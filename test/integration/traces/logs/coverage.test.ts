@@ -127,6 +127,13 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
   it.each([
     ["invariant P: tries <= Max", "jump", "P was evaluated with Max raised"],
     ["invariant P: n > 0 => Max >= tries", "jump", "P was evaluated with Max raised"],
+    ["invariant P: tries > Max => n = 0", "jump", "P was evaluated with Max raised"],
+    ["invariant P: not (tries > Max)", "jump", "P was evaluated with Max raised"],
+    ["invariant P: (tries > Max) = (last > 0)", "jump", "P was evaluated with Max raised"],
+    ["invariant P: if tries > Max then n = 0 else True", "jump", "P was evaluated with Max raised"],
+    ["invariant P: tries in 0..Max", "jump", "P was evaluated with Max raised"],
+    ["invariant P: -tries >= -Max", "jump", "P was evaluated with Max raised"],
+    ["invariant P: n > Max => tries = 0", "jump", ""],
     ["invariant P: n <= Max", "jump", ""],
     ["invariant P: tries <= Max => n >= 0", "jump", ""],
     ["invariant P: tries <= Max", "up up", ""],
