@@ -201,7 +201,8 @@ export class KeyedLog {
       const content = this.#shared(event.content);
       const isUnique = id !== undefined || version !== undefined;
       const mayRepeat = (isUnique || time !== undefined) && this.#mapping.repeats !== false;
-      const identity = mayRepeat ? hash(`${id === undefined ? text : `${version} ${id}`}${content}`, part) : undefined;
+      const source = id === undefined ? text : `${version} ${id}`;
+      const identity = mayRepeat ? hash(`${part} ${source}${content}`, 0) : undefined;
       const sequence = this.#sequenceOf(file, given as LogEvent);
       if (time === undefined && this.#mapping.deadline !== undefined)
         throw new MappingError("this event has no `time`, which the mapping's `deadline` needs");

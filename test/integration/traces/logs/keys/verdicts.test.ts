@@ -109,6 +109,12 @@ describe("a repeated line", () => {
     expect(await checkModel(lock, lines, { lag: 100 })).toMatchObject({ assumedCopies: ["twice"] });
   });
 
+  it("is not another event of its own line with the next version", async () => {
+    const twice = () => [2, 3].map((version) => ({ key: "a", id: "x", version, action: "close" }));
+    const door = "state open: Bool = True\naction close when open { open := False }";
+    expect(outcomes(await checkModel(door, [{}], { read: twice }))).toEqual({ a: "rejected" });
+  });
+
   it("is recognised by its id, and never with `repeats: false`", async () => {
     expect((await checkOrders(keys, { lag: 5, read: (line) => ({ ...line, id: line.action }) })).report).toBe("");
     expect((await checkOrders(keys, { lag: 5, repeats: false })).keys?.failing).toBe(4);
