@@ -16,6 +16,7 @@ import { actionReference, enabledExpression } from "./action-references.ts";
 import { defineExpression } from "./defines.ts";
 import { correct, isKnown, membership, partitioned, timerState } from "./environment-reads.ts";
 import { coerce, condition, expression, mismatchKind, typed, wrongCount } from "./expected.ts";
+import { warnOfOldProcess } from "./frozen-names.ts";
 import { inboxExpression, inFlightCall } from "./messages.ts";
 import { findCase, qualifierOf } from "./name-expressions.ts";
 import { temporal } from "./operators.ts";
@@ -242,6 +243,7 @@ const old: BuiltIn = (context, scope, node) => {
     });
   }
   const operand = expression(context, scope, only);
+  warnOfOldProcess(context, operand);
   return { kind: "old", operand, type: operand.type, span: node.span };
 };
 

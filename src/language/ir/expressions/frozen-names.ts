@@ -16,6 +16,7 @@ import {
   usesInOtherStates,
 } from "../model/other-states.ts";
 import { bodyOf, type Code, childrenOf, isExpr } from "../model/traversal.ts";
+import type { Context } from "../names/context.ts";
 import type { Reporter } from "../program/reporter.ts";
 import { shorten } from "./expected.ts";
 
@@ -23,6 +24,25 @@ const isRead = (code: Code): boolean => isStateRead(code) || code.kind === "take
 
 /** Whether the value of `expr` depends on the state in which it is evaluated. That of `old(x)` does not. */
 export const variesWithState = (expr: Expr): boolean => reaches(expr, isRead, ({ kind }) => kind === "old");
+
+/** Warns about the operand of `old(p).x`, which reads the current `x`: a process is only a name, and has no old value. */
+export function warnOfOldProcess(context: Context, operand: Expr): void {
+  // A definition may be constant only under some settings or mappings, and a local with `values` may be a `var`.
+  const mayVary = (code: Code): boolean =>
+    isRead(code) ||
+    code.kind === "apply" ||
+    code.kind === "recurse" ||
+    context.absentFaults.has(code) ||
+    (code.kind === "local" && "values" in (context.bindings.get(code.local.id) ?? {}));
+  if (operand.type.kind !== "process" || reaches(operand, mayVary)) return;
+  const text = shorten(spanText(operand.span));
+  context.warn({
+    rule: "no-effect",
+    span: operand.span,
+    message: `\`old(${text})\` is the same process as \`${text}\`, so its fields have their current values`,
+    hint: `read the field inside \`old\`, as in \`old(${text}.field)\``,
+  });
+}
 
 /** Checks a complete formula or statement, and the definitions and procedures that it calls. */
 export function checkFrozenNames(reporter: Reporter, root: Code): void {
