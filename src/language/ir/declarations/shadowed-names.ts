@@ -6,6 +6,7 @@ import type { Declaration, Name, Unit } from "../../syntax/tree.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { declares } from "../program/exports.ts";
+import { ownParameters } from "../program/imported-parameters.ts";
 import { collidingName } from "../program/legacy.ts";
 
 interface ValueName {
@@ -29,7 +30,10 @@ export function reportShadowedNames(context: Context, unit: Unit, names: Names):
     context.deprecate(collidingName(name, `\`${name.text}\` is both ${what} and ${shadowed}`));
   // The members of a type that a mapping substitutes are not written in this unit.
   const types = unit.declarations.filter(({ kind }) => kind === "type" || kind === "process");
+  // A collision with an integer or Bool parameter is an error.
+  const structured = ownParameters(unit).flatMap(({ name }) => (names.constants.has(name.text) ? [] : name.text));
   for (const { name, what } of valueNamesOf(unit.declarations)) {
+    if (what !== "a parameter" && structured.includes(name.text)) report(name, what, "a parameter");
     const member = names.memberOf(name.text);
     const hidesMember = member && (what === "a parameter" || (what === "a definition" && declares(types, name.text)));
     const shadowed = names.describeShadowed(name.text) ?? (hidesMember ? member : undefined);

@@ -23,3 +23,12 @@ it("warns if a variant hides the `round` that its base reads", () => {
   expect(warningsOf("round < 2")).toMatchObject([{ message: expect.stringContaining("the built-in `round`") }]);
   expect(warningsOf("True")).toEqual([]);
 });
+
+it.each(["define Bad = {1}", "state Bad: Set<1..2> = {}", "process P as p { durable Bad: Set<1..2> = {} }"])(
+  "warns if `%s` hides a parameter that is a set",
+  (declaration) => {
+    const warningsOf = (name: string) => modelOf(`model M param ${name} = {1} ${declaration}`).deprecations;
+    expect(warningsOf("Bad")).toMatchObject([{ message: expect.stringContaining("and a parameter") }]);
+    expect(warningsOf("Other")).toEqual([]);
+  },
+);
