@@ -12,13 +12,6 @@ interface CampaignTotals extends Readonly<RunTotals> {
   })[];
 }
 
-export const longTimerWarning = (type: string): ProtocolWarning => ({
-  rule: "incomplete-simulation",
-  call: `timer ${type}`,
-  message: `the timer \`${type}\` is too long to expire in a run`,
-  hint: "give it a shorter duration in the definition that you simulate, for example through `waits`",
-});
-
 /** Faults can keep the reads of one run from getting a result, but are very unlikely to do so for this many. */
 const minReads = 100;
 

@@ -16,7 +16,7 @@ import {
 import type { Protocol } from "../protocol/definition/index.ts";
 import { ImpureCodeError } from "../protocol/runtime/index.ts";
 import { codeOf, type Models, setUpModelWalk } from "./config.ts";
-import { longTimerWarning } from "./omission-warnings.ts";
+import { longTimerWarning } from "./long-timers.ts";
 import { shrinkPath } from "./shrink.ts";
 import { ModelWalk, type WalkOutcome, type WalkSetup } from "./walk.ts";
 

@@ -2,7 +2,6 @@
 
 import type { Step } from "../../protocol/definition/index.ts";
 import { canonicalText, partsOfStep, type TypedData } from "../../protocol/runtime/index.ts";
-import type { CodeNode } from "./node.ts";
 
 export interface RunningTimer {
   readonly input: TypedData;
@@ -20,7 +19,7 @@ export const deliveredText = ({ from: _sender, ...fields }: object & { readonly 
   canonicalText(fields, "a timer");
 
 /** Returns the timers that the steps start or stop. */
-export const timersOf = ({ name }: CodeNode, steps: readonly Step[]): readonly RunningTimer[] =>
+export const timersOf = ({ name }: { readonly name: string }, steps: readonly Step[]): readonly RunningTimer[] =>
   steps
     .flatMap((step) => partsOfStep(step, name))
     .flatMap((part) =>

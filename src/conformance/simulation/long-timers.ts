@@ -1,0 +1,9 @@
+/** The warning about a timer that no simulated run can wait for. */
+import type { ProtocolWarning } from "../compare/index.ts";
+
+export const longTimerWarning = (type: string): ProtocolWarning => ({
+  rule: "incomplete-simulation",
+  call: `timer ${type}`,
+  message: `the timer \`${type}\` is too long to expire in a run`,
+  hint: "give it a shorter duration in the definition that you simulate, for example through `waits`",
+});
