@@ -231,10 +231,10 @@ export abstract class ExpressionPrinter extends ListPrinter {
   #junction(e: Junction): Doc {
     const spell = this.spell(e.symbol);
     const parts: Doc[] = [];
-    // Inside a bulleted list of the same operator, put the operator at the end of the line, or it would look like the
-    // next bullet.
-    const ends = this.enclosingBulletList === e.operator;
     e.items.forEach((item, index) => {
+      // Inside a bulleted list of the same operator, put the operator at the end of the line, or it would look like the
+      // next bullet.
+      const ends = this.enclosingBulletList === e.operator || mayLookCovered(e.items[index - 1], item);
       if (index > 0 && ends) parts.push(` ${spell}`);
       parts.push(...this.#between(item, index, line));
       if (index > 0 && !ends) parts.push(`${spell} `);
@@ -335,6 +335,18 @@ export abstract class ExpressionPrinter extends ListPrinter {
     }));
     return this.list("{", elements, "}", around, { pad: true });
   }
+}
+
+const isTemporalPrefix = (e: Expression): boolean =>
+  e.kind === "unary" && (e.operator === "always" || e.operator === "eventually");
+
+/**
+ * Whether the source has `eventually A and B` or the like, with the `and` on the line of A. It must stay there, because
+ * an `and` that starts a line does not get the warning `always-scope`.
+ */
+function mayLookCovered(previous: Expression | undefined, item: Expression): boolean {
+  if (!previous || !isTemporalPrefix(previous) || isTemporalPrefix(item)) return false;
+  return /^[ \t]*(?:and|or|∧|∨)/.test(previous.span.source.text.slice(previous.span.end, item.span.start));
 }
 
 function trailingText(layout: Doc): Doc {

@@ -42,6 +42,11 @@ describe("format", () => {
       "model M after on  A {g:=1} loop  invariant L in a for i using K:i>0",
       "model M\nafter on A { g := 1 }\nloop invariant L in a for i using K: i > 0\n",
     ],
+    [
+      "keeps `and` on the line of `eventually`, which it may appear to be under",
+      `model M property P: eventually ${"a".repeat(60)} and ${"b".repeat(60)}`,
+      `model M\nproperty P:\n  eventually ${"a".repeat(60)} and\n  ${"b".repeat(60)}\n`,
+    ],
     ["removes spaces from ranges", "model M type T = 0 .. N - 1", "model M\ntype T = 0..N-1\n"],
     ["keeps a short block on one line", "model M action a { x:=1;y:=2 }", "model M\naction a { x := 1; y := 2 }\n"],
     [
