@@ -28,7 +28,7 @@ export const vacuityRules = {
   "empty-implication": {
     title: "The premise of an implication is never true",
     explanation:
-      "`A => B` is true whenever A is false. A was false in every state, for all values of its variables, so the property would hold for any B.\n\n    invariant Safe: forall p in Node: p.role = Leader => p.log = committed      // and no node ever becomes leader\n\nIn a temporal property, some fair behaviour must satisfy A where it is evaluated. Outside all temporal operators, that is at the start. `not A or B`, `if` and the domain of `forall` are tested likewise. If A is meant to be impossible with some parameters, guard the formula. If it is never meant to be true, claim `not A` instead.\n\n    property Recovers: Crashes > 0 => (failed leadsto not failed)",
+      "`A => B` is true whenever A is false. A was false in every state, for all values of its variables, so the property would hold for any B.\n\n    invariant Safe: forall p in Node: p.role = Leader => p.log = committed      // and no node ever becomes leader\n\nIn a temporal property, some fair behaviour must satisfy A where it is evaluated. Outside all temporal operators, that is at the start. `not A or B`, `if` and the domain of `forall` are tested likewise, and so is a goal of `eventually` that is already met at the start, or before the step that `taken` selects. If A is meant to be impossible with some parameters, guard the formula. If it is never meant to be true, claim `not A` instead.\n\n    property Recovers: Crashes > 0 => (failed leadsto not failed)",
   },
   "initial-only": {
     title: "A part of a property tests only the initial state",

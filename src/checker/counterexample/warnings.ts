@@ -182,6 +182,16 @@ type Text = Pick<Diagnostic, "message" | "hint">;
 const neverTrue = "this condition is never true, so the implication holds vacuously";
 
 function vacuityText({ kind, isAtStart, isTemporal }: TemporalProperty["antecedents"][number]): Text {
+  if (kind === "goal")
+    return isAtStart
+      ? {
+          message: "this goal is already met at the start of a behaviour, so later states are never tested",
+          hint: "to require it again later, write `always eventually …`, `eventually always …` or `A leadsto …`; if you mean the initial state, write `initially(…)`",
+        }
+      : {
+          message: "this goal is already met in the state before the step, so later states are never tested",
+          hint: "`taken` holds in the state before the step; replace it with a condition that the step makes true, as in `waiting leadsto not waiting`",
+        };
   const where = isTemporal ? " in a fair behaviour" : isAtStart ? " at the start of a behaviour" : "";
   const messages = {
     condition: isTemporal

@@ -100,8 +100,11 @@ export interface TemporalProperty {
  * `contexts`, but none satisfies one of `formulas`.
  */
 export interface Antecedent {
-  /** What `span` covers: the left side of an implication, an operand of `or`, a branch of `if`, or a `forall` domain. */
-  readonly kind: "condition" | "alternative" | "branch" | "domain";
+  /**
+   * What `span` covers: the left side of an implication, an operand of `or`, a branch of `if`, a `forall` domain, or the
+   * goal of `eventually` or `until`. The condition for a goal is that it is not met yet.
+   */
+  readonly kind: "condition" | "alternative" | "branch" | "domain" | "goal";
   /** Whether the condition is about later states. */
   readonly isTemporal: boolean;
   /** Whether it is outside all temporal operators. */

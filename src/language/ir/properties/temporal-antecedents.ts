@@ -5,7 +5,7 @@
 import type { Span } from "../../../base/source/index.ts";
 import { cached } from "../../../base/support/index.ts";
 import type { Antecedent, Formula } from "../model/behaviours.ts";
-import { conjunction, constant } from "../model/formulas.ts";
+import { conjunction, constant, negation } from "../model/formulas.ts";
 
 /** An antecedent for one value of each bound variable. */
 interface Instance {
@@ -17,6 +17,8 @@ interface Instance {
   isAtStart: boolean;
   /** Whether it depends on more than the parameters. */
   varies: boolean;
+  /** Whether it is evaluated in the state before a step that `taken` selects. */
+  isBeforeStep?: boolean;
 }
 
 /** The methods that take `from` apply to the instances that were added since `count` had that value. */
@@ -38,6 +40,13 @@ export class TemporalAntecedents {
       this.#instances.push({ kind, span, isTemporal, formula, context: constant(true), isAtStart: true, varies });
   }
 
+  /** Adds the goal of `eventually` or `until`. If it is false in some state, it should be false where the wait starts. */
+  addGoal(span: Span, goal: Formula): void {
+    if (!this.#isAsserted) return;
+    this.add("goal", span, negation(goal), true);
+    this.#instances.at(-1)!.context = eventually(negation(goal));
+  }
+
   /** The instances matter only where `condition` holds. `varies` is false if it has the same value in every state. */
   guard(from: number, condition: Formula, varies: boolean): void {
     // ◇ of a state predicate can be decided without a search, so keep that form where possible.
@@ -48,6 +57,7 @@ export class TemporalAntecedents {
     for (const instance of this.#instances.slice(from)) {
       instance.formula = guarded(instance.formula);
       instance.context = guarded(instance.context);
+      instance.isBeforeStep ||= instance.isAtStart && mentionsStep(condition);
     }
   }
 
@@ -80,6 +90,8 @@ export class TemporalAntecedents {
     const groups = new Map<string, Instance[]>();
     for (const instance of this.#instances.splice(0)) {
       const { source, start, end } = instance.span;
+      // Elsewhere a goal may be met at once on purpose, as in a model that does both parts of `A leadsto B` in one step.
+      if (instance.kind === "goal" && !instance.isAtStart && !instance.isBeforeStep) continue;
       if (instance.varies) cached(groups, `${source.path}:${start}-${end}`, () => []).push(instance);
     }
     return [...groups.values()].map((group) => ({
@@ -95,3 +107,9 @@ export class TemporalAntecedents {
 
 const eventually = (operand: Formula): Formula =>
   operand.kind === "eventually" || operand.kind === "constant" ? operand : { kind: "eventually", operand };
+
+/** Whether `formula` has a `taken` outside its temporal operators. */
+const mentionsStep = (formula: Formula): boolean =>
+  formula.kind === "taken" ||
+  (formula.kind === "not" && mentionsStep(formula.operand)) ||
+  ("operands" in formula && formula.operands.some(mentionsStep));

@@ -121,6 +121,9 @@ export class TemporalTranslator {
         const from = this.#antecedents.count;
         const formula = this.#temporal(expr, names, position);
         if (expr.operator !== "initially") this.#antecedents.delay(from);
+        const goal = expr.operator === "eventually" || expr.operator === "until" ? expr.operands.at(-1) : undefined;
+        if (goal && !isTemporal(goal) && variesWithState(goal))
+          this.#antecedents.addGoal(goal.span, this.#atoms.formula(goal, names));
         return formula;
       }
       case "taken":

@@ -144,7 +144,6 @@ describe("`initially`", () => {
   it.each([
     ["initially(mode)", "violated"],
     ["initially(x = 0) => always x = 0", "violated"],
-    ["answers(initially(x = 0), x < 1)", "holds"],
     ["satisfies T with { a = x = 0 }\ntheory T\nstate a: Bool\naxiom P: initially(a)", "holds"],
   ])("`%s`: %s", (claim, verdict) => expectResult(counter(claim), verdict, []));
 
@@ -185,6 +184,12 @@ describe.each(["when", "bound"])("after a search that `%s` limits", (limit) => {
     ["always (if x = 3 then eventually mode else always x < 3)", "eventually mode"],
     ["always (taken(inc) and x = 2 => eventually mode)", "taken(inc) and x = 2"],
     ["possible P: x = 3 leadsto mode", "x = 3"],
+    ["eventually x = 0", "x = 0"],
+    ["forall i in 0..1: eventually x <= i", "x <= i"],
+    ["mode until x = 0", "x = 0"],
+    ["answers(initially(x = 0), x < 1)", "x < 1"],
+    ["taken(inc) leadsto x < 2", "x < 2"],
+    ["always (taken(inc) and x = 0 => eventually x != 1)", "x != 1"],
     ["fair weak inc  property P: (always x = 0) => eventually x = 3", "always x = 0"],
   ])("`%s` is vacuous", (claim, part) => expectResult(counter(claim, limit), "holds", [part]));
 
@@ -199,6 +204,11 @@ describe.each(["when", "bound"])("after a search that `%s` limits", (limit) => {
     "forall i, j in 1..1: i != j => (x = 3 leadsto mode)",
     "forall i in 0..3: eventually always x = i => eventually x >= i",
     "always (not taken(inc) or x < 3)",
+    "eventually x < 3",
+    "N > 2 => eventually x = 0",
+    "fair weak inc  property P: forall i in 0..2: eventually x = i",
+    "x = 1 leadsto x < 2",
+    "taken(inc) leadsto x > 0",
     "always (taken(inc) and x = 1 => eventually x = 2)",
     "always exists i in 0..1: 3 div (1 - i) = x => mode",
     "(x = 3 => mode) leadsto x < 3",
