@@ -12,7 +12,15 @@ import { createMachine, type Machine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
 import { measureCoverage } from "./coverage.ts";
 import type { CheckerSupervisor } from "./environment.ts";
-import { checkExpectation, countMismatch, missingViolation, unsoughtOutcomes, withoutCounts } from "./expectation.ts";
+import {
+  checkExpectation,
+  checkExpectationBeside,
+  countMismatch,
+  missingViolation,
+  requestedBesideExpected,
+  unsoughtOutcomes,
+  withoutCounts,
+} from "./expectation.ts";
 import type { CounterexampleCache } from "./families/counterexamples.ts";
 import type { JobResult, UnfinishedTask } from "./job-result.ts";
 import { profile } from "./profile.ts";
@@ -138,8 +146,9 @@ async function runJob(job: Job, request: JobRequest, watch: CheckerSupervisor): 
       : [];
   const warnings = await runWithinLimit("warnings", () => watch.cancellable(() => warningsOf(machine, verdict)));
   const unsought = request.compares && job.isNarrowedByUser ? unsoughtOutcomes(outcomes, verdict, asked.deadlock) : [];
+  const others = requestedBesideExpected(job);
   const comparable =
-    job.isAsWritten && unsought.length === 0
+    job.isAsWritten && unsought.length === 0 && others.length === 0
       ? outcomes
       : withoutCounts(outcomes).filter((one) => !unsought.includes(one));
   const isOwn = job.isAsWritten && !request.compares && !job.isNarrowedByUser;
@@ -160,7 +169,8 @@ async function runJob(job: Job, request: JobRequest, watch: CheckerSupervisor): 
     coverage: measured,
     warnings: [...job.warnings, ...(warnings ?? []), ...(runs ?? []).flatMap((run) => run.warnings ?? [])],
     unfinished,
-    expectation: request.compares && comparable.length > 0 ? checkExpectation(comparable, verdict) : undefined,
+    expectation:
+      request.compares && comparable.length > 0 ? checkExpectationBeside(others, comparable, verdict) : undefined,
     ...(unsought.length > 0 && { unsought }),
     mismatch:
       (isOwn ? missingViolation(outcomes, verdict) : undefined) ??

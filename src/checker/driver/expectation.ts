@@ -3,8 +3,10 @@
  * `expect holds, states 288, transitions 1146`.
  */
 import { unreachable } from "../../base/support/index.ts";
+import { expectedViolations } from "../../language/ir/index.ts";
 import type { ExpectedOutcome } from "../../language/syntax/tree.ts";
 import { type Verdict, verdictKind } from "../counterexample/index.ts";
+import type { Job } from "./selection.ts";
 
 export interface Expectation {
   readonly outcomes: readonly ExpectedOutcome[];
@@ -49,6 +51,33 @@ export function unsoughtOutcomes(
       ? outcome.properties.every(isChecked)
       : outcome.kind !== "deadlocks" || looksForDeadlock;
   return outcomes.filter((outcome) => !isSought(outcome) && meets(outcome, verdict) !== true);
+}
+
+/** Returns the other names of an `--only` that also lists an expected violation or deadlock. They must hold. */
+export function requestedBesideExpected({ configuration, isNarrowedByUser, wanted = [] }: Job): readonly string[] {
+  if (!isNarrowedByUser) return [];
+  const deadlock = configuration.outcomes.some(({ kind }) => kind === "deadlocks") ? ["deadlock"] : [];
+  const expected = expectedViolations(configuration) ?? deadlock;
+  const others = wanted.filter((name) => !expected.some((one) => isNamed(name, one) || isNamed(one, name)));
+  return others.length < wanted.length ? others : [];
+}
+
+/**
+ * Like `checkExpectation`, for a search that must also decide the properties in `others`. Returns undefined if one of
+ * them is violated, so that the verdict counts instead of the expectation.
+ */
+export function checkExpectationBeside(
+  others: readonly string[],
+  stated: readonly ExpectedOutcome[],
+  verdict: Verdict,
+): Expectation | undefined {
+  const violated = verdict.findings.flatMap((one) =>
+    one.kind === "error" ? [] : one.kind === "deadlock" ? "deadlock" : one.property.name,
+  );
+  if (violated.some((name) => others.some((other) => isNamed(name, other)))) return undefined;
+  const expectation = checkExpectation(stated, verdict);
+  const isOpen = others.length > 0 && verdict.limit !== undefined && expectation.met === true;
+  return isOpen ? { ...expectation, met: "unchecked" } : expectation;
 }
 
 /** An `expect` clause may name an axiom without its theory. */

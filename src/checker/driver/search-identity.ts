@@ -6,15 +6,20 @@
 import { spanText } from "../../base/source/index.ts";
 import { assert } from "../../base/support/index.ts";
 import { settingName } from "../../language/ir/index.ts";
-import { withoutCounts } from "./expectation.ts";
+import { requestedBesideExpected, withoutCounts } from "./expectation.ts";
 import type { JobRequest } from "./request.ts";
 import { checksProperty, type Family, type Job } from "./selection.ts";
 import type { SearchIdentity } from "./storage-folder.ts";
 import { planSymmetry } from "./symmetry.ts";
 
-/** Whether the search goes on after a violation. It must do so for `expect violates A, violates B`. */
-export const continuesAfterViolation = ({ configuration }: Job, request: JobRequest): boolean =>
-  request.continue || (request.compares && withoutCounts(configuration.outcomes).length > 1);
+/**
+ * Whether the search goes on after a violation. It must do so for `expect violates A, violates B`, and for
+ * `expect violates A` with `--only A --only B`.
+ */
+export const continuesAfterViolation = (job: Job, request: JobRequest): boolean =>
+  request.continue ||
+  (request.compares &&
+    (withoutCounts(job.configuration.outcomes).length > 1 || requestedBesideExpected(job).length > 0));
 
 export function identityOf(job: Job, request: JobRequest): SearchIdentity {
   const { model, configuration, sources, settings } = job;

@@ -121,6 +121,29 @@ describe("`--all --only`", () => {
   ])("with `%s` and %s exits with %i", async (outcome, only, exit) => {
     expect((await run(expecting(outcome), "--all", "--only", only)).exit).toBe(exit);
   });
+
+  it.each([
+    ["violates Zero", "--only Zero --only Late", 12],
+    ["violates Zero", "--only Zero --only Late --continue", 12],
+    ["violates Zero", "--only Zero --only deadlock", 12],
+    ["violates Zero", "--only Zero --only Small --max-depth 3", 3],
+    ["violates Zero, states 3", "--only Zero --only Small", 0],
+    ["violates Zero or Late", "--only Zero --only Late", 0],
+    ["deadlocks", "--only deadlock --only Late", 12],
+    ["deadlocks", "--only deadlock --only Small", 0],
+  ])("decides the names beside `%s` in `%s`", async (outcome, options, exit) => {
+    const text = `model M
+      state x: 0..9 = 0
+      action up when x < 5 { x += 1 }
+      action stop when x = 0 { x := 9 }
+      invariant Zero: x = 0
+      invariant Late: x ≠ 5
+      invariant Small: x ≠ 7
+      check bug { } expect ${outcome}`;
+    const result = await run(text, "--all", "--engine", "interpreter", ...options.split(" "));
+    if (exit === 12) expect(result.output).not.toContain("as expected");
+    expect(result.exit).toBe(exit);
+  });
 });
 
 it.each([
