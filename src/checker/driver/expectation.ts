@@ -16,13 +16,16 @@ export interface Expectation {
 
 /**
  * An expectation that names only counts also expects that everything holds. A model error or a failed assertion meets no
- * expectation, even if the search has gone on to find the expected violations.
+ * expectation, even if the search has gone on to find the expected violations. Nor does a violation before an expected
+ * deadlock, unless violations are expected too.
  */
 export function checkExpectation(stated: readonly ExpectedOutcome[], verdict: Verdict): Expectation {
   const [first] = stated;
   const isImplied = first !== undefined && stated.every(isCount) && verdictKind(verdict) !== "holds";
   const compared = compare(isImplied ? [{ kind: "holds", span: first.span }, ...stated] : stated, verdict);
-  return verdict.findings.some(({ kind }) => kind === "error") ? { ...compared, met: false } : compared;
+  const isUnexpected =
+    compared.met === true && verdictKind(verdict) === "violated" && stated.every(({ kind }) => kind !== "violates");
+  return isUnexpected || verdict.findings.some(({ kind }) => kind === "error") ? { ...compared, met: false } : compared;
 }
 
 function compare(outcomes: readonly ExpectedOutcome[], verdict: Verdict): Expectation {

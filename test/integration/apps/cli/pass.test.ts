@@ -100,6 +100,17 @@ it.each([
   expect((await outputOf(text)).replace(/\s+/g, " ")).toContain(`with ${expected}, at most 8`);
 });
 
+it.each([[[]], [["--continue"]]])("a violation before an expected deadlock fails `--all` with %j", async (options) => {
+  const text = `model M
+    state x: 0..3 = 0
+    action up when x < 3 { x += 1 }
+    invariant Small: x < 2
+    check stuck { } expect deadlocks`;
+  const { exit, output } = await run(text, "--all", "--engine", "interpreter", ...options);
+  expect(output).toContain("expected deadlocks; found violates Small");
+  expect(exit).toBe(1);
+});
+
 describe("`--all --only`", () => {
   const expecting = (outcome: string) => `${counter}invariant Zero: x = 0\ncheck bug { } expect ${outcome}`;
 
