@@ -20,6 +20,8 @@ export interface Diagnostic {
   readonly fix?: Fix;
   /** Related locations, such as the first of two declarations with the same name. */
   readonly related?: readonly { readonly span: Span; readonly message: string }[];
+  /** Marks a `no-effect` warning about text that can hide a violation. A family reports it if one member has it. */
+  readonly mayHideViolation?: boolean;
 }
 
 export type Guidance = Pick<Diagnostic, "hint" | "fix">;

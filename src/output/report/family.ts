@@ -42,8 +42,8 @@ interface Row {
  * It is normal that an individual member never takes some action, or has no process that a fault could affect. But a
  * property that is `held-up` in one member may be false there, whatever the other members show.
  */
-const isAboutUnusedPart = ({ rule }: Diagnostic): boolean =>
-  rule === "no-effect" || (rule in vacuityRules && rule !== "held-up");
+const isAboutUnusedPart = ({ rule, mayHideViolation }: Diagnostic): boolean =>
+  (rule === "no-effect" && !mayHideViolation) || (rule in vacuityRules && rule !== "held-up");
 
 const isAmong = (one: Diagnostic, others: readonly Diagnostic[]): boolean =>
   others.some(({ rule, span }) => rule === one.rule && span?.start === one.span?.start);

@@ -99,7 +99,8 @@ export function planRecords(
   }
   if (inLemmas.some(({ message }) => !plan.has(message.id))) remarks.push("lemmas count forgeable messages as sent");
   const discarded = discardedMessages(model, byzantine);
-  return { plan, warnings: [...warnings, ...discarded.warnings], remarks: [...remarks, ...discarded.remarks] };
+  const unseen = discarded.warnings.map((warning) => ({ ...warning, mayHideViolation: true }));
+  return { plan, warnings: [...warnings, ...unseen], remarks: [...remarks, ...discarded.remarks] };
 }
 
 const notRecorded = ({ message, span }: Query): Diagnostic => ({

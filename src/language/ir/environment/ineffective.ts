@@ -15,10 +15,10 @@ import { type FaultPlan, lastRoundOf, warnOfEmptyFault } from "./environment.ts"
 import { isSide, testsSender } from "./partition-tests.ts";
 import { userActionKinds } from "./step-names.ts";
 
-type Warn = (span: Span, message: string, hint: string) => void;
+type Warn = (span: Span, message: string, hint: string, more?: { readonly mayHideViolation: true }) => void;
 
 export function warnOfIneffective(context: Context, unit: Unit, model: Model, plans: readonly FaultPlan[]): void {
-  const warn: Warn = (span, message, hint) => context.warn({ rule: "no-effect", span, message, hint });
+  const warn: Warn = (span, message, hint, more) => context.warn({ rule: "no-effect", span, message, hint, ...more });
   for (const plan of plans) checkFault(warn, model, plan);
   for (const fault of model.faults) if (fault.of.length === 0) warnOfEmptyFault(context, fault);
   checkNetworks(warn, unit, model);
@@ -105,6 +105,7 @@ function checkSent(warn: Warn, model: Model, { of, total }: FaultPlan): void {
           code.span,
           "`fault partition` has no effect on `sent`, which also sees messages from the other side",
           `receive the message with \`on ${code.message.name}\`, or test \`not partitioned(self, sender)\` in the same condition; if a guard only waits for it, and is not urgent or under \`enabled\`, a \`total\` and \`fair weak heal\` are enough`,
+          { mayHideViolation: true },
         );
     }
   };

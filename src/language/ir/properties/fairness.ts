@@ -49,6 +49,7 @@ export function lowerFairness(context: Context, names: Names, node: FairDeclarat
         span: node.span,
         message: "`tick` stays weakly fair although this `when` is false, because it is so by default",
         hint: "remove `tick` from this declaration; to let a timeout be delayed for ever, leave the action that handles it unfair",
+        mayHideViolation: true,
       });
     return [];
   }
