@@ -27,6 +27,8 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
   readonly #reached = new Set<number>();
   /** Those that `reach` has added, in an order that `check` may not share. */
   readonly #reachedElsewhere = new Set<number>();
+  /** The properties with a model error in some state. They do not hold, even if no state makes them false. */
+  readonly #failed = new Set<number>();
   /** The properties that are still undecided. */
   readonly #open: Set<number>;
   #isComplete = false;
@@ -57,8 +59,10 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
       const isStart = kind === "refinement" && arrival.parent === undefined;
       if (isStepProperty ? old === undefined && !isStart : !isNew) continue;
       const answer = this.#machine.property(position, state, isStepProperty ? old : undefined);
-      if ("failure" in answer) this.fail(answer.failure, depth, arrival);
-      else if (kind === "reachable") {
+      if ("failure" in answer) {
+        this.#failed.add(position);
+        this.fail(answer.failure, depth, arrival);
+      } else if (kind === "reachable") {
         if (!answer.value) continue;
         this.#reached.add(position);
         this.#open.delete(position);
@@ -196,7 +200,7 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
         const finding = this.#found.get(`property ${position}`);
         if (finding) return finding.kind === "unreached" ? "unreached" : "violated";
         if (this.#reached.has(position)) return "holds";
-        return complete && kind !== "reachable" ? "holds" : "unknown";
+        return complete && kind !== "reachable" && !this.#failed.has(position) ? "holds" : "unknown";
       };
       return { name, kind, verdict: verdictOf() };
     });
