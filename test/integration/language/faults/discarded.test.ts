@@ -15,6 +15,20 @@ const voting = (send: string, claim: string, leaders = 1, guard = "True"): strin
 const oneVote = "invariant I: not (sent(Vote { v: True }) and sent(Vote { v: False }))";
 const noFalse = "invariant I: not sent(Vote { v: False })";
 
+/** Nodes vote for the leader `n1`, and `reader` asks for the votes. */
+const certifying = (reader: string, nodes = 3): string => `model M
+  message Vote from Node to Node
+  message Decide from Node to Node
+  network set
+  define certified = exists p in Node: sent(Vote from p)
+  process Node as n[1..${nodes}] ordered {
+    durable done: Bool = False
+    action vote { send Vote to n1 }
+    ${reader}
+  }
+  fault byzantine { of: Node, atOnce: 1 }
+  terminal when True`;
+
 async function noticeOf(model: string): Promise<string> {
   const { code, text } = await run(model, "--engine", "interpreter");
   expect(code, text).toBe(holds);
@@ -40,6 +54,13 @@ describe("`sent` of a message to a Byzantine process", () => {
       voting("reply Vote", "invariant I: forall q in correct(Leader): not sent(Vote { v: False } to q)"),
       "none",
     ],
+    ["a handler that verifies a certificate", certifying("on Decide when certified { done := True }"), "warning"],
+    ["an action that verifies a certificate", certifying("action decide when certified { done := True }"), "warning"],
+    ["a statement", certifying("action decide { if not done { done := certified } }"), "warning"],
+    ["the leader's guard", certifying("action decide when self = n1 and certified { done := True }"), "remark"],
+    ["a handler of the votes", certifying("on Vote when certified { done := True }"), "remark"],
+    ["a process's own messages", certifying("action decide when sent(Vote to self) { done := True }"), "none"],
+    ["the only receiver", certifying("action decide when certified { done := True }", 1), "none"],
     ["a claim that needs the message", voting("reply Vote", "reachable R: sent(Vote)"), "none"],
   ])("%s", async (_name, model, expected) => {
     expect(await noticeOf(model)).toBe(expected);
