@@ -189,10 +189,8 @@ export class Cluster {
         if (member.process === child) member.process = undefined;
         const [text, ...hints] = member.errors;
         const why = text?.replace(/^error\[[a-z-]+\] /, "") ?? `it exited with ${signal ?? `code ${code}`}`;
-        if (
-          isListening &&
-          (!member.isStopRequested || (code !== 0 && member.errors.some((line) => line.startsWith("error["))))
-        ) {
+        // A node that is asked to stop exits with 0, or has no exit code because a signal ended it.
+        if (isListening && (!member.isStopRequested || code)) {
           this.failures.push({ node, reason: why });
           this.#settings.onOutput(node, `has ended: ${why}`);
         }

@@ -285,7 +285,12 @@ export class ProcessNode implements NodeBackend {
    * one does not. Either direction counts, because it may be the only one established so far.
    */
   #reportFailure(peer: string): void {
-    const report = this.#resources.own.code.detector?.(peer);
+    let report: TypedData | undefined;
+    try {
+      report = this.#resources.own.code.detector?.(peer);
+    } catch (problem) {
+      this.#reportLostInput(`\`detector\` throws ${String(problem)}`);
+    }
     if (report) this.#take({ input: { ...report, from: this.#name } }, false);
   }
 
