@@ -59,8 +59,10 @@ export class OutputVerifier {
   }
 
   #missing(states: ReadonlyMap<string, unknown>): string | undefined {
+    const { goal } = this.#protocol;
+    if (!goal && this.#hasAllMessages && this.#messages.requests.length === 0) return "the workload has not run";
     try {
-      return this.#protocol.goal?.missing(states);
+      return goal?.missing(states);
     } catch (problem) {
       throw wrapThrown("the goal", problem, "missing(…)");
     }
@@ -73,10 +75,14 @@ export class OutputVerifier {
       name,
       why: outputViolationOf({ [name]: check }, run)?.why,
     }));
+    const down = this.#system.nodes.filter(({ me, names }) => names.parts.length > 0 && !states.has(me.name));
+    const lines = results.map(({ name, why }) =>
+      why === undefined ? `✓ final output: ${name}` : `✗ final output: ${name}: ${why}`,
+    );
+    if (down.length > 0)
+      lines.push(`not checked: the state of ${down.map(({ me }) => me.name).join(", ")} (not running)`);
     return {
-      lines: results.map(({ name, why }) =>
-        why === undefined ? `✓ final output: ${name}` : `✗ final output: ${name}: ${why}`,
-      ),
+      lines,
       isWrongOutput: results.some(({ why }) => why !== undefined),
     };
   }

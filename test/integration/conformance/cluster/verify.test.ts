@@ -55,3 +55,29 @@ it("is undecided before the goal, and then passes or fails each check", async ()
   ]);
   expect(exit).toBe(12);
 });
+
+it("is undecided before the workload has run, and names the nodes that are down", async () => {
+  const cwd = mkdtempSync(path.join(tmpdir(), "lockstep-verify-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+  writeFileSync(path.join(cwd, "pair.spec"), "model Pair\nprocess Node as n[1..2] { volatile isOn: Bool = False }\n");
+  writeFileSync(
+    path.join(cwd, "pair.mjs"),
+    `export default {
+      model: "pair.spec",
+      processes: { Node: {
+        recover: () => ({}),
+        step: (_, { type, from }) => (type === "ping" ? { send: { type: "pong", to: from } } : undefined),
+      } },
+      *workload() { return (yield { to: "n1", request: { type: "ping" }, within: 50000 })?.type; },
+      output: { "is right": () => undefined },
+    };`,
+  );
+  const script = "verify; run; kill n2; verify";
+  const { exit, output } = await runProgram(["cluster", "pair.mjs", "--answer-timeout", "3", "--do", script], { cwd });
+  expect(output.split("\n").filter((line) => /final output|not checked/.test(line))).toEqual([
+    "the final output is undecided, because the run has not finished: the workload has not run",
+    "✓ final output: is right",
+    "not checked: the state of n2 (not running)",
+  ]);
+  expect(exit).toBe(3);
+});
