@@ -393,12 +393,10 @@ export class CodeNode {
     });
   }
 
-  /** Whether an input without readings or shared memory makes the code send a message or change a compared variable. */
+  /** Whether an input makes the code send a message, write to shared memory or change a compared variable. */
   actsOn(before: NodeState, input: Input): boolean {
-    // A program may not survive an input that lacks fields.
-    if (this.isProgram && (this.#implementation.process.readings || this.uses.length > 0)) return false;
-    const { after, sent } = this.step(before, input).whole;
-    return sent.length > 0 || after.shown.some((value, at) => !equal(value!, before.shown[at]!));
+    const { after, sent, writes } = this.step(before, input).whole;
+    return sent.length + writes.size > 0 || after.shown.some((value, at) => !equal(value!, before.shown[at]!));
   }
 
   /** Runs the code of a step again, without caches or checks: `recover` for a restart, then `step` and `shows`. */

@@ -1,7 +1,7 @@
 /** Tells what the input of a node's step requests, and which of the node's actions only a client may start. */
 
 import { actionNamedBy } from "../../../base/log/index.ts";
-import { equal, type Step, type Value } from "../../../checker/interpreter/index.ts";
+import { equal, type State, type Step, type Value } from "../../../checker/interpreter/index.ts";
 import type { Action } from "../../../language/ir/index.ts";
 import { ConversionError } from "../../../traces/logs/index.ts";
 import {
@@ -21,10 +21,14 @@ import {
   serviceEventType,
   type TypedData,
 } from "../../protocol/runtime/index.ts";
+import type { NodeReadings } from "./node-readings.ts";
 import type { NodeState } from "./node-state.ts";
 import type { Values } from "./values.ts";
 
 type Input = TypedData & { readonly from: string };
+
+/** Returns the inputs as which a request can arrive in the current state: with shared memory, for each choice of readings. */
+type Arrivals = (request: Input) => readonly Input[];
 
 /** The label in `sequences` for the steps that an async service takes while it has no open input. */
 const backgroundLabel = "background";
@@ -32,6 +36,7 @@ const backgroundLabel = "background";
 /** The methods of `CodeNode` that are needed here. */
 interface RequestedNode {
   readonly me: NodeContext;
+  readonly readings: NodeReadings;
   ownInputs(): readonly object[] | undefined;
   isCalled(name: string): boolean;
   actsOn(before: NodeState, input: Input): boolean;
@@ -75,13 +80,17 @@ export class NodeRequests {
     this.#listed = types && [...this.#requests.values()].filter((name) => name !== undefined);
   }
 
-  inputOf(before: NodeState, input: Input, steps: Call["steps"]): StepInput {
+  /** `state` is a state of the model before the step. Only its clocks are read. */
+  inputOf(before: NodeState, input: Input, steps: Call["steps"], state: State): StepInput {
     const { type } = input;
-    if (type === serviceEventType) return this.#serviceEventOf(before);
-    const request = this.#requestOf(before, input, steps);
+    const shared = "shared" in input ? { shared: input.shared } : {};
+    const arrivals: Arrivals = (one) =>
+      this.#node.readings.choices(one.type, before.history, state).map((values) => ({ ...one, ...values, ...shared }));
+    if (type === serviceEventType) return this.#serviceEventOf(before, arrivals);
+    const request = this.#requestOf(before, input, steps, arrivals);
     const listed = this.#listed;
     const hasRule = (action: Action) => request && hasDataParameter(action) && this.#ruleNames.includes(action.name);
-    const isServed = (step: Step) => hasRule(step.label.action) || this.#serves(before, step);
+    const isServed = (step: Step) => hasRule(step.label.action) || this.#serves(before, step, arrivals);
     return {
       type,
       request,
@@ -91,9 +100,9 @@ export class NodeRequests {
   }
 
   /** When a disk call or a timer of an async service ends, the service may act on any input that it has not finished. */
-  #serviceEventOf(before: NodeState): StepInput {
+  #serviceEventOf(before: NodeState, arrivals: Arrivals): StepInput {
     const held = (before.memory as { readonly [heldField]?: readonly Input[] })[heldField] ?? [];
-    const open = held.flatMap((input) => this.#requestOf(before, input, []) ?? []);
+    const open = held.flatMap((input) => this.#requestOf(before, input, [], arrivals) ?? []);
     const isAsked = ({ label: { action, parameters } }: Step) =>
       open.some((request) => {
         const given = (request.action ?? action.name) === action.name ? request.argumentsOf(action) : undefined;
@@ -124,11 +133,11 @@ export class NodeRequests {
     };
   }
 
-  #requestOf(before: NodeState, input: Input, steps: Call["steps"]): StepInput["request"] {
+  #requestOf(before: NodeState, input: Input, steps: Call["steps"], arrivals: Arrivals): StepInput["request"] {
     const { type, from } = input;
     const isFromClient = !this.#node.isCalled(from);
     if (this.#messageNames.has(type)) return undefined;
-    if (!isFromClient && (type === "start" || type === "restart" || this.#repeatsRequest(before, input)))
+    if (!isFromClient && (type === "start" || type === "restart" || this.#repeatsRequest(before, input, arrivals)))
       return undefined;
     const argumentsOf = (action: Action) => this.#argumentsOf(input, action);
     if (this.#actions.has(type)) return { action: type, argumentsOf };
@@ -139,7 +148,7 @@ export class NodeRequests {
   }
 
   /** Whether a client's request of the same name both takes effect and starts this timer, which is not periodic. */
-  #repeatsRequest(before: NodeState, timer: Input): boolean {
+  #repeatsRequest(before: NodeState, timer: Input, arrivals: Arrivals): boolean {
     const { type } = timer;
     const action = this.#actions.get(type);
     if (!action || !hasDataParameter(action) || !isUpdate(action) || this.#listed?.includes(type) === false)
@@ -151,16 +160,16 @@ export class NodeRequests {
       this.#node
         .ask(before.memory, input)
         .effects.some((one) => one.kind === "later" && one.input.type === type && one.after !== null);
-    return this.#actsOn(before, request) && startsTimer(request) && !startsTimer(timer);
+    return arrivals(request).some((one) => this.#actsOn(before, one) && startsTimer(one)) && !startsTimer(timer);
   }
 
   /** Whether the code would act on a client's request for this step. */
-  #serves(before: NodeState, { label: { action, parameters } }: Step): boolean {
+  #serves(before: NodeState, { label: { action, parameters } }: Step, arrivals: Arrivals): boolean {
     const fields = this.#values.writeFields(
       action.parameters.map(({ local }) => local),
       parameters.map(({ value }) => value),
     );
-    return this.#actsOn(before, { type: action.name, from: "client", ...fields });
+    return arrivals({ type: action.name, from: "client", ...fields }).some((one) => this.#actsOn(before, one));
   }
 
   #actsOn(before: NodeState, request: Input): boolean {

@@ -115,12 +115,12 @@ export class StepMatcher {
   }
 
   #ruleOf(
-    { effects, whole }: CodeStep,
+    { states, effects, whole }: CodeStep,
     targets: readonly TargetValue[],
     changes?: Partial<StepInput>,
   ): RequestRule | undefined {
     const { call, steps } = whole ?? effects;
-    const input = call?.node.requests.inputOf(call.before, call.input, steps);
+    const input = call?.node.requests.inputOf(call.before, call.input, steps, states[0]!);
     return input && new RequestRule({ ...input, ...changes }, this.#settings.requests, targets, whole !== undefined);
   }
 
