@@ -23,7 +23,7 @@ import { ImplementationError, ImpureCodeError } from "../../protocol/runtime/ind
 export interface RepeatableCall {
   /** Repeats the call. Throws, with `why` as the reason, if the result differs from the first one. */
   again(why?: string): void;
-  /** Runs the code that always precedes this call and may initialise a module. */
+  /** For a call of `step`: runs the code that always precedes it and may initialise a module. */
   readonly start?: (() => void) | undefined;
 }
 
@@ -91,6 +91,11 @@ export class HiddenState {
   check(): void {
     if (this.#checked === this.#calls.length) return;
     this.#checked = this.#calls.length;
+    const stride = Math.ceil(this.#calls.length / maxCounterCalls);
+    const sample = this.#calls.filter((_, at) => at % stride === 0);
+    // `recover` may reset what `step` changes, so it must not be the last call before the state is read.
+    const steps = sample.filter(({ start }) => start);
+    for (const { again } of steps) again();
     const changes = [...this.#changedVariables(), ...this.#changedFields()];
     this.#findCells(changes);
     this.#reachable.trackNewGlobals();
@@ -111,7 +116,8 @@ export class HiddenState {
     try {
       this.#checkFromStart(changes, objects, reset);
       putBack();
-      this.#checkCounters([...cells, ...objects.flatMap((first) => this.#numbersOf(first))]);
+      const candidates = [...cells, ...objects.flatMap((first) => this.#numbersOf(first))];
+      checkCounters(checkCounters(candidates, sample), steps);
     } catch (problem) {
       // Restore the state later, so that another search in this process finds the same error.
       pendingRestore = reset;
@@ -210,26 +216,6 @@ export class HiddenState {
     }
   }
 
-  /**
-   * Tests large counter values: a number that grows whenever the same calls are repeated becomes arbitrarily large in a
-   * long-running node.
-   */
-  #checkCounters(cells: readonly Cell[]): void {
-    const numbers = cells.filter((cell) => Number.isSafeInteger(cell.get()));
-    if (numbers.length === 0) return;
-    const stride = Math.ceil(this.#calls.length / maxCounterCalls);
-    const calls = this.#calls.filter((_, at) => at % stride === 0);
-    const drift = () => {
-      const before = numbers.map((cell) => cell.get() as number);
-      for (const { again } of calls) again(dependsOn(numbers.map(({ name }) => name)));
-      return numbers.map((cell, at) => (cell.get() as number) - before[at]!);
-    };
-    // The first round fills caches.
-    const [, second, third] = [drift(), drift(), drift()];
-    for (const [at, cell] of numbers.entries())
-      if (second[at] !== 0 && second[at] === third[at]) advance(cell, Math.sign(second[at]!), calls);
-  }
-
   #numbersOf(first: Snapshot): readonly Cell[] {
     const { object } = first;
     const keys = [...first.retake().properties.keys()].filter((key) => !(Array.isArray(object) && key === "length"));
@@ -252,6 +238,27 @@ export class HiddenState {
     const message = `the code changes ${listed(names)} outside its state and may depend on it; it could not be fully reset to check this`;
     this.#observer.warnings.set("hidden state", { message, call: names[0]! });
   }
+}
+
+/**
+ * Tests large counter values: a number that grows whenever the same calls are repeated becomes arbitrarily large in a
+ * long-running node. Returns the numbers that these calls do not move steadily.
+ */
+function checkCounters(cells: readonly Cell[], calls: readonly RepeatableCall[]): readonly Cell[] {
+  const numbers = cells.filter((cell) => Number.isSafeInteger(cell.get()));
+  if (numbers.length === 0) return [];
+  const drift = () => {
+    const before = numbers.map((cell) => cell.get() as number);
+    for (const { again } of calls) again(dependsOn(numbers.map(({ name }) => name)));
+    return numbers.map((cell, at) => (cell.get() as number) - before[at]!);
+  };
+  // The first round fills caches.
+  const [, second, third] = [drift(), drift(), drift()];
+  const others: Cell[] = [];
+  for (const [at, cell] of numbers.entries())
+    if (second[at] !== 0 && second[at] === third[at]) advance(cell, Math.sign(second[at]!), calls);
+    else others.push(cell);
+  return others;
 }
 
 /** Only moves the counter in its own direction, because code may rely on never seeing a value twice. */

@@ -137,6 +137,17 @@ const hidden: { readonly [what: string]: readonly [name: string, make: () => Pro
       return serverThat(() => ++count > 50_000_000);
     },
   ],
+  "a counter that `recover` resets": [
+    "handled",
+    () => {
+      let handled = 0;
+      const recover: Process["recover"] = (disk, me) => {
+        handled = 0;
+        return server.recover(disk, me);
+      };
+      return { ...serverThat(() => ++handled > 50_000), recover };
+    },
+  ],
   "a counter that matters at round numbers": [
     "stats.count",
     () => {
