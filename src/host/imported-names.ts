@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import { types } from "node:util";
 import type { Jiti } from "jiti";
 import { packageOf, pathOfScript } from "../instrumentation/interception/index.ts";
-import { nameOf, parseFile, type Reference, stringOf } from "../instrumentation/javascript/index.ts";
+import { type Node, nameOf, parseFile, type Reference, stringOf } from "../instrumentation/javascript/index.ts";
 
 interface ImportedName {
   readonly file: string;
@@ -27,11 +27,50 @@ const readsValue = ({ member, parent: { node } }: Reference): boolean =>
 const testsPresence = ({ parent: { node } }: Reference): boolean =>
   node.type === "UnaryExpression" && node.operator === "typeof";
 
+const textOf = (name: Node): string => nameOf(name) ?? stringOf(name)!;
+
+/** The imports of single names, by their local names. */
+function importsIn(body: readonly Node[], file: string): ReadonlyMap<string, ImportedName> {
+  const imports = new Map<string, ImportedName>();
+  for (const node of body) {
+    if (node.type !== "ImportDeclaration" || node.importKind === "type") continue;
+    for (const one of node.specifiers) {
+      if (one.type === "ImportNamespaceSpecifier") continue;
+      const name = one.type === "ImportSpecifier" ? textOf(one.imported) : "default";
+      imports.set(one.local.name, { file, line: one.loc!.start.line, specifier: node.source.value, name });
+    }
+  }
+  return imports;
+}
+
+/** The exports that pass on a name of another module, by their exported names. */
+function forwardedIn(
+  body: readonly Node[],
+  file: string,
+  imports: ReadonlyMap<string, ImportedName>,
+): ReadonlyMap<string, ImportedName> {
+  const forwarded = new Map<string, ImportedName>();
+  const add = (exported: string, source: ImportedName | undefined) => source && forwarded.set(exported, source);
+  for (const node of body) {
+    if (node.type === "ExportDefaultDeclaration" && node.declaration.type === "Identifier")
+      add("default", imports.get(node.declaration.name));
+    if (node.type !== "ExportNamedDeclaration" || node.exportKind === "type") continue;
+    for (const one of node.specifiers) {
+      if (one.type !== "ExportSpecifier" || one.exportKind === "type") continue;
+      const [name, line] = [textOf(one.local), one.loc!.start.line];
+      add(textOf(one.exported), node.source ? { file, line, specifier: node.source.value, name } : imports.get(name));
+    }
+  }
+  return forwarded;
+}
+
 export class ImportedNames {
   readonly #loader: Jiti;
   readonly #imported: ImportedName[] = [];
   /** For each compiled file, the specifiers of its `export *` declarations. */
   readonly #reexported = new Map<string, readonly string[]>();
+  /** For each compiled file, the exports that it takes from other modules by name. They may be types. */
+  readonly #forwarded = new Map<string, ReadonlyMap<string, ImportedName>>();
 
   /** Observes the files that `loader` compiles from now on, except those of packages. */
   constructor(loader: Jiti) {
@@ -47,8 +86,8 @@ export class ImportedNames {
   /** Returns the first missing name that a loaded file uses as a value. */
   async findMissing(): Promise<ImportedName | undefined> {
     for (const imported of this.#imported) {
-      const { file, specifier, name } = imported;
-      if (this.#loader.cache[file]?.loaded && !(await this.#mayExport(specifier, file, name, []))) return imported;
+      const missing = this.#loader.cache[imported.file]?.loaded && (await this.#missingSourceOf(imported, []));
+      if (missing) return missing;
     }
     return undefined;
   }
@@ -62,31 +101,37 @@ export class ImportedNames {
     );
     this.#reexported.set(file, reexported);
     const outer = syntax.references.filter(({ scope }) => !scope);
-    for (const node of body) {
-      if (node.type !== "ImportDeclaration" || node.importKind === "type") continue;
-      for (const one of node.specifiers) {
-        const uses = outer.filter(({ name }) => name === one.local.name);
-        if (one.type === "ImportNamespaceSpecifier" || !uses.some(readsValue) || uses.some(testsPresence)) continue;
-        const name = one.type === "ImportSpecifier" ? (nameOf(one.imported) ?? stringOf(one.imported)!) : "default";
-        this.#imported.push({ file, line: one.loc!.start.line, specifier: node.source.value, name });
-      }
+    const imports = importsIn(body, file);
+    this.#forwarded.set(file, forwardedIn(body, file, imports));
+    for (const [local, imported] of imports) {
+      const uses = outer.filter(({ name }) => name === local);
+      if (uses.some(readsValue) && !uses.some(testsPresence)) this.#imported.push(imported);
     }
   }
 
-  /** True for packages and CommonJS, whose exports depend on the tool that loads them. `visited` ends cycles. */
-  async #mayExport(specifier: string, from: string, name: string, visited: readonly string[]): Promise<boolean> {
+  /**
+   * Follows re-exports, and returns the import or re-export that names nothing. Packages and CommonJS are not examined,
+   * because their exports depend on the tool that loads them. `visited` ends cycles.
+   */
+  async #missingSourceOf(imported: ImportedName, visited: readonly string[]): Promise<ImportedName | undefined> {
+    const { file: from, specifier, name } = imported;
     const loader = this.#loader;
     const url = loader.esmResolve(specifier, { parentURL: pathToFileURL(from), try: true });
-    if (!url?.startsWith("file:")) return true;
+    if (!url?.startsWith("file:")) return undefined;
     const file = pathOfScript(url);
-    if (visited.includes(file)) return false;
-    if (packageOf(file) !== undefined) return true;
+    const key = JSON.stringify([file, name]);
+    if (visited.includes(key)) return imported;
+    if (packageOf(file) !== undefined) return undefined;
     const [reexported, module] = [this.#reexported.get(file), loader.cache[file]];
     // An `.mjs` file can import only those names of a CommonJS module that Node detects.
     const isNative = !reexported && /\.[cm]?js$/.test(file) && (!module || from.endsWith(".mjs"));
     const exports: object = Object(isNative ? await import(url).catch(() => {}) : module?.exports);
-    if (name in exports || !("__esModule" in exports || types.isModuleNamespaceObject(exports))) return true;
-    for (const other of reexported ?? []) if (await this.#mayExport(other, file, name, [...visited, file])) return true;
-    return false;
+    if (Reflect.get(exports, name) !== undefined) return undefined;
+    const forwarded = this.#forwarded.get(file)?.get(name);
+    if (forwarded) return this.#missingSourceOf(forwarded, [...visited, key]);
+    if (name in exports || !("__esModule" in exports || types.isModuleNamespaceObject(exports))) return undefined;
+    for (const other of reexported ?? [])
+      if (!(await this.#missingSourceOf({ ...imported, file, specifier: other }, [...visited, key]))) return undefined;
+    return imported;
   }
 }

@@ -30,6 +30,18 @@ describe("a condition that is imported under a name that its module lacks is an 
     });
   });
 
+  it.each([
+    'export { condition } from "./other.ts";',
+    'import { condition } from "./other.ts"; export { condition };',
+    'import { condition as one } from "./other.ts"; export default one; export { default as condition } from "./index.ts";',
+  ])("also through `%s`", (text) => {
+    const main = system('import { condition } from "./index.ts";');
+    expect(explore({ "main.ts": main, "index.ts": text, "other.ts": other })).toEqual({
+      status: 150,
+      text: expect.stringMatching(/index\.ts:1:1 .*'\.\/other\.ts' has no export\s+named 'condition'/s),
+    });
+  });
+
   it("also as the default export, in a file that the first one imports", () => {
     const { status, text } = explore({
       "main.ts": system('import { condition } from "./checks.ts";'),
@@ -48,7 +60,7 @@ it("types, tested names, cycles and CommonJS are not missing imports", () => {
       export { Shape };
       class Square implements Shape { constructor(readonly like?: Shape) {} }
       const unused = () => [Declared.One, typeof optional === "function" && optional, second, {} as Shape];`),
-    "index.ts": 'export * from "./checks.ts";',
+    "index.ts": 'export * from "./checks.ts"; export { Shape, Declared } from "./checks.ts";',
     "checks.ts": `import { result } from "./index.ts";
       export * from "./result.ts";
       export interface Shape {}
