@@ -71,6 +71,8 @@ export class ImportedNames {
   readonly #reexported = new Map<string, readonly string[]>();
   /** For each compiled file, the exports that it takes from other modules by name. They may be types. */
   readonly #forwarded = new Map<string, ReadonlyMap<string, ImportedName>>();
+  /** For each compiled file, the specifiers from which it takes the default export. */
+  readonly #defaults = new Map<string, readonly string[]>();
 
   /** Observes the files that `loader` compiles from now on, except those of packages. */
   constructor(loader: Jiti) {
@@ -81,6 +83,10 @@ export class ImportedNames {
       if (filename !== undefined && packageOf(filename) === undefined) this.#add(filename, source);
       return transform!(options);
     };
+  }
+
+  importsDefault(file: string, specifier: string): boolean {
+    return this.#defaults.get(file)?.includes(specifier) ?? false;
   }
 
   /** Returns the first missing name that a loaded file uses as a value. */
@@ -102,7 +108,13 @@ export class ImportedNames {
     this.#reexported.set(file, reexported);
     const outer = syntax.references.filter(({ scope }) => !scope);
     const imports = importsIn(body, file);
-    this.#forwarded.set(file, forwardedIn(body, file, imports));
+    const forwarded = forwardedIn(body, file, imports);
+    this.#forwarded.set(file, forwarded);
+    const defaults = [...imports.values(), ...forwarded.values()].filter(({ name }) => name === "default");
+    this.#defaults.set(
+      file,
+      defaults.map(({ specifier }) => specifier),
+    );
     for (const [local, imported] of imports) {
       const uses = outer.filter(({ name }) => name === local);
       if (uses.some(readsValue) && !uses.some(testsPresence)) this.#imported.push(imported);
@@ -110,8 +122,8 @@ export class ImportedNames {
   }
 
   /**
-   * Follows re-exports, and returns the import or re-export that names nothing. Packages and CommonJS are not examined,
-   * because their exports depend on the tool that loads them. `visited` ends cycles.
+   * Follows re-exports, and returns the import or re-export that names nothing. Packages and data files are not
+   * examined. `visited` ends cycles.
    */
   async #missingSourceOf(imported: ImportedName, visited: readonly string[]): Promise<ImportedName | undefined> {
     const { file: from, specifier, name } = imported;
@@ -129,7 +141,12 @@ export class ImportedNames {
     if (Reflect.get(exports, name) !== undefined) return undefined;
     const forwarded = this.#forwarded.get(file)?.get(name);
     if (forwarded) return this.#missingSourceOf(forwarded, [...visited, key]);
-    if (name in exports || !("__esModule" in exports || types.isModuleNamespaceObject(exports))) return undefined;
+    if (name in exports) return undefined;
+    if (!("__esModule" in exports || types.isModuleNamespaceObject(exports))) {
+      // A CommonJS module may assign an export later. Node detects such names in its text.
+      const detected = !reexported && /\.c?js$/.test(file) ? await import(url).catch(() => {}) : undefined;
+      return detected && !(name in detected) ? imported : undefined;
+    }
     for (const other of reexported ?? [])
       if (!(await this.#missingSourceOf({ ...imported, file, specifier: other }, [...visited, key]))) return undefined;
     return imported;

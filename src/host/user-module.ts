@@ -7,6 +7,7 @@ import type { Jiti, JitiOptions } from "jiti";
 import { type Diagnostic, lineStarts, lineText, type Span } from "../base/source/index.ts";
 import { type Cancellable, Cancelled } from "../base/support/index.ts";
 import { loadingWithHooks, packageOf, pathOfScript } from "../instrumentation/interception/index.ts";
+import { cacheWithCommonJsImports } from "./cjs-imports.ts";
 import { readSource } from "./files.ts";
 import type { Host } from "./host.ts";
 import { ImportedNames } from "./imported-names.ts";
@@ -58,8 +59,9 @@ export async function loadModule(
     // Coverage needs the source maps.
     const loader = await createLoader(filename, { sourceMaps: true, followsProject });
     const imported = new ImportedNames(loader);
+    const cache = cacheWithCommonJsImports((file, specifier) => imported.importsDefault(file, specifier));
     const load = async () =>
-      cancellable(() => loader.evalModule(read.source.text, { id: filename, filename, async: true }));
+      cancellable(() => loader.evalModule(read.source.text, { id: filename, filename, async: true, cache }));
     const exports = await (interceptsIo ? loadingWithHooks(load) : load());
     const missing = await imported.findMissing();
     if (!missing) return { exports: Object(exports) as Readonly<Record<string, unknown>> };

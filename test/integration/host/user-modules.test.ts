@@ -21,6 +21,7 @@ describe("a condition that is imported under a name that its module lacks is an 
     ["main.ts", "checks.mjs", other],
     ["main.ts", "checks.ts", other],
     ["main.ts", "checks.ts", 'export * from "./other.ts"; export * from "./checks.ts";'],
+    ["main.ts", "checks.cjs", "module.exports = { other: () => false };"],
     ["main.mjs", "checks.cjs", "module.exports = { other: () => false, condition: () => false };"],
   ])("in %s, from %s with `%s`", (main, name, text) => {
     const head = `import { condition } from "./${name}";`;
@@ -53,13 +54,32 @@ describe("a condition that is imported under a name that its module lacks is an 
   });
 });
 
+describe("TypeScript gets a condition from CommonJS", () => {
+  const files = {
+    "checks.cjs": "module.exports = { other: () => true, condition: () => false };",
+    "single.cjs": "module.exports = () => false;",
+    "index.ts": 'export * from "./checks.cjs"; import "./single.cjs";',
+    "node_modules/checks/index.js": "module.exports = { other: () => true, condition: () => false };",
+  };
+  it.each([
+    'import { condition } from "./checks.cjs";',
+    'import * as checks from "./checks.cjs"; const { condition } = checks;',
+    'import { condition } from "./index.ts";',
+    'import { condition } from "checks";',
+    'import "./index.ts"; import condition from "./single.cjs";',
+  ])("with `%s`", (head) => {
+    const { status, text } = explore({ "main.ts": system(head), ...files });
+    expect(status, text).toBe(12);
+  });
+});
+
 it("types, tested names, cycles and CommonJS are not missing imports", () => {
   const { status, text } = explore({
     "main.ts": system(`import { condition, Shape, Declared, optional } from "./index.ts";
-      import { second } from "./plain.cjs";
+      import { second, late } from "./plain.cjs";
       export { Shape };
       class Square implements Shape { constructor(readonly like?: Shape) {} }
-      const unused = () => [Declared.One, typeof optional === "function" && optional, second, {} as Shape];`),
+      const unused = () => [Declared.One, typeof optional === "function" && optional, second, late, {} as Shape];`),
     "index.ts": 'export * from "./checks.ts"; export { Shape, Declared } from "./checks.ts";',
     "checks.ts": `import { result } from "./index.ts";
       export * from "./result.ts";
@@ -67,7 +87,7 @@ it("types, tested names, cycles and CommonJS are not missing imports", () => {
       export declare const enum Declared { One }
       export const condition = ({ db }) => db.has(1) === result;`,
     "result.ts": "export const result = true;",
-    "plain.cjs": "module.exports = { first: () => 1, second: () => 2 };",
+    "plain.cjs": "module.exports = { first: () => 1, second: () => { module.exports.late = 2; } };",
   });
   expect(status, text).toBe(0);
 });
