@@ -141,6 +141,24 @@ function extendedElse(node: Expression): Misreading | undefined {
   return undefined;
 }
 
+/** `i + 1 mod N` and `N + 1 div 2`, where a small constant is divided instead of the sum. */
+function dividedTerm(node: Expression): Misreading | undefined {
+  if (node.kind !== "binary" || !["+", "-"].includes(node.operator)) return undefined;
+  const term = node.right;
+  if (term.kind !== "binary" || !["div", "mod"].includes(term.operator)) return undefined;
+  const { left: dividend, right: divisor } = term;
+  if (dividend.kind !== "integer") return undefined;
+  // `a + 100 div n` and `a + 7 mod 2` do divide.
+  const isSmall =
+    divisor.kind === "integer" ? dividend.value < divisor.value : term.operator === "mod" || dividend.value === 1;
+  if (!isSmall) return undefined;
+  return {
+    problem: `the \`${term.symbol}\` applies only to \`${dividend.value}\``,
+    parsed: withGroup(node, term),
+    suggested: withGroup(node, node, dividend),
+  };
+}
+
 /** The warnings for `file`, except for expressions that already have one about their layout. */
 export function precedenceWarningsOf(file: File): readonly Diagnostic[] {
   const nodes = nodesIn(file.units);
@@ -154,6 +172,7 @@ export function precedenceWarningsOf(file: File): readonly Diagnostic[] {
       lastImplication(node) ??
       negatedClaims(node) ??
       extendedElse(node) ??
+      dividedTerm(node) ??
       (clauses.has(node) ? quantifiedPremise(node) : undefined);
     if (!found || file.warnings?.some(({ span }) => encloses(node.span, span!))) return [];
     return [

@@ -82,6 +82,11 @@ describe("a layout", () => {
     "a\n=>\nb\nand c",
     "∧ a ⇒ b\n∧ c",
     "∨ ∧ a\n  ∧ b\n∨ (b ⇒ c ⇔ d)",
+    "j = i mod N + 1",
+    "j = 1 + i mod N",
+    "v >= 1 + N div 2",
+    "v = a + 100 div n",
+    "7 div 2 + 7 mod 2 = 4",
   ])("is clear in %j", (formula) => {
     for (const place of places) expect(format(placed(place, formula)).diagnostics, place).toEqual([]);
   });
@@ -119,6 +124,11 @@ describe("precedence", () => {
     ["(a → b) ∧ (c → d) ∧ e ∧ f → g", "((a → b) ∧ (c → d) ∧ e ∧ f) → g", "(a → b) ∧ (c → d) ∧ (e ∧ f → g)"],
     ["¬∃ i ∈ S: i ∧ ¬∃ j ∈ S: j", "¬∃ i ∈ S: (i ∧ ¬∃ j ∈ S: j)", "(¬∃ i ∈ S: i) ∧ ¬∃ j ∈ S: j"],
     ["¬∀ i ∈ S: i ∨ ∀ j ∈ S: j", "¬∀ i ∈ S: (i ∨ ∀ j ∈ S: j)", "(¬∀ i ∈ S: i) ∨ ∀ j ∈ S: j"],
+    ["j != i + 1 mod N", "i + (1 mod N)", "(i + 1) mod N"],
+    ["i + N - 2 mod N = j", "i + N - (2 mod N)", "(i + N - 2) mod N"],
+    ["i + 1 mod 4 = j", "i + (1 mod 4)", "(i + 1) mod 4"],
+    ["v >= N + 1 div 2", "N + (1 div 2)", "(N + 1) div 2"],
+    ["v >= 2 * N + 2 div 3", "2 * N + (2 div 3)", "(2 * N + 2) div 3"],
   ])("is misleading in %j, also after formatting", (formula, parsed, suggested) => {
     const file = property(formula);
     for (const one of [file, parseCleanly(format(file).value!)])
