@@ -128,6 +128,8 @@ export interface Verdict {
   readonly mayHaveShorterTrace?: boolean;
   /** Empty if no violation was found. The first finding determines the verdict. */
   readonly findings: readonly Finding[];
+  /** Present if only cut steps of actions that are not urgent could end a timelock: the error that it would be. */
+  readonly timelockWithinBounds?: Failure;
   /** True if no search ran, because replaying another family member's counterexample produced the finding. */
   readonly isRetraced?: boolean;
   /** The limit that stopped the search before everything was explored. */

@@ -33,6 +33,7 @@ export function warningsOf(machine: Machine, verdict: Verdict): readonly Diagnos
   const all = [
     ...never.map((item) => (isCut ? { ...item, message: `within the bounds, ${item.message}` } : item)),
     ...heldUp(model, verdict),
+    ...hiddenTimelock(verdict),
   ];
   return all.sort((left, right) => compareSourceOrder(left.span, right.span));
 }
@@ -229,6 +230,18 @@ function heldUp(model: Model, { properties }: Verdict): readonly Diagnostic[] {
       },
     ];
   });
+}
+
+function hiddenTimelock({ timelockWithinBounds: failure }: Verdict): readonly Diagnostic[] {
+  if (!failure) return [];
+  return [
+    {
+      rule: "held-up",
+      span: failure.span,
+      message: `within the bounds, ${failure.message}`,
+      hint: "make the urgent action disable its own guard; to get a trace, replace the bounds of the other actions with guards",
+    },
+  ];
 }
 
 /** Groups conditions by action: `Server.on Ack of s1, s2` instead of `s1: Server.on Ack` and `s2: Server.on Ack`. */

@@ -148,6 +148,7 @@ class LivenessChecker {
       return checker.timelock();
     });
     if (stopped) findings.push(stopped);
+    const timelockWithinBounds = stopped ? undefined : cancellable(() => checker.timelockWithinBounds());
     let open: "bounds" | "formula" | undefined;
     for (const [at, property] of behaviours.properties.entries()) {
       if ((findings.length > 0 && !this.#request.continue) || (await pause())) break;
@@ -177,7 +178,7 @@ class LivenessChecker {
       if (decided.finding) findings.push(decided.finding);
       open ??= decided.open;
     }
-    return this.#ended(this.#watch.limit ?? open);
+    return { ...this.#ended(this.#watch.limit ?? open), ...(timelockWithinBounds && { timelockWithinBounds }) };
   }
 
   /** Starts workers for `graph`, after stopping those for the previous graph. */

@@ -22,7 +22,7 @@ import {
   validateTemporalTrace,
   valueOfPrefix,
 } from "../counterexample/index.ts";
-import type { Machine, State } from "../interpreter/index.ts";
+import type { Failure, Machine, State } from "../interpreter/index.ts";
 import {
   FairCore,
   type FinitePrefix,
@@ -32,6 +32,7 @@ import {
   type GraphStep,
   isSatisfiedByStates,
   type Lasso,
+  outside,
   type ParallelCaseSearch,
   planSearches,
   Reachability,
@@ -117,13 +118,32 @@ export class TemporalChecker {
   /** Finds the first state in which time can never advance again. */
   timelock(): Finding | undefined {
     const { timelock } = this.#machine.model.behaviours;
-    const state = timelock && firstPermanentState(this.reach.graph, timelock.blocked, timelock.except);
+    const state =
+      timelock && firstPermanentState(this.reach.graph, timelock.blocked, (events) => events.includes(timelock.except));
     if (state === undefined) return undefined;
     const trace = this.#traceTo(state);
     const last = lastState(trace);
     if (timelockIn(this.#machine, last, maxValidationStates) === undefined)
       throw new InternalError("the graph has a timelock, but the interpreter can advance time");
     return { kind: "error", failure: timelockFailure(this.#machine, last), trace };
+  }
+
+  /**
+   * Finds a state that would be a timelock if not for cut steps of actions that are not urgent. A cut step of an urgent
+   * action still counts as a way out, because it blocks time at the bound in a correct model too.
+   */
+  timelockWithinBounds(): Failure | undefined {
+    const { timelock } = this.#machine.model.behaviours;
+    if (!timelock || !this.#isCut) return undefined;
+    const { graph } = this.reach;
+    const isCut = (target: number): boolean =>
+      target === outside || (this.#inside !== undefined && !graph.isTrue(graph.valuation[target]!, this.#inside));
+    const state = firstPermanentState(
+      graph,
+      timelock.blocked,
+      (events, target) => events.includes(timelock.except) || (!events.includes(timelock.urgent) && isCut(target)),
+    );
+    return state === undefined ? undefined : timelockFailure(this.#machine, lastState(this.#traceTo(state)));
   }
 
   async #decideForAll(property: TemporalProperty): Promise<Decided> {

@@ -5,11 +5,14 @@
  */
 import { outside, type StateGraph } from "./graph/graph.ts";
 
-/** Returns the first such state in breadth-first order, if any. Steps with the event `except` are ignored. */
-export function firstPermanentState(graph: StateGraph, atom: number, except: number): number | undefined {
+/** Returns the first such state in breadth-first order, if any. */
+export function firstPermanentState(
+  graph: StateGraph,
+  atom: number,
+  isIgnored: (events: readonly number[], target: number) => boolean,
+): number | undefined {
   const { size, offsets, valuation, labels } = graph;
   const isTrue = graph.valuations.map((_row, number) => graph.isTrue(number, atom));
-  const counts = labels.map(({ events }) => !events.includes(except));
   const lasting: number[] = [];
   for (let state = 1; state <= size; state++) if (isTrue[valuation[state] as number]) lasting.push(state);
   const left = new Set(lasting);
@@ -18,7 +21,7 @@ export function firstPermanentState(graph: StateGraph, atom: number, except: num
   for (const state of lasting) {
     for (let step = offsets[state] as number; step < (offsets[state + 1] as number); step++) {
       const target = graph.target(step);
-      if (target === state || !counts[graph.label(step)]) continue;
+      if (target === state || isIgnored(labels[graph.label(step)]!.events, target)) continue;
       if (target === outside || !isTrue[valuation[target] as number]) {
         if (left.delete(state)) ended.push(state);
         break;

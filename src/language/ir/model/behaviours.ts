@@ -131,6 +131,7 @@ export interface Behaviours {
   /**
    * Present if there are urgent actions. `blocked` is the atom for states where they prevent time from advancing, and
    * `except` is the event for the steps that may never happen: faults, and those that need a forged message.
+   * `urgent` is the event for the steps of urgent actions.
    */
-  readonly timelock?: { readonly blocked: number; readonly except: number };
+  readonly timelock?: { readonly blocked: number; readonly except: number; readonly urgent: number };
 }

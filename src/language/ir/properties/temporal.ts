@@ -82,8 +82,9 @@ export class TemporalTranslator {
       ...others.map((action) => ({ action, where: [] })),
       ...helped.map((action): StepPattern => ({ action, needsForgery: true, where: [] })),
     ]);
-    if (atom.kind !== "state" || event.kind !== "taken") return {};
-    return { timelock: { blocked: atom.atom, except: event.event } };
+    const urgent = this.#event(actions.filter((action) => action.urgent).map((action) => ({ action, where: [] })));
+    if (atom.kind !== "state" || event.kind !== "taken" || urgent.kind !== "taken") return {};
+    return { timelock: { blocked: atom.atom, except: event.event, urgent: urgent.event } };
   }
 
   /** Translates `expr`, and returns the formula with the antecedents of its implications. */

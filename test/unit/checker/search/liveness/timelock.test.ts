@@ -1,5 +1,6 @@
 /** Tests timelock detection with both engines. A state from which time can never advance is a model error. */
 import { describe, expect, it } from "vitest";
+import { warningsOf } from "../../../../../src/checker/counterexample/index.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { allSymmetry } from "../../engine/symmetry/behaviours.ts";
 import { check } from "./check.ts";
@@ -81,6 +82,35 @@ describe("a timelock", () => {
     ["does not occur if the urgent action is never enabled", alarm({ when: "False" }), "nothing"],
   ])("%s", async (_name, text, expected) => {
     expect(await errorIn(text)).toBe(expected);
+  });
+
+  const requests = (limit: string) => `state requests: 0..3 = 0\naction request ${limit} { requests += 1 }`;
+  const bounded = requests("bound requests < 2");
+  const constrained = `${requests("")}\nconstraint requests < 2`;
+  const counting = { when: "polls < 3", poll: "polls := polls + 1" };
+
+  it.each([
+    ["gets a warning if another action's bound hides it", { more: bounded }, true],
+    ["gets a warning if a constraint on another action hides it", { more: constrained }, true],
+    ["gets no warning if the urgent action disables itself", { ...counting, more: bounded }, false],
+    [
+      "gets no warning if a bound cuts the urgent action",
+      { ...counting, bound: "bound polls < 2", more: bounded },
+      false,
+    ],
+    [
+      "gets no warning if a constraint cuts the urgent action",
+      { ...counting, more: `${constrained} ∧ clock.polls < 2` },
+      false,
+    ],
+  ])("%s", async (_name, parts: Parts, isWarned) => {
+    for (const engine of ["interpreter", "compiled"] as const) {
+      const { machine, verdict } = await check(alarm(parts), { engine });
+      expect(verdict.findings).toEqual([]);
+      expect(warningsOf(machine, verdict).filter(({ rule }) => rule === "held-up")).toMatchObject(
+        isWarned ? [{ message: expect.stringContaining("within the bounds, time can never advance") }] : [],
+      );
+    }
   });
 
   it("is found with symmetry reduction", async () => {
