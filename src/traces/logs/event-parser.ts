@@ -14,6 +14,7 @@ import type { Action, Model, ProcessKind, Variable } from "../../language/ir/ind
 import type { HeldEnvelopes } from "./held-events.ts";
 import { type FollowUps, followUpsOf } from "./implementation-steps.ts";
 import type { Item } from "./log/items.ts";
+import { namingInputOf } from "./log/survey.ts";
 import type { MessageViews } from "./message-views.ts";
 import { actionNamesOf, type Mapping } from "./model/mapping.ts";
 import { ConversionError } from "./model-value.ts";
@@ -115,7 +116,9 @@ export class EventParser {
 
   #readEvent({ event }: Extract<Item, { readonly kind: "event" }>): ParsedEvent {
     const { logged } = this.#header;
-    const names = this.#actionNames(event.action);
+    const input = namingInputOf(event, this.#header);
+    const isIgnored = input !== undefined && actionNamesOf(this.#mapping, input).length === 0;
+    const names = isIgnored ? [] : this.#actionNames(event.action);
     // An event that names neither an action nor a variable would let a misspelt node take any top-level action.
     const needsProcess = !names && Object.keys(event.set ?? {}).length === 0 && this.#model.processes.length > 0;
     const kind = needsProcess ? this.#kindOf(event.node) : this.#processOf(event.node);

@@ -42,6 +42,8 @@ export interface Survey {
   readonly operations: number;
   /** For each action, the number of events and the line of the first. */
   readonly actions: ReadonlyMap<string, { count: number; readonly line: number }>;
+  /** For each type of input, the number of events that only it names. See `namingInputOf`. */
+  readonly namingInputs?: ReadonlyMap<string, number>;
   /** For each logged variable, its greatest value or length. */
   readonly extents: ReadonlyMap<string, number>;
   readonly losses: readonly MessageView[];
@@ -76,6 +78,12 @@ const isBare = ({ line, record }: ParsedLine): boolean =>
   Object.keys(line).length === 3 &&
   Object.keys(record).some((key) => !(key in line));
 
+/** Returns the input of a step of code that names no action and handles no message. A mapping may ignore that step. */
+export function namingInputOf({ action, input, msg }: Partial<EventLine>, { logged }: HeaderLine): string | undefined {
+  const hasMessages = [msg?.received, msg?.held, msg?.finished, msg?.released].flat().some(Boolean);
+  return logged.steps && action === null && !hasMessages ? input : undefined;
+}
+
 class Surveyor {
   readonly #damage: LogErrors;
   #header: HeaderLine | undefined;
@@ -84,6 +92,7 @@ class Surveyor {
   /** For each node, the step that its next event continues: the first part, and the number of the last. */
   readonly #openSteps = new Map<string, { readonly start: Partial<EventLine>; readonly last: number } | undefined>();
   readonly #actions = new Map<string, { count: number; readonly line: number }>();
+  readonly #namingInputs = new Map<string, number>();
   readonly #extents = new Map<string, number>();
   readonly #losses: MessageView[] = [];
   readonly #duplications: MessageView[] = [];
@@ -158,6 +167,7 @@ class Surveyor {
       input,
       notes,
       unchecked: this.#unchecked.all,
+      namingInputs: this.#namingInputs,
       strayFields: this.#strayFields.all,
     };
   }
@@ -318,6 +328,8 @@ class Surveyor {
     const open = this.#openSteps.get(event.node);
     const start = open?.last === event.i - 1 ? open.start : undefined;
     this.#openSteps.set(event.node, event.continues ? { start: start ?? event, last: event.i } : undefined);
+    const input = namingInputOf(start ?? event, header);
+    if (input !== undefined) this.#namingInputs.set(input, (this.#namingInputs.get(input) ?? 0) + 1);
     for (const text of unusedFieldsOfEvent(event, header, start)) this.#unchecked.add(text, this.#number);
     this.#last.set(event.node, event);
   }

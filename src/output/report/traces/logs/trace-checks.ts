@@ -85,7 +85,7 @@ export function vacuityReason({ conformance: { survey }, mapping }: ConformanceR
   if (survey.events === 0) return "it has no events";
   let ignored = 0;
   for (const [name, meaning] of Object.entries(mapping.events ?? {}))
-    if (isIgnored(meaning)) ignored += survey.actions.get(name)?.count ?? 0;
+    if (isIgnored(meaning)) ignored += (survey.actions.get(name)?.count ?? 0) + (survey.namingInputs?.get(name) ?? 0);
   return ignored >= survey.events ? "the mapping ignores all of its events" : undefined;
 }
 
