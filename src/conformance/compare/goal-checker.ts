@@ -68,7 +68,9 @@ export class GoalChecker {
       const failure = this.#follow(start, silence);
       if (failure) return this.#livelockOf(start, silence, failure);
     }
-    return undefined;
+    const reordered = this.starts.withDroppedFirst(start);
+    const failure = reordered && this.#follow(reordered, 0);
+    return reordered && failure && this.#livelockOf(reordered, 0, failure);
   }
 
   #follow(start: FaultFreeStart, silence: number): Failure | undefined {

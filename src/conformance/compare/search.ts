@@ -261,6 +261,8 @@ class ProductSearch {
     const { found, explorer, successors, sides } = this.#pass;
     const { pairs, divergence } = replayPath(path, first, successors, this.#search.model.machine);
     for (const pair of pairs) explorer.add(pair);
+    // The goal check needs the idle steps of the last states.
+    if (!divergence && this.#search.protocol.goal) for (const pair of pairs) Array.from(successors.of(pair));
     found.divergence = divergence ?? (pairs[0] && refutationOf({ pair: pairs[0] }, sides));
     found.isComplete = true;
   }

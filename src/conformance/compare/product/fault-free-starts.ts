@@ -1,12 +1,13 @@
 /** Converts product states to the starting points of fault-free runs. */
 
 import { Interner } from "../../../base/row-search/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import { ArrivingInputs } from "../code/extra-payloads.ts";
 import { unhandledEnvelopesOf } from "../code/held-inputs.ts";
 import type { NodeState } from "../code/node-state.ts";
 import { timersOf } from "../code/timers.ts";
-import type { FaultFreeCalls, InFlightMessage } from "../goal/fault-free-calls.ts";
+import type { FaultFreeCalls, FaultFreeNode, InFlightMessage } from "../goal/fault-free-calls.ts";
 import type { Environment, FaultFreeStart } from "../goal/fault-free-run.ts";
 import type { TimedNode, TimedNodes } from "../goal/timed-nodes.ts";
 import { firstStartsOf, type Sides, sharedIn, startOf } from "./outcome.ts";
@@ -27,6 +28,8 @@ export class FaultFreeStarts {
   readonly #starts: readonly InFlightMessage[];
   readonly #restarts: readonly InFlightMessage[];
   readonly #silent = new Interner<undefined>();
+  /** The messages that a node drops in a state, while the model leaves them in flight. */
+  readonly #dropped = new Map<FaultFreeNode, Set<InFlightMessage>>();
 
   constructor(sides: Sides, successors: Successors, effects: TimerEffects, calls: FaultFreeCalls, timed: TimedNodes) {
     const { nodes, model } = sides;
@@ -43,6 +46,27 @@ export class FaultFreeStarts {
     this.#arrivals = new ArrivingInputs(model.inFlightMessages);
     this.#starts = nodes.map((node, at) => calls.internMessage(at, startOf(node)));
     this.#restarts = nodes.map((node, at) => calls.internMessage(at, restartOf(node)));
+    for (const [state, steps] of successors.steps.idleSteps)
+      for (const { node, input, dropsMessage } of steps.values()) {
+        const own = calls.nodeOf(node, state);
+        if (dropsMessage)
+          cached(this.#dropped, own, () => new Set<InFlightMessage>()).add(
+            calls.internMessage(nodes.indexOf(node), input),
+          );
+      }
+  }
+
+  /**
+   * Returns the start in which the messages that the nodes would drop arrive first, if that is another order. No product
+   * state stands for their loss. Only an unordered network has such messages.
+   */
+  withDroppedFirst(start: FaultFreeStart): FaultFreeStart | undefined {
+    if (this.#dropped.size === 0) return undefined;
+    const { nodes, messages } = start;
+    const isDropped = (one: InFlightMessage) => this.#dropped.get(nodes[one.to]!.state)?.has(one) === true;
+    const dropped = messages.filter(isDropped);
+    if (dropped.every((one, at) => one === messages[at])) return undefined;
+    return { ...start, messages: [...dropped, ...messages.filter((one) => !isDropped(one))] };
   }
 
   /** Returns the start for a product state in which the timers with the id `running` run. */

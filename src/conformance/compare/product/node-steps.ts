@@ -1,5 +1,6 @@
 /** Compares one step or crash of an implemented node with the model, and returns the resulting successors. */
 
+import { cached } from "../../../base/support/index.ts";
 import type { State } from "../../../checker/interpreter/index.ts";
 import { ImplementationError } from "../../protocol/runtime/index.ts";
 import type { CallResult } from "../code/calls.ts";
@@ -33,8 +34,16 @@ interface WithinCall {
 
 type CodeEvent = Omit<Extract<ProductEvent, { kind: "code" }>, "effects">;
 
+/** An input without an effect on the product state, which still matters to the goal. */
+export interface IdleStep extends Pick<CodeEvent, "node" | "input"> {
+  /** Whether the code has used up a message that stays in flight in the model. */
+  readonly dropsMessage: boolean;
+}
+
 export class NodeSteps {
   readonly cache: TransitionCache;
+  /** The idle steps that have been taken, by the state of the node. */
+  readonly idleSteps = new Map<NodeState, Map<StepEffects, IdleStep>>();
   readonly #sides: Sides;
   /** The transition cache for the model with larger bounds. */
   #largerBoundsCache: TransitionCache | undefined;
@@ -69,6 +78,7 @@ export class NodeSteps {
         : this.#whole(pair, at, event, taken);
       // An input without any effect cannot be interrupted.
       const isNothing = whole.every(({ kind }) => kind === "nothing");
+      if (isNothing) this.#recordIdleStep(pair, at, event, taken.whole);
       if (isNothing ? !taken.breach : whole.some(({ kind }) => kind === "divergence")) return whole;
       found.push(...whole);
       if (taken.breach) {
@@ -86,6 +96,13 @@ export class NodeSteps {
       });
     }
     return found;
+  }
+
+  #recordIdleStep(pair: ProductState, at: number, { node, input, received }: CodeEvent, effects: StepEffects): void {
+    const dropsMessage = received !== undefined && !this.#sides.model.leavesNetworkUnchanged(pair.states[0]!, received);
+    if (!dropsMessage) return;
+    const known = cached(this.idleSteps, pair.nodes[at]!, () => new Map<StepEffects, IdleStep>());
+    known.set(effects, { node, input, dropsMessage });
   }
 
   #within(pair: ProductState, at: number, after: NodeState): WithinResult {

@@ -77,6 +77,47 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
     await expectFailure(polling(false), options, "not flushed");
   });
 
+  it.each([
+    ["Data", "End"],
+    ["End", "Data"],
+  ])("checks the goal after the code has dropped a message that the model leaves waiting: %s, %s", async (...types) => {
+    const model = modelOf(`${types.map((type) => `message ${type} from Sender to Receiver`).join("\n")}
+    network unordered capacity 2
+    process Sender as sender {
+      volatile begun: Bool = False
+      action go when ¬begun { begun := True; send Data to receiver; send End to receiver }
+    }
+    process Receiver as receiver {
+      volatile got: Bool = False
+      volatile done: Bool = False
+      on Data { got := True }
+      on End when got { done := True }
+    }`);
+    const send = ["Data", "End"].map((type) => ({ type, to: "receiver" }));
+    const sender: Process = {
+      recover: () => ({ begun: false }),
+      step: ({ begun }, { type }) => (type === "go" && !begun ? { state: { begun: true }, send } : undefined),
+    };
+    const dropping: Process = {
+      recover: () => ({ got: false, done: false }),
+      step: (state, { type }) => {
+        if (type === "Data") return { state: { ...state, got: true } };
+        return type === "End" && state.got ? { state: { ...state, done: true } } : undefined;
+      },
+    };
+    const reaching = (field: string): Protocol => ({
+      model,
+      processes: { Sender: sender, Receiver: dropping },
+      goal: {
+        requests: [{ type: "go", to: "sender", once: true }],
+        missing: (states: ReadonlyMap<string, Record<string, boolean>>) =>
+          states.get("receiver")![field] ? undefined : `not ${field}`,
+      },
+    });
+    await expectPass(reaching("got"), options);
+    await expectFailure(reaching("done"), options, "not done");
+  });
+
   it("does not cut a round that is right only for another message of a Byzantine process", async () => {
     const model = modelOf(`type Order = Retreat | Attack
     message Say { order: Order } from General to General
