@@ -1,20 +1,23 @@
 /**
  * Finds the paths that reach a product state with other running timers than its first path does. A product state does
- * not tell which timers run: some are not tracked, and one that fires without an effect leaves the state unchanged.
- * Only the minimal sets matter, because the search itself lets a further timer fire.
+ * not tell which timers run: some are not tracked, and one that fires without an effect leaves the state unchanged,
+ * as does an input that only stops an untracked one. Only the minimal sets matter, because the search itself lets a
+ * further timer fire.
  */
 
 import { IntList, PairMemo } from "../../base/row-search/index.ts";
 import { assert, cached } from "../../base/support/index.ts";
+import type { StepEffects } from "./code/node.ts";
 import { deliveredText } from "./code/timers.ts";
 import type { Environment, FaultFreeStart } from "./goal/fault-free-run.ts";
 import type { TimedNode } from "./goal/timed-nodes.ts";
 import { productStateKeys } from "./plain-explorer.ts";
 import type { ExploredStates, TimedGraph } from "./product/explored-states.ts";
+import type { FaultFreeStarts } from "./product/fault-free-starts.ts";
 import { afterIdleEvent, type Sides, sharedIn } from "./product/outcome.ts";
 import type { ProductEvent, ProductState } from "./product/product-state.ts";
 import type { RunningTimers } from "./product/running-timers.ts";
-import type { Successors } from "./product/successors.ts";
+import type { Successors, Trigger } from "./product/successors.ts";
 
 interface Search {
   readonly sides: Sides;
@@ -29,6 +32,7 @@ interface Search {
 export class FewerTimers {
   readonly #search: Search;
   readonly #graph: TimedGraph;
+  readonly #starts: FaultFreeStarts;
   readonly #running: RunningTimers;
   /** The number of first visits, and of all visits. */
   readonly #first: number;
@@ -43,12 +47,14 @@ export class FewerTimers {
   readonly #next = new IntList();
   readonly #idleEvents: ProductEvent[] = [];
   readonly #idleByNode = new WeakMap<Environment, Map<TimedNode, readonly number[]>>();
+  readonly #idleByEffects = new WeakMap<StepEffects, number>();
   readonly #includes = new PairMemo((all, some) => Number(this.#running.includes(all, some)));
 
-  constructor(search: Search, graph: TimedGraph, running: RunningTimers) {
+  constructor(search: Search, graph: TimedGraph, starts: FaultFreeStarts) {
     this.#search = search;
     this.#graph = graph;
-    this.#running = running;
+    this.#starts = starts;
+    this.#running = starts.running;
     this.#first = this.#size = search.explorer.size;
   }
 
@@ -119,15 +125,30 @@ export class FewerTimers {
     this.#next.set(last, this.#size++);
   }
 
-  /** Returns the events in which a running timer of the node fires without an effect, as indexes in `#idleEvents`. */
+  /** Returns the events that only fire or stop a running timer of the node, as indexes in `#idleEvents`. */
   #idleEventsOf(index: number, timers: number, timed: TimedNode, environment: Environment): readonly number[] {
     if (timed.timers.length === 0) return noEvents;
     const known = cached(this.#idleByNode, environment, () => new Map<TimedNode, readonly number[]>());
-    return cached(known, timed, () =>
+    const firing = cached(known, timed, () =>
       this.#findIdleEvents(this.#search.explorer.at(index), timed.at, timers).map(
         (event) => this.#idleEvents.push(event) - 1,
       ),
     );
+    const types = this.#starts.stoppingTypesOf(timed);
+    return types ? [...firing, ...this.#idleInputsOf(this.#search.explorer.at(index), timed.at, types)] : firing;
+  }
+
+  /** Returns the events in which the node takes an input of one of these types without an effect. */
+  #idleInputsOf(state: ProductState, at: number, types: readonly string[]): readonly number[] {
+    const { sides, successors } = this.#search;
+    const { isReceiving, last } = successors.triggersOf(state, at);
+    const messages = (isReceiving ? sides.model.deliverable(state.states[0]!, sides.nodes[at]!) : [])
+      .filter(({ message }) => types.includes(message.name))
+      .map((envelope): Trigger => ({ kind: "message", envelope }));
+    return [...messages, ...last.filter((one) => "input" in one && types.includes(one.input.type))]
+      .flatMap((trigger) => successors.after(state, at, trigger))
+      .flatMap((one) => (one.kind === "nothing" && one.event.kind === "code" ? [one.event] : []))
+      .map((event) => cached(this.#idleByEffects, event.effects!, () => this.#idleEvents.push(event) - 1));
   }
 
   #findIdleEvents(state: ProductState, at: number, timers: number): readonly ProductEvent[] {

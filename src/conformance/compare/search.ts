@@ -293,7 +293,7 @@ class ProductSearch {
       found.goal.longest = livelocks.longest;
     }
     const { running } = livelocks.starts;
-    const visits = new FewerTimers(this.#pass, graph, running);
+    const visits = new FewerTimers(this.#pass, graph, livelocks.starts);
     for (let at = 0; stride === 1 && running.hasTimers && at < visits.size && this.#isPassValid(); at++) {
       if (isPausePoint(at)) yield;
       const start = visits.expand(at);

@@ -10,6 +10,7 @@ import { timersOf } from "../code/timers.ts";
 import type { FaultFreeCalls, FaultFreeNode, InFlightMessage } from "../goal/fault-free-calls.ts";
 import type { Environment, FaultFreeStart } from "../goal/fault-free-run.ts";
 import type { TimedNode, TimedNodes } from "../goal/timed-nodes.ts";
+import type { IdleStep } from "./node-steps.ts";
 import { firstStartsOf, type Sides, sharedIn, startOf } from "./outcome.ts";
 import type { ProductState } from "./product-state.ts";
 import { noTimers, RunningTimers, type TimerEffects } from "./running-timers.ts";
@@ -30,6 +31,8 @@ export class FaultFreeStarts {
   readonly #silent = new Interner<undefined>();
   /** The messages that a node drops in a state, while the model leaves them in flight. */
   readonly #dropped = new Map<FaultFreeNode, Set<InFlightMessage>>();
+  /** The idle steps that stop a timer in a state. */
+  readonly #stopping = new Map<FaultFreeNode, IdleStep[]>();
 
   constructor(sides: Sides, successors: Successors, effects: TimerEffects, calls: FaultFreeCalls, timed: TimedNodes) {
     const { nodes, model } = sides;
@@ -47,8 +50,10 @@ export class FaultFreeStarts {
     this.#starts = nodes.map((node, at) => calls.internMessage(at, startOf(node)));
     this.#restarts = nodes.map((node, at) => calls.internMessage(at, restartOf(node)));
     for (const [state, steps] of successors.steps.idleSteps)
-      for (const { node, input, dropsMessage } of steps.values()) {
+      for (const step of steps.values()) {
+        const { node, input, dropsMessage, stops } = step;
         const own = calls.nodeOf(node, state);
+        if (stops.length > 0) cached(this.#stopping, own, (): IdleStep[] => []).push(step);
         if (dropsMessage)
           cached(this.#dropped, own, () => new Set<InFlightMessage>()).add(
             calls.internMessage(nodes.indexOf(node), input),
@@ -67,6 +72,12 @@ export class FaultFreeStarts {
     const dropped = messages.filter(isDropped);
     if (dropped.every((one, at) => one === messages[at])) return undefined;
     return { ...start, messages: [...dropped, ...messages.filter((one) => !isDropped(one))] };
+  }
+
+  /** Returns the types of the inputs whose only effect may be to stop one of the node's running timers. */
+  stoppingTypesOf({ state, timers }: TimedNode): readonly string[] | undefined {
+    const steps = this.#stopping.get(state)?.filter(({ stops }) => timers.some(({ text }) => stops.includes(text)));
+    return steps?.length ? steps.map(({ input }) => input.type) : undefined;
   }
 
   /** Returns the start for a product state in which the timers with the id `running` run. */

@@ -7,6 +7,7 @@ import type { CallResult } from "../code/calls.ts";
 import { type HeldInput, heldBound, remainingOf, unhandledOf } from "../code/held-inputs.ts";
 import type { CodeNode, Input, StepEffects } from "../code/node.ts";
 import type { NodeState } from "../code/node-state.ts";
+import { timersOf } from "../code/timers.ts";
 import { type MatchResult, type Query, TransitionCache } from "../memo/transition-cache.ts";
 import type { Explained } from "../model/adversary.ts";
 import { withinBound } from "../model/bound.ts";
@@ -38,6 +39,8 @@ type CodeEvent = Omit<Extract<ProductEvent, { kind: "code" }>, "effects">;
 export interface IdleStep extends Pick<CodeEvent, "node" | "input"> {
   /** Whether the code has used up a message that stays in flight in the model. */
   readonly dropsMessage: boolean;
+  /** The texts of the timers that it stops, which the product state does not track. */
+  readonly stops: readonly string[];
 }
 
 export class NodeSteps {
@@ -100,9 +103,10 @@ export class NodeSteps {
 
   #recordIdleStep(pair: ProductState, at: number, { node, input, received }: CodeEvent, effects: StepEffects): void {
     const dropsMessage = received !== undefined && !this.#sides.model.leavesNetworkUnchanged(pair.states[0]!, received);
-    if (!dropsMessage) return;
+    const stops = timersOf(node, effects.steps).flatMap(({ text, after }) => (after === null ? text : []));
+    if (!dropsMessage && stops.length === 0) return;
     const known = cached(this.idleSteps, pair.nodes[at]!, () => new Map<StepEffects, IdleStep>());
-    known.set(effects, { node, input, dropsMessage });
+    known.set(effects, { node, input, dropsMessage, stops });
   }
 
   #within(pair: ProductState, at: number, after: NodeState): WithinResult {

@@ -77,6 +77,44 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
     await expectFailure(polling(false), options, "not flushed");
   });
 
+  it("checks the goal after a repeated message whose only effect is to cancel a timer", async () => {
+    const model = modelOf(`message Data { n: 1..2 } from Sender to Receiver
+    message Ack { n: 1..2 } from Receiver to Sender
+    network set
+    process Sender as sender {
+      volatile acked: 0..2 = 0
+      action resend when acked < 2 { send Data { n: acked + 1 } to receiver }
+      on Ack { if msg.n > acked { acked := msg.n } }
+    }
+    process Receiver as receiver { on Data { reply Ack { n: msg.n } } }`);
+    const later = { type: "resend", after: 100 };
+    const cancellingFrom = (least: number): Protocol => ({
+      model,
+      processes: {
+        Sender: {
+          recover: () => ({ acked: 0 }),
+          step({ acked }, { type, n }) {
+            if (type === "start") return { later };
+            if (type === "resend")
+              return acked < 2 ? { send: { type: "Data", to: "receiver", n: acked + 1 }, later } : undefined;
+            if (n > acked) return { state: { acked: n } };
+            return acked >= least ? { later: { type: "resend", after: null } } : undefined;
+          },
+        },
+        Receiver: {
+          recover: () => ({}),
+          step: (_state, { type, n }) => (type === "Data" ? { send: { type: "Ack", to: "sender", n } } : undefined),
+        },
+      },
+      goal: {
+        missing: (states: ReadonlyMap<string, { readonly acked: number }>) =>
+          states.get("sender")!.acked === 2 ? undefined : "not acknowledged",
+      },
+    });
+    await expectPass(cancellingFrom(2), options);
+    await expectFailure(cancellingFrom(1), options, "not acknowledged");
+  });
+
   it.each([
     ["Data", "End"],
     ["End", "Data"],
