@@ -27,25 +27,32 @@ export function theoriesIn(paths: readonly string[], library: SpecLibrary): read
   return all;
 }
 
-/** Returns a file's models that claim one of the theories, and the errors that may hide such a claim. */
-export function claimantsIn(
-  path: string,
-  all: readonly Theory[],
-  library: SpecLibrary,
-  host: Host,
-): { readonly claimants: readonly ClaimingModel[]; readonly diagnostics: readonly Diagnostic[] } {
+interface Claims {
+  readonly claimants: readonly ClaimingModel[];
+  /** The claims of a theory that has the name of one in the table, but is in another file, such as a copy. */
+  readonly namesakes: readonly { readonly model: Unit; readonly theory: Unit }[];
+  /** The errors that may hide a claim. */
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** Returns a file's models that claim one of the theories. */
+export function claimantsIn(path: string, all: readonly Theory[], library: SpecLibrary, host: Host): Claims {
   const before = library.diagnostics.length;
   const { value: program, diagnostics: ofLinking } = link(path, library);
-  const usesTheory = among(all, [...(program?.theories.values() ?? [])]).length > 0;
-  if (!usesTheory && !namesTheory(path, all, host)) return { claimants: [], diagnostics: [] };
+  const hasListedName = ({ name }: Unit): boolean => all.some(({ unit }) => unit.name.text === name.text);
+  const usesTheory = [...(program?.theories.values() ?? [])].some(hasListedName);
+  if (!usesTheory && !namesTheory(path, all, host)) return { claimants: [], namesakes: [], diagnostics: [] };
   const diagnostics = [...library.diagnostics.slice(before), ...ofLinking];
   const claimants: ClaimingModel[] = [];
+  const namesakes: Claims["namesakes"][number][] = [];
   for (const unit of program?.units.filter(({ kind }) => kind === "model") ?? []) {
     const satisfied = satisfiedBy([unit], program);
     if ([unit, ...satisfied].flatMap(targetsOf).some((name) => !program?.theories.has(name))) {
       const choice = { model: unit.name.text, all: false, only: [], settings: [] };
       diagnostics.push(...selectJobs(path, library, choice).diagnostics);
     }
+    for (const theory of satisfied)
+      if (hasListedName(theory) && among(all, [theory]).length === 0) namesakes.push({ model: unit, theory });
     const theories = among(all, satisfied);
     if (theories.length === 0) continue;
     claimants.push({
@@ -57,7 +64,7 @@ export function claimantsIn(
       isVariant: program?.variants.has(unit.name.text) === true,
     });
   }
-  return { claimants, diagnostics };
+  return { claimants, namesakes, diagnostics };
 }
 
 const targetsOf = ({ declarations }: Unit): readonly string[] =>

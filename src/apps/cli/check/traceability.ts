@@ -74,6 +74,7 @@ export async function traceTheories(
       watch.show(`${at + 1} of ${expanded.files.length} files read`);
       const found = claimantsIn(path, theories, library, context.host);
       diagnostics.push(...found.diagnostics);
+      warnings.push(...found.namesakes.map(({ model, theory }) => namesakeWarning(model, theory)));
       return found.claimants;
     });
     const { config } = request;
@@ -156,6 +157,14 @@ const notChecked = (span: Span, what: string, reason: string, hint: string): Dia
   message: `the axiom table does not check ${what}, because ${reason}`,
   hint,
 });
+
+const namesakeWarning = ({ name }: Unit, theory: Unit): Diagnostic =>
+  notChecked(
+    name.span,
+    `${theory.name.text} in ${name.text}`,
+    `the model takes that theory from \`${theory.span.source.path}\``,
+    "pass that path too, or change the model's `use`",
+  );
 
 /** Warns of each theory of which the model claims axioms, but checks none. */
 const unlistedWarnings = (

@@ -13,6 +13,7 @@ ${rest}
 `;
 const theories: Record<string, string> = {
   "spec/small.spec": "theory Small\nstate v: 0..9\naxiom Bounded: v < 3",
+  "copy/small.spec": "theory Small\nstate v: 0..9\naxiom Bounded: v < 3",
   "spec/rising.spec": `use "small.spec"\ntheory Rising\nstate v: 0..9\nstep axiom Up: old(v) <= v\nsatisfies Small with { v = v }`,
   "spec/capped.spec": "theory Capped\nstate v: 0..9\naxiom Top: v > 5 => v = 6",
   "spec/resets.spec": "theory Resets\nstate v: 0..9\naxiom Back: v > 5 ⇝ v = 0",
@@ -63,6 +64,9 @@ describe.each(["compiled", "interpreter"])("with the engine %s", (engine) => {
     ["variant", "spec --config fixed", 12, "V (fixed): violated"],
     ["variant", "spec --config default --strict", 15, "does not check V (default)"],
     ["unlisted", "spec --all --strict", 15, "does not check Small in M"],
+    ["inherits", "copy --strict", 15, "does not check Small in M"],
+    ["sizes", "copy --strict", 15, "does not check Small in M"],
+    ["sizes", "copy spec --strict", 0, "✓ M"],
     ["misspelled", "spec", 150, "Smal"],
     ["unimported", "spec/small.spec", 150, "Small"],
     ["badKeyword", "spec", 150, "satisfes"],
