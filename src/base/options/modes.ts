@@ -24,7 +24,7 @@ type Mode<Name extends string> = ({ readonly option: Name; readonly value?: stri
 
 const reports = ["json", "quiet", "junit", "sarif"] as const;
 const ofEveryCheck = [...reports, "strict", "watch", "maxTime"] as const;
-const ofTheories = [...ofEveryCheck, "all", "models", "format"] as const;
+const ofTheories = [...ofEveryCheck, "all", "format"] as const;
 const reductions = ["symmetry", "reduce"] as const;
 const inQueue = { option: "queue", ignores: ["workers"], hint: "give each `worker` a `--concurrency`" } as const;
 
@@ -39,6 +39,7 @@ const modes: { readonly [Command in CommandName]?: readonly Mode<OptionName<Comm
       input: "on the axiom table",
       usesOnly: [
         ...ofTheories,
+        "models",
         "config",
         "set",
         "fault",
