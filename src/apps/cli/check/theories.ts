@@ -104,7 +104,13 @@ export async function checkTheories(
     errors: diagnostics,
     errorCode: diagnostics.some(({ rule }) => rule === "usage") ? exitCodes.usage : exitCodes.input,
     warnings: request.strict ? [] : warnings.map((warning) => checkedWarning(warning, { suite: "models", file: "" })),
-    checks: [...theories.map(checkOfTypes), ...rows.flatMap(checksOfTheory), ...rest, ...warned.checks],
+    checks: [
+      ...theories.map(checkOfTypes),
+      ...rows.flatMap(checksOfTheory),
+      ...rows.flatMap(omissionsOf),
+      ...rest,
+      ...warned.checks,
+    ],
     json: (conclusion) =>
       jsonDocument([], diagnostics, conclusion, {
         theories: traceabilityJson(rows),
@@ -144,6 +150,23 @@ const checksOfTheory = ({ name: suite, path: file, axioms }: TracedTheory): read
       ...outcomeOf(verdict),
     })),
   );
+
+/** Returns an item for each model and configuration that the theory's row names as left out. */
+function omissionsOf({ name: suite, path: file, skipped, unchecked = [] }: TracedTheory): readonly Checked[] {
+  const item = (subject: string, reason: string): Checked => ({
+    suite,
+    file,
+    name: `the axioms in ${subject}`,
+    verdict: "not checked",
+    reason,
+  });
+  return [
+    ...skipped.map((model) => item(model, "the axiom table checks this model only with `--all`")),
+    ...unchecked.flatMap(({ model, configs }) =>
+      configs.map((config) => item(`${model} (${config})`, "check the model's own file with `--all`")),
+    ),
+  ];
+}
 
 function outcomeOf(verdict: Claim["verdict"]): CheckOutcome {
   switch (verdict.kind) {
