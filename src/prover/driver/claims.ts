@@ -95,10 +95,10 @@ export function claimsOf(
     uses ? fullNames([name]).map((full) => [full, fullNames(uses)] as const) : [],
   );
   const claimsNoError = requested.some(({ kind }) => kind === "no model error");
-  // Lemmas beside a temporal property serve its proof, so they do not make up for leaving it out.
+  // Lemmas serve the proof of a temporal property, or of what `checks` lists, so they do not make up for leaving that out.
   const hasTemporal = model.behaviours.properties.some(isAboutAllBehaviours);
   const isGoal = (claim: Claim): boolean =>
-    isAuxiliary(claim) ? !hasTemporal || isListed(claim.name, checks ?? []) : claim.kind !== "no model error";
+    isAuxiliary(claim) ? (checks ? isListed(claim.name, checks) : !hasTemporal) : claim.kind !== "no model error";
   const value = {
     provable,
     requested,

@@ -86,6 +86,12 @@ describe("the claims", () => {
     expect([proofJob(text, { only: ["Stays"] }).isEmpty, proofJob(lemmaOnly).isEmpty]).toEqual([false, false]);
   });
 
+  it("need more than lemmas if a `checks` list names none of them", () => {
+    const text = "model A\nstate x: Bool = True\naction a { }\nlemma Stays: x\nreachable Starts: x\n";
+    const isEmpty = (list: string) => proofJob(`${text}check default { } checks ${list} expect holds`).isEmpty;
+    expect(["deadlock", "Starts", "Stays, deadlock"].map(isEmpty)).toEqual([true, true, false]);
+  });
+
   it("come from a proof rather than from a check of the same name", () => {
     const text = `${counter}check a { } expect holds\ncheck b { } expect holds\nproof b { N = 3 }`;
     for (const config of [undefined, "b"]) expect(parameters(text, { config })).toEqual(["N fixed", "Step arbitrary"]);
