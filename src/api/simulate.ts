@@ -133,6 +133,7 @@ export async function simulate(
           [...warnings, ...model.deprecations],
           codeWarningChecks(result.warnings, checks[0]!),
         );
+      for (const { rule, message } of model.deprecations) if (rule === "usage") emitUsageWarning(message);
       const statistics = {
         runs,
         steps,

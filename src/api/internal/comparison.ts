@@ -1,8 +1,8 @@
 /** Checks a protocol's code against a model file. Shared by the `lockstep` function and the `compare` command. */
 
 import type { OptionSyntax } from "../../base/options/index.ts";
-import { type Diagnostic, spanText } from "../../base/source/index.ts";
-import { type CheckerSupervisor, type Job, parseSettings, settingTexts } from "../../checker/driver/index.ts";
+import type { Diagnostic } from "../../base/source/index.ts";
+import { type CheckerSupervisor, type Job, settingTexts } from "../../checker/driver/index.ts";
 import {
   type ComparisonInput,
   compareWithModel,
@@ -15,13 +15,12 @@ import { type Options, type Protocol, type Search, withSearch } from "../../conf
 import { ImplementationError } from "../../conformance/protocol/runtime/index.ts";
 import type { Files } from "../../host/files.ts";
 import { configOf } from "../../host/model-path.ts";
-import { settingName } from "../../language/ir/index.ts";
 import { comparisonResult, type NamedSearch } from "../../output/report/conformance/index.ts";
 import type { ComparedFile, NotCompared } from "./comparison-outcome.ts";
 import { validateUnchecked, withDesignCheck } from "./design-check.ts";
 import { emptySearchOf, mayModelReach } from "./empty-search.ts";
 import { hasAdaptedDesign, validateSequences, withSuitedSettings } from "./inherited-settings.ts";
-import { enlarged, jobForCode, jobsOf, type ModelChoice } from "./jobs.ts";
+import { enlarged, jobForCode, jobsOf, type ModelChoice, overriddenSettings } from "./jobs.ts";
 import { compareRelaxed } from "./relaxed-comparison.ts";
 
 export interface ComparisonRequest extends Pick<ComparisonInput, "legacy" | "onCalls"> {
@@ -92,32 +91,20 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
       if (!("result" in compared) || compared.result.kind !== "holds") return compared;
       const isAdapted = hasAdaptedDesign(protocol, path, selection, files);
       const result = await withDesignCheck(compared.result, job, protocol, runner, isAdapted);
-      return { ...compared, result, deprecations: [...compared.deprecations, ...overriddenSettings(job, request)] };
+      return { ...compared, result, deprecations: [...compared.deprecations, ...configurationWarnings(job, request)] };
     },
   };
 }
 
-/**
- * Warns if the caller or a named search selects another configuration than the definition's, and does not get its values
- * because of the definition's `set`. A value that either of them gives is deliberate.
- */
-function overriddenSettings(
-  { configuration, settings }: Job,
+/** Applies `overriddenSettings` if the caller or a named search selects another configuration than the definition's. */
+function configurationWarnings(
+  job: Job,
   { protocol, search, overrides, choice }: ComparisonRequest,
 ): readonly Diagnostic[] {
   const named = search && protocol.searches?.[search.name];
   const config = choice?.config ?? overrides?.config ?? named?.config;
   if (config === undefined || config === configOf(protocol)) return [];
-  const flags = parseSettings(choice?.settings ?? [], choice?.faults ?? []).value ?? [];
-  const deliberate = [...Object.keys({ ...named?.set, ...overrides?.set }), ...flags.map(settingName)];
-  return configuration.settings.flatMap((setting): readonly Diagnostic[] => {
-    const { value, span } = setting;
-    const name = settingName(setting);
-    const used = settings.findLast((one) => settingName(one) === name);
-    if (!used || deliberate.includes(name) || spanText(used.value.span) === spanText(value.span)) return [];
-    const message = `\`${name}\` is ${spanText(used.value.span)}, because the definition's \`set\` overrides this value of the configuration \`${config}\``;
-    return [{ rule: "usage", span, message, hint: `set \`${name}\` together with the configuration` }];
-  });
+  return overriddenSettings(job, { ...choice, set: { ...named?.set, ...overrides?.set } });
 }
 
 async function compare(

@@ -1,9 +1,9 @@
 /** Selects and loads the configurations of a model that function options or command-line flags ask for. */
 
-import { type Diagnostic, reportableDiagnostics } from "../../base/source/index.ts";
+import { type Diagnostic, reportableDiagnostics, spanText } from "../../base/source/index.ts";
 import { type Job, parseSettings, type StoredSearches, selectJobs, settingTexts } from "../../checker/driver/index.ts";
 import { createLibrary, type Files } from "../../host/files.ts";
-import { link } from "../../language/ir/index.ts";
+import { link, settingName } from "../../language/ir/index.ts";
 import { namesIn } from "../../language/syntax/index.ts";
 import { boundingParameters, FittedMachine, fittedParameters } from "../../traces/logs/index.ts";
 import type { OpenModel } from "../../traces/matching/index.ts";
@@ -86,6 +86,23 @@ export function jobForCode([job, ...others]: readonly [Job, ...Job[]], kinds: re
     );
   if (warnings.length === 0) return job;
   return { ...job, model: { ...model, deprecations: [...model.deprecations, ...warnings] } };
+}
+
+/**
+ * Warns of each value of the job's configuration that a definition's `set` overrides. The settings in `deliberate` were
+ * given for this run, and get no warning.
+ */
+export function overriddenSettings({ configuration, settings }: Job, deliberate: ModelChoice): readonly Diagnostic[] {
+  const flags = parseSettings(deliberate.settings ?? [], deliberate.faults ?? []).value ?? [];
+  const exempt = [...Object.keys(deliberate.set ?? {}), ...flags.map(settingName)];
+  return configuration.settings.flatMap((setting): readonly Diagnostic[] => {
+    const { value, span } = setting;
+    const name = settingName(setting);
+    const used = settings.findLast((one) => settingName(one) === name);
+    if (!used || exempt.includes(name) || spanText(used.value.span) === spanText(value.span)) return [];
+    const message = `\`${name}\` is ${spanText(used.value.span)}, because the definition's \`set\` overrides this value of the configuration \`${configuration.name}\``;
+    return [{ rule: "usage", span, message, hint: `set \`${name}\` together with the configuration` }];
+  });
 }
 
 /** Returns the job's model in a form that grows to fit the values that code shows. */

@@ -25,7 +25,7 @@ import { boundingParameters } from "../../traces/logs/index.ts";
 import { describeDefinitionError } from "./comparison.ts";
 import type { Definition } from "./definition.ts";
 import { validateSequences, withSuitedSettings } from "./inherited-settings.ts";
-import { jobForCode, jobsOf } from "./jobs.ts";
+import { jobForCode, jobsOf, overriddenSettings } from "./jobs.ts";
 import { resized, type Sizes, sizesIn } from "./node-count.ts";
 import { objectOfProtocol } from "./objects.ts";
 import { validationSettings } from "./validation-settings.ts";
@@ -102,11 +102,20 @@ export function protocolModels(
 ): ProtocolModels | { readonly diagnostics: readonly Diagnostic[] } {
   const protocol = withSuitedSettings(written, path, files);
   const defined = { ...protocol.set, ...protocol.runs };
-  const lowered = (more: readonly string[], given = set, faults = fault) => {
+  const lowered = (
+    more: readonly string[],
+    given = set,
+    faults = fault,
+  ): Model | { readonly diagnostics: readonly Diagnostic[] } => {
     const wanted = { config, set: defined, settings: [...given, ...more], faults };
     // Runs never pack model states, so sets may be large.
     const found = jobsOf(path, { ...wanted, largeSets: true }, files);
-    return "diagnostics" in found ? found : jobForCode(found.jobs, Object.keys(protocol.processes)).model;
+    if ("diagnostics" in found) return found;
+    const job = jobForCode(found.jobs, Object.keys(protocol.processes));
+    // The purpose of `runs` is to replace the small values of a configuration.
+    const overridden = config === configOf(written) ? [] : overriddenSettings(job, { ...wanted, set: protocol.runs });
+    if (overridden.length === 0) return job.model;
+    return { ...job.model, deprecations: [...job.model.deprecations, ...overridden] };
   };
   // A setting may be valid only after resizing: three traitors need more than four generals.
   const first = lowered([], nodes === undefined ? set : []);

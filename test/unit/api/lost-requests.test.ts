@@ -107,3 +107,16 @@ it("a strict `check` is undecided if a limit ends the search for warnings", asyn
   expect((await check(file)).report).toBe("");
   expect((await check(file, { strict: true })).report).toContain("1 other check is undecided");
 });
+
+it("`simulate` warns if the definition's `set` overrides the configuration that the caller selects", async () => {
+  const warn = emitted();
+  const protocol = { model: file, processes, set: { Max: 2 } };
+  const options = { config: "small", seeds: 1, strict: true };
+  await simulate({ ...protocol, config: "small" }, options);
+  await simulate({ ...protocol, runs: { Max: 2 } }, options);
+  await simulate(protocol, { ...options, set: { Max: 2 } });
+  expect(warn).not.toHaveBeenCalled();
+  await expect(simulate(protocol, options)).rejects.toThrow("`Max` is 2, because");
+  await simulate(protocol, { ...options, strict: false });
+  expect(warn.mock.calls).toEqual([[expect.stringContaining("`Max` is 2, because"), "LockstepWarning"]]);
+});
