@@ -6,10 +6,11 @@ import { parseSettings, settingTexts } from "../checker/driver/index.ts";
 import { createLibrary, writeTexts } from "../host/files.ts";
 import { disk } from "../host/host.ts";
 import { configOf } from "../host/model-path.ts";
-import { allHold, type CheckItem, checkItems, printableLines } from "../output/report/index.ts";
+import { allHold, type CheckItem, checkItems, jsonDiagnostic, printableLines } from "../output/report/index.ts";
 import { checksOfProof, type ProofSummary, proofText, summaryOf } from "../output/report/prover/index.ts";
 import type { ProofJob } from "../prover/index.ts";
 import { type Caller, callerOf } from "./caller.ts";
+import type { Diagnostic as PublicDiagnostic } from "./diagnostic.ts";
 import { libraryEnvironment } from "./environment.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
 import {
@@ -58,6 +59,8 @@ export interface ProveOptions extends ModelOptions {
 
 /** The result of one proof. Field names match those of `prove --json`. */
 export interface ProveResult extends ProofSummary {
+  /** The warnings about the model and its settings, each of which fails a `strict` proof. Absent if there are none. */
+  readonly warnings?: readonly PublicDiagnostic[];
   /** For `violated` and `error`: a run from an initial state. */
   readonly trace?: ModelTrace;
   /** Every claim, and every property that was not requested, with its verdict. */
@@ -106,6 +109,9 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
   const { finding, machine } = result.violation ?? {};
   return {
     ...summary,
+    ...(job.warnings.length > 0 && {
+      warnings: job.warnings.map((one) => jsonDiagnostic(one) as unknown as PublicDiagnostic),
+    }),
     ...(finding && "trace" in finding && finding.trace && { trace: traceData(machine!, finding.trace) }),
     checks: checkItems(checks),
     report: allHold(checks) ? "" : printableLines(proofText(result, summary, checks, { width, paint })),
