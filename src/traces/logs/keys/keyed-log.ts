@@ -14,7 +14,7 @@ import type { LogEvent, Mapping } from "../model/mapping.ts";
 import { separateByPrefix } from "./containers.ts";
 import { EventReader } from "./event-reader.ts";
 import type { KeyEvent } from "./key-event.ts";
-import { type LogFile, type LogLine, messageOf, readLogLines, textsAt } from "./log-lines.ts";
+import { type LogFile, type LogLine, messageOf, readLogLines, textsAt, watchRepeatedFields } from "./log-lines.ts";
 import { MappingError } from "./mapping-error.ts";
 import { addSharedFaults } from "./shared-faults.ts";
 import { inMilliseconds, type TimeUnit } from "./time-units.ts";
@@ -52,6 +52,8 @@ export class KeyedLog {
   readonly emptyFiles: string[] = [];
   /** The other files for whose readable lines `read` returned no event, not even one that the mapping ignores. */
   readonly filesWithoutEvents: string[] = [];
+  /** The fields that `read` has read from a line in which they have several values, each with the first such line. */
+  readonly repeatedFields = new Map<string, { readonly file: string; readonly line: number }>();
   /** The number of crashes and restarts without a key that happened during no key. */
   unusedFaults = 0;
   /** Undefined if there are no events. */
@@ -228,8 +230,9 @@ export class KeyedLog {
   }
 
   #apply({ value, text, line }: ReadLine, file: string, prefix: string): readonly unknown[] {
+    const watched = watchRepeatedFields(value, (name) => cached(this.repeatedFields, name, () => ({ file, line })));
     try {
-      const result = this.#mapping.read?.(value, { file, line, text, prefix });
+      const result = this.#mapping.read?.(watched, { file, line, text, prefix });
       return Array.isArray(result) ? result : [result];
     } catch (error) {
       const kind = typeof value === "string" ? "a string, because it is not a JSON object" : "a parsed JSON object";

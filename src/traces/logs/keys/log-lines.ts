@@ -6,6 +6,7 @@ import {
   type JsonEntry,
   type JsonFormat,
   type JsonObject,
+  type JsonRecord,
   Ledger,
   parseJson,
   readJson,
@@ -21,17 +22,47 @@ export interface LogFile {
 export type LogLine = JsonObject | string;
 
 const anyLine: JsonFormat<LogLine> = {
-  interpret: ({ value }) => withoutDockerEnvelope(value),
+  interpret: withoutDockerEnvelope,
   interpretText: (text) => text,
   resembles: () => false,
 };
 
+/** The names of the fields that occur several times in a record, with different values. */
+const repeatedFields = new WeakMap<JsonObject, readonly string[]>();
+
+function lineOf(value: JsonObject, duplicates: JsonRecord["duplicates"]): { readonly value: LogLine } {
+  if (duplicates) repeatedFields.set(value, [...duplicates.keys()]);
+  return { value };
+}
+
+/** Returns an equal line that calls `onRead` whenever a field is read that has several values in the log. */
+export function watchRepeatedFields(line: LogLine, onRead: (name: string) => void): LogLine {
+  if (typeof line === "string") return line;
+  const names = repeatedFields.get(line);
+  if (!names) return line;
+  const watched = { ...line };
+  for (const name of names)
+    Object.defineProperty(watched, name, {
+      get: () => {
+        onRead(name);
+        return line[name];
+      },
+      set: (value: unknown) => {
+        Object.defineProperty(watched, name, { value, writable: true });
+      },
+    });
+  return watched;
+}
+
 /** Docker's `json-file` driver wraps each line that a program writes, and splits one of more than 16 KB. */
-function withoutDockerEnvelope(record: JsonObject): { readonly value: LogLine } | { readonly problem: string } {
-  const { log, stream } = record;
-  if (typeof log !== "string" || (stream !== "stdout" && stream !== "stderr")) return { value: record };
+function withoutDockerEnvelope({
+  value,
+  duplicates,
+}: JsonRecord): { readonly value: LogLine } | { readonly problem: string } {
+  const { log, stream } = value;
+  if (typeof log !== "string" || (stream !== "stdout" && stream !== "stderr")) return lineOf(value, duplicates);
   const parsed = log.startsWith("{") ? parseJson(log) : undefined;
-  if (parsed && "value" in parsed && isObject(parsed.value)) return { value: parsed.value };
+  if (parsed && "value" in parsed && isObject(parsed.value)) return lineOf(parsed.value, parsed.duplicates);
   return log.startsWith('{"')
     ? { problem: "the record in `log` is incomplete" }
     : { value: stripColours(log).trimEnd() };

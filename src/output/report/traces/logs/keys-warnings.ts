@@ -24,6 +24,7 @@ export function keysWarnings(report: KeysReport): readonly LogWarning[] {
   const kinds = [
     fileWarnings,
     argumentWarnings,
+    repeatedFieldWarnings,
     faultAssumption,
     excuseAssumption,
     orderAssumption,
@@ -48,6 +49,14 @@ const argumentWarnings = ({ conformance: { log } }: KeysReport): readonly LogWar
     rule: "mapping",
     name: `defined arguments of ${action}`,
     text: `\`args\` of \`${action}\` is undefined, so its message's fields are not checked; look for a renamed field, or leave \`args\` out`,
+  }));
+
+const repeatedFieldWarnings = ({ conformance: { log } }: KeysReport): readonly LogWarning[] =>
+  [...log.repeatedFields].map(([field, place]) => ({
+    rule: "mapping",
+    name: `one value of ${field} in each line`,
+    text: `\`${field}\` has several values in ${place.file}:${place.line}, and \`read\` got only the last; rename one of the fields in the service, or take the value from \`source.text\``,
+    place,
   }));
 
 const propertyWarnings = ({ conformance: { fitted, results } }: KeysReport): readonly LogWarning[] =>

@@ -42,6 +42,21 @@ it("reads the Maps and Sets of an event", async () => {
   expect(failures.flatMap(({ keys }) => keys)).toEqual(["1"]);
 });
 
+it.each(
+  Object.entries({
+    "JSON lines": (json: string) => json,
+    "Docker's files": (json: string) => JSON.stringify({ log: `${json}\n`, stream: "stdout" }),
+  }),
+)("warns if `read` uses a field that has two values, in %s", async (_name, format) => {
+  const mapping: Mapping = { read: ({ key, msg }) => (msg.includes(" ") ? undefined : { key, action: msg }) };
+  const check = (fields: string) => {
+    const lines = ['{"key":"a","msg":"create"}', `{"key":"a",${fields}}`].map(format);
+    return conform(orderModel, { lines }, { mapping, strict: true });
+  };
+  expect((await check('"msg":"ship","msg":"by carrier"')).report).toContain("`msg` has several values in");
+  expect((await check('"msg":"pay","msg":"pay","level":1,"level":2')).report).toBe("");
+});
+
 it("keeps 64-bit keys apart", async () => {
   const lines = [2, 3].map((last) => `{"key":900719925474099${last},"action":"ship"}`);
   const { failures } = await conform(orderModel, { lines }, { mapping: { read } });
