@@ -121,6 +121,18 @@ class Surveyor {
     this.#damage = damage;
   }
 
+  /** Warns of the nodes that have events, but none with a `ts`. If the lines give the order, some nodes may lack it. */
+  #checkUntimedNodes({ order }: HeaderLine): void {
+    const active = [...this.#nodes].filter(([, { lastOf }]) => lastOf.size > 0);
+    const untimed = active.filter(([, { lastTimed }]) => lastTimed === 0).map(([name]) => name);
+    const isEveryNode = untimed.length === active.length;
+    if (untimed.length === 0 || (!isEveryNode && order.includes("lines"))) return;
+    const subject = isEveryNode ? "no event" : `no event of ${untimed.join(", ")}`;
+    this.#unchecked.add(
+      `${subject} has a \`ts\`, so none is ordered by time; log it, or remove "ts" from the header's \`order\``,
+    );
+  }
+
   read(open: ByteSource): Survey | undefined {
     for (const entry of readLog(open, this.#ledger)) if (!this.#readEntry(entry)) return undefined;
     const header = this.#header;
@@ -141,10 +153,7 @@ class Surveyor {
     this.#text = "";
     this.#checkCompleteness();
     if (this.#reportSuspectLine()) return undefined;
-    if (events > 0 && header.order.includes("ts") && [...nodes.values()].every(({ lastTimed }) => lastTimed === 0))
-      this.#unchecked.add(
-        'no event has a `ts`, so none is ordered by time; log it, or remove "ts" from the header\'s `order`',
-      );
+    if (header.order.includes("ts")) this.#checkUntimedNodes(header);
     const ignored = [...this.#ignored].map((name) => `\`${name}\``);
     const shown = `${ignored.slice(0, maxIgnoredShown).join(", ")}${ignored.length > maxIgnoredShown ? ", …" : ""}`;
     const notes = [
