@@ -100,9 +100,13 @@ export class ValueReader {
     }
     if (json === undefined) return throwTypeMismatch(json, `a value of ${type.name}`);
     const isFromCode = this.#source === "code";
-    const text = canonical(
-      isFromCode && (typeof json !== "object" || json instanceof Date) ? String(json?.valueOf()) : json,
-    );
+    const isText = isFromCode && (typeof json !== "object" || json instanceof Date || json instanceof URL);
+    const text = canonical(isText ? String(json?.valueOf()) : json);
+    // All objects that keep their contents private would be the same id.
+    if (isFromCode && text === "{}")
+      throw new ConversionError(
+        `an object without public fields cannot identify a ${type.name}; convert it to a string`,
+      );
     let member = known.get(text) ?? known.get(otherSpellingOf(json) ?? text);
     if (member === undefined) {
       const used = new Set(isFromCode ? known.values() : []);
