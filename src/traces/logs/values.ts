@@ -100,13 +100,7 @@ export class ValueReader {
     }
     if (json === undefined) return throwTypeMismatch(json, `a value of ${type.name}`);
     const isFromCode = this.#source === "code";
-    const isText = isFromCode && (typeof json !== "object" || json instanceof Date || json instanceof URL);
-    const text = canonical(isText ? String(json?.valueOf()) : json);
-    // All objects that keep their contents private would be the same id.
-    if (isFromCode && text === "{}")
-      throw new ConversionError(
-        `an object without public fields cannot identify a ${type.name}; convert it to a string`,
-      );
+    const text = canonical(isFromCode && isIdentifiedByText(json) ? String(json?.valueOf()) : json);
     let member = known.get(text) ?? known.get(otherSpellingOf(json) ?? text);
     if (member === undefined) {
       const used = new Set(isFromCode ? known.values() : []);
@@ -118,6 +112,10 @@ export class ValueReader {
     return member;
   }
 }
+
+/** Whether an id in code is a primitive, or an object without public fields, such as a date or a URL. */
+const isIdentifiedByText = (id: Json): boolean =>
+  typeof id !== "object" || (id !== null && "valueOf" in id && !Array.isArray(id) && Object.keys(id).length === 0);
 
 /**
  * Returns the JSON text of an integer as a string, or of such a string as an integer. Both are the same id, because the

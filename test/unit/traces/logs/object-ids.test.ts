@@ -10,12 +10,16 @@ it("tells URLs apart", () => {
   expect(["x:a", "x:b", "x:a"].map((text) => values.read(type, new URL(text)))).toEqual(["u1", "u2", "u1"]);
 });
 
-it("refuses an object that has only private fields", () => {
+it("tells objects with only private fields apart by their text", () => {
   class Id {
-    readonly #text = "a";
-    toString(): string {
+    readonly #text;
+    constructor(text) {
+      this.#text = text;
+    }
+    toString() {
       return this.#text;
     }
   }
-  expect(() => new ValueReader(new Map(), "code").read(type, new Id())).toThrow("convert it to a string");
+  const values = new ValueReader(new Map(), "code");
+  expect(["a", "b", "a"].map((text) => values.read(type, new Id(text)))).toEqual(["u1", "u2", "u1"]);
 });
