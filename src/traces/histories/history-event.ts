@@ -14,7 +14,7 @@ import {
 } from "./interval-record.ts";
 import type { Call, Time } from "./operation.ts";
 import { isNegativeStatus } from "./result-words.ts";
-import { argumentLike, type FieldRole, roleOf } from "./stray-fields.ts";
+import { argumentLike, type FieldRole, roleOf, voidsResult } from "./stray-fields.ts";
 import { isTransaction, withReadPlaceholders } from "./transactions.ts";
 
 export interface HistoryEvent {
@@ -215,9 +215,10 @@ export class EventReader {
       const result = record[resultField];
       const isSelected = field === this.#options.resultField && !(isFields(result) && Object.hasOwn(result, field));
       if ((role.isBookkeeping && !isSelected) || !this.#isUnread(record, field)) continue;
-      const isOwn = !this.#invocationFields.has(field) || (role.isStatus && isNegativeStatus(record[field]));
+      const isVoid = result !== false && voidsResult(field, record[field], role);
+      const isOwn = isVoid || !this.#invocationFields.has(field) || (role.isStatus && isNegativeStatus(record[field]));
       if (isOwn) this.resultAnnotations.add(field);
-      if (role.isResult || isSelected || (isOwn && (role.isArgument || !hasResult()))) stray.push(field);
+      if (role.isResult || isSelected || isVoid || (isOwn && (role.isArgument || !hasResult()))) stray.push(field);
     }
     return stray;
   }

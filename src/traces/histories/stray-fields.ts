@@ -1,5 +1,6 @@
 /** Recognizes the fields of a record that its format does not have, but that may stand in for an argument or a result. */
 
+import { type Datum, wordOf } from "./datum.ts";
 import type { Doubt } from "./operation.ts";
 import { isMetadata, isPresenceFlag, isSuccessFlag, isValueField } from "./result-words.ts";
 
@@ -41,6 +42,16 @@ export const roleOf = (field: string): FieldRole => ({
   isStatus: /^(status|state|reason|(status_?)?code)$/i.test(field),
   isBookkeeping: isBookkeeping(field),
 });
+
+/**
+ * Whether a status, or a flag that is set, says that the operation did not run to its end, so that its result is void.
+ * A miss or a refusal does not count, because it only repeats the result.
+ */
+export function voidsResult(field: string, value: Datum | undefined, { isStatus }: FieldRole): boolean {
+  if (typeof value === "number") return isStatus && value >= 500 && value < 600;
+  const word = value === true ? field : isStatus ? wordOf(value) : "";
+  return /^(abort(ed)?|roll(ed)?.?back|cancell?ed|timed?.?out|fail(ed|ure)?|error|unknown)\??$/i.test(word);
+}
 
 export const strayFieldDoubt = (field: string, line: number): Doubt => ({
   line,

@@ -103,6 +103,14 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
   ["a status that invocations also have", withStatus('"sent"', '"completed"'), 0],
   ["the same, with a refusal", withStatus('""', '"busy"'), 15],
   ["the same, with an HTTP error", withStatus("0", "409"), 15],
+  ...['"Status":"aborted"', '"state":"ROLLED_BACK"', '"code":503', '"Aborted":true', '"timedOut":true'].map(
+    (field) => [`${field} beside a result`, interval(`"Output":1,${field}`), 15] as const,
+  ),
+  ...['"Status":"committed"', '"code":200', '"Aborted":false', '"timeout":500', '"retry":true'].map(
+    (field) => [`${field} beside a result`, interval(`"Output":1,${field}`), 0] as const,
+  ),
+  ["an ignored abort", interval('"Output":1,"Status":"aborted"'), 0, "--ignore-field Status"],
+  ["a status that repeats a refusal", calls(['{"kind":"cas","expected":1,"value":2}', 'false,"status":"failed"']), 0],
   ["a selected field beside a result", calls(['{"kind":"acquire"}', '"ok","won":false']), 15, "--result-field won"],
   ["a selected field inside it too", calls(['{"kind":"acquire"}', '{"won":true},"won":true']), 0, "--result-field won"],
   ["times that gain a digit", timed("S.5", 8, 9, 10, 11), 0],
