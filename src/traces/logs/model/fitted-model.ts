@@ -138,15 +138,15 @@ export class ModelFitter {
   }
 
   /**
-   * Uses the mapping's bounds as the initial values, and leaves out the properties that it ignores. A parameter that
-   * describes the system is never raised, and takes the mapping's value only if no setting gives it one.
+   * Uses the mapping's bounds as the initial values, and leaves out the properties that it ignores. A setting takes
+   * precedence over the mapping, and a parameter that describes the system is never raised.
    */
   startWith({ bounds = {}, properties = {} }: Mapping): void {
     this.#ignoredProperties = Object.keys(properties);
     for (const [name, bound] of Object.entries(bounds)) {
+      if (this.#fixed.some((setting) => settingName(setting) === name)) continue;
       if (this.#limiting.has(name)) this.bounds.set(name, bound);
-      else if (!this.#fixed.some((setting) => settingName(setting) === name))
-        this.#fixed.push(...parsed([`${name} = ${bound}`]));
+      else this.#fixed.push(...parsed([`${name} = ${bound}`]));
     }
   }
 
