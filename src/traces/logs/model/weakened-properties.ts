@@ -72,14 +72,20 @@ const chosenIn = (formula: Expr, chosen: ReadonlyMap<Variable, string>): string 
 
 /**
  * Returns the constants within which a formula requires a value to stay, although its type goes beyond them. So `Max`
- * is one in `n <= Max` and in `n > Max => isApproved` if `n` is a `0..Max + 1`, but not if it is a `0..Max`. `wanted`
- * has the truth values of `code` that may help the whole formula to hold.
+ * is one in `n <= Max` and in `n > Max => isApproved` if `n` is a `0..Max + 1`, but not if it is a `0..Max`. It is
+ * one in `n < Max` and `n != Max` for both types. `wanted` has the truth values of `code` that may help the whole
+ * formula to hold.
  */
 function limitsOf(code: Code, wanted: readonly boolean[]): readonly Expr[] {
   if (code.kind === "compare" && /^[<>]/.test(code.operator)) {
     const { operator, left, right } = code;
-    return wanted.flatMap((one) => (operator.startsWith("<") === one ? limitsIn(left, right) : limitsIn(right, left)));
+    return wanted.flatMap((one) => {
+      const isStrict = operator.endsWith("=") !== one;
+      return operator.startsWith("<") === one ? limitsIn(left, right, isStrict) : limitsIn(right, left, isStrict);
+    });
   }
+  if (code.kind === "compare" && wanted.includes(code.operator !== "="))
+    return [...limitsIn(code.left, code.right, true), ...limitsIn(code.right, code.left, true)];
   const memberships: readonly string[] = wanted.map((one) => (one ? "in" : "notin"));
   if (code.kind === "setOperation" && memberships.includes(code.operator) && code.right.kind === "range")
     return [...limitsIn(code.right.low, code.left), ...limitsIn(code.left, code.right.high)];
@@ -89,10 +95,14 @@ function limitsOf(code: Code, wanted: readonly boolean[]): readonly Expr[] {
   });
 }
 
-/** The side of `low <= high` that is such a constant. A lower limit gets looser only if it is negative. */
-function limitsIn(low: Expr, high: Expr): readonly Expr[] {
+/**
+ * The side of `low <= high`, or of `low < high` if `isStrict`, that is such a constant. A lower limit gets looser only
+ * if it is negative. The end of a type is a limit only for a variable: a quantified index or count grows with its type.
+ */
+function limitsIn(low: Expr, high: Expr, isStrict = false): readonly Expr[] {
   const [below, above] = [low.type, high.type];
-  if (below.kind !== "int" || above.kind !== "int" || below.high <= above.low) return [];
+  const gap = Number(isStrict && variablesOf([low, high]).size > 0);
+  if (below.kind !== "int" || above.kind !== "int" || below.high + gap <= above.low) return [];
   return above.low === above.high ? [high] : below.low === below.high && below.low < 0 ? [low] : [];
 }
 

@@ -47,4 +47,17 @@ describe.each([
     expect(await check(isOwnFormat, "tries <= Max", { bounds, set: { Max: 3 } })).toBe("violated");
     if (isOwnFormat) expect(await check(true, "tries <= Max", { bounds, constants: { Max: 3 } })).toBe("violated");
   });
+
+  it.each([
+    ["n < Max", warned],
+    ["n >= Max => isDead", warned],
+    ["n = Max => isDead", warned],
+    ["Max != n", warned],
+    ["n <= Max", "accepted"],
+    ["isDead => n = Max", "accepted"],
+    ["n < Max => not isDead", "accepted"],
+    ["forall k in seen: k < Max", "accepted"],
+  ])("judges `%s` at the end of a raised type: %s", async (invariant, outcome) => {
+    expect(await check(isOwnFormat, invariant)).toBe(outcome);
+  });
 });
