@@ -55,14 +55,14 @@ export interface RunPlan {
 /** The possible lengths of the fault phase. Some runs are short and dense with faults. */
 const faultPhaseLengths = [1500, 4000] as const;
 export const shortestFaultPhase: number = Math.min(...faultPhaseLengths);
+export const longestFaultPhase: number = Math.max(...faultPhaseLengths);
 const lateLatencies = [400, 1500] as const;
 const maxOperations = 40;
 const maxChanges = 8;
 const faultDurations = { crash: [20, 900], partition: [100, 1200], pause: [50, 700] } as const;
 
 /** At a scale of 1, the time by which every fault has ended and every late message has arrived. */
-const maxDisruptionTime =
-  Math.max(...faultPhaseLengths) + Math.max(...lateLatencies, ...Object.values(faultDurations).flat());
+const maxDisruptionTime = longestFaultPhase + Math.max(...lateLatencies, ...Object.values(faultDurations).flat());
 
 /** The time scale for faults and clients: the protocol's scale, reduced if the protocol assumes a maximum delay. */
 export const paceOf = (scale: number, longestDelay = Infinity): number =>

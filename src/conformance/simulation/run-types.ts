@@ -81,4 +81,6 @@ export interface SimulatedRun {
   readonly time: number;
   /** The longest duration of any timer that was started. */
   readonly longestWait: number;
+  /** The virtual time at which a trace of the run ends. It is infinite if the trace covers the whole run. */
+  readonly traceEnd: number;
 }

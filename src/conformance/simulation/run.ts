@@ -20,11 +20,11 @@ import { createFaultInjector } from "./fault-injector.ts";
 import { GoalSeeker } from "./goal-seeker.ts";
 import { checkOperations, type TimedOperation } from "./history.ts";
 import { InvariantChecker } from "./invariant-checker.ts";
-import { longTimerWarning } from "./long-timers.ts";
+import { longTimerWarning, untracedTimerWarning } from "./long-timers.ts";
 import { MembershipChanger } from "./membership-changer.ts";
 import { type FaultInjector, scheduleFaults } from "./planned-faults.ts";
 import { createRandom, type Random } from "./random.ts";
-import { paceOf, type RunPlan, shortestFaultPhase } from "./run-plan.ts";
+import { longestFaultPhase, paceOf, type RunPlan, shortestFaultPhase } from "./run-plan.ts";
 import type { RunSettings, SimulatedRun, SimulationConfig } from "./run-types.ts";
 import { type InFlight, SimulatedNetwork } from "./simulated-network.ts";
 import { type NodeEnvironment, SimulatedNode } from "./simulated-node.ts";
@@ -83,6 +83,7 @@ class Simulation implements NodeEnvironment {
   /** The time of the latest step, and the number of steps before that time. */
   #atOnce = { time: -1, steps: 0 };
   #longestWait = 0;
+  #traceEnd = Number.POSITIVE_INFINITY;
 
   constructor(config: SimulationConfig, { seed, plan, write, maxEvents }: RunSettings) {
     const { protocol, enabledFaults, scale, queues } = config;
@@ -177,9 +178,7 @@ class Simulation implements NodeEnvironment {
       });
       this.#clients.begin();
       if (!config.protocol.workload) for (const node of this.#nodes) this.#scheduleInputs(node);
-      // End the trace first: the goal's client retries without waiting for replies, which the model's clients may not
-      // allow.
-      if (this.#clientTracer) eventQueue.after(plan.calm, () => this.#endTrace());
+      if (config.tracesClients) eventQueue.after(plan.calm, () => this.#limitTrace());
       const phaseLength = faultFreePhaseLength * config.scale;
       let end = plan.calm + phaseLength;
       if (config.protocol.membership && plan.changes) {
@@ -231,6 +230,7 @@ class Simulation implements NodeEnvironment {
       changes: this.#changer?.completed ?? 0,
       time: eventQueue.now,
       longestWait: this.#longestWait,
+      traceEnd: this.#traceEnd,
     };
   }
 
@@ -240,9 +240,8 @@ class Simulation implements NodeEnvironment {
    * the end of a session does.
    */
   *#awaitLongTimers(): Pausable<void> {
-    const { protocol, scale, warn } = this.#config;
-    const phaseLength = shortestFaultPhase * paceOf(scale, protocol.longestDelay);
-    const timers = this.#nodes.flatMap((node) => node.timers).filter(({ maxDelay }) => maxDelay > phaseLength);
+    const { warn } = this.#config;
+    const timers = this.#timersLongerThan(shortestFaultPhase);
     if (timers.length === 0) return;
     let end = Number.POSITIVE_INFINITY;
     for (let events = 0; !this.#checker.violation && !this.#isLongEnough; events++) {
@@ -252,6 +251,25 @@ class Simulation implements NodeEnvironment {
       if (!this.#eventQueue.runNext(end)) return;
       yield;
     }
+  }
+
+  /** Returns the running timers that may outlast a fault phase, given its length at a scale of 1. */
+  #timersLongerThan(phaseLength: number): SimulatedNode["timers"] {
+    const { protocol, scale } = this.#config;
+    const length = phaseLength * paceOf(scale, protocol.longestDelay);
+    return this.#nodes.flatMap((node) => node.timers).filter(({ maxDelay }) => maxDelay > length);
+  }
+
+  /**
+   * Ends a trace that includes the clients with the fault phase, unless it has to show a long timer. It always ends
+   * before the goal's requests: their client retries without waiting for replies, which the model may not allow.
+   */
+  #limitTrace(): void {
+    const { protocol, warn } = this.#config;
+    if (!protocol.goal?.requests?.length && this.#timersLongerThan(shortestFaultPhase).length > 0) return;
+    if (this.log) for (const { type } of this.#timersLongerThan(longestFaultPhase)) warn?.(untracedTimerWarning(type));
+    this.#traceEnd = this.#plan.calm;
+    this.#endTrace();
   }
 
   #endTrace(): void {

@@ -325,8 +325,8 @@ function* validateRun(
 }
 
 function attemptOfRun(config: SimulationConfig, seed: number, plan: RunPlan, run: SimulatedRun): Attempt {
-  const { eventLog: _chronicle, history: _history, time: _time, longestWait: _wait, ...attempt } = run;
-  if (!run.violation) return { ...attempt, summary: () => summaryOf(config, plan, run) };
+  const { eventLog: _chronicle, history: _history, time: _time, longestWait: _wait, traceEnd: _end, ...attempt } = run;
+  if (!run.violation) return { ...attempt, summary: () => summaryOf(run) };
   const first = { plan, run };
   const failureOf = (found: FailingRun): SimulatedFailure => {
     const account = explainRun(found.run, found.plan, config);
@@ -344,10 +344,8 @@ function attemptOfRun(config: SimulationConfig, seed: number, plan: RunPlan, run
   return { ...attempt, failure: { original: () => failureOf(first), shrink } };
 }
 
-function summaryOf(config: SimulationConfig, plan: RunPlan, { eventLog }: SimulatedRun): Omit<Candidate, "seed"> {
-  // A trace that includes the clients ends with the fault phase.
-  const end = config.tracesClients ? plan.calm : Number.POSITIVE_INFINITY;
-  return { events: eventLog.last, kinds: stepKindsOf(eventLog, end) };
+function summaryOf({ eventLog, traceEnd }: SimulatedRun): Omit<Candidate, "seed"> {
+  return { events: eventLog.last, kinds: stepKindsOf(eventLog, traceEnd) };
 }
 
 function modelDrivenRuns(protocol: Protocol, models: Models): Runs {

@@ -131,6 +131,49 @@ it("warns of a timer that a run cannot wait for", async () => {
   await expect(simulate(nodesWith(expiring(86_400_000, 1000)), options)).rejects.toThrow("`expire` is too long");
 });
 
+/** A server with a workload, whose timer should set `phase` to 2 and sets it to `phase`. */
+const leasing = (after: number, phase: number, more = {}) => ({
+  model: modelOf(`model Lease
+param Clients = 3
+message Ping from Client to Server
+process Client as c[1..Clients] { action ping { send Ping to server } }
+process Server as server {
+  volatile phase: 0..2 = 0
+  on Ping { phase := 1 }
+  action expire when phase = 1 { phase := 2 }
+}`),
+  processes: {
+    Server: {
+      recover: () => ({ phase: 0 }),
+      step: (_state, { type }) => {
+        if (type === "Ping") return { state: { phase: 1 }, later: { type: "expire", after } };
+        return type === "expire" ? { state: { phase } } : undefined;
+      },
+    },
+  },
+  *workload() {
+    yield { request: { type: "Ping" }, within: 0 };
+  },
+  properties: () => ({}),
+  ...more,
+});
+
+it.each([
+  [300_000, {}],
+  [1000, { longestDelay: 500 }],
+])("validates the step of a timer of %i ms with %j and a workload", async (after, more) => {
+  const options = { seeds: 2, strict: true };
+  await simulate(leasing(after, 2, more), options);
+  await expect(simulate(leasing(after, 0, more), options)).rejects.toThrow("does not allow");
+});
+
+it("warns of a timer that expires only after the requests of the goal have ended the trace", async () => {
+  const goal = { requests: [{ type: "status", once: true }], missing: () => undefined };
+  const options = { seeds: 2, strict: true };
+  await simulate(leasing(3000, 2, { goal }), options);
+  await expect(simulate(leasing(300_000, 0, { goal }), options)).rejects.toThrow("`expire` is too long");
+});
+
 /** A server whose session ends after a timer, with the model as its client. It begins a new one in state `next`. */
 const session = (after: number, next: number, beat?: number) => ({
   model: modelOf(`model Session
