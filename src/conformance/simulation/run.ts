@@ -337,12 +337,14 @@ class Simulation implements NodeEnvironment {
     if (crash && this.#tearRandom.chance(tearFraction)) this.#injector?.crashMidStep(node.name, effects, crash.lasts);
   }
 
-  modified(node: SimulatedNode, { type }: TypedData): void {
+  modified(node: SimulatedNode, { type }: TypedData, what: "variable" | "disk"): void {
     if (this.#isByzantine(node.name)) return;
+    const effect =
+      what === "disk" ? "that change survives a crash even if it is not stored" : "validation cannot see that change";
     this.#config.warn?.({
       rule: "incomplete-simulation",
       call: `step ${type}`,
-      message: `\`step\` modifies its state in place on \`${type}\`, and validation cannot see that change`,
+      message: `\`step\` modifies its state in place on \`${type}\`, and ${effect}`,
       hint: "return a new state, and copy each list or object that changes",
     });
   }

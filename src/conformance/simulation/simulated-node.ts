@@ -3,6 +3,7 @@ import type { TraceLog } from "../../base/log/index.ts";
 import { type Call, effectsOf } from "../protocol/definition/index.ts";
 import {
   type Code,
+  canonicalText,
   type DiskData,
   diskAfter,
   type HeldMessage,
@@ -50,8 +51,8 @@ export interface NodeEnvironment {
   mayTear(node: SimulatedNode, effects: number): void;
   /** Called after a step has taken effect. */
   stepped(node: SimulatedNode, runEvent: RunEvent): void;
-  /** Called if a traced step has modified a variable of the model in place, which the trace cannot show. */
-  modified(node: SimulatedNode, input: TypedData): void;
+  /** Called if a traced step has modified a variable of the model, or stored data, in place. */
+  modified(node: SimulatedNode, input: TypedData, what: "variable" | "disk"): void;
   /** Called if the node crashed in the middle of a step. */
   crashed(node: SimulatedNode): void;
   lost(message: Outgoing): void;
@@ -90,6 +91,8 @@ export class SimulatedNode implements NodeBackend {
   readonly #environment: NodeEnvironment;
   #live: LiveNode | undefined;
   #disk: DiskData = {};
+  /** In a traced run, the text of the disk as it was last written. */
+  #diskText: string | undefined;
   /** For each timer key, its latest start. The expiry of any other start is stale. */
   readonly #timers = new Map<string, RunningTimer>();
   /** The keys of the running timers that have no delay, in the order of their expiry. */
@@ -135,8 +138,10 @@ export class SimulatedNode implements NodeBackend {
     const environment = this.#environment;
     if (!live) return;
     const variables = this.#tracedVariables(live.state);
+    this.#diskText ??= this.#tracedDisk();
     const call = live.computeStep(input);
-    if (variables !== this.#tracedVariables(call.before)) environment.modified(this, input);
+    if (variables !== this.#tracedVariables(call.before)) environment.modified(this, input, "variable");
+    else if (environment.log && this.#diskText !== this.#tracedDisk()) environment.modified(this, input, "disk");
     const isMessage = flight !== undefined;
     const runEvent = environment.recordEvent(
       this,
@@ -167,6 +172,17 @@ export class SimulatedNode implements NodeBackend {
 
   #tracedVariables(state: unknown): string | undefined {
     return this.#environment.log && variablesText(this.plan.names, this.plan.code.shows, state);
+  }
+
+  /** The disk shares its objects with the memory, since copying them for every write would slow down all runs. */
+  #tracedDisk(): string | undefined {
+    try {
+      return this.#environment.log && canonicalText(this.#disk, "the disk");
+    } catch (problem) {
+      // A disk may hold values that have no text, for a definition's own `encoding`.
+      if (problem instanceof ImplementationError) return undefined;
+      throw problem;
+    }
   }
 
   #checkProgress({ input, before }: StepCall): void {
@@ -209,6 +225,7 @@ export class SimulatedNode implements NodeBackend {
 
   write(change: StorePart, notes: readonly TraceNote[]): void {
     this.#disk = diskAfter(this.#disk, change);
+    this.#diskText = undefined;
     for (const note of notes) this.note(note);
   }
 

@@ -58,6 +58,19 @@ it("warns of a variable that is modified in place, which validation cannot see",
   await expect(simulate(unlighting(true), options)).rejects.toThrow("modifies its state in place");
 });
 
+it("warns of stored data that is modified in place, which no crash can lose", async () => {
+  const counting = (isInPlace: boolean) =>
+    nodesWith((state, { type }) => {
+      if (type !== "light") return undefined;
+      const fields = { lit: true, seen: { count: 0 } };
+      if (!state.lit) return { state: fields, store: fields };
+      const seen = Object.assign(isInPlace ? state.seen : {}, { count: state.seen.count + 1 });
+      return { state: { ...state, seen } };
+    });
+  await simulate(counting(false), { seeds: 2, strict: true });
+  await expect(simulate(counting(true), { seeds: 2, strict: true })).rejects.toThrow("survives a crash");
+});
+
 const lobby = () =>
   modelOf(`model Lobby
 param Clients = 2
