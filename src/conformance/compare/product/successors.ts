@@ -231,7 +231,7 @@ export class Successors {
     const { nodes, model } = this.#sides;
     const isOfModel =
       trigger.kind === "timer" && !trigger.isSuperseded && model.clocks.has(nodes[at]!, trigger.input.type);
-    const isDelayed = trigger.kind !== "start" && !isOfModel && nodes[at]!.isDelayed(pair.nodes[at]!, trigger.input);
+    const isDelayed = "input" in trigger && !isOfModel && nodes[at]!.isDelayed(pair.nodes[at]!, trigger.input);
     const isLate = isDelayed || (trigger.kind === "input" && model.clocks.isUrgentByExpiry(pair.states, nodes[at]!));
     if (isLate && model.rules.applies("timer-duration")) return false;
     const isUrgent = successor.ways?.some(({ steps }) => steps.some(({ label }) => label.action.urgent));
