@@ -46,6 +46,57 @@ action down when x > 0 { x -= 1 }
     expect(oldText).not.toMatch(/limit|above|verify/);
 });
 
+/** `a` and `b` are set together, which is the bug. With `top` = 199, the model has more states than a sample. */
+const observed = (top: number, rest: string) => `model Observed
+state a: Bool = False
+state b: Bool = False
+state clock: 0..${top} = 0
+action enter when not a { a := True; b := clock = 1 }
+action leave when a { a := False; b := False }
+action wait when clock < ${top} { clock += 1 }
+${rest}
+`;
+
+const suggestionsAbout = async (action: string, text: string) => {
+  const { suggestions = [] } = await agent.ask("check", { text, ...patient });
+  expect(suggestions).not.toEqual([]);
+  return suggestions.filter(({ edits }) => edits.some(({ oldText }) => oldText.includes(action)));
+};
+
+it("does not edit the guard of an action that only asserts", async () => {
+  expect(await suggestionsAbout("audit", observed(199, 'action audit when a { assert not b, "alone" }'))).toEqual([]);
+});
+
+it("states the assumption of an edit of a step that only observes", async () => {
+  const rest = "ghost clash: Bool = False\naction audit when a { clash := b }\ninvariant Alone: not clash";
+  const suggestions = await suggestionsAbout("audit", observed(199, rest));
+  expect(suggestions).not.toEqual([]);
+  for (const { assumes } of suggestions) expect(assumes).toContain("hides the violation");
+});
+
+it("does not change or exclude the premise of an assertion", async () => {
+  const rest = 'action audit { if a { assert not b, "alone" } else { clock := 0 } }';
+  for (const { newText } of (await suggestionsAbout("audit", observed(1, rest))).flatMap(({ edits }) => edits)) {
+    expect(newText).toContain("if a {");
+    expect(newText).not.toContain("when not a");
+  }
+});
+
+it("does not edit a constant that both the code and an assertion read", async () => {
+  const text = `model Shared
+state x: 0..3 = 0
+state full: Bool = False
+action up when x < 3 {
+  let limit = 2
+  x += 1
+  full := x >= limit
+  assert x <= limit, "small"
+}
+action reset when full { x := 0; full := False }
+`;
+  expect(await suggestionsAbout("let limit", text)).toEqual([]);
+});
+
 it("does not say that a suggestion passes if the edited model fails", async () => {
   for (const text of [counter("A", 3, "int"), `${counter("A", 2, "int")}run wrong { up; expect x = 2 }`]) {
     const { next, suggestions } = await agent.ask("check", { text, ...patient });

@@ -54,10 +54,16 @@ const replacementsFor = (word: string): readonly string[] =>
 
 /** `isSafety` is true if the model does something bad, and false if it fails to do something good. */
 export function* editsOfCode(structure: ModelStructure, isSafety: boolean): Edits {
-  for (const part of structure.parts)
+  for (const part of structure.parts) {
+    // Such a step may be a read of the real system, whose guard is wrong, or a monitor, whose guard is a premise.
+    const assumes = isSafety && structure.onlyObserves(part.body) ? observerAssumption : undefined;
     for (const edit of new PartEdits(part, structure, isSafety).all())
-      yield { ...edit, cost: edit.cost + part.distance * (isSafety ? 1 : 0.5) };
+      yield { ...edit, cost: edit.cost + part.distance * (isSafety ? 1 : 0.5), assumes: edit.assumes ?? assumes };
+  }
 }
+
+const observerAssumption =
+  "the edited step is part of the real system; if it only monitors the model, this edit hides the violation";
 
 const favouring = (names: readonly string[], phrases: Iterable<Fragment>): readonly Fragment[] =>
   [...phrases].map(([text, cost]) => [text, cost - (wordsOfText(text).some((word) => names.includes(word)) ? 0.4 : 0)]);
@@ -211,7 +217,7 @@ class PartEdits {
     const edit = this.#edit;
     const observes = expressionsIn(node).some((inner) => this.structure.isClaim(inner as unknown as Statement));
     if (node.kind !== "let" && !observes) yield removal(node.span, 2.2);
-    if ("condition" in node) yield* this.#ofCondition(node.condition);
+    if ("condition" in node && !this.structure.hasPremise(node)) yield* this.#ofCondition(node.condition);
     if ("where" in node && node.where) yield* this.#ofCondition(node.where);
     if (node.kind === "assign") {
       const [place, value] = [spanText(node.place.span), spanText(node.value.span)];

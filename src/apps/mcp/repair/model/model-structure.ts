@@ -133,6 +133,16 @@ export class ModelStructure {
     return ["assert", "invoke", "respond"].includes(node.kind);
   }
 
+  /** Whether `block` has statements, and all of them belong to the specification. */
+  onlyObserves = (block: Block | undefined): boolean =>
+    block !== undefined && block.statements.length > 0 && block.statements.every((node) => this.isClaim(node));
+
+  /** Whether `block` is an invariant written as code. The condition that leads to it says where it applies. */
+  #isInvariant = (block: Block): boolean => this.onlyObserves(block) && onlyAsserts(block);
+
+  /** Whether the condition of a statement is the premise of an assertion, and so may not be edited. */
+  hasPremise = (node: Statement): boolean => innerBlocks(node).some(this.#isInvariant);
+
   /** Returns `block` and its nested blocks that may be edited. */
   blocksIn(block: Block | undefined): readonly Block[] {
     const inner = block?.statements.filter((node) => !this.isClaim(node)).flatMap(innerBlocks) ?? [];
@@ -161,11 +171,17 @@ export class ModelStructure {
         const writes = later.filter((one) => "place" in one && namesIn(one.place)[0] === name);
         const owners = [...writes, ...later.filter((one) => this.isClaim(one))];
         const uses = expressionsIn(statements.slice(at + 1)).filter((one) => one.kind === "name" && one.name === name);
-        if (uses.length > 0 && uses.every((use) => owners.some(({ span }) => encloses(span, use.span))))
+        const owned = uses.filter((use) => owners.some(({ span }) => encloses(span, use.span)));
+        // Like a parameter, a constant belongs to the specification even if the code also reads it.
+        const isConstant = writes.length === 0 && wordsIn(node.value).every(this.#isParameter);
+        if (owned.length > 0 && (isConstant || owned.length === uses.length))
           for (const one of [node, ...writes]) this.#helpers.add(one);
       }
     if (this.#helpers.size > known) this.#noteHelpers(blocks);
   }
+
+  #isParameter = (name: string): boolean =>
+    this.declarations.some((node) => node.kind === "param" && node.name.text === name);
 
   #callsOnlyClaims(call: Expression): boolean {
     const [name] = namesIn(call);
@@ -180,7 +196,8 @@ export class ModelStructure {
       const inStatements = this.statementsIn(own.body).map((statement) =>
         Object.entries(statement).filter(
           ([key]) =>
-            !["then", "otherwise", "body", "arms", "span", statement.kind === "pick" && "binders"].includes(key),
+            !["then", "otherwise", "body", "arms", "span", statement.kind === "pick" && "binders"].includes(key) &&
+            !(key === "condition" && this.hasPremise(statement)),
         ),
       );
       const expressions = expressionsIn([own.guard, more, inStatements]).filter(({ span }) => span);
@@ -190,6 +207,7 @@ export class ModelStructure {
       );
       return { ...own, process: node.process, expressions, distance: at < 0 ? 1.5 : at / this.suspects.length / 2 };
     };
+    if (node.kind === "action" && this.#isInvariant(node.body)) return [];
     if (node.kind === "task") return node.steps.map((step) => part({ ...step, kind: "step" }));
     if (node.kind === "define") return this.claimed.has(node.name.text) ? [] : [part(node, node.value)];
     return node.kind === "action" || node.kind === "handler" || node.kind === "procedure" ? [part(node)] : [];
@@ -204,6 +222,13 @@ export class ModelStructure {
     if (span && type && this.isOwn(span)) this.#types.set(`${span.start} ${span.end}`, type);
   }
 }
+
+/** Whether `block` consists of assertions, and of local variables and control flow around them. */
+const onlyAsserts = ({ statements }: Block): boolean =>
+  statements.every((node) => {
+    const inner = innerBlocks(node);
+    return inner.length > 0 ? inner.every(onlyAsserts) : node.kind === "assert" || node.kind === "let";
+  });
 
 function innerBlocks(node: Statement): readonly Block[] {
   const { then, otherwise, body } = node as { readonly [name in "then" | "otherwise" | "body"]?: Block };

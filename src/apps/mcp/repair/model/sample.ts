@@ -1,4 +1,5 @@
 /** A sample of a model's correct states. A repair should preserve the model's behaviour in them. */
+import { spanText } from "../../../../base/source/index.ts";
 import type { Expansion, Machine, State } from "../../../../checker/interpreter/index.ts";
 import type { Property, Variable } from "../../../../language/ir/index.ts";
 
@@ -42,6 +43,20 @@ export function effectiveActions(sample: StateSample, machine: Machine): Readonl
     ...failures,
   ]);
   return new Set(attempts.map(({ label }) => label.action.name));
+}
+
+/** Returns the texts of the assertions that are executed in some sampled state in which no step fails. */
+export function passedAssertions(sample: StateSample, machine: Machine): ReadonlySet<string> {
+  const texts = new Set<string>();
+  machine.watch({
+    evaluated() {},
+    executed({ kind, span }) {
+      if (kind === "assert" && /^assert\b/.test(spanText(span))) texts.add(spanText(span));
+    },
+  });
+  for (const { state, failures } of sample) if (failures.length === 0) machine.expand(state);
+  machine.watch(undefined);
+  return texts;
 }
 
 /**

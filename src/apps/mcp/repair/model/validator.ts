@@ -24,7 +24,14 @@ import { boundsText, plural } from "../../../../output/report/index.ts";
 import { pastComment } from "../search/layout.ts";
 import type { CandidateFix, RepairWatch, Validation } from "../search/search.ts";
 import type { ModelStructure } from "./model-structure.ts";
-import { effectiveActions, jaccardDistance, type StateSample, sampleOf, stepTextsOf } from "./sample.ts";
+import {
+  effectiveActions,
+  jaccardDistance,
+  passedAssertions,
+  type StateSample,
+  sampleOf,
+  stepTextsOf,
+} from "./sample.ts";
 import { isUserAction } from "./suspects.ts";
 
 export interface RepairContext extends RepairWatch {
@@ -76,6 +83,7 @@ export class ModelValidator {
   readonly #stepTexts: ReadonlySet<string>;
   readonly #mayIdle: boolean;
   readonly #effective: readonly string[];
+  readonly #assertions: readonly string[];
   /** For each other configuration, whether it already misses its expectation before any edit. */
   readonly #missed = new Map<string, boolean>();
 
@@ -95,6 +103,7 @@ export class ModelValidator {
     this.#mayIdle =
       job.model.networks.some(({ discipline }) => discipline === "set") || hasHiddenDeadlock(sample, machine);
     this.#effective = [...effectiveActions(sample, machine)];
+    this.#assertions = [...passedAssertions(sample, machine)];
     this.#keep(original);
   }
 
@@ -115,14 +124,17 @@ export class ModelValidator {
     const sample = sampleOf(machine);
     if (!this.#mayIdle && hasHiddenDeadlock(sample, machine)) return undefined;
     const effective = effectiveActions(sample, machine);
-    if (sample.length >= verdict.statistics.states && this.#effective.some((name) => !effective.has(name)))
-      return undefined;
+    const passed = passedAssertions(sample, machine);
+    const unreached = this.#assertions.filter((text) => !passed.has(text));
+    const isWhole = sample.length >= verdict.statistics.states;
+    if (isWhole && (unreached.length > 0 || this.#effective.some((name) => !effective.has(name)))) return undefined;
     const others = await this.#elsewhere(applyEdits(structure.source.text, edits));
     if (!others) return undefined;
     const notes = [
       holdsText(result),
       ...(job.configuration.checks ? [`only ${job.configuration.checks.join(", ")}`] : []),
       ...(mismatch ? ["the file expects different counts"] : []),
+      ...unreached.map((text) => `not reached in a sample of ${plural(sample.length, "state")}: ${text}`),
       ...warnings.map(({ rule }) => `warning: ${rule}`),
       ...result.runs.flatMap(({ run, failure }) => (failure ? `scenario ${run.name} fails` : [])),
       ...(expectedViolations(job.configuration) ? ["the file still expects the violation"] : []),
