@@ -124,6 +124,10 @@ export function createMachine(model: Model, observer?: Observer): Machine {
       const result = attempt(() => itemsOf(domain, scopeFor(state, old, bindings, self)));
       return "failure" in result ? undefined : result.value;
     },
+    itemsFailure: (domain, state, bindings, self) => {
+      const result = attempt(() => itemsOf(domain, scopeFor(state, undefined, bindings, self)));
+      return "failure" in result ? result.failure : undefined;
+    },
     watch: (watcher) => {
       evaluator = evaluatorOf(universe, watcher);
     },

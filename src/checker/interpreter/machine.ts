@@ -89,6 +89,8 @@ export interface Machine {
   value(expression: Expr, state: State, old?: State, bindings?: Bindings, self?: string): Value | undefined;
   /** Lists the values of a binder's domain in the order of their type, for explanations. */
   items(domain: Expr, state: State, old?: State, bindings?: Bindings, self?: string): readonly Value[] | undefined;
+  /** Returns the reason why `items` has no result, if it has none. */
+  itemsFailure(domain: Expr, state: State, bindings?: Bindings, self?: string): Failure | undefined;
   /**
    * Evaluates a property. A refinement holds if the step from `old` maps to a step or a stutter of the abstract model,
    * or without `old`, if `state` maps to an initial state.

@@ -9,6 +9,7 @@ import { type Action, conjunctsOf, type Expr, isFixed, mentions, type Type } fro
 import { ConversionError, type RequestedAction } from "../../../traces/logs/index.ts";
 import { canonicalText, type TypedData } from "../../protocol/runtime/index.ts";
 import type { Actor } from "../model/adversary.ts";
+import { inputValues } from "../model/input-domains.ts";
 import { readsOnlyEnvironment, rolesIn } from "./environment-reads.ts";
 import { type DomainScope, excludedArguments } from "./excluded-arguments.ts";
 import type { Values } from "./values.ts";
@@ -34,11 +35,13 @@ const excludedRequests = new WeakSet<object>();
 /** Whether an input from `actionInputs` has an argument outside its domain. */
 export const isExcludedRequest = (input: object): boolean => excludedRequests.has(input);
 
+/** With `needsAll`, it throws if a parameter has too many values to enumerate. Otherwise that action is omitted. */
 export function actionInputs(
   { machine, actionsOf }: InputContext,
   state: State,
   node: Recipient,
   values: Values,
+  needsAll = false,
 ): readonly { readonly type: string }[] {
   const own = node.parts.flatMap(({ name, kind }) =>
     actionsOf(kind, "action").map((action) => ({ action, self: name })),
@@ -48,8 +51,17 @@ export function actionInputs(
     let rows: readonly Row[] = [{ locals: new Map(), isExcluded: false }];
     for (const parameter of parameters)
       rows = rows.flatMap(({ locals, isExcluded }) => {
-        const included = machine.items(parameter.domain, state, undefined, locals, self) ?? [];
-        const excluded = excludedArguments(action, parameter, included, { machine, state, self, locals });
+        const scope = { machine, state, self, locals };
+        const included =
+          needsAll && !isExcluded
+            ? inputValues(
+                parameter.domain,
+                scope,
+                `request ${type}`,
+                "use a smaller domain, or list the requests in `inputs`",
+              )
+            : (machine.items(parameter.domain, state, undefined, locals, self) ?? []);
+        const excluded = excludedArguments(action, parameter, included, scope);
         const items = excluded.length > 0 && node.checksArgumentsOf(action) ? [...included, ...excluded] : included;
         return items.map((item, at) => ({
           locals: new Map(locals).set(parameter.local.id, item),
@@ -75,7 +87,7 @@ export function inputsInAny(
   node: Recipient,
   values: Values,
 ): readonly { readonly type: string }[] {
-  const all = states.flatMap((state) => actionInputs(context, state, node, values));
+  const all = states.flatMap((state) => actionInputs(context, state, node, values, true));
   if (states.length === 1) return all;
   const distinct = new Map<string, { readonly type: string }>();
   for (const input of all) {

@@ -13,6 +13,7 @@ import {
   type Value,
 } from "../../../checker/interpreter/index.ts";
 import { type Attacker, type Expr, type Field, type Message, mentions, type Type } from "../../../language/ir/index.ts";
+import { inputValues } from "./input-domains.ts";
 
 const noProcesses = ImmutableSet<Value>();
 
@@ -201,7 +202,7 @@ export class InFlightMessages {
       // Whether a field is derivable does not depend on the other fields.
       const rows = forgery.derivable.reduce<readonly (readonly Value[])[]>(
         (some, domain) => {
-          const items = machine.items(domain, state) ?? [];
+          const items = this.#fieldValues(message, domain, state);
           return some.flatMap((row) => items.map((item) => [...row, item]));
         },
         [[]],
@@ -233,12 +234,17 @@ export class InFlightMessages {
     });
   }
 
+  #fieldValues({ name }: Message, domain: Expr, state: State): readonly Value[] {
+    return inputValues(domain, { machine: this.#machine, state }, `forged ${name}`, "use smaller types for its fields");
+  }
+
   /** Enumerates all combinations of values for the message's fields. */
-  #contentsOf({ fields, span }: Message, state: State): readonly (readonly Value[])[] {
+  #contentsOf(message: Message, state: State): readonly (readonly Value[])[] {
+    const { fields, span } = message;
     return fields.reduce<readonly (readonly Value[])[]>(
       (rows, { type }) => {
         const domain: Expr = { kind: "domain", of: type, type: { kind: "set", item: type }, span };
-        return rows.flatMap((row) => (this.#machine.items(domain, state) ?? []).map((item) => [...row, item]));
+        return rows.flatMap((row) => this.#fieldValues(message, domain, state).map((item) => [...row, item]));
       },
       [[]],
     );
