@@ -4,7 +4,7 @@
  */
 import { type Model, symmetricTypesIn } from "../../../language/ir/index.ts";
 import { byzantineCodeOf, type Processes, type Protocol, processProperties } from "../../protocol/definition/index.ts";
-import { isRecord, type TypedData } from "../../protocol/runtime/index.ts";
+import { isPlain, isRecord, type TypedData } from "../../protocol/runtime/index.ts";
 import { comparedVariables } from "../code/compared-fields.ts";
 import { nodesOf } from "../code/membership.ts";
 import { codeReplacedBy } from "../program/program.ts";
@@ -27,6 +27,7 @@ export function unknownNameWarnings(model: Model, protocol: Definition): readonl
     ...ignoredKeys(values, types, "`values`", `a symmetric type that ${model.name} uses`),
     ...ignoredKeys(goal, ["requests", "isAnswer", "maxSteps", "missing"], "`goal`"),
     ...recipientWarnings(model, goal),
+    ...emptyCheckWarnings(protocol),
     ...ignoredKeys(membership, ["join", "leave", "initial", "simulate"], "`membership`"),
   ];
 }
@@ -66,6 +67,15 @@ function replacementWarnings(model: Model, name: string, processes: Processes): 
     ...(types.size > 0 ? [warning("inputs", `a search does not offer it ${[...types].join(", ")}`)] : []),
   ];
 }
+
+/** Checks are read from an object's own properties. A `Map`, a promise or a class with only methods has none. */
+const emptyCheckWarnings = (protocol: Definition): readonly NameWarning[] =>
+  (["contract", "output"] as const).flatMap((name) => {
+    const checks = protocol[name];
+    if (!checks || isPlain(checks) || Object.keys(checks).length > 0) return [];
+    const message = `\`${name}\` checks nothing, because it is an instance of ${checks.constructor.name}`;
+    return ignoredName(name, message, [], "use a plain object with one function per check");
+  });
 
 function recipientWarnings(model: Model, goal: Protocol["goal"]): readonly NameWarning[] {
   const known = model.processes.flatMap(({ name, members }) => [name, ...members]);

@@ -51,6 +51,8 @@ it.each<[string, Protocol, RegExp]>([
   ["an `Option` that is never shown", desk({ shows: { holder: owner } }), /only returns `undefined`/],
   ["a key of `goal`", desk({}, goalOf({ request: [{ type: "unlock" }] })), /mean `requests`/],
   ["a recipient", desk({}, goalOf({ requests: [{ type: "unlock", to: "sever", once: true }] })), /is never sent/],
+  ["a `Map` as `contract`", desk({}, { contract: new Map([["never", () => "wrong"]]) }), /`contract` checks nothing/],
+  ["a promise as `output`", desk({}, { output: Promise.resolve({}) }), /`output` checks nothing.*Promise/],
   ["a key of `values`", desk({}, { values: { Persn: String } }), /mean `Person`/],
   ["a key of `model`", desk({}, { model: { file: "desk.spec", confg: "large" } }), /mean `config`/],
   ["an input of `readings`", desk({ step: closesLate, readings: { Unlock: { now: clock } } }), /mean `unlock`/],
