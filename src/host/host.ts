@@ -51,7 +51,7 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
   withDeadline?<T>(work: () => Promise<T>, milliseconds: number): Promise<CancellableResult<T>>;
   /** Makes SIGTERM an interrupt; it otherwise ends the process. Absent in hosts without signals. */
   readonly withTermination?: typeof withTermination;
-  /** Reports that a model falls back to the released text of a bundled model. It may get the same warning repeatedly. */
+  /** Reports the use of an older text: a released model, or an outdated build. It may get the same warning repeatedly. */
   readonly onFallback?: ((warning: Diagnostic) => void) | undefined;
   /** The files that the command has read, which its outputs must not replace. */
   readonly inputs?: InputFiles;

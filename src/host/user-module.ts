@@ -11,6 +11,7 @@ import { cacheWithCommonJsImports } from "./cjs-imports.ts";
 import { readSource } from "./files.ts";
 import type { Host } from "./host.ts";
 import { ImportedNames } from "./imported-names.ts";
+import { outdatedBuilds } from "./outdated-builds.ts";
 import { isOwn, ownLibrary } from "./own-modules.ts";
 
 /** The options with which jiti compiles and resolves as the `tsconfig.json` of each file says. */
@@ -58,6 +59,7 @@ export async function loadModule(
   try {
     // Coverage needs the source maps.
     const loader = await createLoader(filename, { sourceMaps: true, followsProject });
+    for (const warning of outdatedBuilds(filename, loader)) host.onFallback?.(warning);
     const imported = new ImportedNames(loader);
     const cache = cacheWithCommonJsImports((file, specifier) => imported.importsDefault(file, specifier));
     const load = async () =>

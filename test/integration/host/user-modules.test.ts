@@ -1,6 +1,7 @@
 /** Tests that a user's module cannot turn a failure into a pass by its imports or by its shutdown handlers. */
 import { spawnSync } from "node:child_process";
-import { resolve } from "node:path";
+import { utimesSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
 import { describe, expect, it } from "vitest";
 import { project } from "../explore/project.ts";
 
@@ -101,4 +102,36 @@ it.each([
   ['process.on("exit", () => process.exit(0));', true, 0],
 ])("with `%s`, a condition that is %s gives the exit code %i", (handler, result, code) => {
   expect(explore({ "main.mjs": system(`${handler} const condition = () => ${result};`) }).status).toBe(code);
+});
+
+describe("JavaScript next to its TypeScript source", () => {
+  /** Explores a system whose condition comes from `specifier`, after making the file `older` a minute old. */
+  function exploreBuild(specifier: string, older: string) {
+    const main = project({
+      "main.ts": `import { condition } from "${specifier}";
+export default { stores: { db: new Set() }, nodes: { app: ({ db }) => db.add(1) }, atEnd: condition };`,
+      "checks.js": "export const condition = () => true;",
+      "checks.ts": "export const condition = () => false;",
+      "index.mjs": 'export * from "./checks.js";',
+    });
+    const past = new Date(Date.now() - 60_000);
+    utimesSync(join(dirname(main), older), past, past);
+    const args = [resolve("dist/cli.js"), "explore", main, "--strict"];
+    const { status, stderr } = spawnSync(process.execPath, args, { encoding: "utf8", env: {}, timeout: 120_000 });
+    return { status, stderr };
+  }
+
+  it.each(["./checks", "./index.mjs"])(
+    "an outdated build that is reached by `%s` fails a strict check",
+    (specifier) => {
+      expect(exploreBuild(specifier, "checks.js")).toEqual({
+        status: 15,
+        stderr: expect.stringMatching(/checks\.js`\s+is\s+loaded\s+instead\s+of/),
+      });
+    },
+  );
+
+  it("a current build gets no warning", () => {
+    expect(exploreBuild("./checks.js", "checks.ts")).toEqual({ status: 0, stderr: "" });
+  });
 });
