@@ -15,13 +15,15 @@ export class OutputVerifier {
   readonly #protocol: Protocol;
   readonly #system: System;
   readonly #messages = { requests: [] as object[], responses: [] as object[] };
+  readonly #isNew: boolean;
   #hasAllMessages: boolean;
 
-  /** `isNew` says that the nodes have no past and no other clients. */
-  constructor(protocol: Protocol, system: System, isNew: boolean) {
+  /** `isNew` says that the nodes have no past, and `isPrivate` that they have no other clients. */
+  constructor(protocol: Protocol, system: System, isNew: boolean, isPrivate: boolean) {
     this.#protocol = protocol;
     this.#system = system;
-    this.#hasAllMessages = isNew;
+    this.#isNew = isNew;
+    this.#hasAllMessages = isNew && isPrivate;
   }
 
   record(list: "requests" | "responses", outgoing: Outgoing): void {
@@ -60,7 +62,7 @@ export class OutputVerifier {
 
   #missing(states: ReadonlyMap<string, unknown>): string | undefined {
     const { goal } = this.#protocol;
-    if (!goal && this.#hasAllMessages && this.#messages.requests.length === 0) return "the workload has not run";
+    if (!goal && this.#isNew && this.#messages.requests.length === 0) return "the workload has not run";
     try {
       return goal?.missing(states);
     } catch (problem) {

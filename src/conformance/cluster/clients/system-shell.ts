@@ -34,6 +34,8 @@ export interface SystemShellSettings extends ShellSettings {
   readonly answerTimeout?: number | undefined;
   /** Whether the nodes were started for this shell, without earlier data. */
   readonly isNew?: boolean;
+  /** Whether this shell is the only client program of the nodes. */
+  readonly isPrivate?: boolean;
   readonly checkOutput?: OutputCheck;
   /** The script that decodes files for `readRecords`. */
   readonly recordDecoder: string;
@@ -81,7 +83,8 @@ class SystemShell implements Shell {
     for (const name of settings.played ?? []) this.#names.take(name);
     const { traceOf, log: _, kindOf = () => "one-way", answerTimeout = defaultAnswerTimeout, ...reach } = settings;
     const hear = (outgoing: Outgoing) => this.#hear(outgoing);
-    this.#verifier = protocol.output && new OutputVerifier(protocol, system, settings.isNew ?? false);
+    const { isNew = false, isPrivate = false } = settings;
+    this.#verifier = protocol.output && new OutputVerifier(protocol, system, isNew, isPrivate);
     const sent = (outgoing: Outgoing) => this.#verifier?.record("requests", outgoing);
     const noEffect = (client: string, node: string, notice: NoEffectNotice) => {
       // Each worker ignores the attempts of the others.

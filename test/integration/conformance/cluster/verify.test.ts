@@ -81,3 +81,32 @@ it("is undecided before the workload has run, and names the nodes that are down"
   ]);
   expect(exit).toBe(3);
 });
+
+/** Runs a server that sends a wrong result to `to`, and then confirms the job. */
+function runJobs(to: string | null, ...options: string[]) {
+  const cwd = mkdtempSync(path.join(tmpdir(), "lockstep-verify-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+  writeFileSync(path.join(cwd, "jobs.spec"), "model Jobs\nprocess Server as server { volatile isOn: Bool = False }\n");
+  writeFileSync(
+    path.join(cwd, "jobs.mjs"),
+    `export default {
+      model: "jobs.spec",
+      processes: { Server: {
+        recover: () => ({}),
+        step: (_, { type, from }) => type === "job"
+          ? { send: [{ type: "result", n: 7, to: ${JSON.stringify(to)} }, { type: "ok", to: from }] }
+          : undefined,
+      } },
+      requests: () => ({ Server: { job: {} } }),
+      *workload() { return (yield { to: "server", request: { type: "job" }, within: 50000 })?.type; },
+      output: { "is right": ({ responses }) => (responses.some(({ n }) => n === 7) ? "it is 7" : undefined) },
+    };`,
+  );
+  return runProgram(["cluster", "jobs.mjs", "--answer-timeout", "3", ...options], { cwd });
+}
+
+it("is undecided before the workload has run in a new data folder", async () => {
+  const { exit, output } = await runJobs("sink", "--data", "data", "--do", "verify");
+  expect(output).toContain("the workload has not run");
+  expect(exit).toBe(3);
+});
