@@ -151,6 +151,14 @@ export class ClientTransport {
     return reply ? reply.problem : "it may or may not have arrived";
   }
 
+  /** Passes the messages for clients that have sent nothing to `hear`. Such a client has no trace. */
+  overhear(hear: (outgoing: Outgoing) => void): void {
+    this.links.listenToOthers((to, from, answer) => {
+      const message = "message" in answer ? this.#decode(to, from, answer.message) : undefined;
+      if (message) hear({ to, message });
+    });
+  }
+
   close(): void {
     this.links.close();
   }
@@ -196,15 +204,21 @@ export class ClientTransport {
     this.oversized.set(type, { command: type, reason });
   }
 
-  #receive(client: string, from: string, { message: packed, clock }: NodeMessage): void {
-    const { system, traceOf, hear } = this.#settings;
+  #decode(client: string, from: string, packed: Json): Outgoing["message"] | undefined {
+    const { system } = this.#settings;
     const read = system.codec.read(packed);
     if (!isRecord(read) || typeof read.type !== "string") {
       this.#settings.reach.printLine?.(`${from} sent ${client} a message that cannot be decoded`);
-      return;
+      return undefined;
     }
     const sender = String(read.from);
-    const message = { ...(read as TypedData), from: system.nodeCalled(sender)?.me.name === from ? sender : from };
+    return { ...(read as TypedData), from: system.nodeCalled(sender)?.me.name === from ? sender : from };
+  }
+
+  #receive(client: string, from: string, { message: packed, clock }: NodeMessage): void {
+    const { system, traceOf, hear } = this.#settings;
+    const message = this.#decode(client, from, packed);
+    if (!message) return;
     const trace = this.#isModelProcess(client) ? traceOf(client) : undefined;
     if (trace) {
       const isOfModel = system.outside.isMessage(message.type);

@@ -27,6 +27,7 @@ export class NodeLinks<Request, Answer> {
   readonly #refusals = new Map<string, number>();
   /** For each node, the frames to send when it is next connected. */
   readonly #posted = new Map<string, readonly object[]>();
+  #unclaimed: ((client: string, from: string, answer: Answer) => void) | undefined;
   #closed = false;
 
   constructor(protocol: string, reach: ConnectionSettings, answer: Shape<Answer>) {
@@ -82,6 +83,11 @@ export class NodeLinks<Request, Answer> {
     return () => this.#listeners.delete(client);
   }
 
+  /** Answers for the clients that have no listener go to `listener`. */
+  listenToOthers(listener: (client: string, from: string, answer: Answer) => void): void {
+    this.#unclaimed = listener;
+  }
+
   close(): void {
     this.#closed = true;
     for (const link of this.#links.values()) link.close();
@@ -104,7 +110,10 @@ export class NodeLinks<Request, Answer> {
         this.#reach.printLine?.(`${node} at ${showAddress(address)} refused the client connection: ${reason}`),
       frame: (frame) => {
         const found = this.#shape(frame);
-        if (found) this.#listeners.get(found.client)?.(node, found.answer);
+        if (!found) return;
+        const listener = this.#listeners.get(found.client);
+        if (listener) listener(node, found.answer);
+        else this.#unclaimed?.(found.client, node, found.answer);
       },
     });
   }

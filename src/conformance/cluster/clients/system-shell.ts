@@ -92,6 +92,8 @@ class SystemShell implements Shell {
       for (const worker of new Set([...commands, this.#workers.find(client)])) worker?.hearNoEffect(node, notice);
     };
     this.#transport = new ClientTransport({ system, reach, traceOf, hear, sent, noEffect, answerTimeout });
+    // Nodes with a past may answer the clients of an earlier run, whose requests the checks do not get.
+    if (this.#verifier && isNew) this.#transport.overhear((outgoing) => this.#verifier?.record("responses", outgoing));
     this.#requests = new OpenRequests({ transport: this.#transport, kindOf, answerTimeout });
     this.control = new NodeControl(
       this.#transport.links,

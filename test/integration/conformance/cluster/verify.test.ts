@@ -110,3 +110,9 @@ it("is undecided before the workload has run in a new data folder", async () => 
   expect(output).toContain("the workload has not run");
   expect(exit).toBe(3);
 });
+
+it("checks the messages to a client that has sent nothing", async () => {
+  const { exit, output } = await runJobs("sink", "--do", "run; verify");
+  expect(output).toContain("✗ final output: is right: it is 7");
+  expect(exit).toBe(12);
+});
