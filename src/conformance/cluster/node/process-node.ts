@@ -418,7 +418,8 @@ export class ProcessNode implements NodeBackend {
   /** A request that was stored before `requests` were declared may name no client, and is replayed at every start. */
   misaddressed(error: ImplementationError): void {
     if (!this.#resources.system.requests) throw error;
-    this.#reportOnce(this.#withoutNodeName(error));
+    if (this.#resources.log.starts.length > 0) this.#reportOnce(this.#withoutNodeName(error));
+    else this.#reportLostInput(this.#withoutNodeName(error));
   }
 
   later({ key, input }: Timer, after: unknown): void {

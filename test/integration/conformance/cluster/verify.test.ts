@@ -116,3 +116,9 @@ it("checks the messages to a client that has sent nothing", async () => {
   expect(output).toContain("✗ final output: is right: it is 7");
   expect(exit).toBe(12);
 });
+
+it("does not pass a run in which a new node sent a message to no name", async () => {
+  const { exit, output } = await runJobs(null, "--do", "run; verify");
+  expect(output).toContain("sends result to null, which is not a node name");
+  expect(exit).toBe(3);
+});
