@@ -105,6 +105,22 @@ it("does not say that a suggestion passes if the edited model fails", async () =
   }
 });
 
+it("checks every model of the file after an edit for a compile error", async () => {
+  const checkedWith = async (top: number) => {
+    const text = counter("A", 2) + counter("B", top).replace("down when", "down");
+    return (await agent.ask("check", { text, ...patient })).suggestions?.[0]?.checked;
+  };
+  expect(await checkedWith(3)).toContain("does not hold yet");
+  expect(await checkedWith(2)).toBe("A holds (3 states); B holds (3 states)");
+});
+
+it("names the configurations that were not checked after an edit for a compile error", async () => {
+  const checks = "param N = 2\ncheck default { } checks Small expect holds\ncheck big { N = 3 } expect holds\n";
+  const text = counter("A", "N").replace("down when", "down") + checks;
+  const { suggestions } = await agent.ask("check", { text, config: "big", ...patient });
+  expect(suggestions?.[0]?.checked).toBe("A holds (3 states; N=2); only Small; not checked: big");
+});
+
 it.each([
   ["prove", {}],
   ["simulate", { runs: 20 }],

@@ -13,6 +13,7 @@ import {
   spanText,
   wordsOfText,
 } from "../../../../base/source/index.ts";
+import type { Job } from "../../../../checker/driver/index.ts";
 import { allHold, checksOfResult } from "../../../../output/report/index.ts";
 import { type CandidateFix, candidateFix, searchFixes, type Validation } from "../search/search.ts";
 import { checkCandidate, holdsText, type RepairContext } from "./validator.ts";
@@ -21,7 +22,7 @@ export async function repairCompileError(error: Diagnostic, span: Span, context:
   const { text } = span.source;
   const known = context.select(text).diagnostics.map(({ message }) => message);
   async function validate({ edits }: CandidateFix): Promise<Validation> {
-    const { value: [job] = [], diagnostics } = context.select(applyEdits(text, edits));
+    const { value: jobs = [], diagnostics } = context.select(applyEdits(text, edits));
     // The error may have masked others. Ignore new errors that have a fix or are on later lines, unless they are syntax
     // errors.
     const open = diagnostics.filter(({ fix, rule, message, span: place = span }) => {
@@ -29,12 +30,27 @@ export async function repairCompileError(error: Diagnostic, span: Span, context:
       return known.includes(message) || rule === "syntax" || rule === "unbalanced" || !(fix || isLater);
     });
     if (open.length >= known.length || open.some(({ message }) => !known.includes(message))) return undefined;
-    const result = job && (await checkCandidate(job, context));
-    if (result && allHold(checksOfResult(result)))
-      return { checked: holdsText(result), penalty: result.warnings.length * 3 };
+    const pass = await passOf(jobs, context);
+    if (pass) return pass;
     return { checked: "this error is fixed, but the model does not hold yet", penalty: 2 + diagnostics.length };
   }
   await searchFixes(candidatesFor(error, span), validate, context);
+}
+
+/** Describes what was checked if every job holds. Returns undefined otherwise, or if there is no job. */
+async function passOf(jobs: readonly Job[], context: RepairContext): Promise<Validation> {
+  const notes: string[] = [];
+  let penalty = 0;
+  for (const job of jobs) {
+    const result = await checkCandidate(job, context);
+    if (!result || !allHold(checksOfResult(result))) return undefined;
+    const others = job.otherConfigurations.map(({ name }) => name);
+    notes.push(holdsText(result));
+    if (job.wanted) notes.push(`only ${job.wanted.join(", ")}`);
+    if (others.length > 0) notes.push(`not checked: ${others.join(", ")}`);
+    penalty += result.warnings.length * 3;
+  }
+  return notes.length > 0 ? { checked: notes.join("; "), penalty } : undefined;
 }
 
 /** Returns the spans of the matches of `pattern` in `span`. */
