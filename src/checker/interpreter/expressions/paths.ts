@@ -78,6 +78,8 @@ function newEntry(origin: Origin, key: Value, scope: Scope): Value | undefined {
   if (!widening || type.kind !== "map" || findTypeMismatch(widening.storedType(type.key), key, order)) return undefined;
   if (type.value.kind === "option") return none;
   const entry = widening.newEntry(type, variableOf(origin));
+  // A property has no process whose `self` the initial value could use.
+  if (entry && scope.self === undefined && allCodeIn(entry.value).some(({ kind }) => kind === "self")) return undefined;
   if (entry?.key) scope.locals.set(entry.key.id, key);
   return entry && evaluate(entry.value, scope);
 }

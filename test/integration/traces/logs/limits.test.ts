@@ -75,6 +75,14 @@ it.each([
   expect(code).toBe(exit);
 });
 
+it("reports a further key whose initial value needs a process, if an invariant reads it", async () => {
+  const map = "durable owner: Map<Count, Node> = { i: self for i in Count }";
+  const source = `${model.replace("MORE", map)}\ninvariant P: node.owner[node.n] = node`;
+  const { code, text } = await runConform(source, logOf("Ticker", ["node"], [1, 2, 3].map(add), { variables: ["n"] }));
+  expect(text).toContain("cannot be evaluated");
+  expect(code).toBe(12);
+});
+
 it.each([
   [[1, 2, 3, 5, 9], 0],
   [[1, 2, 3, 1], 12],
