@@ -54,12 +54,18 @@ export function jobOf(
 
 /** Returns the path of a model, and the files among which it can be read. Throws if there is no such file. */
 export function locateModel(of: string | URL | ModelText, caller: Caller): { path: string; files: Files } {
-  if (typeof of === "object" && "text" in of) {
+  const file: unknown = typeof of === "object" && of !== null && "file" in of ? of.file : of;
+  if (typeof of === "object" && of !== null && "text" in of) {
     if (typeof of.file === "string") return { path: of.file, files: withText(of) };
     const hint = 'name it for the report, as in `{ file: "model.spec", text }`';
     throw diagnosticsError(caller, [
       { rule: "usage", message: "a model that is given as `text` needs a `file`", hint },
     ]);
+  }
+  if (typeof file !== "string" && !(file instanceof URL)) {
+    const hint = "for a protocol, pass its `model`";
+    const message = "the model must be a path, a URL, or an object with a `file`";
+    throw diagnosticsError(caller, [{ rule: "usage", message, hint }]);
   }
   const path = pathOfModel(of, caller.file, disk);
   if (path !== undefined) return { path, files };

@@ -120,3 +120,7 @@ it("`simulate` warns if the definition's `set` overrides the configuration that 
   await simulate(protocol, { ...options, strict: false });
   expect(warn.mock.calls).toEqual([[expect.stringContaining("`Max` is 2, because"), "LockstepWarning"]]);
 });
+
+it.each([[{ model: file, processes }], [["tally.spec"]]])("`check` says that %j is not a model", async (given) => {
+  await expect(check(given)).rejects.toThrow("the model must be a path");
+});
