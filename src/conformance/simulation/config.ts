@@ -22,6 +22,7 @@ import {
   ModelSide,
   modelNamesOf,
   nodesOf,
+  type ProtocolWarning,
   parametersOf,
   processesOf,
   type StrictRules,
@@ -31,7 +32,7 @@ import {
 } from "../compare/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import { byzantineCodeOf } from "../protocol/definition/index.ts";
-import type { Code, TypedData } from "../protocol/runtime/index.ts";
+import { type Code, type TypedData, UndecidedError } from "../protocol/runtime/index.ts";
 import { enabledFaultsOf } from "./enabled-faults.ts";
 import { createRandom } from "./random.ts";
 import { runOnce } from "./run.ts";
@@ -119,10 +120,13 @@ export function setUpModelWalk(protocol: Protocol, { model, larger, bounding }: 
   return createWalkSetup(protocol, { nodes, model: sideOf(widened), unbounded, values }, bounding);
 }
 
+/** `warn` receives the warnings about what the runs leave out. */
 export function createSimulationConfig(
   protocol: Protocol,
   { model, bounding, specification }: Models,
+  warn?: SimulationConfig["warn"],
 ): SimulationConfig {
+  for (const kind of clientsOf(protocol, model)) if (onlyReacts(model, kind)) warn?.(unsimulatedWarning(kind));
   const nodes = nodesOf(model, protocol.processes).map(({ code, me }) => ({
     me,
     code: protocol.processes[code] as unknown as Code,
@@ -142,7 +146,7 @@ export function createSimulationConfig(
     byzantineSets: model.byzantine && byzantineSetsOf(model, protocol),
     scale: 1,
     queues: new Map(queues),
-    inputs: inputsOf(protocol, model),
+    inputs: inputsOf(protocol, model, warn),
     actionKeys: new Map(nodes.map(({ me }) => [me.name, actionKeysByInput(model, me)])),
     parameters: parametersOf(model),
     clients: Math.max(0, ...clientsOf(protocol, model).map(({ members }) => members.length)),
@@ -169,6 +173,19 @@ function clientsOf({ processes, workload }: Protocol, model: Model): readonly Pr
   const implemented = new Set(nodesOf(model, processes).flatMap(({ me }) => Object.keys(me.names)));
   return workload ? clientTypesOf(model, ({ name }) => implemented.has(name)) : [];
 }
+
+/** Whether a process type has handlers but no action of its own, so that a workload cannot stand for it. */
+function onlyReacts({ actions }: Model, kind: ProcessKind): boolean {
+  const own = actions.filter(({ process }) => process === kind).map((action) => action.kind);
+  return own.includes("handler") && !own.includes("action") && !own.includes("step");
+}
+
+const unsimulatedWarning = ({ name }: ProcessKind): ProtocolWarning => ({
+  rule: "incomplete-simulation",
+  call: `process ${name}`,
+  message: `${name} has no code, and does not run beside a \`workload\`, so the nodes get no replies from it`,
+  hint: `give ${name} code in \`processes\`, or remove the \`workload\` so that the model runs it`,
+});
 
 /** Returns the header for the trace of a run. The variables of clients are not logged. */
 export function headerOf(protocol: Protocol, model: Model, bounding: Models["bounding"]): HeaderLine {
@@ -221,7 +238,7 @@ export function planForSeed(
  * Returns the inputs that a node may receive at any time: those that its implementation declares, or else the model's
  * actions.
  */
-function inputsOf(protocol: Protocol, model: Model): SimulationConfig["inputs"] {
+function inputsOf(protocol: Protocol, model: Model, warn: SimulationConfig["warn"]): SimulationConfig["inputs"] {
   const values = new Values(protocol.values, protocol.messages);
   const known = new Map<string, readonly TypedData[]>();
   const find = ({ code, me }: Membership): readonly TypedData[] => {
@@ -238,7 +255,15 @@ function inputsOf(protocol: Protocol, model: Model): SimulationConfig["inputs"] 
     // These runs cannot be repeated with the rule relaxed, so only a strict definition gets excluded requests.
     const checksArgumentsOf = ({ name }: { readonly name: string }): boolean =>
       protocol.strict === true && !protocol.processes[code]?.assumeValid?.includes(name);
-    return state ? actionInputs({ machine, actionsOf }, state, { parts, checksArgumentsOf }, values) : [];
+    const list = (needsAll: boolean): readonly TypedData[] =>
+      state ? actionInputs({ machine, actionsOf }, state, { parts, checksArgumentsOf }, values, needsAll) : [];
+    try {
+      return list(true);
+    } catch (problem) {
+      if (!(problem instanceof UndecidedError)) throw problem;
+      warn?.({ rule: "incomplete-simulation", call: "inputs", message: problem.message });
+      return list(false);
+    }
   };
   return (name) => {
     const inputs = known.get(name) ?? find(nodesOf(model, protocol.processes).find(({ me }) => me.name === name)!);

@@ -191,11 +191,11 @@ type Runs = Omit<Simulator, "scope" | "warnings" | "unusedNames" | "hasFailedLat
   Partial<Pick<Simulator, "warnings">>;
 
 function standaloneRuns(protocol: Protocol, models: Models): Runs {
-  const ofHistories = new Map<string, ProtocolWarning>();
-  const config: SimulationConfig = {
-    ...createSimulationConfig(protocol, models),
-    warn: (warning) => ofHistories.has(warning.message) || ofHistories.set(warning.message, warning),
+  const ofRuns = new Map<string, ProtocolWarning>();
+  const warn = (warning: ProtocolWarning): void => {
+    if (!ofRuns.has(warning.message)) ofRuns.set(warning.message, warning);
   };
+  const config: SimulationConfig = { ...createSimulationConfig(protocol, models, warn), warn };
   const implemented = new Set(config.nodes.flatMap(({ me }) => processesOf(me)));
   const validator = models.validation && new TraceValidator(models.validation, implemented, protocol);
   const unseen = models.model.processes
@@ -203,7 +203,7 @@ function standaloneRuns(protocol: Protocol, models: Models): Runs {
     .map(({ name }) => name);
   return {
     isModelDriven: false,
-    warnings: () => [...(validator?.warnings.values() ?? []), ...ofHistories.values()],
+    warnings: () => [...(validator?.warnings.values() ?? []), ...ofRuns.values()],
     neverTaken: (taken) => neverTakenIn(models.model, taken, unseen),
     missing: config.enabledFaults.drift.length > 0 && !protocol.clockDrift ? ["fault drift"] : [],
     *start(seed, write) {

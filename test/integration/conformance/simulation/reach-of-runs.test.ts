@@ -270,3 +270,41 @@ it("does not take an earlier reply for the answer to a goal's request", async ()
   await simulate(answering(["light", "read"]), { seeds: 2 });
   await expect(simulate(answering(["light"]), { seeds: 2 })).rejects.toThrow("no node answered read");
 });
+
+it("warns of an action with too many arguments to offer", async () => {
+  const model = modelOf(`model Wide
+process Node as n[1..2] {
+  durable lit: Bool = False
+  action light { lit := True }
+  action put(x in 1..2000000000) { lit := x > 1 }
+}`);
+  const protocol = nodesWith((state, { type }) => (type === "light" ? lit(state) : undefined), { model });
+  await simulate(protocol, { seeds: 1 });
+  await expect(simulate(protocol, { seeds: 1, strict: true })).rejects.toThrow("every request put");
+});
+
+it("warns of a process without code that a workload cannot stand for", async () => {
+  const protocol = {
+    model: modelOf(`model Backed
+message Put from Client to Server
+message Copy from Server to Backup
+message Ack from Backup to Server
+process Client as client { action put { send Put to server } }
+process Backup as backup { on Copy { reply Ack } }
+process Server as server {
+  on Put { send Copy to backup }
+  on Ack { }
+}`),
+    processes: {
+      Server: {
+        recover: () => ({}),
+        step: (_state, { type }) => (type === "Put" ? { send: { type: "Copy", to: "backup" } } : undefined),
+      },
+    },
+    properties: () => ({ Good: () => undefined }),
+    *workload() {
+      yield { request: { type: "Put" }, within: 0 };
+    },
+  };
+  await expect(simulate(protocol, { seeds: 1, validate: "none", strict: true })).rejects.toThrow("Backup has no code");
+});
