@@ -38,9 +38,9 @@ export class Influences {
   readonly #hasQuery = new Map<Define, boolean>();
 
   /**
-   * `counts` selects the queries. It is told whether the sender and the receiver are evidently correct. For `one size`,
-   * it skips what the integer types of this configuration make constant. For `all sizes`, an index may outgrow the
-   * keys of its map.
+   * `counts` selects the queries. Its arguments say whether the sender and the receiver are evidently correct.
+   * For `one size`, it skips what the integer types of this configuration make constant. For `all sizes`, an index may
+   * outgrow the keys of its map.
    */
   constructor(counts: Selector, sizes?: Sizes) {
     this.#counts = counts;
