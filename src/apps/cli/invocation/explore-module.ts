@@ -6,7 +6,6 @@
 import { basename, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { withExploreHandler } from "../../../api/internal/explore-calls.ts";
-import { isOptionsObject } from "../../../base/options/index.ts";
 import { closest, type Diagnostic, requireNode } from "../../../base/source/index.ts";
 import { createdStores } from "../../../explore/databases/index.ts";
 import type { ExploreOutcome, ScenarioSource } from "../../../explore/index.ts";
@@ -15,6 +14,8 @@ import { readSource } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
 import { ownProtocol } from "../../../host/own-modules.ts";
 import { loadModule } from "../../../host/user-module.ts";
+import { type Exports, isSystem, unexploredExports, valuesOf } from "./explore-exports.ts";
+import { recordTimers, watchWork } from "./script-work.ts";
 
 export interface AsyncSystem {
   /** The name in reports, unless the options have one. */
@@ -158,45 +159,6 @@ const unfinishedScript = (path: string): Diagnostic => ({
   hint: "await the calls at the top level, as in `await main()`, or close the script's timers and connections",
 });
 
-/** Returns a function that tells whether a timer, request or handle from after this moment keeps the process alive. */
-function watchWork(timers: readonly NodeJS.Timeout[]): () => boolean {
-  const [first, earlier] = [timers.length, process.getActiveResourcesInfo()];
-  return () =>
-    timers.slice(first).some((timer) => timer.hasRef() && !Reflect.get(timer, "_destroyed")) ||
-    hasResourcesBeyond(earlier);
-}
-
-/** Whether more requests or handles of some kind keep the process alive than in `earlier`. */
-function hasResourcesBeyond(earlier: readonly string[]): boolean {
-  const active = process.getActiveResourcesInfo().filter((kind) => kind !== "Timeout");
-  const count = (kinds: readonly string[], kind: string): number => kinds.filter((one) => one === kind).length;
-  return active.some((kind) => count(active, kind) > count(earlier, kind));
-}
-
-/**
- * Adds the timers that start during `work` to `timers`. Intervals are then unreferenced, because they would keep the
- * command from exiting.
- */
-async function recordTimers<Result>(timers: NodeJS.Timeout[], work: () => Promise<Result>): Promise<Result> {
-  const intervals: NodeJS.Timeout[] = [];
-  const sample = setTimeout(() => {});
-  clearTimeout(sample);
-  const prototype = Object.getPrototypeOf(sample);
-  // Every new timer sets `_repeat`. With an async hook instead, Node would abort when a busy module is stopped.
-  Object.defineProperty(prototype, "_repeat", {
-    configurable: true,
-    set(this: NodeJS.Timeout, value: number | null) {
-      Object.defineProperty(this, "_repeat", { value, configurable: true, enumerable: true, writable: true });
-      timers.push(this);
-      if (value) intervals.push(this);
-    },
-  });
-  return work().finally(() => {
-    Reflect.deleteProperty(prototype, "_repeat");
-    for (const interval of intervals) interval.unref();
-  });
-}
-
 function refusalOf(path: string, host: Host): Diagnostic | undefined {
   if (host.kind(path) === undefined)
     return { rule: "missing-file", message: `no such file: \`${path}\``, hint: ownProtocol(path) && protocolHint };
@@ -218,41 +180,6 @@ function refusalOf(path: string, host: Host): Diagnostic | undefined {
     message: `\`${path}\` is a test file, which only its test runner can run`,
     hint: `in a test, \`explore\` takes the options \`html\`, \`traceOut\` and \`replay\`; for this command, move the options to a module with ${exampleExport}`,
   };
-}
-
-const isSystem = (value: unknown): boolean =>
-  typeof value === "object" && value !== null && ("nodes" in value || "operations" in value);
-
-type Exports = Readonly<Record<string, unknown>>;
-
-/** `module.exports = options` is the default export of a CommonJS module, and `module.exports = { a, b }` has two. */
-const valuesOf = (exports: Exports): Exports =>
-  isSystem(exports) && !isSystem(exports.default) ? { default: exports } : { ...Object(exports.default), ...exports };
-
-/** Returns a warning for each export that is evidently meant to be explored, and is not among the `explored` options. */
-function unexploredExports(all: Exports, explored: readonly unknown[]): readonly Diagnostic[] {
-  // A script may explore a copy of an export, with other faults or limits.
-  const codeOf = (system: unknown): unknown => Object(system).operations ?? Object(system).nodes;
-  const copies = explored.filter((one) => !Object.values(all).includes(one));
-  const isMissed = (value: unknown): boolean =>
-    isSystem(value) && !explored.includes(value) && !copies.some((one) => codeOf(one) === codeOf(value));
-  const hasScenarioKey = (value: object): boolean => ["stores", "always", "atEnd"].some((key) => key in value);
-  const remedyFor = (value: unknown): string | undefined => {
-    if (isSystem(value))
-      return isMissed(value) ? "the file calls `explore` itself, so pass this export to it too" : undefined;
-    if (value instanceof Promise) return "it is a promise; `await` it";
-    if (!Array.isArray(value) && !isOptionsObject(value)) return undefined;
-    const parts = Object.getOwnPropertyDescriptors<object>(value);
-    if (Object.values(parts).some((part) => isMissed(part.value) && hasScenarioKey(part.value)))
-      return "export each of its systems under a name of its own";
-    const typo = Object.keys(parts).find((key) => /^(?:nodes?|operations?)$/i.test(key));
-    return hasScenarioKey(parts) && typo ? `it has \`${typo}\`, but neither \`nodes\` nor \`operations\`` : undefined;
-  };
-  const own = new Set(Object.values(Object(isSystem(all.default) && all.default)));
-  return Object.entries(all).flatMap(([name, value]): readonly Diagnostic[] => {
-    const hint = name === "module.exports" || own.has(value) ? undefined : remedyFor(value);
-    return hint ? [{ rule: "no-effect", message: `the export \`${name}\` is not explored`, hint }] : [];
-  });
 }
 
 function exportedSystems(exports: Exports, path: string, only: readonly string[] | undefined, originOf: Origin): Found {
