@@ -4,6 +4,7 @@
  */
 import { action } from "./actions.ts";
 import type { Claim, Found } from "./claims.ts";
+import { faultCount } from "./environment-predicates.ts";
 import type { Graph } from "./explore.ts";
 import { stored, truth } from "./expressions.ts";
 import { type Env, type Expr, envIn, having, keyOf, type Notes, named, type State } from "./state.ts";
@@ -104,6 +105,29 @@ export function satisfied(gen: GenContext): Abstraction {
       { name: kept, judge: ({ graph }) => verdict(ofSteps(graph, (from, to) => isSo(step, from, to))) },
     ],
   });
+}
+
+/** A theory whose axiom queries the model's faults, or nothing if the model has none that can be queried. */
+export function theoryOfFaults(gen: GenContext): readonly Abstraction[] {
+  const { dice, world, fresh } = gen;
+  const kind = dice.one(world.kinds);
+  const formula = faultCount(gen, kind, "Process");
+  if (!formula) return [];
+  const [theory, name, define] = [fresh("Theory"), fresh("Calm"), dice.chance(50) && fresh("d")];
+  const judge: Claim["judge"] = ({ graph }) =>
+    verdict(graph.nodes.every(({ state }) => formula.of(envIn(state, notes()))));
+  return [
+    piece<Abstraction>(gen, {
+      units: () => [
+        `theory ${theory}`,
+        "type Process",
+        ...(define ? [`define ${define} = ${formula.text}`] : []),
+        `axiom ${name}: ${define || formula.text}`,
+      ],
+      clause: () => [`satisfies ${theory} with { Process = ${kind.sort.name} }`],
+      claims: [{ name, judge }],
+    }),
+  ];
 }
 
 /** Whether `isFine` holds for every step that changes the state. */

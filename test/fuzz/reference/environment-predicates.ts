@@ -66,6 +66,37 @@ function status({ dice, world }: GenContext, word: keyof typeof statuses, one: K
   return expr(text, (env) => statuses[word](env, one.of(env)));
 }
 
+/**
+ * A condition that the number of members of `kind` that a fault affects is not a given value, or undefined if the model
+ * has no fault that can be queried. It reads no declaration but `type`, the name under which `kind` is known.
+ */
+export function faultCount({ dice, world, fresh }: GenContext, { sort }: Kind, type: string): Expr | undefined {
+  const [one, other] = [fresh("x"), fresh("x")];
+  type Query = readonly [text: string, of: (env: Env, member: string) => boolean];
+  const ofStatus = (word: keyof typeof statuses): readonly Query[] =>
+    [`${word}(${one})`, `${one} in ${word}(${type})`].map((text) => [text, statuses[word]]);
+  const side = (env: Env) => env.state.at["!side"] as readonly Value[];
+  const queries = world.faults.flatMap(({ kind, of }): readonly Query[] => {
+    if (kind === "crash") return ofStatus("up");
+    if (kind === "pause") return ofStatus("paused");
+    if (kind === "byzantine") return ofStatus(hasFault(world, "crash") || dice.chance(50) ? "byzantine" : "correct");
+    if (kind !== "partition") return [];
+    return [
+      ["partitioned()", (env) => side(env).length > 0],
+      [
+        `(exists ${other} in ${type}: partitioned(${one}, ${other}))`,
+        (env, member) => sort.members.some((peer) => separated(of, side(env), member, peer)),
+      ],
+    ];
+  });
+  if (queries.length === 0) return undefined;
+  const [[text, of], count] = [dice.one(queries), dice.between(0, sort.members.length)];
+  return expr(
+    `count(${one} in ${type} where ${text}) != ${count}`,
+    (env) => sort.members.filter((member) => of(env, member)).length !== count,
+  );
+}
+
 /** The predicates available on a sender whose process type is not unique. */
 export const aboutSender = (name: string, { from }: Message): readonly Known[] =>
   [

@@ -1,6 +1,6 @@
 /** A complete reference model with its properties: the text to check, and the expected results. */
 import { type Dice, rolled } from "../soundness/dice.ts";
-import { type Abstraction, refined, satisfied } from "./abstractions.ts";
+import { type Abstraction, refined, satisfied, theoryOfFaults } from "./abstractions.ts";
 import type { Label, StepKind } from "./actions.ts";
 import { type Claim, type Found, progressClaims, someClaims } from "./claims.ts";
 import { explore, type Graph, type Node } from "./explore.ts";
@@ -35,7 +35,7 @@ function makeModel(dice: Dice, style: ModelStyle): TwinModel {
     });
   };
   const formulas = (percent: number) => Array.from({ length: dice.chance(percent) ? dice.between(1, 2) : 0 }, formula);
-  return {
+  const model: TwinModel = {
     twin,
     claims: [
       ...someClaims(gen, isAboutBehaviours),
@@ -54,6 +54,10 @@ function makeModel(dice: Dice, style: ModelStyle): TwinModel {
     terminal: formulas(hasFault(gen.world, "byzantine") ? 10 : 40),
     abstractions: dice.some([satisfied, refined], gen.isLarge ? 30 : 12).map((make) => make(gen)),
     constraints: formulas(isAboutBehaviours ? 20 : 10),
+  };
+  return {
+    ...model,
+    abstractions: [...model.abstractions, ...(dice.chance(40) ? theoryOfFaults(gen) : [])],
   };
 }
 

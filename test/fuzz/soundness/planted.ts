@@ -181,6 +181,17 @@ export const planted: readonly Planted[] = [
       ["src/checker/engine/symmetry/members.ts", "(sort.type === type ?", "(sort.name === type.name ?"],
     ],
   },
+  {
+    name: "fault queries in a theory do not see the model's faults",
+    edits: [
+      [
+        "src/language/ir/expressions/environment-reads.ts",
+        "{ usage }: Scope, fault: FaultKind)",
+        "{ usage, names }: Scope, fault: FaultKind)",
+      ],
+      ["src/language/ir/expressions/environment-reads.ts", "  return hidden;", "  return names.hidden;"],
+    ],
+  },
   ...plantedBlindly,
   ...plantedLast,
   ...plantedInTypes,
