@@ -10,7 +10,7 @@ import {
 } from "../../integration/checker/search/liveness/reference.ts";
 import { hasRefutingPrefix } from "../../integration/checker/search/liveness/reference-prefixes.ts";
 import { isOfCode, type Label } from "./actions.ts";
-import { environment } from "./environment-predicates.ts";
+import { environment, faultCount } from "./environment-predicates.ts";
 import type { Graph, Node } from "./explore.ts";
 import { truth } from "./expressions.ts";
 import type { Condition } from "./fairness.ts";
@@ -119,6 +119,27 @@ export function someClaims(gen: GenContext, isAboutBehaviours: boolean): readonl
     );
   }
   return claims;
+}
+
+/**
+ * An invariant whose define queries a fault and is also used by a parameter, which is evaluated without faults. Returns
+ * nothing if the model has no fault that can be queried.
+ */
+export function sharedWithParameter(gen: GenContext): readonly Claim[] {
+  const { dice, world, fresh } = gen;
+  const kind = dice.one(world.kinds);
+  const formula = faultCount(gen, kind, kind.sort.name);
+  if (!formula) return [];
+  const [name, inner, outer] = [fresh("Inv"), fresh("d"), fresh("d")];
+  const text = [
+    `define ${inner} = ${formula.text}`,
+    `define ${outer} = ${inner}`,
+    `param ${fresh("Fixed")} = ${dice.one([inner, outer])}`,
+    `invariant ${name}: ${dice.one([inner, outer])}`,
+  ].join("\n");
+  const isFalseOf = (state: State) => !isTrue(formula, state);
+  const judge = ({ graph }: Judged) => ofAll(!graph.nodes.some(({ state }) => isFalseOf(state)));
+  return [piece<Claim>(gen, { name, text, isTemporal: false, judge, isFalseOf })];
 }
 
 /**

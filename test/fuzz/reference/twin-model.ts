@@ -2,7 +2,7 @@
 import { type Dice, rolled } from "../soundness/dice.ts";
 import { type Abstraction, refined, satisfied, theoryOfFaults } from "./abstractions.ts";
 import type { Label, StepKind } from "./actions.ts";
-import { type Claim, type Found, progressClaims, someClaims } from "./claims.ts";
+import { type Claim, type Found, progressClaims, sharedWithParameter, someClaims } from "./claims.ts";
 import { explore, type Graph, type Node } from "./explore.ts";
 import { truth } from "./expressions.ts";
 import { allFair, declareFairness, type Fair } from "./fairness.ts";
@@ -58,6 +58,7 @@ function makeModel(dice: Dice, style: ModelStyle): TwinModel {
   return {
     ...model,
     abstractions: [...model.abstractions, ...(dice.chance(40) ? theoryOfFaults(gen) : [])],
+    claims: [...model.claims, ...(dice.chance(40) ? sharedWithParameter(gen) : [])],
   };
 }
 

@@ -192,6 +192,10 @@ export const planted: readonly Planted[] = [
       ["src/language/ir/expressions/environment-reads.ts", "  return hidden;", "  return names.hidden;"],
     ],
   },
+  {
+    name: "a parameter freezes the fault queries of the defines that it uses",
+    edits: [["src/language/ir/lower.ts", "forgetFaultQueries(context, declared.names);", ""]],
+  },
   ...plantedBlindly,
   ...plantedLast,
   ...plantedInTypes,
