@@ -16,10 +16,13 @@ import {
 } from "./state.ts";
 import { allMembers, type Fault, type Kind, type World } from "./world.ts";
 
+/** The outcome of one branch of a reset. */
+export type Reset = State | "failed";
+
 /**
  * Resets a member's volatile fields, timers and tasks. Returns several states if a field has several initial values.
  */
-export type Restore = (state: State, member: string) => readonly State[];
+export type Restore = (state: State, member: string) => readonly Reset[];
 
 export interface Environment {
   readonly world: World;
@@ -29,11 +32,10 @@ export interface Environment {
   readonly acts: readonly Act[];
 }
 
-const step = (name: string, kind: StepKind, to: State, more: Partial<Label> = {}): Step => ({
-  label: { name, kind, values: {}, ...more },
-  kind: "to",
-  to,
-});
+const step = (name: string, kind: StepKind, to: Reset, more: Partial<Label> = {}): Step => {
+  const label = { name, kind, values: {}, ...more };
+  return to === "failed" ? { label, kind: to } : { label, kind: "to", to };
+};
 
 const budgetOf = ({ kind }: Fault): string => `!used ${kind}`;
 
@@ -66,11 +68,13 @@ function stepsOfFault(environment: Environment, fault: Fault, state: State, note
     };
     const kind = world.kinds.find(({ sort }) => sort.members.includes(member))!;
     const code = onRestart.get(kind);
-    return restore(from, member).flatMap((start) =>
-      (code?.({ ...envIn(start, notes, member, state) }) ?? [{ state: start, flow: "next" }]).map(
-        ({ state: to, flow }): Step =>
-          flow === "cut" || flow === "failed" ? { label, kind: flow } : { label, kind: "to", to },
-      ),
+    return restore(from, member).flatMap((start): readonly Step[] =>
+      start === "failed"
+        ? [{ label, kind: start }]
+        : (code?.({ ...envIn(start, notes, member, state) }) ?? [{ state: start, flow: "next" }]).map(
+            ({ state: to, flow }): Step =>
+              flow === "cut" || flow === "failed" ? { label, kind: flow } : { label, kind: "to", to },
+          ),
     );
   };
   switch (fault.kind) {

@@ -4,7 +4,7 @@
  */
 import { attackerStart } from "./attacker.ts";
 import { truth, value } from "./expressions.ts";
-import { hiddenStarts } from "./faults.ts";
+import { hiddenStarts, type Reset } from "./faults.ts";
 import { type Env, type Expr, envIn, having, named, type State, same, type Value } from "./state.ts";
 import { valuesOf, write } from "./types.ts";
 import { type Field, type GenContext, type Kind, local, scopeOf, type World, withKnown } from "./world.ts";
@@ -20,6 +20,10 @@ interface Start {
 export type Starts = ReadonlyMap<Field, Start>;
 
 const ranks = { state: 0, durable: 1, shared: 1, volatile: 2, ghost: 3 };
+
+const isReset = ({ faults }: World, { storage }: Field, owner: Kind | undefined): boolean =>
+  storage === "volatile" &&
+  faults.some(({ kind, of }) => (kind === "crash" || kind === "restart") && of.some((one) => one === owner));
 
 export function declareStarts(gen: GenContext): Starts {
   const { dice, world, fresh } = gen;
@@ -38,6 +42,16 @@ export function declareStarts(gen: GenContext): Starts {
     const one = value(blind, scope, type, 1);
     const [name, values] = [fresh("x"), valuesOf(type)];
     const combinations = values.length ** (owner?.sort.members.length ?? 1);
+    if (one && isReset(world, field, owner) && dice.chance(25)) {
+      // A set that can be empty when the field is reset. It is kept only if the model still has an initial state.
+      const needed = truth(blind, scope, 0);
+      starts.set(field, {
+        owner,
+        text: `in { ${name} for ${name} in ${write(type)} where ${name} = ${one.text} and ${needed.text} }`,
+        values: (env) => (needed.of(env) ? [one.of(env)] : []),
+      });
+      if (allStarts(world, starts).length > 0) continue;
+    }
     if (one && !(combinations <= maxCombinations && dice.chance(25))) {
       starts.set(field, { owner, text: `= ${one.text}`, values: (env) => [one.of(env)] });
       continue;
@@ -104,15 +118,19 @@ export function allStarts(world: World, starts: Starts): readonly State[] {
 
 /**
  * The states after a reset: volatile fields take any initial value, volatile timers stop, and tasks return to their
- * first step.
+ * first step. A branch fails at a field whose set of initial values is empty.
  */
-export function restored(world: World, starts: Starts, state: State, member: string): readonly State[] {
+export function restored(world: World, starts: Starts, state: State, member: string): readonly Reset[] {
   const kind = world.kinds.find(({ sort }) => sort.members.includes(member))!;
   const still = kind.timers
     .filter(({ storage }) => storage === "volatile")
     .reduce((at, { name }) => having(at, `${member}.${name}`, null), state);
   const fresh = kind.tasks.reduce((at, { name, steps }) => having(at, `${member}!${name}`, steps[0]!), still);
+  const reset = (from: Reset, field: Field): readonly Reset[] => {
+    const states = from === "failed" ? [] : started([from], field, starts.get(field)!, member);
+    return states.length > 0 ? states : ["failed"];
+  };
   return kind.fields
     .filter(({ storage }) => storage === "volatile")
-    .reduce<readonly State[]>((states, field) => started(states, field, starts.get(field)!, member), [fresh]);
+    .reduce<readonly Reset[]>((branches, field) => branches.flatMap((from) => reset(from, field)), [fresh]);
 }

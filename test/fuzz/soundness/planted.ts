@@ -196,6 +196,16 @@ export const planted: readonly Planted[] = [
     name: "a parameter freezes the fault queries of the defines that it uses",
     edits: [["src/language/ir/lower.ts", "forgetFaultQueries(context, declared.names);", ""]],
   },
+  {
+    name: "an empty set of initial values rules out a crash",
+    edits: [
+      [
+        "src/language/ir/environment/fault-actions.ts",
+        "readsState(value) ? [hasInitialValue(variable), pick] : pick",
+        "pick",
+      ],
+    ],
+  },
   ...plantedBlindly,
   ...plantedLast,
   ...plantedInTypes,
