@@ -166,6 +166,8 @@ function differing(expected: Expected, verdict: Verdict, mode: Mode): readonly s
       properties.every((one) => one.verdict === "holds"),
     );
   if (!wanted.fails) same("timelock", wanted.hasTimelock, errors.includes("timelock"));
+  if (!wanted.fails && !wanted.hasTimelock)
+    same("timelock within the bounds", wanted.hasTimelockWithinBounds, verdict.timelockWithinBounds !== undefined);
   for (const [name, allowed] of wanted.properties) {
     const found = properties.find((property) => property.name === name)?.verdict;
     if (!allowed.some((one) => one === found))

@@ -83,6 +83,7 @@ export function makeTwin(dice: Dice, style: ModelStyle): Twin {
   );
   const wide = dice.chance(1) ? counter(gen) : undefined;
   if (wide) shared.push(wide.act);
+  if (kinds.timers && !gen.isLarge && dice.chance(15)) shared.push(idle(gen, true), idle(gen, false));
   const rounds = own.flatMap((code) => code.rounds);
   const acts = [
     ...withHandshakes(
@@ -169,6 +170,32 @@ function counter(gen: GenContext): { readonly field: string; readonly act: Act }
       steps: (state) => (count(state) < most ? [{ label, kind: "to", to: having(state, name, count(state) + 1) }] : []),
     }),
   };
+}
+
+/**
+ * An action that changes nothing, and whose bound may cut it. An urgent one tends to cause a timelock, which the cut
+ * steps of another one must not hide.
+ */
+function idle(gen: GenContext, isUrgent: boolean): Act {
+  const { dice } = gen;
+  const short = gen.fresh("act");
+  const condition = (usual: boolean): Expr =>
+    dice.chance(35) ? truth(gen, scopeOf(gen, "code"), 1) : { text: usual ? "True" : "False", of: () => usual };
+  const [guard, bound] = [condition(true), condition(isUrgent)];
+  const label = { name: short, kind: "action" as const, values: {} };
+  return piece<Act>(gen, {
+    name: short,
+    short,
+    owner: undefined,
+    isUrgent,
+    parameters: [],
+    lines: () => [`${isUrgent ? "urgent " : ""}action ${short} when ${guard.text} bound ${bound.text} { }`],
+    steps: (state, notes) => {
+      const env = envIn(state, notes);
+      if (!guard.of(env)) return [];
+      return [bound.of(env) ? { label, kind: "to", to: state } : { label, kind: "cut" }];
+    },
+  });
 }
 
 /** Actions that do little but send or set a timer. Random code rarely exercises networks, clocks and faults. */

@@ -3,7 +3,7 @@ import { type Dice, rolled } from "../soundness/dice.ts";
 import { type Abstraction, refined, satisfied, theoryOfFaults } from "./abstractions.ts";
 import type { Label, StepKind } from "./actions.ts";
 import { type Claim, type Found, progressClaims, sharedWithParameter, someClaims } from "./claims.ts";
-import { explore, type Graph, type Node } from "./explore.ts";
+import { type Edge, explore, type Graph, type Node } from "./explore.ts";
 import { truth } from "./expressions.ts";
 import { allFair, declareFairness, type Fair } from "./fairness.ts";
 import { makeTwin, type Twin } from "./model.ts";
@@ -87,6 +87,8 @@ export interface Expected {
   readonly fails: boolean;
   readonly deadlocks: boolean;
   readonly hasTimelock: boolean;
+  /** Whether there is a timelock if cut steps are a way out only for urgent actions. */
+  readonly hasTimelockWithinBounds: boolean;
   /** The acceptable verdicts by property name. Any verdict is accepted if computing it would take too long. */
   readonly properties: ReadonlyMap<string, readonly Found[]>;
   /** For each violated invariant, the depth of the first state that violates it. */
@@ -109,6 +111,9 @@ function byDefinition(model: TwinModel, maxStates: number): Expected | undefined
   if (notes.orderShows) return undefined;
   const inside = graph.nodes.filter(({ isInside }) => isInside);
   const isProgress = rulesOutDeadlock(model);
+  const isHurried = (state: State) => twin.isHurried(state, notes);
+  const isUrgent = ({ kind, name }: Label) =>
+    kind === "action" && twin.acts.some((act) => act.isUrgent && act.name === name);
   const fails = inside.some(({ failures }) => failures.length > 0);
   const judged = {
     graph,
@@ -125,7 +130,8 @@ function byDefinition(model: TwinModel, maxStates: number): Expected | undefined
     isEmpty: graph.nodes.length === 0,
     fails,
     deadlocks: inside.some((node) => !labelsOf(node).some(isProgress) && !truths(terminal, node.state).some(Boolean)),
-    hasTimelock: hasTimelock(graph, isProgress, (state) => twin.isHurried(state, notes)),
+    hasTimelock: hasTimelock(graph, isProgress, isProgress, isHurried),
+    hasTimelockWithinBounds: hasTimelock(graph, isProgress, isUrgent, isHurried),
     properties: new Map(known),
     shortest: new Map(
       claims.flatMap(({ on, name, isFalseOf }) => {
@@ -151,10 +157,14 @@ const labelsOf = ({ edges, cuts, failures }: Node): readonly Label[] => [
   ...failures,
 ];
 
-/** Detects a timelock: a timer is running, and an urgent action stays enabled whatever the system does. */
+/**
+ * Detects a timelock: a timer is running, and an urgent action stays enabled whatever the system does. A step that a
+ * bound or a constraint cuts is a way out only if it satisfies `escapesIfCut`.
+ */
 function hasTimelock(
   { nodes }: Graph,
   isProgress: (label: Label) => boolean,
+  escapesIfCut: (label: Label) => boolean,
   isHurried: (state: State) => boolean,
 ): boolean {
   const isRunning = ({ at }: State) =>
@@ -162,13 +172,13 @@ function hasTimelock(
   const stuck = new Set(
     [...nodes.keys()].filter((number) => {
       const { state, isInside, cuts } = nodes[number]!;
-      return isInside && !cuts.some(isProgress) && isRunning(state) && isHurried(state);
+      return isInside && !cuts.some(escapesIfCut) && isRunning(state) && isHurried(state);
     }),
   );
+  const escapes = ({ label, to }: Edge) => !stuck.has(to) && (nodes[to]!.isInside ? isProgress : escapesIfCut)(label);
   for (let size = -1; size !== stuck.size; ) {
     size = stuck.size;
-    for (const number of stuck)
-      if (nodes[number]!.edges.some(({ label, to }) => isProgress(label) && !stuck.has(to))) stuck.delete(number);
+    for (const number of stuck) if (nodes[number]!.edges.some(escapes)) stuck.delete(number);
   }
   return stuck.size > 0;
 }

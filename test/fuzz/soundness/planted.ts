@@ -206,6 +206,10 @@ export const planted: readonly Planted[] = [
       ],
     ],
   },
+  {
+    name: "a cut step of any action hides a timelock",
+    edits: [["src/checker/driver/temporal.ts", " || (!events.includes(timelock.urgent) && isCut(target))", ""]],
+  },
   ...plantedBlindly,
   ...plantedLast,
   ...plantedInTypes,
