@@ -5,6 +5,7 @@ import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { isTestedByStructure } from "../../../../src/language/ir/index.ts";
 import type { Sample } from "../../../sample.ts";
 import { compare, modelOfText } from "../../../unit/checker/engine/differential.ts";
+import { verdict } from "../../../unit/checker/interpreter/spec.ts";
 
 const declarations = `
 type Shape = Dot | Box(width: 0..99, open: Bool)
@@ -104,6 +105,45 @@ function expectAgreement([candidate, operator, set]: readonly string[]): void {
   expect(compare(modelOfText(text)).difference, text).toBeUndefined();
 }
 
+/**
+ * Random models whose handler tests a sender of several process types against a comprehension over one of them. The
+ * types differ in size and in their first index. The handler stores the answer with and without building the set.
+ */
+const senders = fc
+  .record({
+    ranges: fc.array(fc.tuple(fc.constantFrom(0, 1, 3), fc.constantFrom(1, 2)), { minLength: 2, maxLength: 3 }),
+    tested: fc.nat(5),
+    shape: fc.constantFrom("(#, @)", "[(@, #)]", "Some((#, @))", "{ who: #, n: @ }"),
+    operator: fc.constantFrom("in", "notin"),
+    condition: fc.constantFrom("index(p) = n", "index(p) > n", "index(p) mod 2 = n mod 2", "p.number = n"),
+    offset: fc.nat(1),
+  })
+  .map(({ ranges, tested, shape, operator, condition, offset }) => {
+    const names = ["A", "B", "C"].slice(0, ranges.length);
+    const at = tested % ranges.length;
+    const item = (member: string, number: string) => shape.replace("#", member).replace("@", number);
+    const candidate = `${item("who", String(ranges[at]![0] + offset))} ${operator}`;
+    const set = `{ ${item("p", "n")} for p in ${names[at]}, n in 0..99 where ${condition} }`;
+    const processes = ranges.map(
+      ([first, size], kind) =>
+        `process ${names[kind]} as ${names[kind]!.toLowerCase()}[${first}..${first + size - 1}] ordered {
+          shared number: 0..4 = index(self)
+          action greet when not greeted { greeted := True; send Hi to server }
+        }`,
+    );
+    return `model M
+      message Hi from ${names.join(" | ")} to Server
+      state greeted: Bool = False
+      ${processes.join("\n")}
+      process Server as server {
+        durable tested: Bool = False
+        durable built: Bool = False
+        on Hi from who { tested := ${candidate} ${set}; built := ${candidate} (${set}, 0).0 }
+      }
+      invariant Same: server.tested = server.built
+      terminal when True`;
+  });
+
 export function membershipTests(sample: Sample): void {
   describe("membership agrees with the built set", () => {
     if (!sample.isExtended) test.for(cases)("%s: x %s %s", (one) => expectAgreement(one));
@@ -111,6 +151,13 @@ export function membershipTests(sample: Sample): void {
     test("in random set expressions", () => {
       for (const set of fc.sample(family, { numRuns: sample.isExtended ? 400 : 20, seed: sample.seed(25) }))
         expectAgreement([sets, "in", set]);
+    });
+
+    test("for a sender of several process types", async () => {
+      for (const text of fc.sample(senders, { numRuns: sample.isExtended ? 200 : 20, seed: sample.seed(26) })) {
+        expect(await verdict(text), text).toMatch(/^\d+ states/);
+        expect(compare(modelOfText(text)).difference, text).toBeUndefined();
+      }
     });
   });
 }
