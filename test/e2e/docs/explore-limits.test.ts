@@ -55,7 +55,7 @@ const cellOf = (row: string, index: number): string =>
 
 describe.each([
   ["docs/code/explore-limits.md", "## Fixed limits"],
-  ["docs/internals/explore.md", "## Constants"],
+  ["docs/internals/explore.md", "## Fixed limits"],
 ])("%s", (page, heading) => {
   it.each(rowsFrom(page, heading).map((row) => [cellOf(row, 0), row]))("has the source's value for %s", (_, row) => {
     const references = row.match(/[\w/-]+\.ts:[\w.]+/g) ?? [];
