@@ -76,17 +76,18 @@ export default {
   //     input?.type === "Request" && !steps.some(({ send }) => send) ? `${input.from} got no reply` : undefined,
   // },
 
-  // The state that the system must reach once faults stop. Finds code that makes no progress.
+  // The requests that must be answered, and the state that must be reached, once faults stop. Finds code that makes no progress.
   // It needs `workload` in simulation, and code for Client in `lockstep compare`.
   // goal: {
   //   requests: [{ type: "Request" }],
-  //   missing: (states) => (states.get("server").holder ? undefined : "no client holds the lock"),
+  //   missing: (states) => (states.has("server") ? undefined : "the server is down"),
   // },
 
   // Checks of a finished run, given its final states and the clients' messages. Finds results that are wrong as a whole.
   // This example needs `goal`.
   // output: {
-  //   "the lock is held in the end": ({ states }) => (states.get("server").holder ? undefined : "the lock is free"),
+  //   "no request gets two replies": ({ requests, responses }) =>
+  //     responses.length > requests.length ? "there are more replies than requests" : undefined,
   // },
 
   // Performs one client operation in simulation and clusters, instead of the model's clients. Finds bugs that need long runs.
