@@ -10,7 +10,8 @@ export function addFlags(command: Command, name: string): Command {
   for (const option of command.options.filter(({ required }) => required))
     command.on(`option:${option.name()}`, (value: string) => {
       const [word] = value.split("=");
-      if (command.options.some(({ long, short }) => word === long || word === short))
+      // Losing `--help-all` cannot change a verdict.
+      if (word !== "--help-all" && command.options.some(({ long, short }) => word === long || word === short))
         command.error(`option '${option.flags}' argument missing`);
     });
   return command;
