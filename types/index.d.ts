@@ -99,8 +99,9 @@ export interface CheckResult {
   readonly model: string;
   readonly config: string;
   /**
-   * The overall outcome. `violated`: a property is false. `error`: the model failed at run time, for example with an
-   * index out of range. `inconclusive`: a limit was reached first.
+   * The outcome of the search. `violated`: a property is false. `error`: the model failed at run time, for example with
+   * an index out of range. `inconclusive`: a limit was reached first. Unlike `report`, it does not cover scenarios or the
+   * `expect` clause.
    */
   readonly verdict: "holds" | "violated" | "deadlock" | "error" | "assertion" | "inconclusive";
   /** The name of the violated property, if any. */
@@ -210,12 +211,12 @@ export interface CheckResult {
  * `model` is a path, a file URL or the model's text. A relative path is resolved against the calling file's folder,
  * then against the working directory.
  *
- * A violation or an inconclusive search resolves normally, so inspect `verdict`. The promise rejects if the model or
+ * A violation or an inconclusive search resolves normally, so inspect `report`. The promise rejects if the model or
  * the options are invalid; the error has the command line's message and a `diagnostics` array.
  *
  * @example
- * const { verdict, report } = await check("lock.spec", { set: { Clients: 3 } });
- * if (verdict !== "holds") console.error(report);
+ * const { report } = await check("lock.spec", { set: { Clients: 3 } });
+ * assert.equal(report, "");
  */
 export declare function check(model: string | URL | ModelText, options?: CheckOptions): Promise<CheckResult>;
 /** The `checks` property of the results and errors of `lockstep` and `simulate`. */
@@ -639,7 +640,10 @@ export interface LoadedModel {
   readonly config: string;
   /** Returns the initial states. */
   start(): readonly ModelState[];
-  /** Returns every step that is enabled in `state`, except those that would exceed a bound of the model. */
+  /**
+   * Returns every step that is enabled in `state`, except those that would exceed a bound of the model. A step that ends
+   * in a model error or a failed assertion has no next state, so it is omitted too, with one warning for each place.
+   */
   steps(state: ModelState): readonly ModelStep[];
   /**
    * Matches an event against the model. `next` lists the states that the event can lead to from `state`; fields that
@@ -763,6 +767,8 @@ export interface ProveOptions extends ModelOptions {
 }
 /** The result of one proof. Field names match those of `prove --json`. */
 export interface ProveResult extends ProofSummary {
+  /** The warnings about the model and its settings, each of which fails a `strict` proof. Absent if there are none. */
+  readonly warnings?: readonly Diagnostic[];
   /** For `violated` and `error`: a run from an initial state. */
   readonly trace?: ModelTrace;
   /** Every claim, and every property that was not requested, with its verdict. */

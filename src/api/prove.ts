@@ -1,6 +1,6 @@
 /** The `prove` function: proofs by induction from programs and tests. */
 
-import { type Diagnostic, reportableDiagnostics } from "../base/source/index.ts";
+import { reportableDiagnostics, type Diagnostic as SourceDiagnostic } from "../base/source/index.ts";
 import { Supervisor } from "../base/support/index.ts";
 import { parseSettings, settingTexts } from "../checker/driver/index.ts";
 import { createLibrary, writeTexts } from "../host/files.ts";
@@ -10,7 +10,7 @@ import { allHold, type CheckItem, checkItems, jsonDiagnostic, printableLines } f
 import { checksOfProof, type ProofSummary, proofText, summaryOf } from "../output/report/prover/index.ts";
 import type { ProofJob } from "../prover/index.ts";
 import { type Caller, callerOf } from "./caller.ts";
-import type { Diagnostic as PublicDiagnostic } from "./diagnostic.ts";
+import type { Diagnostic } from "./diagnostic.ts";
 import { libraryEnvironment } from "./environment.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
 import {
@@ -60,7 +60,7 @@ export interface ProveOptions extends ModelOptions {
 /** The result of one proof. Field names match those of `prove --json`. */
 export interface ProveResult extends ProofSummary {
   /** The warnings about the model and its settings, each of which fails a `strict` proof. Absent if there are none. */
-  readonly warnings?: readonly PublicDiagnostic[];
+  readonly warnings?: readonly Diagnostic[];
   /** For `violated` and `error`: a run from an initial state. */
   readonly trace?: ModelTrace;
   /** Every claim, and every property that was not requested, with its verdict. */
@@ -82,7 +82,7 @@ export interface ProveResult extends ProofSummary {
  */
 export async function prove(model: string | URL | ModelText, options: ProveOptions = {}): Promise<ProveResult> {
   const caller = callerOf(prove);
-  const warnings: Diagnostic[] = warnOfIgnoredProperties(model);
+  const warnings: SourceDiagnostic[] = warnOfIgnoredProperties(model);
   const { signal, ...request } = readOptions("prove", options, caller, warnings);
   signal?.throwIfAborted();
   const job = await proofJobOf(model, request, caller);
@@ -92,7 +92,7 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
   ]);
   const { value: solver, diagnostics } = solverFor(request.z3, files.packageFolder, process.env);
   if (!solver) throw diagnosticsError(caller, diagnostics);
-  let unwritten: Diagnostic | undefined;
+  let unwritten: SourceDiagnostic | undefined;
   const save = (path: string, text: string) => {
     unwritten ??= writeTexts(new Map([[path, text]]), "output", disk);
   };
@@ -110,7 +110,7 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
   return {
     ...summary,
     ...(job.warnings.length > 0 && {
-      warnings: job.warnings.map((one) => jsonDiagnostic(one) as unknown as PublicDiagnostic),
+      warnings: job.warnings.map((one) => jsonDiagnostic(one) as unknown as Diagnostic),
     }),
     ...(finding && "trace" in finding && finding.trace && { trace: traceData(machine!, finding.trace) }),
     checks: checkItems(checks),
