@@ -51,7 +51,7 @@ it("a step invariant raises no error on a stuttering step", async () => {
   expect(await verdicts(text)).toEqual(["Next: holds"]);
   expect(await verdicts(text.replace("[x + 1]", "[x]"))).toEqual(["Next: holds"]);
   expect(await verdicts(text.replace("[x + 1]", "[x]").replace("x := x }", "y := 1 }"))).toEqual([
-    "Next: holds, missing",
+    "Next: unknown, missing",
   ]);
 });
 
