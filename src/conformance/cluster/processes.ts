@@ -189,8 +189,9 @@ export class Cluster {
         if (member.process === child) member.process = undefined;
         const [text, ...hints] = member.errors;
         const why = text?.replace(/^error\[[a-z-]+\] /, "") ?? `it exited with ${signal ?? `code ${code}`}`;
-        // A node that is asked to stop exits with 0, or has no exit code because a signal ended it.
-        if (isListening && (!member.isStopRequested || code)) {
+        // The signal that asks a node to stop can end it after it has printed an error, and before it has exited.
+        const hasFailed = code === null ? member.errors.some((line) => line.startsWith("error[")) : code !== 0;
+        if (isListening && (!member.isStopRequested || hasFailed)) {
           this.failures.push({ node, reason: why });
           this.#settings.onOutput(node, `has ended: ${why}`);
         }
