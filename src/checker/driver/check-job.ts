@@ -28,7 +28,7 @@ import { planPartialOrder, planRemoval } from "./reduction-plan.ts";
 import { withReleasedTexts } from "./released-checks.ts";
 import type { JobRequest, SearchRequest } from "./request.ts";
 import { continuesAfterViolation, identityOf } from "./search-identity.ts";
-import { checksProperty, type Job } from "./selection.ts";
+import { checksProperty, type Job, uniqueDiagnostics } from "./selection.ts";
 import { simulateModel, type WalkRequest } from "./simulate.ts";
 import { limitOf } from "./stopped.ts";
 import { type DiskUse, withDiskProgress } from "./storage-folder.ts";
@@ -210,10 +210,5 @@ async function searchExhaustively(
  * Returns a diagnostic for each feature of these models that the compiled engine does not support, without duplicates.
  */
 export function unsupportedFeaturesOfJobs(jobs: readonly Job[]): readonly Diagnostic[] {
-  const all = new Map<string, Diagnostic>();
-  for (const limit of jobs.flatMap(({ model }) => limitsOf(model))) {
-    const name = `${limit.span?.start} ${limit.message}`;
-    if (!all.has(name)) all.set(name, limit);
-  }
-  return [...all.values()];
+  return uniqueDiagnostics(jobs.flatMap(({ model }) => limitsOf(model)));
 }

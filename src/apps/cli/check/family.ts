@@ -80,5 +80,6 @@ export async function checkFamily(
   if (request.json || request.asRun || (request.quiet && !isNotable)) return;
   print(summary.text(paint, width, request.verbose));
   if (allHold(results.checks.slice(first))) printOtherConfigurations(family, request, context);
-  for (const warning of summary.warnings) print(diagnosticText(warning, paint, width, "warning"));
+  for (const warning of results.unreported(summary.warnings, true))
+    print(diagnosticText(warning, paint, width, "warning"));
 }

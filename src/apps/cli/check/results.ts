@@ -21,13 +21,12 @@ import {
   type JsonResult,
   lcovText,
 } from "../../../output/report/index.ts";
-import type { CommandContext } from "../invocation/context.ts";
+import { addNewDiagnostics, type CommandContext } from "../invocation/context.ts";
 import { printInternalError } from "../invocation/internal-error.ts";
 import { jsonOfResult, printResult, reproduceCommand } from "./print-result.ts";
 import type { CheckRequest } from "./requests.ts";
 import { saveTrace, traceDocument } from "./trace-document.ts";
 
-const diagnosticKey = ({ span, message }: Diagnostic): string => `${span?.source.path} ${span?.start} ${message}`;
 const isAboutFile = ({ rule }: Diagnostic): boolean =>
   ["deprecated", "released-text", "misleading-layout", "misleading-precedence", "comment-as-division"].includes(rule);
 
@@ -47,7 +46,8 @@ export class Results {
   readonly limits = new Set<string>();
   /** Whether a search on disk read a damaged file. */
   hasDamagedFile = false;
-  readonly #deprecated = new Set<string>();
+  /** The warnings about files that have been printed. */
+  readonly #printed: Diagnostic[] = [];
   readonly #request: CheckRequest;
   readonly #context: CommandContext;
   #traceOut: string | undefined;
@@ -64,8 +64,7 @@ export class Results {
   /** Adds a result. `checks` is its list from `checksOfResult`. */
   add(result: JobResult, checks: readonly Checked[], isShown = true): void {
     const request = this.#request;
-    const warnings = this.unreported(result.warnings);
-    for (const warning of warnings) if (isShown && isAboutFile(warning)) this.#deprecated.add(diagnosticKey(warning));
+    const warnings = this.unreported(result.warnings, isShown);
     if (request.json) this.json.push(jsonOfResult(result, request, this.#context.host.command));
     else if (isShown)
       printResult({ ...result, warnings }, checks, request, this.#context, this.#traceOut !== undefined);
@@ -95,9 +94,10 @@ export class Results {
     this.checks.push({ ...subject, verdict: "error", rule, reason, exit: exitCodes.internal });
   }
 
-  /** Removes deprecation warnings that were already printed, so that each appears once for all configurations. */
-  unreported(warnings: readonly Diagnostic[]): readonly Diagnostic[] {
-    return warnings.filter((warning) => !this.#deprecated.has(diagnosticKey(warning)));
+  /** Removes the warnings about files that were already printed. With `isShown`, the caller prints the rest. */
+  unreported(warnings: readonly Diagnostic[], isShown = false): readonly Diagnostic[] {
+    const added = addNewDiagnostics(isShown ? this.#printed : [...this.#printed], warnings.filter(isAboutFile));
+    return warnings.filter((warning) => !isAboutFile(warning) || added.includes(warning));
   }
 
   /** Adds the summary of a family. Call it after adding the members. */

@@ -36,7 +36,7 @@ import {
   type Violation,
 } from "../../../prover/index.ts";
 import { conclude } from "../invocation/conclude.ts";
-import type { CommandContext } from "../invocation/context.ts";
+import { addNewDiagnostics, type CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
@@ -192,6 +192,7 @@ async function proveEach(
   const { host, paint, width } = context;
   const unwritten: Diagnostic[] = [];
   const unsaved: Diagnostic[] = [];
+  const printed: Diagnostic[] = [];
   const onQueryOf =
     request.smt2 === undefined
       ? undefined
@@ -205,7 +206,7 @@ async function proveEach(
       results.checks.push({ ...subject, verdict: "undecided", reason: limitTexts.interrupted, cause: "interrupt" });
       continue;
     }
-    context.printDiagnostics(job.warnings, "warning");
+    context.printDiagnostics(addNewDiagnostics(printed, job.warnings), "warning");
     const shown = withProgressLine(host, job.name, hidesProgress);
     const environment = { watch: watch.child(request, shown), solver, findLemmas, onQuery: onQueryOf?.(job) };
     const result = await proveJob(job, request, environment);

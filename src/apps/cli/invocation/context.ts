@@ -2,6 +2,7 @@
 
 import type { CommandListener } from "../../../api/internal/listener.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
+import { uniqueDiagnostics } from "../../../checker/driver/index.ts";
 import { withCommand } from "../../../host/command-name.ts";
 import { packagePathsNote } from "../../../host/display-paths.ts";
 import type { Host } from "../../../host/host.ts";
@@ -42,6 +43,13 @@ export interface CommandContext {
 /** The maximum number of diagnostics to print at once. */
 const maxDiagnostics = 50;
 
+/** Appends the diagnostics of `found` that `known` lacks to it, and returns them. `known` must have no duplicates. */
+export function addNewDiagnostics(known: Diagnostic[], found: readonly Diagnostic[]): readonly Diagnostic[] {
+  const added = uniqueDiagnostics([...known, ...found]).slice(known.length);
+  known.push(...added);
+  return added;
+}
+
 export function createContext(given: Host, listener?: CommandListener): CommandContext {
   const fallbacks = new Set<string>();
   /** A command may load its model many times, but prints the warning about a released text once. */
@@ -62,14 +70,7 @@ export function createContext(given: Host, listener?: CommandListener): CommandC
     listener,
     warnings,
     warn(all, isShown = true) {
-      const added = all.filter(
-        (one) =>
-          !warnings.some(
-            ({ message, span }) =>
-              message === one.message && span?.source.path === one.span?.source.path && span?.start === one.span?.start,
-          ),
-      );
-      warnings.push(...added);
+      const added = addNewDiagnostics(warnings, all);
       if (isShown && added.length > 0) context.printDiagnostics(added, "warning");
     },
     printLine: (line) => host.output.write(`${printable(line)}\n`),
