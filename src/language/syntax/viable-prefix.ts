@@ -16,6 +16,7 @@ import {
   type TokenType,
 } from "chevrotain";
 import { cached } from "../../base/support/index.ts";
+import { leadingNames } from "./grammar/expressions.ts";
 import { isToken, type Lexeme } from "./lexemes.ts";
 import { allKeywords, Integer, NameToken, TextToken, Word } from "./lexer/tokens.ts";
 import { getGrammar } from "./parse.ts";
@@ -47,8 +48,6 @@ const ruleOf = (production: IProduction) => (production instanceof NonTerminal ?
 
 /** Rules that appear to start with any expression, but whose gates reject keywords. */
 const gated = new Set(["assignment", "rangeType", "typeArgument"]);
-/** Rules that appear to start with any name, with the names that their gates accept. */
-const leadingNames = Object.entries({ extreme: ["min", "max"], copiesExpression: ["copies"] });
 
 /**
  * A stack of the productions that remain to be parsed in one rule. Stacks are interned, so equal stacks are the same
@@ -85,7 +84,9 @@ export class ViablePrefix {
   }
 
   after(lexeme: Lexeme): ViablePrefix | undefined {
-    const excluded = new Set(leadingNames.flatMap(([name, names]) => (names.includes(lexeme.text) ? [] : name)));
+    const excluded = new Set(
+      Object.entries(leadingNames).flatMap(([name, names]) => (names.includes(lexeme.text) ? [] : name)),
+    );
     const shifts = shiftsOf(this.#stacks, excluded).filter(({ token }) => isToken(lexeme, token));
     const restsOf = (some: typeof shifts) => [...new Set(some.map(({ rest }) => rest))];
     return shifts.length > 0

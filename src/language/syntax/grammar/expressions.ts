@@ -37,6 +37,8 @@ import { maxChainLength } from "./operators.ts";
 const genericTypes = ["Option", "Set", "Seq", "Bag", "Map"];
 /** The tokens other than names that type arguments consist of. */
 const typeArgumentToken = /^(?:\d+|\.\.|div|mod|[,:+*(){}-])$/;
+/** The rules that appear to start with any name, with the names that their gates accept. */
+export const leadingNames = { extreme: ["min", "max"], copiesExpression: ["copies"] };
 
 export abstract class ExpressionGrammar extends CollectionGrammar {
   abstract readonly type: ParserMethod<[], TypeNode>;
@@ -141,10 +143,13 @@ export abstract class ExpressionGrammar extends CollectionGrammar {
         { ALT: () => this.SUBRULE(this.matchExpression) },
         { ALT: () => this.SUBRULE(this.sent) },
         { GATE: () => this.#seesMessagePattern(), ALT: () => this.SUBRULE(this.inFlight) },
-        { GATE: () => first.image === "copies" && this.#seesMessagePattern(), ALT: () => this.SUBRULE(this.#copies) },
+        {
+          GATE: () => leadingNames.copiesExpression.includes(first.image) && this.#seesMessagePattern(),
+          ALT: () => this.SUBRULE(this.#copies),
+        },
         { ALT: () => this.SUBRULE(this.#letExpression) },
         { GATE: () => this.#seesGenerator("fold"), ALT: () => this.SUBRULE(this.#fold) },
-        { GATE: () => this.#seesGenerator("min", "max"), ALT: () => this.SUBRULE(this.#extreme) },
+        { GATE: () => this.#seesGenerator(...leadingNames.extreme), ALT: () => this.SUBRULE(this.#extreme) },
         {
           GATE: () => this.#seesGenerator("count", "sum") || (this.sees(2, LeftParen) && this.seesBinders(3)),
           ALT: () => this.SUBRULE(this.aggregate),
