@@ -109,7 +109,7 @@ export const walksResultSchema = z.array(
             id: z.int(),
             expanding: z.boolean(),
             walk: whole,
-            ordinals: z.array(whole).readonly(),
+            path: z.array(whole).readonly(),
             words: wordsSchema,
           }),
         )

@@ -175,7 +175,7 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
     await runner.terminate();
   }
   for (const position of total.reached) findings.reach(position);
-  const origin = originOf(walkFailure?.ordinals[0] ?? 0, assignment);
+  const origin = originOf(walkFailure?.path[0] ?? 0, assignment);
   followed.salt = origin.salt;
   const { walks, ...statistics } = { ...total.counts, taken: total.taken };
   const counts = {
@@ -188,12 +188,12 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
     seconds: statistics.seconds,
   };
   const properties = findings.verdicts(false);
-  const events = (walkFailure ? [walkFailure] : []).map(({ notice, id, expanding, words, ordinals }) => ({
+  const events = (walkFailure ? [walkFailure] : []).map(({ notice, id, expanding, words, path }) => ({
     event: { notice, id, expanding, position: 0, words },
-    level: ordinals.length,
+    level: path.length,
   }));
   const replay = () => {
-    const taken = walkFailure?.ordinals ?? [];
+    const taken = walkFailure?.path ?? [];
     const ordinals = walkFailure && views ? new Walker(assignment).ordinalsOf(taken) : taken;
     if ("crowded" in ordinals) return ordinals;
     const levels = new WalkPath([starts[origin.index]?.ordinal ?? 0, ...ordinals.slice(1)]);

@@ -91,7 +91,7 @@ interface WalkEvent {
 export interface WalkFailure extends WalkEvent {
   readonly walk: number;
   /** The walk's origin (see `originOf`), followed by the index of each step taken, or a guided walk's choices. */
-  readonly ordinals: readonly number[];
+  readonly path: readonly number[];
   /** The last state. */
   readonly words: Uint32Array;
 }
@@ -153,7 +153,7 @@ export class Walker {
   /** In a guided walk: the owner of each step, numbered as in `ViewLayout`. */
   readonly #owners: number[] = [];
   #tally: Tally;
-  #ordinals: number[] = [];
+  #path: number[] = [];
   #salt = 0;
   #expanding = false;
   #failure: WalkEvent | undefined;
@@ -206,10 +206,10 @@ export class Walker {
       const guide = guides?.[(walk - from) / stride];
       const words = yield* guide ? this.#guidedWalk(walk, guide) : this.#walk(walk);
       tally.walks += 1;
-      tally.steps += this.#ordinals.length - (guide?.start?.choices.length ?? 0);
-      tally.longest = Math.max(tally.longest, this.#ordinals.length);
+      tally.steps += this.#path.length - (guide?.start?.choices.length ?? 0);
+      tally.longest = Math.max(tally.longest, this.#path.length);
       const failure = this.#currentFailure;
-      if (failure) tally.failures.push({ ...failure, walk, ordinals: [...this.#ordinals], words });
+      if (failure) tally.failures.push({ ...failure, walk, path: [...this.#path], words });
     }
   }
 
@@ -288,17 +288,17 @@ export class Walker {
   *#walk(number: number): Steps<Uint32Array> {
     const { seed, depth } = this.#assignment;
     const draw = createGenerator(seed, number);
-    this.#ordinals = [this.#drawOrigin(number, draw)];
-    const words = this.#start(this.#ordinals[0]!);
+    this.#path = [this.#drawOrigin(number, draw)];
+    const words = this.#start(this.#path[0]!);
     for (;;) {
       yield;
       this.#checkState(words);
-      if (this.#failure || this.#ordinals.length >= depth || this.#isStopped) return words;
+      if (this.#failure || this.#path.length >= depth || this.#isStopped) return words;
       this.#expand(this.#probe.expand);
       if (this.#failure || this.#crowded !== undefined || this.#actions.length === 0) return words;
       const ordinal = this.#choose(draw);
       this.#tally.taken[this.#actions[ordinal]!]! += 1;
-      this.#ordinals.push(ordinal);
+      this.#path.push(ordinal);
       this.#copySuccessor(ordinal, words);
       if (this.#inside[ordinal]) continue;
       // A state that fails the constraints is checked, and ends the walk.
@@ -313,7 +313,7 @@ export class Walker {
     const draw = createGenerator(seed, number);
     const speeds = Array.from({ length: views!.ownerCount }, () => processWeights[draw(processWeights.length)]!);
     const choices = start ? start.choices.slice() : [this.#drawOrigin(number, draw)];
-    this.#ordinals = choices;
+    this.#path = choices;
     const words = this.#start(choices[0]!, start?.words);
     const end = start ? Math.min(depth, choices.length + continuedSteps) : depth;
     const drawStep = (allowed = weights) =>
