@@ -137,7 +137,8 @@ export function protocolModels(
       files,
     );
     if (!program || !unit || "diagnostics" in selected) return undefined;
-    const overrides = parseSettings([...settingTexts(defined).fault, ...set], fault).value ?? [];
+    const texts = settingTexts(defined);
+    const overrides = parseSettings([...texts.set, ...texts.fault, ...set], fault).value ?? [];
     const settings = validationSettings(unit, model, [...selected.jobs[0].configuration.settings, ...overrides]);
     return { ...validation, program, unit, settings };
   };

@@ -34,7 +34,7 @@ export {
   selectJobs,
   uniqueDiagnostics,
 } from "./selection.ts";
-export { parseSettings, settingTexts } from "./settings.ts";
+export { parseSettings, settingsByFlag, settingTexts } from "./settings.ts";
 export { type RemoteWalks, type Simulation, takeWalkBlocks } from "./simulate.ts";
 export { LimitReached, limitOf, stoppedDiagnostic } from "./stopped.ts";
 export {

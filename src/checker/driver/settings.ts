@@ -4,6 +4,7 @@
  */
 
 import { commandLinePath, type Diagnostic, type Phase, type Source, type Span } from "../../base/source/index.ts";
+import { isFaultKind } from "../../language/ir/index.ts";
 import { type CheckDeclaration, parse, type Setting } from "../../language/syntax/index.ts";
 
 /** Formats the `set` option of the library as arguments of `--set` and `--fault`. */
@@ -11,7 +12,12 @@ export function settingTexts(values: Readonly<Record<string, number | boolean | 
   const texts = Object.entries(values).map(
     ([name, value]) => `${name}=${value === true ? "True" : value === false ? "False" : value}`,
   );
-  const isFault = (text: string) => /^\w+\./.test(text);
+  return settingsByFlag(texts);
+}
+
+/** Divides settings between `--set` and `--fault`. An imported parameter has a dot too, as in `Terms.MaxTerm`. */
+export function settingsByFlag(texts: readonly string[]): { set: string[]; fault: string[] } {
+  const isFault = (text: string) => isFaultKind(/^(\w+)\./.exec(text)?.[1] ?? "");
   return { set: texts.filter((text) => !isFault(text)), fault: texts.filter(isFault) };
 }
 

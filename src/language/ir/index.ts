@@ -111,7 +111,7 @@ export {
   type ProofConfiguration,
   type ReleasedText,
 } from "./program/program.ts";
-export { settingName } from "./program/settings.ts";
+export { isFaultKind, settingName } from "./program/settings.ts";
 export { evaluateSize, parametersIn, showSize } from "./program/size-expressions.ts";
 export { unclaimedProperties } from "./program/unclaimed-properties.ts";
 export { unusedSettings } from "./program/unused-settings.ts";

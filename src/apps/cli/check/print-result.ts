@@ -9,6 +9,7 @@ import {
   type Job,
   type JobResult,
   type Simulation,
+  settingTexts,
   witnessesOf,
 } from "../../../checker/driver/index.ts";
 import {
@@ -220,16 +221,14 @@ function smallerCommand(result: JobResult, request: CheckRequest, command: strin
   const { job } = result;
   const smaller = (result.simulation ?? result.guidedWalks)?.smaller;
   if (!smaller) return undefined;
-  // The name of an imported parameter has a dot too, as in `Terms.MaxTerm`.
-  const isParameter = (text: string) => job.model.parameters.some(({ name }) => text.startsWith(`${name}=`));
-  const texts = Object.entries(smaller.set).map(([name, value]) => `${name}=${value}`);
+  const { set, fault } = settingTexts(smaller.set);
   // A later setting takes precedence, so leaving out a replaced one only shortens the command.
   const isKept = (text: string) => !Object.hasOwn(smaller.set, text.replace(/=\d+$/, ""));
   return againLine(command, "check", [job.path], {
     model: modelOf(job, request),
     config: configOf(job),
-    set: [...[...job.member, ...request.set].filter(isKept), ...texts.filter(isParameter)],
-    fault: [...request.fault.filter(isKept), ...texts.filter((text) => !isParameter(text))],
+    set: [...[...job.member, ...request.set].filter(isKept), ...set],
+    fault: [...request.fault.filter(isKept), ...fault],
     only: smaller.only,
   });
 }

@@ -10,6 +10,7 @@ import {
   isListed,
   type NameMatches,
   parseSettings,
+  settingsByFlag,
   skippedWarning,
   unknownNames,
 } from "../../../checker/driver/index.ts";
@@ -244,11 +245,9 @@ async function proveEach(
 
 function checkOptionsOf({ claim, values, machine, only, walks }: Violation, job: ProofJob) {
   const { config, settings } = job.checkOptions(values, machine.model);
-  const isFault = (text: string) => !machine.model.parameters.some(({ name }) => text.startsWith(`${name}=`));
   return {
     config,
-    set: settings.filter((text) => !isFault(text)),
-    fault: settings.filter(isFault),
+    ...settingsByFlag(settings),
     // The walks depend on the properties.
     only: !walks && only.includes(claim.name) ? [claim.name] : only,
     ...(walks && { simulate: true, guided: true, seed: walks.seed, depth: walks.depth, walks: walks.walks }),

@@ -42,7 +42,7 @@ export interface Settings {
   readonly faults: ReadonlyMap<FaultKind, FaultSettings>;
 }
 
-const isFault = (name: string): name is FaultKind => (faultKinds as readonly string[]).includes(name);
+export const isFaultKind = (name: string): name is FaultKind => (faultKinds as readonly string[]).includes(name);
 
 /** Whether the fault makes a process lose its volatile state. */
 export const isCrash = (kind: FaultKind): kind is "crash" | "restart" => kind === "crash" || kind === "restart";
@@ -66,7 +66,7 @@ export function adjustable(
   for (const node of declarations) {
     if (node.kind !== "fault") continue;
     const kind = node.fault.text;
-    if (!isFault(kind)) {
+    if (!isFaultKind(kind)) {
       const near = closest(kind, faultKinds);
       reporter.report("unknown-fault", node.fault.span, `unknown fault \`${kind}\``, {
         expected: faultKinds.join(", "),
@@ -94,7 +94,7 @@ export function applySettings(
     const path = setting.target.kind === "path" ? setting.target.names.map((name) => name.text) : [];
     const [first, second] = path;
     const name = path.join(".");
-    if (first !== undefined && path.length === 2 && isFault(first)) {
+    if (first !== undefined && path.length === 2 && isFaultKind(first)) {
       const known: FaultSettings = faults.get(first) ?? { span: setting.span, values: new Map(), declared: new Map() };
       faults.set(first, known);
       setFault(reporter, known.values, first, setting, second);
