@@ -5,6 +5,7 @@ export { fragmentAt } from "./fragment.ts";
 export { type Lexeme, lexemesOf } from "./lexemes.ts";
 export { operatorForSpelling } from "./lexer/operators.ts";
 export { parse } from "./parse.ts";
+export { parseExpression } from "./parse-expression.ts";
 export { print } from "./print.ts";
 export { readSettings } from "./read-settings.ts";
 export type * from "./tree/index.ts";

@@ -12,7 +12,7 @@ import {
   showSize,
   type Type,
 } from "../../language/ir/index.ts";
-import { parse } from "../../language/syntax/index.ts";
+import { parseExpression } from "../../language/syntax/index.ts";
 
 /** A process type, a type of members, or a range of integers. */
 export interface Sort {
@@ -39,9 +39,8 @@ const maxConstants = 4;
 
 /** The typed form of an expression in the scope of the model. Undefined if it does not compile. */
 export function lowered(model: Model, text: string): Expr | undefined {
-  const { value, diagnostics } = parse({ path: "", text: `model Query define query = ${text}` });
-  const [declaration] = value?.units[0]?.declarations ?? [];
-  return diagnostics.length === 0 && declaration?.kind === "define" ? model.query!(declaration.value).value : undefined;
+  const { value } = parseExpression(text);
+  return value && model.query!(value).value;
 }
 
 /** The type of the values of the set that `text` names. */

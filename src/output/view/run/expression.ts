@@ -5,7 +5,7 @@ import { assert } from "../../../base/support/index.ts";
 import { type Closure, valueFormatter } from "../../../checker/counterexample/index.ts";
 import { type Machine, readsPast, type State } from "../../../checker/interpreter/index.ts";
 import type { Expr } from "../../../language/ir/index.ts";
-import { parse } from "../../../language/syntax/index.ts";
+import { parseExpression } from "../../../language/syntax/index.ts";
 import type { DiagnosticData } from "./data.ts";
 import { diagnosticData } from "./line-ranges.ts";
 
@@ -22,27 +22,11 @@ export function readExpression(
 }
 
 export function lowerText(text: string, machine: Machine): { readonly expr: Expr } | { readonly error: Diagnostic } {
-  const refuse = (diagnostic: Omit<Diagnostic, "rule">): { readonly error: Diagnostic } => ({
-    error: { rule: "syntax", ...diagnostic, span: undefined, related: undefined },
-  });
-  const opening = "model Watch define watched = ";
-  const { value: file, diagnostics } = parse({ path: "", text: opening + text });
-  const [declaration] = file?.units[0]?.declarations ?? [];
-  const [error] = diagnostics;
-  // Replace the parser's errors about files and declarations, which would be confusing for an expression.
-  const end = declaration?.span.end ?? Number.POSITIVE_INFINITY;
-  const rest = text
-    .slice(end - opening.length)
-    .replace(/\/\/.*/, "")
-    .trim();
-  if (rest !== "" && (!error || error.rule === "syntax"))
-    return refuse({ message: `unexpected \`${rest}\` after the expression`, hint: error?.hint });
-  if (error && !error.found?.includes("end of the file")) return refuse(error);
-  if (error || declaration?.kind !== "define") return refuse({ message: "the expression is incomplete" });
-  const typed = machine.model.query?.(declaration.value);
-  assert(typed, "a model lowered from source must support queries");
-  if (!typed.value) return refuse(typed.diagnostics[0]!);
-  return { expr: typed.value };
+  const { query } = machine.model;
+  assert(query, "a model lowered from source must support queries");
+  const parsed = parseExpression(text);
+  const { value: expr, diagnostics } = parsed.value ? query(parsed.value) : { ...parsed, value: undefined };
+  return expr ? { expr } : { error: { ...diagnostics[0]!, span: undefined, related: undefined } };
 }
 
 export function showClosure({ expression, scope }: Closure, machine: Machine): ValueText {
