@@ -1,22 +1,9 @@
 /** Tests what `prove` does with the result of a search for lemmas. The search is faked, and the induction is real. */
 import { describe, expect, it, vi } from "vitest";
 import { type LemmaSearch, type LemmaSearchResult, SolverError } from "../../../src/prover/index.ts";
-import { closeSolverAfterAll, proveModel } from "./support.ts";
+import { closeSolverAfterAll, drawn, proveModel, tickets } from "./support.ts";
 
 closeSolverAfterAll();
-
-const tickets = `model Tickets
-param Clients = 2
-param Max = 3
-state next: 1..Max + 1 = 1
-process Client as c[1..Clients] {
-  durable ticket: 0..Max = 0
-  action draw when ticket = 0 ∧ next ≤ Max { ticket := next; next += 1 }
-}
-fault crash { total: 1 }
-invariant Distinct: ∀ p, q ∈ Client: p ≠ q ∧ p.ticket > 0 → p.ticket ≠ q.ticket
-`;
-const drawn = "lemma Drawn: ∀ p ∈ Client: p.ticket < next";
 
 const ending =
   (result: Partial<LemmaSearchResult>): LemmaSearch =>

@@ -7,24 +7,12 @@ import { disk } from "../../../src/host/host.ts";
 import { prove } from "../../../src/index.ts";
 import { project } from "../../e2e/editors/project.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
+import { drawn, tickets } from "./support.ts";
 
 beforeAll(() => {
   vi.stubEnv("NODE_DISABLE_COMPILE_CACHE", "1");
   return () => void vi.unstubAllEnvs();
 });
-
-const tickets = `model Tickets
-param Clients = 2
-param Max = 3
-state next: 1..Max + 1 = 1
-process Client as c[1..Clients] {
-  durable ticket: 0..Max = 0
-  action draw when ticket = 0 ∧ next ≤ Max { ticket := next; next += 1 }
-}
-fault crash { total: 1 }
-invariant Distinct: ∀ p, q ∈ Client: p ≠ q ∧ p.ticket > 0 → p.ticket ≠ q.ticket
-`;
-const drawn = "lemma Drawn: ∀ p ∈ Client: p.ticket < next";
 
 describe("saving", () => {
   async function run(texts: Iterable<readonly [string, unknown]>, ...args: readonly string[]) {

@@ -24,6 +24,20 @@ type Options = Omit<ProveOptions, "z3" | "smt2"> &
     readonly texts?: Readonly<Record<string, string>>;
   };
 
+/** A model whose invariant is inductive only with the lemma `drawn`. */
+export const tickets = `model Tickets
+param Clients = 2
+param Max = 3
+state next: 1..Max + 1 = 1
+process Client as c[1..Clients] {
+  durable ticket: 0..Max = 0
+  action draw when ticket = 0 ∧ next ≤ Max { ticket := next; next += 1 }
+}
+fault crash { total: 1 }
+invariant Distinct: ∀ p, q ∈ Client: p ≠ q ∧ p.ticket > 0 → p.ticket ≠ q.ticket
+`;
+export const drawn = "lemma Drawn: ∀ p ∈ Client: p.ticket < next";
+
 let shared: Solver | undefined;
 
 /** One process for all tests of a worker, because it takes a second to start. */
