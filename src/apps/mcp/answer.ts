@@ -1,6 +1,7 @@
 /** The result of an MCP tool, and the truncation that keeps it small enough for an agent's context. */
 
 import { type Span, spanText } from "../../base/source/index.ts";
+import { truncate } from "../../base/support/index.ts";
 import { type jsonFix, jsonRange } from "../../output/report/index.ts";
 
 export interface AnswerLocation extends Partial<ReturnType<typeof jsonRange>> {
@@ -86,8 +87,7 @@ export function compacted(answer: ToolAnswer): ToolAnswer {
     if (Array.isArray(value) && value.length === 0) return undefined;
     if (key === "fix" && bytesOf(value ?? "") > maxAnswerBytes / 4) return undefined;
     if (key === "variant" && bytesOf(value ?? "") < maxAnswerBytes * 0.75) return value;
-    const isLong = typeof value === "string" && value.length > maxTextLength && key !== "oldText" && key !== "newText";
-    return isLong ? `${value.slice(0, maxTextLength)}…` : value;
+    return typeof value === "string" && key !== "oldText" && key !== "newText" ? truncate(value, maxTextLength) : value;
   };
   const suggestions = answer.suggestions?.filter(({ edits }) => bytesOf(edits) < maxAnswerBytes / 2);
   return JSON.parse(JSON.stringify({ ...answer, suggestions }, shorten)) as ToolAnswer;

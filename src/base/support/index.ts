@@ -1,4 +1,7 @@
-/** Assertions, memoization, lists, tests of unknown values and the supervisor. Any other module may import this one. */
+/**
+ * Assertions, memoization, lists, cutting text, tests of unknown values and the supervisor. Any other module may import
+ * this one.
+ */
 
 export { assert, InternalError, isOutOfMemoryError, unreachable } from "./assert.ts";
 export { cached } from "./cached.ts";
@@ -11,6 +14,7 @@ export {
   type ProgressStatistics,
   type StopReason,
 } from "./environment.ts";
+export { shorten, truncate } from "./shorten.ts";
 export {
   type Cancellable,
   Cancelled,

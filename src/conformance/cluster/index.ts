@@ -15,7 +15,6 @@ export { openFile } from "./disk/storage.ts";
 export type { LegacyCommand, LegacyProtocol } from "./legacy/protocol.ts";
 export { migrateHistory } from "./legacy/traces.ts";
 export { type Address, addressesOf, findFreeAddresses, parsePeers, showAddress } from "./network/addresses.ts";
-export { shorten } from "./node/control.ts";
 export { storedIdentity } from "./node/node-files.ts";
 export type { ProcessNode } from "./node/process-node.ts";
 export { type StartSettings, startNode } from "./node/start-node.ts";

@@ -2,6 +2,7 @@
  * Formats a fault-free run that fails to reach the goal: its last steps, and why no further step helps. The run may be
  * far beyond the model's bounds, so the implementation's own names and values are shown.
  */
+import { truncate } from "../../base/support/index.ts";
 import { canonicalText, isRecord } from "../protocol/runtime/index.ts";
 import { answerText } from "./code/node.ts";
 import type { Livelock } from "./goal/fault-free-run.ts";
@@ -76,10 +77,8 @@ function rowOf(number: number, { before: { node, memory }, input, readings, call
 
 function changes(before: unknown, after: unknown): readonly string[] {
   if (!isRecord(before) || !isRecord(after)) return [];
-  const text = (value: unknown, name: string) => {
-    const whole = typeof value === "string" ? value : canonicalText(value, name);
-    return whole.length > maxValueLength ? `${whole.slice(0, maxValueLength)}…` : whole;
-  };
+  const text = (value: unknown, name: string) =>
+    truncate(typeof value === "string" ? value : canonicalText(value, name), maxValueLength);
   return Object.keys({ ...before, ...after }).flatMap((name) => {
     if (canonicalText(before[name], name) === canonicalText(after[name], name)) return [];
     return [`${name}: ${text(before[name], name)} → ${text(after[name], name)}`];

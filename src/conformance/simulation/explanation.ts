@@ -1,4 +1,5 @@
 /** Formats the explanation of a violation in a simulated run: the last events on which it causally depends. */
+import { shorten } from "../../base/support/index.ts";
 import {
   canonicalText,
   isRecord,
@@ -174,5 +175,5 @@ function arrowsOf(sent: readonly Outgoing[]): readonly string[] {
 /** Formats an implementation value, eliding the middle of long ones. */
 function short(data: unknown, maxLength = maxValueLength): string {
   const text = canonicalText(data, "a value").replace(/"([\w.-]+)"/g, "$1");
-  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 16)}…${text.slice(-15)}`;
+  return shorten(text, maxLength, 15);
 }

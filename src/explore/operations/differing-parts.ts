@@ -1,5 +1,5 @@
 /** Shortens the long values of a difference to the parts that explain it. */
-import { without } from "../../base/support/index.ts";
+import { truncate, without } from "../../base/support/index.ts";
 import type { OutcomeDifference } from "./outcome.ts";
 import { fieldText, isFields, List, type Tree, textOf } from "./trees.ts";
 
@@ -27,8 +27,7 @@ export const maxValueLength = 160;
 const maxWholeLength = 80;
 const maxColumnLength = 40;
 
-export const cropped = (text: string, length = maxValueLength): string =>
-  text.length > length ? `${text.slice(0, length)}…` : text;
+export const cropped = (text: string): string => truncate(text, maxValueLength);
 
 function partsOf({ value, masked, keyOf }: ComparedValue): readonly Part[] {
   const part = (name: string | undefined, place: string, value: Tree, masked: Tree): Part => ({
@@ -102,7 +101,7 @@ export function excerptOfRow(
   const all = partsOf(row);
   const kept = all.filter(({ value, masked }) => value !== null && !isTime(masked));
   const textWith = (length: number) => {
-    const texts = kept.map((part) => partText(part, cropped(textOf(part.value), length)));
+    const texts = kept.map((part) => partText(part, truncate(textOf(part.value), length)));
     return enclosed(row.value, kept.length < all.length ? [...texts, "…"] : texts);
   };
   if (kept.length === 0) return {};

@@ -1,5 +1,7 @@
 /** Turns what an operation returns or throws into plain data. This runs inside the operation's node. */
+
 import { STATUS_CODES } from "node:http";
+import { truncate } from "../../base/support/index.ts";
 import { assertionIn, messageOf } from "../outcome/violations.ts";
 import {
   attempt,
@@ -96,6 +98,5 @@ export function failureOf({ status = 200, error, bodyError, body }: OperationRes
   if (error === undefined && bodyError === undefined && status < 400) return undefined;
   const detail = error ?? (typeof body === "object" ? JSON.stringify(body) : body === status ? "" : String(body ?? ""));
   const ending = error === undefined ? `returns ${bodyError ? `a ${bodyError}` : status}` : "throws";
-  const text = `${ending} ${detail}`.replace(/\s+/g, " ").trim();
-  return text.length > maxDetailLength ? `${text.slice(0, maxDetailLength)}…` : text;
+  return truncate(`${ending} ${detail}`.replace(/\s+/g, " ").trim(), maxDetailLength);
 }

@@ -2,7 +2,9 @@
  * What a search leaves out although the code depends on it, such as a signal for which a node listens. Each kind becomes
  * one line of the verdict's assumptions, however often the code touches it, with the first place and what to do.
  */
+
 import { relative } from "node:path";
+import { shorten } from "../../base/support/index.ts";
 import type { ServerOmission } from "../databases/index.ts";
 import type { Omission, SourceLine } from "../outcome/outcome.ts";
 import type { Settings } from "../scenario/options.ts";
@@ -143,7 +145,7 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
 const maxSubjectLength = 60;
 
 function subjectText({ subject, source }: Pick<OmissionSite, "subject" | "source">): string {
-  const text = subject.length > maxSubjectLength ? `${subject.slice(0, maxSubjectLength - 1)}…` : subject;
+  const text = shorten(subject, maxSubjectLength);
   return `\`${text}\`${source ? ` at ${relative(".", source.file)}:${source.line}` : ""}`;
 }
 

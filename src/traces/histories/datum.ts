@@ -2,7 +2,9 @@
  * The values in a history: arguments, results and keys. They are JSON values, except that an integer outside the safe range is a
  * `bigint` and a number may be infinite or NaN (EDN has those). A safe integer is always a `number`, so each value has one form.
  */
+
 import type { Json } from "../../base/log/index.ts";
+import { shorten } from "../../base/support/index.ts";
 import { isBigInteger, type JsonObject } from "../input/index.ts";
 
 export type Datum = null | boolean | number | bigint | string | readonly Datum[] | Fields;
@@ -55,8 +57,7 @@ const maxShownLength = 40;
 /** Formats a value for display, eliding the middle of long ones. */
 export function formatDatum(value: Datum): string {
   const text = typeof value === "string" && /^[\w.:-]+$/.test(value) ? value : canonical(value);
-  if (text.length <= maxShownLength) return text;
-  return `${text.slice(0, maxShownLength / 2)}…${text.slice(1 - maxShownLength / 2)}`;
+  return shorten(text, maxShownLength, maxShownLength / 2 - 1);
 }
 
 const sets = new WeakSet<readonly Datum[]>();

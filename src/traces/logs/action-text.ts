@@ -1,5 +1,7 @@
 /** Names actions, and says why one is not enabled, in the same words for logs and for explored code. */
+
 import { spanText } from "../../base/source/index.ts";
+import { shorten } from "../../base/support/index.ts";
 import type { Label, Refusal, Value } from "../../checker/interpreter/index.ts";
 import type { Action } from "../../language/ir/index.ts";
 
@@ -36,7 +38,7 @@ export function untakenActionNames(actions: readonly Action[], isTaken: (action:
     if (!takenNames.has(name)) return [name];
     const guard = action.guard && spanText(action.guard.span).replace(/\s+/g, " ");
     if (guard === undefined) return [`${name} without a guard`];
-    return [`${name} when ${guard.length > maxGuardLength ? `${guard.slice(0, maxGuardLength - 1)}…` : guard}`];
+    return [`${name} when ${shorten(guard, maxGuardLength)}`];
   });
   return [...new Set(names)];
 }

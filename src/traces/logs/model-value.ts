@@ -5,7 +5,7 @@
  */
 
 import { closest } from "../../base/source/index.ts";
-import { isRecord, unreachable } from "../../base/support/index.ts";
+import { isRecord, shorten, unreachable } from "../../base/support/index.ts";
 import {
   bagValue,
   ImmutableMap,
@@ -175,5 +175,5 @@ const hasFields = (given: unknown): given is { readonly [name: string]: unknown 
 
 export function throwTypeMismatch(given: unknown, expected: string): never {
   const text = given === undefined ? "nothing" : showJson(given);
-  throw new ConversionError(`${text.length > 60 ? `${text.slice(0, 59)}…` : text} where the model expects ${expected}`);
+  throw new ConversionError(`${shorten(text, 60)} where the model expects ${expected}`);
 }

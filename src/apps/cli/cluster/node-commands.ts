@@ -1,13 +1,8 @@
 /** The shell commands that inspect nodes, inject faults and change the membership. */
+
 import { setTimeout as sleep } from "node:timers/promises";
-import {
-  type Cluster,
-  type ControlResult,
-  type Failure,
-  type Feedback,
-  type Shell,
-  shorten,
-} from "../../../conformance/cluster/index.ts";
+import { shorten } from "../../../base/support/index.ts";
+import type { Cluster, ControlResult, Failure, Feedback, Shell } from "../../../conformance/cluster/index.ts";
 import { pad } from "../../../output/report/index.ts";
 
 export interface NodeSession {

@@ -2,12 +2,13 @@
  * Renders a run for export. The image has no selection, and always includes the line that states the bounds of the
  * check.
  */
+import { shorten } from "../../../base/support/index.ts";
 import { blockedLine, mermaid, type ResultData, type RunData, toneMarks } from "../../../output/view/run/index.ts";
 import { type Picture, pictureScale } from "../controls/picture.tsx";
 import { locationText } from "./components.tsx";
 import { Diagram } from "./diagram/diagram.tsx";
 import { marks } from "./diagram/marks.ts";
-import { ellipsized, lineHeight, measure, wrapParts } from "./diagram/sheet.ts";
+import { lineHeight, measure, wrapParts } from "./diagram/sheet.ts";
 import type { Reader } from "./reader.ts";
 import { furtherRemarks, lastReads } from "./why.tsx";
 
@@ -62,7 +63,7 @@ function drawing(run: RunData, result: ResultData) {
               cell(
                 "label",
                 y + 4,
-                cells[index]!.map((line) => ellipsized(line, characters)),
+                cells[index]!.map((line) => shorten(line, characters)),
               ),
             ),
           ];

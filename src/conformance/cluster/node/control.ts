@@ -1,4 +1,5 @@
 /** The requests with which a shell inspects a node and cuts its links. They never reach the node's code. */
+import { shorten } from "../../../base/support/index.ts";
 import { isRecord, modelValueOf, textOfState, traceValue } from "../../protocol/runtime/index.ts";
 import { list, literal, natural, optional, record, type Shape, text } from "../outside/shape.ts";
 import type { SystemNode } from "./system.ts";
@@ -68,9 +69,6 @@ export class StateSnapshot {
     return { snapshot: { piece, length } };
   }
 }
-
-export const shorten = (text: string, maxLength: number): string =>
-  text.length > maxLength ? `${text.slice(0, maxLength - 1).replace(/\p{Surrogate}$/u, "")}…` : text;
 
 function variablesOf({ names: { parts }, code, me }: SystemNode, state: unknown): object {
   const entries = parts.flatMap(({ process, variables }) => {

@@ -1,4 +1,5 @@
 /** Checks a client's request against the definition's `requests`, so that a node stores only what it can apply and send. */
+import { truncate } from "../../../base/support/index.ts";
 import type { RequestShape, RequestShapes, Requests } from "../../protocol/definition/index.ts";
 import { dataSize, isRecord, type TypedData, wrapThrown } from "../../protocol/runtime/index.ts";
 import type { System, SystemNode } from "./system.ts";
@@ -59,10 +60,7 @@ function requireStorable(value: unknown, depth: number): void {
   }
 }
 
-function quoted(value: unknown): string {
-  const text = JSON.stringify(value);
-  return text.length > 40 ? `${text.slice(0, 40)}…` : text;
-}
+const quoted = (value: unknown): string => truncate(JSON.stringify(value), 40);
 
 const satisfying =
   <Value>(what: string, isValid: (value: unknown) => boolean) =>

@@ -3,6 +3,7 @@
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
+import { truncate } from "../../../base/support/index.ts";
 
 const limits = { lines: 5, lineLength: 300 };
 
@@ -26,7 +27,7 @@ export function errorSummary(stderr: string): string {
   });
   return (messages.length > 0 ? messages : all)
     .slice(-limits.lines)
-    .map((line) => (line.length > limits.lineLength ? `${line.slice(0, limits.lineLength)}…` : line).trim())
+    .map((line) => truncate(line, limits.lineLength).trim())
     .join(" · ");
 }
 

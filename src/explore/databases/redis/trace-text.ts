@@ -1,5 +1,7 @@
 /** The wording of commands and replies in traces. */
+
 import { isUtf8 } from "node:buffer";
+import { truncate } from "../../../base/support/index.ts";
 import type { Reply, ReplyPart, StatementText } from "../core/server.ts";
 import { nameOf } from "./commands.ts";
 import { commandsIn, errorsIn, pairsOf, textsOf, type Value, valuesIn, type Words } from "./resp.ts";
@@ -13,10 +15,8 @@ export function readable(bytes: string): string {
   return isUtf8(buffer) ? String(buffer) : `\\x${buffer.toString("hex")}`;
 }
 
-const shortened = (text: string, length: number): string => (text.length > length ? `${text.slice(0, length)}…` : text);
-
 function wordText(bytes: string): string {
-  const text = shortened(readable(bytes), maxWordLength);
+  const text = truncate(readable(bytes), maxWordLength);
   return /^[^\s;\p{C}]+$/u.test(text) ? text : JSON.stringify(text);
 }
 
@@ -24,10 +24,10 @@ function commandText(words: Words): string {
   const name = nameOf(words);
   const given = words.slice(name.split(" ").length);
   const texts = given.map(wordText);
-  if (given[0] && name.startsWith("EVALSHA")) texts[0] = shortened(texts[0]!, 8);
+  if (given[0] && name.startsWith("EVALSHA")) texts[0] = truncate(texts[0]!, 8);
   else if (given[0] && (name.startsWith("EVAL") || name === "SCRIPT LOAD")) {
     const code = readable(given[0]).replace(/--\[\[|\]\]|\s+/g, " ");
-    texts[0] = `"${shortened(code.trim(), maxScriptLength)}"`;
+    texts[0] = `"${truncate(code.trim(), maxScriptLength)}"`;
   }
   return [name, ...texts].join(" ");
 }

@@ -1,16 +1,15 @@
 /** Formats encoded values for people, on one line and much as JavaScript writes them. */
+import { shorten } from "../../../base/support/index.ts";
 import { classNameOf } from "./classes.ts";
 import type { Fields, Json, Tagged } from "./decode.ts";
 import type { Encoded } from "./encode.ts";
 
-export const describeValue = (text: Encoded, maxLength = Infinity): string => cut(textOf(JSON.parse(text)), maxLength);
+export const describeValue = (text: Encoded, maxLength = Infinity): string =>
+  shorten(textOf(JSON.parse(text)), maxLength);
 
 /** Describes an encoded array without its brackets. */
 export const describeArguments = (text: Encoded, maxLength = Infinity): string =>
-  cut(listOf(JSON.parse(text)), maxLength);
-
-const cut = (text: string, maxLength: number): string =>
-  text.length <= maxLength ? text : `${text.slice(0, maxLength - 1).replace(/[\ud800-\udbff]$/, "")}…`;
+  shorten(listOf(JSON.parse(text)), maxLength);
 
 const listOf = (items: readonly Json[]): string => items.map(textOf).join(", ");
 const braced = (parts: readonly string[]): string => (parts.length === 0 ? "{}" : `{ ${parts.join(", ")} }`);

@@ -2,7 +2,9 @@
  * Records how the numbers of a model depend on its parameters, while it is lowered for a proof. A site either records
  * the size behind a number, or pins the parameters that it reads. `evaluateConstant` pins, so that is the default.
  */
+
 import { type Span, spanText } from "../../../base/source/index.ts";
+import { shorten } from "../../../base/support/index.ts";
 import type { Expression, Unit } from "../../syntax/tree.ts";
 import { bitwise, isBitFunction } from "../model/bits.ts";
 import type { Size, SizeAssumption, SizeBounds, SizeOperator, Sizes } from "../model/model.ts";
@@ -238,7 +240,4 @@ export function countIn({ low, high }: SizeBounds): Size {
 }
 
 /** Source text for a reason. */
-export function excerpt(span: Span): string {
-  const text = spanText(span).replace(/\s+/g, " ");
-  return text.length > 40 ? `${text.slice(0, 39)}…` : text;
-}
+export const excerpt = (span: Span): string => shorten(spanText(span).replace(/\s+/g, " "), 40);

@@ -3,8 +3,10 @@
  * Foreign symbols, unterminated strings and unexpected characters are reported and repaired, so the parser sees only
  * valid tokens. Finally, `balance.ts` balances the brackets.
  */
+
 import type { IToken } from "chevrotain";
 import { codePoint, type Diagnostic, replace, type Source, spanText } from "../../../base/source/index.ts";
+import { truncate } from "../../../base/support/index.ts";
 import type { Comment } from "../tree/index.ts";
 import { type Balanced, balanceBrackets } from "./balance.ts";
 import { fixForBlockComment, fixForSymbol, foreignSymbols } from "./foreign-symbols.ts";
@@ -32,8 +34,7 @@ export interface Tokens extends Balanced {
 
 /** Prepares `text` for a message: truncates it, and shows invisible characters and lone surrogates as code points. */
 export function showText(text: string): string {
-  const short = text.length > 40 ? `${text.slice(0, 40)}…` : text;
-  return short.replace(/[\p{C}\p{Default_Ignorable_Code_Point}\u2028\u2029]/gu, codePoint);
+  return truncate(text, 40).replace(/[\p{C}\p{Default_Ignorable_Code_Point}\u2028\u2029]/gu, codePoint);
 }
 
 class Tokenizer {

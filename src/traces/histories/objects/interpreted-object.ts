@@ -3,6 +3,7 @@
  * search sees each state as the text of its fields. If operations `pick`, a state of the search is the set of all states
  * that the object can be in, which makes each operation deterministic again.
  */
+import { truncate } from "../../../base/support/index.ts";
 import { createObjectRunner, equal, type Value } from "../../../checker/interpreter/index.ts";
 import { eachStatement, showType, type TypedObject } from "../../../language/ir/index.ts";
 import { type Datum, formatDatum, isFields } from "../datum.ts";
@@ -41,8 +42,7 @@ export function interpretedObject(
     if (!states.has(text)) states.set(text, [...distinct.values()]);
     return text;
   };
-  const describe = (state: Datum) =>
-    String(state).length > maxDescriptionLength ? `${String(state).slice(0, maxDescriptionLength)}…` : String(state);
+  const describe = (state: Datum) => truncate(String(state), maxDescriptionLength);
 
   const meaningOf = (call: LoggedCall, number: number): Meaning => {
     const operation = object.operations.find(({ name }) => name === call.operation.name)!;

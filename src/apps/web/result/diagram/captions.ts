@@ -2,9 +2,10 @@
  * Places the text labels of the sequence diagram. Each label has several candidate positions and takes the first free
  * one; if none is free, it is omitted.
  */
+import { shorten } from "../../../../base/support/index.ts";
 import type { OperationData, RunData } from "../../../../output/view/run/index.ts";
 import { neverLeaves, type Pixel, type Route } from "./routes.ts";
-import { ellipsized, type Sheet } from "./sheet.ts";
+import type { Sheet } from "./sheet.ts";
 
 export interface Caption {
   readonly kind: "name" | "by-fault" | "bad";
@@ -88,7 +89,7 @@ function operationOf({ client, text, begin, end, order, fails }: OperationData, 
   const x = sheet.lanes.get(client)! + 7;
   const maxCharacters = Math.floor((Math.min(sheet.gap - 14, sheet.right - x) - 6) / letterWidth(sheet));
   if (maxCharacters < 6) return [];
-  const label = ellipsized(`${fails ? "✗ " : order ? `${order}. ` : ""}${text}`, maxCharacters);
+  const label = shorten(`${fails ? "✗ " : order ? `${order}. ` : ""}${text}`, maxCharacters);
   return [0, 14].map((dy) => ({
     ...caption(fails ? "bad" : "name", label, [x, sheet.rows[begin]!.y + dy], 1, sheet),
     steps: [begin, end],

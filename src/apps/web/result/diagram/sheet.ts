@@ -69,9 +69,6 @@ export function wrapParts(parts: readonly string[], maxCharacters: number, separ
   return lines;
 }
 
-export const ellipsized = (text: string, maxCharacters: number): string =>
-  text.length > maxCharacters ? `${text.slice(0, maxCharacters - 1)}…` : text;
-
 /** Returns a column, or an empty list if all its cells would be empty. */
 function column(
   run: RunData,

@@ -4,6 +4,7 @@
  * that were linearized, the one that could not be, and those still in progress. The colours work on light and dark
  * backgrounds, and colour is never the only indication.
  */
+import { shorten } from "../../../../base/support/index.ts";
 import {
   formatDatum,
   isWeakIsolation,
@@ -151,7 +152,7 @@ function drawSection(
   for (const client of clients) {
     const middle = y(client) + rowHeight / 2;
     lines.push(`<line class="row" x1="${nameWidth}" x2="${right - margin}" y1="${middle}" y2="${middle}"/>`);
-    lines.push(`<text x="${margin}" y="${middle + 4}">${escapeXml(truncate(client, nameWidth - margin))}</text>`);
+    lines.push(`<text x="${margin}" y="${middle + 4}">${escapeXml(fitted(client, nameWidth - margin))}</text>`);
   }
   const failed = bars.find((bar) => bar.role === "failed");
   const bottom = first + clients.length * rowHeight;
@@ -185,8 +186,7 @@ function layOutInstants(bars: readonly Bar[], instants: readonly number[]): Read
 }
 
 /** Shortens a long label in the middle, because similar values often differ only at the end. */
-const shortenLabel = (text: string): string =>
-  text.length <= maxLabelLength ? text : `${text.slice(0, maxLabelLength - 10)}…${text.slice(-9)}`;
+const shortenLabel = (text: string): string => shorten(text, maxLabelLength, 9);
 const textWidth = (text: string): number => shortenLabel(text).length * fontSize * 0.58 + 22;
 
 function drawBar({ operation, text, role, place }: Bar, x: (time: number) => number, rowTop: number): string {
@@ -196,7 +196,7 @@ function drawBar({ operation, text, role, place }: Bar, x: (time: number) => num
   const pending = Number.isFinite(operation.end) ? "" : ", no response";
   const about = `${text} by ${operation.client}, lines ${linesText(operation)}${pending}${place === undefined ? "" : `, position ${place + 1} in the linearization`}`;
   const mark = role === "failed" ? "✗ " : "";
-  const words = truncate(mark + shortenLabel(text) + (pending === "" ? "" : " …"), right - left - 8);
+  const words = fitted(mark + shortenLabel(text) + (pending === "" ? "" : " …"), right - left - 8);
   return `<g><title>${escapeXml(about)}</title><rect class="bar ${role}" x="${left}" y="${top}" width="${right - left}" height="${barHeight}"/><text x="${left + 6}" y="${top + 17}">${escapeXml(words)}</text></g>`;
 }
 
@@ -254,9 +254,6 @@ function legend(top: number, violated: boolean): string {
     .join("\n");
 }
 
-function truncate(text: string, width: number): string {
-  const maxLength = Math.floor(width / (fontSize * 0.58));
-  return text.length <= maxLength ? text : `${text.slice(0, Math.max(0, maxLength - 1))}…`;
-}
+const fitted = (text: string, width: number): string => shorten(text, Math.floor(width / (fontSize * 0.58)));
 
 const byNumberThenName = (a: string, b: string): number => a.localeCompare(b, "en", { numeric: true });

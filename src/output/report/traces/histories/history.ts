@@ -2,7 +2,9 @@
  * Formats the result of a linearizability check as text. A linearizable history takes one line. A violation shows the
  * longest linearizable prefix, the order of its last operations, and why no remaining operation can follow.
  */
+
 import { shellQuote } from "../../../../base/options/index.ts";
+import { shorten } from "../../../../base/support/index.ts";
 import {
   type Anomaly,
   canonical,
@@ -162,10 +164,7 @@ export const linesText = ({ firstLine, lastLine, outcome, isInterval }: Operatio
   isInterval ? String(firstLine) : `${firstLine}–${outcome === "pending" || lastLine === undefined ? "" : lastLine}`;
 
 /** Shortens the description of an operation by eliding its middle. */
-function shortenOperation(text: string): string {
-  const longest = 44;
-  return text.length <= longest ? text : `${text.slice(0, longest - 16)}…${text.slice(-15)}`;
-}
+const shortenOperation = (text: string): string => shorten(text, 44, 15);
 
 export function anomalyContent(
   partition: PartitionResult,

@@ -1,5 +1,6 @@
 /** Formats the result of checking logs key by key as text that fits on a screen, however many keys fail. */
 
+import { shorten } from "../../../../base/support/index.ts";
 import { verdictMark } from "../../checks/conclusion.ts";
 import { printable } from "../../text/escape.ts";
 import { count, plural } from "../../text/numbers.ts";
@@ -126,8 +127,7 @@ export const skippedMessages = ({ conformance }: KeysReport) =>
   [...conformance.log.skipped.values()].sort((one, other) => other.lines - one.lines);
 
 /** A long message loses its middle, since a text line begins with the logger's prefix. */
-const shortened = (message: string): string =>
-  message.length <= 66 ? message : `${message.slice(0, 25)}…${message.slice(-40)}`;
+const shortened = (message: string): string => shorten(message, 66, 40);
 
 function skippedNotes(report: KeysReport): readonly string[] {
   const skipped = skippedMessages(report);
