@@ -11,6 +11,7 @@ import {
   type Span,
   typeSizeRules,
 } from "../../base/source/index.ts";
+import { distinct } from "../../base/support/index.ts";
 import {
   type Configuration,
   configurations,
@@ -236,11 +237,8 @@ function selectModel(
 }
 
 /** Removes duplicate diagnostics. The same error usually appears in every configuration. */
-export function uniqueDiagnostics(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
-  const reported = new Map<string, Diagnostic>();
-  for (const item of diagnostics) if (!reported.has(diagnosticKey(item))) reported.set(diagnosticKey(item), item);
-  return [...reported.values()];
-}
+export const uniqueDiagnostics = (diagnostics: readonly Diagnostic[]): readonly Diagnostic[] =>
+  distinct(diagnostics, diagnosticKey);
 
 function chosenOf(
   known: readonly Configuration[],

@@ -1,6 +1,7 @@
 /** The warnings of `compare` and `simulate`. A strict check fails if it has any. */
 
 import type { RuleId } from "../../base/source/index.ts";
+import { distinct } from "../../base/support/index.ts";
 import type { CodeWarning } from "../../instrumentation/interception/index.ts";
 import type { DivergenceExplanation } from "./divergence-explanation.ts";
 import { type StrictRule, strictRuleTexts } from "./model/strict-rules.ts";
@@ -15,7 +16,7 @@ export const traceOf = ({ course: _course, ...trace }: DivergenceExplanation): P
 
 /** Keeps the first warning with each message. */
 export const distinctWarnings = (warnings: readonly ProtocolWarning[]): readonly ProtocolWarning[] =>
-  warnings.filter((one, at) => warnings.findIndex(({ message }) => message === one.message) === at);
+  distinct(warnings, ({ message }) => message);
 
 /** The warning for a check that passes only without `rules`. `finding` is its violation, or why it is undecided. */
 export function strictRuleWarning(

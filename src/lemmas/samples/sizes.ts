@@ -1,4 +1,5 @@
 /** Chooses the sizes at which the search samples states, and at which it checks induction. */
+import { distinct } from "../../base/support/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import type { Values } from "../../prover/index.ts";
 import { Instances, keyOf } from "../../prover/induction/index.ts";
@@ -61,7 +62,7 @@ export class Sizes {
     const grown = (by: (name: string) => number) => this.#instances.closest((name) => start.get(name)! + by(name));
     const each = [...start.keys()].map((one) => grown((name) => (name === one ? 1 : 0)));
     const uneven = grown((name) => 2 - ([...start.keys()].indexOf(name) % 2));
-    return distinct([start, ...each, grown(() => 1), uneven]);
+    return distinct([start, ...each, grown(() => 1), uneven], keyOf);
   }
 
   /** Where to look for a counterexample to lemmas about these sorts, cheapest first. Other types stay small. */
@@ -98,10 +99,6 @@ export class Sizes {
         return mayGrow(name) ? Math.max(Math.min(1, start), start + (isCount ? members : numbers)) : start;
       }),
     );
-    return distinct(sizes);
+    return distinct(sizes, keyOf);
   }
 }
-
-const distinct = (sizes: readonly Values[]): readonly Values[] => [
-  ...new Map(sizes.map((one) => [keyOf(one), one])).values(),
-];

@@ -1,4 +1,5 @@
 /** Chooses the values of the parameters for which the prover looks for a counterexample to induction. */
+import { distinct } from "../../base/support/index.ts";
 import { evaluateSize, type Model, parametersIn, type Sizes } from "../../language/ir/index.ts";
 
 export type Values = ReadonlyMap<string, number>;
@@ -24,7 +25,7 @@ export class Instances {
 
   /** The instances that most counterexamples fit in, smallest first. */
   small(): readonly Values[] {
-    return distinct([this.#near(1, 1), this.#near(2, 2), this.#near(3, 2), this.defaults]);
+    return distinct([this.#near(1, 1), this.#near(2, 2), this.#near(3, 2), this.defaults], keyOf);
   }
 
   /** Further instances. The numbers of processes grow first, because growing all parameters at once takes too long. */
@@ -36,7 +37,7 @@ export class Instances {
       others.map(([name, value]) => this.#moved(this.#near(2, 2), name, value + more)),
     );
     const known = new Set(this.small().map(keyOf));
-    return distinct([...grown, this.#near(3, 3), ...withMore, ...eachGrown]).filter(
+    return distinct([...grown, this.#near(3, 3), ...withMore, ...eachGrown], keyOf).filter(
       (values) => !known.has(keyOf(values)),
     );
   }
@@ -75,7 +76,3 @@ export class Instances {
     return values;
   }
 }
-
-const distinct = (all: readonly Values[]): readonly Values[] => [
-  ...new Map(all.map((one) => [keyOf(one), one])).values(),
-];

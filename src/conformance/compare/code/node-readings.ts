@@ -2,7 +2,7 @@
  * The finite domains that lock-step explores for the readings of one node. What a reading may be depends only on the
  * node's `ReadingHistory`, which is part of its state, and on the model's clock.
  */
-import { cached } from "../../../base/support/index.ts";
+import { cached, distinct } from "../../../base/support/index.ts";
 import type { MapValue, State } from "../../../checker/interpreter/index.ts";
 import type { Model, Variable } from "../../../language/ir/index.ts";
 import type { NodeContext, Processes } from "../../protocol/definition/index.ts";
@@ -168,7 +168,7 @@ export function readingDomainsOf(
       values: domainText(reading),
     })),
   );
-  return [...new Map(all.map((domain) => [JSON.stringify(domain), domain])).values()];
+  return distinct(all, JSON.stringify);
 }
 
 function domainText(reading: Reading): string {

@@ -1,6 +1,7 @@
 /** Derives client operations from a protocol's `object`, with random arguments of the declared types. */
 
 import type { Json } from "../../../base/log/index.ts";
+import { distinct } from "../../../base/support/index.ts";
 import { cardinality, type Field, type Type } from "../../../language/ir/index.ts";
 import type { Specification } from "../../../traces/histories/index.ts";
 import { hasRole } from "../../../traces/histories/objects/index.ts";
@@ -75,19 +76,15 @@ function randomValue(type: Type, context: RandomValueContext): Json {
     case "bag":
     case "set": {
       const items = Array.from({ length: Math.min(1 + below(3), type.max ?? Infinity) }, () => inner(type.item));
-      return type.kind === "set" ? distinct(items) : items;
+      return type.kind === "set" ? distinct(items, JSON.stringify) : items;
     }
     case "map": {
       // A map needs every key. With this many draws, a missing one is very unlikely.
       const length = 30 * Math.min(maxIntegers, cardinality(type.key));
       const keys = Array.from({ length }, () => randomValue(type.key, { ...context, indexes: [...context.open] }));
-      return distinct(keys).map((key) => [key, inner(type.value)]);
+      return distinct(keys, JSON.stringify).map((key) => [key, inner(type.value)]);
     }
     case "never":
       return null;
   }
 }
-
-const distinct = (items: readonly Json[]): Json[] => [
-  ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
-];

@@ -6,6 +6,7 @@
  * for all behaviours if that clause does. So the first members are tracked and the clauses about the others are
  * dropped, which leaves those others indistinguishable.
  */
+import { distinct } from "../../../base/support/index.ts";
 import type { Formula, TemporalProperty } from "../model/behaviours.ts";
 import type { Model } from "../model/model.ts";
 import { type Renamable, type RenamableParts, type Renaming, renamableParts, transpositions } from "./renamable.ts";
@@ -111,11 +112,14 @@ export class TrackedMembers {
     if (distributes(formula, ofAll)) return this.#clausesOf(formula.operand, ofAll);
     if (formula.kind !== "and" && formula.kind !== "or") return [this.#membersIn(formula)];
     const ofOperands = formula.operands.map((operand) => this.#clausesOf(operand, ofAll));
-    if ((formula.kind === "and") === ofAll) return distinct(ofOperands.flat());
+    if ((formula.kind === "and") === ofAll) return distinct(ofOperands.flat(), String);
     let clauses: readonly Clause[] = [[]];
     for (const more of ofOperands) {
       if (clauses.length * more.length > maxClauses) return [this.#membersIn(formula)];
-      clauses = distinct(clauses.flatMap((one) => more.map((other) => clauseOf([...one, ...other]))));
+      clauses = distinct(
+        clauses.flatMap((one) => more.map((other) => clauseOf([...one, ...other]))),
+        String,
+      );
     }
     return clauses;
   }
@@ -179,10 +183,6 @@ const distributes = (formula: Formula, ofAll: boolean): formula is Extract<Formu
   formula.kind === (ofAll ? "always" : "eventually");
 
 const clauseOf = (members: readonly string[]): Clause => [...new Set(members)].sort();
-
-const distinct = (clauses: readonly Clause[]): readonly Clause[] => [
-  ...new Map(clauses.map((clause) => [clause.join(), clause])).values(),
-];
 
 function operandsOf(formula: Formula): readonly Formula[] {
   if ("operands" in formula) return formula.operands;

@@ -1,5 +1,7 @@
 /** Generate-and-validate search: tries candidates, most likely first, until enough have passed or time runs out. */
+
 import { type Fix, replace, type Span, spanText } from "../../../../base/source/index.ts";
+import { distinct } from "../../../../base/support/index.ts";
 import type { CheckerSupervisor } from "../../../../checker/driver/index.ts";
 
 export interface CandidateFix extends Fix {
@@ -59,7 +61,7 @@ export async function searchFixes(
   validate: (candidate: CandidateFix) => Promise<Validation>,
   watch: RepairWatch,
 ): Promise<void> {
-  const singles = distinct([...generated].sort((a, b) => a.cost - b.cost));
+  const singles = distinctChanges([...generated].sort((a, b) => a.cost - b.cost));
   const suggestions: Suggestion[] = [];
   const halves: { readonly half: CandidateFix; readonly progress: number }[] = [];
   let candidates = singles.length;
@@ -92,15 +94,11 @@ export async function searchFixes(
   await tryEach(pairs.sort((a, b) => a.cost - b.cost));
 }
 
-function distinct(candidates: readonly CandidateFix[]): readonly CandidateFix[] {
-  const byEdits = new Map<string, CandidateFix>();
-  for (const candidate of candidates) {
-    const key = candidate.edits.map(({ span, text }) => [span.source.path, span.start, span.end, text]).join();
-    const changes = candidate.edits.some(({ span, text }) => spanText(span) !== text);
-    if (changes && !byEdits.has(key)) byEdits.set(key, candidate);
-  }
-  return [...byEdits.values()];
-}
+const distinctChanges = (candidates: readonly CandidateFix[]): readonly CandidateFix[] =>
+  distinct(
+    candidates.filter(({ edits }) => edits.some(({ span, text }) => spanText(span) !== text)),
+    ({ edits }) => edits.map(({ span, text }) => [span.source.path, span.start, span.end, text]).join(),
+  );
 
 function combine(one: CandidateFix, other: CandidateFix): readonly CandidateFix[] {
   const touch = (a: Span, b: Span) => a.source === b.source && a.start <= b.end && b.start <= a.end;
