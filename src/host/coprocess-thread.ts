@@ -5,16 +5,13 @@
  */
 import type { spawn } from "node:child_process";
 import type { Writable } from "node:stream";
-import type { MessagePort } from "node:worker_threads";
 import type { Reply } from "../conformance/compare/index.ts";
+import type { NumberedRequest, sendReply, ThreadEnd } from "../threads/index.ts";
 
 export interface CoprocessData {
   readonly words: readonly [file: string, ...given: string[]];
   readonly folder: string;
-  /** Carries requests in and replies out. */
-  readonly port: MessagePort;
-  /** A flag that is set to 1 when a reply is ready, and the number of answers received so far. */
-  readonly signal: Int32Array;
+  readonly end: ThreadEnd;
 }
 
 /**
@@ -23,7 +20,7 @@ export interface CoprocessData {
  */
 export type CoprocessRequest = { readonly lines: readonly string[] } | "end" | "flush" | "kill";
 
-export function runCoprocess(start: typeof spawn, { words, folder, port, signal }: CoprocessData): void {
+export function runCoprocess(start: typeof spawn, send: typeof sendReply, { words, folder, end }: CoprocessData): void {
   const maxLineLength = 16 * 2 ** 20;
   const maxEarlyErrors = 2 ** 16;
   // The program runs in its own process group, next to a watchdog shell. The watchdog kills the group when its pipe
@@ -41,6 +38,7 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
     : start(words[0], words.slice(1), { cwd: folder, stdio: "pipe", windowsHide: true });
   const [input, output, watchdogPipe] = [child.stdin!, child.stdout!, child.stdio[3] as Writable | undefined];
   let request: CoprocessRequest | undefined;
+  let call = 0;
   /** Why the program can no longer answer. */
   let failure: string | undefined;
   /** Unexpected lines printed since the last answer, and the current incomplete line. */
@@ -71,10 +69,8 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
   const reply = (found: Reply) => {
     if (request === undefined) return;
     request = undefined;
-    port.postMessage(answers.length === 0 ? found : { answer: answers.join("\n"), ...found });
+    send(end, call, answers.length === 0 ? found : { answer: answers.join("\n"), ...found });
     answers = [];
-    Atomics.store(signal, 0, 1);
-    Atomics.notify(signal, 0);
   };
   const printed = (): Reply => {
     const text = surplus.map((line) => `${line}\n`).join("") + unfinished;
@@ -124,17 +120,20 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
       earlyErrors = undefined;
     }
     const wanted = typeof request === "object" ? request.lines.length : 0;
-    answers = answers.concat(lines.splice(0, wanted - answers.length));
-    Atomics.store(signal, 1, answers.length);
+    const added = lines.splice(0, wanted - answers.length);
+    answers = answers.concat(added);
+    // The timeout applies to each answer.
+    if (added.length > 0) Atomics.add(end.signal, 0, 1);
     surplus = [...surplus, ...lines].slice(0, 10);
     if (wanted > 0 && answers.length === wanted) reply(printed());
   });
 
-  port.on("message", (given: CoprocessRequest) => {
+  end.port.on("message", ([number, given]: NumberedRequest<CoprocessRequest>) => {
+    call = number;
     if (given === "kill") {
       child.kill("SIGKILL");
       for (const pipe of [input, output, child.stderr, watchdogPipe]) pipe?.destroy();
-      port.close();
+      end.port.close();
       return;
     }
     if (given === "flush") return reply(stderr());

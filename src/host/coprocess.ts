@@ -3,25 +3,23 @@
  * blocks until there is an answer, the program exits, or a timeout expires. The program ends when this process does,
  * however that happens.
  */
-import { MessageChannel, receiveMessageOnPort, Worker } from "node:worker_threads";
+import { Worker } from "node:worker_threads";
 import type { ProgramConnection, Reply } from "../conformance/compare/index.ts";
+import { BlockingChannel, sendReply } from "../threads/index.ts";
 import { type CoprocessData, type CoprocessRequest, runCoprocess } from "./coprocess-thread.ts";
 
 export class Coprocess implements ProgramConnection {
-  readonly #port: MessageChannel["port1"];
-  /** The timeout for an answer. */
+  readonly #channel = new BlockingChannel<CoprocessRequest, Reply>();
+  /** The timeout for each answer. */
   readonly #seconds: number;
-  readonly #signal = new Int32Array(new SharedArrayBuffer(8));
   #isClosed = false;
 
   constructor(words: CoprocessData["words"], folder: string, seconds: number) {
-    const { port1, port2 } = new MessageChannel();
-    const data: CoprocessData = { words, folder, port: port2, signal: this.#signal };
+    const data: CoprocessData = { words, folder, end: this.#channel.threadEnd };
     // Some TypeScript loaders wrap every function in a call to `__name`.
     const text = `const __name = (named) => named;
-(${runCoprocess})(require("node:child_process").spawn, require("node:worker_threads").workerData);`;
-    new Worker(text, { eval: true, execArgv: [], workerData: data, transferList: [port2] }).unref();
-    this.#port = port1;
+(${runCoprocess})(require("node:child_process").spawn, ${sendReply}, require("node:worker_threads").workerData);`;
+    new Worker(text, { eval: true, execArgv: [], workerData: data, transferList: [data.end.port] }).unref();
     this.#seconds = seconds;
   }
 
@@ -31,7 +29,7 @@ export class Coprocess implements ProgramConnection {
 
   askAll(lines: readonly string[]): Reply {
     const reply: Reply = this.#exchange({ lines }) ?? {
-      ...this.#exchange("flush"),
+      ...this.#flush(),
       problem: `did not answer within ${this.#seconds} s`,
       isSilent: true,
     };
@@ -46,23 +44,19 @@ export class Coprocess implements ProgramConnection {
   }
 
   #exchange(request: CoprocessRequest): Reply | undefined {
+    return this.#isClosed ? undefined : this.#channel.call(request, this.#seconds);
+  }
+
+  /** Gets the answers so far to a request that has timed out. */
+  #flush(): Reply | undefined {
     if (this.#isClosed) return undefined;
-    Atomics.store(this.#signal, 0, 0);
-    Atomics.store(this.#signal, 1, 0);
-    this.#port.postMessage(request);
-    // A late notification for the previous reply may wake this thread early.
-    while (Atomics.load(this.#signal, 0) === 0) {
-      const answered = Atomics.load(this.#signal, 1);
-      const isLate = Atomics.wait(this.#signal, 0, 0, this.#seconds * 1000) === "timed-out";
-      // The timeout applies to each answer.
-      if (isLate && Atomics.load(this.#signal, 1) === answered) return undefined;
-    }
-    return receiveMessageOnPort(this.#port)?.message as Reply | undefined;
+    this.#channel.post("flush");
+    return this.#channel.wait(this.#seconds);
   }
 
   /** The thread kills the program, and exits once it has reaped it. */
   kill(): void {
     this.#isClosed = true;
-    this.#port.postMessage("kill" satisfies CoprocessRequest);
+    this.#channel.post("kill");
   }
 }

@@ -11,6 +11,7 @@ import { cyclesIn, filesBelow, graphOf } from "./imports.ts";
 const layers = [
   "base",
   "files",
+  "threads",
   "language",
   "checker",
   "prover",
@@ -40,6 +41,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   "base/options": ["base/source"],
   "base/row-search": ["base/tuples"],
   files: ["node:"],
+  threads: ["node:"],
   "language/syntax": ["base/source", "chevrotain"],
   "language/ir": ["base/source", "language/syntax", "immutable"],
   "checker/interpreter": ["base/source", "language/ir", "immutable"],
@@ -141,6 +143,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   "explore/databases": [
     "base/source",
     "files",
+    "threads",
     "instrumentation/interception",
     "lossless-json",
     "pg-protocol",
@@ -148,6 +151,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   ],
   "explore/runtime": [
     "base",
+    "threads",
     "instrumentation/javascript",
     "explore/databases",
     "instrumentation/interception",

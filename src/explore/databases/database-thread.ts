@@ -1,10 +1,11 @@
 /** The entry point of the thread that talks to the servers. It runs one operation at a time. */
 import { parentPort, workerData } from "node:worker_threads";
+import { type NumberedRequest, sendReply, type ThreadEnd } from "../../threads/index.ts";
 import { ServerError, UnmergeableError } from "./core/server.ts";
 import { operations } from "./operations.ts";
-import type { ThreadData, ThreadRequest, ThreadResult } from "./thread-client.ts";
+import type { ThreadRequest, ThreadResult } from "./thread-client.ts";
 
-const { port, signal } = workerData as ThreadData;
+const end = workerData as ThreadEnd;
 let queue: Promise<unknown> = Promise.resolve();
 
 async function run([name, ...given]: ThreadRequest): Promise<ThreadResult> {
@@ -23,8 +24,6 @@ async function run([name, ...given]: ThreadRequest): Promise<ThreadResult> {
 }
 
 parentPort!.on("message", async (request: ThreadRequest) => parentPort!.postMessage(await run(request)));
-port.on("message", async (request: ThreadRequest) => {
-  port.postMessage(await run(request));
-  Atomics.add(signal, 0, 1);
-  Atomics.notify(signal, 0);
-});
+end.port.on("message", async ([call, request]: NumberedRequest<ThreadRequest>) =>
+  sendReply(end, call, await run(request)),
+);

@@ -1,17 +1,13 @@
 /** Calls the thread that talks to the servers. The search is synchronous, so it blocks until that thread has answered. */
-import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
+import { Worker } from "node:worker_threads";
 import { InternalError } from "../../base/support/index.ts";
+import { BlockingChannel } from "../../threads/index.ts";
 import { ServerError, UnmergeableError } from "./core/server.ts";
 import type { operations } from "./operations.ts";
 
 type Operations = typeof operations;
 type Result<Name extends keyof Operations> = Awaited<ReturnType<Operations[Name]>>;
 
-export interface ThreadData {
-  /** Carries the synchronous calls. `signal` counts their results. */
-  readonly port: MessagePort;
-  readonly signal: Int32Array;
-}
 export type ThreadRequest = readonly [name: keyof Operations, ...given: unknown[]];
 export type ThreadResult =
   | { readonly value: unknown }
@@ -31,17 +27,14 @@ export class DatabaseThread {
   /** Why the thread and its servers have ended. */
   failure: ThreadResult | undefined;
   readonly #worker: Worker;
-  readonly #port: MessagePort;
-  readonly #signal = new Int32Array(new SharedArrayBuffer(4));
+  /** Carries the synchronous calls. */
+  readonly #channel = new BlockingChannel<ThreadRequest, ThreadResult>();
   readonly #waiting: ((result: ThreadResult) => void)[] = [];
-  #syncCalls = 0;
 
   /** `file` is the bundle of `database-thread.ts`. */
   constructor(file: string) {
-    const { port1, port2 } = new MessageChannel();
-    const workerData: ThreadData = { port: port2, signal: this.#signal };
-    this.#port = port1;
-    this.#worker = new Worker(file, { workerData, transferList: [port2], execArgv: [], env: {} });
+    const workerData = this.#channel.threadEnd;
+    this.#worker = new Worker(file, { workerData, transferList: [workerData.port], execArgv: [], env: {} });
     this.#worker.on("error", ({ stack }) => this.#fail({ error: "internal", message: String(stack) }));
     this.#worker.on("message", (result: ThreadResult) => {
       this.#waiting.shift()?.(result);
@@ -63,20 +56,11 @@ export class DatabaseThread {
   }
 
   #exchange(request: ThreadRequest): ThreadResult {
-    if (this.failure) return this.failure;
-    this.#port.postMessage(request);
-    const count = ++this.#syncCalls;
-    for (let done = Atomics.load(this.#signal, 0); done < count; done = Atomics.load(this.#signal, 0))
-      if (Atomics.wait(this.#signal, 0, done, maxStepSeconds * 1000) === "timed-out")
-        return this.#fail({
-          error: "server",
-          message: `the server was stopped, because a request ran for ${maxStepSeconds} s`,
-        });
-    // A caller that was terminated has left its result behind.
-    let result: ThreadResult | undefined;
-    for (let next = receiveMessageOnPort(this.#port); next; next = receiveMessageOnPort(this.#port))
-      result = next.message;
-    return result!;
+    return (
+      this.failure ??
+      this.#channel.call(request, maxStepSeconds) ??
+      this.#fail({ error: "server", message: `the server was stopped, because a request ran for ${maxStepSeconds} s` })
+    );
   }
 
   #fail(failure: ThreadResult): ThreadResult {

@@ -1,43 +1,40 @@
 /** A worker thread whose answers the caller waits for, which turns asynchronous native work into a synchronous call. */
-import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
+import { Worker } from "node:worker_threads";
+import { BlockingChannel, sendReply } from "../../../threads/index.ts";
 
 const programOf = (answer: string): string => `
-  const { port, signal } = process.getBuiltinModule("node:worker_threads").workerData;
+  const end = process.getBuiltinModule("node:worker_threads").workerData;
   const answer = ${answer};
-  port.on("message", async (request) => {
-    port.postMessage(await answer(request, port));
-    Atomics.store(signal, 0, 1);
-    Atomics.notify(signal, 0);
-  });`;
+  const sendReply = ${sendReply};
+  end.port.on("message", async ([call, request]) => sendReply(end, call, await answer(request, end.port)));`;
 
 export class BlockingThread<Reply> {
   readonly #answer: string;
-  #thread: { readonly worker: Worker; readonly port: MessagePort; readonly signal: Int32Array } | undefined;
+  #thread: { readonly worker: Worker; readonly channel: BlockingChannel<unknown, Reply> } | undefined;
 
   /** `answer` is the source text of an async function that gets a request and the thread's port. It must not reject. */
   constructor(answer: string) {
     this.#answer = answer;
   }
 
-  /** Starts the thread if necessary. The caller must be outside any activity. */
+  /**
+   * Starts the thread if necessary. The caller must be outside any activity. There is no timeout, because the work, such
+   * as generating a key, may take any time.
+   */
   ask(request: unknown): Reply {
     if (!this.#thread) {
-      const { port1, port2 } = new MessageChannel();
-      const signal = new Int32Array(new SharedArrayBuffer(4));
-      const options = { eval: true, workerData: { port: port2, signal }, transferList: [port2], execArgv: [], env: {} };
+      const channel = new BlockingChannel<unknown, Reply>();
+      const workerData = channel.threadEnd;
+      const options = { eval: true, workerData, transferList: [workerData.port], execArgv: [], env: {} };
       // Unpiped streams keep the worker from scheduling output in the node's step.
       const worker = new Worker(programOf(this.#answer), { ...options, stdout: true, stderr: true });
-      this.#thread = { worker, port: port1, signal };
+      this.#thread = { worker, channel };
     }
-    const { port, signal } = this.#thread;
-    Atomics.store(signal, 0, 0);
-    port.postMessage(request);
-    while (Atomics.load(signal, 0) === 0) Atomics.wait(signal, 0, 0);
-    return receiveMessageOnPort(port)!.message;
+    return this.#thread.channel.call(request, Infinity)!;
   }
 
   close(): void {
-    this.#thread?.port.close();
+    this.#thread?.channel.close();
     void this.#thread?.worker.terminate();
   }
 }
