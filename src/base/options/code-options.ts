@@ -133,7 +133,7 @@ export const simulate = {
       neutral: "all",
       type: validation,
       library: validation,
-      help: "which runs to validate against the model (default: a sample, or the whole run with --seed)",
+      help: "which runs to validate against the model: `sample` (default), `all` (default for a single run) or `none`",
       mcpHelp: "for `protocol`: the runs to validate against the model",
     },
     workers: shared.processes("the seeds"),
@@ -188,14 +188,14 @@ export const code = {
   ...group("Input", {
     tracePoint: shared.repeatable(
       "--trace-point <name>",
-      "function that logs a trace point, e.g. `trace` or `log.trace`",
+      "function that logs a trace point, e.g. `log.trace` (default: `trace`)",
     ),
-    update: shared.repeatable("--update <name>", "function that changes the state, e.g. `update`"),
-    persist: shared.repeatable("--persist <name>", "function that makes changes durable, e.g. `persist`"),
+    update: shared.repeatable("--update <name>", "function that changes the state (default: `update`)"),
+    persist: shared.repeatable("--persist <name>", "function that makes changes durable (default: `persist`)"),
     restore: shared.repeatable("--restore <name>", "function that restores the state from disk"),
     send: shared.repeatable(
       "--send <name>",
-      "function that sends a message, e.g. `send`, `broadcast`, `reply` or `answer`",
+      "function that sends a message (default: `send`, `broadcast`, `reply` and `answer`)",
     ),
     variable: shared.repeatable(
       "--variable <model=code>",

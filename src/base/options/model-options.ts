@@ -85,7 +85,7 @@ export const check = {
       neutral: "off",
       type: symmetry,
       library: { ...symmetry, fallback: () => ({ value: "auto" }) },
-      help: "`auto` (default) merges states that differ only by a permutation of members, where that is sound; `off` disables symmetry reduction",
+      help: "`auto` merges states that differ only by a permutation of members, where that is sound; large models get this by default, and `off` disables it",
     },
     reduce: {
       flag: "--reduce <use>",
@@ -198,7 +198,7 @@ export const check = {
       flag: "--format <which>",
       neutral: "text",
       type: types.oneOf("text", "md", "html", "json"),
-      help: "output format of the axiom table, when checking theories",
+      help: "output format of the axiom table, when checking theories: `text` (default), `md`, `html` or `json`",
     },
   }),
   signal: shared.signal,
