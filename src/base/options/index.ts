@@ -1,6 +1,14 @@
 /** The option table, from which the library, the command line and MCP take names, validation, help and advice. */
 export { maxDataRange, parseWait } from "./cluster-options.ts";
-export { againLine, againValues, flagsFor, type OptionSyntax, optionNamer, valueText } from "./format.ts";
+export {
+  againLine,
+  againValues,
+  flagDescription,
+  flagsFor,
+  type OptionSyntax,
+  optionNamer,
+  valueText,
+} from "./format.ts";
 export { type GivenOptions, ignoredOptions } from "./modes.ts";
 export { type OptionSpec, optionGroups } from "./option.ts";
 export { localShell, type ShellKind, shellQuote } from "./shell-quote.ts";

@@ -1,6 +1,12 @@
 /** The option table on the command line: declares its flags to commander. */
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { type GivenOptions, type OptionSpec, optionGroups, optionsOf } from "../../../base/options/index.ts";
+import {
+  flagDescription,
+  type GivenOptions,
+  type OptionSpec,
+  optionGroups,
+  optionsOf,
+} from "../../../base/options/index.ts";
 
 export function addFlags(command: Command, name: string): Command {
   const specs = Object.values(optionsOf(name));
@@ -21,12 +27,9 @@ export function addFlags(command: Command, name: string): Command {
 export const givenOptions = (command: Command): GivenOptions =>
   Object.fromEntries(Object.entries(command.opts()).filter(([name]) => command.getOptionValueSource(name) === "cli"));
 
-function optionOf(
-  flag: string,
-  { type, help, aliases, group, conflicts = [], isRequired = false, ...spec }: OptionSpec,
-): Option {
-  const description = `${help}${type?.isRepeatable ? " (repeatable)" : ""}${aliases?.flag ? `; alias: ${aliases.flag}` : ""}`;
-  const option = new Option(flag, description)
+function optionOf(flag: string, spec: OptionSpec): Option {
+  const { type, help, aliases, group, conflicts = [], isRequired = false } = spec;
+  const option = new Option(flag, flagDescription(spec))
     .default(spec.default)
     .conflicts([...conflicts])
     .makeOptionMandatory(isRequired)
