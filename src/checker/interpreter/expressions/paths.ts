@@ -6,7 +6,17 @@
 import { type Map as ImmutableMap, List } from "immutable";
 import { type Span, spanText } from "../../../base/source/index.ts";
 import { assert, InternalError } from "../../../base/support/index.ts";
-import { allCodeIn, type Expr, never, type PathStep, type Type, type Variable } from "../../../language/ir/index.ts";
+import {
+  allCodeIn,
+  type Expr,
+  type Local,
+  type Model,
+  type NewEntry,
+  never,
+  type PathStep,
+  type Type,
+  type Variable,
+} from "../../../language/ir/index.ts";
 import { fail, ModelFailure, type ShownValue } from "../states/failure.ts";
 import { findTypeMismatch } from "../values/domains.ts";
 import { unsharedKeys } from "../values/sharing.ts";
@@ -42,30 +52,57 @@ export function at(collection: Value, key: Value, expr: Extract<Expr, { kind: "i
   return item(collection, expr.collection, index, expr.span, () => contributingValues(expr, scope), scope);
 }
 
-/** The expression that gave a value, or else its type and the variable that contains it if that is known. */
-type Origin = Expr | { readonly kind?: undefined; readonly type: Type; readonly variable?: Variable | undefined };
+/** The type of a value, and the variable that contains it if that is known. */
+interface Place {
+  readonly kind?: undefined;
+  readonly type: Type;
+  readonly variable?: Variable | undefined;
+}
 
-/** The variable of which a value is a part, if that is evident. */
-function variableOf(origin: Origin): Variable | undefined {
+/** The expression that gave a value, its place, or the value of which it is a part. */
+type Origin =
+  | Expr
+  | Place
+  | { readonly kind: "part"; readonly type: Type; readonly whole: Origin; readonly step: PartStep };
+
+type Widening = NonNullable<Model["widening"]>;
+
+/** The places from which a value can come. `followed` are the locals on the way, to which recursion can lead back. */
+function placesOf(origin: Origin, widening: Widening, followed: readonly Local[] = []): readonly Place[] {
+  const partsAt = (whole: Origin, step: PartStep) =>
+    placesOf(whole, widening, followed).map(({ type, variable }) => ({ type: typeAt(type, step), variable }));
   switch (origin.kind) {
     case undefined:
     case "read":
-      return origin.variable;
+      return [{ type: origin.type, variable: origin.variable }];
     case "old":
     case "checked":
-      return variableOf(origin.operand);
+      return placesOf(origin.operand, widening, followed);
+    case "part":
+      return partsAt(origin.whole, origin.step);
     case "index":
-      return variableOf(origin.collection);
+      return partsAt(origin.collection, { kind: "index" });
     case "field":
-      return variableOf(origin.record);
+      return partsAt(origin.record, { kind: "field", name: origin.name });
     case "with":
-      return variableOf(origin.base);
+      return placesOf(origin.base, widening, followed);
     case "apply":
-      return variableOf(origin.define.body);
+      return placesOf(origin.define.body, widening, followed);
+    case "local": {
+      const { local, type } = origin;
+      if (followed.some(({ id }) => id === local.id)) return [];
+      return widening.sourcesOf(local)?.flatMap((one) => placesOf(one, widening, [...followed, local])) ?? [{ type }];
+    }
     default:
-      // The type then decides a further key's value, if all variables of that type agree on it.
-      return undefined;
+      return [{ type: origin.type }];
   }
+}
+
+/** What a map holds for a further key. Unless its places agree, its type decides, if all variables of that type agree. */
+function entryOf(origin: Origin, widening: Widening): NewEntry | undefined {
+  const [first, ...others] = placesOf(origin, widening).map(({ type, variable }) => widening.newEntry(type, variable));
+  const isAgreed = first && others.every((one) => one && spanText(one.value.span) === spanText(first.value.span));
+  return isAgreed ? first : widening.newEntry(origin.type, undefined);
 }
 
 /** The value of a map for a key that only its widened type has. */
@@ -77,7 +114,7 @@ function newEntry(origin: Origin, key: Value, scope: Scope): Value | undefined {
   } = scope.universe;
   if (!widening || type.kind !== "map" || findTypeMismatch(widening.storedType(type.key), key, order)) return undefined;
   if (type.value.kind === "option") return none;
-  const entry = widening.newEntry(type, variableOf(origin));
+  const entry = entryOf(origin, widening);
   // A property has no process whose `self` the initial value could use.
   if (entry && scope.self === undefined && allCodeIn(entry.value).some(({ kind }) => kind === "self")) return undefined;
   if (entry?.key) scope.locals.set(entry.key.id, key);
@@ -99,16 +136,15 @@ export function areEqual(left: Value, right: Value, leftOrigin: Origin, rightOri
   if (type.kind === "record") return type.fields.every(({ name }) => fieldAgrees(name));
   if (type.kind === "tuple") return type.items.every((_, position) => fieldAgrees(String(position)));
   if (type.kind !== "map") return false;
-  const entryOf = (map: Value, origin: Origin, key: Value): Value | undefined => {
+  const itemOf = (map: Value, origin: Origin, key: Value): Value | undefined => {
     const stored = (map as MapOrBag).entries.get(key);
-    const variable = stored === undefined ? variableOf(origin) : undefined;
-    const entry = variable && widening.newEntry(origin.type, variable);
+    const entry = stored === undefined ? entryOf(origin, widening) : undefined;
     // The scope of a comparison has neither the initial state nor the owner of the map.
     const isKnown = entry && !allCodeIn(entry.value).some(({ kind }) => kind === "read" || kind === "self");
     return isKnown ? newEntry(origin, key, scope) : stored;
   };
   return unsharedKeys((left as MapOrBag).entries, (right as MapOrBag).entries).every((key) =>
-    partsAgree(entryOf(left, leftOrigin, key), entryOf(right, rightOrigin, key), { kind: "index" }),
+    partsAgree(itemOf(left, leftOrigin, key), itemOf(right, rightOrigin, key), { kind: "index" }),
   );
 }
 
@@ -176,9 +212,11 @@ const isAbsent = ({ type }: Origin, key: Value, value: Value, { universe: { mode
 
 type PartStep = { readonly kind: "index" } | { readonly kind: "field"; readonly name: string };
 
-const originOfPart = (origin: Origin, step: PartStep): Origin => ({
-  type: typeAt(origin.type, step),
-  variable: variableOf(origin),
+const originOfPart = (whole: Origin, step: PartStep): Origin => ({
+  kind: "part",
+  type: typeAt(whole.type, step),
+  whole,
+  step,
 });
 
 function typeAt(type: Type, step: PartStep): Type {

@@ -31,6 +31,8 @@ interface Widening {
   storedType(declared: Type): Type;
   /** What a map of this type holds for a further key until that is assigned. `variable` contains the map. */
   newEntry(map: Type, variable: Variable | undefined): NewEntry | undefined;
+  /** The expressions whose values a `let`, a `var` or a parameter can get. Undefined for any other local. */
+  sourcesOf(local: Local): readonly Expr[] | undefined;
 }
 
 export interface NewEntry {

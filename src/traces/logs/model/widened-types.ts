@@ -6,9 +6,11 @@
 import { positionAt, spanText, wordsOfText } from "../../../base/source/index.ts";
 import { cached } from "../../../base/support/index.ts";
 import {
+  allCodeIn,
   declaredSizeOf,
   type Expr,
   type Field,
+  type Local,
   type Model,
   mentions,
   type NewEntry,
@@ -29,13 +31,34 @@ export function withWidenedTypes(model: Model, margin: Margin = () => Infinity):
   const byType = new Map(
     all.filter(([type, entry]) => all.every(([other, its]) => other !== type || textOf(its) === textOf(entry))),
   );
+  let sources: ReadonlyMap<number, readonly Expr[]> | undefined;
   return {
     ...model,
     widening: {
       storedType: typeWidener((type, end) => (declaredSizeOf(type) ? margin(type, end) : 0)),
       newEntry: (type, variable) => (variable && entries.get(variable)?.get(type)) ?? byType.get(type),
+      sourcesOf({ id }) {
+        sources ??= sourcesOfLocals(model);
+        return sources.get(id);
+      },
     },
   };
+}
+
+/** By the id of a local, the expressions that are assigned or passed to it as a whole. */
+function sourcesOfLocals(model: Model): ReadonlyMap<number, readonly Expr[]> {
+  const { actions, properties, variables, constraints, terminal, initially } = model;
+  const sources = new Map<number, Expr[]>();
+  const add = ({ id }: Local, value: Expr | undefined) => value && cached(sources, id, () => []).push(value);
+  const formulas = [...properties.map(({ formula }) => formula), ...variables.map(({ initial }) => initial.value)];
+  for (const code of allCodeIn([actions, formulas, constraints, terminal, initially])) {
+    if (code.kind === "let" || code.kind === "letIn" || (code.kind === "setLocal" && code.path.length === 0))
+      add(code.local, code.value);
+    if (code.kind !== "apply" && code.kind !== "recurse" && code.kind !== "call") continue;
+    const callee = code.kind === "apply" ? code.define : code.kind === "call" ? code.procedure : code.target();
+    for (const [at, local] of callee.parameters.entries()) add(local, code.arguments[at]);
+  }
+  return sources;
 }
 
 /** Returns a function that widens a type and all types in it. Unless it `requiresKeys`, a map may lack any key. */

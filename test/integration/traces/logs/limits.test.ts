@@ -44,7 +44,9 @@ it.each([
   ["step invariant P: old(node.valid)[node.n]", 0, "holds"],
   ["define flags = node.paid\ninvariant P: flags[node.n]", 12, "does not hold"],
   ["invariant P: node.rows[True][node.n]", 12, "does not hold"],
-  ["define has(flags: Flags) = flags[node.n]\ninvariant P: has(node.paid)", 12, "3 is not a key"],
+  ["define has(flags: Flags) = flags[node.n]\ninvariant P: has(node.paid)", 12, "does not hold"],
+  ["define has(flags: Flags) = flags[node.n]\ninvariant P: has(node.valid)", 0, "holds"],
+  ["define has(flags: Flags) = flags[node.n]\ninvariant P: has(node.valid) ∧ has(node.paid)", 12, "3 is not a key"],
 ])("does not take a further key's value from another variable of the type: %s", async (property, exit, phrase) => {
   const maps = `durable paid: Flags = { i: i ≤ 2 for i in Count }
   durable rows: Map<Bool, Flags> = { b: { i: i ≤ 2 for i in Count } for b in Bool }
@@ -71,6 +73,31 @@ it.each([
   const source = `${model.replace("n += 1", body).replace("MORE", maps)}\nstep invariant P: ${formula}`;
   const log = logOf("Ticker", ["node"], [1, 2, 3].map(add), { variables: ["n"] });
   const { code, text } = await runConform(source, log);
+  expect(text).toContain(exit === 0 ? "holds" : "does not hold after line 4");
+  expect(code).toBe(exit);
+});
+
+it.each([
+  ["node.n > 2 → (let before = old(node.paid) in before = node.paid)", 0],
+  ["let before = old(node.paid) in node.paid ≠ before", 12],
+  ["let before = old(node.valid) in node.n > 2 → node.valid ≠ before", 0],
+  ["let before = old(node.book) in node.n > 2 → before.due = node.book.due", 0],
+  ["node.n > 2 → same(node.paid, old(node.paid))", 0],
+  ["¬same(node.paid, old(node.paid))", 12],
+  ["node.n > 2 → ¬same(node.valid, old(node.valid))", 0],
+  ["node.n > 2 → sameAfter(2, node.paid, old(node.paid))", 0],
+])("compares widened maps through a `let` or a parameter: %s", async (formula, exit) => {
+  const maps = `durable paid: Flags = { i: False for i in Count }
+  durable valid: Flags = { i: True for i in Count }
+  durable book: { due: Flags } = { due: { i: False for i in Count } }`;
+  const body =
+    'let due = book.due; n += 1; paid[n] := n < 3; valid[n] := n < 3; book.due[n] := False; assert due = book.due, "changed"';
+  const source = `${model.replace("n += 1", body).replace("MORE", maps)}
+type Flags = Map<Count, Bool>
+define same(a: Map<Count, Bool>, b: Map<Count, Bool>) = a = b
+define sameAfter(k: Count, a: Flags, b: Flags): Bool = if k = 0 then a = b else sameAfter(k - 1, a, b)
+step invariant P: ${formula}`;
+  const { code, text } = await runConform(source, logOf("Ticker", ["node"], [1, 2, 3].map(add), { variables: ["n"] }));
   expect(text).toContain(exit === 0 ? "holds" : "does not hold after line 4");
   expect(code).toBe(exit);
 });
