@@ -19,6 +19,8 @@ export interface Inconclusive {
   readonly cause: InconclusiveCause;
   readonly reason: string;
   readonly advice: string;
+  /** Whether code without an end may have caused it. `endless-runs.ts` then completes the advice. */
+  readonly mayBeEndless?: boolean;
 }
 
 export type Finding = Violated | Inconclusive;
@@ -88,23 +90,14 @@ export const defaultMaxDepth = 10_000;
 
 export const formatCount = (count: number): string => count.toLocaleString("en");
 
-export const mergeAdvice = ({ mergeIdle, nodes }: Settings): string =>
-  mergeIdle || nodes.size < 2 ? "" : "; if a node serves calls in a loop, set `mergeIdle`";
-
-/** Code that polls or sends heartbeats is the usual reason for a search without an end. */
-export const loopAdvice = (settings: Settings): string =>
-  `if the code polls or retries without end, ${settings.until === Number.POSITIVE_INFINITY ? "stop the clock with" : "lower"} \`until\`` +
-  mergeAdvice(settings);
-
 /** The alternatives to a higher limit. It completes "raise the limit, ". */
-export function smallerSearchAdvice(settings: Settings): string {
-  const { option, seeds, delays } = settings;
+export function smallerSearchAdvice({ option, seeds, delays }: Settings): string {
   const bound = `${delays === undefined ? "bound the search with" : "lower"} ${option("delays")}`;
   const smaller =
     seeds === undefined
       ? `use fewer nodes or \`faults\`, ${delays === 0 ? "" : `${bound}, `}or sample runs with`
       : "or use fewer";
-  return `${smaller} ${option("seeds")}; ${loopAdvice(settings)}`;
+  return `${smaller} ${option("seeds")}`;
 }
 
 /** The option that selects a delay bound, as the user would write it. */
@@ -116,5 +109,6 @@ export function delaysOption({ option }: Settings, delays: number): string {
 export const depthLimit = (settings: Settings, maxDepth: number): Inconclusive => ({
   cause: "maxDepth",
   reason: `a run has more than ${formatCount(maxDepth)} steps`,
-  advice: `raise ${settings.option("maxDepth")}; ${loopAdvice(settings)}`,
+  advice: `raise ${settings.option("maxDepth")}`,
+  mayBeEndless: true,
 });

@@ -142,7 +142,10 @@ export class SearchAttempt {
     if (problem instanceof SlowModelSearch) {
       const result = await this.#input.watch.run(problem.rest).catch((error: unknown) => ({ error }));
       if ("error" in result) return this.#verdictOf(result.error);
-      if ("stop" in result) return { verdict: "inconclusive", ...this.#stopped(result.stop), advice: modelAdvice };
+      if ("stop" in result) {
+        const { cause, reason } = this.#stopped(result.stop);
+        return { verdict: "inconclusive", cause, reason, advice: modelAdvice };
+      }
     }
     const modelLimit = this.#follower?.limitBehind(problem);
     if (modelLimit) return { verdict: "inconclusive", ...modelLimit };
@@ -283,8 +286,9 @@ export class SearchAttempt {
     const repetition = run && repetitionIn(run.steps);
     const unreturned =
       run && limit.cause === "maxDepth" ? unreturnedAdvice(run.checked.system, run.steps, settings) : undefined;
-    const advice = unreturned ?? (repetition ? endlessAdvice(limit, repetition, run.steps, settings) : limit.advice);
-    const finding = this.#withCovered({ ...limit, advice: costly.length > 0 ? `${advice}; ${sharing}` : advice });
+    const advice = unreturned ?? endlessAdvice(limit, repetition, run?.steps ?? [], settings);
+    const { mayBeEndless: _mayBeEndless, ...shown } = limit;
+    const finding = this.#withCovered({ ...shown, advice: costly.length > 0 ? `${advice}; ${sharing}` : advice });
     const isEndless = finding.cause === "maxDepth" && settings.maxDepth === undefined;
     const range = run && (repetition ?? (isEndless && { start: run.steps.length - lastSteps, end: run.steps.length }));
     if (!range) return { verdict: "inconclusive", ...finding };
@@ -348,10 +352,16 @@ export class SearchAttempt {
         cause: "maxTime",
         reason: `the time limit of ${settings.maxTime} s was reached`,
         advice: `raise ${settings.option("maxTime")}, ${smaller}`,
+        mayBeEndless: true,
       };
     const raise = isHeapFull
       ? "give Node a larger heap (--max-old-space-size)"
       : `raise ${settings.option("maxMemory")}`;
-    return { cause: "maxMemory", reason: "the memory limit was reached", advice: `${raise}, ${smaller}` };
+    return {
+      cause: "maxMemory",
+      reason: "the memory limit was reached",
+      advice: `${raise}, ${smaller}`,
+      mayBeEndless: true,
+    };
   }
 }

@@ -38,6 +38,6 @@ export class StateLimit {
 
   #reached(reason: string): Inconclusive {
     const advice = `raise ${this.#settings.option("maxStates")}, ${smallerSearchAdvice(this.#settings)}`;
-    return { cause: "maxStates", reason, advice };
+    return { cause: "maxStates", reason, advice, mayBeEndless: true };
   }
 }

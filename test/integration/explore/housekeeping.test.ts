@@ -383,6 +383,18 @@ describe.each([{}, { delays: 0 }, { seeds: 1 }])("a run without an end, searched
     expect(advice).toMatch(/^stop the clock with `until`, because the 101 ms timer at \S+\.test\.ts:\d+ keeps firing$/);
   });
 
+  it("advises `until` once at the limit on states", async () => {
+    const app = () => {
+      let beats = 0;
+      setInterval(() => beats++, 101);
+    };
+    const outcome = await outcomeOf({ stores: {}, nodes: { app }, maxStates: 300, ...mode });
+    expect(outcome.advice).toMatch(
+      /stop the clock with `until`, because .* keeps firing; or raise `maxStates`, [^;]*$/,
+    );
+    expect(outcome).not.toHaveProperty("mayBeEndless");
+  });
+
   it("does not begin with `until` if no time passes", async () => {
     const { advice } = await endless(async ({ db }) => {
       while (!(await db.has("key")));
