@@ -6,10 +6,11 @@ import { type Failure, headlineOf, messageOf, sourceOf } from "../outcome/violat
 import { type CallSite, errorSite, type HttpHosts } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { UserCode } from "../scenario/user-code.ts";
-import type { CheckedSystem, Stall } from "../system/checked-system.ts";
+import type { CheckedSystem } from "../system/checked-system.ts";
 import { maxSpins } from "../system/event-loop.ts";
 import { idleRounds } from "../system/idle-timers.ts";
 import { maxHeldTimers } from "../system/pauses.ts";
+import type { Stall } from "../system/stalls.ts";
 import { type Counts, formatCount, type Inconclusive } from "./findings.ts";
 import { type OmissionSite, omissionsOf } from "./omissions.ts";
 import { timerOmissions, uncomparedEffects } from "./uncompared-effects.ts";
@@ -68,12 +69,12 @@ export class ActivitySummary {
     this.#hosts = hosts;
   }
 
-  add({ system, observers, polling, unfinished, cutStall, hasBoundedWaits }: CheckedSystem): void {
+  add({ system, observers, polling, unfinished, stalls, hasBoundedWaits }: CheckedSystem): void {
     if (hasBoundedWaits) this.#overtakenNode ??= system.facts.overtakenNode;
     this.#hasFoldedPolls ||= polling.hasFolded;
     this.#hasSkippedPolls ||= polling.hasSkipped;
     this.#unfinished ??= unfinished;
-    if (this.#stall?.hasCalls !== false) this.#stall = cutStall ?? this.#stall;
+    if (this.#stall?.hasCalls !== false) this.#stall = stalls.cut ?? this.#stall;
     this.#leaseStore ??= system.deadlines.limitedStore;
     this.#hasLimitedStarts ||= system.pauses.hasLimitedStarts;
     this.#hasReadClock ||= system.facts.hasStoreReadClock;

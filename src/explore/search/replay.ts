@@ -47,10 +47,8 @@ export class Replay implements Search {
         if (run.moves[0] === clock.advance && !enabled.hasWorkLeft(run.row)) further = 0;
         run.take(run.moves[0]!);
       } else {
-        // An older saved deadlock ends before the `unref`ed timers. It stands if the second half of their steps stalls too.
-        const hasLasted = stalls[0] === 0 && 2 * stalls.at(-1)! >= at - this.#labels.length;
-        const stall = hasLasted ? run.checked.stallIn(run.row) : undefined;
-        return stall?.hasCalls === false ? { failure: stall.failure, run } : undefined;
+        const deadlock = run.checked.stalls.savedDeadlockIn(run.row, at - this.#labels.length, stalls);
+        return deadlock && { failure: deadlock, run };
       }
       yield;
     }

@@ -10,23 +10,11 @@ import type { Learned, SearchPlan } from "../scenario/search-plan.ts";
 import { awaitedStatement } from "../servers/index.ts";
 import { UnexplorableError } from "../stores/index.ts";
 import type { Progress } from "./enabled-moves.ts";
-import type { NodeColumn, NodeMove } from "./node-column.ts";
+import type { NodeMove } from "./node-column.ts";
 import { Observer } from "./observer.ts";
 import { columns, type Row } from "./rows.ts";
+import { Stalls } from "./stalls.ts";
 import { System, type SystemOptions } from "./system.ts";
-
-const isRunning = (node: NodeColumn, row: Row): boolean => node.valueIn(row).state.status === "running";
-
-/** A wait for an answer is over once the node takes a step. Other waits outlast the steps of the node's own timers. */
-const stallKeyOf = (node: NodeColumn, row: Row, hasCalls: boolean): string =>
-  hasCalls ? `${node.index} ${node.valueIn(row).local}` : `${node.index}`;
-
-/** A deadlock, unless an `unref`ed timer ends the wait (decision 0116). */
-export interface Stall {
-  readonly failure: Failure;
-  /** Whether a call had no answer. That may be meant to last, as for a subscription. */
-  readonly hasCalls: boolean;
-}
 
 export class CheckedSystem {
   readonly system: System;
@@ -39,12 +27,10 @@ export class CheckedSystem {
   hasBoundedWaits = false;
   /** The first failure of `atEnd` in a row that `until` has cut. */
   unfinished: Failure | undefined;
-  /** A stall of a node that has not returned in a row that `until` has cut. One without calls comes first. */
-  cutStall: Stall | undefined;
+  readonly stalls: Stalls;
   readonly observers: readonly Observer<unknown>[];
   /** The progress of the row that `examine` saw last. */
   progress: Progress = "running";
-  readonly #stalls = new Map<string, Stall>();
   readonly #always: Observer<Failure | null> | undefined;
   readonly #atEnd: Observer<Failure | null> | undefined;
   readonly #atUntil: Observer<Failure | null> | undefined;
@@ -61,6 +47,7 @@ export class CheckedSystem {
       return condition && new Observer(kind, fn, system, options, (settled) => condition.failureOf(settled));
     };
     this.system = system;
+    this.stalls = new Stalls(system.nodes, (row) => this.#deadlockIn(row));
     this.seed = options.seed;
     this.plan = options.plan;
     this.learned = options.learned;
@@ -94,13 +81,12 @@ export class CheckedSystem {
     const failure = this.#always?.of(row);
     if (failure) return failure;
     this.progress = system.enabled.list(row);
-    if (this.progress !== "end" && system.enabled.isStalled(row)) this.#noteStall(row);
+    if (this.progress !== "end" && system.enabled.isStalled(row)) this.stalls.note(row);
     // A single run has no other outcome to fall back on.
     if (this.#isReduced) system.enabled.omitEarlyEnds(row);
     if (this.progress === "running") return undefined;
     if (this.progress === "cut") this.unfinished ??= this.#atEnd?.of(row) ?? undefined;
-    if (this.progress === "cut" && this.cutStall?.hasCalls !== false)
-      this.cutStall = this.stallIn(row) ?? this.cutStall;
+    if (this.progress === "cut") this.stalls.noteCut(row);
     const atEnd = this.progress === "end" ? (this.#deadlockIn(row) ?? this.#atEnd?.of(row)) : undefined;
     // Nothing happens between this row and `until`, except that keys expire.
     return atEnd ?? this.#atUntil?.of(system.clock.rowAt(row, this.#until)) ?? system.stages?.judge(row);
@@ -111,25 +97,6 @@ export class CheckedSystem {
     const branches = this.system.transitions.apply(row, move, branch, target);
     if (this.#projection && target[columns.violation] === 0) this.#follow(target);
     return branches;
-  }
-
-  /** An earlier stall of a node that may still be in it. The row itself may be in the middle of a timer's work. */
-  stallIn(row: Row): Stall | undefined {
-    const running = this.system.nodes.filter((node) => isRunning(node, row));
-    const keys = [false, true].flatMap((hasCalls) => running.map((node) => stallKeyOf(node, row, hasCalls)));
-    return keys.flatMap((key) => this.#stalls.get(key) ?? [])[0];
-  }
-
-  #noteStall(row: Row): void {
-    const { nodes } = this.system;
-    const hasCalls = nodes.some((node) => node.valueIn(row).state.calls.length > 0);
-    for (const node of nodes.filter((one) => isRunning(one, row))) {
-      // A timeout, such as that of `AbortSignal.timeout`, ends the wait for an answer.
-      if (hasCalls && node.valueIn(row).state.timers.some(({ repeats }) => !repeats)) continue;
-      const key = stallKeyOf(node, row, hasCalls);
-      const failure = !this.#stalls.has(key) && this.#deadlockIn(row);
-      if (failure) this.#stalls.set(key, { failure, hasCalls });
-    }
   }
 
   #follow(row: Row): void {
