@@ -46,7 +46,7 @@ export class ModuleSystem implements RegistryHost {
     this.packages = new SharedPackages(runtime);
     this.graph = new ModuleGraph(settings.tools, settings.baseFile, settings.share, settings.standIns, () => {
       this.#compileStart ??= runtime.realNow();
-      if (this.#isLate(this.#compileStart)) throw restart();
+      if (runtime.hasSpent(compileShare, this.#compileStart)) throw restart();
     });
     this.external = new ExternalModules(settings, this.graph);
   }
@@ -82,12 +82,7 @@ export class ModuleSystem implements RegistryHost {
   }
 
   externalExportsOf(record: ModuleRecord, importer: NodeProcess | undefined): unknown {
-    return this.external.exportsOf(record, this.#isLate(this.#runtime.turnStart) ? undefined : importer);
-  }
-
-  #isLate(start: number): boolean {
-    const runtime = this.#runtime;
-    return runtime.realNow() - start > compileShare * (runtime.turnTimeout ?? Number.POSITIVE_INFINITY);
+    return this.external.exportsOf(record, this.#runtime.hasSpent(compileShare) ? undefined : importer);
   }
 
   /** Throws `Restart` if packages should be shared from now on, or if a shared one has changed. */

@@ -173,12 +173,17 @@ export class Runtime {
     }, this.turnTimeout);
   }
 
+  /** Whether more than this share of a turn's timeout has passed since `start`, which defaults to the start of the turn. */
+  hasSpent(share: number, start = this.turnStart): boolean {
+    return realNow() - start > share * (this.turnTimeout ?? Number.POSITIVE_INFINITY);
+  }
+
   /**
    * Call it between the steps of finite work that cannot yield. The timeout of a running turn cannot be extended. So once
    * half of it has passed, this raises the timeout of later turns, and throws `Restart`.
    */
   requireTime(): void {
-    if (this.turnTimeout === undefined || realNow() - this.turnStart < this.turnTimeout / 2) return;
+    if (this.turnTimeout === undefined || !this.hasSpent(1 / 2)) return;
     this.turnTimeout *= timeoutGrowth;
     throw new Restart();
   }
