@@ -1960,7 +1960,7 @@ export interface ProofScope {
     readonly name: string;
     readonly members: number;
   }[];
-  /** Each fault with its limits, such as `any number of crashes` or `no duplication`. */
+  /** Each fault with its limits, such as `any number of crashes` or `no partitions`. */
   readonly faults: readonly string[];
   /** Whether the model has networks whose declared capacity the proof lifts. */
   readonly anyCapacity: boolean;

@@ -267,8 +267,8 @@ proof default { loss.total = any } proves Small`;
                where 3 * F + 1 ≥ 1, Max ≥ 0, F ≥ 1, Nodes = 3 * F + 1
         fixed  Eager=False
                Colour has 2 members
-        with   at most 1 crash (at most F at once); any number of losses; no
-               duplication
+        with   at most 1 crash (at most F at once); any number of lost messages; no
+               duplicated messages
                networks of any capacity
         within bound pings < Max
                constraint ∀ p ∈ Node: p.pings < 2

@@ -14,6 +14,7 @@ import {
 } from "../../../language/ir/index.ts";
 import type { ProofJob } from "../../../prover/index.ts";
 import { exemptionTexts } from "../notes.ts";
+import { faultNouns } from "../text/fault-names.ts";
 import { plural } from "../text/numbers.ts";
 
 /** What a proof covers. */
@@ -28,7 +29,7 @@ export interface ProofScope {
   readonly fixed: readonly { readonly name: string; readonly value: string; readonly reason?: string }[];
   /** The process types and member types that have the same number of members in every instance. */
   readonly fixedTypes: readonly { readonly name: string; readonly members: number }[];
-  /** Each fault with its limits, such as `any number of crashes` or `no duplication`. */
+  /** Each fault with its limits, such as `any number of crashes` or `no partitions`. */
   readonly faults: readonly string[];
   /** Whether the model has networks whose declared capacity the proof lifts. */
   readonly anyCapacity: boolean;
@@ -72,7 +73,7 @@ export function scopeOf({ model, disabledFaults }: ProofJob): ProofScope {
     fixedTypes: [...new Map(fixedTypes.map(({ name, members }) => [name, { name, members: members.length }])).values()],
     faults: [
       ...model.faults.map((fault) => faultText(fault, model)),
-      ...disabledFaults.map((kind) => `no ${faultNouns[kind as Fault["kind"]][2]}`),
+      ...disabledFaults.map((kind) => `no ${kind === "attacker" ? kind : nounsOf(kind as Fault["kind"])[1]}`),
     ],
     anyCapacity: model.networks.some(({ capacity, handshake }) => capacity !== undefined && !handshake),
     bounds: boundsOf(model),
@@ -140,24 +141,13 @@ function withoutOffset(size: Size): readonly [term: Size, offset: number] {
   return [term!, size.operator === "+" ? offset : -offset];
 }
 
-/** One occurrence, several, and the fault as such. */
-const faultNouns: Readonly<Record<Fault["kind"], readonly [string, string, string]>> = {
-  crash: ["crash", "crashes", "crashes"],
-  restart: ["restart", "restarts", "restarts"],
-  loss: ["loss", "losses", "loss"],
-  duplication: ["duplicate", "duplicates", "duplication"],
-  disconnect: ["disconnect", "disconnects", "disconnects"],
-  partition: ["partition", "partitions", "partitions"],
-  pause: ["pause", "pauses", "pauses"],
-  drift: ["missed tick", "missed ticks", "drift"],
-  byzantine: ["Byzantine process", "Byzantine processes", "Byzantine processes"],
-  attacker: ["forgery by an attacker", "forgeries by an attacker", "attacker"],
-};
+const nounsOf = (kind: Fault["kind"]): readonly [one: string, many: string] =>
+  kind === "attacker" ? ["forgery by an attacker", "forgeries by an attacker"] : faultNouns[kind];
 
 function faultText(fault: Fault, { sizes, processes, messages, byzantine }: Model): string {
   const { kind, who, dropsReplies, isPermanent, targets = fault.of } = fault;
   const { total, atOnce } = sizes!.ofFault(kind);
-  const [one, many] = faultNouns[kind];
+  const [one, many] = nounsOf(kind);
   const atMost = (limit: Size | undefined) => {
     if (typeof limit === "number") return `at most ${plural(limit, one, many)}`;
     return limit === undefined ? `any number of ${many}` : `at most ${showSize(limit)} ${many}`;

@@ -11,6 +11,7 @@ import {
   settingName,
   sizeParametersOf,
 } from "../../../language/ir/index.ts";
+import { faultNouns } from "../text/fault-names.ts";
 import { count, plural } from "../text/numbers.ts";
 
 /**
@@ -53,18 +54,6 @@ export const environmentTexts = (model: Model): readonly string[] => [
   ...model.faults.map((fault) => faultText(fault, model)),
   ...model.networks.flatMap((network) => capacityText(network, model) ?? []),
 ];
-
-const faultNouns: Readonly<Record<Exclude<Fault["kind"], "attacker">, readonly [one: string, many: string]>> = {
-  crash: ["crash", "crashes"],
-  restart: ["restart", "restarts"],
-  loss: ["lost message", "lost messages"],
-  duplication: ["duplicated message", "duplicated messages"],
-  disconnect: ["disconnection", "disconnections"],
-  partition: ["partition", "partitions"],
-  pause: ["pause", "pauses"],
-  drift: ["clock drift", "clock drifts"],
-  byzantine: ["Byzantine process", "Byzantine processes"],
-};
 
 function faultText(fault: Fault, model: Model): string {
   const { kind, of, total, atOnce, dropsReplies, isPermanent, who, members } = fault;

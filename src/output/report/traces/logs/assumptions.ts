@@ -1,6 +1,7 @@
 /** Describes the faults that a log of either format had to assume in order to conform. */
 
 import { type AssumedFault, loggedNameOf, type Mapping } from "../../../../traces/logs/index.ts";
+import { faultNouns, type NamedFault } from "../../text/fault-names.ts";
 import { plural } from "../../text/numbers.ts";
 
 /** A fault that the search had to assume, although no line shows it. */
@@ -26,10 +27,12 @@ export const faultItemOf = <Line>(
 
 const maxFaultsShown = 4;
 
+const nounsOf = (fault: string) => faultNouns[fault as NamedFault];
+
 function faultPlaceText({ fault, node, before }: AssumedFaultItem): string {
   if (fault === "byzantine") return `${node} is Byzantine`;
   const subject = node === undefined ? "" : ` ${fault === "forgery" ? "in the name of" : "of"} ${node}`;
-  return `${fault}${subject} ${before === undefined ? "after the last line" : `before ${before}`}`;
+  return `${nounsOf(fault)[0]}${subject} ${before === undefined ? "after the last line" : `before ${before}`}`;
 }
 
 /** `crash of n2 before a.log:7, restart of n2 before a.log:9` */
@@ -39,16 +42,9 @@ export function faultPlacesText(faults: readonly AssumedFaultItem[]): string {
   return shown.join(", ") + (more > 0 ? `, and ${more} more, listed by --json` : "");
 }
 
-const faultNouns: Readonly<Record<string, readonly [one: string, many?: string]>> = {
-  crash: ["crash", "crashes"],
-  loss: ["loss", "losses"],
-  forgery: ["forgery", "forgeries"],
-  byzantine: ["Byzantine process", "Byzantine processes"],
-};
-
 /** `1 crash and 2 restarts` */
 export function faultCountsText(faults: readonly AssumedFaultItem[]): string {
   const kinds = [...new Set(faults.map(({ fault }) => fault))];
   const countOf = (kind: string) => faults.filter(({ fault }) => fault === kind).length;
-  return kinds.map((kind) => plural(countOf(kind), ...(faultNouns[kind] ?? [kind]))).join(" and ");
+  return kinds.map((kind) => plural(countOf(kind), ...nounsOf(kind))).join(" and ");
 }
