@@ -64,7 +64,7 @@ export const reductions = {
 };
 
 export const channels = {
-  columns: ["settings", "orbits", "transitions", "CPU seconds"],
+  columns: ["settings", "representative states", "transitions", "CPU seconds"],
   rows: ["Entries=2 InFlight=24", "Bookies=4", "Bookies=5"].map((bounds) => (build) => {
     const model = ["bench/models/ledger.spec", "--config", "default", ...settings(bounds), "--max-states", "1000000"];
     const { states, transitions, cpu } = check(build, [...model, ...oneWorker], { exits: [3] });
@@ -73,7 +73,7 @@ export const channels = {
 };
 
 export const networks = {
-  columns: ["network", "orbits", "transitions", "CPU seconds"],
+  columns: ["network", "representative states", "transitions", "CPU seconds"],
   rows: Object.entries({ Unordered: "unordered", Fifo: "fifo", Monotonic: "set" }).map(([name, network]) => (build) => {
     const model = ["bench/models/viewstamped-replication.spec", "--model", name, "--max-states", "1000000"];
     const { states, transitions, cpu } = check(build, [...model, ...oneWorker], { exits: [0, 3] });

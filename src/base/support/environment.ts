@@ -39,6 +39,8 @@ export type ProgressStatistics =
       readonly disk?: DiskProgress;
       /** Whether guided walks could check the same properties. */
       readonly canWalk?: boolean;
+      /** Whether `states` counts representative states. */
+      readonly areRepresentatives?: boolean;
     })
   | Readonly<Record<"walks" | "steps" | "states" | "seconds", number>>;
 

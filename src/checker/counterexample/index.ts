@@ -48,6 +48,7 @@ export { literalFormatter, valueFormatter } from "./text/show.ts";
 export { type MessageData, markLate, Traffic } from "./traffic.ts";
 export { couldFail } from "./trivial.ts";
 export {
+  countsRepresentatives,
   type Finding,
   findingKind,
   type PropertyResult,

@@ -160,6 +160,10 @@ export function verdictKind(verdict: Verdict): VerdictKind {
   return verdict.limit === undefined ? "holds" : "inconclusive";
 }
 
+/** Whether the search merged equivalent states, by symmetry or by removing dead data. */
+export const countsRepresentatives = ({ symmetry, reduced }: Verdict): boolean =>
+  reduced !== undefined || Boolean(symmetry?.types.length);
+
 export function findingKind(finding: Finding): VerdictKind {
   switch (finding.kind) {
     case "violated":

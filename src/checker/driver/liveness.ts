@@ -7,6 +7,7 @@ import { InternalError } from "../../base/support/index.ts";
 import type { Model, StepClasses } from "../../language/ir/index.ts";
 import {
   AbstractMachine,
+  countsRepresentatives,
   type Finding,
   lastState,
   type Numbering,
@@ -51,7 +52,7 @@ export async function checkLiveness(
   if (stopped) return { ...verdict, properties: [...verdict.properties, ...properties.map(unknown)] };
 
   watch.enter("building the state graph");
-  watch.show({ ...verdict.statistics, queue: 0 });
+  watch.show({ ...verdict.statistics, queue: 0, areRepresentatives: countsRepresentatives(verdict) });
   return await new LivenessChecker(machine, verdict, classes, request, watch).run(graph);
 }
 

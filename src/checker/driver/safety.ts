@@ -321,7 +321,7 @@ async function run(
     async onPause(statistics: SearchStatistics) {
       if (request.engine === "compiled") await request.meanwhile?.(statistics);
       await request.attempt?.makeIfDue(statistics);
-      return { ...statistics, canWalk: true };
+      return { ...statistics, canWalk: true, areRepresentatives: Boolean(more.sorts ?? more.deadData) };
     },
   };
   if (request.engine === "interpreter") {

@@ -2,7 +2,8 @@
 
 import { type OptionSyntax, optionNamer } from "../../base/options/index.ts";
 import type { DiskUse, JobResult } from "../../checker/driver/index.ts";
-import { byteSize, plural } from "./text/numbers.ts";
+import { byteSize } from "./text/numbers.ts";
+import { statesText } from "./text/statistics.ts";
 
 /** The field `disk` of a JSON result. */
 export const diskJson = ({
@@ -24,10 +25,15 @@ export const diskJson = ({
 });
 
 /** Describes the checkpoints and the space used: `resumed at 1,200 states · peak disk use 3.1 MiB`. */
-export function diskText({ peakBytes, resumedFrom, savedStates }: DiskUse, isUnfinished: boolean): string {
-  const saved = savedStates === undefined ? "no checkpoint yet" : `checkpoint at ${plural(savedStates, "state")}`;
+export function diskText(
+  { peakBytes, resumedFrom, savedStates }: DiskUse,
+  isUnfinished: boolean,
+  areRepresentatives: boolean,
+): string {
+  const at = (states: number) => `at ${statesText(states, areRepresentatives)}`;
+  const saved = savedStates === undefined ? "no checkpoint yet" : `checkpoint ${at(savedStates)}`;
   return [
-    ...(resumedFrom === undefined ? [] : [`resumed at ${plural(resumedFrom, "state")}`]),
+    ...(resumedFrom === undefined ? [] : [`resumed ${at(resumedFrom)}`]),
     ...(isUnfinished ? [saved] : []),
     `peak disk use ${byteSize(peakBytes)}`,
   ].join(" · ");

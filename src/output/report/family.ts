@@ -4,7 +4,7 @@
  */
 
 import { type Diagnostic, positionAt, vacuityRules } from "../../base/source/index.ts";
-import { verdictKind } from "../../checker/counterexample/index.ts";
+import { countsRepresentatives, verdictKind } from "../../checker/counterexample/index.ts";
 import type { Expectation, Family, JobResult } from "../../checker/driver/index.ts";
 import { type Checked, checkedWarning } from "./checks/checked.ts";
 import { fallbackNotes, restartReason } from "./disk.ts";
@@ -20,11 +20,12 @@ import {
 } from "./notes.ts";
 import { count, duration, plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
+import { collisionRiskTexts, cutText, statesText } from "./text/statistics.ts";
 import { displayWidth, pad, wrap } from "./text/width.ts";
 import { outcomeText, verdictText } from "./verdict/expectation.ts";
 import { jsonDiagnostic } from "./verdict/json.ts";
 import { heldProperties } from "./verdict/pass-scope.ts";
-import { boundTexts, limitTexts, missedText } from "./verdict/verdict-line.ts";
+import { boundTexts, limitTexts } from "./verdict/verdict-line.ts";
 
 /**
  * `lines`: the largest family that gets one line per member. `unexpected`: in larger families, how many members are
@@ -61,6 +62,7 @@ export class FamilySummary {
   #held: readonly string[] = [];
   readonly #notes = new Set<string>();
   #withoutCheckpoint = 0;
+  #hasRepresentatives = false;
   #first: JobResult | undefined;
   /** The bounds common to all members. */
   #bounds: readonly string[] = [];
@@ -80,6 +82,7 @@ export class FamilySummary {
     this.#rows.push({ member: job.member.join(", "), found: verdictText(verdict, expectation?.outcomes ?? []), met });
     for (const statistic of ["states", "cut", "collision"] as const)
       this.#total[statistic] += verdict.statistics[statistic] ?? 0;
+    this.#hasRepresentatives ||= countsRepresentatives(verdict);
     // The value of a parameter may differ between members.
     for (const { bound, parameters } of verdict.statistics.cutBy ?? [])
       this.#cutBy.add(parameters.join(" and ") || bound);
@@ -166,10 +169,14 @@ export class FamilySummary {
   /** The wording of the summary without layout, shared by the terminal and the web UI. */
   content() {
     const { states, cut, seconds, retraced } = this.#total;
-    const cuts = cut > 0 ? ` (within bounds: ${plural(cut, "step")} cut)` : "";
+    const cuts = cut > 0 ? ` (within bounds: ${cutText(cut)})` : "";
     const allViolated = this.#rows.every(({ found }) => found.startsWith("violates"));
-    const retracedNote = retraced > 0 ? ` · ${count(retraced)} refuted by another member's counterexample` : "";
-    const size = `${plural(states, "state")} in total${cuts}${retracedNote} · ${duration(seconds)}${allViolated ? "" : missedText(this.#total)}`;
+    const size = [
+      `${statesText(states, this.#hasRepresentatives)} in total${cuts}`,
+      ...(retraced > 0 ? [`${count(retraced)} refuted by another member's counterexample`] : []),
+      duration(seconds),
+      ...(allViolated ? [] : collisionRiskTexts(this.#total)),
+    ].join(" · ");
     const job = this.#first?.job;
     const notes: readonly Footnote[] = job
       ? [

@@ -30,7 +30,7 @@ export {
   partialOrderNotes,
 } from "./notes.ts";
 export { profileJson, profileText, qualifiedName } from "./profile.ts";
-export { createProgressLine } from "./progress.ts";
+export { createProgressLine, statesSoFar } from "./progress.ts";
 export { sarifText } from "./sarif.ts";
 export { simulationJson, smallerViolationOf, smallerViolationText } from "./simulation.ts";
 export { diagnosticText, type Severity } from "./text/diagnostics.ts";
@@ -61,5 +61,6 @@ export {
   statisticsText,
   verdictLine,
   verdictParts,
+  visitedText,
 } from "./verdict/verdict-line.ts";
 export { verdictTerms } from "./verdict/verdict-terms.ts";

@@ -3,7 +3,7 @@
  * appears to prove more than it does.
  */
 
-import { type Verdict, verdictKind } from "../../checker/counterexample/index.ts";
+import { countsRepresentatives, type Verdict, verdictKind } from "../../checker/counterexample/index.ts";
 import { fairRefinements, isResumable, type Job, type JobResult } from "../../checker/driver/index.ts";
 import { type Formula, type Model, namedOrders } from "../../language/ir/index.ts";
 import { diskText, diskWarnings, type EngineOptions, fallbackNotes, memoryAdvice } from "./disk.ts";
@@ -19,6 +19,7 @@ import { plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { wrap } from "./text/width.ts";
 import { lineName } from "./verdict/remarks.ts";
+import { limitTexts } from "./verdict/verdict-line.ts";
 
 export interface Footnote {
   readonly text: string;
@@ -157,14 +158,16 @@ export function partialOrderNotes({ partialOrderUnused, findings }: Verdict): re
 }
 
 function diskNotes({ disk, verdict }: JobResult): readonly Footnote[] {
-  return disk ? [...diskWarnings(disk).map(warning), faint(diskText(disk, isResumable(verdict.limit)))] : [];
+  if (!disk) return [];
+  const use = diskText(disk, isResumable(verdict.limit), countsRepresentatives(verdict));
+  return [...diskWarnings(disk).map(warning), faint(use)];
 }
 
 function memoryNotes(result: JobResult, options: EngineOptions): readonly Footnote[] {
   const { limit, outOfMemoryAt } = result.verdict;
   const advice = memoryAdvice(result, options);
   if (outOfMemoryAt === undefined) return limit === "memory" ? [warning(advice)] : [];
-  const restart = `memory ran out after ${plural(outOfMemoryAt, "state")}, and the search restarted without recording the graph for liveness`;
+  const restart = `${limitTexts.memory} after ${plural(outOfMemoryAt, "state")}, and the search restarted without recording the graph for liveness`;
   return [(limit === undefined ? faint : warning)(`${restart}; ${advice}`)];
 }
 

@@ -40,7 +40,7 @@ export function profileText(model: Model, profile: Profile, paint: Paint, width:
     if (rows.length > 1) lines.push("", ...statisticsTable(rows, width, "  "));
   };
   section([
-    head("action", "enabled in", "fired", "new states", "time"),
+    head("action", "enabled in", "steps", "new states", "time"),
     ...profile.actions.flatMap((found, at): StatisticsRow[] => {
       const action = model.actions[at];
       if (!action) return [];

@@ -8,6 +8,7 @@ import { printable } from "./text/escape.ts";
 import { byteSize, count, duration, plural } from "./text/numbers.ts";
 import type { Output } from "./text/output.ts";
 import { eraseLine } from "./text/paint.ts";
+import { statesText } from "./text/statistics.ts";
 import { crop } from "./text/width.ts";
 
 const longSearchSeconds = 10;
@@ -39,15 +40,19 @@ export function createProgressLine(output: Output, title: string, now: () => num
   };
 }
 
+/** Formats the number of states that a running search has found. */
+export const statesSoFar = (statistics: ProgressStatistics): string =>
+  statesText(statistics.states, !("walks" in statistics) && statistics.areRepresentatives);
+
 function progressText(statistics: ProgressStatistics | string, seconds: number): string {
   if (typeof statistics === "string") return statistics;
   if ("walks" in statistics)
-    return `${plural(statistics.walks, "walk")}, ${plural(statistics.steps, "step")}, ${count(statistics.states)} distinct states`;
+    return `${plural(statistics.walks, "walk")}, ${plural(statistics.steps, "step")}, ${statesSoFar(statistics)}`;
   const { disk } = statistics;
   const found = Math.max(0, statistics.states - (disk?.resumedFrom ?? 0));
   const rate = seconds > 0 ? Math.round(found / seconds) : 0;
   const onDisk = disk ? `${byteSize(disk.bytes)} on disk, ` : "";
   const advice = statistics.canWalk && seconds >= longSearchSeconds ? " (try --simulate --guided)" : "";
   // The most important numbers come first, because a narrow terminal truncates the line.
-  return `${plural(statistics.states, "state")}${advice}, ${count(rate)}/s, depth ${statistics.depth}, ${onDisk}${count(statistics.queue)} in the queue, ${plural(statistics.transitions, "transition")}`;
+  return `${statesSoFar(statistics)}${advice}, ${count(rate)}/s, depth ${statistics.depth}, ${onDisk}${count(statistics.queue)} in the queue, ${plural(statistics.transitions, "transition")}`;
 }

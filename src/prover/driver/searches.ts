@@ -1,5 +1,5 @@
 /** Searches single sizes of a model for a real run that violates a claim, with the model checker. */
-import type { Finding, Verdict } from "../../checker/counterexample/index.ts";
+import { countsRepresentatives, type Finding, type Verdict } from "../../checker/counterexample/index.ts";
 import {
   type CheckerSupervisor,
   checkJob,
@@ -34,6 +34,7 @@ export interface Violation {
 export interface Search {
   readonly values: Values;
   readonly states: number;
+  readonly areRepresentatives?: boolean;
   /** The limit that ended it. Absent if it found a violation, or visited every state. */
   readonly limit?: Verdict["limit"];
   /** Whether `check` stops at a full network, which is no error in a proof. */
@@ -105,7 +106,8 @@ export async function searchSize(
   const retries = enlarged.length > 0 && (fillsNetwork || (isExhausted && budget.enlarges));
   const result = retries ? await explore(larger) : first;
   const { findings, limit, statistics } = result.verdict;
-  const search = { values, states: statistics.states, limit, fillsNetwork };
+  const areRepresentatives = countsRepresentatives(result.verdict);
+  const search = { values, states: statistics.states, areRepresentatives, limit, fillsNetwork };
   const finding = findings.find((one) => !isFullNetwork(one));
   if (!finding) return search;
   if (finding.kind === "error" && finding.failure.rule === "no-initial-state")

@@ -261,7 +261,7 @@ model Other\nstate b: Bool = True\n`);
 
   it("shows the progress of a search, and stops it", async () => {
     await writeOwn(endlessSearch);
-    await sees(".progress", /checking · [\d,]+ states/);
+    await sees(".progress", /checking · [\d,]+ (representative )?states/);
     await press("Control+Enter");
     await verdict(/inconclusive|No verdict/);
   });

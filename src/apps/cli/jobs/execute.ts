@@ -4,7 +4,7 @@ import type { ProgressStatistics } from "../../../base/support/index.ts";
 import type { CheckerEnvironment } from "../../../checker/driver/index.ts";
 import { cancellable } from "../../../host/cancellable.ts";
 import type { Host } from "../../../host/host.ts";
-import { plural } from "../../../output/report/index.ts";
+import { statesSoFar } from "../../../output/report/index.ts";
 import type { JobAnswer, JobContext, JobExecutor } from "../../../queue/job-queue.ts";
 import { modelBatchSchema } from "./model-jobs.ts";
 import type { JobProgress } from "./ordered-batch.ts";
@@ -73,7 +73,7 @@ function surroundingsOf(host: Host, { cores, memoryShare, progress }: JobContext
     progress(latest);
   };
   const show = (shown: ProgressStatistics | string) =>
-    report({ text: typeof shown === "string" ? shown : plural(shown.states, "state") });
+    report({ text: typeof shown === "string" ? shown : statesSoFar(shown) });
   const environment: CheckerEnvironment = {
     now: () => host.now(),
     onInterrupt: () => () => {},

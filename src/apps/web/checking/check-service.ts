@@ -3,7 +3,7 @@
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { ProgressStatistics } from "../../../base/support/index.ts";
 import { DisagreementError, limitOf, stoppedDiagnostic } from "../../../checker/driver/index.ts";
-import { createPaint, diagnosticText, plural, printable } from "../../../output/report/index.ts";
+import { createPaint, diagnosticText, printable, statesSoFar } from "../../../output/report/index.ts";
 import { lineRange, textLibrary } from "../../../output/view/index.ts";
 import { type LiveSpace, liveSpace } from "../../../output/view/space/index.ts";
 import { createBrowserEnvironment } from "../host/environment.ts";
@@ -39,7 +39,7 @@ const tooDeep: NoVerdict = {
 };
 
 function progressText(phase: string, progress: ProgressStatistics | string): string {
-  const statistics = typeof progress === "string" ? progress : plural(progress.states, "state");
+  const statistics = typeof progress === "string" ? progress : statesSoFar(progress);
   return ["checking", phase !== "searching" && phase, statistics].filter(Boolean).join(" · ");
 }
 

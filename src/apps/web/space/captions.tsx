@@ -50,7 +50,7 @@ export function extentCaption({ states, transitions, depth, cut, end }: Extent):
   const statistics = `${counted(states, "state")} · ${counted(transitions, "transition")} · depth ${depth}`;
   if (end === "complete") return `all ${statistics}${cut > 0 ? ` · ${counted(cut, "step")} cut` : ""}`;
   if (end === "depth") return `only the first ${statistics} · deeper levels are omitted`;
-  return `only the first ${statistics} · the last level is incomplete${end ? " · memory limit reached" : ""}`;
+  return `only the first ${statistics} · the last level is incomplete${end ? " · the memory limit was reached" : ""}`;
 }
 
 export function ExtentLine({ explorer: { surveyor, remote, results, shown } }: { readonly explorer: SpaceExplorer }) {
@@ -64,7 +64,7 @@ export function ExtentLine({ explorer: { surveyor, remote, results, shown } }: {
         {remote.failure.value} Run the check again to continue.
       </p>
     );
-  const isReduced = results.result.value?.figures.some((figure) => /representative state|^≥/.test(figure));
+  const isReduced = results.result.value?.figures.some((figure) => /representative state|partial-order/.test(figure));
   return (
     <p class={progress || extent?.end === "complete" ? "extent soft" : "extent by-fault"}>
       {(progress || (extent && !extent.end)) && (
@@ -76,7 +76,7 @@ export function ExtentLine({ explorer: { surveyor, remote, results, shown } }: {
           {progress ? "Stop" : "Continue search"}
         </button>
       )}
-      {progress ?? (extent && `${extentCaption(extent)}${isReduced ? " · without symmetry reduction" : ""}`)}
+      {progress ?? (extent && `${extentCaption(extent)}${isReduced ? " · without symmetry or other reductions" : ""}`)}
     </p>
   );
 }

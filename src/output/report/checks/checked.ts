@@ -106,7 +106,7 @@ const verdictRules = {
   },
   inconclusive: {
     exit: exitCodes.inconclusive,
-    title: "A check was not decided",
+    title: "A check is undecided",
     explanation:
       "The run ended before this check was decided, so it proves nothing. Raise the limit that the message names, or check smaller sizes.",
   },

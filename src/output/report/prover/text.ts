@@ -5,6 +5,7 @@ import type { Checked } from "../checks/checked.ts";
 import { verdictMark } from "../checks/conclusion.ts";
 import { footnoteLines } from "../notes.ts";
 import { duration, plural } from "../text/numbers.ts";
+import { statesText } from "../text/statistics.ts";
 import { labelled } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
 import { limitTexts } from "../verdict/verdict-line.ts";
@@ -171,8 +172,8 @@ const environmentTexts = ({ faults, anyCapacity }: ProofScope): readonly string[
 const testedTexts = ({ otherSizes }: ProofResult): readonly string[] =>
   otherSizes.length > 0 ? [`by short searches for ${otherSizes.map(({ values }) => sizeText(values)).join("; ")}`] : [];
 
-const searchText = ({ values, states, limit }: Search): string =>
-  `${sizeText(values)} (${limit ? plural(states, "state") : "all states"})`;
+const searchText = ({ values, states, areRepresentatives, limit }: Search): string =>
+  `${sizeText(values)} (${limit ? statesText(states, areRepresentatives) : "all states"})`;
 
 function noteTexts({ searches, violation, limit, induction }: ProofResult, summary: ProofSummary): readonly string[] {
   if (violation) return [];

@@ -9,9 +9,10 @@ import { verdictMark } from "../checks/conclusion.ts";
 import { factLines, firstItems, fittingLines, packLines, separated } from "../text/lists.ts";
 import { duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
+import { collisionRiskTexts, cutText } from "../text/statistics.ts";
 import { crop, pad } from "../text/width.ts";
 import { cutBoundTexts, environmentTexts, heldProperties, mainParameters } from "./pass-scope.ts";
-import { collisionText, otherChecksSuffix, partialOrderNote, statisticsText } from "./verdict-line.ts";
+import { otherChecksSuffix, statisticsText, visitedText } from "./verdict-line.ts";
 
 export interface PassOptions {
   readonly paint: Paint;
@@ -79,7 +80,7 @@ function rows(result: JobResult, { paint, width, detail }: PassOptions): readonl
   const exceptions = model.exceptions.map(({ axiom, theory, because }) => [`${axiom} of ${theory}`, because] as const);
   const removed = model.removed.map(({ name, model: base, because }) => [`${name} of ${base}`, because] as const);
   const counted = isFull ? cutBy?.map(({ bound, steps }) => `${bound} (${plural(steps, "step")})`) : undefined;
-  const total = counted ? [] : [`· ${plural(cut, "step")} not taken`];
+  const total = counted ? [] : [`· ${cutText(cut)}`];
   return [
     ...row("with", packLines(separated(environmentTexts(model)), room)),
     ...row("holds", list(properties, 2, [`${plural(properties.length, "property", "properties")}:`])),
@@ -123,15 +124,12 @@ function otherResults(result: JobResult): readonly string[] {
 }
 
 function searchTexts({ verdict }: JobResult, isFull: boolean): readonly string[] {
-  const { statistics, symmetry, reduced, partialOrder, audit } = verdict;
-  const risk = collisionText(statistics);
-  const isMerged = reduced !== undefined || Boolean(symmetry?.types.length);
-  const states = plural(statistics.states, isMerged ? "representative state" : "state");
+  const { statistics, audit } = verdict;
   return [
     ...(isFull
       ? statisticsText(statistics, verdict).split(" · ")
-      : [partialOrder ? `${states} ${partialOrderNote}` : states, duration(statistics.seconds)]),
-    ...(risk === undefined ? [] : [`hash collision risk ${risk}`]),
+      : [visitedText(verdict), duration(statistics.seconds)]),
+    ...collisionRiskTexts(statistics),
     ...(isFull && audit?.states ? [`${plural(audit.states, "state")} audited`] : []),
   ];
 }

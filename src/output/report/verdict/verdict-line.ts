@@ -3,7 +3,7 @@
  * verdict and are never omitted.
  */
 
-import type { Statistics, Verdict } from "../../../checker/counterexample/index.ts";
+import { countsRepresentatives, type Statistics, type Verdict } from "../../../checker/counterexample/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import { type Checked, exitCodeOf } from "../checks/checked.ts";
 import { conclusionOf, verdictMark } from "../checks/conclusion.ts";
@@ -11,6 +11,7 @@ import { exitCodes } from "../checks/exit-codes.ts";
 import { factLines } from "../text/lists.ts";
 import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
+import { collisionRiskTexts, cutText, statesText } from "../text/statistics.ts";
 import { displayWidth, wrap } from "../text/width.ts";
 
 /** Formats the model's parameters, fault budgets and network capacities. */
@@ -37,49 +38,24 @@ export function boundTexts(model: Model): readonly string[] {
 export function boundsText(model: Model, statistics: Pick<Statistics, "cut">): string {
   const bounds = boundTexts(model);
   const cut =
-    statistics.cut === 0
-      ? ""
-      : `${bounds.length === 0 ? "" : " "}(within bounds: ${plural(statistics.cut, "step")} cut)`;
+    statistics.cut === 0 ? "" : `${bounds.length === 0 ? "" : " "}(within bounds: ${cutText(statistics.cut)})`;
   return `${bounds.join(", ")}${cut}`;
 }
 
-/**
- * Formats the probability of a fingerprint collision, rounded up: `≤ 2.9e-6`. Undefined if whole states were compared.
- */
-export function collisionText({ collision = 0 }: Pick<Statistics, "collision">): string | undefined {
-  if (collision === 0) return undefined;
-  if (collision < 1e-9) return "< 1e-9";
-  const unit = 10 ** Math.floor(Math.log10(collision) - 1);
-  return `≤ ${(Math.ceil(collision / unit) * unit).toExponential(1)}`;
+/** Formats the number of states that a search visited, with the note `(partial-order reduction)` if it used that. */
+export function visitedText(verdict: Verdict): string {
+  const states = statesText(verdict.statistics.states, countsRepresentatives(verdict));
+  return verdict.partialOrder ? `${states} (partial-order reduction)` : states;
 }
 
-/** Formats that probability as the last item of the statistics: ` · hash collision risk ≤ 2.9e-6`. */
-export function missedText(statistics: Pick<Statistics, "collision">): string {
-  const risk = collisionText(statistics);
-  return risk === undefined ? "" : ` · hash collision risk ${risk}`;
-}
-
-export const partialOrderNote = "(partial-order reduction)";
-
-/**
- * Formats statistics: `288 states · 1,146 transitions · depth 11 · 0.2 s`. With symmetry reduction the count is
- * `80 representative states`, or `≥ 80 states` if the reduction is not exact. `(reduced)` follows if dead data was removed, and
- * `(partial-order reduction)` if that was used.
- */
-export function statisticsText(
-  statistics: Statistics,
-  { symmetry, reduced, partialOrder }: Pick<Verdict, "symmetry" | "reduced" | "partialOrder"> = {},
-): string {
-  const isReduced = symmetry !== undefined && symmetry.types.length > 0;
-  const one = isReduced && symmetry.exact ? "representative state" : "state";
-  const note = partialOrder ? ` ${partialOrderNote}` : reduced ? " (reduced)" : "";
-  return [
-    `${isReduced && !symmetry.exact ? "≥ " : ""}${plural(statistics.states, one)}${note}`,
+/** Formats statistics: `288 states · 1,146 transitions · depth 11 · 0.2 s`. */
+export const statisticsText = (statistics: Statistics, verdict: Verdict): string =>
+  [
+    visitedText(verdict),
     plural(statistics.transitions, "transition"),
     `depth ${count(statistics.depth)}`,
     duration(statistics.seconds),
   ].join(" · ");
-}
 
 export const limitTexts = {
   states: "the state limit was reached",
@@ -131,7 +107,7 @@ export function verdictParts(
   const bounds = boundsText(model, statistics);
   const where = bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`;
   if (findings.length > 0) return { text: `${name} fails${where}`, size: statisticsText(statistics, verdict) };
-  const size = statisticsText(statistics, verdict) + missedText(statistics);
+  const size = [statisticsText(statistics, verdict), ...collisionRiskTexts(statistics)].join(" · ");
   if (limit === undefined) return { text: `${name} holds${where}${otherChecksSuffix(checks)}`, size };
   if (limit === "walks") return { text: `${name}: no violation found in random walks${where}`, size };
   return { text: `${name} is inconclusive: ${limitTexts[limit]}; ${foundSoFar(verdict)}${where}`, size };

@@ -29,7 +29,7 @@ it("puts elided deliveries back into a trace, and does not call it shortest", as
   const result = await checked("drained", { reduce: "auto", maxStates: 8 });
   expect(result).toMatchObject({ verdict: "deadlock", shortest: false, reduced: { messages: ["Note"] } });
   expect(result.report).toContain("10 steps");
-  expect(result.report).toContain("6 states (reduced)");
+  expect(result.report).toContain("6 representative states");
   expect(result.report).not.toContain("shortest");
 });
 

@@ -179,7 +179,7 @@ it("warns although `partialDesign` is inherited, if the model is not the bundled
   const original = { ...wide(), partialDesign: true };
   expect((await lockstep(original)).notChecked).toMatchObject([{ name: "Vacancy" }]);
   const adapted = { ...original, ...wide(), [Symbol.for("lockstep.bundledProtocol")]: original };
-  await expect(lockstep(adapted)).rejects.toThrow("are not decided");
+  await expect(lockstep(adapted)).rejects.toThrow("are undecided");
   await expect(lockstep({ ...adapted, maxStates: 100_000 })).rejects.toThrow("Vacancy violated");
 });
 

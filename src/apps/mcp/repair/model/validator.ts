@@ -20,7 +20,7 @@ import {
 } from "../../../../checker/driver/index.ts";
 import { createMachine, type Machine, type State } from "../../../../checker/interpreter/index.ts";
 import { expectedViolations } from "../../../../language/ir/index.ts";
-import { boundsText, plural } from "../../../../output/report/index.ts";
+import { boundsText, plural, visitedText } from "../../../../output/report/index.ts";
 import { pastComment } from "../search/layout.ts";
 import type { CandidateFix, RepairWatch, Validation } from "../search/search.ts";
 import type { ModelStructure } from "./model-structure.ts";
@@ -73,8 +73,8 @@ export async function checkCandidate(
   }
 }
 
-export const holdsText = ({ job, verdict: { statistics } }: JobResult): string =>
-  `${job.name} holds (${[plural(statistics.states, "state"), boundsText(job.model, statistics)].filter(Boolean).join("; ")})`;
+export const holdsText = ({ job, verdict }: JobResult): string =>
+  `${job.name} holds (${[visitedText(verdict), boundsText(job.model, verdict.statistics)].filter(Boolean).join("; ")})`;
 
 export class ModelValidator {
   #known: readonly { readonly trace: Trace; readonly start: number; readonly kind: Finding["kind"] }[] = [];

@@ -1,14 +1,9 @@
 /** Outcomes for checks of code that were stopped early, shared by `compare` and `simulate`. */
 import type { Stop } from "../../../../base/row-search/index.ts";
 import type { Checked, CheckOutcome } from "../../checks/checked.ts";
+import { limitTexts } from "../../verdict/verdict-line.ts";
 
-const stopTexts: Readonly<Record<Stop["limit"], string>> = {
-  time: "the time limit was reached",
-  memory: "the memory limit was reached",
-  interrupted: "interrupted",
-};
-
-export const stopText = ({ limit }: Pick<Stop, "limit">): string => stopTexts[limit];
+export const stopText = ({ limit }: Pick<Stop, "limit">): string => limitTexts[limit];
 
 /** The outcome of a check that was stopped. `when` names the phase, such as `during the goal check`. */
 export const undecidedByStop = (stop: Pick<Stop, "limit">, when = ""): CheckOutcome & { readonly reason: string } => ({

@@ -103,7 +103,7 @@ export function designWarnings(
     {
       rule: "unchecked-design",
       call: model.name,
-      message: `the invariants and assertions of ${subject} are not decided: ${limitText(limit)}`,
+      message: `the invariants and assertions of ${subject} are undecided: ${limitText(limit)}`,
       hint: `make the model smaller, raise ${option(setting)}, or skip this check with \`unchecked: "all"\` in the definition`,
     },
   ];

@@ -74,7 +74,7 @@ function stoppedSummary({
   const outcome = stoppedOutcome(stop, maxTime);
   const checks: readonly Checked[] = [{ suite: logsName(paths), file, name: `conforms to ${model}`, ...outcome }];
   const extent = events === undefined ? "no events were checked" : `0 of ${plural(events, "event")} checked`;
-  const text = `${logsName(paths)}: unknown whether it is a behaviour of ${model}: ${outcome.reason}; ${extent}`;
+  const text = `${logsName(paths)}: conformance to ${model} is undecided: ${outcome.reason}; ${extent}`;
   const result = { file, model, config: "log", params: {}, verdict: "unknown", limits: [outcome.reason] };
   return {
     checks,

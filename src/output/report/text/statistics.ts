@@ -1,0 +1,20 @@
+/** Words the statistics of a search. Every output takes them from here, so that one quantity has one name. */
+
+import { plural } from "./numbers.ts";
+
+/** Formats `288 states`, or `80 representative states` if each also stands for the states that are equivalent to it. */
+export const statesText = (states: number, areRepresentatives = false): string =>
+  plural(states, areRepresentatives ? "representative state" : "state");
+
+export const cutText = (steps: number): string => `${plural(steps, "step")} cut`;
+
+/**
+ * Formats the probability of a fingerprint collision, rounded up: `hash collision risk ≤ 2.9e-6`. Empty if whole states
+ * were compared.
+ */
+export function collisionRiskTexts({ collision = 0 }: { readonly collision?: number }): readonly string[] {
+  if (collision === 0) return [];
+  const unit = 10 ** Math.floor(Math.log10(collision) - 1);
+  const bound = collision < 1e-9 ? "< 1e-9" : `≤ ${(Math.ceil(collision / unit) * unit).toExponential(1)}`;
+  return [`hash collision risk ${bound}`];
+}
