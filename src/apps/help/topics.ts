@@ -9,7 +9,7 @@ import { legacyRules } from "../../base/source/legacy-rules.ts";
 import { readSource } from "../../host/files.ts";
 import type { Host } from "../../host/host.ts";
 import { operatorForSpelling } from "../../language/syntax/index.ts";
-import { verdictTerms } from "../../output/report/index.ts";
+import { verdictTermFor, verdictTerms } from "../../output/report/index.ts";
 import { languageWords, meaningsOf } from "../lsp/language/index.ts";
 import { legacyPages, legacySections } from "./legacy-pages.ts";
 
@@ -91,10 +91,9 @@ export function explanationOf(topic: string, host: Host): Explanation | undefine
   const plain = topic.trim().replace(/^\[(.+)\]$|^(.+)\(\)$/, "$1$2");
   const wanted = plain.toLowerCase();
   const word = languageWordFor(plain);
-  // Accept `missed` for `P(missed)`, since parentheses must be quoted in a shell.
-  const isNamed = (name: string) => [wanted, `${wanted}s`, `p(${wanted})`].includes(name.toLowerCase());
+  const isNamed = (name: string) => [wanted, `${wanted}s`].includes(name.toLowerCase());
   // The keyword `state` is not the statistic `states`.
-  const name = word === plain ? Object.keys(entries).find((one) => one === plain) : Object.keys(entries).find(isNamed);
+  const name = Object.keys(entries).find(word === plain ? (one) => one === plain : isNamed) ?? verdictTermFor(wanted);
   const rule = name === undefined ? undefined : { name, ...entries[name]! };
   const pages = pagesOf(host);
   const moved = legacyPages.get(/^docs\/(.+)\.md$/.exec(wanted)?.[1] ?? "") ?? legacySections.get(wanted);

@@ -98,7 +98,7 @@ function registerTools(server: Server, calls: CallQueue, host: Host): void {
   const explain = agentTool(
     {
       description:
-        'Explains a topic: "language" (a two-page summary), a section of the reference ("networks", "faults", "fairness"), a keyword, the rule id of a diagnostic, a statistic ("orbits"), or a documentation page ("docs/tutorials/pure-functions.md").',
+        'Explains a topic: "language" (a two-page summary), a section of the reference ("networks", "faults", "fairness"), a keyword, the rule id of a diagnostic, a term in a verdict ("representative states"), or a documentation page ("docs/tutorials/pure-functions.md").',
       input: z.strictObject({ topic: z.string().default("language") }),
     },
     ({ topic }) => explainTopic(topic, host),

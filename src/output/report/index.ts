@@ -63,4 +63,4 @@ export {
   verdictParts,
   visitedText,
 } from "./verdict/verdict-line.ts";
-export { verdictTerms } from "./verdict/verdict-terms.ts";
+export { verdictTermFor, verdictTerms } from "./verdict/verdict-terms.ts";

@@ -1,6 +1,6 @@
 /**
- * `explain WORD`: explains a rule, a keyword, a built-in function or a statistic of a verdict. Without an argument, it
- * lists the rules and statistics.
+ * `explain TERM`: explains a rule, a keyword, a built-in function or a term in a verdict. Without an argument, it
+ * lists the rules and terms.
  */
 
 import { type Rule, rules } from "../../../base/source/index.ts";
@@ -16,11 +16,11 @@ export const explainCommand: Subcommand = {
     command
       .description("Explain a rule, keyword or statistic, or list all rules")
       .argument(
-        "[word]",
-        "a rule id (shown in brackets in messages), a keyword such as `fair`, or a statistic such as `orbits`",
+        "[term...]",
+        "a rule id (shown in brackets in messages), a keyword such as `fair`, or a term in a verdict such as `steps cut`",
       )
-      .action((word: string | undefined) =>
-        call((context) => (word === undefined ? listRules(context) : explainWord(word, context))),
+      .action((words: readonly string[]) =>
+        call((context) => (words.length === 0 ? listRules(context) : explainWord(words.join(" "), context))),
       );
   },
 };
@@ -31,7 +31,7 @@ function listRules({ host, print, paint }: CommandContext): ExitCode {
     for (const name of names) print(`${paint.strong(pad(name, width))}${entries[name]?.title}`);
   };
   list(rules, Object.keys(rules).sort());
-  print("\nStatistics in a verdict:");
+  print("\nTerms in a verdict:");
   list(verdictTerms, Object.keys(verdictTerms));
   print(`\nRun \`${host.command} explain RULE\` for details. It also explains keywords and built-in functions.`);
   return exitCodes.holds;

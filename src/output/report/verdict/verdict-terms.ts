@@ -1,34 +1,53 @@
-/** Explanations of the statistics in a verdict line, as printed by `explain orbits`, for example. */
+/** Explanations of the terms in a verdict, as printed by `explain steps cut`, for example. */
 import type { Rule } from "../../../base/source/index.ts";
 
-const collision: Rule = {
-  title: "An upper bound on the probability that a state was missed",
-  explanation:
-    "Visited states are stored as fingerprints. If two states have the same fingerprint, the second is mistaken for the first, and states reachable only through it are never explored. Below 1e-9, this is less likely than a hardware fault. A different seed gives independent fingerprints. Storing whole states removes the risk, but takes more memory.\n\n    check FILE --seed 7\n    check FILE --exact",
-};
+interface Term extends Rule {
+  /** Other names of the term, in lower case. */
+  readonly aliases?: readonly string[];
+}
 
-export const verdictTerms: Readonly<Record<string, Rule>> = {
+/** Keyed by the words that a verdict prints. */
+export const verdictTerms: Readonly<Record<string, Term>> = {
+  violated: {
+    aliases: ["fails", "violation"],
+    title: "The check found a counterexample",
+    explanation: "A model fails if one of its properties is violated, or if it has a deadlock or a model error.",
+  },
+  inconclusive: {
+    aliases: ["undecided"],
+    title: "No violation was found, but a check is undecided",
+    explanation:
+      "A check is undecided if the run ended before it could tell whether the check holds. That proves nothing, so the exit code is 3. The verdict gives the reason, which is usually a `limit`.",
+  },
+  unknown: {
+    title: "A claim of `prove` is neither proved nor violated",
+    explanation:
+      "The solver reached its limit and no small counterexample was found, or a claim of progress lacks a lemma or a rank. The run is inconclusive. See docs/models/prove.md.",
+  },
+  limit: {
+    aliases: ["limits", "state limit", "depth limit", "time limit", "memory limit"],
+    title: "A setting that ends a search early",
+    explanation:
+      "The state, depth, time and memory limits are set by `--max-states`, `--max-depth`, `--max-time` and `--max-memory`. A search that reaches one without finding a violation is inconclusive. A bound is different: it is part of the model, and the model can hold within it.",
+  },
   states: {
+    aliases: ["visited"],
     title: "The number of distinct states reached",
     explanation:
-      "Two states are the same if all variables, all in-flight messages and the position of every task are the same. With symmetry reduction, representative states are counted instead.",
+      "Two states are the same if all variables, all in-flight messages and the position of every task are the same. A search that merges equivalent states counts `representative states` instead.",
   },
-  orbits: {
-    title: "The number of states, counting states that differ only by a renaming of members as one",
+  "representative states": {
+    aliases: ["representative", "representatives", "orbit", "orbits", "reduced"],
+    title: "The number of states that were explored on behalf of equivalent states",
     explanation:
-      "A state in which s1 leads and s2 follows behaves like the state in which s2 leads and s1 follows, so only one of them needs to be explored. Checkers without this reduction report more states for the same model. See docs/models/symmetry.md.\n\n    check FILE --symmetry off      // count every state",
+      "States are equivalent if they differ only by a renaming of members: a state in which s1 leads and s2 follows behaves like the state in which s2 leads and s1 follows. The literature calls such a set of states an orbit. States are also equivalent if they differ only in dead data: a variable that is overwritten before it is read again, or a message that can never have an effect again.\n\nThe verdict covers all equivalent states. Checkers without these reductions report more states for the same model. See docs/models/symmetry.md and docs/models/dead-data.md.\n\n    check FILE --symmetry off --reduce off      // count every state",
   },
-  representative: {
-    title: "A state that was explored on behalf of equivalent states",
-    explanation:
-      "States are equivalent if they differ only by a renaming of members, or only in dead data. The verdict covers all of them. See `orbits` and `reduced`.\n\n    check FILE --symmetry off --reduce off      // count every state",
+  "product states": {
+    title: "The number of states of the code, each with the model states that match it",
+    explanation: "`compare` searches these, and `--max-states` limits them. See docs/code/compare.md.",
   },
-  reduced: {
-    title: "The counts are of states from which dead data was removed",
-    explanation:
-      "A variable that is overwritten before it is read again, or a message that can never have an effect again, cannot change the verdict. States that differ only in such data are explored once. See docs/models/dead-data.md.\n\n    check FILE --reduce off      // keep dead data",
-  },
-  "partial-order": {
+  "partial-order reduction": {
+    aliases: ["partial-order"],
     title: "The search left out equivalent orders of independent steps",
     explanation:
       "If two steps of different processes cannot affect each other or a property, one of their two orders is enough. The verdict covers all orders, but the counts are of the states that were visited, and a counterexample need not be a shortest one. See docs/models/partial-order-reduction.md.\n\n    check FILE --reduce off      // explore every order",
@@ -42,11 +61,32 @@ export const verdictTerms: Readonly<Record<string, Rule>> = {
     title: "The number of states on the shortest path to the most distant state",
     explanation: "An initial state has depth 1, as in TLC.",
   },
-  collision,
-  "P(missed)": collision,
-  cut: {
+  "hash collision risk": {
+    aliases: ["collision", "collision risk", "p(missed)", "missed"],
+    title: "An upper bound on the probability that a state was missed",
+    explanation:
+      "Visited states are stored as fingerprints. If two states have the same fingerprint, the second is mistaken for the first, and states reachable only through it are never explored. Below 1e-9, this is less likely than a hardware fault. A different seed gives independent fingerprints. Storing whole states removes the risk, but takes more memory.\n\n    check FILE --seed 7\n    check FILE --exact",
+  },
+  "steps cut": {
+    aliases: ["cut", "cut by", "step cut", "within bounds"],
     title: "The number of steps not followed because of a `bound`, a `constraint` or a full network",
     explanation:
       "The verdict applies only within these bounds, and says nothing about states beyond them. `cut by` names the bounds that cut a step. Raise the bounds until larger ones reveal no new kinds of behaviour.",
   },
+  "states audited": {
+    aliases: ["audit", "audited"],
+    title: "The number of states on which the compiled engine was compared with the interpreter",
+    explanation:
+      "After a pass, both evaluate a sample of the states, and their results must agree. See docs/models/check.md.\n\n    check FILE --audit off      // skip the comparison",
+  },
+  "random walks": {
+    aliases: ["walk", "walks", "guided walk", "guided walks"],
+    title: "Runs of the model that follow one randomly chosen step from each state",
+    explanation:
+      "Walks can find a violation in a model that is too large to search, but cannot show that it holds. See docs/models/large-models.md.\n\n    check FILE --simulate --guided",
+  },
 };
+
+/** Returns the term that has this alias. */
+export const verdictTermFor = (alias: string): string | undefined =>
+  Object.keys(verdictTerms).find((term) => verdictTerms[term]?.aliases?.includes(alias));

@@ -53,6 +53,21 @@ it("distinguishes the keyword `state` from the statistic `states`", async () => 
   expect((await explain("states")).text).toMatch(/^states: The number of distinct states/);
 });
 
+it.each([
+  ["representative states", ["representative state", "representative", "orbits", "orbit", "reduced"]],
+  ["hash collision risk", ["collision", "P(missed)", "missed"]],
+  ["steps cut", ["cut", "cut by", "within bounds"]],
+  ["partial-order reduction", ["partial-order"]],
+  ["inconclusive", ["undecided"]],
+  ["violated", ["fails"]],
+  ["limit", ["state limit", "memory limit"]],
+])("explains `%s` under each of its names", async (term, aliases) => {
+  const entry = await explain(term);
+  expect(entry).toEqual({ code: 0, text: expect.stringMatching(`^${term}: `) });
+  for (const alias of aliases) expect(await explain(alias), alias).toEqual(entry);
+  expect(await main(["explain", ...term.split(" ")], newHost())).toBe(0);
+});
+
 it("prints a section of the reference, and suggests a keyword for a misspelt one", async () => {
   expect((await explain("ISQUORUM()")).text).toMatch(/^isQuorum\(set\)/);
   expect(explainTopic("faults", newHost()).report).toContain("About faults.");
