@@ -1,12 +1,11 @@
 /** Virtual sockets and servers have the async contexts of real ones, and keep a node running when those do. */
 import { AsyncLocalStorage } from "node:async_hooks";
-import { execFile } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import net from "node:net";
 import { setTimeout as wait } from "node:timers/promises";
 import tls from "node:tls";
 import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
 import { afterAll, describe, expect, it } from "vitest";
 import { counterexampleOf, endsOf, Log, outcomeOf, sleep } from "../../../unit/explore/outcomes.ts";
 import { clientFile, startPostgres, startRedis } from "./servers.ts";
@@ -29,14 +28,19 @@ it.each(Object.keys(contexts))("the callbacks of %s run in the contexts of real 
   expect(ends.map((one) => JSON.parse(one))).toEqual([await contexts[name]({ port, tlsPort })]);
 });
 
-/** The real timer fires many times, since a process that is about to exit may still take a few turns. */
+/**
+ * The real timer fires many times, since a process that is about to exit may still take a few turns. It then kills the
+ * process, because `process.exit()` can deadlock with Node's background threads (nodejs/node#54918 and #59632).
+ */
 async function keepsRealTimers(name: string): Promise<boolean> {
   const program = `import { handles } from ${JSON.stringify(url)};
     await handles[process.argv[1]](${JSON.stringify({ port, tlsPort })});
     let rounds = 0;
-    setInterval(() => ++rounds === 20 && process.stdout.write("fired", () => process.exit()), 1).unref();`;
-  const { stdout } = await promisify(execFile)(process.execPath, ["--input-type=module", "-e", program, name]);
-  return stdout === "fired";
+    setInterval(() => ++rounds === 20 && process.kill(process.pid, "SIGKILL"), 1).unref();`;
+  const child = spawn(process.execPath, ["--input-type=module", "-e", program, name], { stdio: "inherit" });
+  const [code, signal] = await once(child, "exit");
+  expect([0, "SIGKILL"]).toContain(code ?? signal);
+  return signal === "SIGKILL";
 }
 
 it.each(Object.keys(handles))("%s keeps an unref'ed timer firing if it does in real Node", async (name) => {
