@@ -4,20 +4,15 @@
  */
 
 import type { Span } from "../../../base/source/index.ts";
-import type {
-  BlockedAction,
-  Explanation,
-  FormattedTrace,
-  Row,
-  Snapshot,
-} from "../../../checker/counterexample/index.ts";
+import type { BlockedAction, Explanation, FormattedTrace, Snapshot } from "../../../checker/counterexample/index.ts";
 import { excerpt, formatLocation } from "../text/diagnostics.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
-import { againLines, type Cell, columnWidths, type Line, labelled, rowLines, table } from "../text/table.ts";
+import { screenLines } from "../text/step-table.ts";
+import { againLines, type Line, labelled, table } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
 import type { CounterexampleOptions } from "./counterexample-options.ts";
-import { packedSteps, prefersParagraphs, type StepLayout, screenLines } from "./packed-steps.ts";
+import { modelSteps } from "./model-steps.ts";
 import { extentText, lineName, type Remark, remarksOf } from "./remarks.ts";
 
 export function formatCounterexample(explanation: Explanation, options: CounterexampleOptions): string {
@@ -70,10 +65,7 @@ function stepLines(story: FormattedTrace, options: CounterexampleOptions): reado
   const shown = story.rows.filter(
     (row) => row.number >= (trace.first ?? 0) && row.number <= (trace.last ?? Number.POSITIVE_INFINITY),
   );
-  const height = ({ steps }: StepLayout) => steps.flat().length;
-  const inColumns = tabulatedSteps(story, shown, options);
-  const packed = trace.full ? undefined : packedSteps(shown, options);
-  const { header, steps } = packed && prefersParagraphs(height(inColumns), height(packed)) ? packed : inColumns;
+  const { header, steps } = modelSteps(story.rows, shown, options);
   const skipped = (rows: number) => (rows > 0 ? [`  ${paint.faint(`… ${plural(rows, "step")} not shown`)}`] : []);
   const before = story.rows.filter((row) => row.number < (trace.first ?? 0)).length;
   return [
@@ -88,82 +80,7 @@ function stepLines(story: FormattedTrace, options: CounterexampleOptions): reado
   ];
 }
 
-/**
- * Lays out steps in columns. On narrow terminals, long messages go under the changes instead of in their own column.
- */
-function tabulatedSteps(
-  story: FormattedTrace,
-  shown: readonly Row[],
-  { paint, width }: CounterexampleOptions,
-): StepLayout {
-  const withMessages = story.rows.some((row) => row.messages.length > 0);
-  const longest = Math.max(
-    0,
-    ...story.rows.flatMap((row) => row.messages.map((message) => displayWidth(message.text))),
-  );
-  const withHistory = story.rows.some((row) => row.history?.length);
-  const hasMessageColumn = withMessages && (withHistory ? width >= 140 : width >= 110 || longest <= 26);
-  const faint = (text: string): Cell => ({ pieces: [text], paint: paint.faint });
-  const header: Line = [
-    faint("#"),
-    faint("process"),
-    faint("action"),
-    ...(withHistory ? [faint("history")] : []),
-    faint(hasMessageColumn || !withMessages ? "what changed" : "what changed, messages"),
-    ...(hasMessageColumn ? [faint("messages")] : []),
-  ];
-  const line = (row: Row): Line => {
-    const changes = row.changes.length === 0 && row.messages.length === 0 ? ["–"] : row.changes;
-    const messages = row.messages.map((message) => message.text);
-    const start: Line = [
-      { pieces: [String(row.number)], paint: paint.faint },
-      { pieces: [row.process] },
-      { pieces: [row.action], paint: paint.strong, maxWidth: width < 110 ? narrowLabelWidth(row.action) : 60 },
-      ...(withHistory ? [{ pieces: row.history ?? [], stacked: true, maxWidth: width < 110 ? 20 : 40 }] : []),
-    ];
-    return hasMessageColumn
-      ? [...start, { pieces: changes }, { pieces: messages, stacked: true, paint: paint.message }]
-      : [...start, { pieces: changes }];
-  };
-  const lines = shown.map(line);
-  const available = width - 2;
-  // Messages that go under the changes count towards the width of that column.
-  const measured = hasMessageColumn ? lines : lines.map((cells, index) => stackedWidth(cells, shown[index]));
-  const widths = columnWidths([header, ...measured], available);
-  const last = widths.length - 1;
-  const offset = widths.slice(0, last).reduce((sum, item) => sum + item + 2, 2);
-  const steps = shown.map((row, index) => {
-    const cells = lines[index] ?? [];
-    const own =
-      row.changes.length === 0 && row.messages.length > 0 && !hasMessageColumn
-        ? []
-        : rowLines(cells, widths).map((text) => `  ${text}`);
-    const messages = hasMessageColumn
-      ? []
-      : row.messages.flatMap((message) => wrap(message.text, Math.max(20, width - offset), "  "));
-    if (own.length === 0) {
-      // The step changed nothing, so its first message goes on the row's first line.
-      const head = rowLines([...cells.slice(0, last), { pieces: messages.slice(0, 1), paint: paint.message }], widths);
-      own.push(...head.map((text) => `  ${text}`));
-      messages.shift();
-    }
-    return [...own, ...messages.map((text) => `${" ".repeat(offset)}${paint.message(text)}`)];
-  });
-  return { header: rowLines(header, widths).map((text) => `  ${text}`), steps };
-}
-
-/** On a narrow terminal a step's label wraps at 22 columns, but it may take 32 so that a word such as `timeout(job1)` stays whole. */
-const narrowLabelWidth = (label: string): number =>
-  Math.min(32, Math.max(22, ...label.split(" ").map((word, at) => displayWidth(word) + (at > 0 ? 2 : 0))));
-
 const loopMark = (paint: Paint): string => `  ${paint.warning("↻ the following steps repeat forever:")}`;
-
-function stackedWidth(cells: Line, row: Row | undefined): Line {
-  const changes = cells.at(-1)?.pieces ?? [];
-  const messages = row?.messages.map((message) => message.text) ?? [];
-  const longest = [changes.join(" · "), ...messages].reduce((a, b) => (displayWidth(b) > displayWidth(a) ? b : a), "");
-  return [...cells.slice(0, -1), { pieces: [longest] }];
-}
 
 /** Renders the last state. If it is large and the report is long, only its `relevant` part is shown. */
 function endLines(

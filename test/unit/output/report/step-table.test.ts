@@ -1,6 +1,6 @@
 /** Tests the table of steps in a narrow terminal. */
 import { expect, test } from "vitest";
-import { stepTable } from "../../../../src/output/report/conformance/code/divergence.ts";
+import { codeStepLines } from "../../../../src/output/report/conformance/code/divergence.ts";
 import { createPaint, displayWidth, wrap } from "../../../../src/output/report/index.ts";
 
 const row = (number: number, what: string, ...changes: string[]) => ({
@@ -19,7 +19,7 @@ const update = row(
   "finishes",
 );
 const linesOf = (rows, width: number, avoidsBreaks) =>
-  stepTable(rows, { actionsHeading: "source", eventWidth: 60, avoidsBreaks }, createPaint(false), width);
+  codeStepLines(rows, { actionsHeading: "source", eventWidth: 60, avoidsBreaks }, createPaint(false), width);
 
 test("changes go below their step instead of being broken", () => {
   expect(linesOf([begin, update], 80, "within words")).toEqual([

@@ -5,9 +5,9 @@
 import type { DivergenceExplanation } from "../../../../conformance/compare/index.ts";
 import { plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
-import { againLines, breaksIn, columnWidths, fill, type Line, labelled, rowLines, table } from "../../text/table.ts";
-import { displayWidth, pad, wrap } from "../../text/width.ts";
-import { paragraph, prefersParagraphs } from "../../verdict/packed-steps.ts";
+import { type Fallback, type Step, stepTable } from "../../text/step-table.ts";
+import { againLines, type Line, labelled, table } from "../../text/table.ts";
+import { wrap } from "../../text/width.ts";
 
 type Row = DivergenceExplanation["rows"][number];
 
@@ -53,7 +53,7 @@ export function formatDivergence(
     ),
     ...(rows.length === 0
       ? [`  ${paint.faint("in the initial state")}`]
-      : stepTable(
+      : codeStepLines(
           firstRow ? [firstRow, ...rows] : rows,
           { actionsHeading, eventWidth, avoidsBreaks, isLastBad: !calm },
           paint,
@@ -62,7 +62,7 @@ export function formatDivergence(
     ...(calm
       ? [
           ...note("then", calm.start),
-          ...(calm.rows.length === 0 ? [] : stepTable(calm.rows, { actionsHeading: "model" }, paint, width)),
+          ...(calm.rows.length === 0 ? [] : codeStepLines(calm.rows, { actionsHeading: "model" }, paint, width)),
           ...note("end", calm.end),
         ]
       : []),
@@ -74,7 +74,7 @@ export function formatDivergence(
   ];
 }
 
-interface StepTableOptions extends Pick<DivergenceOptions, "eventWidth" | "avoidsBreaks"> {
+interface CodeStepOptions extends Pick<DivergenceOptions, "eventWidth" | "avoidsBreaks"> {
   readonly numberHeading?: string;
   /** Without it, the table has no column for the rows' `actions`. */
   readonly actionsHeading?: string;
@@ -83,90 +83,37 @@ interface StepTableOptions extends Pick<DivergenceOptions, "eventWidth" | "avoid
 
 type StepRow = Pick<Row, "who" | "what" | "actions" | "changes" | "sent"> & { readonly number: number | string };
 
-export function stepTable(
+/** Renders the steps that code took. */
+export function codeStepLines(
   rows: readonly StepRow[],
-  options: StepTableOptions,
+  { numberHeading = "#", actionsHeading, isLastBad, eventWidth, avoidsBreaks }: CodeStepOptions,
   paint: Paint,
   width: number,
 ): readonly string[] {
-  const columns = stepColumns(rows, options, paint, width);
-  if (options.avoidsBreaks) return columns;
-  const paragraphs = stepParagraphs(rows, options, paint, width);
-  return prefersParagraphs(columns.length - 1, paragraphs.length - 1) ? paragraphs : columns;
-}
-
-function stepParagraphs(
-  rows: readonly StepRow[],
-  { numberHeading = "#", actionsHeading, isLastBad }: StepTableOptions,
-  paint: Paint,
-  width: number,
-): readonly string[] {
-  const numberWidth = rows.reduce((most, { number }) => Math.max(most, String(number).length), numberHeading.length);
-  const whoWidth = rows.reduce((most, { who }) => Math.max(most, displayWidth(who)), 0);
-  const indent = numberWidth + whoWidth + 6;
-  const steps = rows.flatMap(({ number, who, what, actions, changes, sent }, at) => {
-    const isBad = isLastBad && at === rows.length - 1;
-    const matched = { text: `${actionsHeading}: ${actions.join(", ")}`, paint: isBad ? paint.bad : paint.faint };
-    const pieces = [
-      ...(actionsHeading && actions.length > 0 ? [matched] : []),
-      ...changes.map((text) => ({ text })),
-      ...sent.map((text) => ({ text, paint: paint.message })),
-    ];
-    const start = `  ${paint.faint(pad(String(number), numberWidth))}  ${pad(who, whoWidth)}  `;
-    return paragraph({ text: what, paint: paint.strong }, pieces, Math.max(20, width - indent)).map(
-      (line, index) => (index === 0 ? start : " ".repeat(indent)) + line,
-    );
-  });
-  return [
-    `  ${paint.faint(`${pad(numberHeading, numberWidth)}  who, what happens, what changed, messages`)}`,
-    ...steps,
-  ];
-}
-
-function stepColumns(
-  rows: readonly StepRow[],
-  { numberHeading = "#", actionsHeading, isLastBad, eventWidth, avoidsBreaks }: StepTableOptions,
-  paint: Paint,
-  width: number,
-): readonly string[] {
-  const faint = (text: string) => ({ pieces: [text], paint: paint.faint });
-  const header: Line = [
-    faint(numberHeading),
-    faint("who"),
-    faint("what happens"),
-    ...(actionsHeading ? [{ ...faint(actionsHeading), keepsWords: actionsHeading === "source" }] : []),
-    faint("what changed, messages"),
-  ];
+  const headings = {
+    number: numberHeading,
+    actor: "who",
+    event: "what happens",
+    extra: actionsHeading,
+    changes: "what changed, messages",
+  };
   const maxWidth = eventWidth ?? (width >= 110 ? 60 : actionsHeading ? 26 : 30);
-  const lines = rows.map((row, at): Line => {
-    const isBad = isLastBad && at === rows.length - 1;
-    const actions = { pieces: row.actions.length === 0 ? ["–"] : row.actions, paint: isBad ? paint.bad : undefined };
-    return [
-      faint(String(row.number)),
-      { pieces: [row.who] },
-      { pieces: [row.what], paint: paint.strong, maxWidth },
-      ...(actionsHeading ? [actions] : []),
-      { pieces: [...row.changes, ...row.sent], stacked: true },
-    ];
+  const steps = rows.map(({ number, who, what, actions, changes, sent }, at): Step => {
+    const bad = isLastBad && at === rows.length - 1 ? paint.bad : undefined;
+    const matched = { text: `${actionsHeading}: ${actions.join(", ")}`, paint: bad ?? paint.faint };
+    return {
+      number: String(number),
+      actor: who,
+      event: { text: what, maxWidth },
+      extra: { pieces: actions.length === 0 ? ["–"] : actions, paint: bad, keepsWords: actionsHeading === "source" },
+      changes: { pieces: changes, stacked: true },
+      messages: sent,
+      paragraph: { title: what, lead: actionsHeading && actions.length > 0 ? [matched] : [], messages: sent },
+    };
   });
-  const breaks = avoidsBreaks ? breaksIn([header, ...lines], width - 2) : "nowhere";
-  return breaks === "within words" || breaks === avoidsBreaks
-    ? withChangesBelow(header, lines, width)
-    : table([header, ...lines], width, "  ");
-}
-
-/** Renders the last cell of each line below the third, so that both can use most of the width. */
-function withChangesBelow(header: Line, lines: readonly Line[], width: number): readonly string[] {
-  const headOf = (line: Line): Line =>
-    line.slice(0, -1).map((cell) => ({ ...cell, stacked: true, maxWidth: undefined }));
-  const widths = columnWidths([header, ...lines].map(headOf), width - 2);
-  const headLines = (line: Line) => rowLines(headOf(line), widths).map((text) => `  ${text}`);
-  const indent = " ".repeat(widths[0]! + widths[1]! + 6);
-  const changeLines = (line: Line) =>
-    fill({ pieces: line.at(-1)!.pieces }, width - indent.length - 2).map(
-      (text) => `${indent}${/^[ →]/.test(text) ? text : `↳ ${text}`}`,
-    );
-  return [...headLines(header), ...lines.flatMap((line) => [...headLines(line), ...changeLines(line)])];
+  const fallback: Fallback = avoidsBreaks ? { layout: "changes below", avoidsBreaks } : { layout: "paragraphs" };
+  const layout = stepTable({ headings, steps, fallback }, paint, width);
+  return [...layout.header, ...layout.steps.flat()];
 }
 
 function differenceLines(

@@ -11,7 +11,7 @@ import type { Paint } from "../../text/paint.ts";
 import { againLines, labelled } from "../../text/table.ts";
 import { wrap } from "../../text/width.ts";
 import { reasonLines } from "../../traces/logs/reasons.ts";
-import { formatDivergence, stepTable } from "../code/divergence.ts";
+import { codeStepLines, formatDivergence } from "../code/divergence.ts";
 import { runName } from "./simulated-sizes.ts";
 
 export function failureLines(
@@ -30,7 +30,7 @@ export function failureLines(
   return [
     ...wrap(`✗ ${title}    ${extent}`, width, "  ").map((line) => paint.bad(line)),
     ...(earlier > 0 ? [`  ${paint.faint(`the last ${rows.length} events before the violation`)}`] : []),
-    ...stepTable(steps, { numberHeading: "ms" }, paint, width),
+    ...codeStepLines(steps, { numberHeading: "ms" }, paint, width),
     ...Object.entries(remarks).flatMap(([label, text]) => (text ? labelled(label, text, width, paint.strong) : [])),
     ...modelReasons(failure, width - 9).map(
       (line, at) => `  ${at === 0 ? paint.strong("why    ") : " ".repeat(7)}${line}`,
