@@ -19,6 +19,7 @@ export { failureAt } from "./generic/orbits.ts";
 export type { Limit, Outcome, Path, SearchStatistics, Violation } from "./generic/outcome.ts";
 export { type SearchOptions, search } from "./generic/search.ts";
 export type { Evaluation, PropertyOutline, Searchable } from "./generic/searchable.ts";
+export { StoredSearch } from "./generic/stored-search.ts";
 export type { Worker } from "./generic/worker.ts";
 export {
   type AbstractBehaviour,

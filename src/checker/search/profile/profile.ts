@@ -4,7 +4,6 @@
  */
 
 import { Cancelled, type SlicedWork, type Supervisor } from "../../../base/support/index.ts";
-import { TupleSet } from "../../../base/tuples/index.ts";
 import {
   assembleProbe,
   type CapacityOverflow,
@@ -14,6 +13,7 @@ import {
   type Probe,
 } from "../../engine/index.ts";
 import type { Limit } from "../generic/outcome.ts";
+import { StoredSearch } from "../generic/stored-search.ts";
 import { DistinctValues } from "./distinct-values.ts";
 
 interface ActionProfile {
@@ -85,16 +85,14 @@ class Profiler {
   readonly #options: ProfileOptions;
   readonly #stopwatch: () => number;
   readonly #probe: Probe;
-  readonly #visited: TupleSet;
+  readonly #search: StoredSearch;
   readonly #actions: { enabled: number; fired: number; fresh: number; cut: number; milliseconds: number }[];
   readonly #evaluated = new Map<number, { evaluations: number; milliseconds: number }>();
   readonly #reached = new Set<number>();
   readonly #stateProperties: readonly number[];
   readonly #stepPropertyIndices: readonly number[];
   readonly #parts: { readonly variables: readonly Counted[]; readonly networks: readonly Counted[] };
-  #crowded: number | undefined;
   #action = 0;
-  #transitions = 0;
   #storing = 0;
   /** Milliseconds spent in `emit` during the current action call. */
   #emitMilliseconds = 0;
@@ -107,11 +105,9 @@ class Profiler {
     this.#probe = openProbe(assembleProbe(layout, properties), {
       emit: () => this.#emit(),
       reached: (property) => void this.#reached.add(property),
-      crowded: (id) => {
-        this.#crowded ??= id;
-      },
+      crowded: (id) => this.#search.noteOverflow(id),
     });
-    this.#visited = new TupleSet(layout.wordCount);
+    this.#search = new StoredSearch(layout.wordCount, { bytes: options.memoryBytes }, (number) => this.#visit(number));
     this.#actions = this.#probe.actions.map(() => ({ enabled: 0, fired: 0, fresh: 0, cut: 0, milliseconds: 0 }));
     for (const position of properties) this.#evaluated.set(position, { evaluations: 0, milliseconds: 0 });
     this.#stateProperties = properties.filter((position) => !stepProperties.includes(position));
@@ -131,40 +127,36 @@ class Profiler {
   }
 
   *#run(): SlicedWork<Profile | CapacityOverflow> {
-    const { initial, maxDepth, maxStates, memoryBytes, watch } = this.#options;
-    let limit: Limit | undefined;
-    for (const words of initial) {
-      this.#transitions += 1;
-      this.#visited.add(words);
-    }
-    let depth = 1;
-    let levelEnd = this.#visited.size;
-    for (let at = 0; at < this.#visited.size; at++) {
-      if (at === levelEnd) {
-        depth += 1;
-        levelEnd = this.#visited.size;
+    const { initial, maxStates, watch } = this.#options;
+    const search = this.#search;
+    for (const words of initial) search.add(words);
+    const initialCount = search.rows.size;
+    while (search.visited < search.rows.size) {
+      const { visited, transitions, levels } = search;
+      const states = search.rows.size;
+      if (maxStates !== undefined && states >= maxStates && visited >= initialCount) return this.#profile("states");
+      if (visited % statesBetweenLimitChecks === 0) {
+        if (search.end === "memory") return this.#profile("memory");
+        const progress = { states, transitions, depth: Math.max(1, levels.length), queue: states - visited };
+        const limit = watch.isPauseDue ? ((yield () => watch.pause(progress)) as Limit | undefined) : undefined;
+        if (limit) return this.#profile(limit);
       }
-      if (at % statesBetweenLimitChecks === 0) {
-        if (this.#visited.bytes > memoryBytes) limit = "memory";
-        else if (watch.isPauseDue) {
-          const states = this.#visited.size;
-          const progress = { states, transitions: this.#transitions, depth, queue: states - at };
-          limit = (yield () => watch.pause(progress)) as Limit | undefined;
-        }
-      }
-      if (maxStates !== undefined && this.#visited.size >= maxStates && depth > 1) limit = "states";
-      if (limit) break;
-      this.#inspect(at);
-      if (maxDepth === undefined || depth < maxDepth) this.#expand();
-      if (this.#crowded !== undefined) return { kind: "crowded", crowded: this.#crowded };
+      search.visitNext();
+      if (search.crowded !== undefined) return { kind: "crowded", crowded: search.crowded };
     }
-    return this.#profile(limit);
+    return this.#profile(undefined);
+  }
+
+  #visit(number: number): void {
+    const { maxDepth } = this.#options;
+    this.#inspect(number);
+    if (maxDepth === undefined || this.#search.levels.length < maxDepth) this.#expand();
   }
 
   /** Loads a state, counts the values of its variables and networks, and evaluates its properties. */
   #inspect(number: number): void {
     const { cells } = this.#probe;
-    this.#probe.load(this.#visited.row(number));
+    this.#probe.load(this.#search.rows.row(number));
     for (const { part, values } of this.#parts.variables) {
       for (const { cell, cells: count } of part.regions) values.add(cells, cell, count);
     }
@@ -213,11 +205,13 @@ class Profiler {
     const entry = this.#actions[this.#action];
     this.#evaluate(this.#stepPropertyIndices);
     const checked = this.#stepPropertyIndices.length === 0 ? start : now();
-    this.#transitions += 1;
-    const isNew = this.#probe.inside() === 1 && this.#visited.add(this.#probe.successor);
+    const search = this.#search;
+    const { size } = search.rows;
+    if (this.#probe.inside() === 1) search.add(this.#probe.successor);
+    else search.skip();
     if (entry) {
       entry.fired += 1;
-      if (isNew) entry.fresh += 1;
+      if (search.rows.size > size) entry.fresh += 1;
     }
     const end = now();
     this.#storing += end - checked;
@@ -232,8 +226,8 @@ class Profiler {
       distinct: values.count,
     });
     return {
-      states: this.#visited.size,
-      transitions: this.#transitions,
+      states: this.#search.rows.size,
+      transitions: this.#search.transitions,
       actions: this.#actions.map(({ milliseconds, ...counts }) => ({ ...counts, seconds: seconds(milliseconds) })),
       variables: this.#parts.variables.map(partOf),
       networks: this.#parts.networks.map(partOf),

@@ -3,7 +3,7 @@
  * state in full with the step that found it, so that states can be grouped and inspected later. It continues past
  * violations, and uses no symmetry reduction, because a user's expression may distinguish members.
  */
-import { TupleSet } from "../../../base/tuples/index.ts";
+import type { TupleSet } from "../../../base/tuples/index.ts";
 import { fromPlain, toPlain } from "../../../checker/driver/index.ts";
 import {
   assembleProbe,
@@ -14,7 +14,7 @@ import {
   withDoubledCapacity,
 } from "../../../checker/engine/index.ts";
 import type { State } from "../../../checker/interpreter/index.ts";
-import { AbstractSteps } from "../../../checker/search/index.ts";
+import { AbstractSteps, StoredSearch } from "../../../checker/search/index.ts";
 import { boundsText } from "../../report/index.ts";
 import type { Extent, GraphNode } from "./data.ts";
 import type { Stepper } from "./stepper.ts";
@@ -51,17 +51,14 @@ export class ExploredGraph {
   readonly flaws: GraphNode["flaw"][] = [];
   readonly successors: Map<number, number>[] = [];
   /** The first state of each level. */
-  readonly levels: number[] = [];
+  readonly levels: readonly number[];
   readonly stepsByAction: number[];
   readonly #limits: Limits;
+  readonly #search: StoredSearch;
   readonly #probe: Probe;
   readonly #invariants: (() => void)[] = [];
   readonly #stepProperties: (() => void)[] = [];
-  #levelEnd = 0;
-  #transitions = 0;
   #constrained = 0;
-  #limit: Extent["end"];
-  #crowded: number | undefined;
   /** These fields describe the state that is being visited. */
   #ordinal = 0;
   #violationCount = 0;
@@ -72,14 +69,18 @@ export class ExploredGraph {
     this.stepper = stepper;
     this.layout = layout;
     this.#limits = limits;
-    this.rows = new TupleSet(layout.wordCount);
+    const { bytes = maxBytes, levels = maxLevels } = limits;
+    this.#search = new StoredSearch(layout.wordCount, { bytes, bytesPerState, levels }, (number) =>
+      this.#visit(number),
+    );
+    this.rows = this.#search.rows;
+    this.levels = this.#search.levels;
     this.stepsByAction = layout.model.actions.map(() => 0);
     this.#probe = this.#open();
     for (const [ordinal, state] of stepper.initial.states.entries()) {
-      this.#transitions += 1;
       const words = stepper.isInside(state) ? layout.encode(toPlain(layout, state)) : undefined;
-      if (!words) this.#constrained += 1;
-      else if ("crowded" in words) this.#crowded ??= words.crowded;
+      if (!words) this.#cutOff();
+      else if ("crowded" in words) this.#search.noteOverflow(words.crowded);
       else this.#enter(words, -1, ordinal, -1);
     }
   }
@@ -90,11 +91,11 @@ export class ExploredGraph {
    */
   get extent(): Extent {
     return {
-      states: this.flaws.length,
-      transitions: this.#transitions,
+      states: this.#search.visited,
+      transitions: this.#search.transitions,
       depth: this.levels.length,
       cut: this.#probe.cut() + this.#constrained,
-      end: this.#limit ?? (this.flaws.length === this.rows.size ? "complete" : undefined),
+      end: this.#search.end,
     };
   }
 
@@ -108,13 +109,13 @@ export class ExploredGraph {
    * restarts in a new graph, which is returned instead.
    */
   search(isEnough: (graph: ExploredGraph) => boolean): ExploredGraph {
-    while (this.#crowded === undefined) {
-      if (this.#limit || this.flaws.length === this.rows.size || isEnough(this)) return this;
-      this.#visit(this.flaws.length);
+    const search = this.#search;
+    while (search.crowded === undefined) {
+      if (search.end || isEnough(this)) return this;
+      search.visitNext();
     }
-    return new ExploredGraph(this.stepper, this.#limits, withDoubledCapacity(this.layout, this.#crowded)).search(
-      isEnough,
-    );
+    const layout = withDoubledCapacity(this.layout, search.crowded);
+    return new ExploredGraph(this.stepper, this.#limits, layout).search(isEnough);
   }
 
   state(number: number): State {
@@ -141,9 +142,7 @@ export class ExploredGraph {
       [...assembly.images].map(([at, image]) => [at, new AbstractSteps(image.abstract, maxImages)]),
     );
     const noteViolation = () => void this.#violationCount++;
-    const crowded = (capacityIndex: number) => {
-      this.#crowded ??= capacityIndex;
-    };
+    const crowded = (capacityId: number) => this.#search.noteOverflow(capacityId);
     const deadlock = () => {
       this.#isDeadlock = this.stepper.checksDeadlock;
     };
@@ -166,14 +165,6 @@ export class ExploredGraph {
   }
 
   #visit(number: number): void {
-    if (number === this.#levelEnd) {
-      if (this.levels.length === (this.#limits.levels ?? maxLevels)) {
-        this.#limit = "depth";
-        return;
-      }
-      this.levels.push(number);
-      this.#levelEnd = this.rows.size;
-    }
     this.#ordinal = 0;
     this.#violationCount = 0;
     this.#isDeadlock = false;
@@ -199,27 +190,32 @@ export class ExploredGraph {
   }
 
   #emit(action: number): void {
-    const from = this.flaws.length;
+    const from = this.#search.visited;
     const ordinal = this.#ordinal++;
-    this.#transitions += 1;
     this.stepsByAction[action]! += 1;
     for (const check of this.#stepProperties) check();
     const inside = this.#probe.inside();
     if (inside === 1) this.#enter(this.#probe.successor, from, ordinal, action);
     else if (inside === 0) {
-      this.#constrained += 1;
+      this.#cutOff();
       this.#outside.push(this.#probe.successor.slice());
-    } else this.#violationCount += 1;
+    } else {
+      this.#search.skip();
+      this.#violationCount += 1;
+    }
+  }
+
+  #cutOff(): void {
+    this.#search.skip();
+    this.#constrained += 1;
   }
 
   #enter(words: Uint32Array, parent: number, ordinal: number, action: number): void {
-    if (this.#limit) return;
-    const number = this.rows.intern(words);
+    const number = this.#search.add(words);
     if (number < maxNodes && !this.successors[parent]?.has(number)) this.successors[parent]?.set(number, action);
     if (number < this.parents.length) return;
     this.parents.push(parent);
     this.ordinals.push(ordinal);
     this.actions.push(action);
-    if (this.rows.bytes + number * bytesPerState > (this.#limits.bytes ?? maxBytes)) this.#limit = "memory";
   }
 }
