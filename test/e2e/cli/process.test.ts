@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { requireProgram } from "../../programs.ts";
+import { quieted } from "../../progress-lines.ts";
 import { installedProject } from "../installed/package.ts";
 
 let program: string;
@@ -36,7 +37,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 function run(args: readonly string[], environment: Readonly<Record<string, string>> = {}) {
   const inherited = { ...process.env, FORCE_COLOR: undefined, NO_COLOR: undefined, ...environment };
-  return spawnSync(process.execPath, [program, ...args], { cwd: folder, encoding: "utf8", env: inherited });
+  return quieted(spawnSync(process.execPath, [program, ...args], { cwd: folder, encoding: "utf8", env: inherited }));
 }
 
 const cpuSecondsOf = (pid) =>

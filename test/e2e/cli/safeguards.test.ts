@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
+import { quieted } from "../../progress-lines.ts";
 import { installedProject } from "../installed/package.ts";
 
 const cwd = mkdtempSync(join(tmpdir(), "lockstep-safeguards-"));
@@ -15,7 +16,7 @@ beforeAll(async () => {
 });
 const node = (...args: string[]) =>
   spawnSync(process.execPath, args, { cwd, encoding: "utf8", timeout: 60_000, killSignal: "SIGKILL" });
-const run = (line: string) => node(join(dist, "cli.js"), ...line.split(" "));
+const run = (line: string) => quieted(node(join(dist, "cli.js"), ...line.split(" ")));
 const read = (name: string) => readFileSync(join(cwd, name), "utf8");
 
 // The signal is repeated, so that the tests do not depend on when the watchdog thread has started.

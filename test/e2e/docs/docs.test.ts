@@ -5,6 +5,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { withoutProgress } from "../../progress-lines.ts";
 import { largeIf } from "../../tiers.ts";
 import type { CommandBlock } from "./commands.ts";
 import { documentation, isStartingPoint } from "./documentation.ts";
@@ -128,7 +129,7 @@ async function checkConsole(block: ConsoleBlock, path: string, session: Session,
       last = result.code;
       // An elided line could hide a warning.
       if (isStartingPoint(path)) expect(last, `${command}\n${result.text}`).not.toBe(15);
-      text = result.text.replace(progress, "");
+      text = withoutProgress(result.text);
     }
     const lines = text
       .replace(/\n+$/, "")
@@ -145,9 +146,6 @@ async function checkConsole(block: ConsoleBlock, path: string, session: Session,
   }
   expect(normalise(actual)).toBe(normalise(block.text));
 }
-
-/** Progress lines, which appear only on a slow machine: `raft, 5.1 s: 1,200 product states, 4,000 steps`. */
-const progress = /^[^\n:]+, [\d.]+ s: .*\n/gm;
 
 /** Masks durations and time percentages, which vary between runs, and the number of obligations of a proof. */
 const normalise = (text: string) =>

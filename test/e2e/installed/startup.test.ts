@@ -4,6 +4,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { withoutProgress } from "../../progress-lines.ts";
 import { installedProject } from "./package.ts";
 
 let installed: string;
@@ -37,7 +38,7 @@ function run(folder: string, args: readonly string[], nodeOptions: readonly stri
       env: {},
     },
   );
-  return { status, stderr, stdout: stdout.replace(/\d+\.\d s/g, "") };
+  return { status, stderr: withoutProgress(stderr), stdout: stdout.replace(/\d+\.\d s/g, "") };
 }
 
 it("needs no other module, and reuses the bytecode of the first run", () => {

@@ -4,11 +4,12 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, it } from "vitest";
+import { quieted } from "../../progress-lines.ts";
 import { project } from "./project.ts";
 
 const cli = path.resolve("dist/cli.js");
 const node = (...words: string[]) =>
-  spawnSync(process.execPath, words, { encoding: "utf8", env: {}, timeout: 120_000 });
+  quieted(spawnSync(process.execPath, words, { encoding: "utf8", env: {}, timeout: 120_000 }));
 
 it.each(["mjs", "ts"])("`--coverage` lists the branches of a .%s file that no schedule takes", (extension) => {
   const file = project({

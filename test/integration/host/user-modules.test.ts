@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { utimesSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { describe, expect, it } from "vitest";
+import { withoutProgress } from "../../progress-lines.ts";
 import { project } from "../explore/project.ts";
 
 /** Runs `explore` on the first file. */
@@ -118,7 +119,7 @@ export default { stores: { db: new Set() }, nodes: { app: ({ db }) => db.add(1) 
     utimesSync(join(dirname(main), older), past, past);
     const args = [resolve("dist/cli.js"), "explore", main, "--strict"];
     const { status, stderr } = spawnSync(process.execPath, args, { encoding: "utf8", env: {}, timeout: 120_000 });
-    return { status, stderr };
+    return { status, stderr: withoutProgress(stderr) };
   }
 
   it.each(["./checks", "./index.mjs"])(

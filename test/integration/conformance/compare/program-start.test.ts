@@ -10,6 +10,7 @@ import { programProcess } from "../../../../src/conformance/compare/index.ts";
 import { errorSummary } from "../../../../src/conformance/compare/program/start-failure.ts";
 import { Coprocess } from "../../../../src/host/coprocess.ts";
 import { lockstep, simulate } from "../../../../src/index.ts";
+import { withoutProgress } from "../../../progress-lines.ts";
 
 const cwd = mkdtempSync(path.join(tmpdir(), "lockstep-start-"));
 afterAll(() => rmSync(cwd, { recursive: true }));
@@ -37,7 +38,7 @@ for (const [name, text] of Object.entries(files)) writeFileSync(path.join(cwd, n
 function run(...args: string[]) {
   const options = { cwd, encoding: "utf8", env: { ...process.env, COLUMNS: "300" } } as const;
   const { status, stdout, stderr } = spawnSync(process.execPath, [path.resolve("dist/cli.js"), ...args], options);
-  return { exit: status, output: stdout, errors: stderr };
+  return { exit: status, output: stdout, errors: withoutProgress(stderr) };
 }
 
 it.each([
