@@ -232,7 +232,7 @@ function selectModel(
     };
     return configuration.family ? selectFamily(context) : selectJob(context);
   });
-  const diagnostics = uniqueDiagnostics(phases.flatMap((phase) => phase.diagnostics));
+  const diagnostics = phases.flatMap((phase) => phase.diagnostics);
   return { value: phases.flatMap(({ value }) => value ?? []), diagnostics };
 }
 
