@@ -6,7 +6,7 @@ import { reject, scriptArguments } from "../script-options.ts";
 import { budgetText, childrenSeconds } from "./budgets.js";
 import { describeTasks } from "./inputs.js";
 import { programVersions } from "./program-versions.js";
-import { createSandbox, passesIn } from "./sandbox.js";
+import { createSandbox, failuresIn, passesIn } from "./sandbox.js";
 
 const script = basename(process.argv[1], ".mjs");
 const [kind, noun, tags] = script === "large" ? ["large", "subject", "large"] : ["group", "group", "!large"];
@@ -34,6 +34,7 @@ for (const name of positionals)
   if (!known.includes(name)) reject(`There is no ${noun} \`${name}\`. The ${noun}s are ${known.join(", ")}.`);
 const isSelected = ({ name }) => (positionals.length > 0 ? positionals.includes(name) : name !== "node");
 
+const maxFailuresShown = 10;
 const summary: string[] = [];
 const report = ({ name, hash, tests }, result: string) =>
   summary.push(`${name.padEnd(23)} ${hash}  ${String(tests.length).padStart(3)} files  ${result}`);
@@ -61,6 +62,13 @@ for (const at of tasks.keys()) {
   const cost = cpu ? `, ${Math.round(cpu)} CPU s${kind === "group" ? ` = ${budgetText(name, cpu)}` : ""}` : "";
   const time = `${due.length > 1 ? "together " : ""}in ${Math.round((Date.now() - start) / 1000)} s${cost}`;
   for (const part of due) report(part, `${passes ? "passed" : "FAILED"} ${time}`);
+  // The output of a group is long, and the end of a log may be all that its reader has.
+  if (!passes)
+    summary.push(
+      ...failuresIn(sandbox)
+        .slice(0, maxFailuresShown)
+        .map((failure) => `  × ${failure}`),
+    );
 }
 console.log(`\n${summary.join("\n") || `Every ${noun} has a recorded pass.`}`);
 if (!values.list) console.log(`Passes are cached in ${cache}. --force ignores them.`);

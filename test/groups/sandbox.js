@@ -41,6 +41,22 @@ export function createSandbox(name, files) {
   return sandbox;
 }
 
+const resultsFile = "node_modules/.cache/results.json";
+
+/** Returns the name and the first line of the error of each test that has failed in a sandbox. */
+export function failuresIn(sandbox) {
+  const file = join(sandbox, resultsFile);
+  if (!fs.existsSync(file)) return [];
+  return JSON.parse(fs.readFileSync(file, "utf8")).testResults.flatMap(({ name, message, assertionResults }) =>
+    [
+      ...(message ? [message] : []),
+      ...assertionResults.flatMap(({ fullName, failureMessages }) =>
+        failureMessages.map((one) => `${fullName}: ${one}`),
+      ),
+    ].map((text) => `${relative(sandbox, name)}: ${text.split("\n")[0]}`),
+  );
+}
+
 /** Builds a sandbox and runs the tests that have the `tags` in the given files. Deletes it if they pass. */
 export function passesIn(sandbox, tests, tags) {
   // Many of these tests wait for processes and timers, so one more worker than cores keeps the cores busy.
@@ -50,7 +66,8 @@ export function passesIn(sandbox, tests, tags) {
   env.NODE_COMPILE_CACHE = join(sandbox, "node_modules/.cache/node");
   const run = (...words) => spawnSync("npm", ["--silent", "run", ...words], { cwd: sandbox, stdio: "inherit", env });
   const succeeds = (...words) => run(...words).status === 0;
-  const passes = tests.length > 0 && succeeds("build") && succeeds("test:full", "--", ...tests, `--tagsFilter=${tags}`);
+  const flags = [`--tagsFilter=${tags}`, "--reporter=default", "--reporter=json", `--outputFile.json=${resultsFile}`];
+  const passes = tests.length > 0 && succeeds("build") && succeeds("test:full", "--", ...tests, ...flags);
   const used = [...new Set(fs.readFileSync(join(sandbox, usesFile), { encoding: "utf8", flag: "a+" }).match(/.+/g))];
   if (used.length > 0) console.error(`The group used files that are not among its inputs:\n  ${used.join("\n  ")}`);
   if (passes && used.length === 0) fs.rmSync(sandbox, { recursive: true });
