@@ -16,11 +16,11 @@ import {
 } from "../checker/driver/index.ts";
 import {
   allHold,
-  boundsText,
   type Checked,
   type CheckItem,
   checkItems,
   checksOfResult,
+  compactBoundsText,
   diagnosticText,
   diskJson,
   diskWarnings,
@@ -306,7 +306,7 @@ function resultData(result: JobResult, checks: readonly Checked[], options: Chec
       : {}),
     ...(limit === undefined ? {} : { limit }),
     ...(result.disk && { disk: diskJson(result.disk) }),
-    within: boundsText(model, statistics),
+    within: compactBoundsText(model, statistics),
     ...(statistics.cutBy?.length ? { cutBy: statistics.cutBy } : {}),
     ...(job.proofsNotRun && { proofsNotRun: job.proofsNotRun }),
     ...(job.otherConfigurations.length > 0 && { otherConfigurations: job.otherConfigurations.map(({ name }) => name) }),

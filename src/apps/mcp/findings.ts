@@ -14,7 +14,14 @@ import {
   validatedRuns,
 } from "../../output/report/conformance/index.ts";
 import { type Exploration, explorationContent, exploredTrace } from "../../output/report/explore/index.ts";
-import { allHold, boundsText, checkItems, isProblem, jsonDiagnostic, plural } from "../../output/report/index.ts";
+import {
+  allHold,
+  checkItems,
+  compactBoundsText,
+  isProblem,
+  jsonDiagnostic,
+  plural,
+} from "../../output/report/index.ts";
 import { historyVerdict, verdictName } from "../../output/report/traces/histories/history-outcome.ts";
 import { keysVerdict, type LogReport, logSummary, logsName, logVerdict } from "../../output/report/traces/index.ts";
 import { answerLocation, type ToolAnswer } from "./answer.ts";
@@ -100,7 +107,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
         name: job.name,
         verdict: verdictKind(verdict),
         property: finding && "property" in finding ? finding.property?.name : undefined,
-        within: boundsText(job.model, statistics) || "the sizes in the model",
+        within: compactBoundsText(job.model, statistics) || "the sizes in the model",
         only: job.wanted,
         cutBy:
           finding || !statistics.cutBy?.length
@@ -135,7 +142,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
     }
     case "code": {
       const { code, name, kind, model, statistics, limit, explanation, search } = event.result;
-      const bounds = boundsText(model, statistics) || "the sizes in the model";
+      const bounds = compactBoundsText(model, statistics) || "the sizes in the model";
       const { repairs } = explanation ?? {};
       const { cutBy, reachable } = extentOf([statistics]);
       return {

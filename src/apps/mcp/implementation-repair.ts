@@ -12,7 +12,7 @@ import { canonicalText } from "../../conformance/protocol/runtime/index.ts";
 import type { Host } from "../../host/host.ts";
 import { isOwn } from "../../host/own-modules.ts";
 import { createLoader } from "../../host/user-module.ts";
-import { boundsText, plural } from "../../output/report/index.ts";
+import { compactBoundsText, plural } from "../../output/report/index.ts";
 import { InstrumentedCopies } from "./instrumented-copies.ts";
 import {
   type CandidateFix,
@@ -150,7 +150,7 @@ function createValidator(
       failure.search && `search ${failure.search.name}`,
       plural(statistics.pairs, "product state"),
       !compared.isComplete && "not exhaustive",
-      boundsText(model, statistics),
+      compactBoundsText(model, statistics),
       never,
     ];
     const checked = `the code conforms to ${failure.name} (${extent.filter(Boolean).join("; ")})`;

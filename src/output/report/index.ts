@@ -56,7 +56,9 @@ export { type JsonResult, jsonDiagnostic, jsonDocument, jsonFix, jsonRange, json
 export { otherConfigurationLines, type PassOptions, passLines } from "./verdict/pass.ts";
 export { extentText, type Remark, remarksOf } from "./verdict/remarks.ts";
 export {
+  boundsPhrase,
   boundsText,
+  compactBoundsText,
   limitTexts,
   statisticsText,
   verdictLine,

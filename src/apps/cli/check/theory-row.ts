@@ -4,7 +4,7 @@ import { positionAt, type Span } from "../../../base/source/index.ts";
 import { axiomsOf, type CheckedAxiom, type Job } from "../../../checker/driver/index.ts";
 import { type Configuration, citations } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
-import { boundsText, type Claim, type Example, type TracedTheory } from "../../../output/report/index.ts";
+import { type Claim, compactBoundsText, type Example, type TracedTheory } from "../../../output/report/index.ts";
 
 export class TheoryRow {
   /** Models that claim the theory but are checked only with `--all`. */
@@ -117,7 +117,7 @@ const claimOf = ({ job, statistics, verdict }: CheckedAxiom): Claim => ({
   model: job.model.name,
   path: job.path,
   config: job.configuration.name,
-  within: boundsText(job.model, statistics),
+  within: compactBoundsText(job.model, statistics),
   verdict,
 });
 

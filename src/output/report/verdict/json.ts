@@ -25,7 +25,7 @@ import { type Model, namedOrders } from "../../../language/ir/index.ts";
 import { type Conclusion, checkItems, uncheckedItems } from "../checks/conclusion.ts";
 import { jsonText } from "../text/escape.ts";
 import type { ExpectationText } from "./expectation.ts";
-import { boundsText } from "./verdict-line.ts";
+import { compactBoundsText } from "./verdict-line.ts";
 
 /** Release 0f38c42 listed the properties of kinds that it could not decide. There are no such kinds today. */
 const legacyResultFields = { unchecked: [] };
@@ -124,7 +124,7 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     ...(orders.length === 0 ? {} : { namedOrders: orders.map(({ what, span }) => ({ what, source: source(span) })) }),
     cut: statistics.cut,
     ...(statistics.cutBy?.length ? { cutBy: statistics.cutBy } : {}),
-    within: boundsText(model, statistics),
+    within: compactBoundsText(model, statistics),
     ...legacyResultFields,
     ...(extras.otherConfigurations?.length ? { otherConfigurations: extras.otherConfigurations } : {}),
     ...(extras.proofsNotRun && { proofsNotRun: extras.proofsNotRun }),

@@ -13,33 +13,48 @@ import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { collisionRiskTexts, cutText, statesText } from "../text/statistics.ts";
 import { displayWidth, wrap } from "../text/width.ts";
+import { environmentTexts } from "./pass-scope.ts";
 
-/** Formats the model's parameters, fault budgets and network capacities. */
-export function boundTexts(model: Model): readonly string[] {
-  return [
-    ...model.parameters.map((parameter) => `${parameter.name}=${parameter.shown}`),
-    ...model.faults.map(
-      (fault) =>
-        `${fault.kind}${fault.total === undefined ? (fault.atOnce === undefined ? "" : ` ≤ ${fault.atOnce} at once`) : ` ≤ ${fault.total}`}${fault.dropsReplies ? " (drops replies)" : ""}`,
-    ),
-    ...model.networks
-      .filter((network) => network.capacity !== undefined && !network.handshake)
-      .map(
-        (network) =>
-          `network${model.networks.length > 1 ? ` ${network.id + 1}` : ""} ≤ ${network.capacity}${network.each ? " each" : ""}`,
-      ),
-  ];
+const parameterTexts = ({ parameters }: Model): readonly string[] =>
+  parameters.map(({ name, shown }) => `${name}=${shown}`);
+
+function withCutSteps(bounds: readonly string[], { cut }: Pick<Statistics, "cut">): string {
+  return [bounds.join(", "), cut === 0 ? "" : `(within bounds: ${cutText(cut)})`].filter(Boolean).join(" ");
+}
+
+/** Formats the model's parameters, fault budgets and network capacities, in the words of a pass. */
+export const boundTexts = (model: Model): readonly string[] => [...parameterTexts(model), ...environmentTexts(model)];
+
+/**
+ * Formats the bounds of a verdict: `Servers=3, at most 1 crash (within bounds: 812 steps cut)`. Empty if the model has
+ * none.
+ */
+export const boundsText = (model: Model, statistics: Pick<Statistics, "cut">): string =>
+  withCutSteps(boundTexts(model), statistics);
+
+/** Formats the bounds as the end of a sentence: ` for Servers=3 with at most 1 crash`. */
+export function boundsPhrase(model: Model, statistics: Pick<Statistics, "cut">): string {
+  const part = (word: string, texts: readonly string[]) => (texts.length > 0 ? ` ${word} ${texts.join(", ")}` : "");
+  const cut = withCutSteps([], statistics);
+  return part("for", parameterTexts(model)) + part("with", environmentTexts(model)) + (cut && ` ${cut}`);
 }
 
 /**
- * Formats the bounds of a verdict: `Servers=3, MaxTerm=2, crash ≤ 1, network ≤ 4 (within bounds: 812 steps cut)`. Empty
- * if the model has none.
+ * Formats the bounds with the names of their settings: `Servers=3, crash ≤ 1, network ≤ 4`. The verdicts of `compare`
+ * have this form, like those of `explore`, and so does the JSON field `within`.
  */
-export function boundsText(model: Model, statistics: Pick<Statistics, "cut">): string {
-  const bounds = boundTexts(model);
-  const cut =
-    statistics.cut === 0 ? "" : `${bounds.length === 0 ? "" : " "}(within bounds: ${cutText(statistics.cut)})`;
-  return `${bounds.join(", ")}${cut}`;
+export function compactBoundsText(model: Model, statistics: Pick<Statistics, "cut">): string {
+  const faults = model.faults.map(({ kind, total, atOnce, dropsReplies }) => {
+    const limit = total !== undefined ? ` ≤ ${total}` : atOnce !== undefined ? ` ≤ ${atOnce} at once` : "";
+    return `${kind}${limit}${dropsReplies ? " (drops replies)" : ""}`;
+  });
+  const networks = model.networks
+    .filter(({ capacity, handshake }) => capacity !== undefined && !handshake)
+    .map(
+      ({ id, capacity, each }) =>
+        `network${model.networks.length > 1 ? ` ${id + 1}` : ""} ≤ ${capacity}${each ? " each" : ""}`,
+    );
+  return withCutSteps([...parameterTexts(model), ...faults, ...networks], statistics);
 }
 
 /** Formats the number of states that a search visited, with the note `(partial-order reduction)` if it used that. */
@@ -104,8 +119,7 @@ export function verdictParts(
   checks: readonly Checked[],
 ): { text: string; size: string } {
   const { statistics, findings, limit } = verdict;
-  const bounds = boundsText(model, statistics);
-  const where = bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`;
+  const where = boundsPhrase(model, statistics);
   if (findings.length > 0) return { text: `${name} fails${where}`, size: statisticsText(statistics, verdict) };
   const size = [statisticsText(statistics, verdict), ...collisionRiskTexts(statistics)].join(" · ");
   if (limit === undefined) return { text: `${name} holds${where}${otherChecksSuffix(checks)}`, size };

@@ -35,7 +35,7 @@ export interface ResultData {
   /** The model's file, if there is one. */
   readonly path?: string;
   readonly tone: Tone;
-  /** The verdict with its bounds: `Replica fails for Writes=2, crash ≤ 1`. */
+  /** The verdict with its bounds: `Replica fails for Writes=2 with at most 1 crash`. */
   readonly verdict: string;
   /** Statistics such as `416 states` and `depth 8`. */
   readonly figures: readonly string[];

@@ -9,7 +9,7 @@ import { checksProperty, hasShortestTraces, type JobResult, witnessesOf } from "
 import type { Machine } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import {
-  boundsText,
+  boundsPhrase,
   type CheckListOptions,
   checksOfResult,
   checksOfVerdict,
@@ -111,8 +111,7 @@ function boundsOf(model: Model): ResultData["bounds"] {
 /** Converts a saved counterexample that a replay has confirmed. */
 export function liveReplay(finding: Finding, machine: Machine, name: string): LiveResult {
   const { model } = machine;
-  const bounds = boundsText(model, { cut: 0 });
-  const verdict = `${name} fails${bounds && ` for ${bounds}`}`;
+  const verdict = `${name} fails${boundsPhrase(model, { cut: 0 })}`;
   return withRuns({ ...emptyResult, name, path: model.path, tone: "bad", verdict }, [
     liveFinding(finding, machine, false),
   ]);

@@ -3,7 +3,7 @@
 import { runScenario } from "../../../checker/counterexample/index.ts";
 import type { Job } from "../../../checker/driver/index.ts";
 import { createMachine, type Machine } from "../../../checker/interpreter/index.ts";
-import { boundsText } from "../../report/index.ts";
+import { boundsPhrase } from "../../report/index.ts";
 import { emptyResult } from "./blank.ts";
 import { liveScenario } from "./counterexamples.ts";
 import type { LiveResult } from "./data.ts";
@@ -12,7 +12,7 @@ import { withRuns } from "./result.ts";
 export function executeScenario({ name, path, model }: Job, scenario: string): { live: LiveResult; machine: Machine } {
   const machine = createMachine(model);
   const run = liveScenario(runScenario(machine, model.runs.find((one) => one.name === scenario)!), machine);
-  const verdict = [`One run of ${name}`, boundsText(model, { cut: 0 })].filter(Boolean).join(" for ");
+  const verdict = `One run of ${name}${boundsPhrase(model, { cut: 0 })}`;
   const figures = ["no search"];
   const live = withRuns({ ...emptyResult, name, path, tone: run.data.tone, verdict, figures }, [run]);
   return { live, machine };

@@ -15,7 +15,7 @@ import { printable } from "../../text/escape.ts";
 import { duration, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
-import { boundsText } from "../../verdict/verdict-line.ts";
+import { compactBoundsText } from "../../verdict/verdict-line.ts";
 import { assumptionFields, sequenceNotes } from "../code/assumptions.ts";
 import { codeWarningLines } from "../code/code-warnings.ts";
 import { formatDivergence } from "../code/divergence.ts";
@@ -56,7 +56,7 @@ export function comparisonResult(
  */
 export function comparisonContent(result: ComparisonResult) {
   const { model, statistics, search } = result;
-  const bounds = boundsText(model, { cut: statistics.cut });
+  const bounds = compactBoundsText(model, { cut: statistics.cut });
   const verdict = verdictOf(result, bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`);
   return {
     verdict: search?.isOneOfSeveral ? `${search.name}: ${verdict}` : verdict,
@@ -177,7 +177,7 @@ export function comparisonFields(result: ComparisonResult): Readonly<Record<stri
     ...assumptionFields(statistics),
     ...(statistics.sequences.length > 0 ? { sequences: statistics.sequences } : {}),
     seconds: roundedSeconds(seconds),
-    within: boundsText(model, { cut }),
+    within: compactBoundsText(model, { cut }),
     warnings: statistics.warnings ?? [],
     ...legacyFields(statistics, model, result.asked.contractRules),
     ...(explanation ? { violation: { ...explanation, ...legacyViolationFields(explanation) } } : {}),

@@ -6,7 +6,7 @@ import type { ProtocolWarning } from "../../../../conformance/compare/index.ts";
 import type { Model } from "../../../../language/ir/index.ts";
 import { type Checked, type CheckOutcome, fileOf, lineOf } from "../../checks/checked.ts";
 import { remarksOf } from "../../verdict/remarks.ts";
-import { boundsText } from "../../verdict/verdict-line.ts";
+import { compactBoundsText } from "../../verdict/verdict-line.ts";
 import { assertionsName, declaredProperties } from "../code/model-properties.ts";
 import { stopText, undecidedByStop } from "../code/stopped-checks.ts";
 import { type ComparisonReportInput, suiteOf } from "./comparison-checks.ts";
@@ -81,7 +81,7 @@ export function designWarnings(
   { violation, limit, mayBeUnfinished }: DesignResult,
   explanation: Explanation | undefined,
 ): readonly ProtocolWarning[] {
-  const bounds = boundsText(model, { cut: 0 });
+  const bounds = compactBoundsText(model, { cut: 0 });
   const subject = bounds === "" ? name : `${name} for ${bounds}`;
   if (violation) {
     const span = explanation?.span;
