@@ -1,0 +1,36 @@
+/** Configures VitePress, whose sources are the files that `build.js` writes to `generated`. */
+import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+
+const generated = (name) => fileURLToPath(new URL(`../generated/${name}`, import.meta.url));
+
+/** Returns the HTML that the search indexes for a page. */
+function searchedHtml(stub, { path }) {
+  if (!JSON.parse(stub.split("\n")[1]).search) return "";
+  const html = readFileSync(path.replace(/\.md$/, ".txt"), "utf8");
+  return html.replace(/<a class="playground".*?<\/a>|<span class="lang">.*?<\/span>/g, "");
+}
+
+export default {
+  title: "Lockstep",
+  description: "A model checker for distributed systems",
+  head: [["link", { rel: "icon", href: "data:," }]],
+  srcDir: "generated/pages",
+  outDir: "dist",
+  cacheDir: "generated/cache",
+  // The sidebar and the table of pages are one script, instead of a copy in each page.
+  metaChunk: true,
+  vite: { publicDir: generated("public"), build: { chunkSizeWarningLimit: 4000 } },
+  themeConfig: {
+    nav: [
+      { text: "All pages", link: "/docs/" },
+      { text: "Language", link: "/docs/reference/language.html" },
+      { text: "Models", link: "/models/" },
+      // Without a target, VitePress would look for the playground among its own pages.
+      { text: "Playground", link: "/playground/", target: "_blank" },
+    ],
+    sidebar: JSON.parse(readFileSync(generated("sidebar.json"), "utf8")),
+    outline: [2, 3],
+    search: { provider: "local", options: { _render: searchedHtml } },
+  },
+};
