@@ -53,7 +53,7 @@ const files = {
   "package-lock.json": '{ "lockfileVersion": 3, "packages": {} }',
   "vitest.js": `import { buildSync } from "esbuild";
     import { runInThisContext } from "node:vm";
-    for (const file of process.argv.slice(2, -1))
+    for (const file of process.argv.slice(2).filter((word) => !word.startsWith("--")))
       runInThisContext(buildSync({ entryPoints: [file], bundle: true, write: false }).outputFiles[0].text);`,
 };
 
