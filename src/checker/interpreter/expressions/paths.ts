@@ -98,11 +98,13 @@ function placesOf(origin: Origin, widening: Widening, followed: readonly Local[]
   }
 }
 
-/** What a map holds for a further key. Unless its places agree, its type decides, if all variables of that type agree. */
+/** What a map holds for a further key. Undefined unless it can only come from variables that agree on that. */
 function entryOf(origin: Origin, widening: Widening): NewEntry | undefined {
-  const [first, ...others] = placesOf(origin, widening).map(({ type, variable }) => widening.newEntry(type, variable));
-  const isAgreed = first && others.every((one) => one && spanText(one.value.span) === spanText(first.value.span));
-  return isAgreed ? first : widening.newEntry(origin.type, undefined);
+  const places = placesOf(origin, widening);
+  const [first, ...others] = places.map(({ type, variable }) => variable && widening.newEntry(type, variable));
+  return first && others.every((one) => one && spanText(one.value.span) === spanText(first.value.span))
+    ? first
+    : undefined;
 }
 
 /** The value of a map for a key that only its widened type has. */
@@ -114,7 +116,8 @@ function newEntry(origin: Origin, key: Value, scope: Scope): Value | undefined {
   } = scope.universe;
   if (!widening || type.kind !== "map" || findTypeMismatch(widening.storedType(type.key), key, order)) return undefined;
   if (type.value.kind === "option") return none;
-  const entry = entryOf(origin, widening);
+  // For a map of another origin the type decides, if all variables of that type agree.
+  const entry = entryOf(origin, widening) ?? widening.newEntry(type, undefined);
   // A property has no process whose `self` the initial value could use.
   if (entry && scope.self === undefined && allCodeIn(entry.value).some(({ kind }) => kind === "self")) return undefined;
   if (entry?.key) scope.locals.set(entry.key.id, key);

@@ -102,6 +102,19 @@ step invariant P: ${formula}`;
   expect(code).toBe(exit);
 });
 
+it.each([
+  "let all: Flags = { i: True for i in Count } in node.paid = all",
+  "same(node.paid, { i: True for i in Count })",
+])("does not give a constructed map the further key of a variable: %s", async (formula) => {
+  const body = "n += 1; paid[0] := True; paid[n] := n < 3";
+  const source = `${model.replace("n += 1", body).replace("MORE", "durable paid: Flags = { i: False for i in Count }")}
+type Flags = Map<Count, Bool>
+define same(a: Flags, b: Flags) = a = b
+invariant P: node.n > 2 → (${formula})`;
+  const log = logOf("Ticker", ["node"], [1, 2, 3].map(add), { variables: ["n"] });
+  expect(await runConform(source, log)).toMatchObject({ code: 12, text: expect.stringContaining("does not hold") });
+});
+
 it("reports a further key whose initial value needs a process, if an invariant reads it", async () => {
   const map = "durable owner: Map<Count, Node> = { i: self for i in Count }";
   const source = `${model.replace("MORE", map)}\ninvariant P: node.owner[node.n] = node`;
