@@ -94,6 +94,7 @@ function placesOf(origin: Origin, widening: Widening, followed: readonly Local[]
       return widening.sourcesOf(local)?.flatMap((one) => placesOf(one, widening, [...followed, local])) ?? [{ type }];
     }
     default:
+      // No variable is evident, so `entryOf` finds no entry, and its callers decide what that means.
       return [{ type: origin.type }];
   }
 }
