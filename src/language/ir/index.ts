@@ -87,6 +87,7 @@ export {
   childrenOf,
   codeOf,
   eachStatement,
+  isExpr,
   readsOld,
 } from "./model/traversal.ts";
 export { cardinality, hasInterchangeable, innerTypesOf, maxTicks } from "./model/type-facts.ts";

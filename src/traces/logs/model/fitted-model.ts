@@ -20,6 +20,7 @@ import { allLoggedVariables, isAlwaysLogged, observesResets } from "../log/logge
 import type { Survey } from "../log/survey.ts";
 import { fittedParameters } from "./bounds.ts";
 import { allowOmittingAddedKeys } from "./default-entries.ts";
+import { type GuessedEntry, guessedEntry } from "./guessed-entries.ts";
 import { leanModel } from "./lean-model.ts";
 import { logProperties, type UnevaluatedProperty } from "./log-properties.ts";
 import type { Mapping } from "./mapping.ts";
@@ -34,6 +35,8 @@ export interface FittedModel {
   readonly unevaluated: readonly UnevaluatedProperty[];
   /** The evaluated properties that say less because of `lifted` or `widened`. */
   readonly weakened: readonly WeakenedProperty[];
+  /** Where the model may get a wrong value for a key that `widened` has added to a map. */
+  readonly guessed: GuessedEntry | undefined;
   /** The faults as declared by the model and the command line, before their budgets were adjusted to the log. */
   readonly declaredFaults: Model["faults"];
   /** The declared budget of each fault kind; undefined means unlimited. */
@@ -184,6 +187,7 @@ export class ModelFitter {
         lean: leanModel(whole, this.#logged),
         unevaluated,
         weakened: weakenedProperties(whole, lifted, widened),
+        guessed: guessedEntry(whole, widened),
         declaredFaults,
         budgets,
         bounding,

@@ -106,7 +106,7 @@ export function typeWidener(margin: Margin, requiresKeys = true): (type: Type) =
 const unchecked = (expr: Expr): Expr => (expr.kind === "checked" ? expr.operand : expr);
 
 /** For each map in an initial value, the entry that it would give to a further key. */
-function newEntries(type: Type, given: Expr | undefined): readonly (readonly [Type, NewEntry])[] {
+export function newEntries(type: Type, given: Expr | undefined): readonly (readonly [Type, NewEntry])[] {
   const initial = given && unchecked(given);
   if (initial?.kind === "apply" && initial.arguments.length === 0) return newEntries(type, initial.define.body);
   if (type.kind === "record" && initial?.kind === "record")

@@ -1,7 +1,7 @@
-/** Reports the properties that were not evaluated on a log of either format: as checks, notes and warnings. */
+/** Reports what was not evaluated as written on a log of either format: as checks, notes and warnings. */
 
 import type { Conformance, UnevaluatedProperty } from "../../../../traces/logs/index.ts";
-import { type Checked, type CheckSubject, notChecked } from "../../checks/checked.ts";
+import { type Checked, type CheckSubject, fileOf, lineOf, notChecked } from "../../checks/checked.ts";
 import type { LogWarning } from "./warnings.ts";
 
 type FittedModel = Conformance["fitted"];
@@ -48,7 +48,15 @@ export function unevaluatedNotes({ unevaluated, whole }: FittedModel): readonly 
 export const unevaluatedWarnings = (fitted: FittedModel): readonly LogWarning[] => [
   ...unsupportedWarnings(fitted),
   ...fitted.weakened.map(weakenedWarning),
+  ...(fitted.guessed ? [guessedWarning(fitted.guessed)] : []),
 ];
+
+const guessedWarning = ({ keys, span }: NonNullable<FittedModel["guessed"]>): LogWarning => ({
+  rule: "widened-map",
+  name: "no guessed entry of a map",
+  text: `the log exceeds ${keys}, and the map in line ${lineOf(span)} of ${fileOf(span)} may have wrong values for the further keys; size that type with a bounding parameter`,
+  place: span,
+});
 
 const weakenedWarning = (property: FittedModel["weakened"][number]): LogWarning => ({
   rule: "unevaluated-property",

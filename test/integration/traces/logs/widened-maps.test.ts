@@ -1,0 +1,104 @@
+/**
+ * Compares `conform --strict` on a map whose key type is widened with the same model whose keys are large enough. A log
+ * that the second rejects must not pass in the first.
+ */
+import { expect, it } from "vitest";
+import { logOf, runConform } from "../../../unit/traces/logs/command-run.ts";
+
+interface Case {
+  readonly variables?: string;
+  readonly put?: string;
+  readonly test: string;
+}
+
+const modelOf = (keys: string, { variables = "", put = "a[n] := 1", test }: Case) => `model M
+param Most = 2
+type K = 1..${keys}
+type T = Map<K, 0..3>
+define zeros: T = { k: 0 for k in K }
+define filled(v: 0..3) = { k: v for k in K }
+define get(m: T, k: Int) = m[k]
+process P as p {
+  durable a: T = { k: 0 for k in K }
+  durable b: T = zeros
+  ${variables}
+  durable n: K = 1
+  action next bound n < ${keys} { n += 1 }
+  action put { ${put} }
+  action test { ${test} }
+}`;
+
+const log = logOf(
+  "M",
+  ["p"],
+  [
+    { node: "p", action: "next", set: { n: 2 } },
+    { node: "p", action: "next", set: { n: 3 } },
+    { node: "p", action: "put", set: {} },
+    { node: "p", action: "test", set: {} },
+  ],
+  { variables: ["n"] },
+);
+
+const holds = (condition: string) => `assert ${condition}, "wrong"`;
+const strictly = (keys: string, one: Case) => runConform(modelOf(keys, one), log, ["--strict"]);
+
+it.each<[string, Case]>([
+  ["a comparison with a comprehension", { put: "a[n] := 0", test: holds("a != { k: 0 for k in K }") }],
+  ["a derived map", { test: `b := { k: a[k] for k in K }; ${holds("b[n] = 0")}` }],
+  ["a map in a sequence", { put: "a[n] := 0", test: holds("a notin [b]") }],
+  ["a copy", { variables: "durable c: T = { k: 1 for k in K }", put: "c := a", test: holds("c[n] = 1") }],
+  ["an initial value from a define with arguments", { variables: "durable c: T = filled(1)", test: holds("c[n] = 0") }],
+  [
+    "two maps of one type in a record",
+    {
+      variables: "durable r: { lo: T, hi: T } = { lo: { k: 0 for k in K }, hi: { k: 1 for k in K } }",
+      test: holds("r.lo[n] = 1"),
+    },
+  ],
+  [
+    "options that start as `Some`",
+    { variables: "durable o: Map<K, Option<Bool>> = { k: Some(True) for k in K }", test: holds("o[n] = None") },
+  ],
+  [
+    "options that an action rebuilds",
+    {
+      variables: "durable o: Map<K, Option<Bool>> = { k: None for k in K }",
+      put: "o := { k: Some(True) for k in K }",
+      test: holds("o[n] = None"),
+    },
+  ],
+])("warns about %s, which hides a violation", async (_, one) => {
+  expect((await strictly("Most", one)).code).toBe(14);
+  const { code, result } = await strictly("2", one);
+  expect(result).toMatchObject({ warnings: [{ rule: "widened-map", file: "m.spec" }] });
+  expect(code).toBe(15);
+});
+
+it.each<[string, Case]>([
+  ["single keys", { test: holds("a[n] = 1 and b[n] = 0") }],
+  ["a reset to the initial value", { put: "b[n] := 2; b := zeros", test: holds("b[n] = 0") }],
+  [
+    "nested maps and records",
+    {
+      variables: "durable r: { rows: Map<K, T> } = { rows: { i: { j: 2 for j in K } for i in K } }",
+      put: "r.rows[n][n] += 1",
+      test: holds("r.rows[n][n] = 3 and r.rows[1][n] = 2"),
+    },
+  ],
+  [
+    "a whole map of options",
+    {
+      variables: "durable o: Map<K, Option<Bool>> = { k: None for k in K }",
+      put: 'o[n] := Some(True); let copy = o; o[n] := None; assert copy != o, "same"',
+      test: holds("o = { k: None for k in K }"),
+    },
+  ],
+])("does not warn about %s", async (_, one) => {
+  for (const keys of ["2", "Most"]) expect(await strictly(keys, one)).toMatchObject({ code: 0 });
+});
+
+it("names the type and the map", async () => {
+  const { text } = await strictly("2", { test: holds("get(a, n) = 1") });
+  expect(text).toContain("the log exceeds `1..2` (line 3), and the map in line 15 of m.spec may have wrong values");
+});
