@@ -20,12 +20,12 @@ import { allLoggedVariables, isAlwaysLogged, observesResets } from "../log/logge
 import type { Survey } from "../log/survey.ts";
 import { fittedParameters } from "./bounds.ts";
 import { allowOmittingAddedKeys } from "./default-entries.ts";
-import { type GuessedEntry, guessedEntry } from "./guessed-entries.ts";
 import { leanModel } from "./lean-model.ts";
 import { logProperties, type UnevaluatedProperty } from "./log-properties.ts";
 import type { Mapping } from "./mapping.ts";
 import { doubled, largestBound, type RaisedBound, RaisedBounds } from "./raised-bounds.ts";
 import { type WeakenedProperty, weakenedProperties } from "./weakened-properties.ts";
+import { firstWidenedUse, type WidenedUse } from "./widened-uses.ts";
 
 export interface FittedModel {
   /** The full model. Its properties are those that are evaluated along the path. */
@@ -35,8 +35,8 @@ export interface FittedModel {
   readonly unevaluated: readonly UnevaluatedProperty[];
   /** The evaluated properties that say less because of `lifted` or `widened`. */
   readonly weakened: readonly WeakenedProperty[];
-  /** Where the model may get a wrong value for a key that `widened` has added to a map. */
-  readonly guessed: GuessedEntry | undefined;
+  /** Where the model may behave otherwise than it would if the types in `widened` were declared larger. */
+  readonly widenedUse: WidenedUse | undefined;
   /** The faults as declared by the model and the command line, before their budgets were adjusted to the log. */
   readonly declaredFaults: Model["faults"];
   /** The declared budget of each fault kind; undefined means unlimited. */
@@ -187,7 +187,7 @@ export class ModelFitter {
         lean: leanModel(whole, this.#logged),
         unevaluated,
         weakened: weakenedProperties(whole, lifted, widened),
-        guessed: guessedEntry(whole, widened),
+        widenedUse: firstWidenedUse(whole, widened),
         declaredFaults,
         budgets,
         bounding,

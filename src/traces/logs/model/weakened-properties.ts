@@ -46,7 +46,7 @@ export function weakenedProperties(
     if (widened.length === 0) return [];
     const type = [...variablesOf(formula), ...fields]
       .flatMap((one) => sizedTypesIn(one.type))
-      .find((one) => widened.includes(limitText(one)) && enumerates(formula, one));
+      .find((one) => widened.includes(limitText(one)) && allCodeIn(formula).some((part) => isEnumerationOf(part, one)));
     return type ? [{ name, type: limitText(type) }] : [];
   });
 }
@@ -114,16 +114,15 @@ function polarityOfPart(code: Code, part: Code, at: number): Polarity {
 }
 
 /**
- * Whether a formula ranges over the declared values of a type. Equal numbers are often a coincidence, so a range counts
- * only if it is written like the type, or ends at its capacity or at the parameter that sizes it.
+ * Whether `code` stands for the declared values of a type. Equal numbers are often a coincidence, so a range counts only
+ * if it is written like the type, or ends at its capacity or at the parameter that sizes it.
  */
-function enumerates(formula: Expr, type: Type): boolean {
+export function isEnumerationOf(code: Code, type: Type): boolean {
+  if (code.kind === "domain") return sizedTypesIn(code.of).some((one) => limitText(one) === limitText(type));
+  if (code.kind !== "range" && code.kind !== "slice") return false;
   const textOf = (span: Expr["span"]) => spanText(span).replace(/\s+/g, "");
   const size = textOf(declaredSizeOf(type)!.size);
   const end = size.split("..").at(-1)!;
-  return allCodeIn(formula).some((part) => {
-    if (part.kind === "domain") return sizedTypesIn(part.of).some((one) => limitText(one) === limitText(type));
-    if ((part.kind !== "range" && part.kind !== "slice") || textOf(part.high.span) !== end) return false;
-    return end === size || !/^\d+$/.test(end) || size === `${textOf(part.low.span)}..${end}`;
-  });
+  if (textOf(code.high.span) !== end) return false;
+  return end === size || !/^\d+$/.test(end) || size === `${textOf(code.low.span)}..${end}`;
 }

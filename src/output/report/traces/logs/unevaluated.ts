@@ -48,13 +48,21 @@ export function unevaluatedNotes({ unevaluated, whole }: FittedModel): readonly 
 export const unevaluatedWarnings = (fitted: FittedModel): readonly LogWarning[] => [
   ...unsupportedWarnings(fitted),
   ...fitted.weakened.map(weakenedWarning),
-  ...(fitted.guessed ? [guessedWarning(fitted.guessed)] : []),
+  ...(fitted.widenedUse ? [widenedUseWarning(fitted.widenedUse)] : []),
 ];
 
-const guessedWarning = ({ keys, span }: NonNullable<FittedModel["guessed"]>): LogWarning => ({
-  rule: "widened-map",
-  name: "no guessed entry of a map",
-  text: `the log exceeds ${keys}, and the map in line ${lineOf(span)} of ${fileOf(span)} may have wrong values for the further keys; size that type with a bounding parameter`,
+type WidenedUse = NonNullable<FittedModel["widenedUse"]>;
+
+const widenedUses: Readonly<Record<WidenedUse["kind"], string>> = {
+  enumeration: "ranges over only the declared values",
+  "whole map": "builds or uses a whole map, whose values for the larger keys may be wrong",
+  "initial value": "does not say what a larger key of the map starts with",
+};
+
+const widenedUseWarning = ({ kind, type, span }: WidenedUse): LogWarning => ({
+  rule: "widened-type",
+  name: "the model does not depend on a widened type",
+  text: `the log exceeds ${type}, and ${fileOf(span)}:${lineOf(span)} ${widenedUses[kind]}; enlarge that type, or size it with a bounding parameter`,
   place: span,
 });
 

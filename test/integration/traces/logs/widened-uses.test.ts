@@ -1,5 +1,5 @@
 /**
- * Compares `conform --strict` on a map whose key type is widened with the same model whose keys are large enough. A log
+ * Compares `conform --strict` on a model with a widened type with the same model whose type a parameter sizes. A log
  * that the second rejects must not pass in the first.
  */
 import { expect, it } from "vitest";
@@ -13,6 +13,7 @@ interface Case {
 
 const modelOf = (keys: string, { variables = "", put = "a[n] := 1", test }: Case) => `model M
 param Most = 2
+param IsOpen = True
 type K = 1..${keys}
 type T = Map<K, 0..3>
 define zeros: T = { k: 0 for k in K }
@@ -68,15 +69,42 @@ it.each<[string, Case]>([
       test: holds("o[n] = None"),
     },
   ],
+  [
+    "options that start as `Some` through a condition",
+    {
+      variables:
+        "durable o: Map<K, Option<Bool>> = if IsOpen then { k: Some(True) for k in K } else { k: None for k in K }",
+      test: holds("o[n] = None"),
+    },
+  ],
+  [
+    "rows that start differently",
+    {
+      variables: "durable rows: Map<Bool, T> = { [False]: { k: 1 for k in K }, [True]: { k: 3 for k in K } }",
+      test: holds("rows[False][n] = 3"),
+    },
+  ],
+  ["a count over the type", { test: holds("count(k in K where a[k] = 1) = 0") }],
+  ["a loop over the type", { put: "for k in K { a[k] := 1 }", test: holds("a[n] = 0") }],
+  ["an initial set of all values", { variables: "durable free: Set<K> = K", test: holds("n notin free") }],
+  [
+    "a reset to a value that ranges over the type",
+    {
+      variables: "durable used: 0..9 = count(k in K where a[k] = 1)",
+      put: "a[n] := 1; used := count(k in K where a[k] = 1)",
+      test: holds("used = 0"),
+    },
+  ],
 ])("warns about %s, which hides a violation", async (_, one) => {
   expect((await strictly("Most", one)).code).toBe(14);
   const { code, result } = await strictly("2", one);
-  expect(result).toMatchObject({ warnings: [{ rule: "widened-map", file: "m.spec" }] });
+  expect(result).toMatchObject({ warnings: [{ rule: "widened-type", file: "m.spec" }] });
   expect(code).toBe(15);
 });
 
 it.each<[string, Case]>([
   ["single keys", { test: holds("a[n] = 1 and b[n] = 0") }],
+  ["a choice from the type", { put: "pick k in K { a[k] := 1 }", test: holds("b[n] = 0") }],
   ["a reset to the initial value", { put: "b[n] := 2; b := zeros", test: holds("b[n] = 0") }],
   [
     "nested maps and records",
@@ -100,5 +128,5 @@ it.each<[string, Case]>([
 
 it("names the type and the map", async () => {
   const { text } = await strictly("2", { test: holds("get(a, n) = 1") });
-  expect(text).toContain("the log exceeds `1..2` (line 3), and the map in line 15 of m.spec may have wrong values");
+  expect(text).toContain("the log exceeds `1..2` (line 4), and m.spec:16 builds or uses a whole map");
 });
