@@ -40,4 +40,5 @@ export {
   withoutLabels,
 } from "./sequences.ts";
 export type { TargetValue } from "./target-value.ts";
+export { unchecked } from "./trends.ts";
 export { differingParts, isMixtureOf, type PartDifference } from "./value-parts.ts";

@@ -12,7 +12,7 @@ import {
   type State,
   type Value,
 } from "../../../checker/interpreter/index.ts";
-import { type Action, allCodeIn, declaredSizeOf, type Expr, type Type } from "../../../language/ir/index.ts";
+import { type Action, allCodeIn, type Code, declaredSizeOf, type Expr, type Type } from "../../../language/ir/index.ts";
 import { limitText, typeWidener } from "./widened-types.ts";
 
 export type TypedValue = readonly [type: Type, value: Value];
@@ -107,6 +107,10 @@ export function sizedTypesIn(whole: Type): readonly Type[] {
 }
 
 type Enumeration = Extract<Expr, { kind: "domain" | "range" | "slice" }>;
+
+export const isEnumeration = (code: Code): code is Enumeration =>
+  code.kind === "domain" || code.kind === "range" || code.kind === "slice";
+
 const enumerations = new WeakMap<Action, readonly Enumeration[]>();
 
 /** A crash enumerates the keys of a map only to restore its initial value. */
@@ -114,8 +118,7 @@ const enumerationsOf = (action: Action): readonly Enumeration[] =>
   cached(enumerations, action, () => {
     const { kind, parameters, guard, body, rounds } = action;
     if (kind === "crash" || kind === "restart") return [];
-    const parts = allCodeIn([parameters, guard, body, rounds]);
-    return parts.filter((part) => part.kind === "domain" || part.kind === "range" || part.kind === "slice");
+    return allCodeIn([parameters, guard, body, rounds]).filter(isEnumeration);
   });
 
 const limitOf = (type: Type): number | undefined =>
@@ -127,7 +130,8 @@ const limitOf = (type: Type): number | undefined =>
         ? type.max
         : undefined;
 
-function endsAt(enumeration: Enumeration, type: Type): boolean {
+/** Whether an enumeration ends at the limit of a type. */
+export function endsAt(enumeration: Enumeration, type: Type): boolean {
   if (enumeration.kind === "domain")
     return sizedTypesIn(enumeration.of).some((one) =>
       one.kind === "symmetric" ? type.kind === "symmetric" && one.name === type.name : limitOf(one) === limitOf(type),

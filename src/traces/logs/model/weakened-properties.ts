@@ -2,21 +2,17 @@
 
 import { spanText, wordsOfText } from "../../../base/source/index.ts";
 import {
-  allCodeIn,
   type Code,
   childrenOf,
-  declaredSizeOf,
   type Expr,
   type Model,
   type Polarity,
   polarityOf,
-  type Type,
   type Variable,
 } from "../../../language/ir/index.ts";
 import { summaryOf, variablesOf } from "../../matching/index.ts";
-import { sizedTypesIn } from "./enumerated-limits.ts";
+import { missedValues } from "./missed-values.ts";
 import type { RaisedBound } from "./raised-bounds.ts";
-import { limitText } from "./widened-types.ts";
 
 /**
  * A property whose limit was raised with a `bound`, that misses the further values of a widened `type`, or that
@@ -34,20 +30,18 @@ export function weakenedProperties(
   lifted: readonly RaisedBound[],
   widened: readonly string[],
 ): readonly WeakenedProperty[] {
-  const { properties, messages } = model;
+  const { properties, behaviours } = model;
   const chosen = chosenGhostsBehind(model);
-  const fields = messages.flatMap((message) => message.fields);
   return properties.flatMap(({ name, formula }): readonly WeakenedProperty[] => {
     const words = limitsOf(formula, [true]).flatMap(({ span }) => wordsOfText(spanText(span)));
     const bound = lifted.find((one) => one.to > one.from && words.includes(one.name));
     if (bound) return [{ name, bound }];
     const ghost = chosenIn(formula, chosen);
     if (ghost !== undefined) return [{ name, ghost }];
-    if (widened.length === 0) return [];
-    const type = [...variablesOf(formula), ...fields]
-      .flatMap((one) => sizedTypesIn(one.type))
-      .find((one) => widened.includes(limitText(one)) && allCodeIn(formula).some((part) => isEnumerationOf(part, one)));
-    return type ? [{ name, type: limitText(type) }] : [];
+    // A `forall` around `always` has been expanded in `formula`.
+    const written = behaviours.properties.find((one) => one.name === name)?.written?.();
+    const missed = missedValues(widened, written ?? formula);
+    return missed ? [{ name, type: missed.type }] : [];
   });
 }
 
@@ -111,18 +105,4 @@ function polarityOfPart(code: Code, part: Code, at: number): Polarity {
   if (code.kind === "quantifier" || code.kind === "letIn") return part === code.body ? "positive" : "none";
   if (code.kind === "if") return part === code.condition ? "none" : "positive";
   return code.kind === "match" && part !== code.subject ? "positive" : "none";
-}
-
-/**
- * Whether `code` stands for the declared values of a type. Equal numbers are often a coincidence, so a range counts only
- * if it is written like the type, or ends at its capacity or at the parameter that sizes it.
- */
-export function isEnumerationOf(code: Code, type: Type): boolean {
-  if (code.kind === "domain") return sizedTypesIn(code.of).some((one) => limitText(one) === limitText(type));
-  if (code.kind !== "range" && code.kind !== "slice") return false;
-  const textOf = (span: Expr["span"]) => spanText(span).replace(/\s+/g, "");
-  const size = textOf(declaredSizeOf(type)!.size);
-  const end = size.split("..").at(-1)!;
-  if (textOf(code.high.span) !== end) return false;
-  return end === size || !/^\d+$/.test(end) || size === `${textOf(code.low.span)}..${end}`;
 }

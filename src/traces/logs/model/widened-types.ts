@@ -18,6 +18,7 @@ import {
   type Type,
   withOptionalKeys,
 } from "../../../language/ir/index.ts";
+import { unchecked } from "../../matching/index.ts";
 import { extendedMembers } from "./further-members.ts";
 
 /** Returns by how much one end of a type's range, or its capacity, is extended. */
@@ -102,8 +103,6 @@ export function typeWidener(margin: Margin, requiresKeys = true): (type: Type) =
   };
   return widen;
 }
-
-const unchecked = (expr: Expr): Expr => (expr.kind === "checked" ? expr.operand : expr);
 
 /** For each map in an initial value, the entry that it would give to a further key. */
 export function newEntries(type: Type, given: Expr | undefined): readonly (readonly [Type, NewEntry])[] {

@@ -8,8 +8,10 @@
  */
 import { type Span, spanText } from "../../../base/source/index.ts";
 import {
+  type Action,
   allCodeIn,
   type Code,
+  type CodeHolder,
   calledBodyOf,
   childrenOf,
   codeOf,
@@ -20,8 +22,9 @@ import {
   type Type,
   type Variable,
 } from "../../../language/ir/index.ts";
+import { unchecked } from "../../matching/index.ts";
 import { sizedTypesIn } from "./enumerated-limits.ts";
-import { isEnumerationOf } from "./weakened-properties.ts";
+import { missedValues } from "./missed-values.ts";
 import { limitText, newEntries } from "./widened-types.ts";
 
 export interface WidenedUse {
@@ -41,7 +44,7 @@ type MapType = Extract<Type, { kind: "map" }>;
 /** Returns the first such place. `widened` names types as `limitText` does. */
 export function firstWidenedUse(model: Model, widened: readonly string[]): WidenedUse | undefined {
   if (widened.length === 0) return undefined;
-  const { variables, messages, actions, terminal, properties } = model;
+  const { variables, actions, initially, terminal, properties } = model;
   const widenedIn = (type: Type) => sizedTypesIn(type).filter((one) => widened.includes(limitText(one)));
   const widenedMapsIn = (type: Type) => mapsIn(type).filter(({ key }) => widenedIn(key).length > 0);
   const useOf = (kind: WidenedUse["kind"], type: Type, span: Span): WidenedUse => ({
@@ -54,21 +57,37 @@ export function firstWidenedUse(model: Model, widened: readonly string[]): Widen
     const map = widenedMapsIn(variable.type).find((one) => holdsValues(one) && !hasDefiniteEntry(variable, one));
     if (map) return useOf("initial value", map.key, variable.initial.value.span);
   }
-  const chosen = actions.flatMap(({ parameters }) => parameters.map(({ domain }) => domain));
-  const initial = variables.flatMap(({ initial: { mode, value } }) => (mode === "value" ? entriesOf(value) : []));
-  const behaviour = usesIn([...initial, ...codeOf([actions, terminal])], chosen);
-  for (const code of [...behaviour, ...usesIn(properties.map(({ formula }) => formula))]) {
+  const initial = variables.flatMap(({ initial: { mode, value } }) =>
+    mode === "value" ? entriesOf(value) : isWholeRange(value) ? [] : [value],
+  );
+  const behaviour = [...initial, ...initially, ...actions, ...terminal];
+  const formulas = properties.map(({ formula }) => formula);
+  const choices = harmlessChoices(actions, formulas);
+  for (const code of usesIn([behaviour, formulas], choices)) {
     const type = code.kind === "assign" ? code.place.type : isExpr(code) ? code.type : undefined;
     const map = type && widenedMapsIn(type).find((one) => holdsValues(one) || code.kind === "mapOf");
     if (map) return useOf("whole map", map.key, code.span);
   }
   // `weakenedProperties` reports the enumerations of properties.
-  const stored = [...variables, ...messages.flatMap(({ fields }) => fields)].flatMap(({ type }) => widenedIn(type));
-  for (const code of behaviour) {
-    const type = stored.find((one) => isEnumerationOf(code, one));
-    if (type) return { kind: "enumeration", type: limitText(type), span: code.span };
+  for (const holder of behaviour) {
+    const missed = missedValues(widened, holder, usesIn(holder, choices));
+    if (missed) return { kind: "enumeration", ...missed };
   }
   return undefined;
+}
+
+/**
+ * The ranges from which parameters and `pick` choose. A smaller choice cannot make the model accept more, unless
+ * something depends on whether an action is enabled.
+ */
+function harmlessChoices(actions: readonly Action[], formulas: readonly Expr[]): ReadonlySet<Code> {
+  const code = allCodeIn([actions, formulas]);
+  if (actions.some(({ urgent }) => urgent) || code.some(({ kind }) => kind === "enabled")) return new Set();
+  const binders = [
+    ...actions.flatMap(({ parameters }) => parameters),
+    ...code.flatMap((one) => (one.kind === "pick" ? one.binders : [])),
+  ];
+  return new Set(binders.map(({ domain }) => domain).filter(isWholeRange));
 }
 
 const mapsIn = (type: Type): readonly MapType[] => [
@@ -96,48 +115,49 @@ function entriesOf(expr: Expr): readonly Expr[] {
   if (expr.kind === "record") return expr.fields.flatMap(({ value }) => entriesOf(value));
   if (expr.kind === "tuple") return expr.items.flatMap(entriesOf);
   if (expr.kind !== "mapOf" || expr.type.kind !== "map" || !holdsValues(expr.type)) return [expr];
-  const key = expr.key.kind === "checked" ? expr.key.operand : expr.key;
-  return key.kind === "local" && expr.binders.length === 1 ? entriesOf(expr.value) : [expr];
+  return unchecked(expr.key).kind === "local" && expr.binders.length === 1 ? entriesOf(expr.value) : [expr];
 }
 
 /**
- * The code in `roots` and in what they call, without the parts that widening cannot make wrong:
+ * The code in `holder` and in what it calls, without `omitted` and the parts that widening cannot make wrong:
  *
- * - the way from a variable to a part of it, such as `a` in `a[k]`;
- * - a reset to the initial value, and a map whose values are all `None`;
- * - the `domains` of parameters and those of `pick`, since a smaller choice cannot make the model accept more.
+ * - the way from a variable to a part of it, such as `a` in `a[k]` and in `a := a with { [k]: 1 }`;
+ * - a reset to the initial value, and a map whose values are all `None`.
  */
-function usesIn(roots: readonly Code[], domains: readonly Expr[] = []): readonly Code[] {
+function usesIn(holder: CodeHolder, omitted: ReadonlySet<Code>): readonly Code[] {
   const found = new Set<Code>();
   const visited = new Set<Code>();
-  const chosen = new Set<Code>(domains.filter(isWholeRange));
   const visit = (code: Code, isAccessed: boolean): void => {
-    if (chosen.has(code) || isReset(code) || (code.kind === "mapOf" && isNone(code.value))) return;
-    const source = isExpr(code) ? accessedBy(code) : undefined;
-    if (!isAccessed || !(source || code.kind === "read")) found.add(code);
+    if (omitted.has(code) || isReset(code) || (code.kind === "mapOf" && isNone(code.value))) return;
+    const source = accessedBy(code);
+    const isOnTheWay = isExpr(code) ? isAccessed && (source || code.kind === "read") : source;
+    if (!isOnTheWay) found.add(code);
     if (visited.has(code)) return;
     visited.add(code);
-    if (code.kind === "pick") for (const { domain } of code.binders) if (isWholeRange(domain)) chosen.add(domain);
     for (const part of [...childrenOf(code), ...calledBodyOf(code)]) visit(part, part === source);
   };
-  for (const code of roots) visit(code, false);
+  for (const code of codeOf(holder)) visit(code, false);
   return [...found];
 }
 
 const isWholeRange = ({ kind }: Expr): boolean => kind === "domain" || kind === "range";
 
-/** The operand whose value, or a part of whose value, an expression returns. */
-function accessedBy(expr: Expr): Expr | undefined {
-  if (expr.kind === "index") return expr.collection;
-  if (expr.kind === "field") return expr.record;
-  if (expr.kind === "apply") return expr.define.body;
-  return expr.kind === "old" || expr.kind === "checked" ? expr.operand : undefined;
+/** The operand through which `code` reads or changes a part of a variable. */
+function accessedBy(code: Code): Expr | undefined {
+  if (code.kind === "index") return code.collection;
+  if (code.kind === "field") return code.record;
+  if (code.kind === "with") return code.base;
+  if (code.kind === "apply") return code.define.body;
+  if (code.kind === "old" || code.kind === "checked") return code.operand;
+  if (code.kind !== "assign") return undefined;
+  const value = unchecked(code.value);
+  return value.kind === "with" && spanText(value.base.span) === spanText(code.place.span) ? code.value : undefined;
 }
 
-const isNone = (expr: Expr): boolean =>
-  expr.kind === "checked"
-    ? isNone(expr.operand)
-    : expr.kind === "construct" && expr.type.kind === "option" && expr.caseIndex === 0;
+function isNone(given: Expr): boolean {
+  const expr = unchecked(given);
+  return expr.kind === "construct" && expr.type.kind === "option" && expr.caseIndex === 0;
+}
 
 /** Whether a statement assigns a variable its initial value, as a restart does. */
 const isReset = (code: Code): boolean =>

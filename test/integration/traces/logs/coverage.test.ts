@@ -139,6 +139,12 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
     ["invariant P: tries <= Max", "up up", ""],
     ["invariant P: forall i in Id: i in seen => i < 3", "see see see", "P ranges over only the declared values"],
     ["invariant P: forall i in 1..2: i in seen => i < 3", "see see see", "P ranges over only the declared values"],
+    [
+      "property P: forall i in Id: always (i in seen => i < 3)",
+      "see see see",
+      "P ranges over only the declared values",
+    ],
+    ["invariant P: forall i in 0..2: i in seen => i < 3", "see see see", "P ranges over only the declared values"],
     ["invariant P: forall i in seen: i < 9", "see see see", ""],
     ["invariant P: forall i in 1..2: last + i > 0", "see see see", ""],
     ["invariant P: forall i in Id: i in seen => i < 3", "see see", ""],

@@ -22,12 +22,13 @@ define get(m: T, k: Int) = m[k]
 process P as p {
   durable a: T = { k: 0 for k in K }
   durable b: T = zeros
-  ${variables}
+  ${variables.replace("LIMIT", keys)}
   durable n: K = 1
   action next bound n < ${keys} { n += 1 }
   action put { ${put} }
   action test { ${test} }
-}`;
+}
+type Position = 1..${keys}`;
 
 const log = logOf(
   "M",
@@ -86,6 +87,18 @@ it.each<[string, Case]>([
   ],
   ["a count over the type", { test: holds("count(k in K where a[k] = 1) = 0") }],
   ["a loop over the type", { put: "for k in K { a[k] := 1 }", test: holds("a[n] = 0") }],
+  [
+    "a range that ends at the capacity of a sequence",
+    {
+      variables: "durable log: Seq<Bool, LIMIT> = [True, True]",
+      put: "append False to log",
+      test: holds("forall i in Position: log[i]"),
+    },
+  ],
+  [
+    "a choice on which `enabled` depends",
+    { variables: "action undo(k in K) when a[k] = 1 { a[k] := 0 }", test: holds("not enabled(undo)") },
+  ],
   ["an initial set of all values", { variables: "durable free: Set<K> = K", test: holds("n notin free") }],
   [
     "a reset to a value that ranges over the type",
@@ -105,6 +118,7 @@ it.each<[string, Case]>([
 it.each<[string, Case]>([
   ["single keys", { test: holds("a[n] = 1 and b[n] = 0") }],
   ["a choice from the type", { put: "pick k in K { a[k] := 1 }", test: holds("b[n] = 0") }],
+  ["an update of one key by `with`", { put: "a := a with { [n]: 2 }", test: holds("a[n] = 2") }],
   ["a reset to the initial value", { put: "b[n] := 2; b := zeros", test: holds("b[n] = 0") }],
   [
     "nested maps and records",
@@ -128,5 +142,5 @@ it.each<[string, Case]>([
 
 it("names the type and the map", async () => {
   const { text } = await strictly("2", { test: holds("get(a, n) = 1") });
-  expect(text).toContain("the log exceeds `1..2` (line 4), and m.spec:16 builds or uses a whole map");
+  expect(text).toContain("the log exceeds `1..2` (line 4), and `a` at m.spec:16 builds or uses a whole map");
 });

@@ -1,7 +1,9 @@
 /** Reports what was not evaluated as written on a log of either format: as checks, notes and warnings. */
 
+import { spanText } from "../../../../base/source/index.ts";
 import type { Conformance, UnevaluatedProperty } from "../../../../traces/logs/index.ts";
 import { type Checked, type CheckSubject, fileOf, lineOf, notChecked } from "../../checks/checked.ts";
+import { crop } from "../../text/width.ts";
 import type { LogWarning } from "./warnings.ts";
 
 type FittedModel = Conformance["fitted"];
@@ -16,6 +18,8 @@ const reasons: Readonly<Record<UnevaluatedProperty["cause"], string>> = {
 
 /** The maximum number of properties that a note lists by name. */
 const maxNamed = 8;
+/** The maximum width of a quoted expression. */
+const maxQuoted = 40;
 
 export const unevaluatedChecks = (
   { unevaluated }: FittedModel,
@@ -54,15 +58,15 @@ export const unevaluatedWarnings = (fitted: FittedModel): readonly LogWarning[] 
 type WidenedUse = NonNullable<FittedModel["widenedUse"]>;
 
 const widenedUses: Readonly<Record<WidenedUse["kind"], string>> = {
-  enumeration: "ranges over only the declared values",
-  "whole map": "builds or uses a whole map, whose values for the larger keys may be wrong",
+  enumeration: "misses the larger values",
+  "whole map": "builds or uses a whole map, which may have wrong values for the larger keys",
   "initial value": "does not say what a larger key of the map starts with",
 };
 
 const widenedUseWarning = ({ kind, type, span }: WidenedUse): LogWarning => ({
   rule: "widened-type",
   name: "the model does not depend on a widened type",
-  text: `the log exceeds ${type}, and ${fileOf(span)}:${lineOf(span)} ${widenedUses[kind]}; enlarge that type, or size it with a bounding parameter`,
+  text: `the log exceeds ${type}, and \`${crop(spanText(span).replace(/\s+/g, " "), maxQuoted)}\` at ${fileOf(span)}:${lineOf(span)} ${widenedUses[kind]}; enlarge that type, or size it with a bounding parameter`,
   place: span,
 });
 

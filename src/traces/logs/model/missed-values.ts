@@ -1,0 +1,66 @@
+/** Finds a range or a domain that misses the values which widening has added to a type. */
+import { type Span, spanText } from "../../../base/source/index.ts";
+import {
+  allCodeIn,
+  type Code,
+  type CodeHolder,
+  declaredSizeOf,
+  innerTypesOf,
+  isExpr,
+  type Type,
+} from "../../../language/ir/index.ts";
+import { endsAt, isEnumeration, sizedTypesIn } from "./enumerated-limits.ts";
+import { limitText } from "./widened-types.ts";
+
+export interface MissedValues {
+  /** The widened type, as `limitText` names it. */
+  readonly type: string;
+  readonly span: Span;
+}
+
+/**
+ * Returns the first such range among `parts` of `holder`. `widened` names types as `limitText` does.
+ *
+ * Equal numbers are often a coincidence, so ending at a type's limit is not enough. `holder` must use the type, and
+ * either write the range like it, or index a collection by it. So `1..2` misses the values of `0..2` beside a
+ * `Set<0..2>` or a `Seq<Bool, 2>`, but not beside a counter.
+ */
+export function missedValues(
+  widened: readonly string[],
+  holder: CodeHolder,
+  parts: readonly Code[] = allCodeIn(holder),
+): MissedValues | undefined {
+  const enumerations = parts.filter(isEnumeration);
+  if (widened.length === 0 || enumerations.length === 0) return undefined;
+  const isWidened = (type: Type) => declaredSizeOf(type) !== undefined && widened.includes(limitText(type));
+  const types = allCodeIn(holder).flatMap((code) =>
+    code.kind === "assign" ? code.place.root.variable.type : isExpr(code) ? code.type : [],
+  );
+  const used = types.flatMap(sizedTypesIn).filter(isWidened);
+  const indices = types.flatMap(indexTypesIn).filter(isWidened);
+  for (const code of enumerations) {
+    const type = used.find((one) => isWrittenLike(code, one)) ?? indices.find((one) => endsAt(code, one));
+    if (type) return { type: limitText(type), span: code.span };
+  }
+  return undefined;
+}
+
+/** The types of the keys of maps and of the items of sets and bags, and the sequences, in a type. */
+function indexTypesIn(type: Type): readonly Type[] {
+  const own = type.kind === "map" ? type.key : type.kind === "set" || type.kind === "bag" ? type.item : undefined;
+  return [
+    ...(own ? sizedTypesIn(own) : type.kind === "seq" ? [type] : []),
+    ...innerTypesOf(type).flatMap(indexTypesIn),
+  ];
+}
+
+/** Whether `code` names the type, repeats its range, or ends at its capacity or at the parameter that sizes it. */
+function isWrittenLike(code: Code, type: Type): boolean {
+  if (code.kind === "domain") return sizedTypesIn(code.of).some((one) => limitText(one) === limitText(type));
+  if (code.kind !== "range" && code.kind !== "slice") return false;
+  const textOf = (span: Span) => spanText(span).replace(/\s+/g, "");
+  const size = textOf(declaredSizeOf(type)!.size);
+  const end = size.split("..").at(-1)!;
+  if (textOf(code.high.span) !== end) return false;
+  return end === size || !/^\d+$/.test(end) || size === `${textOf(code.low.span)}..${end}`;
+}
