@@ -28,4 +28,10 @@ export const optimisticTransactions: Subject = {
     answers: /^kept$/m,
   },
   bugs: plantedBugs,
+  explained: {
+    "transaction.ts execute: drop operand 4": {
+      kind: "missed",
+      why: "it differs only for a sum that overflows, which no run or search has; valid-requests.test.ts has one",
+    },
+  },
 };
