@@ -4,7 +4,7 @@
  */
 import { compileAndSearch } from "../../../../../src/checker/driver/compiled.ts";
 import { toPlain } from "../../../../../src/checker/driver/plain-states.ts";
-import { layOut, type PlainState } from "../../../../../src/checker/engine/index.ts";
+import { layOut, limitsOf, type PlainState } from "../../../../../src/checker/engine/index.ts";
 import {
   asSearchable,
   createMachine,
@@ -39,13 +39,14 @@ export const withoutTemporalProperties = (model: Model): Model => ({
 });
 
 /**
- * Throws `NothingCompared` if the model cannot be reduced or has more than `maxStates` states. Orbits are counted by
- * brute force only for models with at most `maxCounted` states.
+ * Throws `NothingCompared` if the model cannot be compiled or reduced, or has more than `maxStates` states. Orbits are
+ * counted by brute force only for models with at most `maxCounted` states.
  */
 export async function compareReduced(whole: Model, maxStates: number, maxCounted = maxStates): Promise<Compared> {
   const model = withoutTemporalProperties(whole);
   const { sorts } = symmetryOf(model);
   if (sorts.length === 0) throw new NothingCompared("the model has no symmetric type");
+  if (limitsOf(model).length > 0) throw new NothingCompared("the engine does not support the model");
   const machine = createMachine(model);
   const full = await exploreReduced(machine, [], { maxStates });
   const verdict = verdictOf(full);
