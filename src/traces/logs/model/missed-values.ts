@@ -33,9 +33,7 @@ export function missedValues(
   const enumerations = parts.filter(isEnumeration);
   if (widened.length === 0 || enumerations.length === 0) return undefined;
   const isWidened = (type: Type) => declaredSizeOf(type) !== undefined && widened.includes(limitText(type));
-  const types = allCodeIn(holder).flatMap((code) =>
-    code.kind === "assign" ? code.place.root.variable.type : isExpr(code) ? code.type : [],
-  );
+  const types = allCodeIn(holder).flatMap(typesUsedBy);
   const used = types.flatMap(sizedTypesIn).filter(isWidened);
   const indices = types.flatMap(indexTypesIn).filter(isWidened);
   for (const code of enumerations) {
@@ -43,6 +41,12 @@ export function missedValues(
     if (type) return { type: limitText(type), span: code.span };
   }
   return undefined;
+}
+
+function typesUsedBy(code: Code): readonly Type[] {
+  if (code.kind === "assign") return [code.place.root.variable.type];
+  if (code.kind === "send" || code.kind === "sent") return code.message.fields.map(({ type }) => type);
+  return isExpr(code) ? [code.type] : [];
 }
 
 /** The types of the keys of maps and of the items of sets and bags, and the sequences, in a type. */

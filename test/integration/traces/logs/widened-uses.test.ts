@@ -144,3 +144,20 @@ it("names the type and the map", async () => {
   const { text } = await strictly("2", { test: holds("get(a, n) = 1") });
   expect(text).toContain("the log exceeds `1..2` (line 4), and `a` at m.spec:16 builds or uses a whole map");
 });
+
+it("warns about an invariant that ranges over the declared values of a message's field", async () => {
+  const model = `model M
+message Note { id: 1..2 } from P to P
+network set
+process P as p {
+  durable n: 1..3 = 1
+  action next bound n < 2 { n += 1 }
+  action put { send Note { id: n } to self }
+  action test { }
+  on Note { }
+}
+invariant NoneSent: forall i in 1..2: not sent(Note { id: i })`;
+  const { code, text } = await runConform(model, log, ["--strict"]);
+  expect(text).toContain("NoneSent ranges over only the declared values");
+  expect(code).toBe(15);
+});
