@@ -10,6 +10,8 @@ import { type Message, type Scope, withKnown } from "./world.ts";
 
 export function condition(gen: GenContext, scope: Scope, depth: number): string {
   const { dice } = gen;
+  // Even at depth 0, a condition can compare records of Booleans, each of which is a condition again.
+  if (dice.isDeep) return dice.one(["True", "False"]);
   const inner = () => condition(gen, scope, depth - 1);
   const comparison = () => compared(gen, scope, Math.max(0, depth - 1));
   return dice.made<string>(

@@ -47,6 +47,11 @@ export class Dice {
     this.#multipliers = new Map();
   }
 
+  /** Whether generators are nested so deeply that a recursive one should return a constant. */
+  get isDeep(): boolean {
+    return this.#depth > 40;
+  }
+
   #multiplier(maker: string): number {
     // A favoured recursive generator might never terminate, so deep calls use the plain weights.
     if (!this.#multipliers || this.#depth > 6) return 1;
