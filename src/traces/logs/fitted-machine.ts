@@ -21,6 +21,8 @@ import { allowOmittingAddedKeys } from "./model/default-entries.ts";
 import { fixedLimitText, outgrownLimit, outgrownTypesIn, valuesIn } from "./model/enumerated-limits.ts";
 import { isBoundsError, NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
 import { type RaisedBound, RaisedBounds } from "./model/raised-bounds.ts";
+import { type WeakenedProperty, weakenedProperties } from "./model/weakened-properties.ts";
+import { firstWidenedUse, type WidenedUse } from "./model/widened-uses.ts";
 import { ConversionError } from "./model-value.ts";
 import { Refitter } from "./refitter.ts";
 import { TooFewMembers, ValueReader } from "./values.ts";
@@ -61,6 +63,17 @@ export class FittedMachine {
 
   get widened(): readonly string[] {
     return this.#bounds.widened;
+  }
+
+  /** Why the fitted model may accept a run that the model as written is meant to reject. */
+  get weakenings(): readonly (WeakenedProperty | WidenedUse)[] {
+    const { model: whole } = this.#machine;
+    const model = { ...whole, properties: whole.properties.filter(({ kind }) => kind.endsWith("invariant")) };
+    const use = firstWidenedUse(model, this.widened);
+    return [
+      ...weakenedProperties(model, this.lifted, this.widened, () => "give it its own parameter, which sizes no type"),
+      ...(use ? [use] : []),
+    ];
   }
 
   /** Converts the code's data to a value of the variable. Throws `ConversionError` if it has another type. */

@@ -26,7 +26,8 @@ export { splitTemporalProperty, type UnevaluatedProperty } from "./model/log-pro
 export { isIgnored, type LogEvent, loggedNameOf, type Mapping, readMapping, requiresFinish } from "./model/mapping.ts";
 export { mappingTypes } from "./model/type-writer.ts";
 export { withWidenedChoices } from "./model/widened-choices.ts";
-export { isSizedBy, withWidenedTypes } from "./model/widened-types.ts";
+export { isSizedBy, limitText, withWidenedTypes } from "./model/widened-types.ts";
+export { firstWidenedUse, type WidenedUse } from "./model/widened-uses.ts";
 export {
   ConversionError,
   type NameResolver,

@@ -186,7 +186,12 @@ export class ModelFitter {
         whole,
         lean: leanModel(whole, this.#logged),
         unevaluated,
-        weakened: weakenedProperties(whole, lifted, widened),
+        weakened: weakenedProperties(
+          whole,
+          lifted,
+          widened,
+          ({ name, from }) => `give its real value, as in \`--set ${name}=${from}\``,
+        ),
         widenedUse: firstWidenedUse(whole, widened),
         declaredFaults,
         budgets,

@@ -10,6 +10,7 @@ import {
   type Type,
 } from "../../../language/ir/index.ts";
 import { endsAt, isEnumeration, sizedTypesIn } from "./enumerated-limits.ts";
+import type { ExceededTypes } from "./exceeded-types.ts";
 import { limitText } from "./widened-types.ts";
 
 export interface MissedValues {
@@ -19,26 +20,26 @@ export interface MissedValues {
 }
 
 /**
- * Returns the first such range among `parts` of `holder`. `widened` names types as `limitText` does.
+ * Returns the first such range among `parts` of `holder`.
  *
  * Equal numbers are often a coincidence, so ending at a type's limit is not enough. `holder` must use the type, and
  * either write the range like it, or index a collection by it. So `1..2` misses the values of `0..2` beside a
  * `Set<0..2>` or a `Seq<Bool, 2>`, but not beside a counter.
  */
 export function missedValues(
-  widened: readonly string[],
+  exceeded: ExceededTypes,
   holder: CodeHolder,
   parts: readonly Code[] = allCodeIn(holder),
 ): MissedValues | undefined {
   const enumerations = parts.filter(isEnumeration);
-  if (widened.length === 0 || enumerations.length === 0) return undefined;
-  const isWidened = (type: Type) => declaredSizeOf(type) !== undefined && widened.includes(limitText(type));
+  if (exceeded.size === 0 || enumerations.length === 0) return undefined;
+  const isExceeded = (type: Type) => declaredSizeOf(type) !== undefined && exceeded.has(limitText(type));
   const types = allCodeIn(holder).flatMap(typesUsedBy);
-  const used = types.flatMap(sizedTypesIn).filter(isWidened);
-  const indices = types.flatMap(indexTypesIn).filter(isWidened);
+  const used = types.flatMap(sizedTypesIn).filter(isExceeded);
+  const indices = types.flatMap(indexTypesIn).filter(isExceeded);
   for (const code of enumerations) {
     const type = used.find((one) => isWrittenLike(code, one)) ?? indices.find((one) => endsAt(code, one));
-    if (type) return { type: limitText(type), span: code.span };
+    if (type) return { type: exceeded.get(limitText(type))!, span: code.span };
   }
   return undefined;
 }

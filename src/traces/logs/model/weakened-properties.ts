@@ -1,4 +1,4 @@
-/** Finds the properties that say less when they are evaluated on a log than in the model as it was written. */
+/** Finds the properties that say less when they are evaluated on a run than in the model as it was written. */
 
 import { spanText, wordsOfText } from "../../../base/source/index.ts";
 import {
@@ -11,37 +11,53 @@ import {
   type Variable,
 } from "../../../language/ir/index.ts";
 import { summaryOf, variablesOf } from "../../matching/index.ts";
+import { exceededTypes } from "./exceeded-types.ts";
 import { missedValues } from "./missed-values.ts";
 import type { RaisedBound } from "./raised-bounds.ts";
 
 /**
- * A property whose limit was raised with a `bound`, that misses the further values of a widened `type`, or that
- * depends on a `ghost` with a choice of initial values, of which a path has only one.
+ * A property whose limit was raised, that misses the further values of a widened type, or that depends on a ghost with
+ * a choice of initial values, of which a path has only one.
  */
-export type WeakenedProperty = { readonly name: string } & (
-  | { readonly bound: RaisedBound }
-  | { readonly type: string }
-  | { readonly ghost: string }
-);
+export interface WeakenedProperty {
+  readonly name: string;
+  readonly reason: string;
+  readonly advice: string;
+}
 
-/** `widened` names types as `limitText` does. */
+/** `widened` names types as `limitText` does. `howToFix` says how the user can keep a bound from being raised. */
 export function weakenedProperties(
   model: Model,
   lifted: readonly RaisedBound[],
   widened: readonly string[],
+  howToFix: (bound: RaisedBound) => string,
 ): readonly WeakenedProperty[] {
   const { properties, behaviours } = model;
   const chosen = chosenGhostsBehind(model);
+  const exceeded = exceededTypes(model, widened);
   return properties.flatMap(({ name, formula }): readonly WeakenedProperty[] => {
+    const weakened = (how: string, advice: string) => [{ name, reason: `${name} ${how}`, advice }];
     const words = limitsOf(formula, [true]).flatMap(({ span }) => wordsOfText(spanText(span)));
     const bound = lifted.find((one) => one.to > one.from && words.includes(one.name));
-    if (bound) return [{ name, bound }];
+    if (bound)
+      return weakened(
+        `was evaluated with ${bound.name} raised to ${bound.to}`,
+        `if that limit is a rule, ${howToFix(bound)}`,
+      );
     const ghost = chosenIn(formula, chosen);
-    if (ghost !== undefined) return [{ name, ghost }];
+    if (ghost !== undefined)
+      return weakened(
+        `was evaluated with only one initial value of the ghost \`${ghost}\``,
+        "keep a ghost entry for each value, and quantify over them",
+      );
     // A `forall` around `always` has been expanded in `formula`.
     const written = behaviours.properties.find((one) => one.name === name)?.written?.();
-    const missed = missedValues(widened, written ?? formula);
-    return missed ? [{ name, type: missed.type }] : [];
+    const missed = missedValues(exceeded, written ?? formula);
+    if (!missed) return [];
+    return weakened(
+      `ranges over only the declared values of ${missed.type}, which the run exceeds`,
+      "quantify over the stored values, or size the type with a bounding parameter",
+    );
   });
 }
 

@@ -6,7 +6,8 @@
  * that holds the map. That is right while the map stays in its variable and is accessed key by key. It is a guess after
  * `b := a`, for example, because `b[3]` should then be what `a[3]` was.
  */
-import { type Span, spanText } from "../../../base/source/index.ts";
+import { positionAt, type Span, spanText } from "../../../base/source/index.ts";
+import { shorten } from "../../../base/support/index.ts";
 import {
   type Action,
   allCodeIn,
@@ -24,19 +25,33 @@ import {
 } from "../../../language/ir/index.ts";
 import { unchecked } from "../../matching/index.ts";
 import { sizedTypesIn } from "./enumerated-limits.ts";
+import { exceededTypes } from "./exceeded-types.ts";
 import { missedValues } from "./missed-values.ts";
 import { limitText, newEntries } from "./widened-types.ts";
 
 export interface WidenedUse {
-  /**
-   * - `enumeration`: it ranges over the declared values of the type.
-   * - `whole map`: it builds a map with such keys, or uses one as a whole.
-   * - `initial value`: it gives such a map no definite value for a further key.
-   */
-  readonly kind: "enumeration" | "whole map" | "initial value";
-  /** As `limitText` names it. */
-  readonly type: string;
+  readonly reason: string;
+  readonly advice: string;
   readonly span: Span;
+}
+
+const effects = {
+  enumeration: "misses the larger values",
+  "whole map": "builds or uses a whole map, which may have wrong values for the larger keys",
+  "initial value": "does not say what a larger key of the map starts with",
+};
+
+/** The maximum length of a quoted expression. */
+const maxQuoted = 40;
+
+function widenedUse(kind: keyof typeof effects, type: string, span: Span): WidenedUse {
+  const text = shorten(spanText(span).replace(/\s+/g, " "), maxQuoted);
+  const place = `${span.source.path}:${positionAt(span.source, span.start).line}`;
+  return {
+    reason: `the run exceeds ${type}, and \`${text}\` at ${place} ${effects[kind]}`,
+    advice: "enlarge that type, or size it with a bounding parameter",
+    span,
+  };
 }
 
 type MapType = Extract<Type, { kind: "map" }>;
@@ -47,15 +62,11 @@ export function firstWidenedUse(model: Model, widened: readonly string[]): Widen
   const { variables, actions, initially, terminal, properties } = model;
   const widenedIn = (type: Type) => sizedTypesIn(type).filter((one) => widened.includes(limitText(one)));
   const widenedMapsIn = (type: Type) => mapsIn(type).filter(({ key }) => widenedIn(key).length > 0);
-  const useOf = (kind: WidenedUse["kind"], type: Type, span: Span): WidenedUse => ({
-    kind,
-    type: limitText(widenedIn(type)[0]!),
-    span,
-  });
+  const keyText = ({ key }: MapType) => limitText(widenedIn(key)[0]!);
 
   for (const variable of variables) {
     const map = widenedMapsIn(variable.type).find((one) => holdsValues(one) && !hasDefiniteEntry(variable, one));
-    if (map) return useOf("initial value", map.key, variable.initial.value.span);
+    if (map) return widenedUse("initial value", keyText(map), variable.initial.value.span);
   }
   const initial = variables.flatMap(({ initial: { mode, value } }) =>
     mode === "value" ? entriesOf(value) : isWholeRange(value) ? [] : [value],
@@ -66,12 +77,13 @@ export function firstWidenedUse(model: Model, widened: readonly string[]): Widen
   for (const code of usesIn([behaviour, formulas], choices)) {
     const type = code.kind === "assign" ? code.place.type : isExpr(code) ? code.type : undefined;
     const map = type && widenedMapsIn(type).find((one) => holdsValues(one) || code.kind === "mapOf");
-    if (map) return useOf("whole map", map.key, code.span);
+    if (map) return widenedUse("whole map", keyText(map), code.span);
   }
+  const exceeded = exceededTypes(model, widened);
   // `weakenedProperties` reports the enumerations of properties.
   for (const holder of behaviour) {
-    const missed = missedValues(widened, holder, usesIn(holder, choices));
-    if (missed) return { kind: "enumeration", ...missed };
+    const missed = missedValues(exceeded, holder, usesIn(holder, choices));
+    if (missed) return widenedUse("enumeration", missed.type, missed.span);
   }
   return undefined;
 }

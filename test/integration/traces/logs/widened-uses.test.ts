@@ -28,7 +28,8 @@ process P as p {
   action put { ${put} }
   action test { ${test} }
 }
-type Position = 1..${keys}`;
+type Position = 1..${keys}
+type Slot = 0..Most`;
 
 const log = logOf(
   "M",
@@ -99,6 +100,22 @@ it.each<[string, Case]>([
     "a choice on which `enabled` depends",
     { variables: "action undo(k in K) when a[k] = 1 { a[k] := 0 }", test: holds("not enabled(undo)") },
   ],
+  [
+    "a set whose own type gets the values without a range check",
+    {
+      variables: "durable seen: Set<0..LIMIT> = {}",
+      put: "insert n into seen",
+      test: holds("forall i in Position: i notin seen"),
+    },
+  ],
+  [
+    "such a set, whose type a parameter sizes",
+    {
+      variables: "durable last: 0..Most = 0\n durable seen: Set<0..Most> = {}",
+      put: "let id = n + 0; last := id; insert last into seen",
+      test: holds("forall i in Slot: i notin seen"),
+    },
+  ],
   ["an initial set of all values", { variables: "durable free: Set<K> = K", test: holds("n notin free") }],
   [
     "a reset to a value that ranges over the type",
@@ -117,6 +134,14 @@ it.each<[string, Case]>([
 
 it.each<[string, Case]>([
   ["single keys", { test: holds("a[n] = 1 and b[n] = 0") }],
+  [
+    "a set that gets a remainder, or an entry of a map",
+    {
+      variables: "durable seen: Set<0..3> = {}",
+      put: "insert n mod 2 into seen; insert a[n] into seen",
+      test: holds("exists i in 0..3: i in seen"),
+    },
+  ],
   ["a choice from the type", { put: "pick k in K { a[k] := 1 }", test: holds("b[n] = 0") }],
   ["an update of one key by `with`", { put: "a := a with { [n]: 2 }", test: holds("a[n] = 2") }],
   ["a reset to the initial value", { put: "b[n] := 2; b := zeros", test: holds("b[n] = 0") }],
@@ -142,7 +167,7 @@ it.each<[string, Case]>([
 
 it("names the type and the map", async () => {
   const { text } = await strictly("2", { test: holds("get(a, n) = 1") });
-  expect(text).toContain("the log exceeds `1..2` (line 4), and `a` at m.spec:16 builds or uses a whole map");
+  expect(text).toContain("the run exceeds `1..2` (line 4), and `a` at m.spec:16 builds or uses a whole map");
 });
 
 it("warns about an invariant that ranges over the declared values of a message's field", async () => {

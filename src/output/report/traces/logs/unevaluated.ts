@@ -1,9 +1,7 @@
 /** Reports what was not evaluated as written on a log of either format: as checks, notes and warnings. */
 
-import { spanText } from "../../../../base/source/index.ts";
-import type { Conformance, UnevaluatedProperty } from "../../../../traces/logs/index.ts";
-import { type Checked, type CheckSubject, fileOf, lineOf, notChecked } from "../../checks/checked.ts";
-import { crop } from "../../text/width.ts";
+import type { Conformance, UnevaluatedProperty, WidenedUse } from "../../../../traces/logs/index.ts";
+import { type Checked, type CheckSubject, notChecked } from "../../checks/checked.ts";
 import type { LogWarning } from "./warnings.ts";
 
 type FittedModel = Conformance["fitted"];
@@ -18,8 +16,6 @@ const reasons: Readonly<Record<UnevaluatedProperty["cause"], string>> = {
 
 /** The maximum number of properties that a note lists by name. */
 const maxNamed = 8;
-/** The maximum width of a quoted expression. */
-const maxQuoted = 40;
 
 export const unevaluatedChecks = (
   { unevaluated }: FittedModel,
@@ -55,30 +51,17 @@ export const unevaluatedWarnings = (fitted: FittedModel): readonly LogWarning[] 
   ...(fitted.widenedUse ? [widenedUseWarning(fitted.widenedUse)] : []),
 ];
 
-type WidenedUse = NonNullable<FittedModel["widenedUse"]>;
-
-const widenedUses: Readonly<Record<WidenedUse["kind"], string>> = {
-  enumeration: "misses the larger values",
-  "whole map": "builds or uses a whole map, which may have wrong values for the larger keys",
-  "initial value": "does not say what a larger key of the map starts with",
-};
-
-const widenedUseWarning = ({ kind, type, span }: WidenedUse): LogWarning => ({
+const widenedUseWarning = ({ reason, advice, span }: WidenedUse): LogWarning => ({
   rule: "widened-type",
   name: "the model does not depend on a widened type",
-  text: `the log exceeds ${type}, and \`${crop(spanText(span).replace(/\s+/g, " "), maxQuoted)}\` at ${fileOf(span)}:${lineOf(span)} ${widenedUses[kind]}; enlarge that type, or size it with a bounding parameter`,
+  text: `${reason}; ${advice}`,
   place: span,
 });
 
-const weakenedWarning = (property: FittedModel["weakened"][number]): LogWarning => ({
+const weakenedWarning = ({ name, reason, advice }: FittedModel["weakened"][number]): LogWarning => ({
   rule: "unevaluated-property",
-  name: `${property.name} is evaluated as written`,
-  text:
-    "bound" in property
-      ? `${property.name} was evaluated with ${property.bound.name} raised to ${property.bound.to}; if that limit is a rule, give its real value, as in \`--set ${property.bound.name}=${property.bound.from}\``
-      : "ghost" in property
-        ? `${property.name} was evaluated with only one initial value of the ghost \`${property.ghost}\`; keep a ghost entry for each value, and quantify over them`
-        : `${property.name} ranges over only the declared values of ${property.type}, which the log exceeds; quantify over the stored values, or size the type with a bounding parameter`,
+  name: `${name} is evaluated as written`,
+  text: `${reason}; ${advice}`,
 });
 
 function unsupportedWarnings({ unevaluated }: FittedModel): readonly LogWarning[] {
