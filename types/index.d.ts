@@ -2337,6 +2337,8 @@ type InconclusiveCause = "maxStates" | "maxDepth" | "maxTime" | "maxMemory" | "i
  | "sharedState"
 /** The values that `as` returns never changed, so the model took no step. */
  | "projectionNeverChanges"
+/** With `strict`: fitting the model to the values of the code may have hidden a violation. */
+ | "weakenedModel"
 /** The model was not searched far enough to accept or reject a step. */
  | "modelBudget";
 /** The part of an unfinished search that has passed: all `schedules` with at most this many `delays`, with all faults. */

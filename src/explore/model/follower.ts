@@ -85,6 +85,11 @@ export class ModelFollower {
     };
   }
 
+  /** Why a search without a violation may have checked less than the model says. */
+  get weakenings(): readonly ModelInconclusive[] {
+    return this.#fitted.weakenings.map(({ reason, advice }) => ({ cause: "weakenedModel", reason, advice }));
+  }
+
   /** Describes an error that a limit of the model has caused. Undefined for any other error. */
   limitBehind(problem: unknown): ModelInconclusive | undefined {
     const isTerminated = problem instanceof NodeError && problem.reason === "endless" && this.#isEvaluating;

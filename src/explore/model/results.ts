@@ -10,7 +10,7 @@ export interface ModelViolation {
 
 /** Why the model leaves an exploration inconclusive. */
 export interface ModelInconclusive {
-  readonly cause: "modelBudget" | "projectionNeverChanges";
+  readonly cause: "modelBudget" | "projectionNeverChanges" | "weakenedModel";
   readonly reason: string;
   readonly advice: string;
 }

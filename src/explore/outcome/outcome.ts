@@ -289,6 +289,8 @@ export type InconclusiveCause =
   | "sharedState"
   /** The values that `as` returns never changed, so the model took no step. */
   | "projectionNeverChanges"
+  /** With `strict`: fitting the model to the values of the code may have hidden a violation. */
+  | "weakenedModel"
   /** The model was not searched far enough to accept or reject a step. */
   | "modelBudget";
 

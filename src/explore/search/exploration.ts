@@ -217,7 +217,15 @@ class Exploration {
     if (second && !this.#isReproduced(verdict)) verdict = await this.#searchFrom(second, runner);
     if (saved && verdict.verdict !== "violated") verdict = (await this.#replayWithCoarseClocks(runner)) ?? verdict;
     if (!saved && verdict.verdict === "holds") verdict = (await this.#searchWithElapsedTime(runner)) ?? verdict;
-    return this.#checkSharedState(verdict);
+    return this.#checkFittedModel(this.#checkSharedState(verdict));
+  }
+
+  /** A weakened model makes a strict pass inconclusive, and gives any other pass a warning. */
+  #checkFittedModel(verdict: Verdict): Verdict {
+    const weakenings = verdict.verdict === "holds" ? (this.#follower?.weakenings ?? []) : [];
+    if (this.#input.settings.strict && weakenings[0]) return { verdict: "inconclusive", ...weakenings[0] };
+    this.#code.warnings.push(...weakenings.map(({ reason, advice }) => `${reason}; ${advice}`));
+    return verdict;
   }
 
   /**

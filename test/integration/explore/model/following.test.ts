@@ -299,3 +299,37 @@ describe("real values", () => {
     expect((await fails(text, shown("Done"))).message).toMatch(new RegExp(`finish\\("?${second}"?\\) is not enabled`));
   });
 });
+
+describe("a model that is weakened to fit the code", () => {
+  const spending = (limit: string) => `model Spending param Max = 3 param Limit = 3
+    type Cents = 0..Max + 1
+    state n: Cents = 0
+    action spend(cents in Cents) { n := cents }
+    invariant Capped: n <= ${limit}`;
+  const ids = (end: string, rest: string) => `model Ids param Max = 2
+    type Id = 0..${end}
+    state n: Id = 0
+    state seen: Set<Id> = {0}
+    ${rest}`;
+  const step = "{ n += 1; insert n into seen }";
+  const fewSeen = "count(i in Id where i in seen) <= 3";
+  const [invariant, guard] = [`action add ${step} invariant Few: ${fewSeen}`, `action add when ${fewSeen} ${step}`];
+
+  it.each([
+    ["Capped was evaluated with Max raised", spending("Max"), spending("Limit"), counts(0, 4999)],
+    ["Few ranges over only the declared values", ids("2", invariant), ids("Max", invariant), counts(0, 1, 2, 3)],
+    ["misses the larger values", ids("2", guard), ids("Max", guard), counts(0, 1, 2, 3, 4)],
+  ])("is no strict pass: %s", async (text, weakened, corrected, shown) => {
+    const reason = expect.stringContaining(text);
+    await fails(corrected, shown);
+    expect(await outcomeOf(showing(weakened, shown))).toMatchObject({ verdict: "holds", warnings: [reason] });
+    expect(await outcomeOf(showing(weakened, shown, { strict: true }))).toMatchObject({
+      cause: "weakenedModel",
+      reason,
+    });
+    expect(await outcomeOf(showing(weakened, counts(0, 1), { strict: true }))).toMatchObject({
+      verdict: "holds",
+      warnings: [],
+    });
+  });
+});
