@@ -28,9 +28,9 @@ export const logRules = {
       'On a log, `conform` evaluates invariants, step invariants and `always P`. Restate the property in one of these forms, or exclude it in the mapping. The warning also names an invariant whose limit was raised to fit the log, that ranges over a type that the log exceeds, or that depends on a ghost with several initial values.\n\n    properties: { Name: { ignore: "checked on the model" } }',
   },
   "widened-type": {
-    title: "The model depends on a type that a log exceeds",
+    title: "The model depends on a type that a run exceeds",
     explanation:
-      "`conform` widened the type, so that variables can store the log's values. A loop or a quantifier over the type still covers only its declared values. The value of a larger key of a map is a guess if the model builds, copies, sends or compares whole maps. Either can hide a violation. Enlarge the type, or size it with a bounding parameter, which `conform` raises everywhere that it occurs.\n\n    param MaxId = 2\n    type Id = 1..MaxId",
+      "`conform` or `simulate` widened the type, so that variables can store the values of a run. A loop or a quantifier over the type still covers only its declared values. The value of a larger key of a map is a guess if the model builds, copies, sends or compares whole maps. Either can hide a violation. Enlarge the type, or size it with a bounding parameter, which Lockstep raises everywhere that it occurs.\n\n    param MaxId = 2\n    type Id = 1..MaxId",
   },
   "unchecked-log-data": {
     title: "Part of a log was not compared with the model",

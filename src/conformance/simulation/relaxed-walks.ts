@@ -19,6 +19,7 @@ import { codeOf, type Models, setUpModelWalk } from "./config.ts";
 import { longTimerWarning } from "./long-timers.ts";
 import { shrinkPath } from "./shrink.ts";
 import { ModelWalk, type WalkOutcome, type WalkSetup } from "./walk.ts";
+import { widenedTypeWarning } from "./widened-type-warning.ts";
 
 export class RelaxedWalks {
   /** The setup that applies every rule. */
@@ -65,6 +66,8 @@ export class RelaxedWalks {
   *#walkRandomly(setup: WalkSetup, seed: number): Pausable<WalkOutcome> {
     const outcome = yield* new ModelWalk(setup).walkRandomly(seed);
     if (outcome.unexpiredTimer !== undefined) this.#warnings.push(longTimerWarning(outcome.unexpiredTimer));
+    const widened = widenedTypeWarning(setup.sides.model.machine.model, outcome.exceededTypes);
+    if (widened) this.#warnings.push(widened);
     return outcome;
   }
 

@@ -21,6 +21,7 @@ import {
 import type { ProtocolWarning } from "../compare/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import { actionKey } from "./taken-actions.ts";
+import { widenedTypeWarning } from "./widened-type-warning.ts";
 
 /** The model's source, with the settings that a trace's header does not record. */
 export type ValidationSetup = Pick<ConformanceRequest, "program" | "unit" | "settings" | "checkpoint">;
@@ -85,7 +86,9 @@ export class TraceValidator {
     return this.#verdictOf(outcome, lines.length);
   }
 
-  #warnOf({ looseEvent }: Conformance): void {
+  #warnOf({ looseEvent, fitted }: Conformance): void {
+    const widened = widenedTypeWarning(fitted.whole, fitted.widened);
+    if (widened) this.warnings.set(widened.message, widened);
     if (!looseEvent) return;
     const message = `the code does something other than what was requested: ${looseMatchText(looseEvent)}`;
     const hint = `a strict check shows the run; ${declarationHint(looseEvent, "the definition")}`;

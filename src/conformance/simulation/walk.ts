@@ -6,8 +6,8 @@
 
 import type { Pausable } from "../../base/row-search/index.ts";
 import { messageText, valueFormatter } from "../../checker/counterexample/index.ts";
-import type { Action } from "../../language/ir/index.ts";
-import { fixedLimitText, outgrownLimit, valuesIn } from "../../traces/logs/index.ts";
+import type { Action, Type } from "../../language/ir/index.ts";
+import { fixedLimitText, limitText, outgrownLimit, outgrownTypesIn, valuesIn } from "../../traces/logs/index.ts";
 import {
   type Bound,
   Calls,
@@ -60,6 +60,8 @@ export interface WalkOutcome {
   readonly matchLimit?: string;
   /** The type of a timer that the walk could not wait for. */
   readonly unexpiredTimer?: string | undefined;
+  /** The declared types that a state of the model has exceeded, as `limitText` names them. */
+  readonly exceededTypes: readonly string[];
   /** The number of implementation steps. */
   readonly steps: number;
   /** Whether a step of the code has matched an action of the model. */
@@ -94,6 +96,7 @@ export class ModelWalk {
   readonly #due = new Map<string, StartedTimer>();
   readonly #path: string[] = [];
   readonly #taken = new Set<Action>();
+  readonly #exceededTypes = new Set<Type>();
   #now = 0;
   #steps = 0;
   #isActive = false;
@@ -184,6 +187,7 @@ export class ModelWalk {
           return this.#ended({ pair, event: next.event, breach: { rule, why } });
         }
         pair = next.pair;
+        this.#noteExceededTypes(pair);
       }
       const refutation = refutationOf({ pair }, this.#setup.sides);
       if (refutation) return this.#reported(refutation);
@@ -194,10 +198,17 @@ export class ModelWalk {
     return { matchLimit: this.#fixedLimit, unexpiredTimer: this.#unexpiredTimer, ...this.#progress() };
   }
 
-  #progress(): Pick<WalkOutcome, "steps" | "isActive" | "path" | "taken"> {
+  #progress(): Pick<WalkOutcome, "steps" | "isActive" | "path" | "taken" | "exceededTypes"> {
     const { model } = this.#setup.sides.model.machine;
     const taken = [...this.#taken].map((action) => actionKey(model, action));
-    return { steps: this.#steps, isActive: this.#isActive, path: this.#path, taken };
+    const exceededTypes = [...this.#exceededTypes].map(limitText);
+    return { steps: this.#steps, isActive: this.#isActive, path: this.#path, taken, exceededTypes };
+  }
+
+  #noteExceededTypes({ states }: ProductState): void {
+    const { machine } = this.#setup.sides.model;
+    for (const [whole, value] of states.flatMap((state) => valuesIn(machine, state)))
+      for (const type of outgrownTypesIn(machine, whole, value)) this.#exceededTypes.add(type);
   }
 
   #noteCut(bound: Bound): void {
