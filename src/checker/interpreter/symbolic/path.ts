@@ -119,12 +119,34 @@ export class SymbolicPath {
     if (value instanceof MapOrBag) {
       // A key stays symbolic only if it is none of the unusual keys of an observed map.
       const wanted = observed as MapOrBag;
-      return all([...value.entries].map(([key, item]) => [item, wanted.entries.get(key) ?? sparseOf(wanted).usual]));
+      const entries = value.entries.deleteAll(this.#overwrittenKeys(value, wanted, equations));
+      return all([...entries].map(([key, item]) => [item, wanted.entries.get(key) ?? sparseOf(wanted).usual]));
     }
     if (List.isList(value))
       return all(value.zip(observed as List<Value>).toArray()) && value.size === (observed as List<Value>).size;
     const pairs = pairsOf(value, observed);
     return pairs !== undefined && all(pairs);
+  }
+
+  /**
+   * Returns the concrete keys that symbolic keys must stand for, and adds those equations. There are some if a step
+   * changes the usual value. From `{1: False, 2: False}` to `{1: True, 2: False}`, the key 1 is usual in both maps.
+   */
+  #overwrittenKeys(map: MapOrBag, observed: MapOrBag, equations: Equation[]): readonly Value[] {
+    const open = [...map.entries.keys()].filter((key) => isSymbolic(key) && isTerm(key));
+    if (open.length === 0) return [];
+    const { usual } = sparseOf(observed);
+    const stale = [...map.entries].flatMap(([key, item]) =>
+      typeof key === "number" &&
+      !isSymbolic(item) &&
+      !equal(item, usual) &&
+      equal(observed.entries.get(key) ?? item, usual)
+        ? [key]
+        : [],
+    );
+    if (stale.length > open.length) return [];
+    for (const key of stale) equations.push([this.oneOf(open) as Term, key]);
+    return stale;
   }
 }
 
