@@ -65,6 +65,7 @@ export { isFixed, isStateRead, isTemporal, mentions, readsState } from "./model/
 export type * from "./model/model.ts";
 export { symmetricTypesIn } from "./model/nodes.ts";
 export { type OperationExpr, operationOf, operations, type Polarity, polarityOf } from "./model/operations.ts";
+export { bindingsOf } from "./model/other-states.ts";
 export {
   asWritten,
   blocksOf,

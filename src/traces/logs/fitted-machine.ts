@@ -38,6 +38,8 @@ const maxHiddenRaises = 6;
 
 export class FittedMachine {
   readonly #modelWith: (settings: readonly string[]) => Model | undefined;
+  /** The parameters before any was raised. */
+  readonly #parameters: Model["parameters"];
   readonly #bounds: RaisedBounds;
   readonly #refitter: Refitter;
   readonly #values = new ValueReader(new Map(), "code");
@@ -47,6 +49,7 @@ export class FittedMachine {
   /** `modelWith` loads the model with further settings, such as `MaxCents=6144`. It returns undefined if that fails. */
   constructor(model: Model, unit: Unit, modelWith: (settings: readonly string[]) => Model | undefined) {
     this.#modelWith = modelWith;
+    this.#parameters = model.parameters;
     this.#bounds = new RaisedBounds(model, fittedParameters(unit));
     this.#bounds.hints.solvesAll = true;
     this.#refitter = new Refitter({ bounds: this.#bounds });
@@ -69,9 +72,20 @@ export class FittedMachine {
   get weakenings(): readonly (WeakenedProperty | WidenedUse)[] {
     const { model: whole } = this.#machine;
     const model = { ...whole, properties: whole.properties.filter(({ kind }) => kind.endsWith("invariant")) };
+    // These include the parameters that are computed from a raised one.
+    const changed = model.parameters.map(({ name, shown }, at) => ({
+      name,
+      from: Number(this.#parameters[at]?.shown),
+      to: Number(shown),
+    }));
     const use = firstWidenedUse(model, this.widened);
     return [
-      ...weakenedProperties(model, this.lifted, this.widened, () => "give it its own parameter, which sizes no type"),
+      ...weakenedProperties(
+        model,
+        changed,
+        this.widened,
+        () => "give it an independent parameter, which sizes no type",
+      ),
       ...(use ? [use] : []),
     ];
   }

@@ -121,7 +121,7 @@ const enumerationsOf = (action: Action): readonly Enumeration[] =>
     return allCodeIn([parameters, guard, body, rounds]).filter(isEnumeration);
   });
 
-const limitOf = (type: Type): number | undefined =>
+export const limitOf = (type: Type): number | undefined =>
   type.kind === "int"
     ? type.high
     : type.kind === "symmetric"

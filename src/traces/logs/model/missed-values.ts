@@ -5,12 +5,15 @@ import {
   type Code,
   type CodeHolder,
   declaredSizeOf,
+  type Expr,
   innerTypesOf,
   isExpr,
+  isFixed,
   type Type,
 } from "../../../language/ir/index.ts";
-import { endsAt, isEnumeration, sizedTypesIn } from "./enumerated-limits.ts";
+import { endsAt, isEnumeration, limitOf, sizedTypesIn } from "./enumerated-limits.ts";
 import type { ExceededTypes } from "./exceeded-types.ts";
+import { localValuesIn, sourcePartsOf } from "./local-values.ts";
 import { limitText } from "./widened-types.ts";
 
 export interface MissedValues {
@@ -23,8 +26,8 @@ export interface MissedValues {
  * Returns the first such range among `parts` of `holder`.
  *
  * Equal numbers are often a coincidence, so ending at a type's limit is not enough. `holder` must use the type, and
- * either write the range like it, or index a collection by it. So `1..2` misses the values of `0..2` beside a
- * `Set<0..2>` or a `Seq<Bool, 2>`, but not beside a counter.
+ * either write the range like it, index a collection by it, or compare the range's values with it. So `1..2` misses the
+ * values of `0..2` beside a `Set<0..2>` or a `Seq<Bool, 2>`, but beside a counter `n` only in a test such as `i <= n`.
  */
 export function missedValues(
   exceeded: ExceededTypes,
@@ -38,10 +41,31 @@ export function missedValues(
   const used = types.flatMap(sizedTypesIn).filter(isExceeded);
   const indices = types.flatMap(indexTypesIn).filter(isExceeded);
   for (const code of enumerations) {
-    const type = used.find((one) => isWrittenLike(code, one)) ?? indices.find((one) => endsAt(code, one));
+    const type =
+      used.find((one) => isWrittenLike(code, one)) ??
+      indices.find((one) => endsAt(code, one)) ??
+      typesComparedWith(code, holder).find((one) => isExceeded(one) && reachesLimit(code, one));
     if (type) return { type: exceeded.get(limitText(type))!, span: code.span };
   }
   return undefined;
+}
+
+/** The types with whose values `holder` compares an element of `range`, or which it indexes by one. */
+function typesComparedWith(range: Expr, holder: CodeHolder): readonly Type[] {
+  const valuesOf = localValuesIn(holder);
+  const sourcesOf = (operand: Expr) => sourcePartsOf(operand, valuesOf);
+  return allCodeIn(holder).flatMap((code) => {
+    if (code.kind === "index") return sourcesOf(code.index).includes(range) ? [code.collection.type] : [];
+    if (code.kind !== "compare" && code.kind !== "setOperation") return [];
+    const [left, right] = [sourcesOf(code.left), sourcesOf(code.right)];
+    return [...(left.includes(range) ? right : []), ...(right.includes(range) ? left : [])].map(({ type }) => type);
+  });
+}
+
+/** Whether a range has a fixed end that covers the type. A range over pairs of neighbours ends one before the limit. */
+function reachesLimit(range: Expr, type: Type): boolean {
+  const end = range.kind === "domain" ? range.of : range.kind === "range" && isFixed(range.high) && range.high.type;
+  return end && end.kind === "int" && end.high + 1 >= limitOf(type)!;
 }
 
 function typesUsedBy(code: Code): readonly Type[] {

@@ -1,17 +1,10 @@
 /** Finds the properties that say less when they are evaluated on a run than in the model as it was written. */
 
 import { spanText, wordsOfText } from "../../../base/source/index.ts";
-import {
-  type Code,
-  childrenOf,
-  type Expr,
-  type Model,
-  type Polarity,
-  polarityOf,
-  type Variable,
-} from "../../../language/ir/index.ts";
+import type { Expr, Model, Variable } from "../../../language/ir/index.ts";
 import { summaryOf, variablesOf } from "../../matching/index.ts";
 import { exceededTypes } from "./exceeded-types.ts";
+import { limitsOf } from "./formula-limits.ts";
 import { missedValues } from "./missed-values.ts";
 import type { RaisedBound } from "./raised-bounds.ts";
 
@@ -37,7 +30,7 @@ export function weakenedProperties(
   const exceeded = exceededTypes(model, widened);
   return properties.flatMap(({ name, formula }): readonly WeakenedProperty[] => {
     const weakened = (how: string, advice: string) => [{ name, reason: `${name} ${how}`, advice }];
-    const words = limitsOf(formula, [true]).flatMap(({ span }) => wordsOfText(spanText(span)));
+    const words = limitsOf(formula).flatMap((span) => wordsOfText(spanText(span)));
     const bound = lifted.find((one) => one.to > one.from && words.includes(one.name));
     if (bound)
       return weakened(
@@ -79,46 +72,3 @@ function chosenGhostsBehind({ variables, actions }: Model): ReadonlyMap<Variable
 
 const chosenIn = (formula: Expr, chosen: ReadonlyMap<Variable, string>): string | undefined =>
   [...chosen].find(([ghost]) => variablesOf(formula).has(ghost))?.[1];
-
-/**
- * Returns the constants within which a formula requires a value to stay, although its type goes beyond them. So `Max`
- * is one in `n <= Max` and in `n > Max => isApproved` if `n` is a `0..Max + 1`, but not if it is a `0..Max`. It is
- * one in `n < Max` and `n != Max` for both types. `wanted` has the truth values of `code` that may help the whole
- * formula to hold.
- */
-function limitsOf(code: Code, wanted: readonly boolean[]): readonly Expr[] {
-  if (code.kind === "compare" && /^[<>]/.test(code.operator)) {
-    const { operator, left, right } = code;
-    return wanted.flatMap((one) => {
-      const isStrict = operator.endsWith("=") !== one;
-      return operator.startsWith("<") === one ? limitsIn(left, right, isStrict) : limitsIn(right, left, isStrict);
-    });
-  }
-  if (code.kind === "compare" && wanted.includes(code.operator !== "="))
-    return [...limitsIn(code.left, code.right, true), ...limitsIn(code.right, code.left, true)];
-  const memberships: readonly string[] = wanted.map((one) => (one ? "in" : "notin"));
-  if (code.kind === "setOperation" && memberships.includes(code.operator) && code.right.kind === "range")
-    return [...limitsIn(code.right.low, code.left), ...limitsIn(code.left, code.right.high)];
-  return childrenOf(code).flatMap((part, at) => {
-    const polarity = polarityOfPart(code, part, at);
-    return limitsOf(part, polarity === "none" ? [true, false] : wanted.map((one) => one === (polarity === "positive")));
-  });
-}
-
-/**
- * The side of `low <= high`, or of `low < high` if `isStrict`, that is such a constant. A lower limit gets looser only
- * if it is negative. The end of a type is a limit only for a variable: a quantified index or count grows with its type.
- */
-function limitsIn(low: Expr, high: Expr, isStrict = false): readonly Expr[] {
-  const [below, above] = [low.type, high.type];
-  const gap = Number(isStrict && variablesOf([low, high]).size > 0);
-  if (below.kind !== "int" || above.kind !== "int" || below.high + gap <= above.low) return [];
-  return above.low === above.high ? [high] : below.low === below.high && below.low < 0 ? [low] : [];
-}
-
-function polarityOfPart(code: Code, part: Code, at: number): Polarity {
-  if (code.kind === "logic" || code.kind === "not") return polarityOf(code, at);
-  if (code.kind === "quantifier" || code.kind === "letIn") return part === code.body ? "positive" : "none";
-  if (code.kind === "if") return part === code.condition ? "none" : "positive";
-  return code.kind === "match" && part !== code.subject ? "positive" : "none";
-}

@@ -301,7 +301,7 @@ describe("real values", () => {
 });
 
 describe("a model that is weakened to fit the code", () => {
-  const spending = (limit: string) => `model Spending param Max = 3 param Limit = 3
+  const spending = (limit: string) => `model Spending param Max = 3 param Limit = 3 param Derived = Max
     type Cents = 0..Max + 1
     state n: Cents = 0
     action spend(cents in Cents) { n := cents }
@@ -317,6 +317,7 @@ describe("a model that is weakened to fit the code", () => {
 
   it.each([
     ["Capped was evaluated with Max raised", spending("Max"), spending("Limit"), counts(0, 4999)],
+    ["Capped was evaluated with Derived raised", spending("Derived"), spending("Limit"), counts(0, 4999)],
     ["Few ranges over only the declared values", ids("2", invariant), ids("Max", invariant), counts(0, 1, 2, 3)],
     ["misses the larger values", ids("2", guard), ids("Max", guard), counts(0, 1, 2, 3, 4)],
   ])("is no strict pass: %s", async (text, weakened, corrected, shown) => {
@@ -332,4 +333,17 @@ describe("a model that is weakened to fit the code", () => {
       warnings: [],
     });
   });
+});
+
+it.each([2, 3, 4])("finds the changed key of a map with %i keys, whichever value is the most common", async (size) => {
+  const text = `model Done param MaxId = ${size}
+    type Id = 1..MaxId
+    state done: Map<Id, Bool> = { i: False for i in Id }
+    action finish(i in Id) when not done[i] { done[i] := True }`;
+  const ids = Array.from({ length: size }, (_, at) => at + 1);
+  for (const order of [ids, ids.toReversed()]) {
+    const after = (count: number) => ({ done: new Map(order.map((id, at) => [id, at < count])) });
+    expect((await passes(text, [0, ...ids].map(after), { strict: true })).exercised).toEqual(["finish"]);
+    await fails(text, [0, 2].map(after), { strict: true });
+  }
 });

@@ -29,6 +29,7 @@ process P as p {
   action test { ${test} }
 }
 type Position = 1..${keys}
+type Gap = 1..${keys} - 1
 type Slot = 0..Most`;
 
 const log = logOf(
@@ -114,6 +115,15 @@ it.each<[string, Case]>([
       variables: "durable last: 0..Most = 0\n durable seen: Set<0..Most> = {}",
       put: "let id = n + 0; last := id; insert last into seen",
       test: holds("forall i in Slot: i notin seen"),
+    },
+  ],
+  ["a range that is compared with a counter", { test: holds("count(i in Position where i <= n) <= 2") }],
+  [
+    "a range over the neighbours in a sequence",
+    {
+      variables: "durable log: Seq<Bool, LIMIT> = [True, True]",
+      put: "append False to log",
+      test: holds("forall i in Gap: i < len(log) => log[i] = log[i + 1]"),
     },
   ],
   ["an initial set of all values", { variables: "durable free: Set<K> = K", test: holds("n notin free") }],

@@ -1,0 +1,36 @@
+/** Finds what a value is computed from, through the locals of some code. */
+import { groupBy } from "../../../base/support/index.ts";
+import {
+  type Action,
+  allCodeIn,
+  bindingsOf,
+  type Code,
+  type CodeHolder,
+  calledBodyOf,
+  childrenOf,
+  type Expr,
+  isExpr,
+} from "../../../language/ir/index.ts";
+
+/** For a use of a local, the values that it is given and the collections that it ranges over. Empty for other code. */
+export type LocalValues = (code: Code) => readonly Expr[];
+
+export function localValuesIn(holder: CodeHolder, parameters: Action["parameters"] = []): LocalValues {
+  const bindings = groupBy(
+    [...allCodeIn(holder).flatMap(bindingsOf), ...parameters.map(({ local, domain }) => ({ local, value: domain }))],
+    ({ local }) => local.id,
+  );
+  return (code) => (code.kind === "local" ? (bindings.get(code.local.id) ?? []).map(({ value }) => value) : []);
+}
+
+/** `value` and what it is computed from without a range check. Conditions, indices and remainders do not count. */
+export function sourcePartsOf(value: Expr, valuesOf: LocalValues): readonly Expr[] {
+  const parts = new Set([value]);
+  for (const part of parts) {
+    if (part.type.kind === "bool" || (part.kind === "arithmetic" && part.operator === "mod")) continue;
+    if (["checked", "read", "index", "field"].includes(part.kind)) continue;
+    for (const inner of [...childrenOf(part), ...calledBodyOf(part), ...valuesOf(part)].filter(isExpr))
+      parts.add(inner);
+  }
+  return [...parts];
+}
