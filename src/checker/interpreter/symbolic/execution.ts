@@ -126,8 +126,10 @@ export class SymbolicExecution implements SymbolicHooks {
     const same = path.find(ImmutableSet(open), key);
     if (same !== undefined || !isSymbolic(key)) return same ?? key;
     if (!isTerm(key) || collection.kind === "bag") throw new Unsupported();
-    // All keys with the usual value share one path, on which the key stays symbolic.
-    const keys = [...sparseOf(collection).keys.filter((one) => !isSymbolic(one)), ...this.#observedKeys()];
+    // All keys with the usual value share one path, on which the key stays symbolic. That value must be concrete.
+    const sparse = sparseOf(collection);
+    const unusual = isSymbolic(sparse.usual) ? [...collection.entries.keys()] : sparse.keys;
+    const keys = [...unusual.filter((one) => !isSymbolic(one)), ...this.#observedKeys()];
     return path.find(ImmutableSet(keys), key) ?? key;
   }
 

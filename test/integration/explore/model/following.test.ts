@@ -347,3 +347,14 @@ it.each([2, 3, 4])("finds the changed key of a map with %i keys, whichever value
     await fails(text, [0, 2].map(after), { strict: true });
   }
 });
+
+it("finds a key whose entry the step has already changed by a chosen amount", async () => {
+  const text = `model Fees param MaxId = 2 param MaxCents = 9
+    type Id = 1..MaxId
+    type Cents = 0..MaxCents
+    state m: Map<Id, Cents> = { i: 2 for i in Id }
+    action pay(i in Id, fee in Cents) { m[1] += fee; m[i] += 1 }`;
+  const balances = (...all: number[][]) => all.map(([first, second]) => ({ m: { 1: first, 2: second } }));
+  expect((await passes(text, balances([2, 2], [4, 2]), { strict: true })).exercised).toEqual(["pay"]);
+  await fails(text, balances([2, 2], [4, 4]), { strict: true });
+});
