@@ -2,9 +2,9 @@
  * Finds the limits within which a formula requires the state to stay. Raising a limit weakens the formula.
  *
  * `Max` is a limit in `n <= Max`, in `Max - n >= 0`, in `n != Max` and in `n > Max => isApproved`. It is none in
- * `n <= Max => isCheap`, which a larger value strengthens, or in `forall i in Id: i < Max => …`, where `i` is no state.
+ * `n <= Max => isCheap`, which a larger value strengthens, or in `forall i in Id: i < Max => …`, where `i` grows with it.
  */
-import type { Span } from "../../../base/source/index.ts";
+import { type Span, spanText } from "../../../base/source/index.ts";
 import {
   allCodeIn,
   type Code,
@@ -13,9 +13,11 @@ import {
   declaredSizeOf,
   type Expr,
   isExpr,
+  isFixed,
   isStateRead,
   type Polarity,
   polarityOf,
+  type Type,
 } from "../../../language/ir/index.ts";
 import { type LocalValues, localValuesIn } from "./local-values.ts";
 
@@ -23,29 +25,49 @@ import { type LocalValues, localValuesIn } from "./local-values.ts";
 export function limitsOf(formula: Expr): readonly Span[] {
   const valuesOf = localValuesIn(formula);
   const limitsIn = (low: Expr, high: Expr): readonly Span[] =>
-    dependsOnState([low, high], valuesOf)
+    mayExceed(low.type, high.type) || dependsOnState([low, high], valuesOf)
       ? [...constantsIn(high, true, valuesOf), ...constantsIn(low, false, valuesOf)]
       : [];
+  const claims = unconditionalPartsOf(formula);
   return signedParts(formula, true, partsOfFormula).flatMap(([code, isWanted]) => {
     if (code.kind === "compare") {
       const { operator, left, right } = code;
-      if (/^[<>]/.test(operator))
-        return operator.startsWith("<") === isWanted ? limitsIn(left, right) : limitsIn(right, left);
-      return (operator === "!=") === isWanted ? [...limitsIn(left, right), ...limitsIn(right, left)] : [];
+      if (!/^[<>]/.test(operator)) return [...limitsIn(left, right), ...limitsIn(right, left)];
+      return operator.startsWith("<") === isWanted ? limitsIn(left, right) : limitsIn(right, left);
     }
-    if (code.kind !== "setOperation" || code.operator !== (isWanted ? "in" : "notin")) return [];
+    if (code.kind !== "setOperation" || !(isWanted ? ["in", "subset"] : ["notin"]).includes(code.operator)) return [];
     const { left, right } = code;
-    if (repeatsType(left, right)) return [];
-    if (right.kind === "range") return [...limitsIn(right.low, left), ...limitsIn(left, right.high)];
-    const size = right.kind === "domain" && right.of.kind === "int" && declaredSizeOf(right.of)?.size;
-    return size && dependsOnState([left], valuesOf) ? [size] : [];
+    const type = left.type.kind === "set" ? left.type.item : left.type;
+    const size = sizeOf(right);
+    if (size && endsLike(type, size) && (claims.includes(code) || !dependsOnState([left], valuesOf))) return [];
+    return right.kind === "range"
+      ? [...limitsIn(right.low, left), ...limitsIn(left, right.high)]
+      : (size ?? (isFixed(right) ? right.span : []));
   });
 }
 
-/** Whether `value in set` only states the type of the value, as a `TypeOK` does. */
-function repeatsType({ type }: Expr, set: Expr): boolean {
-  const item = set.type.kind === "set" ? set.type.item : undefined;
-  return type.kind === "int" && item?.kind === "int" && type.high === item.high && type.low >= item.low;
+/** Whether the range of one side of `low <= high` goes beyond the other side, which is a constant. */
+function mayExceed(low: Type, high: Type): boolean {
+  if (low.kind !== "int" || high.kind !== "int" || low.high <= high.low) return false;
+  return high.low === high.high || (low.low === low.high && low.low < 0);
+}
+
+/** The parts that must hold in every state. A membership among them may only repeat a type, as a `TypeOK` does. */
+function unconditionalPartsOf(formula: Expr): readonly Code[] {
+  if (formula.kind === "logic" && formula.operator === "and") return formula.operands.flatMap(unconditionalPartsOf);
+  if (formula.kind === "apply") return unconditionalPartsOf(formula.define.body);
+  return formula.kind === "quantifier" ? unconditionalPartsOf(formula.body) : [formula];
+}
+
+/** Where the size of a range of integers is written. */
+function sizeOf(set: Expr): Span | undefined {
+  if (set.kind === "domain" && set.of.kind === "int") return declaredSizeOf(set.of)?.size ?? set.span;
+  return set.kind === "range" ? set.high.span : undefined;
+}
+
+function endsLike(type: Type, size: Span): boolean {
+  const endOf = (span: Span | undefined) => span && spanText(span).replace(/^.*\.\.|\s/g, "");
+  return endOf(declaredSizeOf(type)?.size) === endOf(size);
 }
 
 function dependsOnState(operands: readonly Expr[], valuesOf: LocalValues): boolean {
@@ -59,7 +81,8 @@ const isConstant = ({ kind, type }: Expr): boolean => kind !== "local" && type.k
 /** The constants that move an integer up, or else down, if a parameter in them is raised. A negative constant falls. */
 function constantsIn(whole: Expr, isUp: boolean, valuesOf: LocalValues): readonly Span[] {
   const termsOf = (code: Code): readonly Part[] => {
-    if (!isExpr(code) || code.type.kind !== "int" || code.kind === "index" || isConstant(code)) return [];
+    if (!isExpr(code) || code.type.kind !== "int" || ["index", "aggregate"].includes(code.kind) || isConstant(code))
+      return [];
     if (code.kind === "read")
       return code.variable.storage === "ghost" ? [[code.variable.initial.value, "positive"]] : [];
     const isInverse = (part: Code) =>
@@ -68,9 +91,13 @@ function constantsIn(whole: Expr, isUp: boolean, valuesOf: LocalValues): readonl
     const parts = code.kind === "apply" ? calledBodyOf(code) : [...childrenOf(code), ...valuesOf(code)];
     return parts.map((part) => [part, isInverse(part) ? "negative" : "positive"]);
   };
-  return signedParts(whole, isUp, termsOf).flatMap(([code, sign]) =>
-    isExpr(code) && isConstant(code) && (sign || (code.type.kind === "int" && code.type.low < 0)) ? code.span : [],
-  );
+  return signedParts(whole, isUp, termsOf).flatMap(([code, sign]) => {
+    // As in `len(Slot)`.
+    if (sign && code.kind === "builtin" && code.arguments[0]?.kind === "domain") return sizeOf(code.arguments[0]) ?? [];
+    return isExpr(code) && isConstant(code) && (sign || (code.type.kind === "int" && code.type.low < 0))
+      ? code.span
+      : [];
+  });
 }
 
 type Part = readonly [Code, Polarity];

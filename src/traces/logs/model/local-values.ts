@@ -10,7 +10,9 @@ import {
   childrenOf,
   type Expr,
   isExpr,
+  isFixed,
 } from "../../../language/ir/index.ts";
+import { limitOf } from "./enumerated-limits.ts";
 
 /** For a use of a local, the values that it is given and the collections that it ranges over. Empty for other code. */
 export type LocalValues = (code: Code) => readonly Expr[];
@@ -23,14 +25,22 @@ export function localValuesIn(holder: CodeHolder, parameters: Action["parameters
   return (code) => (code.kind === "local" ? (bindings.get(code.local.id) ?? []).map(({ value }) => value) : []);
 }
 
-/** `value` and what it is computed from without a range check. Conditions, indices and remainders do not count. */
+/** `value` and what it is computed from without a range check. Indices and capped values do not count. */
 export function sourcePartsOf(value: Expr, valuesOf: LocalValues): readonly Expr[] {
   const parts = new Set([value]);
   for (const part of parts) {
-    if (part.type.kind === "bool" || (part.kind === "arithmetic" && part.operator === "mod")) continue;
+    if (isCapped(part)) continue;
     if (["checked", "read", "index", "field"].includes(part.kind)) continue;
     for (const inner of [...childrenOf(part), ...calledBodyOf(part), ...valuesOf(part)].filter(isExpr))
       parts.add(inner);
   }
   return [...parts];
 }
+
+/** Whether the value stays within its type however large its operands are. */
+const isCapped = (expr: Expr): boolean =>
+  expr.type.kind === "bool" ||
+  (expr.kind === "arithmetic" && expr.operator === "mod") ||
+  (expr.kind === "builtin" &&
+    expr.name === "min" &&
+    expr.arguments.some((one) => isFixed(one) && limitOf(one.type) === limitOf(expr.type)));

@@ -25,12 +25,14 @@ export function weakenedProperties(
   widened: readonly string[],
   howToFix: (bound: RaisedBound) => string,
 ): readonly WeakenedProperty[] {
-  const { properties, behaviours } = model;
+  const { properties, behaviours, parameters } = model;
   const chosen = chosenGhostsBehind(model);
   const exceeded = exceededTypes(model, widened);
   return properties.flatMap(({ name, formula }): readonly WeakenedProperty[] => {
     const weakened = (how: string, advice: string) => [{ name, reason: `${name} ${how}`, advice }];
     const words = limitsOf(formula).flatMap((span) => wordsOfText(spanText(span)));
+    // A parameter such as `{ limit: Max }` is shown as its source text.
+    for (const { name, shown } of parameters.toReversed()) if (words.includes(name)) words.push(...wordsOfText(shown));
     const bound = lifted.find((one) => one.to > one.from && words.includes(one.name));
     if (bound)
       return weakened(

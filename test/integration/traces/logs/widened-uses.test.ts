@@ -145,10 +145,10 @@ it.each<[string, Case]>([
 it.each<[string, Case]>([
   ["single keys", { test: holds("a[n] = 1 and b[n] = 0") }],
   [
-    "a set that gets a remainder, or an entry of a map",
+    "a set that gets a remainder, a capped value or an entry of a map",
     {
       variables: "durable seen: Set<0..3> = {}",
-      put: "insert n mod 2 into seen; insert a[n] into seen",
+      put: "insert n mod 2 into seen; insert min(n, 1) into seen; insert a[n] into seen",
       test: holds("exists i in 0..3: i in seen"),
     },
   ],
