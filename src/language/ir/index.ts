@@ -76,7 +76,7 @@ export {
   partsOf,
   partsOfSetLocal,
 } from "./model/parts.ts";
-export { widenAt } from "./model/paths.ts";
+export { type PartStep, typeAt, widenAt } from "./model/paths.ts";
 export { compatible, includes, showType } from "./model/relations.ts";
 export { droppedRepliesError } from "./model/replies.ts";
 export { maxSampleSize, randomCount, randomsPerSampler, type Sampler } from "./model/sampling.ts";

@@ -12,9 +12,10 @@ import {
   type Local,
   type Model,
   type NewEntry,
-  never,
+  type PartStep,
   type PathStep,
   type Type,
+  typeAt,
   type Variable,
 } from "../../../language/ir/index.ts";
 import { fail, ModelFailure, type ShownValue } from "../states/failure.ts";
@@ -214,17 +215,9 @@ const isAbsent = ({ type }: Origin, key: Value, value: Value, { universe: { mode
   equal(value, none) &&
   findTypeMismatch(type.key, key, order) !== undefined;
 
-type PartStep = { readonly kind: "index" } | { readonly kind: "field"; readonly name: string };
-
 const originOfPart = (whole: Origin, step: PartStep): Origin => ({
   kind: "part",
   type: typeAt(whole.type, step),
   whole,
   step,
 });
-
-function typeAt(type: Type, step: PartStep): Type {
-  if (step.kind === "index") return type.kind === "map" ? type.value : "item" in type ? type.item : never;
-  if (type.kind === "tuple") return type.items[Number(step.name)]!;
-  return type.kind === "record" ? type.fields.find(({ name }) => name === step.name)!.type : never;
-}

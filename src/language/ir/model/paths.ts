@@ -1,6 +1,15 @@
-/** Computes the type of a value after one of its components is replaced. */
+/** Computes the type of a component of a value, and that of the value after a component is replaced. */
 import type { PathStep } from "./code.ts";
-import type { Type } from "./types.ts";
+import { never, type Type } from "./types.ts";
+
+export type PartStep = { readonly kind: "index" } | { readonly kind: "field"; readonly name: string };
+
+/** The type of the component that `step` selects. */
+export function typeAt(type: Type, step: PartStep): Type {
+  if (step.kind === "index") return type.kind === "map" ? type.value : "item" in type ? type.item : never;
+  if (type.kind === "tuple") return type.items[Number(step.name)]!;
+  return type.kind === "record" ? type.fields.find(({ name }) => name === step.name)!.type : never;
+}
 
 /** Widens `type` so that the component at `path` also includes `inner`. */
 export function widenAt(type: Type, path: readonly PathStep[], inner: Type, join: (a: Type, b: Type) => Type): Type {

@@ -2,7 +2,7 @@
  * Follows the values of widened types into other types. The compiler omits a range check where the declared types make
  * it redundant. So with `n: 0..2` widened, `insert n into seen` stores 3 in a `Set<0..2>` that nothing has widened.
  */
-import { allCodeIn, type Code, type Expr, type Model, type Type } from "../../../language/ir/index.ts";
+import { allCodeIn, type Code, type Expr, type Model, type Type, typeAt } from "../../../language/ir/index.ts";
 import { sizedTypesIn } from "./enumerated-limits.ts";
 import { localValuesIn, sourcePartsOf } from "./local-values.ts";
 import { limitText } from "./widened-types.ts";
@@ -34,7 +34,24 @@ export function exceededTypes(model: Model, widened: readonly string[]): Exceede
 const namesIn = (type: Type): readonly string[] =>
   sizedTypesIn(type).flatMap((one) => (one.kind === "symmetric" ? [] : limitText(one)));
 
-function storesOf(code: Code): readonly (readonly [Type, Expr])[] {
-  if (code.kind === "assign") return [[code.place.type, code.value]];
-  return code.kind === "send" ? code.message.fields.map(({ type }, at) => [type, code.fields[at]!]) : [];
+type Store = readonly [target: Type, value: Expr];
+
+function storesOf(code: Code): readonly Store[] {
+  if (code.kind === "assign") return storedParts(code.place.type, code.value);
+  return code.kind === "send" ? code.message.fields.flatMap(({ type }, at) => storedParts(type, code.fields[at]!)) : [];
+}
+
+/** Splits a value that is built in place, so that one field of a record does not affect the types of the others. */
+function storedParts(type: Type, value: Expr): readonly Store[] {
+  if (value.kind === "record" && type.kind === "record")
+    return value.fields.flatMap((one) => storedParts(typeAt(type, { kind: "field", name: one.name }), one.value));
+  if (value.kind === "tuple" && type.kind === "tuple")
+    return value.items.flatMap((item, at) => storedParts(type.items[at]!, item));
+  if (value.kind === "mapOf" && type.kind === "map") return storedParts(type.value, value.value);
+  if (value.kind === "construct" && type.kind === "option")
+    return value.arguments.flatMap((item) => storedParts(type.item, item));
+  if (value.kind === "builtin" && ["insert", "append"].includes(value.name) && "item" in type)
+    return [[type, value.arguments[0]!], ...storedParts(type.item, value.arguments[1]!)];
+  if (value.kind !== "with") return [[type, value]];
+  return [[type, value.base], ...value.changes.flatMap((one) => storedParts(one.path.reduce(typeAt, type), one.value))];
 }

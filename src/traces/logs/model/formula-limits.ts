@@ -38,11 +38,10 @@ export function limitsOf(formula: Expr): readonly Span[] {
     if (code.kind !== "setOperation" || !(isWanted ? ["in", "subset"] : ["notin"]).includes(code.operator)) return [];
     const { left, right } = code;
     const type = left.type.kind === "set" ? left.type.item : left.type;
-    const size = sizeOf(right);
-    if (size && endsLike(type, size) && (claims.includes(code) || !dependsOnState([left], valuesOf))) return [];
+    if (repeatsType(right, type) && (claims.includes(code) || !dependsOnState([left], valuesOf))) return [];
     return right.kind === "range"
       ? [...limitsIn(right.low, left), ...limitsIn(left, right.high)]
-      : (size ?? (isFixed(right) ? right.span : []));
+      : (sizeOf(right) ?? (isFixed(right) ? right.span : []));
   });
 }
 
@@ -65,9 +64,14 @@ function sizeOf(set: Expr): Span | undefined {
   return set.kind === "range" ? set.high.span : undefined;
 }
 
-function endsLike(type: Type, size: Span): boolean {
-  const endOf = (span: Span | undefined) => span && spanText(span).replace(/^.*\.\.|\s/g, "");
-  return endOf(declaredSizeOf(type)?.size) === endOf(size);
+/** Whether a range ends as `type` is written to end, and has no negative lower end that restricts it. */
+function repeatsType(set: Expr, type: Type): boolean {
+  const item = set.type.kind === "set" ? set.type.item : undefined;
+  if (type.kind !== "int" || item?.kind !== "int" || (item.low < 0 && item.low > type.low)) return false;
+  const [end, declared] = [sizeOf(set), declaredSizeOf(type)?.size].map(
+    (span) => span && spanText(span).replace(/^.*\.\.|\s/g, ""),
+  );
+  return end !== undefined && end === declared;
 }
 
 function dependsOnState(operands: readonly Expr[], valuesOf: LocalValues): boolean {

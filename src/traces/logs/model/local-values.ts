@@ -31,8 +31,10 @@ export function sourcePartsOf(value: Expr, valuesOf: LocalValues): readonly Expr
   for (const part of parts) {
     if (isCapped(part)) continue;
     if (["checked", "read", "index", "field"].includes(part.kind)) continue;
-    for (const inner of [...childrenOf(part), ...calledBodyOf(part), ...valuesOf(part)].filter(isExpr))
-      parts.add(inner);
+    // A fixed domain counts only where its element is used, so `W` is no source of `sum(m[w] for w in W)`.
+    const domains: readonly Code[] = "binders" in part ? part.binders.map(({ domain }) => domain).filter(isFixed) : [];
+    const operands = childrenOf(part).filter((one) => !domains.includes(one));
+    for (const inner of [...operands, ...calledBodyOf(part), ...valuesOf(part)].filter(isExpr)) parts.add(inner);
   }
   return [...parts];
 }

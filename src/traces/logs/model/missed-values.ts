@@ -58,7 +58,9 @@ function typesComparedWith(range: Expr, holder: CodeHolder): readonly Type[] {
     if (code.kind === "index") return sourcesOf(code.index).includes(range) ? [code.collection.type] : [];
     if (code.kind !== "compare" && code.kind !== "setOperation") return [];
     const [left, right] = [sourcesOf(code.left), sourcesOf(code.right)];
-    return [...(left.includes(range) ? right : []), ...(right.includes(range) ? left : [])].map(({ type }) => type);
+    return [...(left.includes(range) ? right : []), ...(right.includes(range) ? left : [])].flatMap(({ type }) =>
+      "item" in type ? [type, type.item] : [type],
+    );
   });
 }
 

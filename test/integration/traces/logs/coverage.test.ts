@@ -151,6 +151,7 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
     ["type Slot = 1..Max invariant P: n <= len(Slot)", "jump", "P was evaluated with Max raised"],
     ["param Plan = { limit: Max } invariant P: n <= Plan.limit", "jump", "P was evaluated with Max raised"],
     ["param Allowed = 0..Max invariant P: tries in Allowed", "jump", "P was evaluated with Max raised"],
+    ["state low: -Max - 1..5 = 0 invariant P: low in -Max..5", "jump", "P was evaluated with Max raised"],
     ["invariant P: n in 0..Max", "jump", ""],
     ["invariant P: tries + Max <= 100", "jump", ""],
     ["invariant P: forall i in 1..Max: i = Max or n != -i", "jump", ""],

@@ -126,6 +126,14 @@ it.each<[string, Case]>([
       test: holds("forall i in Gap: i < len(log) => log[i] = log[i + 1]"),
     },
   ],
+  [
+    "a range that is compared with an option",
+    {
+      variables: "durable last: Option<0..LIMIT> = None",
+      put: "last := Some(n)",
+      test: holds("forall i in Position: last != Some(i)"),
+    },
+  ],
   ["an initial set of all values", { variables: "durable free: Set<K> = K", test: holds("n notin free") }],
   [
     "a reset to a value that ranges over the type",
@@ -150,6 +158,15 @@ it.each<[string, Case]>([
       variables: "durable seen: Set<0..3> = {}",
       put: "insert n mod 2 into seen; insert min(n, 1) into seen; insert a[n] into seen",
       test: holds("exists i in 0..3: i in seen"),
+    },
+  ],
+  ["a sum over another range that is compared with the counter", { test: holds("sum(1 for w in 0..3) >= n") }],
+  [
+    "a range over another field of a record",
+    {
+      variables: "durable lease: { owner: 0..3, token: 0..LIMIT } = { owner: 0, token: 0 }",
+      put: "lease := { owner: 1, token: n }; lease := lease with { token: n }",
+      test: holds("exists w in 0..3: lease.owner = w"),
     },
   ],
   ["a choice from the type", { put: "pick k in K { a[k] := 1 }", test: holds("b[n] = 0") }],
