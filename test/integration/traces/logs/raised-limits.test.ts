@@ -53,10 +53,11 @@ describe.each([
     ["n >= Max => isDead", warned],
     ["n = Max => isDead", warned],
     ["Max != n", warned],
-    ["n <= Max", "accepted"],
-    ["isDead => n = Max", "accepted"],
+    ["n <= Max", warned],
+    ["isDead => n = Max", warned],
     ["n < Max => not isDead", "accepted"],
-    ["forall k in seen: k < Max", "accepted"],
+    ["forall k in seen: k < Max", warned],
+    ["forall k in 0..Max: k < Max or not isDead", "accepted"],
   ])("judges `%s` at the end of a raised type: %s", async (invariant, outcome) => {
     expect(await check(isOwnFormat, invariant)).toBe(outcome);
   });
