@@ -34,7 +34,8 @@ export function subjectOf(source: string): Subject {
     at(values) {
       if (assumptions.some(({ condition }) => !evaluateSize(condition, values))) return undefined;
       const texts = [...values].map((pair) => pair.join("="));
-      const model = lower(program, unit, parseSettings(texts, []).value!, { largeSets: true, looksAt }).value;
+      const options = { largeSets: true, recordsAllForgeries: true, looksAt };
+      const model = lower(program, unit, parseSettings(texts, []).value!, options).value;
       return model?.actions.length === general.actions.length && model.variables.length === general.variables.length
         ? model
         : undefined;
