@@ -67,7 +67,7 @@ export abstract class ExpressionPrinter extends ListPrinter {
         return this.after(head, e.body);
       }
       case "choose":
-        return group("choose ", this.binders([e.binder]), indent(this.where(e.where)));
+        return group("choose ", this.#binder(e.binder, true), indent(this.where(e.where)));
       case "if": {
         const condition = this.expression(e.condition);
         const then = this.expression(e.then);
@@ -301,11 +301,25 @@ export abstract class ExpressionPrinter extends ListPrinter {
 
   binders(binders: readonly Binder[]): Doc {
     return intersperse(
-      binders.map(({ name, symbol, domain }) =>
-        domain ? [name.text, " ", this.spell(symbol ?? "in"), " ", this.expression(domain)] : name.text,
-      ),
+      binders.map((binder) => this.#binder(binder, false)),
       ", ",
     );
+  }
+
+  /**
+   * `x in S`. `isTail` says that no token has to follow S, as in `choose x in A union B`. A line that starts with the
+   * `union` must then be indented as far as A, or it would appear to continue the whole `choose`.
+   */
+  #binder({ name, symbol, domain }: Binder, isTail: boolean): Doc {
+    if (!domain) return name.text;
+    const values = this.expression(domain);
+    return [
+      name.text,
+      " ",
+      this.spell(symbol ?? "in"),
+      " ",
+      isTail && domain.kind === "binary" ? align(values) : values,
+    ];
   }
 
   pattern({ name, arguments: inner }: Pattern): string {

@@ -24,6 +24,9 @@ export function roundTripTests(sample: Sample): void {
           expect(withoutSpans(value), printed).toEqual(withoutSpans(tree));
           if (value) expect(print(value), printed).toBe(printed);
           if (value) expect(format(value, { spelling }).diagnostics, printed).toEqual([]);
+          // Few random expressions are long enough to break at the usual width.
+          const narrow = print(tree, { width: 20 });
+          expect(withoutSpans(parseCleanly(narrow)), narrow).toEqual(withoutSpans(tree));
           const respelt = print(tree, { spelling });
           const again = parse(source(respelt));
           expect(again.diagnostics, respelt).toEqual([]);
