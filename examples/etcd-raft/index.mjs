@@ -30,7 +30,8 @@ export default {
   set: { InFlight: 2, Heartbeats: false },
   searches: {
     small: { set: { MaxElections: 1, "restart.total": 1 }, within: candidates("s1") },
-    elections: { set: {} },
+    // The model is too large to search in full here too, but `partialDesign` applies only to a narrowed search.
+    elections: { unchecked: "all" },
     commands: { set: { MaxElections: 1, MaxLog: 2, Values: 2, Heartbeats: true }, within: candidates("s1") },
     "second-leader": { set: { MaxLog: 2 }, within: candidates("s1", "s2") },
     "five-servers": { set: { Servers: 5, InFlight: 4, MaxElections: 1 }, within: candidates("s1") },
