@@ -21,6 +21,10 @@ export const multiPrimary: Subject = {
   },
   bugs: plantedBugs,
   explained: {
+    "database.ts matches: negate condition 1": {
+      kind: "missed",
+      why: "simulated clients write no lists or objects, and only these compare differently; `requests.suite.ts` covers it",
+    },
     "write-log.ts emptyLog: drop field 4": equivalent(
       "`emptyLog` is only passed to `extended`, which recomputes `full`",
     ),
