@@ -11,6 +11,17 @@ function searchedHtml(stub, { path }) {
   return html.replace(/<a class="playground".*?<\/a>|<span class="lang">.*?<\/span>/g, "");
 }
 
+/** VitePress sends these functions to the browser as text, so they cannot use other names of this file. */
+const searchOptions = {
+  // A short word with one letter changed is usually another word, as with "loss" and "logs".
+  fuzzy: (term) => (term.length > 5 ? 0.2 : false),
+  // A page ranks above a section with the same words, and the notes on releases rank below both.
+  boostDocument: (id, _term, { titles }) => {
+    if (titles.length === 0) return 1.5;
+    return /\/(?:upgrading|changes)\.html/.test(id) ? 0.5 : 1;
+  },
+};
+
 export default {
   title: "Lockstep",
   description: "A model checker for distributed systems",
@@ -31,6 +42,6 @@ export default {
     ],
     sidebar: JSON.parse(readFileSync(generated("sidebar.json"), "utf8")),
     outline: [2, 3],
-    search: { provider: "local", options: { _render: searchedHtml } },
+    search: { provider: "local", options: { _render: searchedHtml, miniSearch: { searchOptions } } },
   },
 };

@@ -61,6 +61,11 @@ it("has a search, highlighting and the playground, and needs no other host", { t
   await page.getByRole("searchbox").fill("partial-order reduction");
   await page.locator("a.result[href*='/docs/models/partial-order-reduction.html']").first().waitFor();
   expect(await page.locator("a.result[href*='/internals/']").count()).toBe(0);
+  // The page of a command comes before the many sections that have its name.
+  await page.getByRole("searchbox").fill("compare");
+  await page.locator("li:first-child > a.result[href*='/docs/code/compare.html']").waitFor();
+  await page.getByRole("button", { name: "Display detailed list" }).click();
+  await page.locator("a.result .excerpt p").first().waitFor();
   expect(problems).toEqual([]);
 });
 
