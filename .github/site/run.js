@@ -41,9 +41,6 @@ if (problems.length > 0) {
 }
 if (command === "build") console.log(`The site is in ${output}`);
 else {
-  // VitePress's own server listens on every interface. This one listens on localhost.
-  const { preview } = await import("vite");
-  const settings = { configFile: false, root: folder, base, appType: "mpa", build: { outDir: output } };
-  const { resolvedUrls } = await preview({ ...settings, preview: { port, cors: false } });
-  console.log(`Serving at ${resolvedUrls.local[0]} (press Ctrl-C to stop)`);
+  const { serve } = await import("./server.js");
+  console.log(`Serving at ${await serve(output, base, port)} (press Ctrl-C to stop)`);
 }

@@ -67,6 +67,10 @@ it("has a search, highlighting and the playground, and needs no other host", { t
   await page.getByRole("button", { name: "Display detailed list" }).click();
   await page.locator("a.result .excerpt p").first().waitFor();
   expect(problems).toEqual([]);
+
+  expect((await page.goto(`${address}docs`)).url()).toBe(`${address}docs/`);
+  expect((await page.goto(`${address}docs/gone.html`)).status()).toBe(404);
+  await page.getByRole("heading", { name: "Page not found" }).waitFor();
 });
 
 it.each([
