@@ -25,6 +25,7 @@ export const multiPrimary: Subject = {
       kind: "missed",
       why: "simulated clients write no lists or objects, and only these compare differently; `requests.suite.ts` covers it",
     },
+    "primary.ts begin: off by one 1": { kind: "missed", why: "it only delays the first pull by a millisecond" },
     "write-log.ts emptyLog: drop field 4": equivalent(
       "`emptyLog` is only passed to `extended`, which recomputes `full`",
     ),
