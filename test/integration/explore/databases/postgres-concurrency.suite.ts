@@ -104,7 +104,14 @@ function outcomeText(results, data): string {
   return JSON.stringify([results, ...tables.map(textsIn)]);
 }
 
-async function search(db, program: Program) {
+/**
+ * The bounds on delays that a search with pauses at rows tries in turn, until it has found the outcomes. States are
+ * rarely merged under SERIALIZABLE, so an exhaustive search of three clients can take more than half an hour.
+ */
+const delayBoundsOf = ({ level, scripts }: Program) =>
+  level === "serializable" && scripts.length > 2 ? [2, 3, 4, 5, "all"] : ["all"];
+
+async function search(db, program: Program, delays) {
   const found = new Set<string>();
   const config = configOf(program);
   const nodes = program.scripts.map(
@@ -113,7 +120,7 @@ async function search(db, program: Program) {
         script(lines, config),
   );
   const atEnd = ({ db, ...results }) => void found.add(outcomeText(Object.values(results), db));
-  const { omissions = [] } = await explore(systemOf(db, nodes, { atEnd }));
+  const { omissions = [] } = await explore(systemOf(db, nodes, { atEnd, delays }));
   return { found, names: (...kinds: string[]) => omissions.some(({ kind }) => kinds.includes(kind)) };
 }
 
@@ -152,10 +159,14 @@ export function concurrencyTests(sample: Sample): void {
     }
 
     /** The outcomes that a search misses without saying so. If it suggests pauses at rows, those must find them. */
-    async function unexplained(db, program: Program, outcomes: readonly string[]): Promise<readonly string[]> {
-      const { found, names } = await search(db, program);
-      const missed = outcomes.filter((outcome) => !found.has(outcome));
-      if (missed.length > 0 && names("severalRows", "oldSnapshot")) return unexplained(stores.rows, program, missed);
+    async function unexplained(db, program: Program, outcomes: readonly string[], delays = "all") {
+      const { found, names } = await search(db, program, delays);
+      let missed = outcomes.filter((outcome) => !found.has(outcome));
+      if (names("severalRows", "oldSnapshot")) {
+        for (const bound of delayBoundsOf(program))
+          if (missed.length > 0) missed = await unexplained(stores.rows, program, missed, bound);
+        return missed;
+      }
       return names("severalReads", "queryLocks")
         ? []
         : missed.filter((outcome) => !(names("repeatedConflict") && outcome.includes("40001")));
