@@ -22,13 +22,13 @@ export default defineConfig({
         testTimeout: name === "extended" ? 1_800_000 : 300_000,
       },
     })),
-    tags: [{ name: "large", description: "Runs in `npm run test:large`, and not in its group." }],
+    tags: [{ name: "slow" }, { name: "clock" }],
     hookTimeout: 300_000,
     // No test uses these certificates, and Node would load them at the start of every process.
     env: { NODE_EXTRA_CA_CERTS: "" },
     maxWorkers: "100%",
     // Fixtures made with earlier releases.
-    exclude: [...configDefaults.exclude, "test/compat/0f38c42/**", "test/compat/7ab3765/**"],
+    exclude: [...configDefaults.exclude, "test/compat/fixtures/**"],
     // Each worker imports the checker once for all its files, so tests must not leave state behind in modules.
     isolate: false,
     // Import packages as Node does, without a proxy.

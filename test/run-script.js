@@ -6,9 +6,7 @@ import { build, stop } from "esbuild";
 /** The bundles of each script, by their names in `node_modules/.cache`. The program has the name of the script. */
 const scripts = {
   extended: { extended: "test/extended/run.ts" },
-  groups: { groups: "test/groups/run.ts" },
   histories: { histories: "test/integration/traces/histories/history-run.ts" },
-  large: { large: "test/groups/run.ts" },
   mutation: { mutation: "test/fuzz/mutation/run.ts", "mutation-worker": "test/fuzz/mutation/worker.ts" },
   oracle: { oracle: "test/e2e/oracle/run.ts" },
   page: { page: "bench/page.ts" },

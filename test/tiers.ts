@@ -5,5 +5,5 @@ export const tierFolders = {
   extended: ["test/extended"],
 } as const;
 
-/** The options of a test that, if it is large, runs in `npm run test:large` instead of its group. */
-export const largeIf = (isLarge: boolean) => ({ tags: isLarge ? ["large"] : [] });
+/** The options of a row of a table of tests, of which only some are slow. */
+export const slowIf = (isSlow: boolean) => ({ tags: isSlow ? ["slow"] : [] });

@@ -9,7 +9,7 @@
  * stream           emit s1 1 a 5; emit s2 2 a 2; windows
  * zab              put a 1; put b 2
  */
-// @module-tag large
+// @module-tag slow
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

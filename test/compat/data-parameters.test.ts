@@ -3,7 +3,7 @@
  * `cluster sharded-store --nodes 2 --set Founders=1 --do "put a 1; put b 2; kill n1"`: `none` by the build of release
  * e7064343, and `1` in the format parameters/1, without the kill.
  */
-// @module-tag large
+// @module-tag slow
 import { cpSync, existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -12,7 +12,7 @@
  * sharded-store            put a 1; put b 2; join n2; leave n1
  * stream                   emit s1 1 a 5; emit s2 2 a 2; windows
  */
-// @module-tag large
+// @module-tag slow
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
 /** A refusal that `optimistic-transactions` has stored is repeated. The client `a` sent `add={"n":1e308}` twice. */
-// @module-tag large
+// @module-tag slow
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -2,7 +2,7 @@
  * Data folders and logs that release e7064343 wrote for `stream`, `channel` and `registry`, with the scripts
  * `emit s1 1 a; emit s1 12 a; emit s2 13 b; windows`, `send n1 n3 hello` and `grant ann; ann: set limit 4`.
  */
-// @module-tag large
+// @module-tag slow
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

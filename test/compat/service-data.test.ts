@@ -2,7 +2,7 @@
  * The data folders and logs of `gateway`, `jobs` and `recovery` keep opening. The build of release e7064343
  * wrote them. The folder of `jobs` has one finished job, and one that is still running.
  */
-// @module-tag large
+// @module-tag slow
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";

@@ -6,7 +6,7 @@
  * quorum-replication       write tea
  * optimistic-transactions  put a 1; put b 2
  */
-// @module-tag large
+// @module-tag slow
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";

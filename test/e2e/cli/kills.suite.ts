@@ -15,7 +15,7 @@ import {
 } from "./disk-search.ts";
 
 export function randomKillTests(sample: Sample): void {
-  describe.skipIf(process.platform === "win32")("a search on disk", { tags: "large" }, () => {
+  describe.skipIf(process.platform === "win32")("a search on disk", { tags: "slow" }, () => {
     beforeAll(installProgram);
 
     const random = sfc32([sample.seed(1), 0, 0], 12);

@@ -6,7 +6,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { withoutProgress } from "../../progress-lines.ts";
-import { largeIf } from "../../tiers.ts";
+import { slowIf } from "../../tiers.ts";
 import type { CommandBlock } from "./commands.ts";
 import { documentation, isStartingPoint } from "./documentation.ts";
 import { type ConsoleBlock, completed, type Page, readPage, type SpecBlock } from "./page.ts";
@@ -34,7 +34,7 @@ for (const path of pages) {
     });
     const updates: Update[] = [];
     for (const block of page.blocks) {
-      it(`line ${block.line}`, largeIf(path === "docs/tutorials/databases.md"), async () => {
+      it(`line ${block.line}`, slowIf(path === "docs/tutorials/databases.md"), async () => {
         if (block.kind === "file") session.write(block.file, block.text);
         else if (block.kind === "spec") await checkSpec(block, page, session);
         else if (block.kind === "command") await checkCommand(block, session);

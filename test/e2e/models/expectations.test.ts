@@ -10,7 +10,7 @@ import { runScenario } from "../../../src/checker/counterexample/index.ts";
 import { axiomsOf } from "../../../src/checker/driver/index.ts";
 import { configurations } from "../../../src/language/ir/index.ts";
 import { type MappingDeclaration, parse } from "../../../src/language/syntax/index.ts";
-import { largeIf } from "../../tiers.ts";
+import { slowIf } from "../../tiers.ts";
 import { exploreFast, firedFast } from "./compiled.ts";
 import { expectVerdict, models, specs } from "./expectations.ts";
 import { configurationsOf, machineOf, modelOf, nameOf, root, unitOf } from "./model.ts";
@@ -34,7 +34,7 @@ describe.each(models)("%s", (path) => {
   });
 
   for (const own of configurationsOf(path).filter(({ name }) => name !== "deep"))
-    it(`${own.name}: has the expected verdict`, largeIf(largeConfigurations[path]?.includes(own.name)), () =>
+    it(`${own.name}: has the expected verdict`, slowIf(largeConfigurations[path]?.includes(own.name)), () =>
       expectVerdict(path, own),
     );
 });

@@ -64,7 +64,7 @@ test("EWD840 matches TLC's generated states with one step per disjunct of a guar
   expect(statistics).toMatchObject({ states: 302, transitions: 2001, depth: 9 });
 });
 
-test("EWD998 matches TLC's generated states with one step per disjunct of a guard", { tags: "large" }, async () => {
+test("EWD998 matches TLC's generated states with one step per disjunct of a guard", { tags: "slow" }, async () => {
   const text = edit(
     readSpec("ewd998-small.spec"),
     "action initiateProbe when token.at_ = n0 ∧ (token.color = Black ∨ n0.color = Black ∨ n0.counter + token.sum > 0) {",
@@ -78,7 +78,7 @@ test("EWD998 matches TLC's generated states with one step per disjunct of a guar
 });
 
 test("PaxosCommit matches TLC's generated states with one step per witness of a decision", {
-  tags: "large",
+  tags: "slow",
 }, async () => {
   let text = readSpec("paxos-commit.spec");
   text = edit(

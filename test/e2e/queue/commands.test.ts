@@ -107,7 +107,7 @@ describe.concurrent("--queue and check worker", () => {
   for (const [name, settings] of restarts)
     it(
       `report what a local run does when a worker is killed, one joins late, and Redis restarts ${name}`,
-      { tags: "large" },
+      { tags: "slow" },
       withServer(
         async (bed) => {
           const local = await reportOf(bed.check(checkAll));
@@ -162,7 +162,7 @@ describe.concurrent("--queue and check worker", () => {
 
   it(
     "report what a local run does for walks, searches and seeds, with the code in another folder",
-    { tags: "large" },
+    { tags: "slow" },
     withServer(async (bed) => {
       const lock = readFileSync(path.join(root, "examples/lock/index.mjs"), "utf8").replace(
         "export default {",

@@ -92,7 +92,7 @@ describe.concurrent("the queue", { timeout: 300_000 }, () => {
   for (const [name, settings] of restarts)
     it(
       `counts each job once when a worker is killed, one joins late, and Redis restarts ${name}`,
-      { tags: "large" },
+      { tags: "slow" },
       withServer(
         async (bed) => {
           const [first, second] = [bed.gate("first"), bed.gate("second")];

@@ -95,7 +95,7 @@ it.each([
   await expect(explore({ nodes: { app: ({ load }) => load(file) } })).rejects.toThrow(advice);
 });
 
-it("finds a lost update in the source of a NestJS server", { tags: "large" }, async () => {
+it("finds a lost update in the source of a NestJS server", { tags: "slow" }, async () => {
   const db = await postgres({
     setup: "create table account (id int primary key, balance int); insert into account values (1, 100)",
   });

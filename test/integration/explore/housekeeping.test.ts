@@ -2,7 +2,7 @@
 import { lookup } from "node:dns";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { Runtime } from "../../../src/explore/runtime/runtime.ts";
-import { largeIf } from "../../tiers.ts";
+import { slowIf } from "../../tiers.ts";
 import { outcomeOf } from "../../unit/explore/outcomes.ts";
 
 class Database {
@@ -147,14 +147,14 @@ describe.each(Object.entries(timers))("a timer that %s", (_, start) => {
     expectNamedPass(await search(logIn(true)));
   });
 
-  it("lets the fix pass with `prepare`, `finalRead` and a retry", { tags: "large" }, async () => {
+  it("lets the fix pass with `prepare`, `finalRead` and a retry", { tags: "slow" }, async () => {
     const options = { prepare: () => sleep(1500), finalRead: ({ db }) => db.size("sessions"), idempotent: ["call"] };
     expectNamedPass(await search(logIn(true), options));
   });
 });
 
 for (const [name, start] of Object.entries(deferrals))
-  it(`a race is found after ${name}, and replays`, largeIf(name === "a flush in every round"), async () => {
+  it(`a race is found after ${name}, and replays`, slowIf(name === "a flush in every round"), async () => {
     const app =
       (isFixed: boolean) =>
       ({ db }) => ({ handle: start(db, () => draw(db, isFixed)) });
@@ -429,7 +429,7 @@ it.each([
   ["alone", 600, () => {}],
   ["beside a heartbeat", 120, () => void setInterval(() => {}, 2000)],
   ["on the line of a timer of the start", 30, () => void sleep(2000)],
-])("follows a countdown to its end: %s", { tags: "large" }, async (_, ticks, start) => {
+])("follows a countdown to its end: %s", { tags: "slow" }, async (_, ticks, start) => {
   const app = ({ db }) => {
     start();
     const countDown = async (value) => {
@@ -455,7 +455,7 @@ describe.each([
       return { handle: () => sleep(600).then(() => void draw(db, isFixed)) };
     };
 
-  it("has its race found, and its fix passes", { tags: "large" }, async () => {
+  it("has its race found, and its fix passes", { tags: "slow" }, async () => {
     expect((await search(app(false))).operations.cases[0].race?.differences[0].path).toBe("db.data.seen");
     expect((await search(app(true))).verdict).toBe("holds");
   });

@@ -1,7 +1,7 @@
 /** Idle polls. `polling.suite.ts` compares folded with unfolded searches. */
 import { describe, expect, it } from "vitest";
 import { explore } from "../../../src/index.ts";
-import { largeIf } from "../../tiers.ts";
+import { slowIf } from "../../tiers.ts";
 import { counterexampleOf, Log, outcomeOf, sleep } from "../../unit/explore/outcomes.ts";
 import { bank, queueOf, workerOf } from "./workers.mjs";
 
@@ -19,7 +19,7 @@ const system = (handler: string, lease: number) => ({
 });
 
 describe("recovery after four hours", () => {
-  it("fails at its exact time, in a short trace that can be replayed", { tags: "large" }, async () => {
+  it("fails at its exact time, in a short trace that can be replayed", { tags: "slow" }, async () => {
     const options = system("checksFirst", 4 * hour + 17_000);
     const { outcome, message, replay } = await explore(options).catch((error) => error);
     const { steps, violation } = outcome.counterexample;
@@ -102,7 +102,7 @@ describe("a renewed lease is free when a rival asks once", () => {
   });
 
   for (const time of [60_500, 700_500])
-    it(`after a pause shortly before ${time} ms`, largeIf(time > 100_000), async () => {
+    it(`after a pause shortly before ${time} ms`, slowIf(time > 100_000), async () => {
       const { steps } = await counterexampleOf({ ...system(time, 1000), faults: { pause: 1 }, maxPause: 10_000 });
       expect(steps.find(({ event }) => event.kind === "pause").time).toBeGreaterThanOrEqual(time - 10_000);
     });

@@ -5,7 +5,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { Sample } from "../../sample.ts";
-import { largeIf } from "../../tiers.ts";
+import { slowIf } from "../../tiers.ts";
 import { outcomeOf } from "../../unit/explore/outcomes.ts";
 
 const digit = fc.nat(2);
@@ -144,7 +144,7 @@ function explored(given: Case, projections: readonly State[]) {
 
 export function modelRuleTests(sample: Sample): void {
   for (const [batch, seed] of sample.seeds(sample.isExtended ? 20 : 3).entries())
-    it(`rejects the same change as the reference: batch ${batch}`, largeIf(batch > 0), async () => {
+    it(`rejects the same change as the reference: batch ${batch}`, slowIf(batch > 0), async () => {
       const verdicts = new Set<string>();
       for (const given of fc.sample(cases, { seed, numRuns: 100, unbiased: true })) {
         const projections = projectionsOf(given);

@@ -10,7 +10,7 @@ import { expect, it } from "vitest";
 import { sfc32 } from "../../../src/base/random/index.ts";
 import { compareGenerated, NothingCompared } from "../../comparisons.ts";
 import type { Sample } from "../../sample.ts";
-import { largeIf } from "../../tiers.ts";
+import { slowIf } from "../../tiers.ts";
 import { endsOf } from "../../unit/explore/outcomes.ts";
 import { project } from "./project.ts";
 
@@ -136,7 +136,7 @@ export function realNodeTests(sample: Sample): void {
   const [programs, runs] = sample.isExtended ? [200, 8] : [24, 4];
   // With the default seed, program 6 has by far the longest search.
   for (const [at, seed] of sample.seeds(programs).entries())
-    it(`finds every outcome of real processes, program ${at + 1}`, largeIf(at === 5), async () => {
+    it(`finds every outcome of real processes, program ${at + 1}`, slowIf(at === 5), async () => {
       const next = sfc32([seed, 3, 4], 12);
       const below = (count: number) => next() % count;
       const {

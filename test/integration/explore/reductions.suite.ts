@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { sfc32 } from "../../../src/base/random/index.ts";
 import { compareGenerated, NothingCompared } from "../../comparisons.ts";
 import type { Sample } from "../../sample.ts";
-import { largeIf } from "../../tiers.ts";
+import { slowIf } from "../../tiers.ts";
 import { counterexampleOf, outcomeOf } from "../../unit/explore/outcomes.ts";
 import { project } from "./project.ts";
 
@@ -90,7 +90,7 @@ export function reductionTests(sample: Sample): void {
     for (let batch = 0; batch < (sample.isExtended ? 15 : 1); batch++)
       it(
         `finds the same states, ends and shortest paths in ${services} random services, batch ${batch + 1}`,
-        largeIf(services > 5),
+        slowIf(services > 5),
         async () => {
           const reduced = await compareGenerated(services, async (run) => {
             const { text, options, observe, mergeIdle } = generate(sample.seed(1000 * batch + run));

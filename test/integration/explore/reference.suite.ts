@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { sfc32 } from "../../../src/base/random/index.ts";
 import { compareGenerated, NothingCompared } from "../../comparisons.ts";
 import type { Sample } from "../../sample.ts";
-import { largeIf } from "../../tiers.ts";
+import { slowIf } from "../../tiers.ts";
 import { counterexampleOf, outcomeOf } from "../../unit/explore/outcomes.ts";
 import { type Io, type Program, referenceSearch } from "./reference-search.ts";
 
@@ -141,7 +141,7 @@ export function exploreReferenceTests(sample: Sample): void {
     for (let batch = 0; batch < batches; batch++)
       it(
         `finds the same states, ends and shortest paths in ${systems} random systems, batch ${batch + 1}`,
-        largeIf(systems > 10),
+        slowIf(systems > 10),
         async () => {
           await compareGenerated(systems, async (run) => {
             const seed = sample.seed(1000 * batch + run + 1);

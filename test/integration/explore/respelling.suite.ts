@@ -10,7 +10,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { sfc32 } from "../../../src/base/random/index.ts";
 import * as library from "../../../src/index.ts";
 import { bucketOf, type Sample } from "../../sample.ts";
-import { largeIf } from "../../tiers.ts";
+import { slowIf } from "../../tiers.ts";
 import { failureOf } from "../../unit/conformance/compare/failure.ts";
 import * as outcomes from "../../unit/explore/outcomes.ts";
 import { project } from "./project.ts";
@@ -118,7 +118,7 @@ export function respellingTests(sample: Sample): void {
   for (const file of files)
     it(
       `no other spelling turns a case of ${file} into a pass`,
-      largeIf(/(?:shared|hidden)-state/.test(file)),
+      slowIf(/(?:shared|hidden)-state/.test(file)),
       async () => {
         const next = sfc32([sample.seed(1), bucketOf(file, 1000), 7], 12);
         const toss = () => next() % 2 === 0;

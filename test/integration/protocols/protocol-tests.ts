@@ -7,7 +7,7 @@ import { describe, expect, it } from "vitest";
 import type { ConformanceOutcome } from "../../../src/traces/logs/index.ts";
 import { validateTraces } from "../../fuzz/mutation/detectors.ts";
 import { standardSample } from "../../sample.ts";
-import { largeIf } from "../../tiers.ts";
+import { slowIf } from "../../tiers.ts";
 import { verdictOf } from "../../unit/traces/logs/logs.ts";
 import { protocolChecks } from "./protocol-checks.ts";
 
@@ -46,11 +46,11 @@ export async function protocolTests(name: string): Promise<void> {
     });
 
     for (const search of searches)
-      it(`conforms to its model in lock-step: ${search.title}`, largeIf(search.isLarge), async () => {
+      it(`conforms to its model in lock-step: ${search.title}`, slowIf(search.isLarge), async () => {
         expect((await reportOf(search)).pairs).toBe(search.pairs);
       });
 
-    it("takes every action in lock-step", { tags: "large" }, async () => {
+    it("takes every action in lock-step", { tags: "slow" }, async () => {
       let untaken: readonly string[] | undefined;
       // The large searches have just run, and usually suffice.
       for (const search of searches.toSorted((one, other) => other.isLarge - one.isLarge))

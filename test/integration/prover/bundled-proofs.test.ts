@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { check } from "../../../src/index.ts";
-import { largeIf } from "../../tiers.ts";
+import { slowIf } from "../../tiers.ts";
 import { closeSolverAfterAll, proveModel } from "./support.ts";
 
 closeSolverAfterAll();
@@ -42,7 +42,7 @@ describe.each(readdirSync("models/proofs").filter((name) => name.endsWith(".spec
     expect((await check(path)).verdict).toBe("holds");
   });
 
-  it.each(proofs)("%s is proved for all values of those parameters", largeIf(isLarge(name)), async (config) => {
+  it.each(proofs)("%s is proved for all values of those parameters", slowIf(isLarge(name)), async (config) => {
     const { exit, text, scope } = await proveModel(path, { config });
     expect(exit, text).toBe(0);
     expect(scope.arbitrary).toEqual(listedParameters(name));

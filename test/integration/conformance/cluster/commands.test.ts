@@ -212,7 +212,7 @@ describe("a cluster", () => {
     expect(await checked.ended, checked.said.output + checked.said.errors).toBe(0);
   });
 
-  it("resumes with its data, traces and history", { tags: "large" }, async () => {
+  it("resumes with its data, traces and history", { tags: "slow" }, async () => {
     const again = (script: string) =>
       run([
         "cluster",

@@ -44,7 +44,7 @@ describe("three servers", () => {
   });
 });
 
-it("the traces conform to the model with all kinds of fault", { tags: "large" }, async () => {
+it("the traces conform to the model with all kinds of fault", { tags: "slow" }, async () => {
   const run = await runRaft({
     program: program.file,
     seed: 4,

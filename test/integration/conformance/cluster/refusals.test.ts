@@ -48,7 +48,7 @@ it.each([
   expect([exit, errors, output]).toEqual([3, "", expect.stringMatching(report)]);
 });
 
-it("opens a data folder only with its parameters, except for tunable ones", { tags: "large" }, async () => {
+it("opens a data folder only with its parameters, except for tunable ones", { tags: "slow" }, async () => {
   const open = (setting: string) => cluster("wait 0", "--data", "data", "--set", setting);
   const refusal = (text: string) => ({ exit: 151, errors: expect.stringContaining(text) });
   expect(await open("Shards=2")).toMatchObject({ exit: 0, errors: "" });

@@ -112,7 +112,7 @@ describe("with several nodes", () => {
   /** Raft without elections, except those that a script starts. */
   const noElections = ["--wait", "election=600000"];
 
-  it("a cut outlasts restarts and pauses of both ends, until it is healed", { tags: "large" }, async () => {
+  it("a cut outlasts restarts and pauses of both ends, until it is healed", { tags: "slow" }, async () => {
     const script = `pause s3; cut s1 s2; cut s3 s1; status; resume s3; kill s1; kill s2; start s1; start s2;
       timeout s2; put x 1; status; mend s1 s2; status s3; heal; kill s3; put x 2; status; delete x; get x`;
     const { exit, output, answers } = await cluster("raft", script, ...noElections, "--trace-dir", "cut");
@@ -131,7 +131,7 @@ describe("with several nodes", () => {
     expect((await runProgram(["history", "cut/clients.jsonl", "--object", "kv"], { cwd })).exit).toBe(0);
   });
 
-  it("a spare node joins and a member leaves under load", { tags: "large" }, async () => {
+  it("a spare node joins and a member leaves under load", { tags: "slow" }, async () => {
     mkdirSync(path.join(cwd, "spare"));
     const base = path.join(path.dirname((await bundleProgram()).file), "protocols/raft-membership/index.js");
     writeFileSync(

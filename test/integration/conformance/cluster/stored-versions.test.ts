@@ -121,7 +121,7 @@ describe("an old journal", () => {
     expect(commit.restore([{ decision: "Perhaps" }])).toBeUndefined();
   });
 
-  it("survives a kill at each step of its migration", { tags: "large" }, async () => {
+  it("survives a kill at each step of its migration", { tags: "slow" }, async () => {
     // Counts the calls that change or sync something after the journal's folder is locked. A killed write is torn.
     const preload = path.join(root, "kill.cjs");
     writeFileSync(

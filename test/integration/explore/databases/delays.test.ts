@@ -12,7 +12,7 @@ const statementsIn = (steps) => steps.flatMap(({ event }) => (event.call?.statem
 
 it.each(Object.entries(applications))(
   "finds a lost update among five requests on %s",
-  { tags: "large" },
+  { tags: "slow" },
   async (_, file) => {
     const { counterexample, statistics } = await outcomeOf(ticketSystem(db, file, false));
     expect(counterexample).toMatchObject({ violation: { kind: "atEnd" }, isShortest: false });
@@ -54,7 +54,7 @@ it("goes on to a failure that needs more than one delay, unless `delays` is give
   expect(await counterexampleOf(system)).toMatchObject({ isShortest: true });
 });
 
-it("names the covered bound if the exhaustive search reaches a limit", { tags: "large" }, async () => {
+it("names the covered bound if the exhaustive search reaches a limit", { tags: "slow" }, async () => {
   const system = systemOf(db, [sale, sale, sale, sale]);
   const { states, schedules } = (await outcomeOf({ ...system, delays: 1 })).statistics;
   expect(await outcomeOf({ ...system, maxStates: states })).toMatchObject({

@@ -94,7 +94,7 @@ describe("outage", () => {
 
   it.each(["crash", "fail", "late", "outage"])(
     "combines with %s, while ioredis reconnects",
-    { tags: "large" },
+    { tags: "slow" },
     async (fault) => {
       const file = clientFile("redis/ioredis.js");
       const a = ({ load }) => load(file).client.incr("count");

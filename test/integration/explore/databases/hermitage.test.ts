@@ -3,7 +3,7 @@
  * levels. Only the transactions are given: the search must find each anomaly exactly where that table allows it.
  */
 import { describe, expect, it } from "vitest";
-import { largeIf } from "../../../tiers.ts";
+import { slowIf } from "../../../tiers.ts";
 import { outcomesOf } from "./scripts.ts";
 import { startPostgres } from "./servers.ts";
 
@@ -91,7 +91,7 @@ describe.each([
   ],
 ])("%s is prevented from %s upwards", (name, weakest, transactions, isAnomaly) => {
   for (const level of levels)
-    it(level, largeIf(name === "OTV" && level === serializable), async () => {
+    it(level, slowIf(name === "OTV" && level === serializable), async () => {
       const outcomes = await outcomesOf(
         db,
         transactions.map((lines) => [`begin isolation level ${level}`, ...lines, "commit"]),

@@ -60,7 +60,7 @@ async function record(kind: string, level: string): Promise<string> {
   return jsonLines(events);
 }
 
-describe.each(["lists", "registers"])("%s", { tags: "large" }, (kind) => {
+describe.each(["lists", "registers"])("%s", { tags: "slow" }, (kind) => {
   it.each([
     ["read committed", ["holds", "lost update", "lost update"]],
     ["repeatable read", ["holds", "holds", "G2"]],

@@ -9,7 +9,7 @@ const file = clientFile("job-queues.js");
 it.each([
   ["pgBoss", 65_000],
   ["graphileWorker", 5000],
-])("%s runs a job once", { tags: "large" }, async (name, duration) => {
+])("%s runs a job once", { tags: "slow" }, async (name, duration) => {
   const db = await startPostgres((await import(file))[name].migrate);
   const { omissions } = await explore({
     stores: { db },

@@ -2,7 +2,7 @@
 import { beforeAll, expect, it } from "vitest";
 import { sfc32 } from "../../../../src/base/random/index.ts";
 import type { Sample } from "../../../sample.ts";
-import { largeIf } from "../../../tiers.ts";
+import { slowIf } from "../../../tiers.ts";
 import { outcomesOf } from "./scripts.ts";
 import { startPostgres } from "./servers.ts";
 
@@ -130,7 +130,7 @@ export function mergingTests(sample: Sample): void {
     expect(await outcomesOf(merged, nodes, { faults, delays: 1_000_000 }), "unlimited delays").toEqual(expected);
   }
   for (const [at, seed] of sample.seeds(sample.isExtended ? 252 : 8).entries())
-    it(`case ${at + 1} has the same outcomes with and without merging`, largeIf(largeCases.includes(at + 1)), () =>
+    it(`case ${at + 1} has the same outcomes with and without merging`, slowIf(largeCases.includes(at + 1)), () =>
       compare(caseOf(seed)),
     );
   it.each(sample.seeds(sample.isExtended ? 100 : 4))(

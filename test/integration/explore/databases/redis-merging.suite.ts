@@ -1,7 +1,7 @@
 /** Merging the states of Redis must neither lose an outcome nor add one. The reference runs every order. */
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { bucketOf, type Sample } from "../../../sample.ts";
-import { largeIf } from "../../../tiers.ts";
+import { slowIf } from "../../../tiers.ts";
 import { outcomesOf } from "./redis-scripts.ts";
 import { startRedis } from "./servers.ts";
 
@@ -70,7 +70,7 @@ export function redisMergingTests(sample: Sample): void {
   const cases = [...sample.seeds(sample.isExtended ? 60 : 8).map(caseOf), ...(sample.isExtended ? [] : fixedCases)];
   // With the default seed, case 8 takes most of the time.
   for (const { name, scripts, faults } of cases)
-    it(name, largeIf(name === "case 8"), async () => {
+    it(name, slowIf(name === "case 8"), async () => {
       const merged = await outcomesOf(stores[0], scripts, { faults });
       expect(merged, JSON.stringify({ scripts, faults })).toEqual(await outcomesOf(stores[1], scripts, { faults }));
       expect(merged).not.toEqual([]);

@@ -1,4 +1,4 @@
-// @module-tag large
+// @module-tag slow
 import { standardSample } from "../../../sample.ts";
 import { dataLimitTests } from "./data-limit.suite.ts";
 

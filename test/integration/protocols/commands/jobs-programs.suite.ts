@@ -57,7 +57,7 @@ export async function cluster(files: Readonly<Record<string, string>>, script: s
 
 export function jobsClusterTests(sample: Sample): void {
   describe("in a cluster", () => {
-    it("gives the sequential answers while workers and the master are killed", { tags: "large" }, async () => {
+    it("gives the sequential answers while workers and the master are killed", { tags: "slow" }, async () => {
       const random = createRandom(sample.seed(3));
       const text = randomText(random, sample.isExtended ? 1_000_000 : 100_000);
       const edges = sample.isExtended ? randomEdges(random, 50_000, 250_000) : randomEdges(random, 2000, 8000);

@@ -1,5 +1,5 @@
 /** Tests clusters with more data, or more moves of it, than the lock-step searches reach. */
-// @module-tag large
+// @module-tag slow
 import { tmpdir } from "node:os";
 import { expect, it } from "vitest";
 import { runProgram } from "../../../unit/conformance/cluster/run-program.ts";

@@ -1,4 +1,4 @@
-// @module-tag large
+// @module-tag slow
 import { standardSample } from "../../../sample.ts";
 import { streamClusterTests } from "./stream-processes.suite.ts";
 

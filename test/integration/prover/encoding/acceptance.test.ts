@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { acceptanceOf, bundledModels } from "./acceptance.ts";
 
-it("accepts most bundled models, and most of their safety properties", { tags: "large" }, async () => {
+it("accepts most bundled models, and most of their safety properties", { tags: "slow" }, async () => {
   const blocked: string[] = [];
   let properties = 0;
   for (const path of bundledModels) {

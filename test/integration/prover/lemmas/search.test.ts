@@ -72,7 +72,7 @@ invariant Exclusive: ∀ p, q ∈ Worker: p.busy ∧ q.busy → p = q`);
     expect(exit).toBe(0);
   });
 
-  it("adds a ghost for the vote in each term", { tags: "large" }, async () => {
+  it("adds a ghost for the vote in each term", { tags: "slow" }, async () => {
     const { exit, lemmaSearch } = await search(`model Terms
 param Nodes = 2
 param MaxTerm = 2

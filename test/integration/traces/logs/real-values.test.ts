@@ -108,7 +108,7 @@ describe("conform", () => {
     expect((await conform(model, [open, { action: "on Pay", set: { n: 9999 } }])).code).toBe(12);
   });
 
-  it("rejects a wrong event among the many orders of events on a large table", { tags: "large" }, async () => {
+  it("rejects a wrong event among the many orders of events on a large table", { tags: "slow" }, async () => {
     const text = `model Real param Count = 3 type Id = symmetric o[1..Count]
       state rows: Map<Id, 0..2> = { id: 0 for id in Id }
       process Pod as p[1..2] { action put(id in Id, n in 1..2) { rows[id] := n } action get(id in Id, n in 0..2) when rows[id] = n {} }`;
