@@ -5,7 +5,8 @@ import { build, stop } from "esbuild";
 
 /** The bundles of each script, by their names in `node_modules/.cache`. The program has the name of the script. */
 const scripts = {
-  extended: { extended: "test/extended/run.ts" },
+  extended: { extended: "test/runner/extended.ts" },
+  full: { full: "test/runner/full.ts" },
   histories: { histories: "test/integration/traces/histories/history-run.ts" },
   mutation: { mutation: "test/fuzz/mutation/run.ts", "mutation-worker": "test/fuzz/mutation/worker.ts" },
   oracle: { oracle: "test/e2e/oracle/run.ts" },

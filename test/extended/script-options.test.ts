@@ -17,7 +17,7 @@ it("lists the options, and reports an unknown one", () => {
   expect(readOptions("tries", options, ["--runs", "3"])).toEqual({ values: { runs: "3" }, positionals: [] });
 });
 
-it.each(["soundness", "histories", "mutation", "oracle", "bench", "test:extended"])(
+it.each(["soundness", "histories", "mutation", "oracle", "bench", "test:full", "test:extended"])(
   "npm run %s -- --help",
   (script) => {
     const { status, stdout, stderr } = spawnSync("npm", ["run", "--silent", script, "--", "--help"], {

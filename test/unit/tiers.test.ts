@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { compareGenerated, NothingCompared } from "../comparisons.ts";
 import { requireProgram } from "../programs.ts";
+import { isAbout, isInShard, parseShard } from "../runner/selection.ts";
 import { extendedSample, standardSample } from "../sample.ts";
-import { isAbout, isInShard, parseShard } from "../selection.ts";
 import { tierFolders } from "../tiers.ts";
 
 const files = readdirSync("test", { recursive: true, encoding: "utf8" })
@@ -17,6 +17,10 @@ describe("the tiers", () => {
   it("contain each test file once", () => {
     const folders = Object.values(tierFolders).flat();
     expect(testFiles.filter((file) => folders.filter((one) => file.startsWith(`${one}/`)).length !== 1)).toEqual([]);
+  });
+
+  it("have file names that are not glob patterns", () => {
+    expect(testFiles.filter((file) => /[^\w./-]/.test(file))).toEqual([]);
   });
 
   it("run each suite once with each sample", () => {
