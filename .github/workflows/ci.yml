@@ -9,43 +9,44 @@ permissions:
   contents: read
 
 jobs:
-  # Both of these jobs, `test` and `large`, are required for a merge.
   test:
-    name: ${{ matrix.name }}
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          - name: test
-            command: .ci/run
-          - name: large
-            command: .ci/install-programs && npm ci && npm run test:install && npm run test:large --
     runs-on: ubuntu-latest
-    # .ci/run installs Debian packages, so it runs as root in a Debian image, on the oldest supported Node. Bookworm's
-    # golang-etcd-server-dev is etcd 3.4, for which examples/etcd-raft is written.
+    # .ci/run installs Debian packages, so it runs as root in a Debian image. Bookworm's golang-etcd-server-dev is
+    # etcd 3.4, for which examples/etcd-raft is written.
     container:
       image: node:20.19-bookworm
       # The cluster tests kill processes, and need an init process to reap them.
       options: --init
-    timeout-minutes: 90
-    env:
-      TURBO_CACHE_DIR: /tmp/test-groups
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
-      # The groups and subjects that have passed. A pull request starts from those of main, and cannot add to them.
-      - uses: actions/cache@v5
-        with:
-          path: ${{ env.TURBO_CACHE_DIR }}
-          key: passes-${{ matrix.name }}-${{ github.sha }}
-          restore-keys: passes-${{ matrix.name }}-
-      - run: ${{ matrix.command }} ${{ github.event_name != 'pull_request' && '--force' || '' }}
+      - run: .ci/run
+
+  full:
+    runs-on: ubuntu-latest
+    container:
+      image: node:20.19-bookworm
+      options: --init
+    strategy:
+      fail-fast: false
+      matrix:
+        node: [oldest, newest]
+        shard: [1, 2, 3, 4, 5, 6]
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+      # The runner reads the commit with Git, and the container's user does not own the checkout.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/install-programs
+      - run: npm ci
+      - run: .ci/with-node ${{ matrix.node }} npm run test:full -- --shard ${{ matrix.shard }}/6
 
   node:
     runs-on: ubuntu-latest
     strategy:
       fail-fast: false
       matrix:
-        node: [20, 22, 24, 26]
+        node: ["20.19", 22, 24, 26]
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v6

@@ -11,7 +11,7 @@ permissions:
 jobs:
   shard:
     runs-on: ubuntu-latest
-    # ci.yml explains the image and `--init`. `.ci/in-wine` needs privileges to create its namespaces.
+    # ci.yml explains the image, `--init` and `safe.directory`. `.ci/in-wine` needs privileges to create its namespaces.
     container:
       image: node:20.19-bookworm
       options: --init --privileged
@@ -22,10 +22,10 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/install-programs
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/install-wine
       - run: npm ci
-      - run: npm run test:install
       # Each run chooses a fresh seed and prints it.
       - run: npm run test:extended -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}

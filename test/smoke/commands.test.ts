@@ -1,4 +1,5 @@
 /** Runs each command once, as a process of the built program. These tests need nothing but Node. */
+// @module-tag node
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";

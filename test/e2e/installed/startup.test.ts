@@ -1,4 +1,5 @@
 /** A plain check runs from a script of its own: it loads no other command, caches its bytecode, and behaves like the whole program. */
+// @module-tag node
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";

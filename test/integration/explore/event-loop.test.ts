@@ -1,4 +1,5 @@
 /** Time, the phases of the event loop, and the thread pool. `real-node.suite.ts` compares the phases with Node's. */
+// @module-tag node
 import { AsyncLocalStorage } from "node:async_hooks";
 import nodeCrypto from "node:crypto";
 import { Readable } from "node:stream";

@@ -1,4 +1,5 @@
 /** What `explore` decides: the order of calls, faults, time, and the checks. */
+// @module-tag node
 import assert from "node:assert";
 import { describe, expect, it } from "vitest";
 import { explore } from "../../../src/index.ts";

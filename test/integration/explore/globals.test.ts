@@ -1,4 +1,5 @@
 /** State in global variables is found however the code reaches the global object. */
+// @module-tag node
 import { createServer } from "node:http";
 import { expect, it, onTestFinished } from "vitest";
 import { counterexampleOf, outcomeOf } from "../../unit/explore/outcomes.ts";

@@ -1,4 +1,5 @@
 /** Bugs that need a killed server, a broken response or an abort, each with its fix, in every kind of search. */
+// @module-tag node
 import http from "node:http";
 import { describe, expect, it } from "vitest";
 import { explore } from "../../../src/index.ts";

@@ -1,4 +1,5 @@
 /** Nodes that listen, and the requests of `fetch` and `node:http`. */
+// @module-tag node
 import { once } from "node:events";
 import http from "node:http";
 import http2 from "node:http2";

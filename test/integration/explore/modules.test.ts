@@ -1,4 +1,5 @@
 /** `load`: each node and restart has its own modules, which behave as they do in Node. */
+// @module-tag node
 import { execFileSync } from "node:child_process";
 import { pathToFileURL } from "node:url";
 import { describe, expect, it, onTestFinished, vi } from "vitest";

@@ -1,4 +1,5 @@
 /** A verdict names what the search has left out, if the code touches it. */
+// @module-tag node
 import { expect, test } from "vitest";
 import { explore } from "../../../src/index.ts";
 import { project } from "./project.ts";

@@ -1,7 +1,8 @@
 /** Seeded random runs, and the replay of saved failures. */
+// @module-tag node
 import { describe, expect, it } from "vitest";
 import { explore } from "../../../src/index.ts";
-import yields from "../../compat/explore/yields.mjs";
+import yields from "../../compat/fixtures/587ab68e/explore-format/yields.mjs";
 import { counterexampleOf, Log, outcomeOf } from "../../unit/explore/outcomes.ts";
 import { Bank, Checkout } from "./checkout.mjs";
 
@@ -47,7 +48,7 @@ describe("random runs", () => {
 });
 
 describe("a saved failure", () => {
-  const replay = new URL("../../compat/explore/pays-twice.1.json", import.meta.url);
+  const replay = new URL("../../compat/fixtures/e7064343/explore-format/pays-twice.1.json", import.meta.url);
 
   it("of format 1 fails until the code is fixed", async () => {
     expect((await counterexampleOf({ ...checkout(), replay })).steps.length).toBe(9);
@@ -56,7 +57,8 @@ describe("a saved failure", () => {
   });
 
   it.each([1, 2])("of format %i with an immediate and a timeout of 0 fails", async (version) => {
-    const { steps } = await counterexampleOf({ ...yields, replay: new URL(`yields.${version}.json`, replay) });
+    const saved = new URL(`../../587ab68e/explore-format/yields.${version}.json`, replay);
+    const { steps } = await counterexampleOf({ ...yields, replay: saved });
     expect(steps.at(-1).time).toBe(version === 1 ? 10 : 11);
   });
 

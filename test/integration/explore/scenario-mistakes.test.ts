@@ -1,4 +1,5 @@
 /** Handles and conditions: what they support, and the mistakes that they report. */
+// @module-tag node
 import { describe, expect, it } from "vitest";
 import { explore } from "../../../src/index.ts";
 import { counterexampleOf, endsOf, Log, outcomeOf, sleep } from "../../unit/explore/outcomes.ts";

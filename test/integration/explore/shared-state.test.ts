@@ -1,4 +1,5 @@
 /** State that nodes share through the variables of a test never gives a silent pass. */
+// @module-tag node
 
 import { createRequire } from "node:module";
 import { promisify } from "node:util";

@@ -1,4 +1,5 @@
 /** The option `standIns`, and the refusals that suggest it. */
+// @module-tag node
 import { spawnSync } from "node:child_process";
 import path from "node:path";
 import { expect, it } from "vitest";

@@ -1,4 +1,5 @@
 /** A verdict shows what the requests have reached, and notices if the server has rejected them all. */
+// @module-tag node
 import { createServer } from "node:http";
 import { expect, it } from "vitest";
 import { outcomeOf } from "../../unit/explore/outcomes.ts";

@@ -1,4 +1,5 @@
 /** The kinds of stores that `explore` supports, and those that it refuses instead of merging their states. */
+// @module-tag node
 import { randomUUID } from "node:crypto";
 import { expect, it } from "vitest";
 import { endsOf, outcomeOf, sleep } from "./outcomes.ts";

@@ -2,6 +2,7 @@
  * Tests calls to clocks, random sources and timers. Each is a warning with its location, or an error if the result
  * depends on it.
  */
+// @module-tag node
 import { getRandomValues, randomBytes, randomInt, randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { setTimeout as importedTimeout } from "node:timers";

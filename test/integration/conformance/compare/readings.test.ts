@@ -1,4 +1,5 @@
 /** Tests `readings`: the time and random values that lock-step, simulation and clusters add to the inputs of a step. */
+// @module-tag node
 import { describe, expect, it } from "vitest";
 import {
   type Call,

@@ -1,4 +1,5 @@
 /** Nodes read a snapshot of the disk, and what they write is discarded or refused. */
+// @module-tag node
 import { once } from "node:events";
 import fs from "node:fs";
 import fsp from "node:fs/promises";

@@ -1,4 +1,5 @@
 /** What is virtual while a node runs, and what is refused. */
+// @module-tag node
 import assert from "node:assert";
 import { AsyncLocalStorage } from "node:async_hooks";
 import { execFileSync, spawn } from "node:child_process";

@@ -1,4 +1,5 @@
 /** A node's steps and its table: effects, replays, nondeterminism, and loops that never wait. */
+// @module-tag node
 
 import { AsyncLocalStorage, AsyncResource, createHook } from "node:async_hooks";
 import { describe, expect, it } from "vitest";

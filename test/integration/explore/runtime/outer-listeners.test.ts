@@ -1,4 +1,5 @@
 /** What an instance leaves in an emitter or in a function of Node neither keeps it, nor runs in another one's steps. */
+// @module-tag node
 import { AsyncResource, createHook } from "node:async_hooks";
 import cluster from "node:cluster";
 import diagnostics from "node:diagnostics_channel";

@@ -1,4 +1,5 @@
 /** The cache of bytecode: when it is used, when it is rewritten, and that it is ignored whenever it cannot be trusted. */
+// @module-tag node
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

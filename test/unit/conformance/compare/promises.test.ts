@@ -1,6 +1,7 @@
 /**
  * Checks that a promise or generator returned by user code is rejected wherever it would be treated as true or ignored.
  */
+// @module-tag node
 import { lockstep, type Process, type Protocol, rules, simulate, type Turn } from "lockstep";
 import { expect, it } from "vitest";
 import { failureOf } from "./failure.ts";

@@ -2,6 +2,7 @@
  * Checks that impure code is rejected before the search starts. The search is sound only for pure functions of plain
  * data.
  */
+// @module-tag node
 import { Set as ImmutableSet } from "immutable";
 import { expect, it } from "vitest";
 import { lockstep, type Process, type Protocol, persistentMap } from "../../../../src/index.ts";

@@ -1,4 +1,5 @@
 /** The framing of PostgreSQL's wire protocol, whose bytes may arrive in pieces of any size and may hold any data. */
+// @module-tag node
 import { describe, expect, it } from "vitest";
 import { isReady } from "../../../../src/explore/databases/postgres/backend.ts";
 import { int32, message } from "../../../../src/explore/databases/postgres/messages.ts";

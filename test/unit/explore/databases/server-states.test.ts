@@ -1,4 +1,5 @@
 /** How often the states of a store reset and replay their server, and how they report a reply that differs. */
+// @module-tag node
 import { describe, expect, it } from "vitest";
 import { nondeterminismText } from "../../../../src/explore/databases/core/reply-difference.ts";
 import { ServerStates } from "../../../../src/explore/databases/core/server-states.ts";

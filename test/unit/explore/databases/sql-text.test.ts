@@ -1,4 +1,5 @@
 /** The lexer and the rewriting of SQL. `respelling.test.ts` in the integration tier runs the results on a server. */
+// @module-tag node
 import { expect, it } from "vitest";
 import { tokensOf } from "../../../../src/explore/databases/postgres/lexer.ts";
 import { codeOf, refusalOf, withVirtualClock } from "../../../../src/explore/databases/postgres/sql-text.ts";

@@ -2,6 +2,7 @@
  * Which histories of a PostgreSQL server are kept apart. A search merges the states whose rows and past are equal, so a past
  * that forgets too much hides schedules, and one that forgets too little multiplies the states.
  */
+// @module-tag node
 import { describe, expect, it } from "vitest";
 import {
   type KeyStep,

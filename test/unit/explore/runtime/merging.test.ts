@@ -1,4 +1,5 @@
 /** Merging of idle states and of the orders of requests, compared with the exact table. */
+// @module-tag node
 import { connect } from "node:net";
 import { Mutex } from "async-mutex";
 import { describe, expect, it } from "vitest";

@@ -1,4 +1,5 @@
 /** Tests that Node's own functions are recognized. Inspecting a timer function would lead into the test runner. */
+// @module-tag node
 import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { Agent, createServer } from "node:http";

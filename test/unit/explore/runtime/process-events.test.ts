@@ -1,4 +1,5 @@
 /** A node's listeners on `process` are its own. */
+// @module-tag node
 import { expect, it } from "vitest";
 import { endsOf } from "../outcomes.ts";
 

@@ -1,4 +1,5 @@
 /** Tests that an error's line is found in each spelling of a path that Windows' stack traces have. */
+// @module-tag node
 import { expect, it } from "vitest";
 import { errorSite } from "../../../../src/explore/runtime/errors/source-lines.ts";
 

@@ -1,4 +1,5 @@
 /** Values are copied through text without losing their kind. */
+// @module-tag node
 import { describe, expect, it } from "vitest";
 import { decode, describeValue, encode } from "../../../../src/explore/runtime/index.ts";
 
