@@ -11,13 +11,14 @@
  *          commit           --nodes 2: prepare r1; prepare r2; run
  */
 import { execFile } from "node:child_process";
-import { chmodSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { chmodSync, cpSync, existsSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it } from "vitest";
 import { installedProject } from "../e2e/installed/package.ts";
 import { runProgram } from "../unit/conformance/cluster/run-program.ts";
+import { newFolder } from "./fixtures.ts";
 
 const modelOf = (name: string) => path.resolve(import.meta.dirname, `../../models/${name}.spec`);
 
@@ -25,9 +26,8 @@ const modelOf = (name: string) => path.resolve(import.meta.dirname, `../../model
  * Copies a release's data into a temporary folder, and returns functions to run the program there and read its files.
  */
 function copyOf(release: "0f38c42" | "7ab3765") {
-  const fixtures = path.join(import.meta.dirname, release, "data");
-  const cwd = mkdtempSync(path.join(tmpdir(), "lockstep-compat-"));
-  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+  const fixtures = path.join(import.meta.dirname, "fixtures", release, "data");
+  const cwd = newFolder();
   cpSync(fixtures, cwd, { recursive: true });
   // Git does not keep this permission.
   for (const key of ["raft/key", "commit/key"])

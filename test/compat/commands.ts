@@ -13,9 +13,9 @@ interface Command {
   readonly values?: object;
 }
 
-/** The recorded commands of a folder in `test/compat`. */
+/** The recorded commands of a folder in `test/compat/fixtures`. */
 export const commandsIn = (folder: string): readonly Command[] =>
-  JSON.parse(readFileSync(join(import.meta.dirname, folder, "commands.json"), "utf8"));
+  JSON.parse(readFileSync(join(import.meta.dirname, "fixtures", folder, "commands.json"), "utf8"));
 
 /** Every path in a JSON value with its type: `.results[].states: number`. */
 function fieldsOf(value: unknown, at = ""): readonly string[] {

@@ -21,7 +21,7 @@ beforeAll(async () => {
   project = mkdtempSync(join(tmpdir(), "lockstep-definitions-"));
   symlinkSync(join(await installedProject(), "node_modules"), join(project, "node_modules"));
   for (const release of ["e7064343", "587ab68e", ...withCommands])
-    cpSync(`test/compat/${release}/definitions`, join(project, release), { recursive: true });
+    cpSync(`test/compat/fixtures/${release}/definitions`, join(project, release), { recursive: true });
   program = installedProgram(project);
 });
 

@@ -21,7 +21,8 @@ beforeAll(async () => {
   const modules = join(project, "node_modules");
   cpSync(join(await installedProject(), "node_modules"), modules, { recursive: true, verbatimSymlinks: true });
   for (const name of ["pg", "ioredis"]) symlinkSync(resolve("test/clients/node_modules", name), join(modules, name));
-  for (const release of saving) cpSync(`test/compat/${release}/explore`, join(project, release), { recursive: true });
+  for (const release of saving)
+    cpSync(`test/compat/fixtures/${release}/explore`, join(project, release), { recursive: true });
 });
 
 afterAll(() => rmSync(project, { recursive: true, force: true }));

@@ -28,7 +28,7 @@ interface Offered {
   readonly link?: string;
 }
 
-const fixture = (release: string, name: string) => path.join(import.meta.dirname, release, name);
+const fixture = (release: string, name: string) => path.join(import.meta.dirname, "fixtures", release, name);
 const recorded = <T>(release: string, name: string): T => JSON.parse(readFileSync(fixture(release, name), "utf8"));
 
 /** The model's ghost variables. The current two-phase commit model has none, so this list is empty. */

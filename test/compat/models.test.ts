@@ -81,7 +81,7 @@ async function expectRecorded(session: Session, root: string, recorded: Recorded
 }
 
 describe.each(releases)("release %s", (release) => {
-  const root = `test/compat/${release}`;
+  const root = `test/compat/fixtures/${release}`;
   const recorded = recordedIn(root);
 
   it.each([...new Set(recorded.map(({ file }) => file))])("%s has its verdicts and counts", async (file) => {
@@ -107,7 +107,7 @@ describe.each(releases)("release %s", (release) => {
 });
 
 describe("the deprecated forms of 0f38c42", () => {
-  const root = "test/compat/0f38c42";
+  const root = "test/compat/fixtures/0f38c42";
   const recorded = recordedIn(root);
 
   it.each(filesIn(`${root}/models/forms`, ".spec"))("%s keeps its verdicts and counts after `fmt`", async (path) => {

@@ -20,7 +20,8 @@ let program: InstalledProgram;
 beforeAll(async () => {
   project = mkdtempSync(join(tmpdir(), "lockstep-proofs-"));
   symlinkSync(join(await installedProject(), "node_modules"), join(project, "node_modules"));
-  for (const release of proving) cpSync(`test/compat/${release}/proofs`, join(project, release), { recursive: true });
+  for (const release of proving)
+    cpSync(`test/compat/fixtures/${release}/proofs`, join(project, release), { recursive: true });
   program = installedProgram(project);
 });
 

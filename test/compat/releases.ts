@@ -1,4 +1,4 @@
-/** The releases whose fixtures are in the folders of the same names, from oldest to newest. */
+/** The releases that have a folder in `fixtures`, from oldest to newest. */
 export const releases: readonly string[] = ["0f38c42", "7ab3765", "e7064343", "587ab68e", "39a60717", "fca27e01"];
 
 /** The release `first` and all later ones. */

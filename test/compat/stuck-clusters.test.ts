@@ -5,23 +5,17 @@
  * stuck-raft  an operation of the kind `delete`, and a command without a client
  * stuck-zab   a command without an operation
  */
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
 import { bundleProgram } from "../unit/conformance/cluster/program.ts";
 import { runProgram } from "../unit/conformance/cluster/run-program.ts";
-
-function newFolder(): string {
-  const cwd = mkdtempSync(join(tmpdir(), "lockstep-compat-"));
-  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
-  return cwd;
-}
+import { newFolder } from "./fixtures.ts";
 
 it.each(["raft", "zab"])("%s recovers, and keeps the result of its `cas`", async (name) => {
   const cwd = newFolder();
-  cpSync(join(import.meta.dirname, `fca27e01/clusters/stuck-${name}`), join(cwd, "data"), { recursive: true });
+  cpSync(join(import.meta.dirname, `fixtures/fca27e01/clusters/stuck-${name}`), join(cwd, "data"), { recursive: true });
   const script = "get x; cas x [1] 3; get x";
   const ended = await runProgram(["cluster", name, "--nodes", "2", "--data", "data", "--do", script], { cwd });
   expect(ended).toMatchObject({ exit: 0, answers: ["1", "swapped", "3"] });

@@ -10,7 +10,7 @@ import { releases } from "./releases.ts";
 const host = createHost(pathToFileURL("dist/cli.js").href);
 
 describe.each(releases.slice(1))("the topics of %s", (release) => {
-  const { pages, sections } = JSON.parse(readFileSync(`test/compat/${release}/topics.json`, "utf8")) as Record<
+  const { pages, sections } = JSON.parse(readFileSync(`test/compat/fixtures/${release}/topics.json`, "utf8")) as Record<
     "pages" | "sections",
     string[]
   >;

@@ -18,7 +18,7 @@ beforeAll(async () => {
   project = mkdtempSync(join(tmpdir(), "lockstep-variants-"));
   symlinkSync(join(await installedProject(), "node_modules"), join(project, "node_modules"));
   for (const release of releases.slice(1))
-    cpSync(`test/compat/${release}/variants`, join(project, release), { recursive: true });
+    cpSync(`test/compat/fixtures/${release}/variants`, join(project, release), { recursive: true });
   program = installedProgram(project);
 });
 
@@ -29,7 +29,7 @@ afterAll(() => {
 
 describe.each(releases.slice(1))("the variants of %s", (release) => {
   const recorded: Record<string, object> = JSON.parse(
-    readFileSync(`test/compat/${release}/variants/verdicts.json`, "utf8"),
+    readFileSync(`test/compat/fixtures/${release}/variants/verdicts.json`, "utf8"),
   );
 
   it.each(Object.entries(recorded))("%s", async (file, verdict) => {

@@ -2,17 +2,15 @@
  * Resumes finished searches of release fca27e01, each written by `check NAME.spec --model MODEL --disk NAME`. That
  * release reported a pass for all of them, which was right only for `unaffected` and `enabled`.
  */
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { cpSync } from "node:fs";
+import { expect, it } from "vitest";
 import { createSession } from "../e2e/docs/session.ts";
+import { newFolder } from "./fixtures.ts";
 
-const root = "test/compat/fca27e01/wrong-checkpoints";
+const root = "test/compat/fixtures/fca27e01/wrong-checkpoints";
 
 function resumer(name: string, model: string) {
-  const folder = mkdtempSync(join(tmpdir(), "lockstep-checkpoint-"));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = newFolder();
   cpSync(`${root}/${name}`, folder, { recursive: true });
   return () => createSession(200).run([`${root}/${name}.spec`, "--model", model, "--disk", folder, "--resume"]);
 }

@@ -1,6 +1,6 @@
 /**
  * Released models, theories and example models are frozen, because users' variants and checkpoints depend on their exact
- * text. `test/compat/RELEASE/files.json` has the digests of the `.spec` files that a release shipped.
+ * text. `test/compat/fixtures/RELEASE/files.json` has the digests of the `.spec` files that a release shipped.
  */
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
@@ -80,7 +80,7 @@ const texts: ReadonlyMap<string, string> = new Map(
 it("no released file has changed, moved or gone", () => {
   // The first two releases had no checkpoints, so their texts may differ from ours in comments and checks.
   const shipped = new Map<string, Digests>(
-    releases.slice(2).map((one) => [one, JSON.parse(readFileSync(`test/compat/${one}/files.json`, "utf8"))]),
+    releases.slice(2).map((one) => [one, JSON.parse(readFileSync(`test/compat/fixtures/${one}/files.json`, "utf8"))]),
   );
   expect(problemsOf(texts, shipped, JSON.parse(readFileSync("released/corrections.json", "utf8")))).toEqual([]);
 });

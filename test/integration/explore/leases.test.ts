@@ -123,7 +123,7 @@ describe.each(["pause", "late"])("with %s", (fault) => {
   });
 
   it("replays a saved failure", async () => {
-    const replay = JSON.parse(readFileSync(`test/compat/explore-4/lease-${fault}.json`, "utf8"));
+    const replay = JSON.parse(readFileSync(`test/compat/fixtures/fca27e01/explore-format/lease-${fault}.json`, "utf8"));
     expect(replay.steps.join()).toContain(fault === "pause" ? "defer " : "outlast ");
     expect((await counterexampleOf({ ...systemOf("its end", "a timer", fault), replay })).replay).toEqual(replay);
   });

@@ -151,6 +151,6 @@ it("names the bound if a system is too large for slow waits in every order", asy
 });
 
 it("replays a saved failure with a slow wait", async () => {
-  const replay = JSON.parse(readFileSync("test/compat/explore-4/slow-wait.json", "utf8"));
+  const replay = JSON.parse(readFileSync("test/compat/fixtures/fca27e01/explore-format/slow-wait.json", "utf8"));
   expect((await counterexampleOf({ ...claims(text), replay })).replay).toEqual(replay);
 });

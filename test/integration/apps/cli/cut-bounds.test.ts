@@ -57,7 +57,7 @@ it("keeps the counts in a checkpoint", async () => {
 
 it("names every candidate after resuming a checkpoint without counts", async () => {
   const folder = temporaryFolder();
-  cpSync("test/compat/39a60717/bundled-checkpoints/raft", folder, { recursive: true });
+  cpSync("test/compat/fixtures/39a60717/bundled-checkpoints/raft", folder, { recursive: true });
   const args = ["models/raft.spec", "--config", "two", "-s", "MaxLog=2", "--disk", folder, "--resume"];
   expect((await createSession().run(args)).output).toMatch(/cut by +MaxTerm = 2 or MaxElections = 2 or MaxLog = 2/);
 });

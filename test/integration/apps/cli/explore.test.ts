@@ -131,7 +131,7 @@ it("states the bound of --delays, which replaces the search that the file select
 });
 
 it("replays a released failure of a scenario that awaits a file and a timer at its top level", async () => {
-  const fixture = "test/compat/587ab68e/top-level-read";
+  const fixture = "test/compat/fixtures/587ab68e/top-level-read";
   const source = readFileSync(`${fixture}/scenario.mjs`, "utf8");
   const replay = (name, text) => run([write(name, text), "--replay", `${fixture}/failure.json`]);
   expect(await replay("reads.mjs", source)).toMatchObject({

@@ -181,7 +181,7 @@ describe("a broken connection", () => {
     ["split-answer", "fail", /request, 1/],
     ["starting-server", "outage", /starting up/],
   ])("replays the saved failure %s", async (name, fault, unknown) => {
-    const replay = JSON.parse(readFileSync(`test/compat/explore-4/${name}.json`, "utf8"));
+    const replay = JSON.parse(readFileSync(`test/compat/fixtures/fca27e01/explore-format/${name}.json`, "utf8"));
     const { violation } = await counterexampleOf(systemWith(unknown, { faults: { [fault]: 1 }, replay }));
     expect(violation.kind).toBe("atEnd");
   });

@@ -47,7 +47,7 @@ it.each(["connect", "data"])("does not close before an immediate that `%s` has q
 });
 
 it("replays a saved failure of format 3 that has that order", async () => {
-  const replay = JSON.parse(readFileSync("test/compat/explore-3/early-disconnect.json", "utf8"));
+  const replay = JSON.parse(readFileSync("test/compat/fixtures/fca27e01/explore-format/early-disconnect.json", "utf8"));
   expect((await counterexampleOf({ ...systemOf("connect"), atEnd: ({ app }) => !app, replay })).replay).toEqual(replay);
 });
 

@@ -3,13 +3,13 @@
  * wrote them. The folder of `jobs` has one finished job, and one that is still running.
  */
 // @module-tag slow
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
 import { runProgram } from "../unit/conformance/cluster/run-program.ts";
+import { newFolder } from "./fixtures.ts";
 
-const fixtures = join(import.meta.dirname, "service-data");
+const fixtures = join(import.meta.dirname, "fixtures/e7064343/data-services");
 const reads = "get x; checkpoint; kill r1; kill r2; start r1; start r2; get y; get z; get w";
 
 it.each([
@@ -22,8 +22,7 @@ it.each([
   ["jobs", "jobs --set Workers=1 --set Tasks=2", "result 1; result 2; verify", ["a 2", "b 1"]],
   ["recovery", "recovery --nodes 2", reads, ["5", "2", "3", "6"]],
 ])("the data folder `%s` opens", async (name, options, script, answers) => {
-  const cwd = mkdtempSync(join(tmpdir(), "lockstep-compat-"));
-  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+  const cwd = newFolder();
   cpSync(join(fixtures, name), cwd, { recursive: true });
   const ended = await runProgram(["cluster", ...options.split(" "), "--data", ".", "--do", script], { cwd });
   expect(ended).toMatchObject({ exit: 0, answers: expect.arrayContaining(answers) });

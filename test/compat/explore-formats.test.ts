@@ -1,4 +1,7 @@
-/** Failures that were saved in the format `lockstep/explore/3` still replay, with each kind of step that it adds. */
+/**
+ * Failures that were saved in the format `lockstep/explore/3` still replay, with each kind of step that it adds.
+ * A build between 587ab68e and 39a60717 saved them.
+ */
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { afterAll, expect, it } from "vitest";
@@ -29,7 +32,7 @@ const systems = {
 };
 
 it.each(Object.keys(systems))("replays a failure with the step `%s`", async (name) => {
-  const replay = JSON.parse(readFileSync(`test/compat/explore-3/${name}.json`, "utf8"));
+  const replay = JSON.parse(readFileSync(`test/compat/fixtures/39a60717/explore-format/${name}.json`, "utf8"));
   expect(replay.steps.join()).toContain(`${name} `);
   expect((await counterexampleOf({ ...systems[name], replay })).replay).toEqual(replay);
 });

@@ -1,18 +1,17 @@
 /**
- * The formats synced/1 and started-nodes/1 keep their meaning, and a loss is detected in folders that lack them. The
- * fixture was written by `cluster two-phase-commit --nodes 1 --wait patience=600000 --do "prepare r1; run"`.
+ * The formats synced/1 and started-nodes/1 keep their meaning, and a loss is detected in folders that lack them. A build
+ * between fca27e01 and 9312cc89 wrote the fixture with
+ * `cluster two-phase-commit --nodes 1 --wait patience=600000 --do "prepare r1; run"`.
  */
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
 import { refusalOfCluster } from "../../src/conformance/cluster/index.ts";
 import { runProgram } from "../unit/conformance/cluster/run-program.ts";
+import { copyOfFixture } from "./fixtures.ts";
 
 function copyOf(fixture: string) {
-  const folder = mkdtempSync(join(tmpdir(), "lockstep-compat-"));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  cpSync(join(import.meta.dirname, fixture), folder, { recursive: true });
+  const folder = copyOfFixture(fixture);
   const nodes = readdirSync(folder, { withFileTypes: true }).flatMap((one) => (one.isDirectory() ? [one.name] : []));
   return { folder, nodes, log: join(folder, nodes[0]!, "log") };
 }
@@ -28,14 +27,14 @@ it("a folder with a sync marker opens", async () => {
     "--do",
     "outcome coordinator; outcome r1",
   ];
-  const ended = await runProgram(args, { cwd: copyOf("synced-1/data").folder });
+  const ended = await runProgram(args, { cwd: copyOf("9312cc89/sync-markers/data").folder });
   // The manager's journal ends with its vote, and the question races with the decision. Without it, r1 would be Working.
   const ofManager = expect.stringMatching(/^r1: outcome outcome="(Prepared|Committed)"$/);
   expect(ended).toMatchObject({ exit: 0, answers: ['coordinator: outcome outcome="Committed"', ofManager] });
 });
 
 it("it is refused without its last byte, and without all its nodes", () => {
-  const copy = copyOf("synced-1/data");
+  const copy = copyOf("9312cc89/sync-markers/data");
   truncateSync(copy.log, readFileSync(copy.log).length - 1);
   expect(refusalOfCluster(copy)?.failure).toContain("is truncated");
   for (const node of copy.nodes) rmSync(join(copy.folder, node), { recursive: true });

@@ -7,11 +7,10 @@
  * optimistic-transactions  put a 1; put b 2
  */
 // @module-tag slow
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import path from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
 import { runProgram } from "../unit/conformance/cluster/run-program.ts";
+import { copyOfFixture } from "./fixtures.ts";
 
 it.each([
   ["sharded-store", "sharded-store", "Nodes=2 Shards=1 Founders=1 PartSize=1", "leave n1; get a; get c", /^1\n3$/m],
@@ -24,9 +23,7 @@ it.each([
     /^3\n2$/m,
   ],
 ])("%s keeps its data, and its continued trace conforms", async (name, model, settings, script, expected) => {
-  const cwd = mkdtempSync(path.join(tmpdir(), "lockstep-compat-"));
-  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
-  cpSync(path.join(import.meta.dirname, "e7064343/stores"), cwd, { recursive: true });
+  const cwd = copyOfFixture("e7064343/stores");
   const set = settings.split(" ").flatMap((one) => ["--set", one]);
   const folders = ["--data", name, "--trace-dir", `${name}-traces`];
   const { exit, errors, answers } = await runProgram(["cluster", name, ...set, ...folders, "--do", script], { cwd });

@@ -3,12 +3,12 @@
  * searches, and the counts with which that release finished them. Those in `bundled-checkpoints` check bundled models and
  * their variants, and small models for which the release generated new code.
  */
-import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { cpSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { check } from "../../src/index.ts";
 import { createSession, type Session } from "../e2e/docs/session.ts";
+import { copyOfFixture, fixtures, newFolder } from "./fixtures.ts";
 import { releases } from "./releases.ts";
 
 interface Search {
@@ -17,19 +17,38 @@ interface Search {
   readonly counts: object;
 }
 
-const searchesIn = (root: string): Search[] => JSON.parse(readFileSync(`${root}/searches.json`, "utf8"));
+const searchesIn = (root: string): Search[] => JSON.parse(readFileSync(`${fixtures}/${root}/searches.json`, "utf8"));
 
-function copyOf(stored: string): string {
-  const folder = mkdtempSync(join(tmpdir(), "lockstep-checkpoint-"));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  cpSync(stored, folder, { recursive: true });
-  return folder;
+/**
+ * Folders of models below `fixtures`, by the path below `test/compat` at which their searches were recorded. Both
+ * `searches.json` and the models' `use` depend on that path, and a checkpoint has the digest of each model.
+ */
+const recordedAt: Readonly<Record<string, string>> = {
+  "checkpoint-1": "e7064343/checkpoint-format",
+  "var-e7064343": "e7064343/local-variables",
+  "colours-39a60717": "39a60717/checkpoint-colours",
+  "fifo-39a60717": "39a60717/checkpoint-fifo",
+  "sets-39a60717": "39a60717/checkpoint-sets",
+  "587ab68e/models": "587ab68e/models",
+  "e7064343/bundled-checkpoints": "e7064343/bundled-checkpoints",
+  "587ab68e/bundled-checkpoints": "587ab68e/bundled-checkpoints",
+  "39a60717/bundled-checkpoints": "39a60717/bundled-checkpoints",
+  "fca27e01/bundled-checkpoints": "fca27e01/bundled-checkpoints",
+};
+
+/** A session that has those models at their recorded paths. */
+function sessionAsRecorded(): Session {
+  const session = createSession();
+  for (const [recorded, folder] of Object.entries(recordedAt))
+    for (const name of readdirSync(join(fixtures, folder)).filter((one) => one.endsWith(".spec")))
+      session.files.set(`test/compat/${recorded}/${name}`, readFileSync(join(fixtures, folder, name), "utf8"));
+  return session;
 }
 
-const resume = (stored: string, line: string, session: Session = createSession()): ReturnType<Session["run"]> =>
-  session.run([...line.split(" "), "--disk", copyOf(stored), "--resume", "--json"]);
+const resume = (stored: string, line: string, session = sessionAsRecorded()): ReturnType<Session["run"]> =>
+  session.run([...line.split(" "), "--disk", copyOfFixture(stored), "--resume", "--json"]);
 
-const own = "test/compat/587ab68e/checkpoints";
+const own = "587ab68e/checkpoints";
 
 it.each(searchesIn(own))("continues the search of $name from its checkpoint", async ({ name, line, counts }) => {
   const [result] = JSON.parse((await resume(`${own}/${name}`, line)).output).results;
@@ -38,7 +57,7 @@ it.each(searchesIn(own))("continues the search of $name from its checkpoint", as
 });
 
 describe.each(releases.slice(2))("the searches of bundled models by %s", (release) => {
-  const root = `test/compat/${release}/bundled-checkpoints`;
+  const root = `${release}/bundled-checkpoints`;
 
   it.each(searchesIn(root))("continues $name with the text that it started with", async ({ name, line, counts }) => {
     const { output } = await resume(`${root}/${name}`, line);
@@ -53,13 +72,18 @@ describe.each(releases.slice(2))("the searches of bundled models by %s", (releas
 });
 
 describe("a search of an earlier text", () => {
-  const root = "test/compat/587ab68e/bundled-checkpoints";
+  const root = "587ab68e/bundled-checkpoints";
+  const recorded = `test/compat/${root}`;
   const raft = "models/raft.spec --config two -s MaxLog=2";
 
   it("continues in the library", async () => {
     const warn = vi.spyOn(process, "emitWarning").mockReturnValue();
     onTestFinished(() => warn.mockRestore());
-    const result = await check(resolve(`${root}/stricter.spec`), { disk: copyOf(`${root}/stricter`), resume: true });
+    const project = newFolder();
+    for (const name of ["models", "spec", "released"]) cpSync(name, join(project, name), { recursive: true });
+    const folder = join(project, recorded);
+    cpSync(join(fixtures, root), folder, { recursive: true });
+    const result = await check(join(folder, "stricter.spec"), { disk: join(folder, "stricter"), resume: true });
     expect(result).toMatchObject({ verdict: "holds", states: 1110, disk: { resumedFrom: 64 } });
     expect(warn).toHaveBeenCalledWith(expect.stringContaining("from release 587ab68e"), "LockstepWarning");
   });
@@ -67,15 +91,15 @@ describe("a search of an earlier text", () => {
   it.each([
     ["other settings", "raft", raft.replace("MaxLog=2", "MaxLog=3"), /: MaxLog was 2 and is now 3"/],
     ["the text of another release", "raft", `released/e7064343/${raft}`, /`raft.spec` has changed/],
-    ["another variant", "keep", `${root}/stricter.spec`, /it checks Keep, not Stricter/],
+    ["another variant", "keep", `${recorded}/stricter.spec`, /it checks Keep, not Stricter/],
   ])("is refused with %s", async (_title, name, line, message) => {
     expect(await resume(`${root}/${name}`, line)).toMatchObject({ code: 151, output: expect.stringMatching(message) });
   });
 
-  it.each([`${root}/keep.spec`, "released/587ab68e/models/raft.spec"])("is refused if %s differs", async (path) => {
-    const session = createSession();
-    session.files.set(path, `${readFileSync(path, "utf8")}invariant Added: True\n`);
-    const { code, output } = await resume(`${root}/stricter`, `${root}/stricter.spec`, session);
+  it.each([`${recorded}/keep.spec`, "released/587ab68e/models/raft.spec"])("is refused if %s differs", async (path) => {
+    const session = sessionAsRecorded();
+    session.files.set(path, `${session.files.get(path) ?? readFileSync(path, "utf8")}invariant Added: True\n`);
+    const { code, output } = await resume(`${root}/stricter`, `${recorded}/stricter.spec`, session);
     expect([code, output]).toEqual([151, expect.stringContaining("has changed")]);
   });
 });

@@ -2,13 +2,12 @@
  * Opens the files of a model with a `var`, for which release e7064343 added a scratch variable to the state. That release
  * wrote the trace with `--trace-out` and the folder with `--config all --disk data --max-states 1000`, and accepts the log.
  */
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { cpSync } from "node:fs";
+import { expect, it } from "vitest";
 import { createSession } from "../e2e/docs/session.ts";
+import { newFolder } from "./fixtures.ts";
 
-const fixtures = "test/compat/var-e7064343";
+const fixtures = "test/compat/fixtures/e7064343/local-variables";
 
 it("replays the trace", async () => {
   expect(await createSession(200).run(["--replay", `${fixtures}/tally.itf.json`])).toMatchObject({
@@ -22,8 +21,7 @@ it("accepts the log", async () => {
 });
 
 it("restarts the search of the checkpoint, and finds the counts of that release", async () => {
-  const folder = mkdtempSync(join(tmpdir(), "lockstep-checkpoint-"));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = newFolder();
   cpSync(`${fixtures}/data`, folder, { recursive: true });
   const { code, text } = await createSession(200).run([
     `${fixtures}/tally.spec`,

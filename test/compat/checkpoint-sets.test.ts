@@ -2,17 +2,15 @@
  * Resumes a search whose loops scan all of a set of variants. Release 39a60717 wrote the folder with
  * `check notes.spec --disk data --max-states 100`.
  */
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { cpSync } from "node:fs";
+import { expect, it } from "vitest";
 import { createSession } from "../e2e/docs/session.ts";
+import { newFolder } from "./fixtures.ts";
 
-const root = "test/compat/sets-39a60717";
+const root = "test/compat/fixtures/39a60717/checkpoint-sets";
 
 it.each(["the release", "this build"])("continues a search that %s started, with a further stop", async (writer) => {
-  const folder = mkdtempSync(join(tmpdir(), "lockstep-checkpoint-"));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = newFolder();
   const search = async (...options: string[]) => {
     const args = [`${root}/notes.spec`, "--disk", folder, "--json", ...options];
     return JSON.parse((await createSession().run(args)).output).results[0];

@@ -3,21 +3,19 @@
  * Release fca27e01 wrote the folders with `check highest.spec --set N=3 --symmetry auto --disk data-3 --max-states 10`,
  * and likewise for 6.
  */
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { cpSync } from "node:fs";
+import { expect, it } from "vitest";
 import { createSession } from "../e2e/docs/session.ts";
+import { newFolder } from "./fixtures.ts";
 
-const root = "test/compat/loops-fca27e01";
+const root = "test/compat/fixtures/fca27e01/checkpoint-loops";
 
 it.each([
   ["the release", 3, 25],
   ["the release", 6, 2122],
   ["this build", 6, 76],
 ])("continues a search that %s started with %i nodes", async (writer, nodes, states) => {
-  const folder = mkdtempSync(join(tmpdir(), "lockstep-checkpoint-"));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = newFolder();
   const search = async (...options: string[]) => {
     const args = [`${root}/highest.spec`, "--set", `N=${nodes}`, "--symmetry", "auto", "--disk", folder, "--json"];
     return JSON.parse((await createSession().run([...args, ...options])).output).results[0];

@@ -1,0 +1,56 @@
+/**
+ * The data folders in `RELEASE/clusters` keep opening. That release wrote them with the options below and these commands.
+ *
+ * 39a60717:
+ * gateway          add 7
+ * raft             put a 1; put b 2
+ * raft-compaction  put a 1; put b 2; put a 3
+ * raft-membership  put a 1; join s4; put b 2
+ * registry         set limit 5; metrics
+ * stream           emit s1 1 a 5; emit s2 2 a 2; windows
+ * zab              put a 1; put b 2
+ *
+ * fca27e01:
+ * compacted       note a; note b; pad; note c; kill server; start server; note d
+ * wiped           note a; kill server; wipe server; start server; note b; note c
+ * primary-backup  put a 1; put b 2; put a 3
+ */
+import { appendFileSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { runProgram } from "../unit/conformance/cluster/run-program.ts";
+import { copyOfFixture } from "./fixtures.ts";
+
+it.each([
+  ["wiped", "encoded.mjs", "notes", ["b,c last=c"]],
+  ["primary-backup", "primary-backup --nodes 2", "get a; get b", ["3", "2"]],
+])("the data folder `%s` of fca27e01 opens", async (name, options, script, answers) => {
+  const ended = await runProgram(["cluster", ...options.split(" "), "--data", name, "--do", script], {
+    cwd: copyOfFixture("fca27e01/clusters"),
+  });
+  expect(ended).toMatchObject({ exit: 0, answers: expect.arrayContaining(answers) });
+});
+
+it("a compacted journal of fca27e01 opens after a torn write, and again after a further write", async () => {
+  const cwd = copyOfFixture("fca27e01/clusters");
+  const journal = join(cwd, "compacted/server/log");
+  appendFileSync(journal, readFileSync(journal).subarray(0, 24));
+  const script = "notes; note e; kill server; start server; notes";
+  const ended = await runProgram(["cluster", "notes.mjs", "--data", "compacted", "--do", script], { cwd });
+  expect(ended).toMatchObject({ exit: 0, answers: ["a,b,c,d last=d", "Done", "a,b,c,d,e last=e"] });
+});
+
+it.each([
+  ["gateway --set Backends=1", "read", ["7"]],
+  ["raft --set BatchSize=2", "get a; get b", ["1", "2"]],
+  ["raft-compaction", "get a; get b", ["3", "2"]],
+  ["raft-membership", "get a; get b", ["1", "2"]],
+  ["registry --set Agents=1", "get limit", ["5"]],
+  ["stream --set Sums=True --set DetectsIdle=False", "close; windows", ["0..9 a=7"]],
+  ["zab --max-data 64KiB", "get a; get b", ["1", "2"]],
+])("the data of `%s` of 39a60717 opens", { tags: "slow" }, async (command, script, answers) => {
+  const words = command.split(" ");
+  const cwd = copyOfFixture(`39a60717/clusters/${words[0]}`);
+  const ended = await runProgram(["cluster", ...words, "--data", ".", "--do", script], { cwd });
+  expect(ended).toMatchObject({ exit: 0, answers: expect.arrayContaining(answers) });
+});
