@@ -1,10 +1,15 @@
 /** Repeats the commands in a `commands.json`, which has what a release's own build gave for them. */
+import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { InstalledProgram } from "../e2e/installed/program.ts";
+import { wordsOf } from "../e2e/docs/session.ts";
+import type { CallResult, InstalledProgram } from "../e2e/installed/program.ts";
 
 interface Command {
+  /** Where it runs, relative to `commands.json`. Default: beside that file. */
+  readonly folder?: string;
+  /** The arguments of `lockstep`, or `node` and its arguments. */
   readonly line: string;
   readonly exit: number;
   /** Of `--json`, as `fieldsOf` lists them. Those that an earlier command has may be left out. */
@@ -24,9 +29,16 @@ function fieldsOf(value: unknown, at = ""): readonly string[] {
   return [`${at}: object`, ...Object.entries(value).flatMap(([key, item]) => fieldsOf(item, `${at}.${key}`))];
 }
 
+function runNode(cwd: string, args: readonly string[]): CallResult {
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: "utf8" });
+  return { code: status ?? -1, text: stdout + stderr, output: stdout };
+}
+
 export async function expectAsRecorded(program: InstalledProgram, folder: string, command: Command): Promise<void> {
   const { line, exit, fields, values = {} } = command;
-  const { code, text, output } = await program.run(folder, line.split(" "));
+  const cwd = join(folder, command.folder ?? "");
+  const { args } = wordsOf(`lockstep ${line}`);
+  const { code, text, output } = args[0] === "node" ? runNode(cwd, args.slice(1)) : await program.run(cwd, args);
   expect(code, text).toBe(exit);
   if (!fields) return;
   const report = JSON.parse(output);

@@ -14,10 +14,17 @@
  * compacted       note a; note b; pad; note c; kill server; start server; note d
  * wiped           note a; kill server; wipe server; start server; note b; note c
  * primary-backup  put a 1; put b 2; put a 3
+ *
+ * 9312cc89:
+ * pbft, sharded-store  put a [1]; cas a [1] 2; put b 3
+ * raft                 put a [1]; cas a [1] 2; kill s1; start s1; put b 3; put c 4; put d 5
+ * recovery             put a [1]; checkpoint; cas a [1] 2; put b 3
+ * registry             set a [1]; cas a [1] 2; set b 3
  */
-import { appendFileSync, readFileSync } from "node:fs";
+import { appendFileSync, chmodSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { slowIf } from "../tiers.ts";
 import { runProgram } from "../unit/conformance/cluster/run-program.ts";
 import { copyOfFixture } from "./fixtures.ts";
 
@@ -53,4 +60,32 @@ it.each([
   const cwd = copyOfFixture(`39a60717/clusters/${words[0]}`);
   const ended = await runProgram(["cluster", ...words, "--data", ".", "--do", script], { cwd });
   expect(ended).toMatchObject({ exit: 0, answers: expect.arrayContaining(answers) });
+});
+
+// All have sync markers. The `dataVersion` of Raft is 2, and that of the others is 3.
+for (const command of [
+  "pbft",
+  "raft --nodes 2",
+  "recovery --nodes 2",
+  "registry --set Agents=1",
+  "sharded-store --nodes 2 --set Founders=1",
+])
+  it(`the data of \`${command}\` of 9312cc89 opens`, slowIf(!command.startsWith("sharded-store")), async () => {
+    const words = command.split(" ");
+    const cwd = copyOfFixture(`9312cc89/clusters/${words[0]}`);
+    const ended = await runProgram(["cluster", ...words, "--data", ".", "--do", "get a; get b"], { cwd });
+    expect(ended).toMatchObject({ exit: 0, answers: expect.arrayContaining(["2", "3"]) });
+  });
+
+// Written by 9312cc89 with `prepare r1; run`. The key protects nothing else.
+it("a key in the format key/1 is reused", async () => {
+  const cwd = copyOfFixture("9312cc89/key-file");
+  const key = join(cwd, "key");
+  const original = readFileSync(key, "utf8");
+  // Git does not keep this permission.
+  chmodSync(key, 0o600);
+  const words = "cluster two-phase-commit --nodes 1 --data .".split(" ");
+  const ended = await runProgram([...words, "--do", "outcome coordinator"], { cwd });
+  expect(ended).toMatchObject({ exit: 0, answers: ['coordinator: outcome outcome="Committed"'] });
+  expect(readFileSync(key, "utf8")).toBe(original);
 });

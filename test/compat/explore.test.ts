@@ -3,7 +3,7 @@
  * is what `node run.mjs NAME.mjs` printed with that release.
  */
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -13,7 +13,9 @@ import { commandsIn, expectAsRecorded } from "./commands.ts";
 import { releasesFrom } from "./releases.ts";
 
 const saving = releasesFrom("587ab68e");
-const files = saving.flatMap((release) => ["plain", "servers"].map((name) => ({ release, name })));
+const files = saving
+  .flatMap((release) => ["plain", "servers"].map((name) => ({ release, name })))
+  .filter(({ release, name }) => existsSync(`test/compat/fixtures/${release}/explore/${name}.outcomes.json`));
 let project: string;
 
 beforeAll(async () => {

@@ -1,6 +1,6 @@
 /**
- * The proofs of releases are still proved without a search, and `prove` keeps its exit codes and JSON fields. Release
- * fca27e01 wrote each `NAME-proof.spec` with `prove NAME.spec --save`: `votes` with `--fault crash.total=any`, and `commit`
+ * The proofs of releases are still proved without a search, and `prove` keeps its exit codes and JSON fields. Each
+ * release wrote its `NAME-proof.spec` with `prove NAME.spec --save`: `votes` with `--fault crash.total=any`, and `commit`
  * with `--only Logged`.
  */
 import { execFileSync } from "node:child_process";

@@ -1,5 +1,13 @@
 /** The releases that have a folder in `fixtures`, from oldest to newest. */
-export const releases: readonly string[] = ["0f38c42", "7ab3765", "e7064343", "587ab68e", "39a60717", "fca27e01"];
+export const releases: readonly string[] = [
+  "0f38c42",
+  "7ab3765",
+  "e7064343",
+  "587ab68e",
+  "39a60717",
+  "fca27e01",
+  "9312cc89",
+];
 
 /** The release `first` and all later ones. */
 export const releasesFrom = (first: string): readonly string[] => releases.slice(releases.indexOf(first));

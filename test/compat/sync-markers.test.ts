@@ -47,6 +47,7 @@ it.each([
   "e7064343/stores/sharded-store",
   "39a60717/clusters/raft",
   "fca27e01/clusters/primary-backup",
+  "9312cc89/clusters/raft",
 ])("`%s` is refused once a node has lost its journal", (fixture) => {
   const copy = copyOf(fixture);
   const { log } = copy;

@@ -7,7 +7,14 @@
 import type { Library } from "./program.ts";
 
 /** The releases that had variants, from oldest to newest. */
-export const releasesWithVariants: readonly string[] = ["7ab3765", "e7064343", "587ab68e", "39a60717", "fca27e01"];
+export const releasesWithVariants: readonly string[] = [
+  "7ab3765",
+  "e7064343",
+  "587ab68e",
+  "39a60717",
+  "fca27e01",
+  "9312cc89",
+];
 
 /** Whether the models of `release` are frozen, so that a later text differs only by the correction of an error. */
 export const isFrozen = (release: string): boolean =>
