@@ -3,6 +3,7 @@
  * whole. With six, the stored states are representatives from colour refinement. Release 39a60717 wrote each folder
  * with `check queues.spec --symmetry auto --disk data --max-states 150`.
  */
+// @module-tag slow
 import { cpSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { createSession } from "../e2e/docs/session.ts";

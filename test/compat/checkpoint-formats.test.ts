@@ -113,7 +113,7 @@ it("version 5: continues a search with a refined model", async () => {
 });
 
 // Written by release e7064343 itself, with `check relay.spec -s Most=5 --disk data --max-states 1000`.
-it("continues a search whose files span several checksum blocks", async () => {
+it("continues a search whose files span several checksum blocks", { tags: "slow" }, async () => {
   const folder = copyOfFixture("e7064343/checkpoint-blocks/data");
   const args = [
     "test/compat/fixtures/e7064343/checkpoint-format/relay.spec",

@@ -3,6 +3,7 @@
  * Release fca27e01 wrote the folders with `check highest.spec --set N=3 --symmetry auto --disk data-3 --max-states 10`,
  * and likewise for 6.
  */
+// @module-tag slow
 import { cpSync } from "node:fs";
 import { expect, it } from "vitest";
 import { createSession } from "../e2e/docs/session.ts";

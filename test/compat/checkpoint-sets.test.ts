@@ -2,6 +2,7 @@
  * Resumes a search whose loops scan all of a set of variants. Release 39a60717 wrote the folder with
  * `check notes.spec --disk data --max-states 100`.
  */
+// @module-tag slow
 import { cpSync } from "node:fs";
 import { expect, it } from "vitest";
 import { createSession } from "../e2e/docs/session.ts";

@@ -8,8 +8,9 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { check } from "../../src/index.ts";
 import { createSession, type Session } from "../e2e/docs/session.ts";
+import { slowIf } from "../tiers.ts";
 import { copyOfFixture, fixtures, newFolder } from "./fixtures.ts";
-import { releases } from "./releases.ts";
+import { newestRelease, releases } from "./releases.ts";
 
 interface Search {
   readonly name: string;
@@ -50,25 +51,33 @@ const resume = (stored: string, line: string, session = sessionAsRecorded()): Re
 
 const own = "587ab68e/checkpoints";
 
-it.each(searchesIn(own))("continues the search of $name from its checkpoint", async ({ name, line, counts }) => {
-  const [result] = JSON.parse((await resume(`${own}/${name}`, line)).output).results;
-  expect(result).toMatchObject({ verdict: "holds", ...counts });
-  expect(result.disk.resumedFrom).toBeGreaterThanOrEqual(300);
-});
+it.each(searchesIn(own))(
+  "continues the search of $name from its checkpoint",
+  { tags: "slow" },
+  async ({ name, line, counts }) => {
+    const [result] = JSON.parse((await resume(`${own}/${name}`, line)).output).results;
+    expect(result).toMatchObject({ verdict: "holds", ...counts });
+    expect(result.disk.resumedFrom).toBeGreaterThanOrEqual(300);
+  },
+);
 
 describe.each(releases.slice(2))("the searches of bundled models by %s", (release) => {
   const root = `${release}/bundled-checkpoints`;
 
-  it.each(searchesIn(root))("continues $name with the text that it started with", async ({ name, line, counts }) => {
-    const { output } = await resume(`${root}/${name}`, line);
-    const [result] = JSON.parse(output).results;
-    expect(result).toMatchObject(counts);
-    // The code that is generated for this model has changed, so its search has to start again.
-    if (name === "quorum") expect(result.disk.restarted).toBe(true);
-    else expect(result.disk.resumedFrom).toBeGreaterThanOrEqual(50);
-    // The models of the older releases were chosen because their text has changed.
-    expect(output.includes(`from release ${release}, with which`)).toBe(["e7064343", "587ab68e"].includes(release));
-  });
+  it.each(searchesIn(root))(
+    "continues $name with the text that it started with",
+    slowIf(release !== newestRelease),
+    async ({ name, line, counts }) => {
+      const { output } = await resume(`${root}/${name}`, line);
+      const [result] = JSON.parse(output).results;
+      expect(result).toMatchObject(counts);
+      // The code that is generated for this model has changed, so its search has to start again.
+      if (name === "quorum") expect(result.disk.restarted).toBe(true);
+      else expect(result.disk.resumedFrom).toBeGreaterThanOrEqual(50);
+      // The models of the older releases were chosen because their text has changed.
+      expect(output.includes(`from release ${release}, with which`)).toBe(["e7064343", "587ab68e"].includes(release));
+    },
+  );
 });
 
 describe("a search of an earlier text", () => {
@@ -76,7 +85,7 @@ describe("a search of an earlier text", () => {
   const recorded = `test/compat/${root}`;
   const raft = "models/raft.spec --config two -s MaxLog=2";
 
-  it("continues in the library", async () => {
+  it("continues in the library", { tags: "slow" }, async () => {
     const warn = vi.spyOn(process, "emitWarning").mockReturnValue();
     onTestFinished(() => warn.mockRestore());
     const project = newFolder();

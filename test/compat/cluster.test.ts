@@ -10,6 +10,7 @@
  * 7ab3765  raft             --nodes 2: put tea green; put count 1; cas count 1 2; kill s1; start s1; put late yes
  *          commit           --nodes 2: prepare r1; prepare r2; run
  */
+// @module-tag clock
 import { execFile } from "node:child_process";
 import { chmodSync, cpSync, existsSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -42,7 +43,9 @@ function copyOf(release: "0f38c42" | "7ab3765") {
 }
 
 describe("release 0f38c42:", () => {
-  it("Raft's data opens with every acknowledged write, and its traces and history are continued", async () => {
+  it("Raft's data opens with every acknowledged write, and its traces and history are continued", {
+    tags: "slow",
+  }, async () => {
     const { run, now, original } = copyOf("0f38c42");
     const script = "get tea; get count; get code; get late; get flag; get price; cas count 2 3; cas flag true false";
     const { exit, answers, errors } = await run("cluster raft --nodes 3 --data raft --trace-dir raft-traces", script);
@@ -56,7 +59,7 @@ describe("release 0f38c42:", () => {
     expect((await run(`conform ${modelOf("raft")} raft-traces/trace.jsonl`)).exit).toBe(0);
   });
 
-  it("a single Raft server runs, also with the timer `now`", async () => {
+  it("a single Raft server runs, also with the timer `now`", { tags: "slow" }, async () => {
     const { run } = copyOf("0f38c42");
     const script = "get tea; put tea white; kill s1; start s1; get tea";
     const { exit, answers, errors } = await run("cluster raft --nodes 1 --data raft-single --wait now=0", script);
@@ -71,7 +74,9 @@ describe("release 0f38c42:", () => {
     expect((await run(`conform ${modelOf("two-phase-commit")} commit-traces/trace.jsonl`)).exit).toBe(0);
   });
 
-  it("a transaction in doubt is aborted, and `--nodes` may count the coordinator of a stored system", async () => {
+  it("a transaction in doubt is aborted, and `--nodes` may count the coordinator of a stored system", {
+    tags: "slow",
+  }, async () => {
     const { run } = copyOf("0f38c42");
     const { exit, answers, errors } = await run(
       "cluster two-phase-commit --nodes 4 --data commit-in-doubt",
@@ -81,7 +86,7 @@ describe("release 0f38c42:", () => {
     expect(errors).toMatch(/use `--nodes 3`.*use `chooseToAbort r2`.*use `run`/s);
   });
 
-  it("`prepare; wait; outcome` commits, however late the votes come", async () => {
+  it("`prepare; wait; outcome` commits, however late the votes come", { tags: "slow" }, async () => {
     const { run } = copyOf("0f38c42");
     const { exit, answers, errors } = await run("cluster two-phase-commit --nodes 1", "wait 1; prepare; wait; outcome");
     expect([exit, answers]).toEqual([
@@ -93,13 +98,13 @@ describe("release 0f38c42:", () => {
     );
   });
 
-  it("its traces merge", async () => {
+  it("its traces merge", { tags: "slow" }, async () => {
     const files = ["clients", "coordinator", "r1", "r2"].map((name) => `commit-traces/${name}.jsonl`);
     const { exit, output } = await copyOf("0f38c42").run(`merge ${files.join(" ")} --out merged.jsonl`);
     expect([exit, output]).toEqual([0, expect.stringContaining("merged 7 events and 2 operation lines")]);
   });
 
-  it("`--connect` without a key stays refused, and names `--key`", async () => {
+  it("`--connect` without a key stays refused, and names `--key`", { tags: "slow" }, async () => {
     const { exit, errors } = await copyOf("0f38c42").run("cluster raft --connect :1,:2,:3", "get x");
     expect([exit, errors]).toEqual([151, expect.stringContaining("`--key FILE`")]);
   });
@@ -117,7 +122,7 @@ createTraceLog({ nodes: ["n1"], order: [] }, console.log).end();`;
 });
 
 describe("release 7ab3765:", () => {
-  it("Raft's data, key and traces are reused without migration", async () => {
+  it("Raft's data, key and traces are reused without migration", { tags: "slow" }, async () => {
     const { run, now, original } = copyOf("7ab3765");
     const script = "get tea; get late; cas count 2 3";
     const { exit, answers, errors } = await run("cluster raft --nodes 2 --data raft --trace-dir raft-traces", script);
@@ -140,7 +145,7 @@ it.each([
   ["cluster", `${shared} nodes trace-dir connect do key config set byzantine`],
   ["node", `${shared} node peers trace-file until-input-ends lose-unsynced die-after key config set byzantine`],
   ["merge", "out"],
-])("`%s` has every flag of both releases", async (command, flags) => {
+])("`%s` has every flag of both releases", { tags: "slow" }, async (command, flags) => {
   const { output } = await runProgram([command, "--help-all"], { cwd: tmpdir() });
   expect(flags.split(" ").filter((flag) => !output.includes(`--${flag} `))).toEqual([]);
 });

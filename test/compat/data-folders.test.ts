@@ -21,6 +21,7 @@
  * recovery             put a [1]; checkpoint; cas a [1] 2; put b 3
  * registry             set a [1]; cas a [1] 2; set b 3
  */
+// @module-tag clock
 import { appendFileSync, chmodSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
@@ -31,14 +32,16 @@ import { copyOfFixture } from "./fixtures.ts";
 it.each([
   ["wiped", "encoded.mjs", "notes", ["b,c last=c"]],
   ["primary-backup", "primary-backup --nodes 2", "get a; get b", ["3", "2"]],
-])("the data folder `%s` of fca27e01 opens", async (name, options, script, answers) => {
+])("the data folder `%s` of fca27e01 opens", { tags: "slow" }, async (name, options, script, answers) => {
   const ended = await runProgram(["cluster", ...options.split(" "), "--data", name, "--do", script], {
     cwd: copyOfFixture("fca27e01/clusters"),
   });
   expect(ended).toMatchObject({ exit: 0, answers: expect.arrayContaining(answers) });
 });
 
-it("a compacted journal of fca27e01 opens after a torn write, and again after a further write", async () => {
+it("a compacted journal of fca27e01 opens after a torn write, and again after a further write", {
+  tags: "slow",
+}, async () => {
   const cwd = copyOfFixture("fca27e01/clusters");
   const journal = join(cwd, "compacted/server/log");
   appendFileSync(journal, readFileSync(journal).subarray(0, 24));
@@ -70,7 +73,7 @@ for (const command of [
   "registry --set Agents=1",
   "sharded-store --nodes 2 --set Founders=1",
 ])
-  it(`the data of \`${command}\` of 9312cc89 opens`, slowIf(!command.startsWith("sharded-store")), async () => {
+  it(`the data of \`${command}\` of 9312cc89 opens`, slowIf(!/^(?:raft|sharded-store) /.test(command)), async () => {
     const words = command.split(" ");
     const cwd = copyOfFixture(`9312cc89/clusters/${words[0]}`);
     const ended = await runProgram(["cluster", ...words, "--data", ".", "--do", "get a; get b"], { cwd });

@@ -3,6 +3,7 @@
  * wrote them. The folder of `jobs` has one finished job, and one that is still running.
  */
 // @module-tag slow
+// @module-tag clock
 import { cpSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { expect, it } from "vitest";

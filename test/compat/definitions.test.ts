@@ -10,8 +10,9 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { installedProject } from "../e2e/installed/package.ts";
 import { type InstalledProgram, installedProgram } from "../e2e/installed/program.ts";
+import { slowIf } from "../tiers.ts";
 import { commandsIn, expectAsRecorded } from "./commands.ts";
-import { releasesFrom } from "./releases.ts";
+import { newestRelease, releasesFrom } from "./releases.ts";
 
 const withCommands = releasesFrom("fca27e01");
 let project: string;
@@ -31,9 +32,10 @@ afterAll(() => {
 });
 
 describe.each(withCommands)("the definitions of %s", (release) => {
-  it.each(commandsIn(`${release}/definitions`))("$line", (command) =>
-    expectAsRecorded(program, join(project, release), command),
-  );
+  for (const command of commandsIn(`${release}/definitions`))
+    it(command.line, slowIf(release !== newestRelease || command.line.startsWith("simulate raft")), () =>
+      expectAsRecorded(program, join(project, release), command),
+    );
 });
 
 /** Runs a command, and returns its exit code and the reasons for which it skipped inherited settings. */
@@ -53,7 +55,7 @@ it.each([
   ["587ab68e", "membership.mjs", []],
   ["e7064343", "recovery.mjs", ["Mine has no parameter `ChunkSize`"]],
   ["e7064343", "gateway.mjs", []],
-])("%s: simulate %s", async (release, wanted, skipped) => {
+])("%s: simulate %s", { tags: "slow" }, async (release, wanted, skipped) => {
   expect(await run(release, `simulate ${wanted} --seeds 2`)).toEqual({ code: 0, skipped });
 });
 
@@ -64,18 +66,20 @@ function redefined(name: string, properties: string): string {
   return name;
 }
 
-it("compare skips an inherited search that the model cannot follow", async () => {
+it("compare skips an inherited search that the model cannot follow", { tags: "slow" }, async () => {
   const file = redefined("two.mjs", "searches: { small: old.searches.small, batches: old.searches.batches }");
   expect(await run("587ab68e", `compare ${file} --max-states 300`)).toEqual({ code: 3, skipped: [ignores("Mine")] });
 });
 
-it("compare runs such a search if the user names it, in the command or in the definition", async () => {
+it("compare runs such a search if the user names it, in the command or in the definition", {
+  tags: "slow",
+}, async () => {
   const file = redefined("renamed.mjs", "searches: { mine: { ...old.searches.batches }, small: old.searches.small }");
   for (const wanted of [file, "replaced.mjs --search small --search batches"])
     expect(await run("587ab68e", `compare ${wanted}`)).toEqual({ code: 12, skipped: [] });
 });
 
-it("a skipped size takes no runs from the others", async () => {
+it("a skipped size takes no runs from the others", { tags: "slow" }, async () => {
   const sizesOf = async (file: string) => {
     const words = ["simulate", file, "--seeds", "4", "--workers", "1", "--json"];
     const { output } = await program.run(join(project, "587ab68e"), words);
@@ -103,14 +107,18 @@ it.each([
     `${readFileSync("released/587ab68e/models/raft.spec", "utf8")}param BatchSize = 1\n`,
     ["Raft has no parameter `SingleSteps`"],
   ],
-])("the inherited size runs only if the model `%s` has both parameters", async (name, text, skipped) => {
-  writeFileSync(join(project, `587ab68e/${name}.spec`), usesOfPackage(text));
-  const definition = `export default { ...raft, model: "${name}.spec", sizes: raft.sizes.slice(1) };`;
-  writeFileSync(join(project, `587ab68e/${name}.mjs`), `import raft from "lockstep/protocols/raft";\n${definition}`);
-  expect(await run("587ab68e", `simulate ${name}.mjs --seeds 2`)).toEqual({ code: 0, skipped });
-});
+])(
+  "the inherited size runs only if the model `%s` has both parameters",
+  { tags: "slow" },
+  async (name, text, skipped) => {
+    writeFileSync(join(project, `587ab68e/${name}.spec`), usesOfPackage(text));
+    const definition = `export default { ...raft, model: "${name}.spec", sizes: raft.sizes.slice(1) };`;
+    writeFileSync(join(project, `587ab68e/${name}.mjs`), `import raft from "lockstep/protocols/raft";\n${definition}`);
+    expect(await run("587ab68e", `simulate ${name}.mjs --seeds 2`)).toEqual({ code: 0, skipped });
+  },
+);
 
-it("the library skips and names them too", () => {
+it("the library skips and names them too", { tags: "slow" }, () => {
   const options = { cwd: join(project, "587ab68e"), encoding: "utf8" } as const;
   expect(spawnSync(process.execPath, ["library.mjs"], options)).toMatchObject({
     status: 0,

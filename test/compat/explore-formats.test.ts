@@ -2,6 +2,7 @@
  * Failures that were saved in the format `lockstep/explore/3` still replay, with each kind of step that it adds.
  * A build between 587ab68e and 39a60717 saved them.
  */
+// @module-tag slow
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { afterAll, expect, it } from "vitest";

@@ -9,8 +9,9 @@ import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { installedProject } from "../e2e/installed/package.ts";
 import { installedProgram } from "../e2e/installed/program.ts";
+import { slowIf } from "../tiers.ts";
 import { commandsIn, expectAsRecorded } from "./commands.ts";
-import { releasesFrom } from "./releases.ts";
+import { newestRelease, releasesFrom } from "./releases.ts";
 
 const saving = releasesFrom("587ab68e");
 const files = saving
@@ -29,14 +30,22 @@ beforeAll(async () => {
 
 afterAll(() => rmSync(project, { recursive: true, force: true }));
 
-it.each(files)("the saved failures and seeds of $name in $release keep their outcomes", ({ release, name }) => {
-  const cwd = join(project, release);
-  const printed = execFileSync(process.execPath, ["run.mjs", `${name}.mjs`], { cwd, encoding: "utf8" });
-  expect(JSON.parse(printed)).toEqual(JSON.parse(readFileSync(join(cwd, `${name}.outcomes.json`), "utf8")));
-});
+// These have failures in versions 2 to 4 of the format. `interface.test.ts` replays version 1.
+const quick = ["39a60717/plain", "fca27e01/plain"];
+
+for (const { release, name } of files)
+  it(
+    `the saved failures and seeds of ${name} in ${release} keep their outcomes`,
+    slowIf(!quick.includes(`${release}/${name}`)),
+    () => {
+      const cwd = join(project, release);
+      const printed = execFileSync(process.execPath, ["run.mjs", `${name}.mjs`], { cwd, encoding: "utf8" });
+      expect(JSON.parse(printed)).toEqual(JSON.parse(readFileSync(join(cwd, `${name}.outcomes.json`), "utf8")));
+    },
+  );
 
 describe.each(releasesFrom("fca27e01"))("the commands of %s", (release) => {
-  it.each(commandsIn(`${release}/explore`))("$line", (command) =>
+  it.each(commandsIn(`${release}/explore`))("$line", slowIf(release !== newestRelease), (command) =>
     expectAsRecorded(installedProgram(project, true), join(project, release), command),
   );
 });

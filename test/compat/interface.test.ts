@@ -13,10 +13,11 @@ import { main } from "../../src/apps/cli/main.ts";
 import { readLink, unpackTexts, validateVersion } from "../../src/apps/web/app/link.ts";
 import { installedProject } from "../e2e/installed/package.ts";
 import { type InstalledProgram, installedProgram } from "../e2e/installed/program.ts";
+import { slowIf } from "../tiers.ts";
 import { createFakeHost } from "../unit/apps/cli/fake-host.ts";
 import { connect } from "../unit/apps/mcp/client.ts";
 import { commandsIn, expectAsRecorded } from "./commands.ts";
-import { releases } from "./releases.ts";
+import { newestRelease, releases } from "./releases.ts";
 
 interface Offered {
   /** By command; `""` is the main one. A flag that takes a value is followed by ` 1`. */
@@ -33,6 +34,11 @@ const recorded = <T>(release: string, name: string): T => JSON.parse(readFileSyn
 
 /** The model's ghost variables. The current two-phase commit model has none, so this list is empty. */
 const emptyToday = ".lockstep.outside[]";
+
+/** The first release with each version of a saved test: without `replayFormat`, and with it. */
+const firstSavedTests = ["7ab3765", "e7064343"];
+
+const longSearch = /^(?:compare|lockstep|simulate) (?:two-phase-commit|raft|.*--engine interpreter)/;
 
 let project: string;
 let program: InstalledProgram;
@@ -82,11 +88,18 @@ describe.each(releases)("release %s", (release) => {
     for (const rule of rules) expect(await main(["explain", rule], createFakeHost(new Map())), rule).toBe(0);
   });
 
-  it.each(commandsIn(release))("$line", async (command) => {
-    const fields = command.fields?.filter((field) => !field.startsWith(emptyToday));
-    await expectAsRecorded(program, folderOf(release), { ...command, fields });
-  });
+  for (const command of commandsIn(release))
+    it(command.line, slowIf(longSearch.test(command.line)), async () => {
+      const fields = command.fields?.filter((field) => !field.startsWith(emptyToday));
+      await expectAsRecorded(program, folderOf(release), { ...command, fields });
+    });
 });
+
+async function listTools() {
+  const { client } = await connect(project);
+  return (await client.listTools().finally(() => client.close())).tools;
+}
+let listedTools: ReturnType<typeof listTools> | undefined;
 
 describe.each(releases.slice(1))("release %s", (release) => {
   const { tools, modules, link } = recorded<Offered>(release, "interface.json");
@@ -96,8 +109,8 @@ describe.each(releases.slice(1))("release %s", (release) => {
   };
 
   it("has every MCP tool with its arguments, and requires no further ones", async () => {
-    const { client } = await connect(folderOf(release));
-    const today = (await client.listTools().finally(() => client.close())).tools;
+    listedTools ??= listTools();
+    const today = await listedTools;
     for (const { name, required, types } of tools) {
       const schema = today.find((tool) => tool.name === name)?.inputSchema;
       const typed = Object.entries(types).map(([key, type]) => [key, type ? { type } : {}]);
@@ -106,7 +119,7 @@ describe.each(releases.slice(1))("release %s", (release) => {
     }
   });
 
-  it("starts workers from a script on the command line", () => {
+  it("starts workers from a script on the command line", { tags: "slow" }, () => {
     const text =
       "model Cube state x: Map<1..6, 0..11> = { k: 0 for k in 1..6 } action turn(k in 1..6) { x[k] := (x[k] + 1) mod 12 } invariant Any: sum(x[k] for k in 1..6) < 99";
     const script = `import { check } from "lockstep";
@@ -121,7 +134,7 @@ describe.each(releases.slice(1))("release %s", (release) => {
     expect(node("--input-type=module", "--eval", script).text.split("\n")).toEqual(expect.arrayContaining(expected));
   });
 
-  it("compiles and runs a TypeScript program that uses its exports", () => {
+  it("compiles and runs a TypeScript program that uses its exports", slowIf(release !== newestRelease), () => {
     const file = path.join(folderOf(release), "program.mts");
     const compiled = ts.createProgram([file], {
       strict: true,
@@ -136,12 +149,12 @@ describe.each(releases.slice(1))("release %s", (release) => {
     expect(node("program.mjs")).toEqual({ status: 0, text: "done\n" });
   });
 
-  it("runs a CommonJS program", () => {
+  it("runs a CommonJS program", slowIf(release !== newestRelease), () => {
     expect(node("program.cjs")).toEqual({ status: 0, text: "done\n" });
   });
 
   if (existsSync(fixture(release, "commands/wrong.saved.mjs")))
-    it("runs a saved test, which fails until the code is repaired", () => {
+    it("runs a saved test, which fails until the code is repaired", slowIf(!firstSavedTests.includes(release)), () => {
       expect(node("--test", "wrong.saved.mjs")).toEqual({ status: 1, text: expect.stringContaining("server.holder") });
       const saved = readFileSync(path.join(folderOf(release), "wrong.saved.mjs"), "utf8");
       writeFileSync(path.join(folderOf(release), "right.saved.mjs"), saved.replace("./wrong/", "./right/"));

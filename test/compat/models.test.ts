@@ -7,7 +7,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import { createSession, type Session } from "../e2e/docs/session.ts";
-import { releases } from "./releases.ts";
+import { slowIf } from "../tiers.ts";
+import { newestRelease, releases } from "./releases.ts";
 
 interface Outcome {
   readonly verdict: string;
@@ -84,14 +85,18 @@ describe.each(releases)("release %s", (release) => {
   const root = `test/compat/fixtures/${release}`;
   const recorded = recordedIn(root);
 
-  it.each([...new Set(recorded.map(({ file }) => file))])("%s has its verdicts and counts", async (file) => {
-    for (const one of recorded.filter((other) => other.file === file)) {
-      const report = await expectRecorded(createSession(), root, one);
-      if (release !== "0f38c42") expect(isDeprecated(report)).toBe(false);
-    }
-  });
+  it.each([...new Set(recorded.map(({ file }) => file))])(
+    "%s has its verdicts and counts",
+    slowIf(release !== newestRelease),
+    async (file) => {
+      for (const one of recorded.filter((other) => other.file === file)) {
+        const report = await expectRecorded(createSession(), root, one);
+        if (release !== "0f38c42") expect(isDeprecated(report)).toBe(false);
+      }
+    },
+  );
 
-  it("all its models and theories load", async () => {
+  it("all its models and theories load", { tags: "slow" }, async () => {
     const others = filesIn(root, ".spec").filter(
       (path) => /\/(?:models|spec)\//.test(path) && !recorded.some(({ file }) => path === `${root}/${file}`),
     );
@@ -110,16 +115,20 @@ describe("the deprecated forms of 0f38c42", () => {
   const root = "test/compat/fixtures/0f38c42";
   const recorded = recordedIn(root);
 
-  it.each(filesIn(`${root}/models/forms`, ".spec"))("%s keeps its verdicts and counts after `fmt`", async (path) => {
-    const session = createSession();
-    const own = recorded.filter(({ file }) => path === `${root}/${file}`);
-    expect(isDeprecated(await expectRecorded(session, root, own[0]!))).toBe(!path.endsWith("/var.spec"));
-    expect((await session.run(["fmt", "--write", path])).code).toBe(0);
-    expect(await session.run(["fmt", "--check", path])).toMatchObject({ code: 0, text: "" });
-    for (const one of own) expect(isDeprecated(await expectRecorded(session, root, one))).toBe(false);
-  });
+  it.each(filesIn(`${root}/models/forms`, ".spec"))(
+    "%s keeps its verdicts and counts after `fmt`",
+    { tags: "slow" },
+    async (path) => {
+      const session = createSession();
+      const own = recorded.filter(({ file }) => path === `${root}/${file}`);
+      expect(isDeprecated(await expectRecorded(session, root, own[0]!))).toBe(!path.endsWith("/var.spec"));
+      expect((await session.run(["fmt", "--write", path])).code).toBe(0);
+      expect(await session.run(["fmt", "--check", path])).toMatchObject({ code: 0, text: "" });
+      for (const one of own) expect(isDeprecated(await expectRecorded(session, root, one))).toBe(false);
+    },
+  );
 
-  it("its models load with today's theories", async () => {
+  it("its models load with today's theories", { tags: "slow" }, async () => {
     const session = createSession();
     for (const path of filesIn(`${root}/spec`, ".spec"))
       session.files.set(path, readFileSync(posix.relative(root, path), "utf8"));

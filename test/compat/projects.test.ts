@@ -20,8 +20,8 @@ import { releases } from "./releases.ts";
 const topics = releases
   .flatMap((release) => ["starters", "tutorials", "logs"].map((name) => `${release}/${name}`))
   .filter((topic) => existsSync(join(fixtures, topic)));
-/** The commands that need a server or the solver, the larger search, and the tutorials' test files. */
-const slow = /^(?:databases|one-model): explore|: prove |two-shops|: node /;
+/** The commands that need a server or the solver, the larger search, and the test files, which repeat other commands. */
+const slow = /^(?:databases|one-model): explore|: prove |two-shops|node --test/;
 
 let project: string;
 let program: InstalledProgram;

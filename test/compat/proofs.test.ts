@@ -10,8 +10,9 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { installedProject } from "../e2e/installed/package.ts";
 import { type InstalledProgram, installedProgram } from "../e2e/installed/program.ts";
+import { slowIf } from "../tiers.ts";
 import { commandsIn, expectAsRecorded } from "./commands.ts";
-import { releasesFrom } from "./releases.ts";
+import { newestRelease, releasesFrom } from "./releases.ts";
 
 const proving = releasesFrom("fca27e01");
 let project: string;
@@ -31,12 +32,12 @@ afterAll(() => {
 });
 
 describe.each(proving)("the proofs of %s", (release) => {
-  it.each(commandsIn(`${release}/proofs`))("$line", (command) =>
+  it.each(commandsIn(`${release}/proofs`))("$line", slowIf(release !== newestRelease), (command) =>
     expectAsRecorded(program, join(project, release), command),
   );
 });
 
-it("the library proves a proof that fca27e01 saved", () => {
+it("the library proves a proof that fca27e01 saved", { tags: "slow" }, () => {
   const printed = execFileSync(process.execPath, ["library.mjs"], { cwd: join(project, "fca27e01"), encoding: "utf8" });
   expect(JSON.parse(printed)).toEqual({
     verdict: "proved",

@@ -1,4 +1,5 @@
 /** The earlier texts of the bundled models remain usable. `test/unit/released-files.test.ts` checks that they are intact. */
+// @module-tag slow
 import { readdirSync } from "node:fs";
 import { expect, it } from "vitest";
 import { createSession } from "../e2e/docs/session.ts";

@@ -9,5 +9,7 @@ export const releases: readonly string[] = [
   "9312cc89",
 ];
 
+export const newestRelease = releases.at(-1)!;
+
 /** The release `first` and all later ones. */
 export const releasesFrom = (first: string): readonly string[] => releases.slice(releases.indexOf(first));

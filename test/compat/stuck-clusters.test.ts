@@ -5,6 +5,8 @@
  * stuck-raft  an operation of the kind `delete`, and a command without a client
  * stuck-zab   a command without an operation
  */
+// @module-tag slow
+// @module-tag clock
 import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";

@@ -3,6 +3,7 @@
  * between fca27e01 and 9312cc89 wrote the fixture with
  * `cluster two-phase-commit --nodes 1 --wait patience=600000 --do "prepare r1; run"`.
  */
+// @module-tag clock
 import { readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
@@ -16,7 +17,7 @@ function copyOf(fixture: string) {
   return { folder, nodes, log: join(folder, nodes[0]!, "log") };
 }
 
-it("a folder with a sync marker opens", async () => {
+it("a folder with a sync marker opens", { tags: "slow" }, async () => {
   const args = [
     "cluster",
     "two-phase-commit",

@@ -9,7 +9,8 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { installedProject } from "../e2e/installed/package.ts";
 import { type InstalledProgram, installedProgram } from "../e2e/installed/program.ts";
-import { releases } from "./releases.ts";
+import { slowIf } from "../tiers.ts";
+import { newestRelease, releases } from "./releases.ts";
 
 let project: string;
 let program: InstalledProgram;
@@ -32,7 +33,7 @@ describe.each(releases.slice(1))("the variants of %s", (release) => {
     readFileSync(`test/compat/fixtures/${release}/variants/verdicts.json`, "utf8"),
   );
 
-  it.each(Object.entries(recorded))("%s", async (file, verdict) => {
+  it.each(Object.entries(recorded))("%s", slowIf(release !== newestRelease), async (file, verdict) => {
     const { output } = await program.run(join(project, release), [file, "--symmetry", "off", "--json"]);
     expect(JSON.parse(output).results).toMatchObject([verdict]);
     // The older variants were chosen because the current text does not serve them.
@@ -40,7 +41,7 @@ describe.each(releases.slice(1))("the variants of %s", (release) => {
   });
 });
 
-describe("a variant that needs a released text", () => {
+describe("a variant that needs a released text", { tags: "slow" }, () => {
   const folder = () => join(project, "e7064343");
   const warningsIn = (text: string) =>
     text.replace(/\s+/g, " ").match(/using the text of `\S+` from release e7064343/g);
