@@ -177,6 +177,26 @@ describe("a loop that is approximated", () => {
   });
 });
 
+describe("an abstract action whose choices cannot be listed", () => {
+  // If N > 2, the choice `False` is a model error, so the choice `True` is no step either.
+  const value = "(if b ∨ «N ≤ 2|True» then Some(True) else None).value";
+  it.each([
+    ["a `pick`", `action flip { pick b in Bool where ${value}; x := ¬x }`],
+    ["its parameters", `action flip(b in Bool, c in { ${value} }) { x := ¬x }`],
+  ])("has no step if the error is in %s", async (_name, action) => {
+    const model = `param N = 2
+      state x: Bool = False
+      ${action}
+      model Concrete
+      param M = 2
+      state y: Bool = False
+      action flip { y := ¬y }
+      refines Trap with { N = M, x = y }`;
+    const statusOf = async (side: boolean) => (await induceAlone(proofJob(trapModel(model, side)))).Trap;
+    expect([await statusOf(false), await statusOf(true)]).toEqual(["unknown", "proved"]);
+  });
+});
+
 describe("the members of the default size", () => {
   trap("a quorum of integers", {
     model: `param N = 3

@@ -76,6 +76,11 @@ it("prints only failures with --quiet", async () => {
   expect(await run([both, "--only", "one", "--quiet"])).toEqual({ exit: 0, text: "" });
 });
 
+it("checks each system of a repeated --only", async () => {
+  const { exit, text } = await run([both, "--only", "two", "--only", "one"]);
+  expect([exit, text]).toEqual([12, expect.stringMatching(/two fails.*one holds/s)]);
+});
+
 it("overrides fault budgets, and repeats them in the command that reproduces a failure", async () => {
   const { exit, text } = await run([both, "--only", "one", "--fault", "fail=1"]);
   expect(exit).toBe(12);

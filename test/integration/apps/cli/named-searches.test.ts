@@ -215,6 +215,23 @@ export default { ...base, [Symbol.for("lockstep.bundledProtocol")]: base, ${more
   });
 });
 
+it("fails a strict comparison that skips an inherited search", async () => {
+  // The mark makes these the searches of the bundled Raft, whose `BatchSize` the dial lacks.
+  const file = write(
+    "inherited.mjs",
+    `import dial from "./right.mjs";
+const searches = { small: { config: "resetting" }, batches: { set: { BatchSize: 1 } } };
+const bundled = { model: "models/raft.spec", searches };
+export default { ...dial, searches: { ...searches }, [Symbol.for("lockstep.bundledProtocol")]: bundled };`,
+  );
+  expect((await run([file])).exit).toBe(0);
+  expect(await run([file, "--strict"])).toMatchObject({
+    exit: 15,
+    text: expect.stringContaining("batches was skipped"),
+  });
+  await expect(lockstep(await load(file), {}, { search: "all", strict: true })).rejects.toThrow("batches was skipped");
+});
+
 describe("the function", () => {
   it("runs named searches only on request", async () => {
     const protocol = await load(right);

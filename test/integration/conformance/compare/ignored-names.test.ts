@@ -109,6 +109,21 @@ it.each<[string, Protocol]>([
   await simulate({ ...protocol, strict: true }, { seeds: 3 });
 });
 
+it("rejects a simulated run whose wrong step is visible only through a qualified key of `shows`", async () => {
+  // Wrong: a claim takes the desk from its holder.
+  const step: Process["step"] = (state, input, me) =>
+    input.type === "claim" ? { state: { ...state, owner: input.person } } : renamed.step(state, input, me);
+  // The workload makes `simulate` validate traces.
+  function* workload() {
+    yield { request: { type: "unlock" }, within: 0 };
+    for (const person of ["p1", "p2"]) yield { request: { type: "claim", person }, within: 0 };
+  }
+  const protocol = desk({ step, shows: { "Server.holder": owner } }, { ...asking({}), workload });
+  await expect(simulate(protocol, { seeds: 3, validate: "all" })).rejects.toMatchObject({
+    checks: expect.arrayContaining([expect.objectContaining({ verdict: "violated" })]),
+  });
+});
+
 it("is undecided if the code changes its state but matches no action", async () => {
   const protocol = desk({ ...renamed, inputs: () => [{ type: "claim", person: "p1", from: "client" }] });
   const checks = [{ verdict: "undecided", reason: expect.stringContaining("matches an action of the model") }];

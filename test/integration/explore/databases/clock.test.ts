@@ -104,6 +104,15 @@ describe("now()", () => {
     }
   });
 
+  it("gives a warning if no run reaches `atEnd` when requests take 1 ms", async () => {
+    const node = async ({ script }) => {
+      const results = await postAndCompare((date) => date)({ script });
+      return results.at(-1) ? script([1000]) : results;
+    };
+    const { warnings } = await explore(systemOf(db, [node], { until: 100, atEnd: ({ a }) => a !== null }));
+    expect(warnings).toEqual([expect.stringContaining("take 1 ms, no run came to an end")]);
+  });
+
   it("of a request is before or after a later time that has no fraction", async () =>
     expect(await resultsOf([postAndCompare((date) => date.toISOString().replace(".000", ""))])).toEqual([
       "false",
