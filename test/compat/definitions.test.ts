@@ -71,9 +71,7 @@ it("compare skips an inherited search that the model cannot follow", { tags: "sl
   expect(await run("587ab68e", `compare ${file} --max-states 300`)).toEqual({ code: 3, skipped: [ignores("Mine")] });
 });
 
-it("compare runs such a search if the user names it, in the command or in the definition", {
-  tags: "slow",
-}, async () => {
+it("compare runs such a search if the user names it, in the command or in the definition", async () => {
   const file = redefined("renamed.mjs", "searches: { mine: { ...old.searches.batches }, small: old.searches.small }");
   for (const wanted of [file, "replaced.mjs --search small --search batches"])
     expect(await run("587ab68e", `compare ${wanted}`)).toEqual({ code: 12, skipped: [] });

@@ -1,4 +1,5 @@
 /** Tests `build.js`, and when it skips its work. It builds a copy of the repository whose source files are empty. */
+// @module-tag slow
 import { spawnSync } from "node:child_process";
 import {
   appendFileSync,

@@ -121,7 +121,7 @@ describe.each(languages)("the $name library", ({ example, probe, failure }) => {
     expect(JSON.parse(stdout)).toEqual({ nothing: false, ignored: false, entry: true, nested: true, cycle: true });
   });
 
-  it("leaves `compare` undecided if it cannot fingerprint a node", async () => {
+  it("leaves `compare` undecided if it cannot fingerprint a node", { tags: "slow" }, async () => {
     const program = `Node=${command.join(" ")} unhashable`;
     const { code, text } = await createSession().run(["compare", path.join(here, "relay.spec"), "--run", program]);
     expect(code, text).toBe(3);
@@ -144,7 +144,7 @@ describe.each(languages)("the $name library", ({ example, probe, failure }) => {
   it.each([
     ["passes", false],
     ["is rejected if it does not store its vote", true],
-  ])("has an example that %s", async (_what, hasBug) => {
+  ])("has an example that %s", { tags: "slow" }, async (_what, hasBug) => {
     const code = [
       "examples/election/election.spec",
       "--run",

@@ -2,6 +2,7 @@
  * Pastes each command's `again` line into a shell. In a narrow terminal and with awkward paths, it must fail in the
  * same way.
  */
+// @module-tag slow
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

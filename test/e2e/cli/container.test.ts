@@ -1,4 +1,5 @@
 /** Runs checks in an imitation of a small container on a host with many cores. */
+// @module-tag slow
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

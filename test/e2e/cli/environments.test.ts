@@ -1,4 +1,5 @@
 /** Tests that a restricted or unsupported environment either works or is named. */
+// @module-tag slow
 import { execFileSync, spawnSync } from "node:child_process";
 import { chmodSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

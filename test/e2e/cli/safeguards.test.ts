@@ -1,4 +1,5 @@
 /** Tests that no output replaces an input, and that SIGTERM leaves reports in every phase. */
+// @module-tag slow
 import { spawnSync } from "node:child_process";
 import { linkSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

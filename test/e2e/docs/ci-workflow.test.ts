@@ -97,7 +97,7 @@ it("has a workflow for every checking command", () => {
   expect([...names].join(" ")).toBe("models prove --replay compare simulate explore conform history code");
 });
 
-it.each(commands)("%s passes, and can write reports", async (command) => {
+it.each(commands)("%s passes, and can write reports", { tags: "slow" }, async (command) => {
   const name = `reports/${commands.indexOf(command)}`;
   const words = wordsOf(
     !command.includes("--junit") ? `${command} --junit ${name}.xml --sarif ${name}.sarif` : command,

@@ -34,7 +34,7 @@ for (const path of pages) {
     });
     const updates: Update[] = [];
     for (const block of page.blocks) {
-      it(`line ${block.line}`, slowIf(path === "docs/tutorials/databases.md"), async () => {
+      it(`line ${block.line}`, slowIf(path !== "README.md"), async () => {
         if (block.kind === "file") session.write(block.file, block.text);
         else if (block.kind === "spec") await checkSpec(block, page, session);
         else if (block.kind === "command") await checkCommand(block, session);

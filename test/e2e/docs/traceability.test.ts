@@ -11,7 +11,7 @@ const page = "spec/README.md";
 const begin = "<!-- theories -->\n";
 const end = "<!-- /theories -->";
 
-it("the axiom coverage table is up to date", async () => {
+it("the axiom coverage table is up to date", { tags: "slow" }, async () => {
   const text = readFileSync(page, "utf8");
   const from = text.indexOf(begin) + begin.length;
   const to = text.indexOf(end, from);

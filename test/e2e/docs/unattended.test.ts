@@ -33,6 +33,7 @@ function projectWith(script: string) {
 
 it.each(["--no lockstep models --all --json --strict", "--no -- lockstep --replay bug.json --strict"])(
   "`npx %s` passes on every argument",
+  { tags: "slow" },
   (line) =>
     expect(execFileSync("npx", line.split(" "), projectWith('printf %s "$*"'))).toBe(line.split("lockstep ")[1]),
 );

@@ -21,7 +21,7 @@ import { counter, large, program, project, variant } from "./project.ts";
 const files = { "counter.spec": counter, "variant.spec": variant };
 const context = { diagnostics: [] };
 
-it("shows the warnings about formulas, and says why it does not format", async () => {
+it("shows the warnings about formulas, and says why it does not format", { tags: "slow" }, async () => {
   const editor = await startEditor(project(files));
   const file = editor.open(
     "counter.spec",
@@ -82,7 +82,7 @@ it("answers requests while a document is edited, and exits on request", async ()
   expect(await editor.exit).toBe(0);
 });
 
-describe("the server", () => {
+describe("the server", { tags: "slow" }, () => {
   it("tracks an imported file as it is edited, closed, deleted and rewritten by another program", async () => {
     const folder = project(files);
     const editor = await startEditor(folder);

@@ -40,7 +40,7 @@ it("Neovim shows an error, applies the fix, runs a check, and opens the countere
   expect(stdout).toContain("count: 1 → 2");
 });
 
-it("the VS Code extension bundles everything that its server needs", async () => {
+it("the VS Code extension bundles everything that its server needs", { tags: "slow" }, async () => {
   const folder = project({ "a.spec": `use "lockstep/consensus"\n${counter}` });
   execFileSync(process.execPath, ["editors/vsix.mjs", join(folder, "a.vsix")]);
   const files = unzipSync(readFileSync(join(folder, "a.vsix")));

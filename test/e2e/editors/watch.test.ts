@@ -1,4 +1,5 @@
 /** Tests `check --watch` as a child process with piped output. */
+// @module-tag slow
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";

@@ -30,7 +30,7 @@ describe.each(Object.entries(expectations))("%s", (file, expected) => {
     expect(Object.keys(await load()).sort()).toEqual(Object.keys(expected).sort());
   });
 
-  it.each(Object.entries(expected))("%s", async (name, patterns) => {
+  it.each(Object.entries(expected))("%s", { tags: "slow" }, async (name, patterns) => {
     const outcome = await explore((await load())[name]).catch((error) => error);
     expect(outcome.verdict, outcome.message).toBe(patterns === true ? "holds" : "violated");
     if (patterns !== true) for (const pattern of patterns) expect(outcome.message).toMatch(pattern);

@@ -47,7 +47,7 @@ it("runs in Vitest, and shows the counterexample and the line of the test", asyn
   expect(shown).toContain("lock.test.ts:6:");
 });
 
-it("runs in node --test with CommonJS", async () => {
+it("runs in node --test with CommonJS", { tags: "slow" }, async () => {
   const server = `{
   recover: (disk) => ({ holder: disk.holder }),
   step: (state, { type, from }) => (type === "Request" ? { send: { type: "Refuse", to: from } } : undefined),
@@ -59,7 +59,7 @@ it("runs in node --test with CommonJS", async () => {
   expect(shown).toContain("lock.test.cjs:3:");
 });
 
-it("leaves no child process running, even if the test is killed", async () => {
+it("leaves no child process running, even if the test is killed", { tags: "slow" }, async () => {
   const fifo = path.join(folder, "alive");
   execFileSync("mkfifo", [fifo]);
   const looping = `sh -c 'exec 9>"$0"; echo started >&9; while :; do sleep 1; done' "${fifo}"`;

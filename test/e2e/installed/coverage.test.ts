@@ -2,6 +2,7 @@
  * Tests `compare --coverage` with the installed package: which calls count, which code is reported, and the positions
  * in every kind of module.
  */
+// @module-tag slow
 import { execFile } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";

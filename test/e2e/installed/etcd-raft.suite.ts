@@ -123,6 +123,7 @@ export function etcdTests(sample: Sample): void {
 
   it.each(sample.cases(bugs, 2, ({ what }) => what).map((bug) => [bug.what, bug] as const))(
     "is rejected if %s",
+    { tags: "slow" },
     async (_, bug) => {
       const { code, text } = await check("compare", await buildWith(bug), "--search", bug.search);
       expect(code, text).toBe(12);
@@ -154,7 +155,7 @@ export function etcdTests(sample: Sample): void {
     });
 
   if (!sample.isExtended)
-    it("has its log rejected at the line where a commit index is corrupted", async () => {
+    it("has its log rejected at the line where a commit index is corrupted", { tags: "slow" }, async () => {
       let line = 0;
       const { code, text } = await conform(60, (lines) => {
         const commit = /(?<="set":\{"commitIndex":)\d+/;

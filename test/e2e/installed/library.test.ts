@@ -43,7 +43,7 @@ console.log(Object.keys(imported).join(), check === imported.check, check === re
   );
 });
 
-it("exports protocols that can be checked against their models", () => {
+it("exports protocols that can be checked against their models", { tags: "slow" }, () => {
   const file = write(
     "paxos.mjs",
     `import { lockstep, simulate } from "lockstep";
@@ -61,7 +61,7 @@ console.log(JSON.stringify({ pairs, runs, own }));
   expect(own).toContain("cannot find the model models/paxos.spec");
 });
 
-it("finds the model of a user's protocol that is derived from a bundled one", () => {
+it("finds the model of a user's protocol that is derived from a bundled one", { tags: "slow" }, () => {
   const file = write("mine.mjs", 'import paxos from "lockstep/protocols/paxos";\nexport default { ...paxos };\n');
   const args = ["../node_modules/lockstep/dist/cli.js", "simulate", file, "--seeds", "1"];
   expect(execFileSync(process.execPath, args, { cwd: folder, encoding: "utf8" })).toMatch(/^✓ /);

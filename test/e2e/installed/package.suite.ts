@@ -18,7 +18,7 @@ export function protocolCopyTests(sample: Sample): void {
   });
   afterAll(() => program.end());
 
-  it.each(sample.cases(protocols, 8))("runs a copy of the folder %s", async (name) => {
+  it.each(sample.cases(protocols, 8))("runs a copy of the folder %s", { tags: "slow" }, async (name) => {
     const folder = mkdtempSync(path.join(project, "copy é "));
     for (const one of ["models", "spec"])
       symlinkSync(path.join(project, "node_modules/lockstep", one), path.join(folder, one));

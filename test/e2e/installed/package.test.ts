@@ -58,7 +58,7 @@ it("is one folder, with the solver as its only dependency", () => {
   expect(Object.keys(optionalDependencies)).toEqual(["z3-solver"]);
 });
 
-it("checks without the solver, and says how to install it for a proof", () => {
+it("checks without the solver, and says how to install it for a proof", { tags: "slow" }, () => {
   const folder = mkdtempSync(path.join(tmpdir(), "lockstep-no-solver-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const name of ["dist", "spec", "package.json"])
@@ -95,21 +95,25 @@ it("has a notice for each bundled package, and the source text of the protocols 
 it.each([
   ["effectsOf, isSame, rules", "isSame([typeof effectsOf], [typeof rules])", 20_000],
   ["persistentMap", "persistentMap().set(1, true).get(1)", 125_000],
-])("lets a bundler include helpers for implementations without the checker: %s", (names, truth, maxBytes) => {
-  const folder = folderWith({ "core.js": `import { ${names} } from "lockstep"; console.log(String(${truth}));` });
-  const [bundle] = buildSync({
-    entryPoints: [path.join(folder, "core.js")],
-    bundle: true,
-    platform: "node",
-    format: "esm",
-    // Indentation depends on whether the bundler wraps a module for lazy loading.
-    minifyWhitespace: true,
-    write: false,
-  }).outputFiles;
-  expect(bundle?.text.length).toBeLessThan(maxBytes);
-  const ran = spawnSync(process.execPath, ["--input-type=module"], { input: bundle?.text, encoding: "utf8" });
-  expect(ran.stdout).toBe("true\n");
-});
+])(
+  "lets a bundler include helpers for implementations without the checker: %s",
+  { tags: "slow" },
+  (names, truth, maxBytes) => {
+    const folder = folderWith({ "core.js": `import { ${names} } from "lockstep"; console.log(String(${truth}));` });
+    const [bundle] = buildSync({
+      entryPoints: [path.join(folder, "core.js")],
+      bundle: true,
+      platform: "node",
+      format: "esm",
+      // Indentation depends on whether the bundler wraps a module for lazy loading.
+      minifyWhitespace: true,
+      write: false,
+    }).outputFiles;
+    expect(bundle?.text.length).toBeLessThan(maxBytes);
+    const ran = spawnSync(process.execPath, ["--input-type=module"], { input: bundle?.text, encoding: "utf8" });
+    expect(ran.stdout).toBe("true\n");
+  },
+);
 
 it("contains every file that its pages link to", () => {
   const folder = path.join(project, home);
@@ -182,7 +186,7 @@ it("runs every command with nothing else installed", async () => {
   }
 });
 
-it("runs mappings and their imports in ES module and CommonJS projects", async () => {
+it("runs mappings and their imports in ES module and CommonJS projects", { tags: "slow" }, async () => {
   const files = {
     "mine.spec": model,
     "run.jsonl": log("choose", "value"),
@@ -201,14 +205,14 @@ export const mapping: Mapping = { events: { choose: Names.choose }, variables: o
   }
 });
 
-it("does not report a verdict when a mapping exits the process", async () => {
+it("does not report a verdict when a mapping exits the process", { tags: "slow" }, async () => {
   const files = { "mine.spec": model, "run.jsonl": log("decide", "decided"), "ends.ts": "process.exit(0);\n" };
   const args = ["conform", "mine.spec", "run.jsonl", "--map", "ends.ts"];
   const { code, text } = await installedProgram(project, true).run(folderWith(files), args);
   expect([code, text]).toEqual([70, expect.stringContaining("No verdict")]);
 });
 
-it("writes tests that find the protocols in the package", async () => {
+it("writes tests that find the protocols in the package", { tags: "slow" }, async () => {
   const folder = folderWith({ "patient.spec": readFileSync("test/e2e/installed/patient.spec", "utf8") });
   const args = ["lockstep", "two-phase-commit", "--config", "default", "--set", "Managers=2"];
   const out = ["--model", "patient.spec", "--test-out", "tests/again.test.mjs"];

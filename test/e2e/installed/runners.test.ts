@@ -1,4 +1,5 @@
 /** Runs the same TypeScript tests of `explore` in each test runner, in a project that has only the installed package. */
+// @module-tag slow
 // @module-tag node
 import { execFile } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from "node:fs";

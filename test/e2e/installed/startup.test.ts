@@ -54,7 +54,7 @@ it("needs no other module, and reuses the bytecode of the first run", () => {
   expect(inodes()).toEqual(written);
 });
 
-it("prints the same counterexample as the whole program", () => {
+it("prints the same counterexample as the whole program", { tags: "slow" }, () => {
   const args = ["models/two-phase-commit.spec", "--config", "blocksForEver"];
   const plain = run(stripped, args);
   expect(plain.status).toBe(13);

@@ -10,22 +10,9 @@ import { runScenario } from "../../../src/checker/counterexample/index.ts";
 import { axiomsOf } from "../../../src/checker/driver/index.ts";
 import { configurations } from "../../../src/language/ir/index.ts";
 import { type MappingDeclaration, parse } from "../../../src/language/syntax/index.ts";
-import { slowIf } from "../../tiers.ts";
 import { exploreFast, firedFast } from "./compiled.ts";
 import { expectVerdict, models, specs } from "./expectations.ts";
 import { configurationsOf, machineOf, modelOf, nameOf, root, unitOf } from "./model.ts";
-
-const largeConfigurations = {
-  "models/cap.spec": ["cap"],
-  "models/channel.spec": ["ring"],
-  "models/channel-handshake.spec": ["twoConnections"],
-  "models/flp.spec": ["flp"],
-  "models/multi-paxos.spec": ["again", "pipeline", "ballots"],
-  "models/paxos.spec": ["five"],
-  "models/pbft.spec": ["gap", "views"],
-  "models/raft-membership.spec": ["rivals", "jointOfFour"],
-  "models/registry.spec": ["roles"],
-};
 
 describe.each(models)("%s", (path) => {
   const machine = machineOf(path, { config: "default" });
@@ -34,9 +21,7 @@ describe.each(models)("%s", (path) => {
   });
 
   for (const own of configurationsOf(path).filter(({ name }) => name !== "deep"))
-    it(`${own.name}: has the expected verdict`, slowIf(largeConfigurations[path]?.includes(own.name)), () =>
-      expectVerdict(path, own),
-    );
+    it(`${own.name}: has the expected verdict`, { tags: "slow" }, () => expectVerdict(path, own));
 });
 
 describe("models/raft.spec default", () => {
@@ -56,7 +41,7 @@ describe("models/raft.spec small", () => {
     expect(states).toBeLessThanOrEqual(200_000);
   });
 
-  it("exercises every action, handler and fault", async () => {
+  it("exercises every action, handler and fault", { tags: "slow" }, async () => {
     const fired = await firedFast(machineOf("models/raft.spec"));
     expect(fired).toEqual(new Set(modelOf("models/raft.spec").actions.map(nameOf)));
     for (const name of [
@@ -114,7 +99,7 @@ describe("the theories in spec/", () => {
     },
   );
 
-  it("cite their source articles", () => {
+  it("cite their source articles", { tags: "slow" }, () => {
     const titles = [
       "Day 49: 高级分布式系统语义分析",
       "分布式系统深度分析",

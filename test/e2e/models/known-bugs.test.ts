@@ -41,7 +41,7 @@ describe.each(bugs)(`${folder}/%s`, (name) => {
   });
 
   for (const { name: config, checks, outcomes } of configurationsOf(path)) {
-    it(`${config}: has the expected verdict`, async () => {
+    it(`${config}: has the expected verdict`, { tags: "slow" }, async () => {
       const model = modelOf(path, { config });
       const verdict = await verdictOf(model, { only: checks });
       const { found, expected } = expectationText(checkExpectation(outcomes, verdict), verdict);

@@ -1,4 +1,5 @@
 /** Checks that every axiom in `spec/` can both hold and fail, so that none is vacuous. */
+// @module-tag slow
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";

@@ -11,7 +11,7 @@ const cases = published.map((row) => [`${row.file}, ${row.config}`, row.module, 
 export function publishedCountTests(sample: Sample): void {
   const chosen = cases.filter(([, , { large }]) => Boolean(large) === sample.isExtended);
 
-  test.each(chosen)("%s: matches the state counts of %s", async (_file, module, row) => {
+  test.each(chosen)("%s: matches the state counts of %s", { tags: "slow" }, async (_file, module, row) => {
     const text = readSpec(row.file);
     const { model, statistics, verdict, configuration } = await explore(row.file, text, row.config);
     const { states, depth = statistics.depth } = row;

@@ -188,7 +188,7 @@ const mutations: readonly Mutation[] = [
 
 const cases = mutations.map((mutation) => [mutation.file, mutation.without, mutation] as const);
 
-test.each(cases)("%s without %s", async (file, _, { config, from, to, gives }) => {
+test.each(cases)("%s without %s", { tags: "slow" }, async (file, _, { config, from, to, gives }) => {
   const { verdict, statistics, configuration } = await explore(file, edit(readSpec(file), from, to), config);
   expect(verdict === "holds" ? statistics.states : verdict).toBe(gives);
   expect(configuration.outcomes).not.toContainEqual(

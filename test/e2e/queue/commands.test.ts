@@ -1,4 +1,5 @@
 /** Runs `check worker` and commands with `--queue` from the installed package, against a real server. */
+// @module-tag slow
 import {
   appendFileSync,
   cpSync,
@@ -107,7 +108,6 @@ describe.concurrent("--queue and check worker", () => {
   for (const [name, settings] of restarts)
     it(
       `report what a local run does when a worker is killed, one joins late, and Redis restarts ${name}`,
-      { tags: "slow" },
       withServer(
         async (bed) => {
           const local = await reportOf(bed.check(checkAll));
@@ -162,7 +162,6 @@ describe.concurrent("--queue and check worker", () => {
 
   it(
     "report what a local run does for walks, searches and seeds, with the code in another folder",
-    { tags: "slow" },
     withServer(async (bed) => {
       const lock = readFileSync(path.join(root, "examples/lock/index.mjs"), "utf8").replace(
         "export default {",

@@ -4,6 +4,7 @@ import { cpSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { Redis } from "ioredis";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { slowIf } from "../../tiers.ts";
 import { installedProject } from "../installed/package.ts";
 import { Testbed } from "./processes.ts";
 
@@ -108,7 +109,7 @@ const readNames = ["`FLAG`", "`ONLY_HERE`", "`other.json`", "`data/client.txt`",
 const requires = 'require("./other.cjs"); require("outer"); try { require("optional"); } catch {}';
 const requiredNames = ["other.cjs", "inner", "optional"];
 
-it.each([
+for (const [what, command, file, names] of [
   ["reads at load time", "compare", protocol(reads, ""), readNames],
   ["reads in a step", "compare", protocol("", reads), readNames],
   ["reads in a simulation", "simulate", protocol("", reads, "ts"), readNames],
@@ -127,28 +128,33 @@ it.each([
     protocol("if (!env.ONLY_HERE) throw new Error(env.FLAG);", ""),
     ["$FLAG"],
   ],
-])("refuses a difference in %s by name", async (_, command, file, names) => {
-  const client = await refused(command, file);
-  await client.stop("SIGINT");
-  for (const name of names) expect(worker.output, client.output + client.errors).toContain(name);
-  expect(worker.output).not.toContain("-secret");
-});
+])
+  it(`refuses a difference in ${what} by name`, slowIf(!/load time|CommonJS/.test(what)), async () => {
+    const client = await refused(command, file);
+    await client.stop("SIGINT");
+    for (const name of names) expect(worker.output, client.output + client.errors).toContain(name);
+    expect(worker.output).not.toContain("-secret");
+  });
 
 it.each([
   ["mjs", "compare", "--engine=tables"],
   ["ts", "compare", "--engine=tables"],
   ["ts", "simulate", "--seeds=3"],
-])("accepts equal inputs in another folder, and names its assumptions: %s %s", async (extension, command, option) => {
-  const same = 'env.SAME; process.env.UNSET; readFileSync(near("same.json")); existsSync(near("missing"));';
-  const atLoad = `import "./same.mjs"; import "listing"; import "lockstep"; process.platform; console.log(); ${same}`;
-  const file = protocol(atLoad, `${same} require("./same.cjs"); readFileSync("same.json");`, extension);
-  worker.output = "";
-  const client = start(0, [command, file, option, "--queue", bed.url], "15");
-  expect(await client.exit, client.output + client.errors).toBe(0);
-  expect(client.output).toMatch(/assumption: .*`process.platform`/);
-});
+])(
+  "accepts equal inputs in another folder, and names its assumptions: %s %s",
+  { tags: "slow" },
+  async (extension, command, option) => {
+    const same = 'env.SAME; process.env.UNSET; readFileSync(near("same.json")); existsSync(near("missing"));';
+    const atLoad = `import "./same.mjs"; import "listing"; import "lockstep"; process.platform; console.log(); ${same}`;
+    const file = protocol(atLoad, `${same} require("./same.cjs"); readFileSync("same.json");`, extension);
+    worker.output = "";
+    const client = start(0, [command, file, option, "--queue", bed.url], "15");
+    expect(await client.exit, client.output + client.errors).toBe(0);
+    expect(client.output).toMatch(/assumption: .*`process.platform`/);
+  },
+);
 
-it("does not count the files that `--coverage` reads", async () => {
+it("does not count the files that `--coverage` reads", { tags: "slow" }, async () => {
   const client = start(
     0,
     ["compare", protocol("", 'env.SAME; require("./same.cjs");', "ts"), "--coverage", "--queue", bed.url],

@@ -124,6 +124,7 @@ describe.concurrent("the queue", { timeout: 300_000 }, () => {
 
   it(
     "keeps the lock of a job that blocks its event loop, and reassigns the job of a killed worker",
+    { tags: "slow" },
     withServer(async (bed) => {
       const [kept, lost] = [bed.gate("kept"), bed.gate("lost")];
       await bed.worker();
@@ -177,6 +178,7 @@ describe.concurrent("the queue", { timeout: 300_000 }, () => {
 
   it(
     "reports a job that throws or keeps crashing as a failure, and runs the others",
+    { tags: "slow" },
     withServer(async (bed) => {
       await bed.worker({ slots: 2 });
       const jobs = [{ fault: "throw" }, { fault: "exit" }, { fault: "kill" }, { fault: "hang" }, { value: 1 }];
@@ -193,6 +195,7 @@ describe.concurrent("the queue", { timeout: 300_000 }, () => {
 
   it(
     "reports a job that keeps losing its worker as a failure",
+    { tags: "slow" },
     withServer(async (bed) => {
       const gate = bed.gate("fatal");
       const doomed = await bed.worker();
@@ -208,6 +211,7 @@ describe.concurrent("the queue", { timeout: 300_000 }, () => {
 
   it(
     "deletes keys that a killed client left without an expiry when a worker starts, and no others",
+    { tags: "slow" },
     withServer(async (bed) => {
       const foreign = ["bull:mail:id", "lockstep:notes"];
       const abandoned = ["lockstep:0123456789abcdef:id", "lockstep:0123456789abcdef:job-7"];
@@ -220,6 +224,7 @@ describe.concurrent("the queue", { timeout: 300_000 }, () => {
 
   it(
     "leaves refused jobs to another worker, and gives the reasons if there is none",
+    { tags: "slow" },
     withServer(async (bed) => {
       const refusing = await Promise.all([bed.worker({ version: "2.0.0" }), bed.worker()]);
       const request = { shared: { needs: "lock" }, jobs: numbered(3) };
@@ -244,6 +249,7 @@ describe.concurrent("the queue", { timeout: 300_000 }, () => {
 
   it(
     "shares a worker between two clients, and takes back the job of a worker that is interrupted",
+    { tags: "slow" },
     withServer(async (bed) => {
       const gate = bed.gate("slow");
       const worker = await bed.worker({ slots: 2 });
@@ -263,6 +269,7 @@ describe.concurrent("the queue", { timeout: 300_000 }, () => {
 
   it(
     "warns of an eviction policy, and survives the loss of any key",
+    { tags: "slow" },
     withServer(
       async (bed) => {
         const gate = bed.gate("slow");
@@ -285,6 +292,7 @@ describe.concurrent("the queue", { timeout: 300_000 }, () => {
 
   it(
     "does not run a job whose data was evicted before the client noticed",
+    { tags: "slow" },
     withServer(async (bed) => {
       const [first, last] = [bed.gate("first"), bed.gate("last")];
       const jobs = [first.job, { value: "evicted" }, last.job];
@@ -310,6 +318,7 @@ describe.concurrent("the queue", { timeout: 300_000 }, () => {
   for (const hasWorker of [true, false])
     it(
       `keeps no work or keys of a killed client, ${hasWorker ? "with" : "without"} a worker`,
+      { tags: "slow" },
       withServer(async (bed) => {
         const gate = bed.gate("never");
         if (hasWorker) await bed.worker();
@@ -327,6 +336,7 @@ describe.concurrent("the queue", { timeout: 300_000 }, () => {
 
   it(
     "reports a queue without workers, a lost one and an unreachable one",
+    { tags: "slow" },
     withServer(async (bed) => {
       const queue = await bed.connect({ LOCKSTEP_QUEUE_WAIT: "0.2" });
       await expect(outcomesOf(queue.submit({ shared: {}, jobs: numbered(1) }))).rejects.toThrow(
@@ -345,6 +355,7 @@ describe.concurrent("the queue", { timeout: 300_000 }, () => {
 
   it(
     "logs in as a user who may touch only its own keys, in another database",
+    { tags: "slow" },
     withServer(
       async (bed) => {
         const url = `redis://ci@127.0.0.1:${bed.port}/3`;
@@ -369,7 +380,7 @@ describe.concurrent("the queue", { timeout: 300_000 }, () => {
     ),
   );
 
-  it("connects with TLS, and verifies the certificates", async () => {
+  it("connects with TLS, and verifies the certificates", { tags: "slow" }, async () => {
     const bed = new Bed();
     try {
       const { certificate, key } = bed.createCertificate();

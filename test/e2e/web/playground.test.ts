@@ -69,7 +69,9 @@ describe("the playground", () => {
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 
-  it("keeps its layout and always shows a verdict during an error and a check that never ends", async () => {
+  it("keeps its layout and always shows a verdict during an error and a check that never ends", {
+    tags: "slow",
+  }, async () => {
     const seen = await page.evaluateHandle(() => {
       const looks = new Set<string>();
       new MutationObserver(() => {
@@ -101,7 +103,9 @@ describe("the playground", () => {
     expect(await seen.evaluate((looks) => [...looks])).toEqual([expect.stringMatching(/^\[1,/)]);
   });
 
-  it("has a splitter that works by pointer and keyboard, wraps long lines, and remembers the width", async () => {
+  it("has a splitter that works by pointer and keyboard, wraps long lines, and remembers the width", {
+    tags: "slow",
+  }, async () => {
     const splitter = page.getByRole("separator");
     const editorWidth = async () => Math.round((await page.locator(".editor").boundingBox())?.width ?? 0);
     await splitter.hover();
@@ -119,7 +123,7 @@ describe("the playground", () => {
     await expect.poll(editorWidth).toBe(547);
   });
 
-  it("keeps edits across a switch of examples, a reload and Revert", async () => {
+  it("keeps edits across a switch of examples, a reload and Revert", { tags: "slow" }, async () => {
     await writeOwn(small);
     await choose("Model", "examples/retry.spec");
     await verdict("EverybodyHolds violated");
@@ -136,7 +140,9 @@ describe("the playground", () => {
     expect(readFileSync(await download.path(), "utf8")).toBe(`${small}terminal when True`);
   });
 
-  it("shows the new version of a file that changed after it was edited, and keeps the draft", async () => {
+  it("shows the new version of a file that changed after it was edited, and keeps the draft", {
+    tags: "slow",
+  }, async () => {
     const path = `${site.folder}/site.json`;
     const { files } = JSON.parse(readFileSync(path, "utf8"));
     writeFileSync(path, JSON.stringify({ files: { ...files, "untitled.spec": small } }));
@@ -147,7 +153,9 @@ describe("the playground", () => {
     await verdict("Small holds");
   });
 
-  it("supports completion, hover, formatting, quick fixes and leaving the editor by keyboard alone", async () => {
+  it("supports completion, hover, formatting, quick fixes and leaving the editor by keyboard alone", {
+    tags: "slow",
+  }, async () => {
     await writeOwn(`${small}invariant   Low: 2>totl`);
     await sees(".cm-lintRange-error", "totl");
     await press("Control+Home", "F8");
@@ -175,7 +183,7 @@ describe("the playground", () => {
     await sees(".verdict :focus");
   });
 
-  it("lists the models, checks, families and scenarios of a file", async () => {
+  it("lists the models, checks, families and scenarios of a file", { tags: "slow" }, async () => {
     await writeOwn(`${small}param Most = 3\ninvariant Low: total <= Most\nterminal when True
 check default { } expect holds\ncheck tight { Most = 1 } expect violates Low\ncheck every for Most in 3..5 { } expect holds\nrun Once { up }
 model Other\nstate b: Bool = True\n`);
@@ -207,7 +215,9 @@ model Other\nstate b: Bool = True\n`);
     await sees(".steps :focus");
   });
 
-  it("follows a variant into its base file, and shares the edits and the current step in a link", async () => {
+  it("follows a variant into its base file, and shares the edits and the current step in a link", {
+    tags: "slow",
+  }, async () => {
     await choose("Model", "models/known-bugs/lost-update.spec");
     await sees(".within", "LostUpdate");
     await page.getByRole("listbox", { name: "Steps" }).focus();
@@ -226,7 +236,9 @@ model Other\nstate b: Bool = True\n`);
     await sees(".cm-line", "from the sender");
   });
 
-  it("does not evaluate a linked model until asked, even after edits and a reload, and escapes its markup", async () => {
+  it("does not evaluate a linked model until asked, even after edits and a reload, and escapes its markup", {
+    tags: "slow",
+  }, async () => {
     await page.addInitScript(() => {
       const { postMessage } = Worker.prototype;
       const called = new Set<string>();
@@ -252,14 +264,14 @@ model Other\nstate b: Bool = True\n`);
     expect(await page.locator("img[src], b").count()).toBe(0);
   });
 
-  it("limits the memory of an untrusted model's search", async () => {
+  it("limits the memory of an untrusted model's search", { tags: "slow" }, async () => {
     await visit(await linkTo(largeStates));
     await button("Run this model").click();
     await verdict(/inconclusive.*memory/);
     await button("Run without limits").waitFor();
   });
 
-  it("shows the progress of a search, and stops it", async () => {
+  it("shows the progress of a search, and stops it", { tags: "slow" }, async () => {
     await writeOwn(endlessSearch);
     await sees(".progress", /checking · [\d,]+ (representative )?states/);
     await press("Control+Enter");
@@ -272,7 +284,7 @@ model Other\nstate b: Bool = True\n`);
     await verdict(/No verdict|inconclusive/);
   });
 
-  it("times out while elaborating an untrusted model, and keeps working", async () => {
+  it("times out while elaborating an untrusted model, and keeps working", { tags: "slow" }, async () => {
     await visit(await linkTo(endlessSize));
     await button("Run this model").click();
     await sees(".said", "took more than 5 seconds");
@@ -281,7 +293,7 @@ model Other\nstate b: Bool = True\n`);
     await sees(".cm-lintRange-error", "wrong");
   });
 
-  it("reports that an untrusted model is nested too deeply", async () => {
+  it("reports that an untrusted model is nested too deeply", { tags: "slow" }, async () => {
     const chain = Array.from({ length: 5000 }, (_, at) => `define d${at + 1} = d${at}\n`).join("");
     await visit(await linkTo(`${small}define d0 = total\n${chain}invariant Low: d5000 < 2`));
     await button("Run this model").click();
@@ -293,7 +305,7 @@ model Other\nstate b: Bool = True\n`);
     await sees(".said", "truncated in transit");
   });
 
-  it("shows either the model or the result on a phone", async () => {
+  it("shows either the model or the result on a phone", { tags: "slow" }, async () => {
     await page.setViewportSize({ width: 390, height: 800 });
     await visit("#file=examples/retry.spec&at=2");
     await verdict("EverybodyHolds violated");

@@ -66,7 +66,7 @@ describe("the standalone report", () => {
     rmSync(folder, { recursive: true });
   });
 
-  it("shows whole statements beside their transactions and waits at 1366×768", async () => {
+  it("shows whole statements beside their transactions and waits at 1366×768", { tags: "slow" }, async () => {
     const sql = `select id, customer_id, status, captured_cents from orders where id = 1 and status in ('pending', 'paid') for update`;
     const change = "payments[order_id 1].captured_cents: 0 → 4999";
     const statement = (lane: string, action: string, ...changes: string[]) =>
@@ -118,7 +118,7 @@ describe("the standalone report", () => {
     }
   });
 
-  it("watches variables, explains why other steps are disabled, and shows a summary", async () => {
+  it("watches variables, explains why other steps are disabled, and shows a summary", { tags: "slow" }, async () => {
     await open(weather, "6");
     await page.press("summary", "Enter");
     await page.locator(".blocked").getByText("paused").first().waitFor();
@@ -138,7 +138,7 @@ describe("the standalone report", () => {
     await page.locator("[role=listbox]:focus").waitFor();
   });
 
-  it("wraps around the loop of a lasso, and fits a phone screen", async () => {
+  it("wraps around the loop of a lasso, and fits a phone screen", { tags: "slow" }, async () => {
     await open(
       checked("--replay", "counterexamples/optimistic-transactions.starves.EveryoneCommits.itf.json"),
       "",
@@ -154,7 +154,9 @@ describe("the standalone report", () => {
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 
-  it("renders only the visible rows of 5,000 steps, and scrolls to the lane of the current step", async () => {
+  it("renders only the visible rows of 5,000 steps, and scrolls to the lane of the current step", {
+    tags: "slow",
+  }, async () => {
     const members = Array.from({ length: 60 }, (_, index) => `n${index}`);
     const steps = Array.from({ length: 5000 }, (_, index) => members[(index + 40) % 60]!);
     const messages = steps.slice(2).map((to, index) => message(steps[index]!, to, index + 1, index + 3));

@@ -5,6 +5,7 @@ import path from "node:path";
 import { lockstep, simulate } from "lockstep";
 import { expect, it, onTestFinished } from "vitest";
 import type { Sample } from "../../sample.ts";
+import { slowIf } from "../../tiers.ts";
 import { logOf, runConform } from "../../unit/traces/logs/command-run.ts";
 import { rolled } from "../soundness/dice.ts";
 import { growths, limitedProtocol } from "./limited-protocol.ts";
@@ -19,7 +20,7 @@ export function limitTests(sample: Sample): void {
   const count = Number(process.env.LOCKSTEP_LIMITS ?? (sample.isExtended ? 12 : 2));
 
   for (const [at, [name, growth]] of Object.entries(growths).entries())
-    it(`tells a limit from a bug: ${name}`, async () => {
+    it(`tells a limit from a bug: ${name}`, slowIf(at % 8 > 0), async () => {
       const folder = mkdtempSync(path.join(tmpdir(), "lockstep-limits-"));
       onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
       for (const seed of sample.seeds(count))

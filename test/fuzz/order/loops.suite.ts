@@ -56,7 +56,7 @@ export function loopOrderTests(sample: Sample): void {
       );
     });
 
-    it("give the same results in the compiled engine", async () => {
+    it("give the same results in the compiled engine", { tags: "slow" }, async () => {
       await fc.assert(
         fc.asyncProperty(bodies, networks, fc.integer({ min: 3, max: 4 }), async (body, network, members) => {
           const text = modelWith(members, network, `for p in Node { ${body} }`);
@@ -69,7 +69,7 @@ export function loopOrderTests(sample: Sample): void {
     });
 
     // A round without messages is equivalent to a loop over all members.
-    it("get the same verdict as the equivalent rounds", () => {
+    it("get the same verdict as the equivalent rounds", { tags: "slow" }, () => {
       const alike = bodies.filter((body) => !/send|mark|return/.test(body));
       // The last guard fails where `p.x` is 0.
       const guards = fc.constantFrom("¬done", "¬done", "p.x = g", "2 div p.x = 2");

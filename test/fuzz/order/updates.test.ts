@@ -16,7 +16,7 @@ it("proves each group as a whole", () => {
   for (const group of commuting) expect(namedOrders(modelIn(modelWithUpdates(6, group.join("\n"))))).toEqual([]);
 });
 
-it("reports the failure of the trace's last state if two statements can fail", async () => {
+it("reports the failure of the trace's last state if two statements can fail", { tags: "slow" }, async () => {
   const model = modelIn(modelWithUpdates(6, "insert p.x into s  g := max(g, p.x + 1)"));
   expect((await compareReduced(model, 1e5)).differences).toEqual([]);
 });

@@ -43,7 +43,7 @@ export function partialOrderTests(sample: Sample): void {
       expect(results.filter(({ isDecided, holds }) => isDecided && !holds).length).toBeGreaterThan(loose);
     });
 
-    it(`checks with symmetry and dead data agree too (${batch + 1})`, { timeout }, async () => {
+    it(`checks with symmetry and dead data agree too (${batch + 1})`, { tags: "slow", timeout }, async () => {
       const looseVariantOf = (_: number, run: number) =>
         variantsOf(seed, run).at(-1 - (run % 3)) ?? looseModelOf(seed, run);
       const results = [];
@@ -54,7 +54,7 @@ export function partialOrderTests(sample: Sample): void {
   }
 
   for (const bug of sample.isExtended ? plantedBugs.slice(2) : plantedBugs.slice(0, 2))
-    it(`the comparison notices if ${bug.what}`, { timeout }, async () => {
+    it(`the comparison notices if ${bug.what}`, { tags: "slow", timeout }, async () => {
       const planted = await plantIn<{ searchReduced: typeof searchReduced }>("checker/partial-order", bug);
       const comparing = compareGenerated(3000, (run) => compareVariants(1, run, planted.searchReduced));
       await expect(comparing).rejects.toMatchObject({ code: "ERR_ASSERTION" });

@@ -3,6 +3,7 @@
  * `npm run soundness` has no limit). Also checks that the models are nontrivial: large enough, with messages and
  * faults, and sometimes violated.
  */
+// @module-tag slow
 import { describe, expect, it } from "vitest";
 import { standardSample } from "../../sample.ts";
 import { modelIn } from "./examine.ts";

@@ -45,7 +45,7 @@ it("compile, and declare every type that they mention", () => {
   expect(compileErrors(file, readFileSync(file, "utf8"))).toEqual([]);
 });
 
-it("keep `Mistake`, `Me`, `Own` and `Some` as aliases of the renamed types", () => {
+it("keep `Mistake`, `Me`, `Own` and `Some` as aliases of the renamed types", { tags: "slow" }, () => {
   const text = `
 import type { Diagnostic, Extensions, Kind, Me, Mistake, NodeContext, OneOrMany, Own, Process, Some } from "lockstep";
 
@@ -73,7 +73,7 @@ export const node: Process = {
   expect(compileErrors("aliases.ts", text)).toEqual([]);
 });
 
-it("give the nodes of `explore` typed stores, and its checks typed results", () => {
+it("give the nodes of `explore` typed stores, and its checks typed results", { tags: "slow" }, () => {
   const name = "test/unit/explore/typed-use.ts";
   expect(compileErrors(name, readFileSync(name, "utf8"))).toEqual([]);
 });

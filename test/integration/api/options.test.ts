@@ -58,11 +58,11 @@ describe("the library", () => {
         expect(JSON.stringify(validateOptions(command, { [name]: Symbol() }))).toContain(`\`${name}\``);
   });
 
-  it("names options in advice, not flags", async () => {
+  it("names options in advice, not flags", { tags: "slow" }, async () => {
     await expect(calls.check({ maxMemory: 2 ** 20 })).rejects.toThrow("use `maxMemory`");
   });
 
-  it("lets either name override the other in a definition", async () => {
+  it("lets either name override the other in a definition", { tags: "slow" }, async () => {
     await expect(lockstep({ ...lock, maxStates: 5 })).rejects.toThrow("`maxStates`");
     expect((await lockstep({ ...lock, maxStates: 5 }, {}, { pairs: 1000 })).pairs).toBe(129);
     const searches = { whole: { maxStates: 1000 } };

@@ -170,7 +170,7 @@ describe("simulate", () => {
     expect((await rejected(simulate(protocol, { seeds: 2 })))[2]).toEqual(unanswered);
   });
 
-  it("needs answers without an object too, unless the client does not wait", async () => {
+  it("needs answers without an object too, unless the client does not wait", { tags: "slow" }, async () => {
     const sending = (within: number): Workload =>
       function* () {
         yield { request: { type: "call" }, within };

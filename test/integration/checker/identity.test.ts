@@ -65,7 +65,7 @@ describe("an expensive definition with arguments of several types", () => {
   });
 });
 
-it("a counterexample is rebuilt if one record has members of one type and a set of another", () =>
+it("a counterexample is rebuilt if one record has members of one type and a set of another", { tags: "slow" }, () =>
   expectVerdict(
     `type Node = symmetric n[1..4] type Shard = symmetric s[1..6]
     state lease: { owner: Node, heir: Node, shards: Set<Shard> }
@@ -75,7 +75,8 @@ it("a counterexample is rebuilt if one record has members of one type and a set 
     action pass(p in Node) when p ≠ lease.heir ∧ term < 3 { lease.owner := lease.heir; lease.heir := p; term += 1 }
     invariant Light: term = 3 → len(lease.shards) < 6`,
     "violated",
-  ));
+  ),
+);
 
 describe("fairness", () => {
   it.each([

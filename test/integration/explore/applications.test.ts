@@ -31,7 +31,7 @@ it.each([
   ["sentry", {}],
   ["opentelemetry", {}],
   ["stripe", { http: { fetch: () => ({ status: 200, body: { id: "pi_1" } }) } }],
-])("finds both outcomes of a race with %s", async (companion, stores) => {
+])("finds both outcomes of a race with %s", { tags: "slow" }, async (companion, stores) => {
   expect(await countsOf(await counting(companion, stores))).toEqual(["1", "2"]);
 });
 
@@ -53,7 +53,7 @@ it.each([
 it.each([
   ["sentry", "/api/1/envelope"],
   ["opentelemetry", "/v1/traces"],
-])("sends the requests of %s to the store `http`", async (companion, route) => {
+])("sends the requests of %s to the store `http`", { tags: "slow" }, async (companion, route) => {
   const http = {
     urls: [],
     fetch(url) {

@@ -1,4 +1,5 @@
 /** What `explore` needs a process of its own for: coverage, Node's own loader, and its flags. */
+// @module-tag slow
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import path from "node:path";

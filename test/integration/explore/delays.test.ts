@@ -108,7 +108,7 @@ describe("the outcome", () => {
     expect(await counterexampleOf({ ...options, delays: 0 })).toEqual(await counterexampleOf(options));
   });
 
-  it("has a trace that replays, and is not called shortest, for a large system", async () => {
+  it("has a trace that replays, and is not called shortest, for a large system", { tags: "slow" }, async () => {
     const large = writers("abcdefgh", 8);
     const options = { ...large, stores: { log: { add() {} } }, delays: 1, atEnd: ({ a }) => a !== undefined };
     const { isShortest, steps, replay } = await counterexampleOf(options);

@@ -118,7 +118,7 @@ describe("a request that can change something", () => {
     ).toMatchObject([{ effect: refunds }]);
   });
 
-  it("is compared by its content, of which `ignore` can name a part", async () => {
+  it("is compared by its content, of which `ignore` can name a part", { tags: "slow" }, async () => {
     const close = async ({ db }) => {
       const isClosed = await db.has("closed");
       await db.set("closed", true);
@@ -210,7 +210,7 @@ describe("the receiver's data decides", () => {
     ...options,
   });
 
-  it("for a node that makes calls, or that the final read asks", async () => {
+  it("for a node that makes calls, or that the final read asks", { tags: "slow" }, async () => {
     const ignore = ["bank.POST:bank/mails"];
     expect(await differencesOf(services(() => {}, { ignore }))).toMatchObject([{ ignore: "bank.POST:bank/refunds" }]);
     const stores = { db: new Map(), http };
@@ -259,7 +259,7 @@ describe("the verdict names", () => {
     ["a date", () => new Date().toISOString(), true],
     ["base 36", () => Date.now().toString(36), true],
     ["no other number", () => 1700000000, false],
-  ])("a key with the current time: %s", async (_, timeOf, isNamed) => {
+  ])("a key with the current time: %s", { tags: "slow" }, async (_, timeOf, isNamed) => {
     const close = racing(() => post("", { "Idempotency-Key": `refund_1_${timeOf()}` }));
     expect(await omissionsOf(systemOf(close))).toEqual(isNamed ? [["timeInKey", refunds]] : []);
   });
@@ -296,7 +296,7 @@ describe("the verdict names", () => {
     ],
     ["no empty map", new Map(), "get", false],
     ["no node that is read", () => ({ sender: () => "shop" }), "sender", false],
-  ])("a mock without data: %s", async (_, mailer, method, isNamed) => {
+  ])("a mock without data: %s", { tags: "slow" }, async (_, mailer, method, isNamed) => {
     const options = typeof mailer === "function" ? { nodes: { mailer } } : { stores: { db: new Map(), mailer } };
     const close = racing(({ mailer }) => mailer[method]());
     expect(await omissionsOf(systemOf(close, options))).toEqual(isNamed ? [["storeWithoutData", "mailer"]] : []);

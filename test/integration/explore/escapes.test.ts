@@ -11,7 +11,7 @@ import { project } from "./project.ts";
 
 const temporaryFolder = () => dirname(project({ "empty.txt": "" }));
 
-it("stops every source at every exit, and lets the test's own code through", () => {
+it("stops every source at every exit, and lets the test's own code through", { tags: "slow" }, () => {
   const folder = temporaryFolder();
   const words = ["--expose-gc", join(import.meta.dirname, "escapes-process.mjs"), folder];
   const { status, stderr } = spawnSync(process.execPath, words, { encoding: "utf8", timeout: 120_000 });
@@ -68,7 +68,9 @@ function run(body: string) {
   return spawnSync(process.execPath, [main], { cwd: dirname(main), encoding: "utf8", timeout: 60_000 });
 }
 
-it("lets the test run a node's function and its helpers, and throws if the test calls what a node has left", () => {
+it("lets the test run a node's function and its helpers, and throws if the test calls what a node has left", {
+  tags: "slow",
+}, () => {
   const { status, stdout, stderr } = run(`
     const saver = (path) => () => fs.writeFileSync(path, "");
     const left = [];
@@ -87,7 +89,7 @@ it("lets the test run a node's function and its helpers, and throws if the test 
   expect(status).toBe(1);
 });
 
-it("does not read the stack for the test's own writes", () => {
+it("does not read the stack for the test's own writes", { tags: "slow" }, () => {
   const { stdout } = run(`
     await search(() => {});
     let reads = 0;
@@ -107,7 +109,7 @@ it("lets a later test start the server that was a node", async () => {
   expect(await (await fetch(`http://127.0.0.1:${server.address().port}`)).text()).toBe("real");
 });
 
-it("lets a later test use a client that a node has created lazily", () => {
+it("lets a later test use a client that a node has created lazily", { tags: "slow" }, () => {
   const { stdout, stderr } = run(`
     const cache = {};
     const getClient = () => (cache.client ??= { save: (path) => fs.writeFileSync(path, "") });
@@ -118,7 +120,7 @@ it("lets a later test use a client that a node has created lazily", () => {
   expect(stdout).toContain("saved: true");
 });
 
-it("cuts off a connection whose client expects the reply to a dropped request", () => {
+it("cuts off a connection whose client expects the reply to a dropped request", { tags: "slow" }, () => {
   const { stdout } = run(`
     import { once } from "node:events";
     import net from "node:net";

@@ -27,7 +27,7 @@ describe("one slow call", () => {
     expect(await resultsOf(app, { faults })).toEqual(["timeout", 1]);
   });
 
-  it("outlasts a deadline in a store", async () => {
+  it("outlasts a deadline in a store", { tags: "slow" }, async () => {
     const lease = () => ({
       until: Date.now() + 3600,
       isValid() {
@@ -52,7 +52,7 @@ describe("one slow call", () => {
     expect(await resultsOf(app, { faults })).toEqual([0, 1]);
   });
 
-  it("ends beside an endless timer, and the result says when", async () => {
+  it("ends beside an endless timer, and the result says when", { tags: "slow" }, async () => {
     const options = { stores, nodes: { app: ({ log }) => withHeartbeat(log.add(1)) }, faults };
     expect((await explore(options)).assumptions).toEqual([expect.stringContaining("a slow call ends within 500 ms")]);
     expect((await explore({ ...options, until: 600 })).assumptions).toEqual([]);
@@ -67,7 +67,7 @@ describe("one slow call", () => {
 it.each([
   ["a timeout of 0", () => sleep(0)],
   ["an immediate", () => nextTurn()],
-])("a loop on %s lets a call complete and a timer fire", async (_, turn) => {
+])("a loop on %s lets a call complete and a timer fire", { tags: "slow" }, async (_, turn) => {
   async function app({ log }) {
     let isDone = false;
     log
@@ -147,22 +147,26 @@ describe("the clock", () => {
     ["seconds", (time) => Math.floor(time / 1000), (seconds) => seconds * 1000],
     ["a Date", (time) => new Date(time), Number],
     ["JSON", (time) => JSON.stringify([new Date(time)]), (json) => Date.parse(JSON.parse(json)[0])],
-  ])("starts at the real time if a store holds one as %s, and a failure replays later", async (_, write, read) => {
-    vi.useFakeTimers({ now: Date.UTC(2025, 5, 1), toFake: ["Date"] });
-    onTestFinished(() => vi.useRealTimers());
-    const options = () => ({
-      stores: { db: new Map([["expires", write(Date.now() + 60_000)]]) },
-      nodes: { app: async ({ db }) => read(await db.get("expires")) - Date.now() },
-      atEnd: ({ app }) => app !== 60_000,
-    });
-    const { warnings, counterexample } = await outcomeOf(options());
-    expect(warnings).toEqual([
-      expect.stringContaining("starts at the real time, 2025-06-01T00:00:00.000Z, because `db`"),
-    ]);
-    expect(counterexample.replay.now).toBe(Date.now());
-    vi.setSystemTime(Date.UTC(2025, 6, 1));
-    await counterexampleOf({ ...options(), replay: counterexample.replay });
-  });
+  ])(
+    "starts at the real time if a store holds one as %s, and a failure replays later",
+    { tags: "slow" },
+    async (_, write, read) => {
+      vi.useFakeTimers({ now: Date.UTC(2025, 5, 1), toFake: ["Date"] });
+      onTestFinished(() => vi.useRealTimers());
+      const options = () => ({
+        stores: { db: new Map([["expires", write(Date.now() + 60_000)]]) },
+        nodes: { app: async ({ db }) => read(await db.get("expires")) - Date.now() },
+        atEnd: ({ app }) => app !== 60_000,
+      });
+      const { warnings, counterexample } = await outcomeOf(options());
+      expect(warnings).toEqual([
+        expect.stringContaining("starts at the real time, 2025-06-01T00:00:00.000Z, because `db`"),
+      ]);
+      expect(counterexample.replay.now).toBe(Date.now());
+      vi.setSystemTime(Date.UTC(2025, 6, 1));
+      await counterexampleOf({ ...options(), replay: counterexample.replay });
+    },
+  );
 });
 
 describe("the thread pool", () => {
@@ -180,7 +184,7 @@ describe("the thread pool", () => {
       () => text(Readable.from([zlib.brotliCompressSync(bytes)]).pipe(zlib.createBrotliDecompress())),
     ],
     ["damaged data", () => promisify(zlib.gunzip)(bytes).catch(({ code }) => code)],
-  ])("gives Node's result for %s", async (_, app) => {
+  ])("gives Node's result for %s", { tags: "slow" }, async (_, app) => {
     expect(await resultsOf(app)).toEqual([await app()]);
   });
 

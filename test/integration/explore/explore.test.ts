@@ -215,7 +215,7 @@ describe("limits", () => {
     ["maxDepth", 20],
     ["maxTime", 0],
     ["maxMemory", 2 ** 20],
-  ])("%s ends an endless search as inconclusive", async (limit, value) => {
+  ])("%s ends an endless search as inconclusive", { tags: "slow" }, async (limit, value) => {
     const error = await explore({ ...endless, [limit]: value }).catch((error) => error);
     expect([error.verdict, error.outcome.cause]).toEqual(["inconclusive", limit]);
     expect(error.message).toContain(limit);

@@ -127,7 +127,7 @@ function expectNamedPass({ verdict, omissions, statistics }) {
   expect(statistics.depth).toBeLessThan(300);
 }
 
-describe.each(Object.entries(timers))("a timer that %s", (_, start) => {
+describe.each(Object.entries(timers))("a timer that %s", { tags: "slow" }, (_, start) => {
   const logIn =
     (isFixed: boolean) =>
     ({ db }) => {
@@ -147,14 +147,14 @@ describe.each(Object.entries(timers))("a timer that %s", (_, start) => {
     expectNamedPass(await search(logIn(true)));
   });
 
-  it("lets the fix pass with `prepare`, `finalRead` and a retry", { tags: "slow" }, async () => {
+  it("lets the fix pass with `prepare`, `finalRead` and a retry", async () => {
     const options = { prepare: () => sleep(1500), finalRead: ({ db }) => db.size("sessions"), idempotent: ["call"] };
     expectNamedPass(await search(logIn(true), options));
   });
 });
 
 for (const [name, start] of Object.entries(deferrals))
-  it(`a race is found after ${name}, and replays`, slowIf(name === "a flush in every round"), async () => {
+  it(`a race is found after ${name}, and replays`, { tags: "slow" }, async () => {
     const app =
       (isFixed: boolean) =>
       ({ db }) => ({ handle: start(db, () => draw(db, isFixed)) });
@@ -166,7 +166,7 @@ for (const [name, start] of Object.entries(deferrals))
     expectNamedPass(await search(app(true), options));
   });
 
-it("gets more time, and finds the race, if running ahead has used half of a turn", async () => {
+it("gets more time, and finds the race, if running ahead has used half of a turn", { tags: "slow" }, async () => {
   const { turn } = Runtime.prototype;
   const timeouts = new Set();
   const spy = vi.spyOn(Runtime.prototype, "turn").mockImplementation(function (work) {
@@ -257,7 +257,7 @@ describe.each(["ref", "unref"] as const)("with %sed timers", (mode) => {
     expect([verdict, omissions.some(({ kind }) => kind === "unrefTimer")]).toEqual(["holds", mode === "unref"]);
   });
 
-  it.each(Object.entries(watchers))("%s sees no late timer", async (_, start) => {
+  it.each(Object.entries(watchers))("%s sees no late timer", { tags: "slow" }, async (_, start) => {
     const { verdict } = await search(appOf(start, true), { atEnd: ({ db }) => db.data.count === 0 });
     expect(verdict).toBe("holds");
   });
@@ -327,7 +327,7 @@ it.each([
   expect(advice).toMatch(wait);
 });
 
-it("a heartbeat is no race if only the concurrent run backs off", async () => {
+it("a heartbeat is no race if only the concurrent run backs off", { tags: "slow" }, async () => {
   const app = ({ db }, isBusy = false) => {
     setInterval(() => db.add("beats"), 100);
     return {
@@ -363,7 +363,7 @@ it("`finalRead` sees a stale cache before its sweep", async () => {
   expect(operations.cases[0].race.differences[0]).toMatchObject({ actual: "1", serial: "2" });
 });
 
-it("a worker that never returns is no deadlock, also with faults", async () => {
+it("a worker that never returns is no deadlock, also with faults", { tags: "slow" }, async () => {
   async function worker({ db }) {
     for (;;) await sleep(1000).then(() => db.get("beats").catch(() => {}));
   }
@@ -425,22 +425,23 @@ it("a saved failure replays without its unref'ed timer", async () => {
   expect(operations.cases[0].race.differences.map(({ path }) => path)).toEqual(["db.data.seen", "finalRead.body"]);
 });
 
-it.each([
+for (const [where, ticks, start] of [
   ["alone", 600, () => {}],
   ["beside a heartbeat", 120, () => void setInterval(() => {}, 2000)],
   ["on the line of a timer of the start", 30, () => void sleep(2000)],
-])("follows a countdown to its end: %s", { tags: "slow" }, async (_, ticks, start) => {
-  const app = ({ db }) => {
-    start();
-    const countDown = async (value) => {
-      for (let left = ticks; left > 0; left--) await sleep(1000);
-      await db.insert("sessions", { value });
+])
+  it(`follows a countdown to its end: ${where}`, slowIf(ticks > 30), async () => {
+    const app = ({ db }) => {
+      start();
+      const countDown = async (value) => {
+        for (let left = ticks; left > 0; left--) await sleep(1000);
+        await db.insert("sessions", { value });
+      };
+      return { handle: async () => void countDown(await db.get("count")) };
     };
-    return { handle: async () => void countDown(await db.get("count")) };
-  };
-  const { counterexample } = await search(app, { atEnd: ({ db }) => db.sessions.length === 0 });
-  expect(counterexample.violation.message).toContain("atEnd returned false");
-});
+    const { counterexample } = await search(app, { atEnd: ({ db }) => db.sessions.length === 0 });
+    expect(counterexample.violation.message).toContain("atEnd returned false");
+  });
 
 describe.each([
   ["writes the time", (db) => db.set("beats", Date.now())],
@@ -455,8 +456,11 @@ describe.each([
       return { handle: () => sleep(600).then(() => void draw(db, isFixed)) };
     };
 
-  it("has its race found, and its fix passes", { tags: "slow" }, async () => {
+  it("has its race found", async () => {
     expect((await search(app(false))).operations.cases[0].race?.differences[0].path).toBe("db.data.seen");
+  });
+
+  it("passes with its fix", { tags: "slow" }, async () => {
     expect((await search(app(true))).verdict).toBe("holds");
   });
 });

@@ -68,24 +68,30 @@ describe.each(Object.entries(systems))("%s", (_, system) => {
     expect([again.violation, again.replay]).toEqual([violation, replay]);
   });
 
-  it("holds when it is fixed", async () => expect(await outcomeOf(system(true))).toMatchObject({ verdict: "holds" }));
+  it("holds when it is fixed", { tags: "slow" }, async () =>
+    expect(await outcomeOf(system(true))).toMatchObject({ verdict: "holds" }),
+  );
 });
 
-it("names the limit on refusals only if a request has reached it", async () => {
+it("names the limit on refusals only if a request has reached it", { tags: "slow" }, async () => {
   expect((await outcomeOf(crashing(() => retry(getJson)))).omissions).toMatchObject([
     { kind: "downtime", subject: "api" },
   ]);
   expect((await outcomeOf(crashing(() => getJson().catch(() => {})))).omissions ?? []).toEqual([]);
 });
 
-it.each([0, 5])("lets a crash fail the open request and %i more, as `refusals` says", async (refusals) => {
-  const attempt = (failures) =>
-    getJson().then(
-      () => failures,
-      () => attempt(failures + 1),
-    );
-  expect(Math.max(...(await resultsOf({ ...crashing(() => attempt(0)), refusals })))).toBe(1 + refusals);
-});
+it.each([0, 5])(
+  "lets a crash fail the open request and %i more, as `refusals` says",
+  { tags: "slow" },
+  async (refusals) => {
+    const attempt = (failures) =>
+      getJson().then(
+        () => failures,
+        () => attempt(failures + 1),
+      );
+    expect(Math.max(...(await resultsOf({ ...crashing(() => attempt(0)), refusals })))).toBe(1 + refusals);
+  },
+);
 
 it("never delivers a request that was refused", async () => {
   const api = ({ log }) => serve((_, response) => log.add(1).then(() => response.end("1")))();
@@ -97,7 +103,7 @@ it("never delivers a request that was refused", async () => {
   );
 });
 
-it("does not break a short response that was written at once", async () => {
+it("does not break a short response that was written at once", { tags: "slow" }, async () => {
   expect(await resultsOf({ nodes: { api, client: bodyOutsideRetry }, faults: { crash: 1, fail: 1 } })).toEqual([[]]);
 });
 
@@ -146,7 +152,7 @@ it("streams events until the client cancels, and shows that in the trace", async
     expect(message).toContain(text);
 });
 
-describe("a saved failure of format 2", () => {
+describe("a saved failure of format 2", { tags: "slow" }, () => {
   const call = "client > api.http:fetch #1";
   const advance = "advance to the next timer";
   const get = (init) =>

@@ -20,7 +20,7 @@ const http = {
   },
 };
 
-it.each(["express", "fastify"])("finds every outcome of two requests to %s", async (framework) => {
+it.each(["express", "fastify"])("finds every outcome of two requests to %s", { tags: "slow" }, async (framework) => {
   const nodes = { shop: shopOf(framework), a: buyer("http://shop/buy"), b: buyer("http://shop:3000/buy") };
   expect(await endsOf({ stores: { http }, nodes }, ({ a, b }) => [a, b])).toEqual([
     "[201,201]",
@@ -34,7 +34,7 @@ it.each([
   ["fastify", "old", 201],
   ["express", "missing", 404],
   ["fastify", "missing", 404],
-])("%s answers /%s with %i", async (framework, path, status) => {
+])("%s answers /%s with %i", { tags: "slow" }, async (framework, path, status) => {
   const nodes = { shop: shopOf(framework), a: buyer(`http://shop/${path}`) };
   expect(await endsOf({ stores: { http }, nodes }, ({ a }) => a)).toEqual([`${status}`]);
 });

@@ -27,7 +27,7 @@ it.each([
   ["exchanges with `node:http`", (origin) => exchangeAll(origin, viaHttp)],
   ["other exchanges", exchangeOthers],
   ["mistakes with `fetch`", misuseFetch],
-])("gives the results of real HTTP: %s", async (_, run) => {
+])("gives the results of real HTTP: %s", { tags: "slow" }, async (_, run) => {
   const real = createServer();
   await once(real.listen(0, "127.0.0.1"), "listening");
   onTestFinished(() => real.close().closeAllConnections());

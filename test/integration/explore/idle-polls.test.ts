@@ -18,8 +18,8 @@ const system = (handler: string, lease: number) => ({
   atUntil: ({ queue }) => queue.isDone,
 });
 
-describe("recovery after four hours", () => {
-  it("fails at its exact time, in a short trace that can be replayed", { tags: "slow" }, async () => {
+describe("recovery after four hours", { tags: "slow" }, () => {
+  it("fails at its exact time, in a short trace that can be replayed", async () => {
     const options = system("checksFirst", 4 * hour + 17_000);
     const { outcome, message, replay } = await explore(options).catch((error) => error);
     const { steps, violation } = outcome.counterexample;
@@ -41,7 +41,7 @@ describe("recovery after four hours", () => {
   });
 });
 
-describe("folding", () => {
+describe("folding", { tags: "slow" }, () => {
   it("makes the number of schedules independent of the number of polls", async () => {
     const schedules = async (lease: number, reduce: boolean) =>
       (await explore({ ...system("idempotent", lease), delays: 1, reduce })).statistics.schedules;
@@ -139,7 +139,7 @@ it("shows a timer in a folded trace that changes only its node's memory", async 
   await expect(explore(options)).rejects.toThrow(/idle steps[\s\S]*20,500 ms timer fires/);
 });
 
-describe("a skip", () => {
+describe("a skip", { tags: "slow" }, () => {
   const options = { until: hour / 2, delays: 0, reduce: true };
 
   it("does not make code late that counts its polls", async () => {

@@ -15,7 +15,7 @@ describe("atUntil", () => {
     until: 5000,
   });
 
-  it("passes a worker that never stops, and fails one that loses its job", async () => {
+  it("passes a worker that never stops, and fails one that loses its job", { tags: "slow" }, async () => {
     const { checked, statistics } = await explore({ ...system("idempotent"), atUntil: chargesOnce });
     expect(checked).toContain("atUntil");
     expect(statistics.ends).toBe(0);
@@ -80,16 +80,20 @@ describe("pause", () => {
     };
   };
 
-  it.each([{}, { delays: 0 }, { seeds: 30 }])("lets two workers run one job, with %o", async (mode) => {
-    const options = { ...system("checksFirst", { pause: 1 }), ...mode };
-    const failure = await counterexampleOf(options);
-    expect(kindsOf(failure)).toContain("pause");
-    const isDeferred = failure.replay.steps.includes("defer starts and requests");
-    expect(failure.replay.format).toBe(`lockstep/explore/${isDeferred ? 4 : 3}`);
-    expect((await counterexampleOf({ ...options, replay: failure.replay })).steps).toEqual(failure.steps);
-  });
+  it.each([{}, { delays: 0 }, { seeds: 30 }])(
+    "lets two workers run one job, with %o",
+    { tags: "slow" },
+    async (mode) => {
+      const options = { ...system("checksFirst", { pause: 1 }), ...mode };
+      const failure = await counterexampleOf(options);
+      expect(kindsOf(failure)).toContain("pause");
+      const isDeferred = failure.replay.steps.includes("defer starts and requests");
+      expect(failure.replay.format).toBe(`lockstep/explore/${isDeferred ? 4 : 3}`);
+      expect((await counterexampleOf({ ...options, replay: failure.replay })).steps).toEqual(failure.steps);
+    },
+  );
 
-  it("is survived with a fencing token, or if it is shorter than the lease", async () => {
+  it("is survived with a fencing token, or if it is shorter than the lease", { tags: "slow" }, async () => {
     expect((await explore({ ...system("fenced", { pause: 1 }), delays: 1 })).bounds.maxPause).toBe(4000);
     await explore({ ...system("checksFirst", { pause: 1 }), delays: 1, maxPause: 1400 });
   });
@@ -122,6 +126,7 @@ describe("pause", () => {
   // Pausing a client delays only its own call, so only a pause of the service can delay both.
   it.each([{}, { delays: 1 }])(
     "holds the calls of all clients of a service until it resumes, with %o",
+    { tags: "slow" },
     async (mode) => {
       const server = () => ({ time: () => performance.now() });
       const client = ({ server }) => sleep(10).then(() => server.time());
@@ -145,7 +150,7 @@ describe("faults", () => {
     always: ({ bank }) => bank.charges <= 1,
   };
 
-  it("reach a late write within a few seeds, and the reported seed repeats the run", async () => {
+  it("reach a late write within a few seeds, and the reported seed repeats the run", { tags: "slow" }, async () => {
     const { seed, steps } = await counterexampleOf({ ...lateJob, seeds: 6 });
     expect(seed).toBeLessThan(0);
     expect((await counterexampleOf({ ...lateJob, seeds: [seed] })).steps).toEqual(steps);
@@ -155,7 +160,7 @@ describe("faults", () => {
     expect((await explore({ ...lateJob, seeds: [1, 2, 3, 4, 5, 6] })).statistics.runs).toBe(6);
   });
 
-  it("are spread over a run with more writes than seeds", async () => {
+  it("are spread over a run with more writes than seeds", { tags: "slow" }, async () => {
     async function writer({ log }) {
       for (let at = await log.add("start"); at < 100; ) at = await log.add("item");
     }

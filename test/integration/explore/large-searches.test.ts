@@ -126,7 +126,7 @@ describe("the orders of a service's requests", () => {
     await counterexampleOf({ ...options, reduce: true, atEnd: ({ a, b }) => a !== b });
   });
 
-  it("are merged if the `this` of an arrow function is the service", async () => {
+  it("are merged if the `this` of an arrow function is the service", { tags: "slow" }, async () => {
     class Service {
       constructor(readonly db) {}
       run = (key) => this.db.add(key);
@@ -177,7 +177,7 @@ describe("`mergeIdle` with a periodic timer", () => {
   });
 });
 
-describe("a search that cannot finish", () => {
+describe("a search that cannot finish", { tags: "slow" }, () => {
   async function worker({ db }, name) {
     for (let step = 0; step < 15; step++) await db.set(name, step);
     return db.get("d");

@@ -128,7 +128,7 @@ describe.each(["pause", "late"])("with %s", (fault) => {
     expect((await counterexampleOf({ ...systemOf("its end", "a timer", fault), replay })).replay).toEqual(replay);
   });
 
-  it("is a race between operations", async () => {
+  it("is a race between operations", { tags: "slow" }, async () => {
     const { stores, faults } = systemOf("its end", "a start", fault);
     const system = { stores, faults, ignore: ["lease"] };
     expect((await outcomeOf({ ...system, operations: { send: workOf(false) } })).verdict).toBe("violated");

@@ -81,7 +81,7 @@ test.each([
   expect(omissions).toMatchObject(isNamed ? [{ kind: "clockInStep", source: { file } }] : []);
 });
 
-test("an `import()` is named unless its file comes from `load`", async () => {
+test("an `import()` is named unless its file comes from `load`", { tags: "slow" }, async () => {
   const file = project({ "app.mjs": 'export const run = () => import("./part.mjs");', "part.mjs": "export {};" });
   const omissionsOf = async (run) => {
     const app = ({ db, load }) => run(load).then(() => db.set(1, 1));

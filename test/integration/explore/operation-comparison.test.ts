@@ -118,13 +118,13 @@ describe("after a difference in status alone", () => {
     expect((await raceOf({ ...system(true), replay: counterexample.replay })).differences).toEqual(differences);
   });
 
-  it("the status stays the failure if the data is right", async () => {
+  it("the status stays the failure if the data is right", { tags: "slow" }, async () => {
     const { counterexample } = await outcomeOf(system(false));
     const { differences } = await raceOf({ ...system(false), replay: counterexample.replay });
     expect(differences).toMatchObject([{ actual: "400", serial: "404" }]);
   });
 
-  it("the status stays the failure if a limit ends the search", async () => {
+  it("the status stays the failure if a limit ends the search", { tags: "slow" }, async () => {
     const { stores, operations } = system(true);
     const publish = async (world) => {
       const status = await operations.publish(world);
@@ -247,7 +247,7 @@ describe("an entry that a race removes", () => {
     expect((await raceOf(options)) === undefined).toBe(isCopy);
   });
 
-  it("passes without an assumption with the line that the verdict prints", async () => {
+  it("passes without an assumption with the line that the verdict prints", { tags: "slow" }, async () => {
     const options = system("price", () => 40);
     expect((await outcomeOf(options)).assumptions[0]).toContain('add caches: ["cache.price"]');
     expect(await outcomeOf({ ...options, caches: ["cache.price"] })).toMatchObject({
@@ -263,7 +263,7 @@ describe("an entry that a race removes", () => {
     [["cache.lock:*"], true],
     [["cache.lock"], false],
     [["db"], false],
-  ])("may be absent under %j: %s", async (caches, isAllowed) => {
+  ])("may be absent under %j: %s", { tags: "slow" }, async (caches, isAllowed) => {
     expect((await raceOf({ ...system("lock:1", (old = 0) => old + 1), caches })) === undefined).toBe(isAllowed);
   });
 
@@ -298,7 +298,7 @@ describe("a time", () => {
     ["the clock", () => Date.now()],
     ["whole seconds", () => Math.ceil(Date.now() / 1000)],
     ["jitter", () => new Date(Date.now() + Math.random() * 1500)],
-  ])("may differ by %s", async (_, nextOf) => {
+  ])("may differ by %s", { tags: "slow" }, async (_, nextOf) => {
     expect(await raceOf(system(nextOf))).toBeUndefined();
   });
 });

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { standardSample } from "../../sample.ts";
 import { operationFaultTests } from "./operation-faults.suite.ts";
 

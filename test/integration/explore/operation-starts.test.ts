@@ -26,7 +26,7 @@ const startsOf = ({ operations }) =>
 const resultOf = ({ outcome: { verdict, statistics }, race }) => ({ verdict, schedules: statistics.schedules, race });
 
 describe("the statistics", () => {
-  it("count every start of the services, in serial runs and replays too", async () => {
+  it("count every start of the services, in serial runs and replays too", { tags: "slow" }, async () => {
     const started: number[] = [];
     const app = (handles) => started.push(1) && service(handles);
     const outcome = await outcomeOf({ ...systemOf(logging), nodes: { app } });
@@ -46,7 +46,9 @@ describe("a pair", () => {
     expect(startsOf(outcome)).toMatchObject({ "b + b": 0, "a + b": 0 });
   });
 
-  it("repeats one serial order if that explains its outcomes, and none if earlier pairs do", async () => {
+  it("repeats one serial order if that explains its outcomes, and none if earlier pairs do", {
+    tags: "slow",
+  }, async () => {
     // Two serial runs, three schedules, and one replay that tests for nondeterminism.
     const least = 6;
     // The schedule that calls for the repetition is run again.

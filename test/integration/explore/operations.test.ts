@@ -43,11 +43,15 @@ describe("pairs", () => {
     expect(error.message).toContain('explore({ …, case: ["increment", "increment"] })');
   });
 
-  it.each([{ delays: "all" }, { seeds: 20 }, { delays: 2, faults: { fail: 1 } }])("race with %j", async (mode) => {
-    expect((await differencesOf({ ...counter, ...mode }))[0].path).toBe("db.n");
-  });
+  it.each([{ delays: "all" }, { seeds: 20 }, { delays: 2, faults: { fail: 1 } }])(
+    "race with %j",
+    { tags: "slow" },
+    async (mode) => {
+      expect((await differencesOf({ ...counter, ...mode }))[0].path).toBe("db.n");
+    },
+  );
 
-  it("pass with the line that the report offers, which is then listed", async () => {
+  it("pass with the line that the report offers, which is then listed", { tags: "slow" }, async () => {
     const { message } = await errorOf(counter);
     expect(message.replace(/\s+/g, " ")).toContain('add ignore: ["db.n"], or add accept: [["increment", "increment"]]');
     const ignoring = await explore({ ...counter, ignore: ["db.n"] });
@@ -62,7 +66,7 @@ describe("pairs", () => {
     ]);
   });
 
-  it("still have the conditions, even if they are accepted", async () => {
+  it("still have the conditions, even if they are accepted", { tags: "slow" }, async () => {
     const accept = [["increment", "increment"]];
     const atEnd = ({ db, increment, read }) => !increment || read !== undefined || db.get("n") === 2;
     const { counterexample } = await outcomeOf({ ...counter, accept, atEnd });
@@ -71,7 +75,7 @@ describe("pairs", () => {
     expect((await outcomeOf({ ...counter, accept, always })).counterexample.violation.kind).toBe("always");
   });
 
-  it("follow a model, although some of them change nothing", async () => {
+  it("follow a model, although some of them change nothing", { tags: "slow" }, async () => {
     const text = "model Counter\nstate n: 0..2 = 0\naction add when n < LIMIT { n := n + 1 }";
     const system = (limit) => ({
       ...counter,
@@ -93,7 +97,7 @@ describe("pairs", () => {
     expect(difference).toMatchObject({ actual: "throws", serial: "returns" });
   });
 
-  it("compare bodies only on request", async () => {
+  it("compare bodies only on request", { tags: "slow" }, async () => {
     const like = async ({ db }, name) => {
       await db.add(name);
       return Response.json((await db.keys()).length);
@@ -151,7 +155,7 @@ describe("generated values", () => {
     ]);
   });
 
-  it("are compared by what they refer to", async () => {
+  it("are compared by what they refer to", { tags: "slow" }, async () => {
     const server = ({ db }) => ({
       async rotate(isChecked) {
         const token = randomUUID();
@@ -198,6 +202,7 @@ describe("an entry that a race removes", () => {
 
   it.each(["price:1", "block:1", "list?limit=10"])(
     "may be absent from a cache, under an assumption: %s",
+    { tags: "slow" },
     async (key) => {
       const { verdict, assumptions } = await outcomeWith(key, () => "new");
       expect([verdict, assumptions]).toEqual(["holds", [expect.stringContaining(`cache.${key} can be lost`)]]);
@@ -293,7 +298,7 @@ describe("prepare", () => {
     ["never returns: prepare waits for a promise", () => new Promise(() => {})],
     ["has not returned by the time `until`", poll, { until: 50 }],
     ["never returns: a run has more", poll, { case: ["read", "read"] }],
-  ])("is an input error, reported once, if it %s", async (problem, prepare, options = {}) => {
+  ])("is an input error, reported once, if it %s", { tags: "slow" }, async (problem, prepare, options = {}) => {
     const { message, outcome, checks, cause } = await errorOf({ ...counter, prepare, ...options });
     expect(outcome).toMatchObject({ verdict: "error", message: expect.stringContaining("No operation has run.") });
     for (const check of checks) expect(check.reason).toContain(`\`prepare\` ${problem}`);

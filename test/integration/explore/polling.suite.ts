@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { sfc32 } from "../../../src/base/random/index.ts";
 import { explore } from "../../../src/index.ts";
 import type { Sample } from "../../sample.ts";
+import { slowIf } from "../../tiers.ts";
 import { bank, handlers, queueOf, workerOf } from "./workers.mjs";
 
 function randomSystem(seed: number) {
@@ -31,7 +32,7 @@ function randomSystem(seed: number) {
 
 export function pollingTests(sample: Sample): void {
   for (const [at, seed] of sample.seeds(sample.isExtended ? 80 : 4).entries())
-    it(`finds the same results with and without folding, system ${at + 1}`, async () => {
+    it(`finds the same results with and without folding, system ${at + 1}`, slowIf(at > 0), async () => {
       const search = async (reduce: boolean) => {
         const results = new Set<string>();
         const atUntil = ({ queue, bank }) => void results.add(`${bank.charges} charges, done: ${queue.isDone}`);

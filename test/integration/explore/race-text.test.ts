@@ -1,4 +1,5 @@
 /** The report of a race shows what differs, however large the data is. */
+// @module-tag slow
 import { expect, it } from "vitest";
 import { raceSummary } from "../../../src/explore/operations/index.ts";
 import { exploredTrace } from "../../../src/output/report/explore/exploration-trace.ts";

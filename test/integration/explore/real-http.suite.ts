@@ -8,6 +8,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { sfc32 } from "../../../src/base/random/index.ts";
 import type { Sample } from "../../sample.ts";
+import { slowIf } from "../../tiers.ts";
 import { endsOf, Log } from "../../unit/explore/outcomes.ts";
 import { createServer, runClient } from "./http-programs.mjs";
 
@@ -82,16 +83,22 @@ async function realOutcome(program: Program, killAt: number | undefined): Promis
 
 export function realHttpTests(sample: Sample): void {
   for (const client of ["fetch", "node:http"])
-    it.each(troubles)(`finds every real outcome of ${client}: %s`, async (trouble) => {
-      for (const seed of sample.seeds(sample.isExtended ? 25 : 3)) {
-        const program = generate(seed, client, trouble);
-        const real = new Set([await realOutcome(program, undefined)]);
-        // The last kill hits the second request, which uses the connection again.
-        const runs = program.isKilled ? 3 + program.handler.filter((step) => step === "pause").length : 1;
-        for (let run = 0; run < runs; run++) real.add(await realOutcome(program, program.isKilled ? run : undefined));
-        const explored = await exploredOutcomes(program);
-        const missed = [...real].filter((outcome) => !explored.includes(outcome));
-        expect.soft(missed, `seed ${seed}: ${JSON.stringify(program)}\n${explored.join("\n")}`).toEqual([]);
-      }
-    });
+    for (const trouble of troubles)
+      it(
+        `finds every real outcome of ${client}: ${trouble}`,
+        slowIf(client !== "fetch" || trouble !== "kill"),
+        async () => {
+          for (const seed of sample.seeds(sample.isExtended ? 25 : 3)) {
+            const program = generate(seed, client, trouble);
+            const real = new Set([await realOutcome(program, undefined)]);
+            // The last kill hits the second request, which uses the connection again.
+            const runs = program.isKilled ? 3 + program.handler.filter((step) => step === "pause").length : 1;
+            for (let run = 0; run < runs; run++)
+              real.add(await realOutcome(program, program.isKilled ? run : undefined));
+            const explored = await exploredOutcomes(program);
+            const missed = [...real].filter((outcome) => !explored.includes(outcome));
+            expect.soft(missed, `seed ${seed}: ${JSON.stringify(program)}\n${explored.join("\n")}`).toEqual([]);
+          }
+        },
+      );
 }

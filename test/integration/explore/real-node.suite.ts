@@ -134,9 +134,8 @@ async function explored(
 
 export function realNodeTests(sample: Sample): void {
   const [programs, runs] = sample.isExtended ? [200, 8] : [24, 4];
-  // With the default seed, program 6 has by far the longest search.
   for (const [at, seed] of sample.seeds(programs).entries())
-    it(`finds every outcome of real processes, program ${at + 1}`, slowIf(at === 5), async () => {
+    it(`finds every outcome of real processes, program ${at + 1}`, slowIf(at > 1), async () => {
       const next = sfc32([seed, 3, 4], 12);
       const below = (count: number) => next() % count;
       const {

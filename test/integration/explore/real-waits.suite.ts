@@ -72,7 +72,7 @@ export function realWaitTests(sample: Sample): void {
     expect(asynchronousFunctions.length).toBeGreaterThan(200);
   });
 
-  it.each(names)("%s", async (name) => {
+  it.each(names)("%s", { tags: "slow" }, async (name) => {
     expect(yields[name]).toBeTypeOf("boolean");
     const treatment = await treatmentOf(path.join(import.meta.dirname, "wait-probes.mjs"), name, folder);
     expect(yields[name] || alwaysSteps.test(name) ? ["step", "refused", "named"] : ["no step", "refused"]).toContain(

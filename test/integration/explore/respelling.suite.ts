@@ -10,7 +10,6 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { sfc32 } from "../../../src/base/random/index.ts";
 import * as library from "../../../src/index.ts";
 import { bucketOf, type Sample } from "../../sample.ts";
-import { slowIf } from "../../tiers.ts";
 import { failureOf } from "../../unit/conformance/compare/failure.ts";
 import * as outcomes from "../../unit/explore/outcomes.ts";
 import { project } from "./project.ts";
@@ -65,11 +64,16 @@ function casesOf(name: string, respell: (text: string) => string): readonly Case
     }
     cases.push({ name, run });
   }
+  // Options, such as tags, may stand before the body.
+  const bodyAmong = (given) => given.find((one) => typeof one === "function");
   const withEach = (declare) =>
-    Object.assign(declare, {
-      each: (rows) => (title, body) => {
-        for (const [at, row] of rows.entries()) declare(`${title} (row ${at + 1})`, () => body(...[row].flat()));
-      },
+    Object.assign((title, ...rest) => declare(title, bodyAmong(rest)), {
+      each:
+        (rows) =>
+        (title, ...rest) => {
+          for (const [at, row] of rows.entries())
+            declare(`${title} (row ${at + 1})`, () => bodyAmong(rest)(...[row].flat()));
+        },
     });
   const outcomeOf = recording(outcomes.outcomeOf, ({ verdict }) => (verdict === "holds" ? 0 : "reported"));
   const lockstep = { ...library, explore: recording(library.explore, () => 0) };
@@ -116,31 +120,27 @@ function casesOf(name: string, respell: (text: string) => string): readonly Case
 export function respellingTests(sample: Sample): void {
   const files = sample.isExtended ? [...standardFiles, ...furtherFiles] : standardFiles;
   for (const file of files)
-    it(
-      `no other spelling turns a case of ${file} into a pass`,
-      slowIf(/(?:shared|hidden)-state/.test(file)),
-      async () => {
-        const next = sfc32([sample.seed(1), bucketOf(file, 1000), 7], 12);
-        const toss = () => next() % 2 === 0;
-        const { minified, aliased, transpiled } = respellings;
-        const combined = (text: string) => minified(transpiled(aliased(text, toss), toss), toss);
-        const variants = Object.entries({ ...respellings, combined }).map(
-          ([how, respell]) => [how, casesOf(file, (text) => respell(text, toss))] as const,
-        );
-        const lost: string[] = [];
-        let compared = 0;
-        for (const [index, { name, run }] of casesOf(file, (text) => text).entries()) {
-          const expected = await run();
-          if (expected.every((finding) => finding === 0)) continue;
-          for (const [how, cases] of sample.isExtended ? variants : [variants[next() % variants.length]]) {
-            const actual = await cases[index].run();
-            const isKept = (finding: Finding, at: number) => actual[at] === "reported" || actual[at] === finding;
-            if (!expected.every(isKept)) lost.push(`${name}, ${how}: [${expected}] became [${actual}]`);
-            compared++;
-          }
+    it(`no other spelling turns a case of ${file} into a pass`, async () => {
+      const next = sfc32([sample.seed(1), bucketOf(file, 1000), 7], 12);
+      const toss = () => next() % 2 === 0;
+      const { minified, aliased, transpiled } = respellings;
+      const combined = (text: string) => minified(transpiled(aliased(text, toss), toss), toss);
+      const variants = Object.entries({ ...respellings, combined }).map(
+        ([how, respell]) => [how, casesOf(file, (text) => respell(text, toss))] as const,
+      );
+      const lost: string[] = [];
+      let compared = 0;
+      for (const [index, { name, run }] of casesOf(file, (text) => text).entries()) {
+        const expected = await run();
+        if (expected.every((finding) => finding === 0)) continue;
+        for (const [how, cases] of sample.isExtended ? variants : [variants[next() % variants.length]]) {
+          const actual = await cases[index].run();
+          const isKept = (finding: Finding, at: number) => actual[at] === "reported" || actual[at] === finding;
+          if (!expected.every(isKept)) lost.push(`${name}, ${how}: [${expected}] became [${actual}]`);
+          compared++;
         }
-        expect(lost).toEqual([]);
-        expect(compared).toBeGreaterThan(4);
-      },
-    );
+      }
+      expect(lost).toEqual([]);
+      expect(compared).toBeGreaterThan(4);
+    });
 }

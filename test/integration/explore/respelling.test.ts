@@ -1,3 +1,4 @@
+// @module-tag slow
 import { standardSample } from "../../sample.ts";
 import { respellingTests } from "./respelling.suite.ts";
 

@@ -1,4 +1,5 @@
 /** The option `share`: the files of a package cost no further starts, and are watched like its first file. */
+// @module-tag slow
 // @module-tag node
 import { createRequire } from "node:module";
 import { expect, it } from "vitest";

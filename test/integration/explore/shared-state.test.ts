@@ -329,7 +329,7 @@ it.each([
       ({ log }) =>
         log.add(schema.parse({ n: 1 })),
   ],
-])("%s does not change the verdict", async (_, create) => {
+])("%s does not change the verdict", { tags: "slow" }, async (_, create) => {
   const outcome = await outcomeWith(create());
   expect(outcome.reason ?? outcome.message ?? outcome.verdict).toBe("holds");
 });
@@ -358,7 +358,7 @@ it.each([
   ],
   ["`beforeExit`", () => () => process.once("beforeExit", () => {})],
   ["`PerformanceObserver`", () => () => new PerformanceObserver(() => {}).observe({ entryTypes: ["gc"] })],
-])("names what a pass assumes: %s", async (text, create) => {
+])("names what a pass assumes: %s", { tags: "slow" }, async (text, create) => {
   const run = create();
   const { assumptions } = await outcomeWith(({ log }) => {
     run();

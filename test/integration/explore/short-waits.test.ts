@@ -56,7 +56,7 @@ it.each(cases)("lets another request run during %s: %j", async (name, search) =>
   expect(await outcomeOf({ ...claims(wait, true), ...search })).toMatchObject({ verdict: "holds" });
 });
 
-it("is found by `operations`", async () => {
+it("is found by `operations`", { tags: "slow" }, async () => {
   const send = async () => ({ status: (await post(null, "x")) === "true" ? 409 : 201 });
   const system = (isSafe) => ({
     nodes: { app: claims(text, isSafe).nodes.app },
@@ -137,7 +137,7 @@ it("delivers a slow body before the end of its connection", async () => {
   expect(outcome).toMatchObject({ verdict: "holds" });
 });
 
-it("names the bound if a system is too large for slow waits in every order", async () => {
+it("names the bound if a system is too large for slow waits in every order", { tags: "slow" }, async () => {
   expect(kindsOf(await outcomeOf(claims(text, true)))).toEqual([]);
   const count = async ({ log }, name) => {
     for (let at = 0; at < 5; at++) await log.add(name);

@@ -25,7 +25,7 @@ it.each([
     "node:child_process",
     { "a.cjs": 'exports.run = () => void require("child_process").spawn("true", ["-t"]).unref()' },
   ],
-])("names %s and the resource, and prints a line that works", async (origin, files) => {
+])("names %s and the resource, and prints a line that works", { tags: "slow" }, async (origin, files) => {
   const file = project({ ...files, ...mailer });
   const { message } = await outcomeOf(scenario(file));
   expect(message).toContain("The command is `true -t`");

@@ -99,7 +99,7 @@ it.each([
   ["passes a value", async (db) => (await db.generator()).next(1)],
   ["uses `Symbol.iterator`", async (db) => [...(await db.iterable())]],
   ["uses `Symbol.asyncIterator`", async (db) => (await db.asyncIterable())[Symbol.asyncIterator]()],
-])("refuses although the code catches errors: %s", async (text, use) => {
+])("refuses although the code catches errors: %s", { tags: "slow" }, async (text, use) => {
   await expect(explore({ stores, nodes: { a: ({ db }) => use(db).catch(() => {}) } })).rejects.toThrow(text);
 });
 

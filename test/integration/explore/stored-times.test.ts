@@ -83,7 +83,7 @@ describe("data that an endless timer changes", () => {
     delays: 0,
   });
 
-  it("is compared if the timer cannot have fired", async () => {
+  it("is compared if the timer cannot have fired", { tags: "slow" }, async () => {
     expect((await counterexampleOf(systemOf(racy, "credits", 60_000))).violation.message).toContain("db.credits");
   });
 
@@ -100,7 +100,7 @@ describe("data that an endless timer changes", () => {
     expect((await outcomeOf({ ...system, strict: true, until })).verdict).toBe(verdict);
   });
 
-  it("does not fail a strict search if no operation changes it", async () => {
+  it("does not fail a strict search if no operation changes it", { tags: "slow" }, async () => {
     expect((await outcomeOf({ ...systemOf(atomic, "beats", 70), strict: true })).verdict).toBe("holds");
   });
 });

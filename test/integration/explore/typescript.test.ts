@@ -91,7 +91,7 @@ const entities = {
 };
 const legacy = { experimentalDecorators: true, emitDecoratorMetadata: true, target: "es2021" };
 
-describe("decorators, metadata and fields", () => {
+describe("decorators, metadata and fields", { tags: "slow" }, () => {
   it.each([
     ["5", "es2021"],
     ["6", "es2022"],
@@ -105,14 +105,14 @@ describe("decorators, metadata and fields", () => {
   });
 });
 
-it("gives metadata the types of other files", async () => {
+it("gives metadata the types of other files", { tags: "slow" }, async () => {
   const main = `import { note, seen, Status } from "./support";
     class Order { @note("status") status!: Status }
     export const run = (log: any) => log.add(seen);`;
   await compare({ "main.ts": main, "support.ts": support }, legacy, "7");
 });
 
-it("runs standard decorators, or asks for a compiler", async () => {
+it("runs standard decorators, or asks for a compiler", { tags: "slow" }, async () => {
   const main = `const twice = (_: unknown, { kind }: any) => (value: number) => kind + 2 * value;
     export const run = (log: any) => log.add(new (class { @twice size = 4 })().size);`;
   await compare({ "main.ts": main }, { target: "es2022" }, "7");
@@ -123,15 +123,19 @@ it("runs standard decorators, or asks for a compiler", async () => {
   }
 });
 
-it.each(["none", "7"])("runs experimental decorators without their option, with compiler %s", async (version) => {
-  const main = `import { note, seen } from "./support";
+it.each(["none", "7"])(
+  "runs experimental decorators without their option, with compiler %s",
+  { tags: "slow" },
+  async (version) => {
+    const main = `import { note, seen } from "./support";
     @note("class") class Shop { constructor(@note("parameter") size: number) {} }
     export const run = (log: any) => log.add(seen);`;
-  const files = { "main.ts": main, "support.ts": support };
-  expect(await endsOf(scenario(install(files, {}, version)), ({ log }) => log.entries[0])).toEqual([
-    referenceOf(files, legacy),
-  ]);
-});
+    const files = { "main.ts": main, "support.ts": support };
+    expect(await endsOf(scenario(install(files, {}, version)), ({ log }) => log.entries[0])).toEqual([
+      referenceOf(files, legacy),
+    ]);
+  },
+);
 
 it("follows `esModuleInterop` and `verbatimModuleSyntax`", async () => {
   const files = {
@@ -153,24 +157,28 @@ it.each([
   ["6", {}],
   ["6", { esModuleInterop: false, ignoreDeprecations: "6.0" }],
   ["7", { esModuleInterop: false }],
-])("gives `import * as` the value that it has after TypeScript %s with %j", async (version, options) => {
-  const files = {
-    "main.ts": `import * as process from "process"; import * as events from "node:events"; import * as path from "path";
+])(
+  "gives `import * as` the value that it has after TypeScript %s with %j",
+  { tags: "slow" },
+  async (version, options) => {
+    const files = {
+      "main.ts": `import * as process from "process"; import * as events from "node:events"; import * as path from "path";
       import * as instance from "instance"; import * as f from "f"; import * as list from "list";
       import * as assigned from "./assigned"; import * as own from "./own";
       export const run = (log) => log.add([typeof process.on, typeof events, path.sep, typeof instance.get, typeof f,
         typeof f.default, f.part, Array.isArray(list), typeof assigned.get, own.one])`,
-    "assigned.ts": 'import { one } from "./own"; export = new Map([[one, one]])',
-    "own.ts": "export const one = 1",
-    "node_modules/instance/index.js": "module.exports = new (class { get() {} })()",
-    "node_modules/f/index.js": "module.exports = Object.assign(() => {}, { part: 1 })",
-    "node_modules/list/index.js": "module.exports = [1]",
-  };
-  const all = { ...options, lib: ["es5"], types: [] };
-  expect(await endsOf(scenario(install(files, all, version)), ({ log }) => log.entries[0])).toEqual([
-    referenceOf(files, all, version),
-  ]);
-});
+      "assigned.ts": 'import { one } from "./own"; export = new Map([[one, one]])',
+      "own.ts": "export const one = 1",
+      "node_modules/instance/index.js": "module.exports = new (class { get() {} })()",
+      "node_modules/f/index.js": "module.exports = Object.assign(() => {}, { part: 1 })",
+      "node_modules/list/index.js": "module.exports = [1]",
+    };
+    const all = { ...options, lib: ["es5"], types: [] };
+    expect(await endsOf(scenario(install(files, all, version)), ({ log }) => log.entries[0])).toEqual([
+      referenceOf(files, all, version),
+    ]);
+  },
+);
 
 it("imports the CommonJS build of a package without `esModuleInterop`", async () => {
   const files = {
@@ -182,7 +190,7 @@ it("imports the CommonJS build of a package without `esModuleInterop`", async ()
   expect(await endsOf(scenario(install(files, {}, "none")), ({ log }) => log.entries[0])).toEqual(["1"]);
 });
 
-it("loads files that mix imports with `module` and `export =`", async () => {
+it("loads files that mix imports with `module` and `export =`", { tags: "slow" }, async () => {
   const imports = 'import path from "node:path"; import one from "./one";';
   const files = {
     "main.ts": `import a from "./a"; import { b } from "./b"; import * as c from "./c";
@@ -227,7 +235,7 @@ it.each([
   "namespace N { export let a = 1 } namespace N { export const b = a + 1 } const result = N;",
   'import { Role } from "./support"; enum Staff { Boss = Role.Admin } const result = Staff;',
   "declare const enum Limit { Seats = 2 } const result = Limit.Seats;",
-])("uses the compiler for %s", async (code) => {
+])("uses the compiler for %s", { tags: "slow" }, async (code) => {
   await compare(
     { "main.ts": `${code} export const run = (log: any) => log.add(result);`, "support.ts": support },
     {},

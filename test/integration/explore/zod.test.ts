@@ -1,4 +1,5 @@
 /** zod is shared although it adds its methods on first use, unless a node changes its settings. */
+// @module-tag slow
 import { symlinkSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";

@@ -1,4 +1,5 @@
 /** The output of the project's compiler is reused until something that it has looked at changes. */
+// @module-tag slow
 import { mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";

@@ -45,7 +45,7 @@ describe("a condition that is imported under a name that its module lacks is an 
     });
   });
 
-  it("also as the default export, in a file that the first one imports", () => {
+  it("also as the default export, in a file that the first one imports", { tags: "slow" }, () => {
     const { status, text } = explore({
       "main.ts": system('import { condition } from "./checks.ts";'),
       "checks.ts": '\nimport wanted from "./other.ts";\nexport const condition = wanted as unknown;',
@@ -75,7 +75,7 @@ describe("TypeScript gets a condition from CommonJS", () => {
   });
 });
 
-it("types, tested names, cycles and CommonJS are not missing imports", () => {
+it("types, tested names, cycles and CommonJS are not missing imports", { tags: "slow" }, () => {
   const { status, text } = explore({
     "main.ts": system(`import { condition, Shape, Declared, optional } from "./index.ts";
       import { second, late } from "./plain.cjs";
@@ -132,7 +132,7 @@ export default { stores: { db: new Set() }, nodes: { app: ({ db }) => db.add(1) 
     },
   );
 
-  it("a current build gets no warning", () => {
+  it("a current build gets no warning", { tags: "slow" }, () => {
     expect(exploreBuild("./checks.js", "checks.ts")).toEqual({ status: 0, stderr: "" });
   });
 });

@@ -140,7 +140,7 @@ describe("a recursion through other processes", () => {
     step invariant Joined: forall a, b in P: old(a.root = b.root) => a.root = b.root
     terminal when True`;
 
-  it("finds the 125 labelled and 9 unlabelled rooted forests of four nodes", async () => {
+  it("finds the 125 labelled and 9 unlabelled rooted forests of four nodes", { tags: "slow" }, async () => {
     await expectResult(forest("shared"), 0, "125 states");
     expect((await run(forest("shared"), "--symmetry", "auto")).text).toMatch(/\b9 representative states/);
   });

@@ -2,6 +2,7 @@
  * Checks that no `switch` on which a verdict may depend handles a case by accident. It lists every case, or its default
  * throws, or a comment directly under `default:` says why that answer is safe.
  */
+// @module-tag slow
 import path from "node:path";
 import { Node, Project, type SourceFile, type SwitchStatement } from "ts-morph";
 import { expect, it } from "vitest";

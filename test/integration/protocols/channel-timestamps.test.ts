@@ -1,4 +1,5 @@
 /** Compares the channel's timestamp variant with its model in lock-step, with and without planted bugs. */
+// @module-tag slow
 import { lockstep } from "lockstep";
 import { expect, it } from "vitest";
 import { timestamps } from "../../../src/protocols/channel/timestamps.ts";

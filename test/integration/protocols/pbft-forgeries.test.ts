@@ -2,6 +2,7 @@
  * Tests that correct code is not blamed for messages nested in a forged one, whichever message types `byzantine.forges`
  * allows.
  */
+// @module-tag slow
 import { lockstep } from "lockstep";
 import { expect, it } from "vitest";
 import pbft from "../../../src/protocols/pbft/index.ts";

@@ -1,4 +1,5 @@
 /** Tests that PBFT works with real public-key signatures, where each node can sign only with its own key. */
+// @module-tag slow
 import path from "node:path";
 import { simulate } from "lockstep";
 import { expect, it } from "vitest";

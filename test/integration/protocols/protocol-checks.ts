@@ -55,9 +55,9 @@ export async function protocolChecks(name: string) {
     }
   }
 
-  /** The searches in which to look for a planted bug. None is large, so `.ci/run` also finds the bug in the source. */
+  /** The searches in which to look for a planted bug. */
   function searchesFor({ search = 0 }: PlantedBug): readonly TestSearch[] {
-    if (typeof search === "number") return searches.slice(search).filter(({ isLarge }) => !isLarge);
+    if (typeof search === "number") return searches.slice(search).filter(({ isForBugs }) => isForBugs);
     if (!(search in named)) throw new Error(`${name} has no search \`${search}\``);
     return searches.filter(({ title }) => title === search);
   }

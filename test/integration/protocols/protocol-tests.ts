@@ -26,16 +26,17 @@ function undecidedInvariants(outcome: ConformanceOutcome): readonly string[] {
 export async function protocolTests(name: string): Promise<void> {
   const { subject, protocol, searches, reportOf, ...checks } = await protocolChecks(name);
   const { named, seeds, traced = [1, 2, 3], bounds, bugs } = subject;
+  const [smallest] = searches.toSorted((one, other) => one.pairs - other.pairs);
 
   describe(name, () => {
     // This test runs first. Lock-step passes the code objects with a different field order, after which V8 runs it more
     // slowly.
-    it("passes simulated runs", async () => {
+    it("passes simulated runs", { tags: "slow" }, async () => {
       expect(seeds).toBeGreaterThanOrEqual(100);
       await checks.expectRunsToPass(seeds / 5, standardSample.seed(1));
     });
 
-    it("passes a run at each of its other sizes", async () => {
+    it("passes a run at each of its other sizes", { tags: "slow" }, async () => {
       const { sizes } = await simulate(protocol, { seeds: 1, validate: "none" });
       expect(sizes.slice(1).map(({ set, runs }) => [set, runs])).toEqual(protocol.sizes.map((set) => [set, 1]));
     });
@@ -46,20 +47,19 @@ export async function protocolTests(name: string): Promise<void> {
     });
 
     for (const search of searches)
-      it(`conforms to its model in lock-step: ${search.title}`, slowIf(search.isLarge), async () => {
+      it(`conforms to its model in lock-step: ${search.title}`, slowIf(search !== smallest), async () => {
         expect((await reportOf(search)).pairs).toBe(search.pairs);
       });
 
     it("takes every action in lock-step", { tags: "slow" }, async () => {
       let untaken: readonly string[] | undefined;
-      // The large searches have just run, and usually suffice.
-      for (const search of searches.toSorted((one, other) => other.isLarge - one.isLarge))
+      for (const search of searches)
         if (untaken?.length !== 0)
           untaken = (await reportOf(search)).never.filter((one) => untaken?.includes(one) ?? true);
       expect(untaken).toEqual([]);
     });
 
-    it("leaves traces that the model accepts, with its invariants decided in every state", () => {
+    it("leaves traces that the model accepts, with its invariants decided in every state", { tags: "slow" }, () => {
       const results = Array.from(validateTraces(protocol, traced, {}, bounds), (outcome) => ({
         verdict: verdictOf(outcome),
         undecided: undecidedInvariants(outcome),
@@ -67,8 +67,8 @@ export async function protocolTests(name: string): Promise<void> {
       expect(results).toEqual(traced.map(() => ({ verdict: "accepted", undecided: [] })));
     });
 
-    for (const [what, bug] of Object.entries(bugs))
-      it(`has its planted bug detected: ${what}`, async () => {
+    for (const [at, [what, bug]] of Object.entries(bugs).entries())
+      it(`has its planted bug detected: ${what}`, slowIf(at > 0), async () => {
         await (bug.by === "simulation" ? checks.findInSimulation(bug) : checks.findInLockstep(bug));
       });
   });

@@ -52,7 +52,7 @@ it.each(["SingleServer", "JointConsensus"])(
   },
 );
 
-it("is linearizable in simulated runs", async () => {
+it("is linearizable in simulated runs", { tags: "slow" }, async () => {
   let installed = 0;
   const counting: typeof both.contract = {
     ...both.contract,

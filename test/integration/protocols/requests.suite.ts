@@ -18,16 +18,20 @@ const withCas =
 export function requestTests(sample: Sample): void {
   const names = Object.keys(subjects);
 
-  it.each(names)("%s serves ordinary requests after malformed ones, also after a restart", async (name) => {
-    const { protocol, system } = await systemOfBundled(name);
-    const cluster = new MemoryCluster(protocol, system, 2 ** 16);
-    for (const group of malformedRequests(protocol, system, [...unstorable, "x".repeat(2 ** 19)]))
-      if (group.map((request) => cluster.request(request)).includes(undefined)) cluster.run(12);
-    expectService(cluster, protocol);
-    cluster.restart();
-    expectService(cluster, protocol);
-    expect([...cluster.problems]).toEqual([]);
-  });
+  it.each(names)(
+    "%s serves ordinary requests after malformed ones, also after a restart",
+    { tags: "slow" },
+    async (name) => {
+      const { protocol, system } = await systemOfBundled(name);
+      const cluster = new MemoryCluster(protocol, system, 2 ** 16);
+      for (const group of malformedRequests(protocol, system, [...unstorable, "x".repeat(2 ** 19)]))
+        if (group.map((request) => cluster.request(request)).includes(undefined)) cluster.run(12);
+      expectService(cluster, protocol);
+      cluster.restart();
+      expectService(cluster, protocol);
+      expect([...cluster.problems]).toEqual([]);
+    },
+  );
 
   it.each(sample.cases(names, 4))("%s recovers from malformed requests that were stored", async (name) => {
     const { protocol, system } = await systemOfBundled(name);

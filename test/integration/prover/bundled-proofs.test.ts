@@ -15,20 +15,6 @@ function listedParameters(name: string): readonly string[] {
   return row?.split("|")[3]?.match(/(?<=`)\w+(?=`)/g) ?? [];
 }
 
-const largeProofs = [
-  "multi-paxos.spec",
-  "pbft.spec",
-  "pn-counter.spec",
-  "primary-backup.spec",
-  "quorum-replication.spec",
-  "raft.spec",
-  "three-phase-commit.spec",
-  "vector-clocks.spec",
-];
-const smallProgressProofs = ["ticket-lock-progress.spec", "two-phase-commit-progress.spec"];
-const isLarge = (name: string): boolean =>
-  name.endsWith("-progress.spec") ? !smallProgressProofs.includes(name) : largeProofs.includes(name);
-
 describe.each(readdirSync("models/proofs").filter((name) => name.endsWith(".spec")))("models/proofs/%s", (name) => {
   const path = `models/proofs/${name}`;
   const proofs = readFileSync(path, "utf8").match(/(?<=^proof )\w+/gm) ?? [];
@@ -38,13 +24,17 @@ describe.each(readdirSync("models/proofs").filter((name) => name.endsWith(".spec
     expect(listedParameters(name)).not.toEqual([]);
   });
 
-  it("holds in a search, which evaluates its lemmas without the encoder", async () => {
+  it("holds in a search, which evaluates its lemmas without the encoder", { tags: "slow" }, async () => {
     expect((await check(path)).verdict).toBe("holds");
   });
 
-  it.each(proofs)("%s is proved for all values of those parameters", slowIf(isLarge(name)), async (config) => {
-    const { exit, text, scope } = await proveModel(path, { config });
-    expect(exit, text).toBe(0);
-    expect(scope.arbitrary).toEqual(listedParameters(name));
-  });
+  it.each(proofs)(
+    "%s is proved for all values of those parameters",
+    slowIf(!name.startsWith("two-phase-commit")),
+    async (config) => {
+      const { exit, text, scope } = await proveModel(path, { config });
+      expect(exit, text).toBe(0);
+      expect(scope.arbitrary).toEqual(listedParameters(name));
+    },
+  );
 });

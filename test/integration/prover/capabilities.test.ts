@@ -1,4 +1,5 @@
 /** Proves a small model for each thing that the manual says a proof can handle, by the induction alone. */
+// @module-tag slow
 import { expect, it } from "vitest";
 import { closeSolverAfterAll, induceAlone, proofJob } from "./support.ts";
 

@@ -91,7 +91,7 @@ describe("with the induction", () => {
     return () => void vi.unstubAllEnvs();
   });
 
-  it("proves each model of a folder, and writes queries that another solver confirms", async () => {
+  it("proves each model of a folder, and writes queries that another solver confirms", { tags: "slow" }, async () => {
     const texts = { "m/a.spec": proved, "m/b.spec": tickets.replace("Tickets", "Weak"), "m/c.spec": "theory Empty" };
     const { exit, text, files } = await run(texts, "prove", "m", "--smt2", "out", "--no-search");
     expect(exit).toBe(3);
@@ -101,7 +101,7 @@ describe("with the induction", () => {
     expect(execFileSync("cvc5", ["--lang=smt2"], { input, encoding: "utf8" })).toBe("unsat\n");
   });
 
-  it("runs every proof with --all, and names a model that it skips", async () => {
+  it("runs every proof with --all, and names a model that it skips", { tags: "slow" }, async () => {
     const texts = {
       "m/a.spec": `${proved}proof one { }\nproof two { Max = 2 }`,
       "m/b.spec": "model B state x: Bool = True",
@@ -121,7 +121,7 @@ describe("with the induction", () => {
   it.each([
     [130, []],
     [3, ["--max-time", "5"]],
-  ])("kills the solver and writes its report before exiting with %i", async (exit, limit) => {
+  ])("kills the solver and writes its report before exiting with %i", { tags: "slow" }, async (exit, limit) => {
     const folder = project({ "a.spec": proved });
     const args = [
       program,
@@ -143,7 +143,7 @@ describe("with the induction", () => {
     await vi.waitFor(() => expect(isRunning(read("pid").trim())).toBe(false), { timeout: 60_000 });
   });
 
-  it("returns a result from the library", async () => {
+  it("returns a result from the library", { tags: "slow" }, async () => {
     const scope = { arbitrary: ["Clients", "Max"], faults: ["any number of crashes"] };
     const good = await prove({ file: "a.spec", text: proved }, { set: { "crash.total": "any" } });
     expect(good).toMatchObject({ verdict: "proved", report: "", scope });
@@ -152,7 +152,7 @@ describe("with the induction", () => {
     expect(bad.report).toContain("Distinct violated");
   });
 
-  it("answers an MCP call", async () => {
+  it("answers an MCP call", { tags: "slow" }, async () => {
     const { client, ask } = await connect(project({}));
     onTestFinished(() => client.close());
     expect(await ask("prove", { text: tickets, maxTime: 200 })).toMatchObject({

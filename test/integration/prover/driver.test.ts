@@ -124,7 +124,7 @@ describe("nothing is proved", () => {
   it.each([
     ["at the time limit", 3, "time"],
     ["after an interrupt", 130, "interrupted"],
-  ])("%s, which stops the solver", async (_, exit, limit) => {
+  ])("%s, which stops the solver", { tags: "slow" }, async (_, exit, limit) => {
     const controller = new AbortController();
     let cancelled = 0;
     const solve = () => new Promise<string>(() => limit === "interrupted" && controller.abort());
@@ -277,7 +277,7 @@ proof default { loss.total = any } proves Small`;
     `);
   });
 
-  it("says all sizes only if every size is arbitrary", async () => {
+  it("says all sizes only if every size is arbitrary", { tags: "slow" }, async () => {
     const first = async (set: Record<string, number>) =>
       /proved for [a-z ]+\w/
         .exec((await proveModel(safeCounter, { set, induce: inducing() })).text)?.[0]

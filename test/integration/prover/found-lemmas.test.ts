@@ -14,7 +14,7 @@ const withoutTime = (text: string) => text.replace(/[\d.]+ s$/m, "0 s");
 const unproved = { Distinct: "not inductive", noModelError: "proved" };
 
 describe("lemmas", () => {
-  it("complete the proof, whose obligations replace those of the first", async () => {
+  it("complete the proof, whose obligations replace those of the first", { tags: "slow" }, async () => {
     const queries: { claim: string; isProved: boolean }[] = [];
     const result = await proveModel(tickets, { findLemmas: finding(drawn), onQuery: (one) => queries.push(one) });
     expect(result).toMatchObject({ exit: 0, model: "Tickets", lemmaSearch: { end: "found", lemmas: ["Drawn"] } });
@@ -51,7 +51,7 @@ describe("lemmas", () => {
     ["have a ghost without a value at one size", finding(`${rareGhost}\n${drawn}`), "could not be proved"],
     ["narrow the model", finding(`constraint False\n${drawn}`), "were refused"],
     ["meet a solver error", () => Promise.reject(new SolverError("bad")), "the solver failed: bad"],
-  ])("that %s prove nothing", async (_, findLemmas, reason) => {
+  ])("that %s prove nothing", { tags: "slow" }, async (_, findLemmas, reason) => {
     const { statuses, exit, lemmaSearch } = await proveModel(tickets, { findLemmas });
     expect([statuses, exit]).toEqual([unproved, 3]);
     expect(lemmaSearch).toMatchObject({ lemmas: [], declarations: "", reason: expect.stringContaining(reason) });
@@ -65,7 +65,7 @@ describe("lemmas", () => {
     expect(lemmaSearch?.reason).toContain("Distinct could not be proved");
   });
 
-  it("that are not enough are reported apart from a guess", async () => {
+  it("that are not enough are reported apart from a guess", { tags: "slow" }, async () => {
     const sizes = [new Map([["Clients", 2]]), new Map([["Clients", 3]])];
     const guess = { declarations: "lemma Maybe: next ≤ 4", sizes, claim: "Maybe", step: "Client.draw" };
     const result = await proveModel(tickets, {

@@ -140,7 +140,7 @@ invariant Small: t ≤ Max`);
   ]);
 });
 
-it("knows that two collections with the same items are the same message field", async () => {
+it("knows that two collections with the same items are the same message field", { tags: "slow" }, async () => {
   const found = await prove(
     `param N = 2
 message Token { visited: Set<Node> } from Node to Node

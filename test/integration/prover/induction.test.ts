@@ -32,7 +32,9 @@ async function failureOf(model: string, name: string) {
 }
 
 describe("a counterexample to induction", () => {
-  it("has the smallest size, and a step that the interpreter takes from a state that satisfies the claim", async () => {
+  it("has the smallest size, and a step that the interpreter takes from a state that satisfies the claim", {
+    tags: "slow",
+  }, async () => {
     const { exit, values, finding, step, isInitial, omitted, text } = await failureOf(tickets, "Distinct");
     expect([exit, step, isInitial, omitted]).toEqual([3, "Client.draw", false, []]);
     expect(Object.fromEntries(values)).toEqual({ Clients: 2, Max: 1 });
@@ -66,7 +68,7 @@ describe("a counterexample to induction", () => {
     expect(shown).not.toMatch(/Noise|heard = [1-9]/);
   });
 
-  it("is not shown if the interpreter does not confirm it", async () => {
+  it("is not shown if the interpreter does not confirm it", { tags: "slow" }, async () => {
     const job = proofJob(tickets);
     const instantiate = (values: ReadonlyMap<string, number>) => job.instantiate(values, true);
     /** Turns each number of the solver's state into 1, so that all clients have the same ticket before the step. */
@@ -75,7 +77,7 @@ describe("a counterexample to induction", () => {
     expect((await induceAlone(job, { instantiate, solve: lying })).Distinct).toBe("unknown");
   });
 
-  it("names the lemmas that would exclude it, but that `using` omits", async () => {
+  it("names the lemmas that would exclude it, but that `using` omits", { tags: "slow" }, async () => {
     const model = `${tickets}${drawn}lemma Positive: next > 0\nproof default { } proves Distinct using Positive`;
     const { exit, assumed, omitted, statuses, text } = await failureOf(model, "Distinct");
     expect([exit, assumed, omitted, statuses.Drawn]).toEqual([3, ["Positive"], ["Drawn"], "proved"]);
@@ -100,7 +102,7 @@ describe("a lemma that is not inductive", () => {
     invariant Alone: u ≤ N
     step invariant Other: v ≥ old(v)`;
 
-  it("leaves open the claims that need it, and only those", async () => {
+  it("leaves open the claims that need it, and only those", { tags: "slow" }, async () => {
     const { exit, statuses, result } = await proveModel(model);
     expect(exit).toBe(3);
     expect(statuses).toEqual({
@@ -133,7 +135,7 @@ describe("`action`", () => {
     expect([exit, statuses, [...steps]]).toEqual([3, { Distinct: "partial" }, ["Client.leave"]]);
   });
 
-  it("finds the counterexample of that action", async () => {
+  it("finds the counterexample of that action", { tags: "slow" }, async () => {
     const { exit, statuses } = await proveModel(tickets, { only: ["Distinct"], action: ["draw"] });
     expect([exit, statuses]).toEqual([3, { Distinct: "not inductive" }]);
   });
@@ -161,7 +163,7 @@ describe("a construct that cannot be encoded", () => {
   });
 });
 
-describe("a second run", () => {
+describe("a second run", { tags: "slow" }, () => {
   it.each([
     ["a proof", `${tickets}${drawn}`],
     ["a failed proof", tickets],

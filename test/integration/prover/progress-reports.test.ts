@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { beforeAll, describe, expect, it, vi } from "vitest";
 import { main } from "../../../src/apps/cli/main.ts";
 import { prove } from "../../../src/index.ts";
+import { slowIf } from "../../tiers.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 
 beforeAll(() => {
@@ -59,18 +60,22 @@ describe("a proof", () => {
     ["Live", gate("bound x < Max"), /but a bound may be why runs end/],
     ["Live", gate("when x < Max", "constraint x < Max"), /but a constraint may be why runs end/],
     ["deadlock", gate("bound x < Max"), /but a bound may hide a deadlock/],
-  ])("of %s states its fairness, and any caveat in the first line (%#)", async (claim, model, headline) => {
-    const { exit, output, text } = await run(model, `prove a.spec --only ${claim}`);
-    expect([exit, output.split("\n")[0]]).toEqual([0, expect.stringMatching(headline)]);
-    expect(text.includes("fair weak up")).toBe(claim === "Live");
-  });
+  ])(
+    "of %s states its fairness, and any caveat in the first line (%#)",
+    { tags: "slow" },
+    async (claim, model, headline) => {
+      const { exit, output, text } = await run(model, `prove a.spec --only ${claim}`);
+      expect([exit, output.split("\n")[0]]).toEqual([0, expect.stringMatching(headline)]);
+      expect(text.includes("fair weak up")).toBe(claim === "Live");
+    },
+  );
 
   it("of `deadlock` states only the fairness of recoveries", async () => {
     const { exit, output } = await run(crashing("fair weak flip, restart"), "prove a.spec --only deadlock");
     expect([exit, output]).toEqual([0, expect.stringContaining("  fair   weak restart\n")]);
   });
 
-  it("keeps its caveat if another claim is open", async () => {
+  it("keeps its caveat if another claim is open", { tags: "slow" }, async () => {
     const { exit, text } = await run(
       gate("bound x < Max", "property Never: ◇ x < 0"),
       "prove a.spec --only Live --only Never",
@@ -78,7 +83,7 @@ describe("a proof", () => {
     expect([exit, text]).toEqual([3, expect.stringMatching(/proved Live .* a bound may be why runs end/)]);
   });
 
-  it("gives the library its scope", async () => {
+  it("gives the library its scope", { tags: "slow" }, async () => {
     const result = await prove(
       { file: "a.spec", text: gate("bound x < Max") },
       { z3: "z3", only: ["Live", "deadlock"] },
@@ -90,17 +95,17 @@ describe("a proof", () => {
     });
   });
 
-  it("lets a rank use the names of a tuple pattern", async () => {
+  it("lets a rank use the names of a tuple pattern", { tags: "slow" }, async () => {
     const model = ranked(distance).replace("p ∈ 1..Players", "(p, b) ∈ { (i, True) for i in 1..Players }");
     expect(await run(model, "prove a.spec")).toMatchObject({ exit: 0 });
   });
 
-  it("does not warn of a setting that only a rank uses", async () => {
+  it("does not warn of a setting that only a rank uses", { tags: "slow" }, async () => {
     const model = turns(`param Extra = 0 proof default { Extra = 1 } proves Live decreases Extra + (${distance})`);
     expect(await run(model, "prove a.spec --strict")).toMatchObject({ exit: 0 });
   });
 
-  it("exports no query of a guess that failed", async () => {
+  it("exports no query of a guess that failed", { tags: "slow" }, async () => {
     const { files } = await run(ranked(distance), "prove a.spec --smt2 out");
     const scripts = [...files].filter(([path]) => path.includes("Turns.default.Live."));
     const answers = scripts.map(([, input]) => String(execFileSync("z3", ["-in"], { input })).trim());
@@ -112,7 +117,7 @@ describe("a proof", () => {
     expect([exit, text]).toEqual([3, expect.stringContaining("a selection of actions")]);
   });
 
-  it("is saved with its ranks and claims", async () => {
+  it("is saved with its ranks and claims", { tags: "slow" }, async () => {
     const model = turns(`state on: Bool = True
 state off: Bool = False
 action copy { on := ¬off }
@@ -131,21 +136,25 @@ proof default { } proves On, deadlock
 it.each([
   ["Live", 13, "liveness"],
   ["deadlock", 11, "deadlock"],
-])("a claim %s that is false at a larger size exits with %i, as does its `again` line", async (claim, code, rule) => {
-  const model = gate("when x < Max ∧ x < 3");
-  const { exit, again, files } = await run(model, `prove a.spec --only ${claim} --junit j.xml --sarif s.json`);
-  expect([exit, again]).toEqual([code, `a.spec --set Max=4 --only ${claim}`]);
-  expect(await run(model, again!)).toMatchObject({ exit: code });
-  expect(files.get("j.xml")).toContain(`<failure type="${rule}"`);
-  expect(JSON.parse(String(files.get("s.json"))).runs[0].results).toMatchObject([{ ruleId: rule }]);
-  const { results } = JSON.parse((await run(model, `prove a.spec --only ${claim} --json`)).output);
-  expect(results).toMatchObject([{ verdict: "violated", trace: { states: expect.any(Array) } }]);
-});
+])(
+  "a claim %s that is false at a larger size exits with %i, as does its `again` line",
+  { tags: "slow" },
+  async (claim, code, rule) => {
+    const model = gate("when x < Max ∧ x < 3");
+    const { exit, again, files } = await run(model, `prove a.spec --only ${claim} --junit j.xml --sarif s.json`);
+    expect([exit, again]).toEqual([code, `a.spec --set Max=4 --only ${claim}`]);
+    expect(await run(model, again!)).toMatchObject({ exit: code });
+    expect(files.get("j.xml")).toContain(`<failure type="${rule}"`);
+    expect(JSON.parse(String(files.get("s.json"))).runs[0].results).toMatchObject([{ ruleId: rule }]);
+    const { results } = JSON.parse((await run(model, `prove a.spec --only ${claim} --json`)).output);
+    expect(results).toMatchObject([{ verdict: "violated", trace: { states: expect.any(Array) } }]);
+  },
+);
 
 it.each([
   ["Live", 13],
   ["deadlock", 11],
-])("a claim %s that is false at one large size is refuted there", async (claim, code) => {
+])("a claim %s that is false at one large size is refuted there", { tags: "slow" }, async (claim, code) => {
   const { exit, again } = await run(gate("when x < Max ∧ Max ≠ 40"), `prove a.spec --only ${claim}`);
   expect([exit, again]).toEqual([code, `a.spec --set Max=40 --only ${claim}`]);
 });
@@ -182,7 +191,7 @@ describe("an open claim", () => {
     property Live: ◇ client.done`;
   const withGoal = (model: string, goal: string) => model.replace("◇ x = Max", goal);
 
-  it.each([
+  for (const [report, claim, model] of [
     [/needs a lemma: a behaviour may stop too early .* open = False .* up open is false/, "Live", stuck],
     [/needs a lemma: a state may be a deadlock .* up open is false/, "deadlock", stuck],
     [
@@ -206,15 +215,16 @@ describe("an open claim", () => {
     [/a rank may have a model error/, "Live", ranked("1 div (turn - 1)")],
     [/cannot use a fairness group that joins `restart` .*a\.spec:4/, "Live", crashing("fair weak (flip | restart)")],
     [/cannot use a FIFO network .*a\.spec:3/, "Live", pair.replace("unordered", "fifo")],
-  ])("reports %s", async (report, claim, model) => {
-    const { exit, text } = await run(model, `prove a.spec --only ${claim} --no-search`);
-    expect([exit, text]).toEqual([3, expect.stringMatching(report)]);
-  });
+  ])
+    it(`reports ${report}`, slowIf(!report.source.startsWith("cannot use")), async () => {
+      const { exit, text } = await run(model, `prove a.spec --only ${claim} --no-search`);
+      expect([exit, text]).toEqual([3, expect.stringMatching(report)]);
+    });
 
   it.each([
     ["lemma", stuck, 1],
     ["rank", turns(), 2],
-  ])("says in each format that a %s is missing", async (missing, model, length) => {
+  ])("says in each format that a %s is missing", { tags: "slow" }, async (missing, model, length) => {
     const { again } = await run(model, "prove a.spec --only Live --no-search");
     const { output, files } = await run(model, `${again} --json --junit j.xml --sarif s.json`);
     const [{ claims, inductionSteps }] = JSON.parse(output).results;

@@ -1,4 +1,5 @@
 /** Runs the real search for lemmas from the command and the library, and tests the files that `--save` writes. */
+// @module-tag slow
 import { existsSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it, vi } from "vitest";

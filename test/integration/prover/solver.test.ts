@@ -61,7 +61,7 @@ describe.each([
     expect(await solver.solve(unsat)).toBe("unsat\n");
   });
 
-  it("rejects if its process is killed or stopped, and recovers", async () => {
+  it("rejects if its process is killed or stopped, and recovers", { tags: "slow" }, async () => {
     const solver = open({ z3 });
     const started = () => eventually(() => solversOf(process.pid)[0]!.pid);
     const gone = () => eventually(() => expect(solversOf(process.pid)).toEqual([]));
@@ -79,7 +79,9 @@ describe.each([
     await gone();
   });
 
-  it("keeps a session's assertions to itself, through undecided queries, until `cancel`", async () => {
+  it("keeps a session's assertions to itself, through undecided queries, until `cancel`", {
+    tags: "slow",
+  }, async () => {
     const solver = open({ z3 });
     const [session, other] = [solver.openSession(), solver.openSession()];
     const limited = `(set-option :rlimit 1000)${endless}`;
@@ -96,7 +98,7 @@ describe.each([
   });
 });
 
-it("ends a busy packaged solver when its parent is killed", async () => {
+it("ends a busy packaged solver when its parent is killed", { tags: "slow" }, async () => {
   const contents = `import { openSolver } from "./src/host/solver/solver.ts";
     const solver = openSolver();
     await solver.solve("");
@@ -169,7 +171,7 @@ describe("the cache", () => {
     expect(await solveOnce({ z3, cacheFolders: [join(z3, "lockstep")] })).toBe("unsat\n");
   });
 
-  it("drops the oldest answers beyond its size", async () => {
+  it("drops the oldest answers beyond its size", { tags: "slow" }, async () => {
     const [{ z3, runs }, cacheFolders] = [fakeZ3("head -c 3000000 /dev/zero | tr '\\0' x"), cacheIn()];
     for (const script of ["1", "2", "3", "3", "2"]) await solveOnce({ z3, cacheFolders }, script);
     expect(runs()).toBe(3);

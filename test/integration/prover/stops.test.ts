@@ -25,7 +25,7 @@ invariant Small: x < 8
 it.each([
   ["time", 3],
   ["interrupted", 130],
-] as const)("keeps decided claims and counterexamples (%s)", async (limit, exit) => {
+] as const)("keeps decided claims and counterexamples (%s)", { tags: "slow" }, async (limit, exit) => {
   async function run(last: number) {
     let queries = 0;
     const watch =

@@ -35,7 +35,7 @@ function trap(name: string, { model, claim = "Claim", status = "not inductive", 
       if (values) expect(found.claims.find((one) => one.status === "violated")?.values).toMatchObject(values);
     });
 
-    it("its true neighbour is proved", async () => {
+    it("its true neighbour is proved", { tags: "slow" }, async () => {
       const found = await proveModel(trapModel(model, true), { effort });
       expect([found.statuses[claim], found.exit], found.text).toEqual(["proved", 0]);
     });
@@ -459,6 +459,7 @@ describe("a contradiction", () => {
 
   it.each(["initially x > N", "state y: 0..N ∈ { i for i in 0..N where i > N }"])(
     "in `%s` proves nothing, with or without a search",
+    { tags: "slow" },
     async (text) => {
       const { exit, verdict } = await proveModel(withClaim(text));
       expect([exit, verdict]).toEqual([3, "not proved"]);

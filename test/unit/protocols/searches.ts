@@ -8,8 +8,8 @@ export interface TestSearch {
   readonly title: string;
   /** The expected number of product states. */
   readonly pairs: number;
-  /** Whether the search is left to `npm run test:large`, because no planted bug needs it. */
-  readonly isLarge: boolean;
+  /** Whether the search is one in which planted bugs are looked for. */
+  readonly isForBugs: boolean;
   /** Returns the protocol, or an edited copy of it, with the settings of this search. */
   applyTo(protocol: Protocol): Protocol;
 }
@@ -24,7 +24,7 @@ export function testSearchesOf({ searches, named, bugs }: Subject): readonly Tes
       return {
         title,
         pairs,
-        isLarge: false,
+        isForBugs: true,
         applyTo: (protocol) => withSearch(protocol, { set, within, unchecked: "all" }),
       };
     }
@@ -33,7 +33,7 @@ export function testSearchesOf({ searches, named, bugs }: Subject): readonly Tes
     return {
       title: entry,
       pairs,
-      isLarge: !searches.includes(entry) && !Object.values(bugs).some(({ search }) => search === entry),
+      isForBugs: searches.includes(entry) || Object.values(bugs).some(({ search }) => search === entry),
       applyTo: (protocol) => withSearch(protocol, protocol.searches![entry]!),
     };
   });

@@ -10,10 +10,7 @@ type Bounds = { readonly [parameter: string]: number };
 export interface Subject {
   /** The files to mutate: those with code that the nodes run, but not contracts, properties or workloads. */
   readonly code: readonly string[];
-  /**
-   * The number of product states of each of the definition's named `searches`. One that neither `searches` nor a planted
-   * bug names is a large case.
-   */
+  /** The number of product states of each of the definition's named `searches`. */
   readonly named: { readonly [search: string]: number };
   /**
    * Small, complete lock-step searches for the planted bugs: either the name of a named search, or settings with their
@@ -44,7 +41,7 @@ export interface Subject {
     readonly exit?: number;
     readonly bounds?: Bounds;
   };
-  /** The planted bugs, by description. */
+  /** The planted bugs, by description. The gate runs only the first, so it should be quick to find. */
   readonly bugs: { readonly [what: string]: PlantedBug };
   /** The mutants that survive all detectors, by name without the protocol prefix. */
   readonly explained?: { readonly [mutant: string]: Explained };
@@ -74,7 +71,7 @@ export interface PlantedBug {
   readonly isUndecided?: boolean;
   /**
    * A search that finds the bug, which avoids trying the earlier ones: an index in `searches`, or the name of a named
-   * search. Name the smallest, because `.ci/run` also runs it on the correct code.
+   * search. Name the smallest.
    */
   readonly search?: number | string;
   /** A seed that finds the bug, which is tried first. */

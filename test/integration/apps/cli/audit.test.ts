@@ -214,7 +214,7 @@ describe("a disagreement", () => {
     expect(files.get("out.xml")).toMatch(/<error.*x = 3/s);
   });
 
-  it("stops a search on disk, also when the finished search is resumed", async () => {
+  it("stops a search on disk, also when the finished search is resumed", { tags: "slow" }, async () => {
     miscompile(blind);
     const disk = mkdtempSync(join(tmpdir(), "lockstep-audit-"));
     onTestFinished(() => rmSync(disk, { recursive: true, force: true }));
@@ -291,7 +291,7 @@ describe("a pass", () => {
     expect((await run(text)).code).toBe(0);
   });
 
-  it("shares one budget among the members of a family", async () => {
+  it("shares one budget among the members of a family", { tags: "slow" }, async () => {
     const text = "param N = 1 state x: 0..999 = 0 action rise { x := (x + 1) mod 1000 }";
     const [alone] = await audits(text);
     const counts = (await audits(`${text} check sizes for N in 1..20 { } expect holds`)).map(({ states }) => states);

@@ -114,7 +114,9 @@ const inGoal = (places: readonly string[]) => places.at(-1) === "goal";
 describe.each(endings)("%s", (ending) => {
   const isForced = ending.endsWith("step");
 
-  it("leaves the comparison undecided at any call of the code, and restores the globals", async () => {
+  it("leaves the comparison undecided at any call of the code, and restores the globals", {
+    tags: "slow",
+  }, async () => {
     const globals = () => [Date, Date.now, Math.random, setTimeout, performance.now];
     const before = globals();
     const whole = await run(["lockstep", right], ending, never);
@@ -139,7 +141,7 @@ describe.each(endings)("%s", (ending) => {
     expect(reasons[2]).toMatch(/during the goal check, after [01] of 6 product states/);
   });
 
-  it("reports a conformance violation that was found before the calls were repeated", async () => {
+  it("reports a conformance violation that was found before the calls were repeated", { tags: "slow" }, async () => {
     const { places } = await run(["lockstep", wrong], ending, never);
     const { exit, verdicts } = await run(["lockstep", wrong], ending, atCall(places.length));
     expect([exit, verdicts]).toEqual([12, ["violated"]]);

@@ -47,7 +47,7 @@ it("counts once per orbit with symmetry", async () => {
   expect((await check(model, { symmetry: "auto" })).cutBy).toEqual(expected("orbit"));
 });
 
-it("keeps the counts in a checkpoint", async () => {
+it("keeps the counts in a checkpoint", { tags: "slow" }, async () => {
   const options = { disk: temporaryFolder(), symmetry: "off", workers: 2 } as const;
   expect((await check(model, { ...options, maxStates: 5_000 })).verdict).toBe("inconclusive");
   const { cutBy, disk } = await check(model, { ...options, resume: true });
@@ -55,7 +55,7 @@ it("keeps the counts in a checkpoint", async () => {
   expect(cutBy).toEqual(expected("state"));
 });
 
-it("names every candidate after resuming a checkpoint without counts", async () => {
+it("names every candidate after resuming a checkpoint without counts", { tags: "slow" }, async () => {
   const folder = temporaryFolder();
   cpSync("test/compat/fixtures/39a60717/bundled-checkpoints/raft", folder, { recursive: true });
   const args = ["models/raft.spec", "--config", "two", "-s", "MaxLog=2", "--disk", folder, "--resume"];

@@ -51,7 +51,7 @@ const filesIn = (folder: string) =>
     .sort();
 const contentsOf = (folder: string) => filesIn(folder).map((path) => [path, readFileSync(path, "hex")]);
 
-describe("resuming", () => {
+describe("resuming", { tags: "slow" }, () => {
   test.each([["--max-states", "40"], ["--max-depth=4"]])("the printed command continues after %s", async (...limit) => {
     const { session, folder, plain, run } = setUp();
     const { code, output } = await run(...limit);
@@ -126,7 +126,7 @@ describe("refusals", () => {
     expect(contentsOf(folder)).toEqual(before);
   });
 
-  test("a change to any file is detected", async () => {
+  test("a change to any file is detected", { tags: "slow" }, async () => {
     const { folder, run } = setUp();
     await run("--max-states", "40");
     const files = filesIn(folder).filter((path) => readFileSync(path).length > 0);
@@ -176,7 +176,7 @@ test("running out of memory suggests --disk", async () => {
 describe("the library", () => {
   const text = { file: "m.spec", text: model.replace('use "rules"', "") };
 
-  test("resumes, and refuses what the command line refuses", async () => {
+  test("resumes, and refuses what the command line refuses", { tags: "slow" }, async () => {
     const disk = newFolder();
     expect(await check(text, { disk, maxStates: 40 })).toMatchObject({ verdict: "inconclusive", limit: "states" });
     await expect(check(text, { disk })).rejects.toThrow("add `resume: true`");
@@ -194,7 +194,9 @@ describe("the library", () => {
   ])("rejects %j", (options, message) => expect(check(text, options)).rejects.toThrow(message));
 });
 
-test("a temporal property is decided after a search on disk, or is undecided if its graph does not fit", async () => {
+test("a temporal property is decided after a search on disk, or is undecided if its graph does not fit", {
+  tags: "slow",
+}, async () => {
   const { session, run } = setUp();
   session.files.set(
     "m.spec",

@@ -42,7 +42,7 @@ const [one, two] = [system({ a: increment }), system({ a: increment, b: incremen
 const both = write("both.mjs", `${counter}export { one, two };\n`);
 const racy = write("racy.mjs", `${counter}export default two;\n`);
 
-it("prints a verdict for each export, and the trace of a failure with its source lines", async () => {
+it("prints a verdict for each export, and the trace of a failure with its source lines", { tags: "slow" }, async () => {
   const { exit, text } = await run([both]);
   expect(exit).toBe(12);
   expect(text).toMatchInlineSnapshot(`
@@ -315,7 +315,7 @@ describe("module state", () => {
     expect([exit, text]).toEqual([0, expect.not.stringContaining("warning")]);
   });
 
-  it("cannot be read by a condition", async () => {
+  it("cannot be read by a condition", { tags: "slow" }, async () => {
     const source = `${app} const count = () => seen.size; export default { ...${options}, always: ({ db }) => count() <= db.size };`;
     const { exit, text } = await run([write("peeks.mjs", source)]);
     expect([exit, text]).toEqual([150, expect.stringContaining("`always` and a node share the variable `seen`")]);

@@ -31,7 +31,7 @@ const walk = (more: string) => `model Walk
   ${more}
   check all for next in Table { } expect violates P`;
 
-describe("reusing another member's counterexample gives the same verdict as a full search", () => {
+describe("reusing another member's counterexample gives the same verdict as a full search", { tags: "slow" }, () => {
   it.each([
     "fair weak go  fair strong leave  property P: ◇ isOut",
     "constraint here ≠ next[2] ∨ here = 0  invariant P: ¬isOut",

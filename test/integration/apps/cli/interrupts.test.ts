@@ -1,4 +1,5 @@
 /** Sends one real SIGINT to a process, at each place around its cancellable work. */
+// @module-tag slow
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { buildSync } from "esbuild";

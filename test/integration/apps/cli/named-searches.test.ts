@@ -109,6 +109,7 @@ describe("the command", () => {
     ["set: { Last: 3 }, searches: { own: {} }", ["own"]],
   ])(
     "runs the searches of a bundled protocol that is spread with { %s } only if they still apply",
+    { tags: "slow" },
     async (more, names) => {
       // The build marks bundled protocols in this way.
       const text = `import base from "./right.mjs";
@@ -180,7 +181,7 @@ export default { ...base, [Symbol.for("lockstep.bundledProtocol")]: base, ${more
     expect((await run([right], { isTerminal: true, tick: 400 })).text).toContain("right, search long (2 of 3), ");
   });
 
-  it("stops a search at the memory limit, and has that memory again for the next", async () => {
+  it("stops a search at the memory limit, and has that memory again for the next", { tags: "slow" }, async () => {
     const searches = "searches: { endless: { set: { Last: 10_000_000 } }, short: {} }";
     // Memory is measured between time slices, so the clock must advance.
     const { text } = await run([definition("huge", searches), "--memory", "8MiB", "--json"], { tick: 1 });

@@ -72,7 +72,7 @@ ${claims}`;
     ["--symmetry", "auto", "--engine", "interpreter"],
   ];
 
-  it.for(variants)("gives the same verdicts with %s %s", async (options) => {
+  it.for(variants)("gives the same verdicts with %s %s", { tags: "slow" }, async (options) => {
     const codeOf = async (network: string, claims: string) => (await check(caches(network, claims), ...options)).code;
     expect(await codeOf("fifo", `${fresh} ${drains} fair weak deliver Stale`)).toBe(0);
     expect(await codeOf("unordered", `${fresh} fault loss { total: 1 }`)).toBe(12);
@@ -86,14 +86,14 @@ ${claims}`;
     expect(text).toMatch(/why +¬inFlight\(Stale to (c\d)\) ∧ \1\.version ≠ db\.version/);
   });
 
-  it.for(variants)("counts copies with %s %s, and shows the count", async (options) => {
+  it.for(variants)("counts copies with %s %s, and shows the count", { tags: "slow" }, async (options) => {
     const once = "invariant Once: forall c in Cache: copies(Stale to c) <= 1";
     expect((await check(caches("unordered", once), ...options)).code).toBe(0);
     const { text } = await check(caches("unordered", `${once} fault duplication { total: 1 }`), ...options);
     expect(text).toMatch(/why +copies\(Stale to (c\d)\) > 1\s.*copies\(Stale to \1\) = 2/s);
   });
 
-  it.for(variants)("tests the order within one channel with %s %s", async (options) => {
+  it.for(variants)("tests the order within one channel with %s %s", { tags: "slow" }, async (options) => {
     const alone = "invariant Alone: not inFlight(Stale before Stale)";
     expect((await check(caches("fifo", alone), ...options)).code).toBe(0);
     const { text } = await check(caches("fifo", `${alone} fault duplication { total: 1 }`), ...options);

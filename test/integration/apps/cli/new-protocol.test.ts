@@ -40,7 +40,7 @@ function editedCopy(name: string, edit: (text: string) => string): string {
 
 const uncommented = (text: string) => text.replace(/^ {2}\/\/ (?=[*}]| |[a-z_]\w*(?::|,$))/gm, "  ");
 
-it("shows every property of a definition, and each works when uncommented", async () => {
+it("shows every property of a definition, and each works when uncommented", { tags: "slow" }, async () => {
   const definition = editedCopy("whole", uncommented);
   const { default: whole } = (await import(definition)) as { default: object };
   expect(Object.keys(whole).sort()).toEqual(Object.keys(protocolProperties).sort());

@@ -17,7 +17,7 @@ async function sized(name: string, nodes: number | undefined, ...set: readonly s
 }
 
 describe("--nodes", () => {
-  it("sets the number of nodes even if the parameter counts something else", async () => {
+  it("sets the number of nodes even if the parameter counts something else", { tags: "slow" }, async () => {
     expect(await sized("pbft", 7)).toBe("1 Client, 7 Replica");
     expect(await sized("pbft", 5)).toBe("Pbft cannot have 5 nodes | the closest sizes are 4 with F=1, and 7 with F=2");
   });
@@ -44,6 +44,7 @@ describe("--nodes", () => {
 
   it.each(["raft", "raft-membership", "raft-compaction", "zab", "pbft"])(
     "rejects a single node for %s",
+    { tags: "slow" },
     async (name) => {
       expect(await sized(name, 1)).toMatch(/^\w+ cannot have 1 node \| /);
     },

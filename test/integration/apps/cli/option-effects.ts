@@ -66,6 +66,7 @@ export function testOptionEffects(
   };
   it.each(Object.entries(cases.modes))(
     `every flag of \`${command}\` counts in %s`,
+    { tags: "slow" },
     async (_mode, { lines, unseen }) => {
       const excused = [cases.unseen, unseen].flatMap((one) =>
         Object.values(one ?? {})

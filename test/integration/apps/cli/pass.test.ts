@@ -32,7 +32,7 @@ describe("properties", () => {
     expect(only).toContain("holds    1 property: Small\n  visited");
   });
 
-  it("stays short and narrow with many long names, and lists all with --verbose", async () => {
+  it("stays short and narrow with many long names, and lists all with --verbose", { tags: "slow" }, async () => {
     const text = `${counter}invariant ${"Long".repeat(40)}: x ≥ 0\n${times(200, (at) => `invariant Rule${at}: x ≥ 0`)}
       ${times(30, (at) => `check configuration${at} { } expect holds`)}`;
     const lines = (await outputOf(text)).trimEnd().split("\n");

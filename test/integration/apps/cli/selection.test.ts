@@ -119,7 +119,7 @@ it("lists each configuration and each warning in the reports", async () => {
   expect(result.files["s.sarif"]).toContain("`--seed 1` has no effect");
 });
 
-it("warns of an ignored option in the library and in MCP", async () => {
+it("warns of an ignored option in the library and in MCP", { tags: "slow" }, async () => {
   const emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   await check({ file: "one.spec", text: files["one.spec"]! }, { simulate: true, walks: 1, symmetry: "auto" });
   expect(emit).toHaveBeenCalledWith("`symmetry` has no effect with `simulate`", "LockstepWarning");

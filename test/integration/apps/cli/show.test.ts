@@ -1,4 +1,5 @@
 /** Tests that the output of `check show` for each bundled variant parses back to the same model. */
+// @module-tag slow
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

@@ -1,4 +1,5 @@
 /** Stops a command at each of its polls in turn. What it has decided stays decided, and a stop is never a pass. */
+// @module-tag slow
 import { describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import type { CheckItem } from "../../../../src/output/report/index.ts";

@@ -79,7 +79,7 @@ it.each(
   Object.values(lines)
     .flat()
     .map((line) => [line.replaceAll(home, "."), line]),
-)("`%s` fails only with --strict", async (_name, line) => {
+)("`%s` fails only with --strict", { tags: "slow" }, async (_name, line) => {
   expect(await runLine(line, files)).toMatchObject({ exit: 0 });
   const quiet = await runLine(`${line} --strict --quiet`, files);
   expect(quiet).toMatchObject({ exit: 15, output: expect.stringMatching(/✗ .* because of 1 warning\n$/) });
@@ -111,7 +111,7 @@ const calls: Record<string, (path: string, options: { strict: boolean }) => Prom
   simulate: (path, options) => simulate({ model: path, processes: { Lamp }, ...options }, { seeds: 1 }),
 };
 
-it.each(Object.entries(calls))("%s() rejects a warning only if it is strict", async (_name, call) => {
+it.each(Object.entries(calls))("%s() rejects a warning only if it is strict", { tags: "slow" }, async (_name, call) => {
   await call(model, { strict: false });
   await call(clean, { strict: true });
   await expect(call(model, { strict: true })).rejects.toThrow(/because of 1 warning\n.* warning\[deprecated/);

@@ -77,7 +77,7 @@ describe("an expectation that is out of date", () => {
     expect((await run({ "m.spec": model }, ["m.spec", "--simulate", "--walks", "5"])).exit).toBe(12);
   });
 
-  it("does not apply to the properties or values that the user chooses", async () => {
+  it("does not apply to the properties or values that the user chooses", { tags: "slow" }, async () => {
     const files = {
       "m.spec": tank(
         "param N = 3\ninvariant Low: level < N\nterminal when True\ncheck default { } expect violates Low",
@@ -199,7 +199,7 @@ describe("a limit that expires", () => {
       }
     });
 
-    it("never passes, whichever clock reading exceeds the time limit", async () => {
+    it("never passes, whichever clock reading exceeds the time limit", { tags: "slow" }, async () => {
       const clockFrom =
         (n: number, counter: { calls: number }): Adjust =>
         () => ({ now: () => (++counter.calls >= n ? counter.calls * 1e7 : 0) });
@@ -233,7 +233,7 @@ describe("a limit that expires", () => {
   });
 });
 
-describe("a search that restarts for lack of memory", () => {
+describe("a search that restarts for lack of memory", { tags: "slow" }, () => {
   const grid = `model Grid
 state x: 0..399 = 0
 state y: 0..399 = 0

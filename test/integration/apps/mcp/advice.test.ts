@@ -67,7 +67,7 @@ it("does not edit the guard of an action that only asserts", async () => {
   expect(await suggestionsAbout("audit", observed(199, 'action audit when a { assert not b, "alone" }'))).toEqual([]);
 });
 
-it("states the assumption of an edit of a step that only observes", async () => {
+it("states the assumption of an edit of a step that only observes", { tags: "slow" }, async () => {
   const rest = "ghost clash: Bool = False\naction audit when a { clash := b }\ninvariant Alone: not clash";
   const suggestions = await suggestionsAbout("audit", observed(199, rest));
   expect(suggestions).not.toEqual([]);
@@ -114,7 +114,7 @@ it("checks every model of the file after an edit for a compile error", async () 
   expect(await checkedWith(2)).toBe("A holds (3 states); B holds (3 states)");
 });
 
-it("names the configurations that were not checked after an edit for a compile error", async () => {
+it("names the configurations that were not checked after an edit for a compile error", { tags: "slow" }, async () => {
   const checks = "param N = 2\ncheck default { } checks Small expect holds\ncheck big { N = 3 } expect holds\n";
   const text = counter("A", "N").replace("down when", "down") + checks;
   const { suggestions } = await agent.ask("check", { text, config: "big", ...patient });
@@ -129,12 +129,12 @@ it.each([
   expect(answer).toMatchObject({ verdict: "violated", next: expect.stringContaining("Do not weaken") });
 });
 
-it("says if a check passes only because its violation is expected", async () => {
+it("says if a check passes only because its violation is expected", { tags: "slow" }, async () => {
   const text = `${counter("A", 3)}check default { } expect violates Small`;
   expect((await agent.ask("check", { text, all: true, maxTime })).next).toContain("expects a violation");
 });
 
-it("does not advise guarding a failed assertion", async () => {
+it("does not advise guarding a failed assertion", { tags: "slow" }, async () => {
   const text = `model A state x: 0..1 = 0 action raise { x := 1; assert x = 0, "zero" }`;
   expect((await agent.ask("check", { text, maxTime, suggestSeconds: 0 })).next).toContain("Do not weaken");
 });

@@ -23,7 +23,9 @@ function projectWith(files: Readonly<Record<string, string>>): string {
   return join(root, "shop");
 }
 
-it("exports a site under 1 MiB with the model and its imports, but none of the user's other files", () => {
+it("exports a site under 1 MiB with the model and its imports, but none of the user's other files", {
+  tags: "slow",
+}, () => {
   const folder = projectWith({
     "cart.spec": 'use "lockstep/consensus"\nuse "spec/consensus"\nmodel Cart\n',
     "spec/consensus.spec": "theory Mine\n",
@@ -41,7 +43,7 @@ it("exports a site under 1 MiB with the model and its imports, but none of the u
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(2 ** 20);
 });
 
-it("reports invalid arguments, and does not overwrite an existing page", () => {
+it("reports invalid arguments, and does not overwrite an existing page", { tags: "slow" }, () => {
   const folder = projectWith({ "cart.spec": "model Cart\n", "index.html": "mine", "run.jsonl": "" });
   for (const [shows = "", ...args] of [
     ["did you mean `cart.spec`?", "card.spec"],
@@ -54,12 +56,12 @@ it("reports invalid arguments, and does not overwrite an existing page", () => {
     expect(view(folder, ...args)).toMatchObject({ status: 151, stderr: expect.stringContaining(shows) });
 });
 
-it("accepts a configuration that only one of the file's models has", () => {
+it("accepts a configuration that only one of the file's models has", { tags: "slow" }, () => {
   const folder = projectWith({ "two.spec": "model A\nmodel B\ncheck large { } expect holds\n" });
   expect(view(folder, "two.spec", "--config", "large", "--out", "site").status).toBe(0);
 });
 
-it("opens a bundled model from any folder", () => {
+it("opens a bundled model from any folder", { tags: "slow" }, () => {
   const folder = projectWith({ "cart.spec": "" });
   expect(view(folder, "models/raft.spec", "--out", ".").status).toBe(0);
   expect(JSON.parse(readFileSync(join(folder, "site.json"), "utf8")).opened).toEqual({ path: "models/raft.spec" });

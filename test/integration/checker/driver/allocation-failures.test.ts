@@ -10,6 +10,7 @@ import { MemoryBudget } from "../../../../src/checker/search/compiled/memory-bud
 import { PredecessorLog } from "../../../../src/checker/search/compiled/predecessor-log.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
 import { modelIn } from "../../../fuzz/soundness/examine.ts";
+import { slowIf } from "../../../tiers.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 import { usualRequest } from "../../../unit/checker/search/liveness/check.ts";
 import { MemoryStorage } from "../search/disk/memory-storage.ts";
@@ -83,7 +84,7 @@ const parallel = { workers: 2, spreadFrom: 4 };
 const onDisk = () => ({ storage: new MemoryStorage(), maxMemory: 2 ** 24 });
 
 describe.each(["once", "from then on"])("an allocation that fails %s", (mode) => {
-  it.each<[string, string, () => Partial<SearchRequest>]>([
+  for (const [how, text, request] of [
     ["in memory", violated, () => ({})],
     ["with exact states", violated, () => ({ exact: true })],
     ["in parallel", violated, () => parallel],
@@ -93,23 +94,24 @@ describe.each(["once", "from then on"])("an allocation that fails %s", (mode) =>
     ["with a recorded graph", temporal, () => ({})],
     ["with a graph recorded in parallel", temporal, () => parallel],
     ["with a graph built afterwards", temporal, () => ({ exact: true })],
-  ])("gives no wrong verdict %s", async (_, text, request) => {
-    const right = await check(text, request());
-    expect(verdictKind(right)).toBe(text === holding ? "holds" : "violated");
-    for (let at = 1; ; at++) {
-      let count = 0;
-      injectFailures(() => (mode === "once" ? ++count === at : ++count >= at));
-      const verdict = await check(text, request()).finally(restore);
-      if (verdictKind(verdict) === "inconclusive")
-        expect(verdict).toMatchObject({ limit: "memory", properties: [{ verdict: "unknown" }] });
-      else
-        expect(verdict).toMatchObject({
-          properties: right.properties,
-          statistics: { states: right.statistics.states },
-        });
-      if (count < at) return expect(at).toBeGreaterThan(5);
-    }
-  });
+  ])
+    it(`gives no wrong verdict ${how}`, slowIf(how !== "with exact states"), async () => {
+      const right = await check(text, request());
+      expect(verdictKind(right)).toBe(text === holding ? "holds" : "violated");
+      for (let at = 1; ; at++) {
+        let count = 0;
+        injectFailures(() => (mode === "once" ? ++count === at : ++count >= at));
+        const verdict = await check(text, request()).finally(restore);
+        if (verdictKind(verdict) === "inconclusive")
+          expect(verdict).toMatchObject({ limit: "memory", properties: [{ verdict: "unknown" }] });
+        else
+          expect(verdict).toMatchObject({
+            properties: right.properties,
+            statistics: { states: right.statistics.states },
+          });
+        if (count < at) return expect(at).toBeGreaterThan(5);
+      }
+    });
 });
 
 it("each refusal of the budget leaves a search with a growing table right or inconclusive", async () => {

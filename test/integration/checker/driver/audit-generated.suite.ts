@@ -11,6 +11,7 @@ import { handshakesOf, protocolOf } from "../../../fuzz/dead-data/models.ts";
 import { modelIn } from "../../../fuzz/soundness/examine.ts";
 import { modelOf } from "../../../fuzz/soundness/whole-model.ts";
 import type { Sample } from "../../../sample.ts";
+import { slowIf } from "../../../tiers.ts";
 import { queueModel } from "../../../unit/checker/engine/symmetry/random-queues.ts";
 import { symmetricModel } from "../engine/symmetry/random-symmetric-models.ts";
 
@@ -39,9 +40,10 @@ async function auditedStates(text: string, run: number): Promise<number> {
 
 export function auditTests(sample: Sample): void {
   const runs = sample.isExtended ? 150 : 10;
-  it.each(Object.entries(generators))("the audit accepts the models of %s", async (_name, generate) => {
-    let audited = 0;
-    for (let run = 0; run < runs; run++) if (await auditedStates(generate(sample.seed(1), run), run)) audited += 1;
-    expect(audited).toBeGreaterThan(runs / 3);
-  });
+  for (const [name, generate] of Object.entries(generators))
+    it(`the audit accepts the models of ${name}`, slowIf(name !== "modelOf"), async () => {
+      let audited = 0;
+      for (let run = 0; run < runs; run++) if (await auditedStates(generate(sample.seed(1), run), run)) audited += 1;
+      expect(audited).toBeGreaterThan(runs / 3);
+    });
 }

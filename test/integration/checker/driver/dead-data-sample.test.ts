@@ -32,7 +32,7 @@ function newFolder(): string {
   return folder;
 }
 
-it("removes it in memory, on disk and after a resume", { timeout }, async () => {
+it("removes it in memory, on disk and after a resume", { tags: "slow", timeout }, async () => {
   const expected = await resultOf({ reduce: "auto" });
   expect(expected).toMatchObject({ verdict: "holds", reduced: { variables: ["Worker.item"] } });
   expect(await resultOf({})).toEqual(expected);
@@ -46,7 +46,7 @@ it("removes it in memory, on disk and after a resume", { timeout }, async () => 
 it.each([
   ["holds", 36],
   ["continues after a violation", 12],
-])("removes it with any number of workers if the search %s", { timeout }, async (_name, most) => {
+])("removes it with any number of workers if the search %s", { tags: "slow", timeout }, async (_name, most) => {
   const bundle = await bundleWorker();
   onTestFinished(() => bundle.end());
   const startWorker = vi.fn(bundle.startWorker);

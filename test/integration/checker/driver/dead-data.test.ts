@@ -46,7 +46,7 @@ it("resets the sender and the receiver of a handshake", async () => {
   expect(await count(text, "off")).toBeGreaterThan(2 * states);
 });
 
-it("reduces a large model by default", async () => {
+it("reduces a large model by default", { tags: "slow" }, async () => {
   const reduced = { messages: ["Answer", "Stored"] };
   expect(await checked("register")).toMatchObject({ verdict: "holds", states: 19_693, reduced, warnings: [] });
 });
@@ -58,7 +58,7 @@ it.each<[string, CheckOptions]>([
   ["", { maxDepth: 100 }],
   ["check default { } expect holds, states 1", {}],
   ["property Done: ◇ (completed > 0)", { reduce: "auto" }],
-])("keeps dead data with `%s` and %j", async (more, options) => {
+])("keeps dead data with `%s` and %j", { tags: "slow" }, async (more, options) => {
   const result = await check(
     { file: "test.spec", text: register + more },
     { workers: 1, maxStates: 110_000, ...options },
@@ -69,7 +69,7 @@ it.each<[string, CheckOptions]>([
 it.each<[CheckOptions, number]>([
   [{ maxStates: 5000 }, 19_693],
   [{ maxDepth: 18 }, 198_403],
-])("a search that was stopped by %j resumes as it began", async (limit, states) => {
+])("a search that was stopped by %j resumes as it began", { tags: "slow" }, async (limit, states) => {
   const disk = mkdtempSync(join(tmpdir(), "lockstep-"));
   onTestFinished(() => rmSync(disk, { recursive: true }));
   const first = await checked("register", { disk, ...limit });

@@ -1,4 +1,5 @@
 /** Guided walks, alone and at the limits of an exhaustive check. */
+// @module-tag slow
 import { resolve } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { libraryEnvironment } from "../../../../src/api/environment.ts";

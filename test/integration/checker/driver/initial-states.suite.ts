@@ -72,27 +72,35 @@ export function initialStateTests(sample: Sample): void {
   it.each([
     ["y = 1 ∨ 1 div (x - 1100) = 7", "error"],
     ["x = 1100 ∨ 1 div (y - 1) = 7", "holds"],
-  ])("evaluates the claim `%s` in all initial states before any successor", async (claim, verdict) => {
-    const text = `model Starts state x: 0..1200 in 0..1200 state y: 0..1 = 0
+  ])(
+    "evaluates the claim `%s` in all initial states before any successor",
+    { tags: "slow" },
+    async (claim, verdict) => {
+      const text = `model Starts state x: 0..1200 in 0..1200 state y: 0..1 = 0
       action leave { y := 1 } constraint y = 0 reachable Met: ${claim}`;
-    expect(await checked(text, {})).toMatchObject({ verdict });
-    expect(await searched(text, "compiled", false)).toEqual(await searched(text, "interpreter", false));
-  });
+      expect(await checked(text, {})).toMatchObject({ verdict });
+      expect(await searched(text, "compiled", false)).toEqual(await searched(text, "interpreter", false));
+    },
+  );
 
   it.each([
     ["an excluded", "x ≠ 0", "x = 0 ∨ 6 div (x - 2) = 100", "x ≠ 3", "violated"],
     ["an excluded", "x ≠ 0", "x = 0 ∨ 6 div (x - 2) = 100", "x ≤ 3", "holds"],
     ["a later", "y = 0", "x = 1 ∨ 6 div (y - 1) = 100", "x ≠ 3", "violated"],
-  ])("ignores the errors of a claim that %s initial state has met (%#)", async (_state, kept, claim, rule, verdict) => {
-    const text = `model Starts state x: 0..3 in 0..1 state y: 0..1 = 0 constraint ${kept}
+  ])(
+    "ignores the errors of a claim that %s initial state has met (%#)",
+    { tags: "slow" },
+    async (_state, kept, claim, rule, verdict) => {
+      const text = `model Starts state x: 0..3 in 0..1 state y: 0..1 = 0 constraint ${kept}
       action go when x < 3 { x += 1 } action leave when x = 0 { y := 1 }
       reachable Met: ${claim} invariant Rule: ${rule} terminal when True`;
-    expect(await searched(text, "compiled", false)).toEqual(await searched(text, "interpreter", false));
-    for (const options of [{}, { disk: temporaryFolder() }])
-      expect(await checked(text, options)).toMatchObject({ verdict });
-  });
+      expect(await searched(text, "compiled", false)).toEqual(await searched(text, "interpreter", false));
+      for (const options of [{}, { disk: temporaryFolder() }])
+        expect(await checked(text, options)).toMatchObject({ verdict });
+    },
+  );
 
-  it("checks the initial states that do not fit in memory", async () => {
+  it("checks the initial states that do not fit in memory", { tags: "slow" }, async () => {
     const machine = createMachine(modelIn("model Starts state x: 0..39999 in 0..39999 invariant Small: x < 39999"));
     const request = { engine: "compiled", exact: false, continue: false, deadlock: false, maxMemory: 2 ** 21 } as const;
     const { findings, statistics } = (await checkSafety(machine, request, new Supervisor(idle))).verdict;
@@ -100,7 +108,7 @@ export function initialStateTests(sample: Sample): void {
     expect(statistics.states).toBeLessThan(40_000);
   });
 
-  it("agrees with the interpreter on generated models", { timeout: 900_000 }, async () => {
+  it("agrees with the interpreter on generated models", { tags: "slow", timeout: 900_000 }, async () => {
     const defaults = { ...initialStateDefaults };
     const folder = temporaryFolder();
     onTestFinished(() => void Object.assign(initialStateDefaults, defaults));

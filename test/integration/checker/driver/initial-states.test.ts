@@ -14,7 +14,7 @@ it.each([
   ["the first that only the engine checks", `${many}invariant Not: x ≠ 1001`],
   ["outside the constraints", `${many}invariant Not: x ≠ 1400\nconstraint x ≠ 1400`],
   ["not initial in the abstract model", `${few}${many}refines Few with { y = x }`],
-])("finds a violation in an initial state that is %s", async (_name, text) => {
+])("finds a violation in an initial state that is %s", { tags: "slow" }, async (_name, text) => {
   for (const maxStates of [undefined, 1]) {
     const result = await check({ file: "test.spec", text }, { model: "Many", workers: 1, maxStates });
     expect(result).toMatchObject({ verdict: "violated", depth: 1 });

@@ -1,4 +1,5 @@
 /** When a large search tries partial-order reduction, and what it then reports. */
+// @module-tag slow
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -34,7 +34,7 @@ const walk = (job: Job, more = {}, environment: CheckerEnvironment = idle) =>
   checkJob(job, { ...guided, ...more }, new Supervisor(environment, more));
 const withoutSmaller = (job: Job): Job => ({ ...job, modelWith: undefined });
 
-it("finds a bug that the other walks miss, with a trace at the given size", async () => {
+it("finds a bug that the other walks miss, with a trace at the given size", { tags: "slow" }, async () => {
   const job = jobFor(vault(20));
   expect((await walk(withoutSmaller(job))).verdict.findings).toEqual([]);
   const { verdict, simulation } = await walk(job);
@@ -42,7 +42,7 @@ it("finds a bug that the other walks miss, with a trace at the given size", asyn
   expect(verdict.findings).toMatchObject([{ kind: "violated", trace: { steps: { length: 61 } } }]);
 });
 
-it("is also used by the walks after a search has reached its limit", async () => {
+it("is also used by the walks after a search has reached its limit", { tags: "slow" }, async () => {
   const dials = `process Dial as d[1..(if Turns = 20 then 8 else 1)] ordered {
     durable x: 0..99 = 0 action turn(k in 1..9) { x := (x + k) mod 100 } }`;
   const job = jobFor(`${vault(20)} ${dials}`);
@@ -55,7 +55,9 @@ it("is also used by the walks after a search has reached its limit", async () =>
   expect(guidedWalks).toMatchObject({ found: { followsSmaller: true }, smaller: { set: { Turns: 1 } } });
 });
 
-it("gives the same result with any number of workers, and with the walks that it reports", async () => {
+it("gives the same result with any number of workers, and with the walks that it reports", {
+  tags: "slow",
+}, async () => {
   const { startWorker, end } = await bundleWorker();
   onTestFinished(end);
   const computer = { ...libraryEnvironment(undefined).computer!, startWorker };
@@ -80,7 +82,7 @@ ${property}
 check default { } expect holds
 check armed { Armed = True } expect holds`;
 
-it("takes the other walks unchanged, so that a seed keeps its bug", async () => {
+it("takes the other walks unchanged, so that a seed keeps its bug", { tags: "slow" }, async () => {
   const late = "ghost isLate: Bool = False  action land when noise = 777 and pad = 33 { isLate := True }";
   const pad = "state pad: 0..99 = 0  action step(x in 0..9) { pad := (3 * pad + x) mod 100 }";
   const job = jobFor(counter(`${pad} ${late} invariant Low: not isLate and not (Limit = 1 and n = 1)`));
@@ -94,22 +96,26 @@ it("takes the other walks unchanged, so that a seed keeps its bug", async () => 
 it.each([
   { code: 12, property: undefined, only: "Low" },
   { code: 14, property: 'action probe { assert not (Limit = 1 and n = 1 and Armed), "safe" }', only: "deadlock" },
-])("stays inconclusive, and prints the command for a smaller violation: $only", async ({ code, property, only }) => {
-  const session = createSession();
-  session.files.set("counter.spec", counter(property));
-  const line = "counter.spec -c armed -s Limit=7 -s Width=1 -f restart.total=2 --simulate --guided --walks 512";
-  const args = [...line.split(" "), "--workers", "1"];
-  const { smaller, walks } = JSON.parse((await session.run([...args, "--json"])).output).results[0].simulation;
-  expect(walks).toBe(512);
-  expect(smaller.walks).toBeLessThanOrEqual(512);
-  expect(smaller.again).toBe(
-    `check counter.spec --config armed --set Width=1 --set Limit=1 --fault restart.total=0 --only ${only}`,
-  );
-  const printed = await session.run(args);
-  expect(printed.code).toBe(3);
-  expect(printed.output).toContain(`\n  again  ${smaller.again}\n`);
-  expect((await session.run(smaller.again.split(" ").slice(1))).code).toBe(code);
-});
+])(
+  "stays inconclusive, and prints the command for a smaller violation: $only",
+  { tags: "slow" },
+  async ({ code, property, only }) => {
+    const session = createSession();
+    session.files.set("counter.spec", counter(property));
+    const line = "counter.spec -c armed -s Limit=7 -s Width=1 -f restart.total=2 --simulate --guided --walks 512";
+    const args = [...line.split(" "), "--workers", "1"];
+    const { smaller, walks } = JSON.parse((await session.run([...args, "--json"])).output).results[0].simulation;
+    expect(walks).toBe(512);
+    expect(smaller.walks).toBeLessThanOrEqual(512);
+    expect(smaller.again).toBe(
+      `check counter.spec --config armed --set Width=1 --set Limit=1 --fault restart.total=0 --only ${only}`,
+    );
+    const printed = await session.run(args);
+    expect(printed.code).toBe(3);
+    expect(printed.output).toContain(`\n  again  ${smaller.again}\n`);
+    expect((await session.run(smaller.again.split(" ").slice(1))).code).toBe(code);
+  },
+);
 
 it("sets an imported parameter with `--set`", async () => {
   const session = createSession();
@@ -121,7 +127,7 @@ it("sets an imported parameter with `--set`", async () => {
   expect(output).toContain(" --set Sizes.Limit=1 ");
 });
 
-it("gives the library the options for a smaller violation", async () => {
+it("gives the library the options for a smaller violation", { tags: "slow" }, async () => {
   const model = { file: "test.spec", text: counter() };
   const options = { set: { Armed: true }, workers: 1 };
   const { verdict, smaller, report } = await check(model, { ...options, simulate: true, guided: true, walks: 512 });
@@ -213,7 +219,7 @@ it.each([
     cause: "too many transitions in one level",
     declarations: "state x: 0..999 = 0  action spin(y in 0..999, z in 0..999) when N = 2 { x := y }",
   },
-])("skips a configuration with $cause", async ({ declarations }) => {
+])("skips a configuration with $cause", { tags: "slow" }, async ({ declarations }) => {
   const found = await violationsOf(`${declarations}  invariant Low: N > 2 or n < 3`);
   expect(found).toEqual([{ N: 1 }]);
 });

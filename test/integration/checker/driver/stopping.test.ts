@@ -99,19 +99,23 @@ it.each([
   [false, 10, 0],
   [true, 9, 1],
   [true, 10, 0],
-])("the speed of walks does not change their result (guided: %s, x < %i)", async (guided, limit, findings) => {
-  const machine = createMachine(modelIn(`${dials} invariant P: ∃ p ∈ Dial: p.x < ${limit}`));
-  const resultWith = async (environment: CheckerEnvironment) => {
-    const { verdict, simulation } = await simulateModel(
-      machine,
-      { ...usualRequest, guided, walks: 600 },
-      new Supervisor(environment),
-    );
-    expect(verdict.findings).toHaveLength(findings);
-    return { ...simulation, seconds: 0 };
-  };
-  expect(await resultWith(slow())).toEqual(await resultWith(idle));
-});
+])(
+  "the speed of walks does not change their result (guided: %s, x < %i)",
+  { tags: "slow" },
+  async (guided, limit, findings) => {
+    const machine = createMachine(modelIn(`${dials} invariant P: ∃ p ∈ Dial: p.x < ${limit}`));
+    const resultWith = async (environment: CheckerEnvironment) => {
+      const { verdict, simulation } = await simulateModel(
+        machine,
+        { ...usualRequest, guided, walks: 600 },
+        new Supervisor(environment),
+      );
+      expect(verdict.findings).toHaveLength(findings);
+      return { ...simulation, seconds: 0 };
+    };
+    expect(await resultWith(slow())).toEqual(await resultWith(idle));
+  },
+);
 
 it("an interrupt is reported as one if the workers of a simulation are stuck", async () => {
   const machine = createMachine(modelIn(`${dials} invariant P: True`));

@@ -17,7 +17,7 @@ const files = ["models/from-tla", "test/fixtures/models", "models"]
   .filter((path) => configurationNames(join(root, path)).length > 0);
 
 export function differentialTests(sample: Sample): void {
-  describe("files", () => {
+  describe("files", { tags: "slow" }, () => {
     test.each(sample.cases(files, 8))("%s", (path) => {
       for (const name of configurationNames(join(root, path))) {
         const { states, difference } = compare(modelOf(join(root, path), name), maxStates);

@@ -153,7 +153,7 @@ export function membershipTests(sample: Sample): void {
         expectAgreement([sets, "in", set]);
     });
 
-    test("for a sender of several process types", async () => {
+    test("for a sender of several process types", { tags: "slow" }, async () => {
       for (const text of fc.sample(senders, { numRuns: sample.isExtended ? 200 : 20, seed: sample.seed(26) })) {
         expect(await verdict(text), text).toMatch(/^\d+ states/);
         expect(compare(modelOfText(text)).difference, text).toBeUndefined();

@@ -50,26 +50,30 @@ describe("the numbered table of visited states", () => {
     expect(wrong(table, items)).toBe(0);
   });
 
-  it.each([1.12, 1.3, 1.5, 2, 4])("keeps numbers while it repeatedly grows by a factor of %d", (factor) => {
-    let entries = 1000;
-    const { table, resize } = createTable(entries, "numbered");
-    const items = fingerprints(40_000);
-    let entered = 0;
-    while (entered < items.length) {
-      const most = Math.min(items.length, Math.floor(table.capacity() * 0.75));
-      enter(table, items.slice(entered, most), entered);
-      entered = most;
-      if (entered % 3 === 0) expect(wrong(table, items.slice(0, entered))).toBe(0);
-      entries *= factor;
-      resize(entries);
-    }
-    expect(wrong(table, items)).toBe(0);
-    expect(
-      fingerprints(40_100)
-        .slice(40_000)
-        .every((item) => table.number(item, 0) === 0),
-    ).toBe(true);
-  });
+  it.each([1.12, 1.3, 1.5, 2, 4])(
+    "keeps numbers while it repeatedly grows by a factor of %d",
+    { tags: "slow" },
+    (factor) => {
+      let entries = 1000;
+      const { table, resize } = createTable(entries, "numbered");
+      const items = fingerprints(40_000);
+      let entered = 0;
+      while (entered < items.length) {
+        const most = Math.min(items.length, Math.floor(table.capacity() * 0.75));
+        enter(table, items.slice(entered, most), entered);
+        entered = most;
+        if (entered % 3 === 0) expect(wrong(table, items.slice(0, entered))).toBe(0);
+        entries *= factor;
+        resize(entries);
+      }
+      expect(wrong(table, items)).toBe(0);
+      expect(
+        fingerprints(40_100)
+          .slice(40_000)
+          .every((item) => table.number(item, 0) === 0),
+      ).toBe(true);
+    },
+  );
 
   it("keeps numbers when all fingerprints hash to the last line or to the first", () => {
     for (const high of [0xffffffffn, 0n]) {

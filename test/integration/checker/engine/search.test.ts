@@ -48,7 +48,7 @@ it.each([
   "peterson",
   "mc-paxos-tiny",
   "async-termination-detection",
-])("%s is explored as in the interpreter", async (name) => {
+])("%s is explored as in the interpreter", { tags: "slow" }, async (name) => {
   const machine = createMachine(modelOf(`models/from-tla/${name}.spec`));
   const { statistics } = await compare(machine);
   for (const options of [{ seed: 12345 }, { exact: true }]) {

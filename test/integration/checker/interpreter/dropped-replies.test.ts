@@ -181,11 +181,15 @@ it.each([
   ["True", "False", "violated"],
   ["True", "{Pods}", "holds"],
   ["False", "{Pods}", "violated"],
-])("with consistent lists %s and dropsReplies %s, the invariant is %s", async (isConsistent, drops, expected) => {
-  const model = modelOf(pods(isConsistent, drops));
-  for (const request of [{}, { renaming: allSymmetry(model) }, { removesDeadData: "always" } as const])
-    expect(summary(await check(model, { ...request, continue: false }))).toBe(`AtMostOne: ${expected}`);
-});
+])(
+  "with consistent lists %s and dropsReplies %s, the invariant is %s",
+  { tags: "slow" },
+  async (isConsistent, drops, expected) => {
+    const model = modelOf(pods(isConsistent, drops));
+    for (const request of [{}, { renaming: allSymmetry(model) }, { removesDeadData: "always" } as const])
+      expect(summary(await check(model, { ...request, continue: false }))).toBe(`AtMostOne: ${expected}`);
+  },
+);
 
 it("tracks a message that is both a reply and a request, and hides the generated fields from `msg`", async () => {
   const text = `model Chain

@@ -72,12 +72,16 @@ export function incrementalTests(sample: Sample): void {
       expect(changes).toBeGreaterThan(runs / 2);
     });
 
-    it.each(["raft", "multi-paxos", "pbft", "zab"])("on models/%s.spec, also in unreachable states", (name) => {
-      const model = modelOf(`models/${name}.spec`);
-      const changes = sum(sample.isExtended ? 20 : 2, (run) =>
-        rolled((dice) => compare(model, dice, 120, 8, name), seed, run),
-      );
-      expect(changes).toBeGreaterThan(0);
-    });
+    it.each(["raft", "multi-paxos", "pbft", "zab"])(
+      "on models/%s.spec, also in unreachable states",
+      { tags: "slow" },
+      (name) => {
+        const model = modelOf(`models/${name}.spec`);
+        const changes = sum(sample.isExtended ? 20 : 2, (run) =>
+          rolled((dice) => compare(model, dice, 120, 8, name), seed, run),
+        );
+        expect(changes).toBeGreaterThan(0);
+      },
+    );
   });
 }

@@ -5,7 +5,7 @@ import { modelIn } from "../../../fuzz/soundness/examine.ts";
 import { standardSample } from "../../../sample.ts";
 import { incrementalTests } from "./incremental.suite.ts";
 
-describe("the work along a growing log", () => {
+describe("the work along a growing log", { tags: "slow" }, () => {
   const workOf = (invariant: string, length: number): number => {
     const model = modelIn(`model Growing
       type Slot = 1..${length}

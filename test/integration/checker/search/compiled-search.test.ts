@@ -125,11 +125,15 @@ describe("a compiled search", () => {
 });
 
 describe("fingerprints", () => {
-  it.each([0, 8, 16, 22, 26])("distinguish states that differ only in bits %i and up of their words", async (shift) => {
-    const toy = { counters: 4, limit: 31, shift };
-    const { outcome } = await compiled(toy);
-    expect(outcome.statistics.states).toBe(32 ** 4);
-  });
+  it.each([0, 8, 16, 22, 26])(
+    "distinguish states that differ only in bits %i and up of their words",
+    { tags: "slow" },
+    async (shift) => {
+      const toy = { counters: 4, limit: 31, shift };
+      const { outcome } = await compiled(toy);
+      expect(outcome.statistics.states).toBe(32 ** 4);
+    },
+  );
 
   it("give the same count with other seeds", async () => {
     for (const seed of [1, 2, 3, 4]) {
@@ -138,7 +142,7 @@ describe("fingerprints", () => {
     }
   });
 
-  it("lose states when deliberately weakened, except in exact mode", async () => {
+  it("lose states when deliberately weakened, except in exact mode", { tags: "slow" }, async () => {
     const toy = { counters: 3, limit: 9 };
     const fingerprintMask = 0xff000000n << 32n;
     const weak = await compiled(toy, {}, toyEngine(toy, { fingerprintMask }));

@@ -1,4 +1,5 @@
 /** Tests that a `terminal` condition is evaluated only as part of the deadlock check. */
+// @module-tag slow
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

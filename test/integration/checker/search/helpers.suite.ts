@@ -72,7 +72,7 @@ export function helperTests(sample: Sample): void {
     ["up to the first violation", modelOf, () => ({})],
     ["with symmetry", modelOf, (model) => ({ continueAfterViolation: true, sorts: symmetryOf(model).sorts })],
     ["with a graph", livenessModel, (model) => ({ continueAfterViolation: true, classes: stepClasses(model) })],
-  ])("helpers change nothing in random models, %s", async (_name, textOf, optionsOf) => {
+  ])("helpers change nothing in random models, %s", { tags: "slow" }, async (_name, textOf, optionsOf) => {
     for (const seed of sample.seeds(sample.isExtended ? 150 : 8)) {
       const model = modelIn(textOf(seed, seed % 100));
       await expectSameWithHelpers(model, seed, { maxStates: 3000, ...optionsOf(model) });

@@ -45,7 +45,7 @@ it.each<[string, string, Partial<CompiledRequest>?]>([
   ["a claim would fail after it was reached", settledClaim],
   ["a result has several outputs", fan(9000)],
   ["a result does not fit in its slot", fan(20_000)],
-])("helpers change nothing if %s", async (_name, text, options) => {
+])("helpers change nothing if %s", { tags: "slow" }, async (_name, text, options) => {
   const model = modelIn(text);
   for (const [seed, classes] of [undefined, !options ? stepClasses(model) : undefined].entries())
     expect(await expectSameWithHelpers(model, seed, { spreadFrom: 2, classes, ...options })).toBeGreaterThan(0);
@@ -88,7 +88,9 @@ it("ranges that are inserted in any order keep the first of equal candidates", (
   expect([...seen].filter((item) => !table.contains(item))).toEqual([]);
 });
 
-it("a claim that a helper reaches in a step after the violation is still checked in the rest of the level", async () => {
+it("a claim that a helper reaches in a step after the violation is still checked in the rest of the level", {
+  tags: "slow",
+}, async () => {
   const declarations = `define point(x: 0..10, y: 0..10, z: 0..10) = c[0] = x ∧ c[1] = y ∧ c[2] = z
     constraint c[0] + c[1] + c[2] ≤ 10
     invariant P: ¬point(10, 0, 0)
@@ -101,7 +103,7 @@ it.each([
   ["expensive states in small levels", cube(6), 1, 3],
   ["cheap states", cube(20), 0.0001, 0],
   ["levels of one state", "model Chain state x: 0..500 = 0 action next { x := (x + 1) mod 501 }", 1, 0],
-])("helpers are started according to the work: %s", async (_name, text, milliseconds, helpers) => {
+])("helpers are started according to the work: %s", { tags: "slow" }, async (_name, text, milliseconds, helpers) => {
   const { record } = Pace.prototype;
   vi.spyOn(Pace.prototype, "record").mockImplementation(function (this: Pace, states) {
     record.call(this, states, states * milliseconds);
@@ -134,28 +136,35 @@ it.each([
   ["plain", 1.5],
   ["plain", 4],
   ["numbered", 1.3],
-] as const)("the pieces of a phase touch different lines when a %s table grows by %d", (kind, factor) => {
-  const before = 80_000;
-  const { table, setCapacity, memory } = createTable(before, kind);
-  const random = createGenerator(1, 1);
-  const items = Array.from({ length: 0.75 * before }, (_none, at) => (BigInt(random(2 ** 24)) << 40n) + BigInt(at + 1));
-  const isNew = (item: bigint, fresh: number) =>
-    kind === "plain" ? table.insert(item) === 1 : table.number(item, fresh) === fresh;
-  for (const item of items) isNew(item, 1);
-  setCapacity(factor * before);
-  const words = new Int32Array(memory.buffer);
-  for (const phase of phasesOf(table, kind, before).slice(1)) {
-    const owners = new Map<number, number>();
-    for (const { from, to } of phase) for (let at = from; at < to; at += 64) owners.set(at / 64, from);
-    for (const { from, to } of phase) {
-      const earlier = words.slice();
-      table.rehash(from, to, scratchAddress, entriesAddress - scratchAddress);
-      for (let at = entriesAddress / 4; at < words.length; at++) {
-        if (words[at] === earlier[at]) continue;
-        if ((owners.get(at >> 4) ?? from) !== from) throw new Error(`two pieces touch line ${at >> 4}`);
-        owners.set(at >> 4, from);
+] as const)(
+  "the pieces of a phase touch different lines when a %s table grows by %d",
+  { tags: "slow" },
+  (kind, factor) => {
+    const before = 80_000;
+    const { table, setCapacity, memory } = createTable(before, kind);
+    const random = createGenerator(1, 1);
+    const items = Array.from(
+      { length: 0.75 * before },
+      (_none, at) => (BigInt(random(2 ** 24)) << 40n) + BigInt(at + 1),
+    );
+    const isNew = (item: bigint, fresh: number) =>
+      kind === "plain" ? table.insert(item) === 1 : table.number(item, fresh) === fresh;
+    for (const item of items) isNew(item, 1);
+    setCapacity(factor * before);
+    const words = new Int32Array(memory.buffer);
+    for (const phase of phasesOf(table, kind, before).slice(1)) {
+      const owners = new Map<number, number>();
+      for (const { from, to } of phase) for (let at = from; at < to; at += 64) owners.set(at / 64, from);
+      for (const { from, to } of phase) {
+        const earlier = words.slice();
+        table.rehash(from, to, scratchAddress, entriesAddress - scratchAddress);
+        for (let at = entriesAddress / 4; at < words.length; at++) {
+          if (words[at] === earlier[at]) continue;
+          if ((owners.get(at >> 4) ?? from) !== from) throw new Error(`two pieces touch line ${at >> 4}`);
+          owners.set(at >> 4, from);
+        }
       }
     }
-  }
-  expect(items.filter((item) => isNew(item, 2))).toEqual([]);
-});
+    expect(items.filter((item) => isNew(item, 2))).toEqual([]);
+  },
+);

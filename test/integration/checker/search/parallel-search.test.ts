@@ -43,7 +43,7 @@ describe("several workers", () => {
     ["the last state is a deadlock", { counters: 4, limit: 9, terminal: false }],
     ["a step fails", { ...large, failingSum: 12 }],
     ["a `reachable` property is satisfied", { ...large, wantedSum: 30, maxSum: 40, cutSum: 35 }],
-  ])("agree with one worker when %s", async (_name, toy) => {
+  ])("agree with one worker when %s", { tags: "slow" }, async (_name, toy) => {
     const alone = await run(toy, 1);
     for (const workers of [2, 3, 8]) expect(await run(toy, workers)).toEqual(alone);
   });

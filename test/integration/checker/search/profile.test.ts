@@ -27,7 +27,7 @@ const request = {
 const models = ["chang-roberts", "dining-philosophers", "ewd840", "nbacc-ray97", "peterson", "tcommit", "two-phase"];
 
 describe("a profile", () => {
-  test.each(models)("of %s adds up to the statistics of its search", async (name) => {
+  test.each(models)("of %s adds up to the statistics of its search", { tags: "slow" }, async (name) => {
     const machine = createMachine(modelOf(`models/from-tla/${name}.spec`));
     const host = createFakeHost(new Map());
     const { verdict } = await checkSafety(machine, request, new Supervisor(host));
@@ -67,7 +67,7 @@ invariant Low: forall p in P: p.n < 3
   });
 });
 
-test("distinct values are counted as rows", () => {
+test("distinct values are counted as rows", { tags: "slow" }, () => {
   const values = new DistinctValues();
   const cells = Int32Array.of(1, 2, 1, 2, 1, 3, -1, 2);
   for (const from of [0, 2, 4, 6]) values.add(cells, from, 2);

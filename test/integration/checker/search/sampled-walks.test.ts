@@ -112,7 +112,7 @@ describe.each([false, true])("with guided = %s", (guided) => {
       1,
     ],
     ["an assertion", padded('action pay(cents in Cents) { assert cents != total + 17 or total mod 7 != 3, "no" }'), 1],
-  ])("finds, shrinks and replays a violation behind %s", async (_name, text, steps) => {
+  ])("finds, shrinks and replays a violation behind %s", { tags: "slow" }, async (_name, text, steps) => {
     const { finding, model } = await walk(text, { guided });
     if (finding?.kind !== "violated" && finding?.kind !== "error") throw new Error(`found ${finding?.kind}`);
     expect(finding.trace!.steps).toHaveLength(steps);

@@ -74,7 +74,7 @@ const withProperty = (property: string) => machineOf(tokens.replace("PROPERTY", 
 const poor = "invariant NobodyPoor: forall n in Node: n.worth > 0";
 
 describe("walks", () => {
-  it("are identical, with the same statistics, for any number of workers", async () => {
+  it("are identical, with the same statistics, for any number of workers", { tags: "slow" }, async () => {
     const machine = withProperty(`${poor}\nreachable Rich: exists n in Node: n.worth = 5`);
     const alone = await walk(machine);
     for (const workers of [2, 3, 8]) {
@@ -198,19 +198,23 @@ it.each([
   ["an excluded", "constraint x ≠ 0", 1],
   ["an excluded", "constraint x ≠ 0", 2],
   ["another", "", 1],
-])("walks past the error of a claim that %s initial state has met (%#)", async (_state, constraint, workers) => {
-  const machine = machineOf(`model Met
+])(
+  "walks past the error of a claim that %s initial state has met (%#)",
+  { tags: "slow" },
+  async (_state, constraint, workers) => {
+    const machine = machineOf(`model Met
 state x: 0..3 in 0..1
 ${constraint}
 action go when x in 1..2 { x += 1 }
 reachable Met: x = 0 ∨ 6 div (x - 2) = 100
 invariant Small: x ≠ 3
 terminal when True`);
-  for (const seed of [1, 2, 3, 4])
-    expect(await walk(machine, { walks: 20, seed, workers, startWorker: bundle.startWorker })).toMatchObject({
-      outcome: { kind: "violated", violations: [{ kind: "property", property: "Small" }] },
-    });
-});
+    for (const seed of [1, 2, 3, 4])
+      expect(await walk(machine, { walks: 20, seed, workers, startWorker: bundle.startWorker })).toMatchObject({
+        outcome: { kind: "violated", violations: [{ kind: "property", property: "Small" }] },
+      });
+  },
+);
 
 describe("visited states", () => {
   it("are counted once each", () => {

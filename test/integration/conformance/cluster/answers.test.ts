@@ -70,13 +70,13 @@ const cluster = (script: string, ...more: readonly string[]) =>
 const patient = ["--answer-timeout", "50"];
 
 describe("a script", () => {
-  it("waits for answers sent from timers, even one that depends on a later command", async () => {
+  it("waits for answers sent from timers, even one that depends on a later command", { tags: "slow" }, async () => {
     const script = "c1: Request server; c2: Request server; c1: Release server; c2: Release server; c1: status server";
     const { exit, answers } = await cluster(script, ...patient);
     expect([exit, answers]).toEqual([0, ["server: Grant c1", "server: Grant c2", "server: healthy c1"]]);
   });
 
-  it("waits for an answer before killing the node, when read from a pipe", async () => {
+  it("waits for an answer before killing the node, when read from a pipe", { tags: "slow" }, async () => {
     const input = "c1: Request server\nkill server\n";
     const { exit, answers } = await runProgram(["cluster", ".", ...patient], { cwd, input });
     expect([exit, answers]).toEqual([0, ["server: Grant c1"]]);
@@ -112,12 +112,12 @@ describe("a script", () => {
     expect([exit, output]).toEqual([3, expect.stringContaining("server does not stop")]);
   });
 
-  it("does not wait for a timer of a killed node", async () => {
+  it("does not wait for a timer of a killed node", { tags: "slow" }, async () => {
     const { exit, answers } = await cluster("c1: nap server; kill server; start server", "--answer-timeout", "7200");
     expect([exit, answers]).toEqual([0, []]);
   });
 
-  it("exits with 1 for an invalid pause or wait", async () => {
+  it("exits with 1 for an invalid pause or wait", { tags: "slow" }, async () => {
     const { exit, errors } = await cluster("kill server; pause server; resume server; wait Infinity");
     expect([exit, errors.match(/^error.*/gm)]).toEqual([
       1,

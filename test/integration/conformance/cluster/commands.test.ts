@@ -1,6 +1,7 @@
 /**
  * Tests the commands `node`, `cluster` and `merge`: their output, their errors, and that they leave no process running.
  */
+// @module-tag slow
 import { type ChildProcess, spawn } from "node:child_process";
 import {
   existsSync,
@@ -212,7 +213,7 @@ describe("a cluster", () => {
     expect(await checked.ended, checked.said.output + checked.said.errors).toBe(0);
   });
 
-  it("resumes with its data, traces and history", { tags: "slow" }, async () => {
+  it("resumes with its data, traces and history", async () => {
     const again = (script: string) =>
       run([
         "cluster",

@@ -30,7 +30,7 @@ test.concurrent("a running process keeps its lock", async () => {
   expect(readdirSync(folder)).toHaveLength(1);
 });
 
-test.concurrent("the lock of another machine is never taken over", async () => {
+test.concurrent("the lock of another machine is never taken over", { tags: "slow" }, async () => {
   expect(await lockSearchFolder(await lockedBy({ pid: deadPid(), machine: "other" }))).toMatchObject({
     isRemote: true,
   });
@@ -40,7 +40,7 @@ test.skipIf(process.platform === "win32")("a lock whose process id has been reus
   expect(await lockSearchFolder(await lockedBy({ start: "earlier" }))).toBeTypeOf("function");
 });
 
-test.concurrent("one of several searches takes over the lock of a dead process", async () => {
+test.concurrent("one of several searches takes over the lock of a dead process", { tags: "slow" }, async () => {
   const folder = await lockedBy({ pid: deadPid() });
   const results = await Promise.all([1, 2, 3].map(() => lockSearchFolder(folder)));
   const winners = results.filter((result) => typeof result === "function");

@@ -3,6 +3,7 @@
  * adapter knows only where the fields are on the wire. It labels each MAC that an end emits with the model's value for
  * it, and the attacker's messages reuse those bytes, so the real code decides what is accepted.
  */
+// @module-tag slow
 import { describe, expect, it } from "vitest";
 import { lockstep } from "../../../../src/index.ts";
 import { plantIn } from "../../../plant-bug.ts";

@@ -106,6 +106,7 @@ const losses: [string, (file: string) => void][] = [
 describe("a loss", () => {
   it.each([[[]], [["write"]], [["write", "compact"]], [life]])(
     "of any bit or any end is detected after %j",
+    { tags: "slow" },
     (steps) => {
       const folder = usedFolder(steps);
       expect(refusalOfFolder(folder)).toBeUndefined();
@@ -164,7 +165,9 @@ describe("a loss", () => {
 });
 
 describe("no loss:", () => {
-  it("a crash or power failure at any point of the first start, a write, a compaction or a restart", () => {
+  it("a crash or power failure at any point of the first start, a write, a compaction or a restart", {
+    tags: "slow",
+  }, () => {
     const folder = folderWith();
     const images = new Map<string, [Files, number]>();
     let acknowledged = 0;
@@ -183,7 +186,7 @@ describe("no loss:", () => {
     }
   });
 
-  it("a full disk at any point of the first start, a write or a compaction", () => {
+  it("a full disk at any point of the first start, a write or a compaction", { tags: "slow" }, () => {
     let count = 0;
     for (let isFull = true; isFull; count++) {
       const folder = join(folderWith(), "s1");
@@ -233,7 +236,7 @@ it("a marker or a list from a newer version is refused", () => {
   expect(refusalOfFolder(join(listed, "s1"))?.failure).toContain("has the format started-nodes/2");
 });
 
-describe("a committed transaction", () => {
+describe("a committed transaction", { tags: "slow" }, () => {
   const committed = folderWith();
   const options = "two-phase-commit --nodes 1 --data . --wait patience=600000".split(" ");
   const cluster = (cwd: string, script: string) => runProgram(["cluster", ...options, "--do", script], { cwd });

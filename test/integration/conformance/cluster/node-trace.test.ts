@@ -186,7 +186,7 @@ describe("merged traces", () => {
     };
   };
 
-  it("keep each order that all files guarantee, and report those that only some do", async () => {
+  it("keep each order that all files guarantee, and report those that only some do", { tags: "slow" }, async () => {
     const all = ["vc", "ts", "lines"] as const;
     const subsets = [0, 1, 2, 3, 4, 5, 6, 7].map((bits) => all.filter((_order, at) => (bits >> at) & 1));
     for (const one of subsets)

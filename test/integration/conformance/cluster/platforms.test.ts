@@ -42,7 +42,7 @@ describe("on Windows", () => {
   it.each([
     ["from `process.platform`", windows],
     ["from failing system calls", preloadOf("calls", windowsCalls)],
-  ])("a cluster runs, refuses to pause, and stops cleanly (detected %s)", async (_, preload) => {
+  ])("a cluster runs, refuses to pause, and stops cleanly (detected %s)", { tags: "slow" }, async (_, preload) => {
     const script = "chooseToAbort r1; pause r1; kill r1; start r1; outcome r1";
     const args = ["cluster", "two-phase-commit", "--nodes", "1", "--trace-dir", `${preload}-traces`, "--do", script];
     const { exit, answers, output, errors } = await runProgram(args, { cwd, preload });
@@ -51,7 +51,7 @@ describe("on Windows", () => {
     expect(output).toContain("r1 stopped");
   });
 
-  it("a program in another language is started without a shell", async () => {
+  it("a program in another language is started without a shell", { tags: "slow" }, async () => {
     writeFileSync(path.join(cwd, "program.cjs"), "process.exit(42);");
     const run = async (command: string) => {
       const args = ["lockstep", path.join(lock, "lock.spec"), "--run", `Server=${command}`];
@@ -68,7 +68,7 @@ describe("on Windows", () => {
   });
 });
 
-it("the key and all new folders are synced before a node answers", async () => {
+it("the key and all new folders are synced before a node answers", { tags: "slow" }, async () => {
   const calls = path.join(cwd, "calls.txt");
   const preload = preloadOf(
     "sync",

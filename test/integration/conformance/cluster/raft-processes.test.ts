@@ -64,7 +64,7 @@ it("the traces conform to the model with all kinds of fault", { tags: "slow" }, 
   run.remove();
 });
 
-describe("the test detects the planted bug that", () => {
+describe("the test detects the planted bug that", { tags: "slow" }, () => {
   it("nothing is synced", async () => {
     const mutant = await bundleProgram({
       file: "conformance/cluster/node/durable-data.ts",

@@ -1,4 +1,5 @@
 /** Tests that a cluster reports oversized messages, and refuses invalid data files and changed parameters. */
+// @module-tag slow
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -48,7 +49,7 @@ it.each([
   expect([exit, errors, output]).toEqual([3, "", expect.stringMatching(report)]);
 });
 
-it("opens a data folder only with its parameters, except for tunable ones", { tags: "slow" }, async () => {
+it("opens a data folder only with its parameters, except for tunable ones", async () => {
   const open = (setting: string) => cluster("wait 0", "--data", "data", "--set", setting);
   const refusal = (text: string) => ({ exit: 151, errors: expect.stringContaining(text) });
   expect(await open("Shards=2")).toMatchObject({ exit: 0, errors: "" });

@@ -1,4 +1,5 @@
 /** Tests the shell of `check cluster` with real processes: a protocol's commands, `status`, links, disks and members. */
+// @module-tag slow
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -112,7 +113,7 @@ describe("with several nodes", () => {
   /** Raft without elections, except those that a script starts. */
   const noElections = ["--wait", "election=600000"];
 
-  it("a cut outlasts restarts and pauses of both ends, until it is healed", { tags: "slow" }, async () => {
+  it("a cut outlasts restarts and pauses of both ends, until it is healed", async () => {
     const script = `pause s3; cut s1 s2; cut s3 s1; status; resume s3; kill s1; kill s2; start s1; start s2;
       timeout s2; put x 1; status; mend s1 s2; status s3; heal; kill s3; put x 2; status; delete x; get x`;
     const { exit, output, answers } = await cluster("raft", script, ...noElections, "--trace-dir", "cut");
@@ -131,7 +132,7 @@ describe("with several nodes", () => {
     expect((await runProgram(["history", "cut/clients.jsonl", "--object", "kv"], { cwd })).exit).toBe(0);
   });
 
-  it("a spare node joins and a member leaves under load", { tags: "slow" }, async () => {
+  it("a spare node joins and a member leaves under load", async () => {
     mkdirSync(path.join(cwd, "spare"));
     const base = path.join(path.dirname((await bundleProgram()).file), "protocols/raft-membership/index.js");
     writeFileSync(

@@ -183,7 +183,7 @@ describe("a file from a newer version is rejected with its format name, and left
   it.each([
     ["with today's records", encodeRecord({ ...identity, lockstep: "log/3" }, 0)],
     ["with other records", Buffer.from('{"lockstep":"log/3"}\nsomething else\n')],
-  ])("a journal %s", async (_, bytes) => {
+  ])("a journal %s", { tags: "slow" }, async (_, bytes) => {
     const own = path.dirname(journalWith(bytes));
     const data = path.dirname(own);
     const named = /log` has the format log\/3, from a newer version of Lockstep/;

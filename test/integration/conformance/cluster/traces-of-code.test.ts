@@ -43,12 +43,12 @@ async function killed(code: Process, dieAfter: number): Promise<string> {
 }
 
 describe("a lock server that is killed", () => {
-  it("before any of its effects leaves a trace that conforms to the model", async () => {
+  it("before any of its effects leaves a trace that conforms to the model", { tags: "slow" }, async () => {
     for (const dieAfter of [1, 2, 3, 4])
       expect(`${dieAfter} ${await killed(server, dieAfter)}`).toBe(`${dieAfter} accepted`);
   });
 
-  it("is caught replying before it writes", async () => {
+  it("is caught replying before it writes", { tags: "slow" }, async () => {
     expect(await killed(answersFirst, 9)).toBe("accepted"); // the bug has no effect without a crash mid-step
     expect(await killed(answersFirst, 3)).toBe("rejected");
   });

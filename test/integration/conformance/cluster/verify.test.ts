@@ -36,7 +36,7 @@ const definition = `export default {
   },
 };`;
 
-it("is undecided before the goal, and then passes or fails each check", async () => {
+it("is undecided before the goal, and then passes or fails each check", { tags: "slow" }, async () => {
   const cwd = mkdtempSync(path.join(tmpdir(), "lockstep-verify-"));
   onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
   copyFileSync(

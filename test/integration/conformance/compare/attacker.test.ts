@@ -34,7 +34,7 @@ const lock = (
 const acceptsOldAnswers = lock((nonce, pending) => nonce === pending || nonce === "n1");
 
 describe.each(["tables", "interpreter"] as const)("lock-step with %s", (engine) => {
-  it("accepts correct code, which receives exactly the derivable messages", async () => {
+  it("accepts correct code, which receives exactly the derivable messages", { tags: "slow" }, async () => {
     const tags = new Set<string>();
     const contract: Protocol["contract"] = {
       listens: ({ input, before }) => void (input?.tag && tags.add(`${before.count} ${input.tag.Mac[1]}`)),

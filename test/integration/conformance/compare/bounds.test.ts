@@ -200,7 +200,9 @@ describe("a search that its bounds stop before every claim", () => {
     );
   });
 
-  it("catches a Raft server that asks for all votes at once on a network with room for one message", async () => {
+  it("catches a Raft server that asks for all votes at once on a network with room for one message", {
+    tags: "slow",
+  }, async () => {
     const error = await errorOf(lockstep(eagerRaft, {}, { set: { InFlight: 1 } }));
     expect(error.message).toMatchInlineSnapshot(`
       "? the check of Server against Raft is inconclusive for Servers=3, MaxTerm=2, MaxLog=1, Values=1,

@@ -91,7 +91,7 @@ it("warns once for each call site, with its line, when the result does not depen
   expect(warnings).toMatchObject(["Date.now", "Math.random"].map((call) => ({ call, file, line })));
 });
 
-it("warns of real I/O once for each line, and lets it happen", async () => {
+it("warns of real I/O once for each line, and lets it happen", { tags: "slow" }, async () => {
   const Server = serverThat(() => readFileSync(import.meta.filename).length === 0);
   const { warnings } = await lockstep(lockModel, { Server }, { set });
   expect(warnings).toMatchObject([
@@ -99,7 +99,7 @@ it("warns of real I/O once for each line, and lets it happen", async () => {
   ]);
 });
 
-it("warns of timers, and never runs them", async () => {
+it("warns of timers, and never runs them", { tags: "slow" }, async () => {
   let fired = 0;
   const fire = () => void fired++;
   const Server = serverThat(() => {

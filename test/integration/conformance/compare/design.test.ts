@@ -175,7 +175,7 @@ it.each([{}, { partial: true }, { replay: [] }])("finds a deep violation in a wi
   await expect(lockstep(wide(), {}, options)).rejects.toThrow("Vacancy violated");
 });
 
-it("warns although `partialDesign` is inherited, if the model is not the bundled one", async () => {
+it("warns although `partialDesign` is inherited, if the model is not the bundled one", { tags: "slow" }, async () => {
   const original = { ...wide(), partialDesign: true };
   expect((await lockstep(original)).notChecked).toMatchObject([{ name: "Vacancy" }]);
   const adapted = { ...original, ...wide(), [Symbol.for("lockstep.bundledProtocol")]: original };

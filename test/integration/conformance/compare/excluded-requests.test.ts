@@ -81,7 +81,7 @@ describe("a repeated refund", () => {
   });
 });
 
-describe("the offered arguments", () => {
+describe("the offered arguments", { tags: "slow" }, () => {
   it.each([
     ["x in 1..small", 3, 0],
     ["x in 1..large", 6, 0],

@@ -64,7 +64,9 @@ it("finds code that cycles forever", async () => {
   expect(report).toMatch(/r1 +timer inquiry/);
 });
 
-it("finds unanswered requests, and contract violations that occur only in the fault-free phase", async () => {
+it("finds unanswered requests, and contract violations that occur only in the fault-free phase", {
+  tags: "slow",
+}, async () => {
   const goal = { missing: () => undefined, requests: [{ type: "outcome" }] };
   expect(await failureOf({}, goal)).toContain("no node answered outcome");
   const answering: Process = {

@@ -108,7 +108,7 @@ const networks = {
   "connections that are reset": "network fifo capacity 3 each\nfault disconnect { total: 1 }",
 };
 
-describe.each(Object.entries(networks))("on %s", (_name, declarations) => {
+describe.each(Object.entries(networks))("on %s", { tags: "slow" }, (_name, declarations) => {
   it("code that queues its messages conforms to atomic handlers", async () => {
     // Receiving a message that stays in its network, without any effect, is not a step.
     const never = declarations.includes("network set") ? ["on Done"] : [];
@@ -149,7 +149,7 @@ it("requires the held messages of a FIFO channel to take effect in order", async
   expect(await divergenceOf(protocol)).toContain("does not allow");
 });
 
-it("counts held messages towards the network's capacity", async () => {
+it("counts held messages towards the network's capacity", { tags: "slow" }, async () => {
   const { cutBy } = await compared(protocolOf("network unordered capacity 2"));
   expect(JSON.stringify(cutBy)).toContain("capacity");
 });

@@ -277,16 +277,16 @@ const harmless: { readonly [what: string]: () => Process } = {
   "a spy": () => ({ ...server, step: vi.fn(server.step) }),
 };
 
-it("does not inspect the mocks of other tests through a spy", async () => {
+it("does not inspect the mocks of other tests through a spy", { tags: "slow" }, async () => {
   for (let count = 0; count < 100; count++) vi.fn(() => count);
   expect(await lockstep(lockModel, { Server: harmless["a spy"]() })).not.toHaveProperty("warnings");
 });
 
-it.each(Object.entries(harmless))("accepts %s", async (_what, make) => {
+it.each(Object.entries(harmless))("accepts %s", { tags: "slow" }, async (_what, make) => {
   expect(await lockstep(lockModel, { Server: make() })).toEqual(await lockstep(lockModel, { Server: server }));
 });
 
-it("leaves a test's counter and log as the search left them", async () => {
+it("leaves a test's counter and log as the search left them", { tags: "slow" }, async () => {
   let calls = 0;
   const log: string[] = [];
   await lockstep(lockModel, { Server: serverThat((client) => log.push(client) < 0 || ++calls < 0) });
@@ -294,7 +294,7 @@ it("leaves a test's counter and log as the search left them", async () => {
   expect(calls).toBe(log.length);
 });
 
-it("finds a set in a child program by restarting the program", async () => {
+it("finds a set in a child program by restarting the program", { tags: "slow" }, async () => {
   const script = `
     const met = new Set();
     require("readline").createInterface({ input: process.stdin }).on("line", (line) => {

@@ -32,7 +32,7 @@ const follower = (change: (upTo: number) => object): Process => ({
 
 const oneLine = async (text: Promise<string>) => (await text).replace(/\s+/g, " ");
 
-describe.each([false, true])("a timeout and a request to each peer, Remembers=%s", (Remembers) => {
+describe.each([false, true])("a timeout and a request to each peer, Remembers=%s", { tags: "slow" }, (Remembers) => {
   it.each([4, 8, 24])("is matched with %i peers", async (Peers) => {
     const result = await lockstep(model, { Candidate: candidate() }, { set: { Peers, Remembers }, maxMatchStates });
     expect(result.never).toEqual([Remembers ? "ask" : "askOnce"]);

@@ -71,7 +71,7 @@ describe("a receiver that needs the canonical form", () => {
     expect(await lockstep(reports([form], sink(careful)))).toMatchObject({ pairs: 3 });
   });
 
-  it("conforms if it gets that form, also in the replay of an earlier failure", async () => {
+  it("conforms if it gets that form, also in the replay of an earlier failure", { tags: "slow" }, async () => {
     const { replay } = await lockstep(reports([repeated], sink(careless))).catch((error) => error);
     await expect(lockstep(reports([repeated], sink(careless)), undefined, { replay })).rejects.toThrow(note);
     await lockstep(reports([{}], sink(careless)), undefined, { replay });
@@ -88,7 +88,7 @@ describe("a receiver that needs the canonical form", () => {
     await simulate(reports([{}, repeated], sink(careful)), { seeds: 3 });
   });
 
-  it("fails as an external program", async () => {
+  it("fails as an external program", { tags: "slow" }, async () => {
     const file = fileWith(
       `import { createInterface } from "node:readline";
 for await (const line of createInterface({ input: process.stdin })) {
@@ -103,7 +103,7 @@ for await (const line of createInterface({ input: process.stdin })) {
   });
 });
 
-describe("several forms of one message", () => {
+describe("several forms of one message", { tags: "slow" }, () => {
   const holding = (count: Count): Process => ({
     recover: () => ({ size: 0, queue: [] }),
     holds: ({ queue }) => queue,

@@ -92,7 +92,7 @@ describe.each<[string, Protocol, string, RegExp]>([
     await expect(simulate(strict, { seeds: 20 })).rejects.toThrow(report);
   });
 
-  it("gets a warning otherwise", async () => {
+  it("gets a warning otherwise", { tags: "slow" }, async () => {
     expect((await lockstep(protocol)).warnings).toMatchObject([{ rule }]);
   });
 });

@@ -1,6 +1,7 @@
 /**
  * Tests that a program which fails before its first answer is an input error, and that a later failure is a finding.
  */
+// @module-tag slow
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -61,7 +61,7 @@ async function compared(protocol: Protocol) {
 }
 
 describe("the model's clock", () => {
-  it("is read in every state, by both engines, and the result states the domains", async () => {
+  it("is read in every state, by both engines, and the result states the domains", { tags: "slow" }, async () => {
     const { readings, never } = await compared({ model: limiterModel, processes: { Server: limiter({}) } });
     expect(never).toEqual([]);
     expect(readings).toEqual([
@@ -84,7 +84,7 @@ describe("the model's clock", () => {
     },
   );
 
-  it("may differ between nodes", async () => {
+  it("may differ between nodes", { tags: "slow" }, async () => {
     const seen = new Set<string>();
     const code = limiter({});
     const readings = { ...code.readings, restart: { now: { clock: "skewed", unit: 5 } } };
@@ -154,7 +154,7 @@ describe("declared domains", () => {
     expect(result).toMatchObject({ pairs: 4, cut: 0 });
   });
 
-  it("reach an external program that replaces the code", async () => {
+  it("reach an external program that replaces the code", { tags: "slow" }, async () => {
     const script = `require("readline").createInterface(process.stdin).on("line", (line) => { const { input } = JSON.parse(line); console.log(JSON.stringify(!input ? { next: 0 } : input.pause === 2 ? { state: { next: 5 } } : null)); })`;
     const protocol = { model: limiterModel, processes: { Server: limiter({}) } };
     const { replay } = await errorOf(lockstep(protocol, { Server: program(`node -e '${script}'`) }));

@@ -75,7 +75,7 @@ describe("lock-step", () => {
     expect(await run(serverOf(Server).process, replay)).toHaveProperty("pairs");
   });
 
-  it("finds it by history too, and bounds the live nodes of a search that cannot end", async () => {
+  it("finds it by history too, and bounds the live nodes of a search that cannot end", { tags: "slow" }, async () => {
     expect(await failure(Tiring, { identity: "history" })).toContain("does not conform");
     const { process, usage } = serverOf(Server, { identity: "history" });
     expect(await failureOf(lockModel, { Server: process }, { pairs: 3000 })).toContain("is inconclusive");
@@ -205,7 +205,7 @@ it("sends a stateless program only the requests that it knows", async () => {
 });
 
 describe("simulation", () => {
-  it("confirms each model-driven run without merging", async () => {
+  it("confirms each model-driven run without merging", { tags: "slow" }, async () => {
     const run = (Class: typeof Server) =>
       simulate(
         { model: lockModel, processes: { Server: serverOf(Class, { identity: "shows" }).process } },

@@ -1,6 +1,7 @@
 /**
  * Tests the output of `check types`: it compiles, and code that uses names the model does not have fails to compile.
  */
+// @module-tag slow
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import ts from "typescript";

@@ -189,7 +189,7 @@ describe("a child program", () => {
     expect(exactText(state)).not.toBe(exactText(JSON.parse(JSON.stringify(state))));
   });
 
-  it("is found to depend on the order of integer keys", async () => {
+  it("is found to depend on the order of integer keys", { tags: "slow" }, async () => {
     const script = `
       require("readline").createInterface({ input: process.stdin }).on("line", (line) => {
         const { disk, state, input } = JSON.parse(line);

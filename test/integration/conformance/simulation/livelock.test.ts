@@ -26,7 +26,7 @@ function outcomeOf(protocol) {
   return violation?.rule ?? (isCutShort ? "cut short" : steps);
 }
 
-it.each([2500, 25_000])("passes a backlog of %i items", (items) => {
+it.each([2500, 25_000])("passes a backlog of %i items", { tags: "slow" }, (items) => {
   expect(outcomeOf(counting(items))).toBe(items + 2);
 });
 
@@ -50,7 +50,7 @@ it.each([
   expect(outcomeOf(protocol)).toContain("worker repeats a state without time advancing");
 });
 
-it("is inconclusive if the steps neither end nor repeat a state", async () => {
+it("is inconclusive if the steps neither end nor repeat a state", { tags: "slow" }, async () => {
   const error = await simulate(counting(Number.POSITIVE_INFINITY), { seed: 1, seeds: 1 }).catch((thrown) => thrown);
   expect(error.checks[0]).toMatchObject({
     verdict: "undecided",

@@ -72,7 +72,7 @@ describe("cluster sizes", () => {
   it.each([
     ["pbft", [{ F: 2 }]],
     ["paxos", [4, 5].map((count) => ({ Acceptors: count, Proposers: count, Learners: count }))],
-  ])("derives sizes for %s, whose nodes are not counted by one parameter", async (name, expected) => {
+  ])("derives sizes for %s, whose nodes are not counted by one parameter", { tags: "slow" }, async (name, expected) => {
     const { default: bundled } = await import(`../../../../src/protocols/${name}/index.ts`);
     const protocol = { ...bundled, sizes: undefined };
     const options = { set: [], fault: [], isOneRun: false };
@@ -224,7 +224,7 @@ describe("validation", () => {
     ]);
   });
 
-  it("rejects a run of Zab whose leader picks the longest history of any epoch", async () => {
+  it("rejects a run of Zab whose leader picks the longest history of any epoch", { tags: "slow" }, async () => {
     const edit = ["discovery.ts", "currentEpoch - best.currentEpoch || ", ""];
     const wrong = await loadEdited(path.resolve("."), "zab", [edit]);
     expect(await messageOf(simulate(wrong, { seed: 24, seeds: 1, validate: "none" }))).toBe("passed");

@@ -1,4 +1,5 @@
 /** Tests that the trace of a simulated run is a behaviour of the model under any faults, unless the code has a bug. */
+// @module-tag slow
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";

@@ -1,4 +1,5 @@
 /** Tests `asyncProcess`: unchanged async services in lock-step, simulation and clusters. */
+// @module-tag slow
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { type AsyncProcessOptions, asyncProcess, lockstep, type Protocol, simulate } from "../../../../src/index.ts";
@@ -64,13 +65,13 @@ describe("the lock service", () => {
     await expect(simulate(lockWith(example, { export: "racy" }), { seeds: 20 })).rejects.toThrow("does not allow");
   });
 
-  it("is explored up to `maxHistory` inputs if nothing is merged", { tags: "slow" }, async () => {
+  it("is explored up to `maxHistory` inputs if nothing is merged", async () => {
     const result = await lockstep(lockWith(example, { mergeIdle: false, maxHistory: 3 }));
     expect(result.merged).toBeUndefined();
     expect(JSON.stringify(result.cutBy)).toContain("maxHistory: 3");
   });
 
-  it("conforms with a mailbox and reads, which two clients can keep busy forever", { tags: "slow" }, async () => {
+  it("conforms with a mailbox and reads, which two clients can keep busy forever", async () => {
     const result = await lockstep(lockWith("./services.mjs", { export: "mailbox", maxHistory: 3 }));
     expect(result.never).toEqual([]);
     expect(JSON.stringify(result.cutBy)).toContain("maxHistory: 3");

@@ -18,11 +18,11 @@ it.each([
   await expect(lockstep(shop(name, fields))).rejects.toThrow(why);
 });
 
-it("accepts a correct service, and a declared sequence", async () => {
+it("accepts a correct service, and a declared sequence", { tags: "slow" }, async () => {
   await lockstep(shop("correct", { inputs }));
   await lockstep({ ...shop("shipsOnPayment"), sequences: [["pay:", "pay", "ship"]] });
 });
 
-it("accepts the validated runs of a correct service", async () => {
+it("accepts the validated runs of a correct service", { tags: "slow" }, async () => {
   await simulate({ ...shop("correct", { inputs }), contract: { any: () => undefined } }, { seeds: 1 });
 });

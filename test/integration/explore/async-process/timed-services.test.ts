@@ -1,4 +1,5 @@
 /** Tests `asyncProcess` on services with timers, clocks and concurrent disk calls, and on two services together. */
+// @module-tag slow
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { asyncProcess, lockstep, simulate } from "../../../../src/index.ts";

@@ -10,7 +10,7 @@ const db = await startPostgres(schema);
 const withdraw = ({ load }) => load(clientFile("drivers/knex.js")).withdraw(true);
 const balancesOf = (options: object) => endsOf(options, ({ db }) => db.account[0].balance);
 
-describe("a package's slow timer beside the fast timer of a pool", () => {
+describe("a package's slow timer beside the fast timer of a pool", { tags: "slow" }, () => {
   /** The slow timer withdraws once more in the given round. */
   function systemOf(round: number) {
     const file = project({ "node_modules/slow/index.js": "exports.every = (run) => setInterval(run, 30_000)" });
@@ -35,7 +35,7 @@ describe("an endless timer beside a pool", () => {
     ["runs beside a heartbeat, and shows a race", true, false, undefined],
     ["runs beside a heartbeat, and is named", true, true, /^runs end once the `[\d,]+ ms timer` at/],
     ["does not keep a run going while it is idle", false, false, /^the timers of packages in app stay idle/],
-  ])("a package's cron job %s", async (_, hasHeartbeat, isFixed, assumption) => {
+  ])("a package's cron job %s", { tags: "slow" }, async (_, hasHeartbeat, isFixed, assumption) => {
     const file = project({ "node_modules/cron/index.js": cron });
     function app({ load }) {
       const pool = poolOf(load);

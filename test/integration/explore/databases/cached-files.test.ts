@@ -1,4 +1,5 @@
 /** The files of a new PostgreSQL server are cached between processes. A wrapper counts the runs of `initdb`. */
+// @module-tag slow
 import * as fs from "node:fs";
 import { dirname, join } from "node:path";
 import { crc32 } from "node:zlib";
@@ -67,7 +68,7 @@ it.each([
   ["cannot be unpacked", () => replaceArchive((data) => data.subarray(0, 5_000_100))],
   ["is from another build of the server", () => wrap("postgres", `exec '${real}' "$@" # updated`)],
   ["lacks a locale that has been installed", () => wrap("locale", "echo de_DE.utf8")],
-])("replaces a file that %s", { tags: "slow" }, async (_, spoil) => {
+])("replaces a file that %s", async (_, spoil) => {
   await start();
   spoil();
   expect([await runsIn(start), await runsIn(start), fs.readdirSync(folder).length]).toEqual([1, 0, 1]);

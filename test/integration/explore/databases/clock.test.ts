@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { serverOf } from "../../../../src/explore/databases/index.ts";
 import { message } from "../../../../src/explore/databases/postgres/messages.ts";
 import { explore } from "../../../../src/index.ts";
+import { slowIf } from "../../../tiers.ts";
 import { counterexampleOf } from "../../../unit/explore/outcomes.ts";
 import { outcomesOf, systemOf } from "./scripts.ts";
 import { startPostgres } from "./servers.ts";
@@ -68,19 +69,21 @@ describe("now()", () => {
     expect(await resultsOf([node])).toEqual(["true"]);
   });
 
-  it("is the time of BEGIN, so a lock does not order it", async () => {
+  it("is the time of BEGIN, so a lock does not order it", { tags: "slow" }, async () => {
     const script = ["begin", `select from seeded for update; ${post}; commit`];
     expect(await resultsOf([[10, "select id from post order by at"], script, script])).toEqual(["1,2", "2,1"]);
   });
 
-  it("of `setup` is before the client's time, also in a replay that names no start time", async () => {
+  it("of `setup` is before the client's time, also in a replay that names no start time", {
+    tags: "slow",
+  }, async () => {
     const node = ({ script }) => script([{ text: "select at <= $1 from seeded", values: [new Date()] }]);
     const options = systemOf(db, [node], { atEnd: ({ a }) => !a[0] });
     const { replay, steps } = await counterexampleOf(options);
     expect((await counterexampleOf({ ...options, replay: { ...replay, now: undefined } })).steps).toEqual(steps);
   });
 
-  it("of a long `setup` is before the client's time", async () => {
+  it("of a long `setup` is before the client's time", { tags: "slow" }, async () => {
     const large = await startPostgres(
       "create table seeded as select clock_timestamp() as at from generate_series(1, 2000)",
     );
@@ -95,14 +98,15 @@ describe("now()", () => {
       return script([{ text: "select at <= $1 from post", values: [timeOf(new Date())] }]);
     };
 
-  it.each([{}, { delays: 0 }, { seeds: 1 }])("of a request is before or after a later Date, with %o", async (mode) => {
-    for (const isDue of [false, true]) {
-      const options = systemOf(db, [postAndCompare((date) => date)], { atEnd: ({ a }) => a.at(-1) !== isDue });
-      const { outcome, replay } = await explore({ ...options, ...mode }).catch((error) => error);
-      expect(outcome.warnings.join().includes("without microseconds")).toBe(!isDue);
-      expect((await counterexampleOf({ ...options, replay })).steps).toEqual(outcome.counterexample.steps);
-    }
-  });
+  for (const mode of [{}, { delays: 0 }, { seeds: 1 }])
+    it(`of a request is before or after a later Date, with ${JSON.stringify(mode)}`, slowIf(!mode.seeds), async () => {
+      for (const isDue of [false, true]) {
+        const options = systemOf(db, [postAndCompare((date) => date)], { atEnd: ({ a }) => a.at(-1) !== isDue });
+        const { outcome, replay } = await explore({ ...options, ...mode }).catch((error) => error);
+        expect(outcome.warnings.join().includes("without microseconds")).toBe(!isDue);
+        expect((await counterexampleOf({ ...options, replay })).steps).toEqual(outcome.counterexample.steps);
+      }
+    });
 
   it("gives a warning if no run reaches `atEnd` when requests take 1 ms", async () => {
     const node = async ({ script }) => {
@@ -147,7 +151,7 @@ describe("now()", () => {
     expect((await outcomesOf(store, [["select today()"]])).map(({ a }) => a)).toEqual([["2030-01-01"]]);
   });
 
-  it("of a request is after an earlier Date, and the verdict names the comparison", async () => {
+  it("of a request is after an earlier Date, and the verdict names the comparison", { tags: "slow" }, async () => {
     const node = ({ script }) => script([post, { text: "select at <= $1 from post", values: [new Date()] }]);
     const options = systemOf(db, [node], { atEnd: ({ a }) => !a[0] });
     expect((await explore(options)).omissions.map(({ kind }) => kind)).toEqual(["clientTime"]);
@@ -198,7 +202,7 @@ describe("transaction ids", () => {
     expect(a.map((id) => id && id - a[1])).toEqual([null, 0, 0, 2]);
   });
 
-  it("date from the first write, which holds back the snapshots of others", async () => {
+  it("date from the first write, which holds back the snapshots of others", { tags: "slow" }, async () => {
     const [slow, quick] = [
       ["begin", post, 30, append("slow"), "commit"],
       [10, append("quick")],
@@ -226,7 +230,7 @@ describe("transaction ids", () => {
         ["begin", append("b"), "rollback"],
       ],
     ],
-  ])("and times are the same with and without merging in %j", async (scripts) =>
+  ])("and times are the same with and without merging in %j", { tags: "slow" }, async (scripts) =>
     expect(await outcomesOf(db, scripts, { reduce: true })).toEqual(await outcomesOf(db, scripts, { reduce: false })),
   );
 });

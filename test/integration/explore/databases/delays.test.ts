@@ -1,4 +1,5 @@
 /** With servers, every search begins with the schedules that have few delays. */
+// @module-tag slow
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
@@ -10,28 +11,24 @@ import { startPostgres } from "./servers.ts";
 const db = await startPostgres(setup);
 const statementsIn = (steps) => steps.flatMap(({ event }) => (event.call?.statement ? event.call : []));
 
-it.each(Object.entries(applications))(
-  "finds a lost update among five requests on %s",
-  { tags: "slow" },
-  async (_, file) => {
-    const { counterexample, statistics } = await outcomeOf(ticketSystem(db, file, false));
-    expect(counterexample).toMatchObject({ violation: { kind: "atEnd" }, isShortest: false });
-    expect(statistics.states).toBeLessThan(500);
-    // The trace has only the application's statements, each with the line that caused it.
-    const lines = readFileSync(file, "utf8").split("\n");
-    const causes = {
-      SELECT: ".find",
-      START: ".transaction(",
-      UPDATE: ".update(",
-      INSERT: "Ticket",
-      COMMIT: ".transaction(",
-    };
-    for (const { statement, source } of statementsIn(counterexample.steps)) {
-      expect(file.pathname, statement.text).toContain(source.file);
-      expect(lines[source.line - 1], statement.text).toContain(causes[/\w+/.exec(statement.text)[0]]);
-    }
-  },
-);
+it.each(Object.entries(applications))("finds a lost update among five requests on %s", async (_, file) => {
+  const { counterexample, statistics } = await outcomeOf(ticketSystem(db, file, false));
+  expect(counterexample).toMatchObject({ violation: { kind: "atEnd" }, isShortest: false });
+  expect(statistics.states).toBeLessThan(500);
+  // The trace has only the application's statements, each with the line that caused it.
+  const lines = readFileSync(file, "utf8").split("\n");
+  const causes = {
+    SELECT: ".find",
+    START: ".transaction(",
+    UPDATE: ".update(",
+    INSERT: "Ticket",
+    COMMIT: ".transaction(",
+  };
+  for (const { statement, source } of statementsIn(counterexample.steps)) {
+    expect(file.pathname, statement.text).toContain(source.file);
+    expect(lines[source.line - 1], statement.text).toContain(causes[/\w+/.exec(statement.text)[0]]);
+  }
+});
 
 it("names the application's lines if the search is stopped while it shortens a failure", async () => {
   const controller = new AbortController();
@@ -54,7 +51,7 @@ it("goes on to a failure that needs more than one delay, unless `delays` is give
   expect(await counterexampleOf(system)).toMatchObject({ isShortest: true });
 });
 
-it("names the covered bound if the exhaustive search reaches a limit", { tags: "slow" }, async () => {
+it("names the covered bound if the exhaustive search reaches a limit", async () => {
   const system = systemOf(db, [sale, sale, sale, sale]);
   const { states, schedules } = (await outcomeOf({ ...system, delays: 1 })).statistics;
   expect(await outcomeOf({ ...system, maxStates: states })).toMatchObject({

@@ -1,4 +1,5 @@
 /** Each PostgreSQL client runs unchanged, with its pool at module level. */
+// @module-tag slow
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { counterexampleOf, endsOf, outcomeOf } from "../../../unit/explore/outcomes.ts";

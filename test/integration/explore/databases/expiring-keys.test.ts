@@ -38,7 +38,7 @@ it("compares a key that expires while only a leftover timer runs", async () => {
   expect(await verdictOf(["hitWithTimeout", "hitWithTimeout"])).toBe("violated");
 });
 
-it("says so if a key has expired before the last command", async () => {
+it("says so if a key has expired before the last command", { tags: "slow" }, async () => {
   const nodes = { worker: call("poll") };
   const { verdict, assumptions } = await outcomeOn(["hit", "hit"], { nodes, until: 3000 });
   expect([verdict, assumptions.join()]).toEqual(["holds", expect.stringContaining("left in kv expired before")]);

@@ -38,7 +38,7 @@ describe("outage", () => {
     expect(events).toEqual(expect.arrayContaining(["outage", "recovered", "ended"]));
   });
 
-  it("is suggested for a session lock, and for no other lock", async () => {
+  it("is suggested for a session lock, and for no other lock", { tags: "slow" }, async () => {
     expect((await outcomeOf(leaders)).assumptions[0]).toMatch(/`select pg_try_advisory_lock\(1\)`.*outage: 1/);
     expect(kindsOf(await outcomeOf(systemOf(db, [leader], { faults })))).toEqual([]);
     expect(kindsOf(await outcomeOf(systemOf(db, [["begin", "select pg_advisory_xact_lock(1)"]])))).toEqual([]);
@@ -67,7 +67,7 @@ describe("outage", () => {
     expect(ends).toEqual(['[0,"57P01"]', '[0,"57P03"]', '[0,"ECONNREFUSED"]', "[0,null]", "[1,1]", "[1,null]"]);
   });
 
-  it("rolls back paused and waiting statements, with and without merging", async () => {
+  it("rolls back paused and waiting statements, with and without merging", { tags: "slow" }, async () => {
     const merged = await outcomesOf(db, [insert, insert], { faults });
     expect(merged).toEqual(await outcomesOf(db, [insert, insert], { faults, reduce: false }));
     expect(merged.filter(({ a, b }) => `${a}${b}` === "57P0157P01").map(({ db }) => db.item)).toEqual([[]]);
@@ -86,11 +86,15 @@ describe("outage", () => {
     [12, 100, { refusals: 12 }],
     [0, 100, { refusals: 0 }],
     [10, 0, {}],
-  ])("refuses up to %i attempts that are %i ms apart with %j, and says so", async (most, ms, options) => {
-    const system = systemOf(db, [retry(ms)], { faults, ...options });
-    expect(await endsOf(system, ({ a }) => a)).toEqual(Array.from({ length: most + 1 }, (_, at) => `${at}`).sort());
-    expect(kindsOf(await outcomeOf(system))).toEqual(["longOutage"]);
-  });
+  ])(
+    "refuses up to %i attempts that are %i ms apart with %j, and says so",
+    { tags: "slow" },
+    async (most, ms, options) => {
+      const system = systemOf(db, [retry(ms)], { faults, ...options });
+      expect(await endsOf(system, ({ a }) => a)).toEqual(Array.from({ length: most + 1 }, (_, at) => `${at}`).sort());
+      expect(kindsOf(await outcomeOf(system))).toEqual(["longOutage"]);
+    },
+  );
 
   it.each(["crash", "fail", "late", "outage"])(
     "combines with %s, while ioredis reconnects",
@@ -105,7 +109,9 @@ describe("outage", () => {
     },
   );
 
-  it("is new work for a node whose other work is delayed, so that a delay of it costs another `late`", async () => {
+  it("is new work for a node whose other work is delayed, so that a delay of it costs another `late`", {
+    tags: "slow",
+  }, async () => {
     const { port } = cache;
     /** Connects at `start`. Records the times at which the connection opens and ends, and at which a task completes. */
     const watcher = (start: number) => async () => {
@@ -180,14 +186,17 @@ describe("a broken connection", () => {
     ["broken-handshake", "fail", /handshake.*ECONNRESET/],
     ["split-answer", "fail", /request, 1/],
     ["starting-server", "outage", /starting up/],
-  ])("replays the saved failure %s", async (name, fault, unknown) => {
+  ])("replays the saved failure %s", { tags: "slow" }, async (name, fault, unknown) => {
     const replay = JSON.parse(readFileSync(`test/compat/fixtures/fca27e01/explore-format/${name}.json`, "utf8"));
     const { violation } = await counterexampleOf(systemWith(unknown, { faults: { [fault]: 1 }, replay }));
     expect(violation.kind).toBe("atEnd");
   });
 
-  it.each(["fail", "outage"])("is survived under `%s` by a loop that retries every error", async (fault) =>
-    expect(await outcomeOf(systemWith(/^$/, { faults: { [fault]: 1 } }))).toMatchObject({ verdict: "holds" }),
+  it.each(["fail", "outage"])(
+    "is survived under `%s` by a loop that retries every error",
+    { tags: "slow" },
+    async (fault) =>
+      expect(await outcomeOf(systemWith(/^$/, { faults: { [fault]: 1 } }))).toMatchObject({ verdict: "holds" }),
   );
 
   it.each([false, true])("is seen by a caller that joins the attempt to connect; it retries: %s", async (retries) => {
@@ -263,7 +272,7 @@ describe("late", () => {
   });
 
   // The expected values were recorded with a release in which `late` reached only timers.
-  it("keeps the seeds and the saved failures of earlier releases", async () => {
+  it("keeps the seeds and the saved failures of earlier releases", { tags: "slow" }, async () => {
     const scripts = [
       ["SET k 0 PX 50", "INCR k", "INCR k", "INCR k"],
       ["INCR k", 100],

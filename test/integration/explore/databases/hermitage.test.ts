@@ -2,8 +2,8 @@
  * The ten anomalies of Martin Kleppmann's Hermitage (https://github.com/ept/hermitage), at PostgreSQL's three isolation
  * levels. Only the transactions are given: the search must find each anomaly exactly where that table allows it.
  */
+// @module-tag slow
 import { describe, expect, it } from "vitest";
-import { slowIf } from "../../../tiers.ts";
 import { outcomesOf } from "./scripts.ts";
 import { startPostgres } from "./servers.ts";
 
@@ -89,9 +89,9 @@ describe.each([
     ],
     saw({ a: [0], b: [0] }),
   ],
-])("%s is prevented from %s upwards", (name, weakest, transactions, isAnomaly) => {
+])("%s is prevented from %s upwards", (_name, weakest, transactions, isAnomaly) => {
   for (const level of levels)
-    it(level, slowIf(name === "OTV" && level === serializable), async () => {
+    it(level, async () => {
       const outcomes = await outcomesOf(
         db,
         transactions.map((lines) => [`begin isolation level ${level}`, ...lines, "commit"]),

@@ -27,7 +27,7 @@ export function jobCrashTests(sample: Sample): void {
       expect(finalState.bank).toContain("charges: 0");
     });
 
-    it("charges once with an outbox and an idempotent handler", { tags: "slow" }, async () => {
+    it("charges once with an outbox and an idempotent handler", async () => {
       const { verdict, statistics } = await explore(await systemOf(queue, "fixed"));
       expect(verdict).toBe("holds");
       expect(statistics.schedules).toBeGreaterThan(10);

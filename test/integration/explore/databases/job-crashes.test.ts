@@ -1,3 +1,4 @@
+// @module-tag slow
 import { standardSample } from "../../../sample.ts";
 import { jobCrashTests } from "./job-crashes.suite.ts";
 

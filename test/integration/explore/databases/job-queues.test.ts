@@ -36,7 +36,7 @@ it("runs a package's timer that does its first work long after the start", async
   await expect(search).rejects.toThrow("`always` fails");
 });
 
-it("shows the user's statements in a folded trace, also if one line sends them all", async () => {
+it("shows the user's statements in a folded trace, also if one line sends them all", { tags: "slow" }, async () => {
   const always = ({ cache }) => cache.charges !== "2";
   const search = explore({ ...(await systemOf("charge")), faults: { crash: 1 }, until: 20_000, always });
   await expect(search).rejects.toThrow(/idle steps[\s\S]*GET paid[\s\S]*crashes[\s\S]*idle steps[\s\S]*GET paid/);

@@ -86,7 +86,7 @@ it.each([
   ["REASSIGN OWNED", false, search(["reassign owned by app to other"])],
   ["a write to the catalog", false, search(["update pg_enum set enumlabel = 'bad'"])],
   ["a refused request", false, search(["insert into empty values (1); commit; select pg_sleep(1)"])],
-])("after %s, a search sees what it would in a new copy (kept: %s)", async (_, isKept, act) => {
+])("after %s, a search sees what it would in a new copy (kept: %s)", { tags: "slow" }, async (_, isKept, act) => {
   const [fresh, after] = await around(act);
   expect([after.seen, after.copy === fresh.copy]).toEqual([fresh.seen, isKept]);
 });
@@ -95,13 +95,17 @@ it.each([
   ["insert into t (n) values (7)", db],
   ["alter role postgres set timezone = 'Asia/Tokyo'", neighbour],
   [`alter database ${db.database} set work_mem = '7MB'`, neighbour],
-])("sees the change %# from outside, also if it is made through another store", async (sql, store) => {
-  const [before, after] = await around(() => script([sql], { connectionString: store.url }));
-  expect(after.seen).not.toEqual(before.seen);
-  expect(after.seen).toEqual((await probed()).seen);
-});
+])(
+  "sees the change %# from outside, also if it is made through another store",
+  { tags: "slow" },
+  async (sql, store) => {
+    const [before, after] = await around(() => script([sql], { connectionString: store.url }));
+    expect(after.seen).not.toEqual(before.seen);
+    expect(after.seen).toEqual((await probed()).seen);
+  },
+);
 
-it("makes one copy for all searches of `operations`, and leaves none", async () => {
+it("makes one copy for all searches of `operations`, and leaves none", { tags: "slow" }, async () => {
   const steps = vi.spyOn(thread, "callSync");
   const calls = vi.spyOn(thread, "call");
   const add =

@@ -18,14 +18,18 @@ describe("set_config", () => {
   it.each([
     [1000, ["", 1000]],
     [9000, ["55P03", 2001]],
-  ])("limits the wait of its own statement for a lock that is held for %i ms", async (held, expected) => {
-    const text = "with t as (select set_config($1, $2, true)) select pg_advisory_lock(1) from t";
-    const waiter = async ({ script }) => [
-      ...(await script([1, { text, values: ["lock_timeout", 2000] }])),
-      performance.now(),
-    ];
-    expect(await resultsOf([waiter, ["select pg_advisory_lock(1)", held]])).toEqual([expected]);
-  });
+  ])(
+    "limits the wait of its own statement for a lock that is held for %i ms",
+    { tags: "slow" },
+    async (held, expected) => {
+      const text = "with t as (select set_config($1, $2, true)) select pg_advisory_lock(1) from t";
+      const waiter = async ({ script }) => [
+        ...(await script([1, { text, values: ["lock_timeout", 2000] }])),
+        performance.now(),
+      ];
+      expect(await resultsOf([waiter, ["select pg_advisory_lock(1)", held]])).toEqual([expected]);
+    },
+  );
 
   it("validates a timeout, and keeps it for the session or the transaction", async () => {
     const set = (value, isLocal) => `select set_config('lock_timeout', '${value}', ${isLocal})`;
@@ -34,7 +38,7 @@ describe("set_config", () => {
   });
 });
 
-it("shows the locks and transactions of clients in the statistics, and no counts", async () => {
+it("shows the locks and transactions of clients in the statistics, and no counts", { tags: "slow" }, async () => {
   const script = [
     "select count(*) from pg_locks where locktype = 'advisory'",
     "select state, xact_start = now() from pg_stat_activity where pid <> pg_backend_pid()",
@@ -55,7 +59,7 @@ it("hides Lockstep's objects from introspection", async () => {
   expect(await resultsOf([script])).toEqual([["item", "part", "item", "part"]]);
 });
 
-describe("sorting", () => {
+describe("sorting", { tags: "slow" }, () => {
   const byName = "select name from item order by name";
 
   it("follows the option `collation`", async () => {
@@ -93,14 +97,14 @@ describe("sorting", () => {
   ])("in %j leaves out %j", async (script, kinds) => expect(await omissionsOf(script)).toEqual(kinds));
 });
 
-it("refuses in a few lines after a long run", async () => {
+it("refuses in a few lines after a long run", { tags: "slow" }, async () => {
   const script = [...Array(100).fill("select 1"), "select pg_sleep(1)"];
   const { message } = await explore(systemOf(db, [script])).catch((error) => error);
   expect(message).toContain("pg_sleep");
   expect(message.split("\n").length).toBeLessThan(15);
 });
 
-it("refreshes a materialized view concurrently, also twice in a transaction", async () => {
+it("refreshes a materialized view concurrently, also twice in a transaction", { tags: "slow" }, async () => {
   const view = "create materialized view names as select name from item; create unique index on names (name)";
   const refresh = "refresh materialized view concurrently names";
   const script = [`${refresh}; delete from item where id = 1; ${refresh}; table names`];

@@ -45,7 +45,9 @@ it("keeps `setup` away from the user's own database", async () => {
   expect(onConnection).not.toHaveBeenCalled();
 });
 
-it("needs its password, takes data between searches, tolerates an open pool, and can be closed", async () => {
+it("needs its password, takes data between searches, tolerates an open pool, and can be closed", {
+  tags: "slow",
+}, async () => {
   const db = await startPostgres(() => createPool().query("create table t (at date default current_date)"));
   await expect(script([], { connectionString: db.url.replace(db.password, "guess") })).rejects.toThrow("password");
   const insert = ["insert into t default values"];
@@ -58,7 +60,7 @@ it("needs its password, takes data between searches, tolerates an open pool, and
   });
 });
 
-it("lets two stores create the same role", async () => {
+it("lets two stores create the same role", { tags: "slow" }, async () => {
   const stores = [await startPostgres("create role app"), await startPostgres("create role app")];
   expect(await outcomesOf(stores[1], [["set role app", "select current_user"]])).toMatchObject([{ a: ["app"] }]);
 });
@@ -74,7 +76,7 @@ it("has removed a server's folder when `stop` resolves", async () => {
   expect(existsSync(server.folder)).toBe(false);
 });
 
-it("leaves no process and no folder after SIGKILL, although a backend is paused", async () => {
+it("leaves no process and no folder after SIGKILL, although a backend is paused", { tags: "slow" }, async () => {
   const folder = mkdtempSync("/tmp/servers-");
   chmodSync(folder, 0o777);
   onTestFinished(() => rmSync(folder, { recursive: true }));

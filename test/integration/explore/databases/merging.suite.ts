@@ -107,9 +107,6 @@ function autocommitCaseOf(seed: number) {
 
 const connectionError = /ECONNREFUSED|ECONNRESET|57P03|terminated unexpectedly/;
 
-/** With the default seed, these cases take most of the time. */
-const largeCases = [3, 4, 6, 7];
-
 export function mergingTests(sample: Sample): void {
   const stores = {};
   beforeAll(async () => {
@@ -130,11 +127,10 @@ export function mergingTests(sample: Sample): void {
     expect(await outcomesOf(merged, nodes, { faults, delays: 1_000_000 }), "unlimited delays").toEqual(expected);
   }
   for (const [at, seed] of sample.seeds(sample.isExtended ? 252 : 8).entries())
-    it(`case ${at + 1} has the same outcomes with and without merging`, slowIf(largeCases.includes(at + 1)), () =>
-      compare(caseOf(seed)),
-    );
+    it(`case ${at + 1} has the same outcomes with and without merging`, slowIf(at > 0), () => compare(caseOf(seed)));
   it.each(sample.seeds(sample.isExtended ? 100 : 4))(
     "autocommit case %$ has the same outcomes with and without merging",
+    { tags: "slow" },
     (seed) => compare(autocommitCaseOf(seed)),
   );
 }

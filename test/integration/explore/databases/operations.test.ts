@@ -1,3 +1,4 @@
+// @module-tag slow
 import { standardSample } from "../../../sample.ts";
 import { operationTests } from "./operations.suite.ts";
 

@@ -46,7 +46,7 @@ describe("a race before the commit is found", () => {
     expect(pausesIn(steps)).toContain("has not committed yet");
   });
 
-  it("in a deferred trigger", async () => {
+  it("in a deferred trigger", { tags: "slow" }, async () => {
     const guarded = await startPostgres(`${setup};
       create function one() returns trigger language plpgsql as $$ begin
         if (select count(*) from member) > 1 then raise 'full'; end if; return null; end $$;
@@ -57,7 +57,7 @@ describe("a race before the commit is found", () => {
     expect(pausesIn(steps)).toHaveLength(1);
   });
 
-  it("in DDL, also in a new schema", async () => {
+  it("in DDL, also in a new schema", { tags: "slow" }, async () => {
     const create = "create table if not exists app.migration ()";
     const system = systemOf(
       db,
@@ -77,7 +77,7 @@ describe("a race before the commit is found", () => {
     expect(Object.values(finalState)).toContain('["40P01"]');
   });
 
-  it("by one delay, whichever statement of a request has it", async () => {
+  it("by one delay, whichever statement of a request has it", { tags: "slow" }, async () => {
     const scripts = [
       [...Array(4).fill(deposit(1)), signUp],
       [signUp, deposit(2)],
@@ -87,13 +87,13 @@ describe("a race before the commit is found", () => {
     expect(pausesIn((await counterexampleOf({ ...system, delays: 1 })).steps)).toHaveLength(1);
   });
 
-  it("by a seed, which repeats it", async () => {
+  it("by a seed, which repeats it", { tags: "slow" }, async () => {
     const { seed, replay } = await counterexampleOf(twice([signUp], { seeds: 20 }));
     expect((await counterexampleOf(twice([signUp], { seeds: [seed] }))).replay.steps).toEqual(replay.steps);
   });
 });
 
-it("adds no schedule for reads, writes of no rows, or explicit transactions", async () => {
+it("adds no schedule for reads, writes of no rows, or explicit transactions", { tags: "slow" }, async () => {
   const lines = ["select * from account", deposit(9), "begin", deposit(1), "commit"];
   const stores = [db, await startPostgres(setup, { overlap: "none" })];
   const [paused, plain] = await Promise.all(
@@ -103,7 +103,7 @@ it("adds no schedule for reads, writes of no rows, or explicit transactions", as
   expect(plain.assumptions.join()).toContain("which PostgreSQL does not guarantee");
 });
 
-it("lets a read-only transaction write a temporary table, or commit earlier writes", async () => {
+it("lets a read-only transaction write a temporary table, or commit earlier writes", { tags: "slow" }, async () => {
   const lines = [
     "create temp table t (n int)",
     "begin read only; insert into t values (1); commit",
@@ -118,7 +118,7 @@ it("lets the paused statement of a crashed node race with its retry", async () =
 });
 
 describe("a saved failure", () => {
-  it("replays its pause, and passes if the fixed statement has none", async () => {
+  it("replays its pause, and passes if the fixed statement has none", { tags: "slow" }, async () => {
     const { replay, steps } = await counterexampleOf(twice([signUp]));
     expect(replay.format).toBe("lockstep/explore/3");
     expect(steps).toHaveLength(3);
@@ -157,14 +157,14 @@ describe("a verdict", () => {
     expect(omissions.map(({ kind }) => kind)).toEqual(kinds);
   });
 
-  it("with pauses at rows finds a deadlock between batches, unless they have one order", async () => {
+  it("with pauses at rows finds a deadlock between batches, unless they have one order", { tags: "slow" }, async () => {
     const atEnd = ({ a, b }) => a.length + b.length === 0;
     const { steps } = await counterexampleOf(systemOf(rowDb, [[upsert(1, 2)], [upsert(2, 1)]], { atEnd }));
     expect(pausesIn(steps).join()).toMatch(/has got as far as account\[id \d\]/);
     expect((await explore(twice([upsert(1, 2)], { atEnd }, rowDb))).omissions).toBeUndefined();
   });
 
-  it("with pauses at rows finds a write from a snapshot that is two commits old", async () => {
+  it("with pauses at rows finds a write from a snapshot that is two commits old", { tags: "slow" }, async () => {
     const outcomes = await outcomesOf(rowDb, [[copy], overtake]);
     expect(outcomes.map(({ db }) => db.account[0].balance)).toEqual([0, 105, 106]);
   });

@@ -27,7 +27,7 @@ const reportOf = (options) =>
   );
 
 describe("locks", () => {
-  it("go to either waiter", async () => {
+  it("go to either waiter", { tags: "slow" }, async () => {
     const insert = "insert into paid values ('k')";
     expect(
       await resultsOf([
@@ -38,7 +38,9 @@ describe("locks", () => {
     ).toEqual([" |  | 23505", " | 23505 | "]);
   });
 
-  it("make either member of a deadlock its victim, and the trace says who waits for whom", async () => {
+  it("make either member of a deadlock its victim, and the trace says who waits for whom", {
+    tags: "slow",
+  }, async () => {
     const scripts = [
       ["begin", debit(1), debit(2), "commit"],
       ["begin", debit(2), debit(1), "commit"],
@@ -60,7 +62,7 @@ describe("locks", () => {
     expect(violation.message).toBe(`b waits for \`${debit(1)}\`, which needs a lock that a holds`);
   });
 
-  it("on a whole table hide no commit from conditions", async () => {
+  it("on a whole table hide no commit from conditions", { tags: "slow" }, async () => {
     const script = (id) => ["begin; lock table account", `${debit(1)}; insert into paid values ('${id}')`, "commit"];
     const always = ({ db }) => expect(db.account[0].balance).toBe(100 - 10 * db.paid.length);
     await explore(systemOf(db, [script("a"), script("b")], { always }));
@@ -70,13 +72,13 @@ describe("locks", () => {
     ["55P03", [5, "set lock_timeout = '2s'", debit(1)], {}],
     ["55P03", [5, `begin; set local lock_timeout to 2000; ${debit(1)}`, "rollback"], {}],
     ["57014", [5, debit(1)], { statement_timeout: 2000 }],
-  ])("time out in virtual time, with %s", async (code, lines, config) => {
+  ])("time out in virtual time, with %s", { tags: "slow" }, async (code, lines, config) => {
     const waiter = async ({ script }) => [await script(lines, config), performance.now()];
     expect(await resultsOf([["begin", debit(1), 60_000, "commit"], waiter])).toEqual([` | ${code},2005`]);
   });
 });
 
-describe("faults", () => {
+describe("faults", { tags: "slow" }, () => {
   const paysOnce = ({ db }) => db.account[0].balance === 90;
 
   it("lose the answer to a COMMIT, and the failure replays", async () => {
@@ -109,7 +111,7 @@ describe("the server", () => {
     expect(await resultsOf([script], { now: "2040-02-28T00:00Z" })).toEqual(["86400,86405,2040-02-29,current_date"]);
   });
 
-  it("draws random values that depend only on the seed", async () => {
+  it("draws random values that depend only on the seed", { tags: "slow" }, async () => {
     const draws = "select random() a, random() b, gen_random_uuid(), encode(gen_random_bytes(20), 'hex')";
     const script = [
       "insert into event default values returning token",
@@ -130,7 +132,7 @@ describe("the server", () => {
   it("delivers a notification only to a session that already listens", async () =>
     expect(await resultsOf([["listen jobs", 10], ["notify jobs, 'new'"]])).toEqual([" | ", "new | "]));
 
-  it("keeps settings, temporary tables and `lastval` with their session", async () => {
+  it("keeps settings, temporary tables and `lastval` with their session", { tags: "slow" }, async () => {
     const script = (zone) => [`set timezone = '${zone}'`, "show timezone"];
     expect(await resultsOf([script("Asia/Tokyo"), ["show timezone"]])).toEqual(["Asia/Tokyo | UTC"]);
     expect(
@@ -147,7 +149,7 @@ describe("the server", () => {
     expect(outcomes.map(({ a }) => a.join()).sort()).toEqual(["0", "0,40001"]);
   });
 
-  it("runs migrations that race", async () => {
+  it("runs migrations that race", { tags: "slow" }, async () => {
     const migrate = ["begin; create table if not exists thing (id int primary key)", "commit"];
     const outcomes = await outcomesOf(await startPostgres(), [migrate, migrate]);
     expect(outcomes.map(({ db, a, b }) => [db, `${a}|${b}`])).toEqual(

@@ -30,7 +30,7 @@ it.each([
   ["postgres", "idlePool", /57P01.*ECONNREFUSED.*one/],
   ["redis", "ioredis", /close.*ECONNREFUSED.*GET "1".*NOSCRIPT/],
   ["redis", "nodeRedis", /BLPOP.*closed unexpectedly.*GET "1".*NOSCRIPT/],
-])("%s: %s", async (kind, name, expected) => {
+])("%s: %s", { tags: "slow" }, async (kind, name, expected) => {
   const file = clientFile(kind === "redis" ? "restarts/redis.cjs" : "restarts/pg.js");
   const real: string[] = [];
   const slowQuery = "do $$ begin raise notice 'begun'; perform pg_sleep(600); end $$";
@@ -69,21 +69,25 @@ it.each([
   ["postgres", "postgres"],
   ["redis", "ioredis"],
   ["redis", "nodeRedis"],
-] as const)("%s: `fail` gives %s the outcomes of real broken connections, and no others", async (kind, client) => {
-  const real = new Set<string>();
-  const { url, port } = servers[kind];
-  for (const how of [undefined, ...breaks]) {
-    const proxy = how && (await startProxy(kind, port, how));
-    const used = proxy?.port ?? port;
-    const lines: string[] = [];
-    await require(retries)[client](url.replace(`:${port}/`, `:${used}/`), recorderOf(lines, used));
-    proxy?.close();
-    if (proxy) expect(proxy.connections(), how).toBe(2);
-    real.add(lines.join("\n"));
-  }
-  const explored = await exploredRetries(kind, client, { faults: { fail: 1 } });
-  expect(explored.map((lines) => lines.join("\n")).sort()).toEqual([...real].sort());
-});
+] as const)(
+  "%s: `fail` gives %s the outcomes of real broken connections, and no others",
+  { tags: "slow" },
+  async (kind, client) => {
+    const real = new Set<string>();
+    const { url, port } = servers[kind];
+    for (const how of [undefined, ...breaks]) {
+      const proxy = how && (await startProxy(kind, port, how));
+      const used = proxy?.port ?? port;
+      const lines: string[] = [];
+      await require(retries)[client](url.replace(`:${port}/`, `:${used}/`), recorderOf(lines, used));
+      proxy?.close();
+      if (proxy) expect(proxy.connections(), how).toBe(2);
+      real.add(lines.join("\n"));
+    }
+    const explored = await exploredRetries(kind, client, { faults: { fail: 1 } });
+    expect(explored.map((lines) => lines.join("\n")).sort()).toEqual([...real].sort());
+  },
+);
 
 describe("57P03", () => {
   const { url, port, data, stop, start } = servers.postgres;

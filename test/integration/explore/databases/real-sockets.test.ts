@@ -43,17 +43,21 @@ async function keepsRealTimers(name: string): Promise<boolean> {
   return signal === "SIGKILL";
 }
 
-it.each(Object.keys(handles))("%s keeps an unref'ed timer firing if it does in real Node", async (name) => {
-  const isKept = await keepsRealTimers(name);
-  const open = (load) => load(file).handles[name](virtualPorts);
-  const stores = { cache, log: new Log() };
-  const background = ({ load, log }) => open(load).then(() => void setTimeout(() => log.add(1), 300).unref());
-  const fired = await outcomeOf({ stores, nodes: { background }, always: ({ log }) => log.entries.length === 0 });
-  expect(fired.verdict === "violated").toBe(isKept);
-  const waiting = ({ load }) => open(load).then(() => wait(300, "done", { ref: false }));
-  const { verdict, counterexample } = await outcomeOf({ stores, nodes: { waiting } });
-  expect(counterexample?.violation.kind ?? verdict).toBe(isKept ? "holds" : "deadlock");
-});
+it.each(Object.keys(handles))(
+  "%s keeps an unref'ed timer firing if it does in real Node",
+  { tags: "slow" },
+  async (name) => {
+    const isKept = await keepsRealTimers(name);
+    const open = (load) => load(file).handles[name](virtualPorts);
+    const stores = { cache, log: new Log() };
+    const background = ({ load, log }) => open(load).then(() => void setTimeout(() => log.add(1), 300).unref());
+    const fired = await outcomeOf({ stores, nodes: { background }, always: ({ log }) => log.entries.length === 0 });
+    expect(fired.verdict === "violated").toBe(isKept);
+    const waiting = ({ load }) => open(load).then(() => wait(300, "done", { ref: false }));
+    const { verdict, counterexample } = await outcomeOf({ stores, nodes: { waiting } });
+    expect(counterexample?.violation.kind ?? verdict).toBe(isKept ? "holds" : "deadlock");
+  },
+);
 
 it.each([
   ["withCallback", "violated"],
@@ -128,7 +132,7 @@ describe("an unref'ed job of two servers", () => {
   });
 });
 
-it("replays a saved failure that lacks the timers beside a connection", async () => {
+it("replays a saved failure that lacks the timers beside a connection", { tags: "slow" }, async () => {
   const system = (hasTimer: boolean) => ({
     stores: { cache },
     nodes: {
@@ -180,13 +184,19 @@ describe.each([
     expect((await outcomeOf({ ...systemOf(true, backOff), until: 5000 })).verdict).toBe("holds");
   });
 
-  it.each([{}, { until: 5000 }])("keeps a saved deadlock with %j, unless a timer ends the wait", async (bound) => {
-    const { replay } = await counterexampleOf(systemOf(false, forever));
-    expect((await counterexampleOf({ ...systemOf(true, forever), ...bound, replay })).violation.kind).toBe("deadlock");
-    expect((await outcomeOf({ ...systemOf(true, backOff), ...bound, replay })).verdict).toBe("holds");
-  });
+  it.each([{}, { until: 5000 }])(
+    "keeps a saved deadlock with %j, unless a timer ends the wait",
+    { tags: "slow" },
+    async (bound) => {
+      const { replay } = await counterexampleOf(systemOf(false, forever));
+      expect((await counterexampleOf({ ...systemOf(true, forever), ...bound, replay })).violation.kind).toBe(
+        "deadlock",
+      );
+      expect((await outcomeOf({ ...systemOf(true, backOff), ...bound, replay })).verdict).toBe("holds");
+    },
+  );
 
-  it("does not keep a saved deadlock if the node loops after the wait", async () => {
+  it("does not keep a saved deadlock if the node loops after the wait", { tags: "slow" }, async () => {
     const { replay } = await counterexampleOf(systemOf(false, forever));
     const loop = async () => {
       for (await backOff(); ; ) await sleep(700);

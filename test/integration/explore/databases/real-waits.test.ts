@@ -1,4 +1,5 @@
 /** Another request can run while a client connects or closes, exactly if it can with an ordinary server. */
+// @module-tag slow
 import { afterAll, expect, it } from "vitest";
 import { probes } from "../../../clients/wait-probes.js";
 import { yieldsReally } from "../wait-watchers.mjs";

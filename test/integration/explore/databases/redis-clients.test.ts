@@ -19,7 +19,7 @@ describe.each([
   ["ioredis", "3"],
   ["redis", "2"],
   ["redis", "3"],
-])("%s with RESP%s", (name, protocol) => {
+])("%s with RESP%s", { tags: "slow" }, (name, protocol) => {
   const file = clientFile(`redis/${name}.js`);
   const twice = (method: string) => {
     const node = async ({ load }) => (await load(file))[method]();
@@ -61,7 +61,7 @@ test("ioredis sends INCR again after a lost answer", async () => {
   expect(report).toContain("loses its connection");
 });
 
-test("a consumer that crashes in BLPOP loses a job, and BLMOVE keeps it", async () => {
+test("a consumer that crashes in BLPOP loses a job, and BLMOVE keeps it", { tags: "slow" }, async () => {
   const producer = withClient((client) =>
     client.eval("if redis.call('INCR', 'count') == 1 then redis.call('RPUSH', 'jobs', 'j') end", 0),
   );
@@ -96,7 +96,7 @@ test("others run between the commands of a pipeline, but not of a transaction", 
   await batch("multi");
 });
 
-test("BullMQ runs a job", () => {
+test("BullMQ runs a job", { tags: "slow" }, () => {
   const file = clientFile("redis/bullmq.js");
   return search({
     nodes: { a: async ({ load }) => (await load(file)).runOneJob() },

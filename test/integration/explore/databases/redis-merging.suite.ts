@@ -68,9 +68,8 @@ export function redisMergingTests(sample: Sample): void {
   afterAll(() => Promise.all(stores.map((store) => store.close())));
 
   const cases = [...sample.seeds(sample.isExtended ? 60 : 8).map(caseOf), ...(sample.isExtended ? [] : fixedCases)];
-  // With the default seed, case 8 takes most of the time.
   for (const { name, scripts, faults } of cases)
-    it(name, slowIf(name === "case 8"), async () => {
+    it(name, slowIf(/^case [^1]/.test(name)), async () => {
       const merged = await outcomesOf(stores[0], scripts, { faults });
       expect(merged, JSON.stringify({ scripts, faults })).toEqual(await outcomesOf(stores[1], scripts, { faults }));
       expect(merged).not.toEqual([]);

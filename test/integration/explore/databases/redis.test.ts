@@ -30,7 +30,7 @@ async function storeWith(setup) {
   return store;
 }
 
-describe.each(["2", "3"])("in RESP%s, replies are those of a plain server", (protocol) => {
+describe.each(["2", "3"])("in RESP%s, replies are those of a plain server", { tags: "slow" }, (protocol) => {
   async function compare(lines) {
     await plain.admin.askAll([["FLUSHALL"], ["SCRIPT", "FLUSH"]]);
     const client = await Client.open(plain.server, protocol);
@@ -121,7 +121,7 @@ describe("time", () => {
     ["BZMPOP 1.1 1 k MAX", "ZADD k 1 v"],
     ["XREAD BLOCK 1100 STREAMS x $", "XADD x * f v"],
     ["XREADGROUP GROUP BLOCK 1 BLOCK 1100 STREAMS x >", "XADD x * f v"],
-  ])("%s is served or times out", async (wait, write) => {
+  ])("%s is served or times out", { tags: "slow" }, async (wait, write) => {
     const isServedAfter = async (ms: number) =>
       (
         await outcomesOf(cache, [
@@ -135,7 +135,7 @@ describe("time", () => {
   });
 });
 
-test("random values and hash order depend on the seed alone", async () => {
+test("random values and hash order depend on the seed alone", { tags: "slow" }, async () => {
   const letters = [..."abcdefghijklmnop"];
   const setup = `SADD s ${letters.toReversed().join(" ")}\nMSET ${letters.join(" 1 ")} 1`;
   const draws = ["SPOP s 3", "SRANDMEMBER s 4", "RANDOMKEY"];
@@ -211,7 +211,7 @@ test.each([
   ["XAUTOCLAIM x g c 1000 0", "XAUTOCLAIM with an idle time"],
   ["XINFO STREAM x FULL", "XINFO STREAM FULL"],
   ["SCAN 7", "SCAN with a cursor"],
-])("%s is refused, also in MULTI and in a script that catches errors", async (line, name) => {
+])("%s is refused, also in MULTI and in a script that catches errors", { tags: "slow" }, async (line, name) => {
   for (const lines of [[line], ["MULTI", line, "EXEC"], [`EVAL 'pcall(redis.call, unpack(ARGV))' 0 ${line}`]])
     expect((await outcomeOf(systemOf(cache, [lines]))).message).toContain(`\`${name}\` is not supported`);
 });

@@ -112,7 +112,7 @@ export function replayTests(sample: Sample): void {
     "create index on plain (edits)",
     "create index concurrently on keyed (edits)",
     "reindex (concurrently) table keyed",
-  ])("keeps the order of rows after `%s`", async (sql) => {
+  ])("keeps the order of rows after `%s`", { tags: "slow" }, async (sql) => {
     const { replies, verify } = await run(inOneSession([edit(1), sql, ...fillsPage]));
     expect(replies.filter(({ isBlocked, isError }) => isBlocked || isError)).toEqual([]);
     await verify();
@@ -120,6 +120,7 @@ export function replayTests(sample: Sample): void {
 
   it.each(["create index on plain ((1 / (id - 1)))", 'alter table "plain" add exclude ((1 / (id - 1)) with =)'])(
     "does not show a deleted row to `%s`",
+    { tags: "slow" },
     async (sql) => {
       const { replies, verify } = await run(inOneSession(["delete from plain where id = 1 or id > 2", sql]));
       expect(replies.filter(({ isError }) => isError)).toEqual([]);

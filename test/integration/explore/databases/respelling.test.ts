@@ -55,7 +55,7 @@ it.each([
   "format('select localtimestamp%s', '(3)')",
   "'select current_time' || 'stamp'",
   "'select current_date' || '_utc from (select now() as current_date_utc) t'",
-])("joins the parts of %s before it rewrites them", async (sql) => {
+])("joins the parts of %s before it rewrites them", { tags: "slow" }, async (sql) => {
   const block = `do $$ declare day date; begin execute ${sql} into day; update lease set until = day; end $$`;
   expect((await resultOf(block, "select until::date::text from lease")).at(-1)).toBe("2090-06-15");
 });
@@ -73,7 +73,7 @@ it.each([
   [`'pg_stat_database' as "tablesample" /* /* */ ; create role x */`, "pg_stat_database"],
   ["date_in from (select 'now' as date_in) time_in (date_in)", "now"],
   ["pg_stat_total from (select 'set lock_timeout = 1' as pg_stat_total) t", "set lock_timeout = 1"],
-])("leaves %s alone", async (sql, value) =>
+])("leaves %s alone", { tags: "slow" }, async (sql, value) =>
   expect(await resultOf(`select ${sql}`, computed(sql))).toEqual([value, value]),
 );
 
@@ -110,7 +110,7 @@ it.each([
   ],
   ["LISTEN", [["listen jobs", 10], ["notify jobs , 'new'"]], ["new|", "|"]],
   ["a session's lock", Array(2).fill(["select pg_try_advisory_lock ( 1 )", 10]), ["false|true", "true|false"]],
-])("%s has the same outcomes in every spelling", async (_, scripts, expected) => {
+])("%s has the same outcomes in every spelling", { tags: "slow" }, async (_, scripts, expected) => {
   for (const [name, respell] of Object.entries({ original: String, ...respellings })) {
     const respelled = scripts.map((lines) => lines.map((line) => (typeof line === "string" ? respell(line) : line)));
     const outcomes = await outcomesOf(db, respelled);
@@ -121,7 +121,7 @@ it.each([
 it.each([
   ["pg_stat_database", [computed("count(*) from pg_stat_database")]],
   ["standard_conforming_strings", ["set standard_conforming_strings = off", String.raw`select '\'', current_date, ''`]],
-])("refuses %s where the lexer cannot see it", async (name, script) =>
+])("refuses %s where the lexer cannot see it", { tags: "slow" }, async (name, script) =>
   expect((await outcomeOf(systemOf(db, [script]))).message).toContain(name),
 );
 

@@ -66,7 +66,7 @@ it.each(
     "a shell script that reads .env": shell("sh reset.sh"),
     "a Python script with a configuration file": shell("python3 reset.py"),
   }),
-)("stops %s", async (_, setup) => {
+)("stops %s", { tags: "slow" }, async (_, setup) => {
   const { message } = await startPostgres(setup).catch((error) => error);
   expect(message).toContain(refusal);
   expect(message).not.toContain(own.password);
@@ -80,7 +80,7 @@ it.each(
     "psql without an address": shell(`psql ${drop}`),
     "a shell script with a default": shell("sh default.sh"),
   }),
-)("leads %s to the private server", async (_, setup) => {
+)("leads %s to the private server", { tags: "slow" }, async (_, setup) => {
   const warnings = watchWarnings();
   expect(await rowsAt((await startPostgres(setup)).url, "table migrated")).toEqual([]);
   expect(warnings()).toBe("");
@@ -168,7 +168,7 @@ it("refuses a command that would start Node without the guard", () =>
     "removes the guard",
   ));
 
-it("checks redis-cli, which reads no variables", async () => {
+it("checks redis-cli, which reads no variables", { tags: "slow" }, async () => {
   const cache = await startRedis("set kept 1");
   await expect(startRedis(shell(`redis-cli -u ${cache.url} flushall`))).rejects.toThrow(`127.0.0.1:${cache.port}`);
   // This program does not exist, so the default port is not contacted even if the check fails.
@@ -177,7 +177,7 @@ it("checks redis-cli, which reads no variables", async () => {
   expect([cache, filled].map(({ url }) => String(shell(`redis-cli -u ${url} get kept`)()))).toEqual(["1\n", "2\n"]);
 });
 
-it("blocks a program's HTTP request without failing, unless `allow` lists the address", async () => {
+it("blocks a program's HTTP request without failing, unless `allow` lists the address", { tags: "slow" }, async () => {
   const serve = vi.fn((_, response) => response.end());
   const server = createServer(serve).listen(0, "127.0.0.1");
   await once(server, "listening");

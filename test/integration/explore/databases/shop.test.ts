@@ -1,4 +1,5 @@
 /** The example shop also runs outside a search. The tutorial's test explores it. */
+// @module-tag slow
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";

@@ -120,29 +120,33 @@ function projectWithDrivers(files: Record<string, string>): string {
   return main;
 }
 
-it.each(Object.entries(applications))("names the line of each statement with %s", async (_, files) => {
-  const main = projectWithDrivers(files);
-  const outcome = await outcomeOf({
-    stores: files["db.mjs"]?.startsWith(redis) ? { kv } : { db },
-    env: { DB: db.url, KV: kv.url },
-    nodes: {
-      shop: ({ load }) => void load(main).start(),
-      client: async () => (await fetch("http://shop/")).status,
-    },
-    always: ({ client }) => client === undefined,
-    delays: 0,
-  });
-  expect(outcome.counterexample?.violation.kind, outcome.message).toBe("always");
-  const lines = outcome.counterexample.steps
-    .filter(({ event }) => event.kind === "arrive" && event.call.statement && event.call.method === "send")
-    .map(({ event }) => readFileSync(event.call.source.file, "utf8").split("\n")[event.call.source.line - 1]!);
-  const marks = Object.values(files)
-    .join("\n")
-    .match(/\/\/ .*/g)!
-    .join("")
-    .match(/\d/g)!;
-  expect(lines).toEqual(marks.map((_, at) => expect.stringMatching(`// .*${at + 1}`)));
-});
+it.each(Object.entries(applications))(
+  "names the line of each statement with %s",
+  { tags: "slow" },
+  async (_, files) => {
+    const main = projectWithDrivers(files);
+    const outcome = await outcomeOf({
+      stores: files["db.mjs"]?.startsWith(redis) ? { kv } : { db },
+      env: { DB: db.url, KV: kv.url },
+      nodes: {
+        shop: ({ load }) => void load(main).start(),
+        client: async () => (await fetch("http://shop/")).status,
+      },
+      always: ({ client }) => client === undefined,
+      delays: 0,
+    });
+    expect(outcome.counterexample?.violation.kind, outcome.message).toBe("always");
+    const lines = outcome.counterexample.steps
+      .filter(({ event }) => event.kind === "arrive" && event.call.statement && event.call.method === "send")
+      .map(({ event }) => readFileSync(event.call.source.file, "utf8").split("\n")[event.call.source.line - 1]!);
+    const marks = Object.values(files)
+      .join("\n")
+      .match(/\/\/ .*/g)!
+      .join("")
+      .match(/\d/g)!;
+    expect(lines).toEqual(marks.map((_, at) => expect.stringMatching(`// .*${at + 1}`)));
+  },
+);
 
 it("names those lines in the steps before a refusal too", async () => {
   const refused = app(`await db.run(${read});\nawait db.run(${write});\nspawnSync("true");`);

@@ -56,27 +56,31 @@ export function traceTests(sample: Sample): void {
   const repositories = sample.isExtended
     ? ["drizzle", "knex", "kysely", "pg", "postgres", "prisma", "sequelize"]
     : ["typeorm"];
-  it.each(repositories)("a trace through %s has the user's lines, and a lane for each request", async (name) => {
-    const { run, statementsOn, spans } = await raceOf(name);
-    const lines = readFileSync(clientFile(`repositories/${name}.js`), "utf8").split("\n");
-    const functionAt = (line: number) =>
-      lines
-        .slice(0, line)
-        .flatMap((text) => /^export (?:const|async function) (\w+)/.exec(text)?.[1] ?? [])
-        .at(-1);
-    const issuers = run.steps
-      .filter(({ statement }) => statement)
-      .map(({ statement, places: [{ path, first }] }) => `${verbOf(statement!)} ${path} ${functionAt(first)}`);
-    expect([...new Set(issuers)]).toEqual([
-      `select ${name}.js read`,
-      `begin ${name}.js inTransaction`,
-      `update ${name}.js write`,
-      `commit ${name}.js inTransaction`,
-    ]);
-    expect(run.lanes).toEqual([{ kind: "nodes", members: ["ann", "bob"] }]);
-    for (const lane of ["ann", "bob"])
-      expect(statementsOn(lane).join(" ")).toMatch(/^select begin select update (resumes )?commit$/);
-    expect(spans("request").sort()).toEqual(["ann runs–commit", "bob runs–commit"]);
-    expect(spans("transaction").sort()).toEqual(["ann begin–commit", "bob begin–commit"]);
-  });
+  it.each(repositories)(
+    "a trace through %s has the user's lines, and a lane for each request",
+    { tags: "slow" },
+    async (name) => {
+      const { run, statementsOn, spans } = await raceOf(name);
+      const lines = readFileSync(clientFile(`repositories/${name}.js`), "utf8").split("\n");
+      const functionAt = (line: number) =>
+        lines
+          .slice(0, line)
+          .flatMap((text) => /^export (?:const|async function) (\w+)/.exec(text)?.[1] ?? [])
+          .at(-1);
+      const issuers = run.steps
+        .filter(({ statement }) => statement)
+        .map(({ statement, places: [{ path, first }] }) => `${verbOf(statement!)} ${path} ${functionAt(first)}`);
+      expect([...new Set(issuers)]).toEqual([
+        `select ${name}.js read`,
+        `begin ${name}.js inTransaction`,
+        `update ${name}.js write`,
+        `commit ${name}.js inTransaction`,
+      ]);
+      expect(run.lanes).toEqual([{ kind: "nodes", members: ["ann", "bob"] }]);
+      for (const lane of ["ann", "bob"])
+        expect(statementsOn(lane).join(" ")).toMatch(/^select begin select update (resumes )?commit$/);
+      expect(spans("request").sort()).toEqual(["ann runs–commit", "bob runs–commit"]);
+      expect(spans("transaction").sort()).toEqual(["ann begin–commit", "bob begin–commit"]);
+    },
+  );
 }

@@ -23,7 +23,7 @@ it("draws a lock wait, with the lane that holds the lock, and fits in 80 columns
   );
 });
 
-it("separates the parallel requests of one client, although they share a connection", async () => {
+it("separates the parallel requests of one client, although they share a connection", { tags: "slow" }, async () => {
   const { run, statementsOn } = await failureOf({
     ...bankSystem("pg", { POOL_SIZE: "1" }),
     nodes: { bank, ann: () => Promise.all([withdraw(), withdraw()]) },
@@ -37,7 +37,7 @@ it("separates the parallel requests of one client, although they share a connect
   expect(reads.map(({ source }) => source)).toEqual(Array(4).fill("pg.js:13"));
 });
 
-it("ends a transaction at the crash of its node, and leaves an unfinished one open", async () => {
+it("ends a transaction at the crash of its node, and leaves an unfinished one open", { tags: "slow" }, async () => {
   const [debit, credit] = ["update account set balance = 0", "insert into account values (2, 100)"];
   const crashed = await failureOf(
     systemOf(db, [["begin", "select nextval('starts')", debit, "commit"]], {

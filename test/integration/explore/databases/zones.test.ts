@@ -1,5 +1,6 @@
 /** A lease in PostgreSQL runs out in every time zone of the client, whichever side has written its end. */
 import { expect, it } from "vitest";
+import { slowIf } from "../../../tiers.ts";
 import { counterexampleOf, outcomeOf } from "../../../unit/explore/outcomes.ts";
 import { inEachZone } from "../zones.ts";
 import { systemOf } from "./scripts.ts";
@@ -31,12 +32,13 @@ function leaseSystemOf(writer, column, isFenced) {
 }
 
 inEachZone(() => {
-  it.each([
+  for (const [writer, column] of [
     ["server", "plain"],
     ["client", "plain"],
     ["client", "zoned"],
-  ])("the %s writes the column %s", async (writer, column) => {
-    await counterexampleOf(leaseSystemOf(writer, column, false));
-    expect(await outcomeOf(leaseSystemOf(writer, column, true))).toMatchObject({ verdict: "holds", warnings: [] });
-  });
+  ])
+    it(`the ${writer} writes the column ${column}`, slowIf(writer === "client"), async () => {
+      await counterexampleOf(leaseSystemOf(writer, column, false));
+      expect(await outcomeOf(leaseSystemOf(writer, column, true))).toMatchObject({ verdict: "holds", warnings: [] });
+    });
 });

@@ -183,7 +183,7 @@ describe("keys", () => {
     expect(message).toContain('[["create", "pay"]]');
   });
 
-  it.each([row, (status: string) => ({ status })])("may be in the initial data: %#", async (show) => {
+  it.each([row, (status: string) => ({ status })])("may be in the initial data: %#", { tags: "slow" }, async (show) => {
     expect((await passes(order, tables([show("Pending")], [show("Paid")]))).seededKeys).toBe(1);
     await fails(order, tables([show("Paid")], [show("Cancelled")]));
   });
@@ -237,12 +237,12 @@ describe("real values", () => {
     expect(lifted).toEqual([]);
   });
 
-  it("of a hidden variable do not delay a rejection", async () => {
+  it("of a hidden variable do not delay a rejection", { tags: "slow" }, async () => {
     const shown = ["Absent", "Pending", "Paid", "Cancelled"].map((status, at) => ({ status, total: at && 2_500_000 }));
     expect((await fails(order, shown, { sequences: [["create", "pay"]] })).message).toContain("cancel is not enabled");
   });
 
-  it("appear in the false guard", async () => {
+  it("appear in the false guard", { tags: "slow" }, async () => {
     const { message } = await fails(order, [...paid, row("Paid", 3000), row("Paid", 6000)]);
     expect(message).toContain("refund(3000) is not enabled");
     expect((await fails(order, [...paid, row("Cancelled")])).message).toContain("cancel is not enabled");

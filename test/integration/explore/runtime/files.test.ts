@@ -78,7 +78,7 @@ const uses = {
   overwrite: (at) => fs.writeFileSync(at("a"), "other"),
 };
 
-it("gives the results of Node's own `fs`, and leaves the disk as it is", async () => {
+it("gives the results of Node's own `fs`, and leaves the disk as it is", { tags: "slow" }, async () => {
   const at = folder();
   async function useAll() {
     const results = {};
@@ -103,15 +103,19 @@ it("reads the same throughout a search, and afresh in the next", async () => {
   expect(await resultsOf(read)).toEqual(['["changed for longer",true]']);
 });
 
-it.each(["readFile", "large file", "stream", "readdir"])("lets requests overlap during a read: %s", async (name) => {
-  const at = folder();
-  function server() {
-    let [value, loads] = [undefined, 0];
-    return { get: async () => (value ??= await uses[name](at).then(() => ++loads)) };
-  }
-  const client = ({ server }) => server.get();
-  expect(await endsOf({ nodes: { server, a: client, b: client } }, ({ a, b }) => a + b)).toEqual(["2", "3"]);
-});
+it.each(["readFile", "large file", "stream", "readdir"])(
+  "lets requests overlap during a read: %s",
+  { tags: "slow" },
+  async (name) => {
+    const at = folder();
+    function server() {
+      let [value, loads] = [undefined, 0];
+      return { get: async () => (value ??= await uses[name](at).then(() => ++loads)) };
+    }
+    const client = ({ server }) => server.get();
+    expect(await endsOf({ nodes: { server, a: client, b: client } }, ({ a, b }) => a + b)).toEqual(["2", "3"]);
+  },
+);
 
 it("tries every order of a few reads, and says so if it fixes the order of many", async () => {
   const at = folder();

@@ -53,7 +53,7 @@ describe.each(["real", "fake"])("with the test runner's timers %s", (kind) => {
     expect(Math.abs(clocks()[0] - before)).toBeLessThan(3_600_000);
   });
 
-  it("every timer is virtual", async () => {
+  it("every timer is virtual", { tags: "slow" }, async () => {
     async function main() {
       const times = [];
       for (const wait of [
@@ -77,7 +77,7 @@ describe.each(["real", "fake"])("with the test runner's timers %s", (kind) => {
     expect(await run(main)).toEqual([1, 2, 2, 3, 4, 5, "AbortError", 6, 7, 8, 8]);
   });
 
-  it("timers can be cleared, repeated and refreshed", async () => {
+  it("timers can be cleared, repeated and refreshed", { tags: "slow" }, async () => {
     async function main() {
       const fired = [];
       const note = (name) => fired.push(`${name} ${performance.now()}`);

@@ -196,12 +196,13 @@ describe("a loop that never waits", () => {
     context.disable();
   });
 
-  it("is refused without a timeout if it makes calls", () =>
+  it("is refused without a timeout if it makes calls", { tags: "slow" }, () =>
     expect(
       runToEnd(({ db }) => {
         for (;;) db.get();
       }),
-    ).rejects.toThrow(`node app makes over 10000 calls and timers without waiting at ${file}:${line(-2)}`));
+    ).rejects.toThrow(`node app makes over 10000 calls and timers without waiting at ${file}:${line(-2)}`),
+  );
 });
 
 describe("the runtime", () => {

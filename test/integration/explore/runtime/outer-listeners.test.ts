@@ -75,7 +75,7 @@ const listening = (keep, listen, emit) =>
     return state.heard;
   };
 
-it.each(own)("each instance has its own listeners: %s", async (_, listen, emit, count) => {
+it.each(own)("each instance has its own listeners: %s", { tags: "slow" }, async (_, listen, emit, count) => {
   const ends = await freeing((keep) => {
     const node = listening(keep, listen, emit);
     return endsOf({ stores, nodes: { a: node, b: node } }, ({ a, b }) => [a, b]);
@@ -90,7 +90,7 @@ it.each([
   ["an emitter, for one event", new EventEmitter(), "prependOnceListener"],
   ["an event target", new EventTarget(), "addEventListener"],
   ["a signal", new AbortController().signal, "addEventListener"],
-])("frees the instances that listen on an object of the test: %s", async (_, target, key) => {
+])("frees the instances that listen on an object of the test: %s", { tags: "slow" }, async (_, target, key) => {
   await freeing(async (keep) => {
     const node = listening(keep, emitting(target, key)[0], () => {});
     expect(await outcomeOf({ stores, nodes: { a: node, b: node } })).toMatchObject({ cause: "sharedState" });
@@ -101,17 +101,21 @@ it.each([
 it.each([
   ["a shared package", { share: ["bus"] }],
   ["a stand-in", { standIns: { bus: { events: new EventEmitter() } } }],
-])("frees the instances that listen on an emitter of %s, which is shared state", async (_, options) => {
-  const file = project({
-    "app.cjs": 'exports.listen = (hear) => require("bus").events.on("note", hear)',
-    "node_modules/bus/index.js": 'exports.events = new (require("node:events"))()',
-  });
-  const outcome = await freeing((keep) => {
-    const node = (handles) => listening(keep, handles.load(file).listen, () => {})(handles);
-    return outcomeOf({ stores, nodes: { a: node, b: node }, ...options });
-  });
-  expect(outcome).toMatchObject({ verdict: "inconclusive", cause: "sharedState" });
-});
+])(
+  "frees the instances that listen on an emitter of %s, which is shared state",
+  { tags: "slow" },
+  async (_, options) => {
+    const file = project({
+      "app.cjs": 'exports.listen = (hear) => require("bus").events.on("note", hear)',
+      "node_modules/bus/index.js": 'exports.events = new (require("node:events"))()',
+    });
+    const outcome = await freeing((keep) => {
+      const node = (handles) => listening(keep, handles.load(file).listen, () => {})(handles);
+      return outcomeOf({ stores, nodes: { a: node, b: node }, ...options });
+    });
+    expect(outcome).toMatchObject({ verdict: "inconclusive", cause: "sharedState" });
+  },
+);
 
 it("runs no listener of an earlier instance, and keeps the test's own", async () => {
   const [emitter, heard, ofTest] = [new EventEmitter(), [] as boolean[], () => {}];
@@ -148,7 +152,7 @@ it.each([
   ["`http.get`", 'require("node:http")', "get"],
   ["`fs.lchmod`, which may be undefined", 'require("node:fs")', "lchmod"],
   ["`Error.prepareStackTrace`", "Error", "prepareStackTrace"],
-])("each instance has its own wrapper of %s", async (_, owner, key) => {
+])("each instance has its own wrapper of %s", { tags: "slow" }, async (_, owner, key) => {
   const real = new Function("require", `return ${owner}`)(createRequire(import.meta.url));
   const before = real[key];
   onTestFinished(() => void Reflect.set(real, key, before));
@@ -168,7 +172,7 @@ it.each([
 it.each([
   ["graceful-fs", 'require("graceful-fs")'],
   ["reflect-metadata", 'require("reflect-metadata"); Reflect.defineMetadata("key", exports, class {})'],
-])("frees the instances that load %s", async (name, text) => {
+])("frees the instances that load %s", { tags: "slow" }, async (name, text) => {
   const file = project({
     "app.cjs": `${text}; exports.listen = (hear) => (exports.hear = hear)`,
     // As in reflect-metadata, every copy joins one registry.

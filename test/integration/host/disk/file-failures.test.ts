@@ -59,6 +59,7 @@ async function runWithFault(
 
 it.each(["open", "close", "read", "readFile", "write", "fsync", "rename", "rm", "rmdir", "mkdir", "readdir", "stat"])(
   "each failure of %s is reported or harmless",
+  { tags: "slow" },
   async (name) => {
     const fail = () => {
       throw Object.assign(new Error("EIO: i/o error"), { code: "EIO", syscall: name });

@@ -126,7 +126,7 @@ const trials = Object.entries(groups).flatMap(([group, { places, samples }]) =>
 const firstPlaceOf = (text: string): string | undefined =>
   trials.find(({ accepted }) => accepted.some((one) => one.text === text))?.name;
 
-it.each(trials)("every edit has an effect: $name", ({ name, accepted }) => {
+it.each(trials)("every edit has an effect: $name", { tags: "slow" }, ({ name, accepted }) => {
   const ignored = accepted.flatMap(({ text, program, result, occurrences }) =>
     [...editsOf(text, occurrences, firstPlaceOf(text) === name)].flatMap(([edited, description]) =>
       resultOf(program.replace("HERE", edited)) === result ? `${name}: ${description}` : [],

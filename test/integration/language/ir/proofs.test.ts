@@ -232,7 +232,7 @@ it("a variant of a variant cannot update the ghosts of either base", () => {
   expect(diagnose(text).map(({ message }) => message)).toEqual(["this `after` cannot assign to `g`, a ghost of V"]);
 });
 
-describe("the words of proofs remain names", () => {
+describe("the words of proofs remain names", { tags: "slow" }, () => {
   // Each `$name` is a position for a name.
   const template = `theory $T type $U state $on: Bool axiom $Ax: $on
     theory Objects object $O { state $v: Bool = True op $get(): Bool { return $v } }

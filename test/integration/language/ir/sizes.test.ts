@@ -1,4 +1,5 @@
 /** Tests that lowering for a proof records every size in the bundled models. */
+// @module-tag slow
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import type { Expr, ProcessKind } from "../../../../src/language/ir/index.ts";

@@ -35,7 +35,7 @@ describe("extreme input", () => {
     expect(survive(repeated("model M // very long\n", 500_000)).map(({ rule }) => rule)).toEqual(["file-size"]);
   });
 
-  it("a file with 5,000 declarations is parsed", () => {
+  it("a file with 5,000 declarations is parsed", { tags: "slow" }, () => {
     expect(survive(`model M\n${repeated("define f(x: T) = { a: x.b, c: [1, 2, x] }\n", 5_000)}`)).toEqual([]);
   });
 });

@@ -37,7 +37,7 @@ export function roundTripTests(sample: Sample): void {
     });
   });
 
-  describe("comments anywhere", () => {
+  describe("comments anywhere", { tags: "slow" }, () => {
     /** The offsets of all whitespace runs in `text`. */
     const gaps = (text: string) => [...text.matchAll(/\s+/g)].map(({ index }) => index);
 

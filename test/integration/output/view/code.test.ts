@@ -2,6 +2,7 @@
  * Tests the view data for planted bugs and long logs of the bundled protocols. It must match the text reports and be
  * drawable.
  */
+// @module-tag slow
 import type { Protocol } from "lockstep";
 import { describe, expect, test } from "vitest";
 import { compareFile } from "../../../../src/api/internal/comparison.ts";

@@ -55,7 +55,7 @@ const stories = [
   "src/protocols/two-phase-commit/two-phase-commit.story",
 ];
 
-test.each(stories)("%s", async (story) => {
+test.each(stories)("%s", { tags: "slow" }, async (story) => {
   expect.hasAssertions();
   const files = new Map(specs);
   for (const [, path, text, command] of parts(story)) {

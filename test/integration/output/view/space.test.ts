@@ -58,7 +58,7 @@ describe("a state space", () => {
     "two-phase-commit",
     "from-tla/ewd998-small",
     "as-written/two-phase-commit-majority",
-  ])("matches the checker's counts, in total and by action: %s", async (name) => {
+  ])("matches the checker's counts, in total and by action: %s", { tags: "slow" }, async (name) => {
     // Raft's default configuration exceeds the view's memory limit.
     const { job, space } = spaceOf(texts[name] ?? `models/${name}.spec`, name === "raft" ? "small" : undefined);
     const { extent, bands } = chartOf(space, "action");

@@ -68,7 +68,7 @@ describe("in one process", () => {
   });
 });
 
-describe("in a cluster", () => {
+describe("in a cluster", { tags: "slow" }, () => {
   it("explains bad commands and bad input, and retries a task that fails", async () => {
     const files = { empty: "", numbers: "1\nx\n", graph: "a b 1\nb" };
     const script = [

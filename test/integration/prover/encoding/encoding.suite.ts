@@ -18,7 +18,7 @@ export function encodingTests(sample: Sample): void {
   const { isExtended } = sample;
 
   describe("the encoding agrees with the interpreter", () => {
-    it.each(readdirSync(folder))("on %s", async (name) => {
+    it.each(readdirSync(folder))("on %s", { tags: "slow" }, async (name) => {
       const subject = subjectOf(readFileSync(`${folder}/${name}`, "utf8"));
       const options = { seed: sample.seed(1), length: isExtended ? 40 : 5 };
       const { general, instance, sizes, refusals } = await compareModel(subject, options);
@@ -29,7 +29,7 @@ export function encodingTests(sample: Sample): void {
         expect(Math.min(initial, steps, converses, properties)).toBeGreaterThan(0);
     });
 
-    it.each(isExtended ? bundledModels : quickModels)("on %s", async (path) => {
+    it.each(isExtended ? bundledModels : quickModels)("on %s", { tags: "slow" }, async (path) => {
       const { general, refusals } = await compareModel(subjectOf(path), {
         seed: sample.seed(2),
         length: isExtended ? 12 : 3,

@@ -1,4 +1,5 @@
 /** Proves a few everyday designs. `test/extended/lemmas/designs.test.ts` has them all. */
+// @module-tag slow
 import { expect, it } from "vitest";
 import { findLemmas } from "../../../../src/lemmas/index.ts";
 import { closeSolverAfterAll, induceAlone, proofJob, proveModel } from "../support.ts";

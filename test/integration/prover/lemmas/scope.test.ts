@@ -1,4 +1,5 @@
 /** Compares induction in one instance, by circuit and solver, with trying every step of the interpreter. */
+// @module-tag slow
 import { expect, it, onTestFinished } from "vitest";
 import type { State } from "../../../../src/checker/interpreter/index.ts";
 import { openSolver } from "../../../../src/host/solver/solver.ts";

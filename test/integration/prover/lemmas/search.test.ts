@@ -1,4 +1,5 @@
 /** Runs the real search for lemmas on small models. `test/extended/lemmas` has larger ones. */
+// @module-tag slow
 import { describe, expect, it } from "vitest";
 import { findLemmas } from "../../../../src/lemmas/index.ts";
 import { edited, textOf } from "../../../extended/prover/support.ts";
@@ -72,7 +73,7 @@ invariant Exclusive: ∀ p, q ∈ Worker: p.busy ∧ q.busy → p = q`);
     expect(exit).toBe(0);
   });
 
-  it("adds a ghost for the vote in each term", { tags: "slow" }, async () => {
+  it("adds a ghost for the vote in each term", async () => {
     const { exit, lemmaSearch } = await search(`model Terms
 param Nodes = 2
 param MaxTerm = 2

@@ -33,7 +33,7 @@ export function historySearchTests(sample: Sample): void {
     }
   });
 
-  describe("operations in a chain", () => {
+  describe("operations in a chain", { tags: "slow" }, () => {
     it.each(objectNames)("of a %s take effect in order, as in the oracle", (object) => {
       let changed = 0;
       for (const seed of sample.seeds(runs)) {

@@ -168,7 +168,7 @@ describe("limits", () => {
     expect(() => read(text)).toThrow("nested deeper than the limit of 500 levels");
   });
 
-  it("on a record, but not on an array of records", () => {
+  it("on a record, but not on an array of records", { tags: "slow" }, () => {
     const large = `{"op":"${"x".repeat(1 << 20)}"}`;
     expect(read(`[${Array(34).fill(large).join()}]`).values).toHaveLength(34);
     expect(() => read(`{"op":[\n${`${large},\n`.repeat(34)}`)).toThrow("line 1 is longer than the limit of 32 MB");

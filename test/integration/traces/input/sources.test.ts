@@ -35,12 +35,16 @@ function outcome(opened: OpenedInput): string {
 const contentOf = async (content: string | Uint8Array) => outcome(await openInput(disk, fileOf(content)));
 
 describe("a file", () => {
-  it.each([10, maxBytesInMemory + 10])("of %i bytes keeps its content while it grows", async (size) => {
-    const path = fileOf("a".repeat(size));
-    const opened = await openInput(disk, path);
-    appendFileSync(path, "more");
-    expect(outcome(opened).length).toBe(size);
-  });
+  it.each([10, maxBytesInMemory + 10])(
+    "of %i bytes keeps its content while it grows",
+    { tags: "slow" },
+    async (size) => {
+      const path = fileOf("a".repeat(size));
+      const opened = await openInput(disk, path);
+      appendFileSync(path, "more");
+      expect(outcome(opened).length).toBe(size);
+    },
+  );
 
   it("that is read in place is rejected once it changes", async () => {
     const path = fileOf("a".repeat(maxBytesInMemory + 10));
@@ -67,18 +71,18 @@ describe("gzip", () => {
     expect(await contentOf(Buffer.concat([packed, gzipSync("two\n")]))).toBe("one\ntwo\n");
   });
 
-  it("may expand beyond what is kept in memory", async () => {
+  it("may expand beyond what is kept in memory", { tags: "slow" }, async () => {
     expect((await contentOf(gzipSync(Buffer.alloc(maxBytesInMemory + 10, "ab")))).length).toBe(maxBytesInMemory + 10);
   });
 
-  it("is rejected when it is truncated, damaged or followed by other data", async () => {
+  it("is rejected when it is truncated, damaged or followed by other data", { tags: "slow" }, async () => {
     expect(await contentOf(packed.subarray(0, -3))).toBe("cannot read FILE: its gzip data is cut off");
     expect(await contentOf(packed.with(packed.length - 6, 0))).toContain("is damaged");
     expect(await contentOf(Buffer.concat([packed, Buffer.from("two\n")]))).toContain("is damaged");
     expect(await contentOf(Buffer.concat([packed, Buffer.from("\0two\n")]))).toContain("is followed by other bytes");
   });
 
-  it("is rejected when it is a decompression bomb", async () => {
+  it("is rejected when it is a decompression bomb", { tags: "slow" }, async () => {
     const member = gzipSync(Buffer.alloc(8 << 20, "\n"));
     expect(await contentOf(Buffer.concat(Array(1000).fill(member)))).toContain("expands to more than 200 times");
   });

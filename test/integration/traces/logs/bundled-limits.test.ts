@@ -1,4 +1,5 @@
 /** The bundled models cannot be edited, so raising their bounds must not give a warning that fails `--strict`. */
+// @module-tag slow
 import { readdirSync } from "node:fs";
 import { expect, it } from "vitest";
 import { enlarged, jobsOf } from "../../../../src/api/internal/jobs.ts";

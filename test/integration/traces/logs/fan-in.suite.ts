@@ -55,7 +55,7 @@ export function fanInTests(sample: Sample): void {
     });
   });
 
-  describe("a run is accepted whichever fields are omitted", () => {
+  describe("a run is accepted whichever fields are omitted", { tags: "slow" }, () => {
     const parts = ["action", "args", "set", "msg"] as const;
 
     it.each(seeds.flatMap((seed, at) => protocols.map((protocol) => [protocol[0], at + 1, seed, protocol] as const)))(

@@ -2,6 +2,7 @@
  * Tests that incremental evaluation agrees with the interpreter along the paths of real logs and along corrupted copies
  * of those paths.
  */
+// @module-tag slow
 import { readFileSync } from "node:fs";
 import { it } from "vitest";
 import { compareOn } from "./incremental-logs.ts";

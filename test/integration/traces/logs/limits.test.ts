@@ -156,12 +156,16 @@ it.each([
   ["for p in Node { send Note { v: max(v, 1) } to p }", [1, 3, 6, 11], 0],
   ["if v mod 2 = 1 { send Note { v } to self }", [1, 3, 6], 12],
   ["if isOn { send Note { v } to self }", [1, -1], 12],
-])("raises the range of an argument that only a message shows: %s, %j", async (body, values, exit) => {
-  for (const action of ["tell", null]) {
-    const sent = (v: number) => [{ message: "Note", from: "node", to: "node", fields: { v } }];
-    const events = values.map((v) => ({ node: "node", action, msg: { sent: sent(v) } }));
-    const log = logOf("Sender", ["node"], events, { variables: ["isOn"], args: false, msg: true });
-    const { code, text } = await runConform(sender(body), log);
-    expect(code, `${action}: ${text}`).toBe(exit);
-  }
-});
+])(
+  "raises the range of an argument that only a message shows: %s, %j",
+  { tags: "slow" },
+  async (body, values, exit) => {
+    for (const action of ["tell", null]) {
+      const sent = (v: number) => [{ message: "Note", from: "node", to: "node", fields: { v } }];
+      const events = values.map((v) => ({ node: "node", action, msg: { sent: sent(v) } }));
+      const log = logOf("Sender", ["node"], events, { variables: ["isOn"], args: false, msg: true });
+      const { code, text } = await runConform(sender(body), log);
+      expect(code, `${action}: ${text}`).toBe(exit);
+    }
+  },
+);

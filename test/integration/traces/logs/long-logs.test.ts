@@ -62,7 +62,9 @@ function checkEvents(model: string, logged: object, events: readonly object[]) {
   return { readings, verdict: verdictOf(outcome), path, bounds };
 }
 
-it("reads a log once for the survey and once for the search, with linear work for each invariant", () => {
+it("reads a log once for the survey and once for the search, with linear work for each invariant", {
+  tags: "slow",
+}, () => {
   const [short, long] = [check(1000), check(2000)];
   for (const one of [short, long]) expect(one).toMatchObject({ readings: 2, verdict: "accepted" });
   for (const [at, { work }] of long.path.invariants.entries())
@@ -102,7 +104,7 @@ process Node as n[1..1] {
       modelWith("Map<Id, Bool>", "{ id: False for id in Id }", "ids[id] := True"),
       (id) => ({ "#put": [[id, true]] }),
     ],
-  ])("are counted before the only search, in %s", (_, model, stateOf) => {
+  ])("are counted before the only search, in %s", { tags: "slow" }, (_, model, stateOf) => {
     expect(checkIds(model, 100, stateOf)).toMatchObject({ verdict: "accepted", readings: 3, bounds: { Ids: 128 } });
   });
 

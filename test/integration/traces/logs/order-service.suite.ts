@@ -31,7 +31,7 @@ export function orderServiceTests(sample: Sample): void {
       rmSync(folder, { recursive: true });
     });
 
-    it("fail for exactly the rows that races have damaged", { tags: "slow" }, async () => {
+    it("fail for exactly the rows that races have damaged", async () => {
       const { logs, damaged, lag } = await runOrderService(folder, { orders, seed: sample.seed(1), hasRaces: true });
       expect(damaged.length).toBeGreaterThan(0);
       for (const mapping of [{ read: eventOf, lag }, { read: withVersion }])

@@ -86,7 +86,7 @@ describe("conform", () => {
       unnamed(5),
     ],
     ["a die", "action go { pick d in 1..6; n += d }", [6, 12], 19],
-  ])("fits %s, and rejects a wrong event after them", async (_, body, events, wrong) => {
+  ])("fits %s, and rejects a wrong event after them", { tags: "slow" }, async (_, body, events, wrong) => {
     const [good, bad] = [await conform(modelOf(body), events), await conform(modelOf(body), [...events, wrong])];
     expect(good.code, good.text).toBe(0);
     expect(good.text).not.toContain("Count");
@@ -215,10 +215,14 @@ describe("compare", () => {
     "action go { pick t in Amount where t > n and t mod 2 = 1; n := t }",
     "action go { pick t in 1..Max where t != n and t mod 2 = 1; n := t }",
     "action go(c in Amount) when (n + c) mod 2 = 1 { n += c }",
-  ])("cuts a jump that only the bound prevents, and follows it within a large bound: %s", async (body) => {
-    const [small, large] = [modelOf(body), modelOf(body).replace("Max = 3", `Max = ${2 * epoch}`)];
-    expect((await compare(small, epoch)).cutBy.map(({ bound }) => bound)).toEqual(["Max = 3"]);
-    expect((await compare(large, epoch)).cutBy).toEqual([]);
-    for (const model of [small, large]) await expect(compare(model, epoch + 1)).rejects.toThrow("✗");
-  });
+  ])(
+    "cuts a jump that only the bound prevents, and follows it within a large bound: %s",
+    { tags: "slow" },
+    async (body) => {
+      const [small, large] = [modelOf(body), modelOf(body).replace("Max = 3", `Max = ${2 * epoch}`)];
+      expect((await compare(small, epoch)).cutBy.map(({ bound }) => bound)).toEqual(["Max = 3"]);
+      expect((await compare(large, epoch)).cutBy).toEqual([]);
+      for (const model of [small, large]) await expect(compare(model, epoch + 1)).rejects.toThrow("✗");
+    },
+  );
 });

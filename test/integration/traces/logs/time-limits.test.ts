@@ -69,7 +69,9 @@ describe("a time limit", () => {
   const timed = (text: string, log: string) => (limit: number) =>
     runConform(text, log, ["--max-time", String(limit)], ticking);
 
-  it("leaves a nonconforming log undecided until it is rejected, and rejected from then on", async () => {
+  it("leaves a nonconforming log undecided until it is rejected, and rejected from then on", {
+    tags: "slow",
+  }, async () => {
     const runs = await sweep(timed(model(""), logWith("up", "up", "down", "up")));
     expect(phasesOf(runs)).toEqual(["loading", "reading", "fitting", "search", "explanation", "remedies", undefined]);
     expect(withoutRepeats(runs.map(({ code }) => code))).toEqual([3, 12]);
@@ -129,7 +131,7 @@ it.each([
   expect(verdictOf(checkLog(text, logWith("guess"), { limits: { instances: 5000 } }))).toBe(verdict);
 });
 
-it("an interrupt exits with 130 in every phase, and keeps earlier findings", async () => {
+it("an interrupt exits with 130 in every phase, and keeps earlier findings", { tags: "slow" }, async () => {
   const text = model("invariant NotOne: node.count ≠ 1\ninvariant Slow: ∀ a ∈ 1..5000: a + node.count > 0");
   const log = logWith("up", "up", "down", "up");
   const runs = await sweep((clockRead) => runConform(text, log, ["--max-time", "9"], interruptedAt(clockRead)));

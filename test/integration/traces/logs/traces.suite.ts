@@ -42,7 +42,7 @@ export function generatedLogTests(sample: Sample): void {
       ["fully logged, ordered by vector clocks", {}],
       ["fully logged, with no order between nodes", { order: [] }],
     ];
-    it.each(detailLevels)("%s", (_name, detail) => {
+    it.each(detailLevels)("%s", { tags: "slow" }, (_name, detail) => {
       for (const seed of seeds) {
         const lines = withDetail(simulated(raftProtocol, seed), detail);
         expect(`${seed} ${verdictOf(checkLog(raft, textOf(lines)))}`).toBe(`${seed} accepted`);
@@ -69,7 +69,7 @@ export function generatedLogTests(sample: Sample): void {
       });
   });
 
-  describe("a run of two-phase commit is accepted", () => {
+  describe("a run of two-phase commit is accepted", { tags: "slow" }, () => {
     it.each([
       ["fully logged", {}],
       ["without any order", { order: [] as const }],

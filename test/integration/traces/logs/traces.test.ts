@@ -12,7 +12,7 @@ import { standardSample } from "../../../sample.ts";
 import { byNode, checkLog, isEvent, isHeader, textOf, verdictOf, withDetail } from "../../../unit/traces/logs/logs.ts";
 import { conformanceOf, folder, generatedLogTests, logged, raft, transaction, twoPhase } from "./traces.suite.ts";
 
-describe("a run of Raft is accepted", () => {
+describe("a run of Raft is accepted", { tags: "slow" }, () => {
   it("with names and arguments only, ordered by clocks", () => {
     const lines = withDetail(logged("raft-calm.jsonl"), { namesOnly: true });
     expect(verdictOf(checkLog(raft, textOf(lines), { limits: { places: 20_000 } }))).toBe("accepted");
@@ -47,7 +47,7 @@ describe("a run of Raft is accepted", () => {
 });
 
 const bundled = ["examples/raft-names-only.jsonl", ...readdirSync(folder).map((name) => join(folder, name))];
-it.each(bundled)("the bundled log %s is accepted", (name) => {
+it.each(bundled)("the bundled log %s is accepted", { tags: "slow" }, (name) => {
   const model = name.includes("/raft") ? raft : twoPhase;
   expect(verdictOf(checkLog(model, readFileSync(name)))).toBe("accepted");
 });
@@ -84,7 +84,7 @@ describe("a rejection", () => {
   const requests = events(lines).filter(({ action }) => action === "clientRequest");
   const [, request] = requests;
 
-  it("names the event, the variable that differs, and what would help", () => {
+  it("names the event, the variable that differs, and what would help", { tags: "slow" }, () => {
     if (!request) throw new Error("the log has no client request");
     const entry = { "#keep": 1, "#append": [{ term: 7, value: { client: "c9", sequence: 1, operation: {} } }] };
     const wrong = lines.map((line): TraceLine => (line === request ? { ...request, set: { log: entry } } : line));
@@ -118,7 +118,7 @@ describe("a rejection", () => {
     expect(blocked?.refusals[0]?.values.map(({ text }) => text)).toContain("role");
   });
 
-  it("says that one duplication would explain it", () => {
+  it("says that one duplication would explain it", { tags: "slow" }, () => {
     const duplicated = logged("raft-duplication.jsonl");
     const conformance = conformanceOf(raft, duplicated, { settings: "duplication.total = 0", seekRemedies: true });
     expect(conformance.result.verdict).toBe("rejected");
@@ -129,7 +129,7 @@ describe("a rejection", () => {
     });
   });
 
-  it("keeps its verdict and explanation if there is no time to look for what would help", () => {
+  it("keeps its verdict and explanation if there is no time to look for what would help", { tags: "slow" }, () => {
     let seconds = 0;
     const options = { settings: "duplication.total = 0", seekRemedies: true, clock: () => (seconds += 60) };
     const { result, rejection, remedies, stop } = conformanceOf(raft, logged("raft-duplication.jsonl"), options);
@@ -241,7 +241,7 @@ invariant OneOn: ∀ p, q ∈ Node: p.on ∧ q.on → p = q
   expect(outcome.kind === "held" && outcome.conformance.path.broken?.place?.via?.item?.line).toBe(3);
 });
 
-describe("the advisor", () => {
+describe("the advisor", { tags: "slow" }, () => {
   it("gives no advice for a complete log, and suggests a variable for an incomplete one", () => {
     const lines = logged("raft-calm.jsonl");
     expect(conformanceOf(raft, withDetail(lines, {}), { advise: true }).advice).toMatchObject({ ambiguous: 0 });

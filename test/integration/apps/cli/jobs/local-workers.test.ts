@@ -1,4 +1,5 @@
 /** Tests that `compare`, `simulate` and `explore` report the same with local workers as without, and that workers save them work. */
+// @module-tag slow
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";

@@ -151,7 +151,7 @@ describe("a queued check equals a local one", () => {
     ["own/sampled.spec --simulate --walks 5", 12],
     ["own/sampled.spec --config stale --simulate --walks 5", 12],
   ];
-  it.each(cases)("for %s", async (command, exit) => {
+  it.each(cases)("for %s", { tags: "slow" }, async (command, exit) => {
     expect((await expectSame(command)).exit).toBe(exit);
   });
 
@@ -161,7 +161,7 @@ describe("a queued check equals a local one", () => {
 });
 
 describe("the jobs of a check", () => {
-  it("carry the files that a model uses, and no option that names a file", async () => {
+  it("carry the files that a model uses, and no option that names a file", { tags: "slow" }, async () => {
     const queue = new FakeQueue();
     await expectSame(`own/deep/variant.spec ${reports}`, queue);
     const text = JSON.stringify([queue.shared, queue.jobs]);
@@ -187,7 +187,7 @@ describe("a queued check does not pass", () => {
       { index: 3, result: { hasAllProperties: false, graph: { nodes: [], value: null } } },
       "returned an invalid result",
     ],
-  ])("if a job ends with %j", async (bad, message) => {
+  ])("if a job ends with %j", { tags: "slow" }, async (bad, message) => {
     const queue = new FakeQueue({ tamper: (outcome) => (outcome.index === 3 ? bad : outcome) });
     const { exit, errors } = await observe(family, hostWith(), queue);
     expect(errors).toContain(`the job for Counter (sizes), Last=4 ${message}`);
@@ -195,11 +195,15 @@ describe("a queued check does not pass", () => {
     expect(queue.isClosed).toBe(true);
   });
 
-  it.each([[both], [family], [["own/rare.spec", "--simulate", "--walks", "5"]]])("after Ctrl-C in %j", async (args) => {
-    const queue = new FakeQueue({ tamper: () => undefined });
-    expect((await observe(args, hostWith({ interruptAfter: 2 }), queue)).exit).toBe(130);
-    expect(queue.isClosed).toBe(true);
-  });
+  it.each([[both], [family], [["own/rare.spec", "--simulate", "--walks", "5"]]])(
+    "after Ctrl-C in %j",
+    { tags: "slow" },
+    async (args) => {
+      const queue = new FakeQueue({ tamper: () => undefined });
+      expect((await observe(args, hostWith({ interruptAfter: 2 }), queue)).exit).toBe(130);
+      expect(queue.isClosed).toBe(true);
+    },
+  );
 
   it.each([[family], [["own/rare.spec", "--simulate", "--walks", "5"]]])("at the time limit of %j", async (args) => {
     const queue = new FakeQueue({ tamper: () => undefined });

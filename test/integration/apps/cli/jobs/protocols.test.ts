@@ -2,6 +2,7 @@
  * Tests that `compare --queue` and `simulate --queue` report exactly what a local run does, with the worker's copy of the
  * code in another folder, and that a worker runs no other code.
  */
+// @module-tag slow
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";

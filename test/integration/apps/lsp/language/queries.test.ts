@@ -194,7 +194,7 @@ describe("diagnostics", () => {
   });
 });
 
-it("every prefix of a source survives every query", () => {
+it("every prefix of a source survives every query", { tags: "slow" }, () => {
   const text = model("if msg.entry.ok { reply Vote { term: 0, entry: { term: 1, ok: !True } } }").replaceAll(
     "\n",
     "\r\n",

@@ -109,7 +109,7 @@ export function refinementTests(sample: Sample): void {
       }
     });
 
-    it("get the same result from one worker and from two", async () => {
+    it("get the same result from one worker and from two", { tags: "slow" }, async () => {
       for (const { seed, pair } of all.slice(0, 8)) {
         const text = textOf(pair);
         const [one, two] = [await compiled(text), await compiled(text, bundle)];

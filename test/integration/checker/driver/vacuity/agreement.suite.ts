@@ -80,7 +80,7 @@ export function coverageMarkTests(sample: Sample): void {
     return marks;
   }
 
-  describe("the bundled models", () => {
+  describe("the bundled models", { tags: "slow" }, () => {
     it.each(models.filter(({ slow }) => Boolean(slow) === sample.isExtended))(
       "$path: both engines produce the same marks and no unexpected warnings",
       async ({ path, slow, warns }) => {

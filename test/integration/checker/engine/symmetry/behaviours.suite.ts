@@ -6,7 +6,7 @@ import { compareBehaviours } from "../../../../unit/checker/engine/symmetry/beha
 import { symmetricModel } from "./random-symmetric-models.ts";
 
 export function symmetricBehaviourTests(sample: Sample): void {
-  it("random models get the same verdicts with and without symmetry reduction", async () => {
+  it("random models get the same verdicts with and without symmetry reduction", { tags: "slow" }, async () => {
     // The fuzzer `crowds` has the same generator, and uses the first three seeds.
     const seed = sample.seed(4);
     await compareGenerated(sample.isExtended ? 200 : 6, async (run) => {

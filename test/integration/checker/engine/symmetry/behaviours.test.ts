@@ -86,7 +86,7 @@ fair weak Node property P: ∃ p ∈ Node: ◇ □ p.on`;
   expect(summary(await onOrbits(text))).toBe("P: holds");
 });
 
-it("`canReach` works together with a refinement that has fairness", async () => {
+it("`canReach` works together with a refinement that has fairness", { tags: "slow" }, async () => {
   const text = mutex(
     3,
     `fair weak Node invariant Back: canReach(free) refines Door with { open = free }

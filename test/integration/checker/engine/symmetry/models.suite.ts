@@ -49,7 +49,7 @@ export function symmetricModelTests(sample: Sample): void {
   it("includes enough symmetric configurations", () =>
     expect(cases.length).toBeGreaterThanOrEqual(sample.isExtended ? 20 : 10));
 
-  it.each(cases)("%s, %s", async (path, config) => {
+  it.each(cases)("%s, %s", { tags: "slow" }, async (path, config) => {
     const { differences, verdict, states, orbits } = await compareReduced(
       modelOf(path, { config }),
       maxStates,

@@ -52,7 +52,7 @@ describe("relations between members", () => {
   });
 });
 
-describe("long FIFO channels", () => {
+describe("long FIFO channels", { tags: "slow" }, () => {
   it.each([
     [2, "capacity 13"],
     [2, "capacity 13 each"],
@@ -69,6 +69,7 @@ describe("long FIFO channels", () => {
 // so a stale record, such as that of the message that stays in flight, would count it twice.
 it.each(["fifo capacity 3", "fifo capacity 5", "unordered capacity 5"])(
   "more different envelopes than there is room for, with `network %s`",
+  { tags: "slow" },
   async (network) => {
     const text = `model Count message Number { value: 0..2999 } network ${network} state count: 0..2999 = 0 state begun: Bool = False
       state flag: Bool = False

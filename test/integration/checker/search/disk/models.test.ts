@@ -2,6 +2,7 @@
  * Tests that the disk-backed search gives the results of the search in memory on real and random models, with a memory
  * limit so small that it spills all the time, with workers, and when it is stopped and resumed.
  */
+// @module-tag slow
 import { describe, expect, it } from "vitest";
 import { Supervisor } from "../../../../../src/base/support/index.ts";
 import { checkModel } from "../../../../../src/checker/driver/check-model.ts";

@@ -67,7 +67,7 @@ function fastClock(): () => number {
 }
 
 describe("a disk-backed search", () => {
-  it.each(cases)("%s", async (_name, toy, options) => {
+  it.each(cases)("%s", { tags: "slow" }, async (_name, toy, options) => {
     const expected = await reference(toy, options);
     for (const memoryBytes of [tiny, 2 ** 24])
       expect((await onDisk(toy, { ...options, memoryBytes })).outcome).toEqual(expected);
@@ -75,6 +75,7 @@ describe("a disk-backed search", () => {
 
   it.each([2 ** 18, 2 ** 26])(
     "counts every state once while the table grows or spills, in %i bytes",
+    { tags: "slow" },
     async (memoryBytes) => {
       const { outcome, resources } = await onDisk({ counters: 6, limit: 7 }, { memoryBytes });
       expect(outcome.statistics).toMatchObject({ states: 8 ** 6, transitions: 6 * 7 * 8 ** 5 + 1 });
@@ -128,7 +129,7 @@ describe("a resumed search", () => {
     expect((await onDisk(toy, { ...options, storage })).outcome).toEqual(expected);
   });
 
-  it("loses nothing that was committed when the disk is full", async () => {
+  it("loses nothing that was committed when the disk is full", { tags: "slow" }, async () => {
     const toy = { ...grid, badSum: 22 };
     let storage = new MemoryStorage(0);
     for (let round = 0; ; round++) {

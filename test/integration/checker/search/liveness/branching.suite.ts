@@ -58,7 +58,7 @@ export function branchingTests(sample: Sample): void {
       expect(Math.max(...open)).toBeGreaterThan(0);
     });
 
-    it("never hold outright if a property needs a goal that no state meets", async () => {
+    it("never hold outright if a property needs a goal that no state meets", { tags: "slow" }, async () => {
       await compareGenerated(runs, async (run) => {
         const text = livenessModel(sample.seed(79), run, "small").replace(
           /^property Wanted:.*$/m,
@@ -72,7 +72,7 @@ export function branchingTests(sample: Sample): void {
       });
     });
 
-    it("satisfy `possible ¬P` exactly when they violate `property P`", async () => {
+    it("satisfy `possible ¬P` exactly when they violate `property P`", { tags: "slow" }, async () => {
       await compareGenerated(runs, async (run) => {
         const text = livenessModel(sample.seed(78), run);
         const [, wanted = ""] = /^property Wanted: (.*)$/m.exec(text) ?? [];

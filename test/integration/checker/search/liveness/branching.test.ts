@@ -85,7 +85,7 @@ describe("possible", () => {
     expect(verdict.properties[0]?.witness?.steps.length).toBe(2);
   });
 
-  it("is violated if no fair behaviour satisfies it", async () => {
+  it("is violated if no fair behaviour satisfies it", { tags: "slow" }, async () => {
     expect(summary(await check(small("possible Idle: always x = 0")))).toBe("Idle: violated");
     expect(summary(await check(small("possible Idle: always x = 0").replace("fair weak up\n", "")))).toBe(
       "Idle: holds",

@@ -8,7 +8,7 @@ import { edgeModel } from "./random-edges.ts";
 export function finitePrefixTests(sample: Sample): void {
   const runs = sample.isExtended ? 1000 : 40;
 
-  it("random formulas at random boundaries agree with the reference procedure", async () => {
+  it("random formulas at random boundaries agree with the reference procedure", { tags: "slow" }, async () => {
     const samples = await compareGenerated(runs, async (run) => {
       const text = edgeModel(sample.seed(2026), run);
       const result = await compare(text, 0);

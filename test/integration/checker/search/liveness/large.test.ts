@@ -90,7 +90,7 @@ async function compare(name: string, members: number, few: boolean): Promise<voi
 }
 
 describe("formulas about each member", () => {
-  it.each(names)("three members: %s", (name) => compare(name, 3, false));
+  it.each(names)("three members: %s", { tags: "slow" }, (name) => compare(name, 3, false));
   it.each(names.filter((name) => name !== wide))("twelve members that take turns: %s", (name) =>
     compare(name, 12, true),
   );

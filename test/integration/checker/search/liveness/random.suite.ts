@@ -13,7 +13,7 @@ export function temporalPropertyTests(sample: Sample): void {
   const runs = sample.isExtended ? 150 : 6;
 
   describe("random temporal properties", () => {
-    it("get the same verdict with and without automata, from both engines", async () => {
+    it("get the same verdict with and without automata, from both engines", { tags: "slow" }, async () => {
       const samples = await compareGenerated(runs, async (run) => {
         const result = await compare(livenessModel(seed, run), run);
         const again = `model ${run}: npm run soundness -- --only behaviours --seed ${seed} --run ${run}`;

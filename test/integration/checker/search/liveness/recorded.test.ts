@@ -71,7 +71,9 @@ describe("a graph recorded during the search", () => {
       expect(recorded?.numberOf(state)).toBe(written?.numberOf(state));
   });
 
-  it("random models: equals the graph from a second pass, unless a predicate is undefined", async () => {
+  it("random models: equals the graph from a second pass, unless a predicate is undefined", {
+    tags: "slow",
+  }, async () => {
     await compareGenerated(25, async (run) => {
       const machine = createMachine(modelIn(livenessModel(77, run)));
       // Only a second pass computes which actions are enabled just outside the constraints.
@@ -84,7 +86,7 @@ describe("a graph recorded during the search", () => {
     });
   });
 
-  it("is the same when a worker pool records the large levels", async () => {
+  it("is the same when a worker pool records the large levels", { tags: "slow" }, async () => {
     const { startWorker, end } = await bundleWorker();
     const large = textOf("bench/models/two-phase-commit-live.spec").replace("= 8\n", "= 6\n");
     const random = Array.from({ length: 12 }, (_none, run) => livenessModel(78, run));
@@ -115,7 +117,7 @@ describe("a graph recorded during the search", () => {
     end();
   });
 
-  it("is dropped when memory runs out, and the safety check continues without it", async () => {
+  it("is dropped when memory runs out, and the safety check continues without it", { tags: "slow" }, async () => {
     const text = textOf("bench/models/two-phase-commit-live.spec").replace("= 8\n", "= 6\n");
     const machine = createMachine(modelIn(text));
     const host = createFakeHost(new Map());
@@ -154,7 +156,7 @@ describe("a graph recorded during the search", () => {
     expect((await checkSafety(constrained, usualRequest, new Supervisor(host), others)).graph).toBeUndefined();
   });
 
-  it("gives the same violations as a second pass, with one worker and with two", async () => {
+  it("gives the same violations as a second pass, with one worker and with two", { tags: "slow" }, async () => {
     const text = textOf("models/from-tla/ewd840.spec").replaceAll(/^fair .*$/gm, "");
     const found = await check(text);
     expect(summary(found)).toContain("violated");
@@ -163,7 +165,7 @@ describe("a graph recorded during the search", () => {
   });
 });
 
-describe("a second pass builds the same graph with one worker and with two", () => {
+describe("a second pass builds the same graph with one worker and with two", { tags: "slow" }, () => {
   const grid = (actions: string) => `model Grid
 state x: 0..99 in 0..99
 state y: 0..999 = 0

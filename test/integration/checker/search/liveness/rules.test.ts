@@ -78,7 +78,7 @@ const mutants: readonly {
   },
 ];
 
-describe("a planted bug is detected", () => {
+describe("a planted bug is detected", { tags: "slow" }, () => {
   it.each(mutants.map((mutant) => [mutant.name, mutant] as const))("%s", async (name, { rule, changes }) => {
     const wanted = rules.find((item) => item.rule === rule);
     if (!wanted) throw new Error(`there is no rule "${rule}"`);

@@ -65,7 +65,9 @@ describe("why a temporal property is violated", () => {
     expect(await why(model)).toEqual(["in the last state, forever: x ≠ 0; x = 1"]);
   });
 
-  it("evaluates the written formula as the checker does the lowered one, on random models", async () => {
+  it("evaluates the written formula as the checker does the lowered one, on random models", {
+    tags: "slow",
+  }, async () => {
     let explained = 0;
     const wanted = 60;
     for (let run = 0; explained < wanted; run++) {

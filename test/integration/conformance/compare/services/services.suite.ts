@@ -19,7 +19,7 @@ export async function verdictOf(service, processes) {
 const verdicts = { forbidden: ["violated"], declines: ["holds", "undecided"], equivalent: ["holds", "undecided"] };
 
 export function serviceMutantTests(sample: Sample) {
-  describe.each(Object.keys(services))("%s", (service) => {
+  describe.each(Object.keys(services))("%s", { tags: "slow" }, (service) => {
     const original = processesOf(sourceOf(service));
     const [kind] = Object.keys(original);
 

@@ -6,7 +6,7 @@ import { serviceMutantTests, verdictOf } from "./services.suite.ts";
 
 serviceMutantTests(standardSample);
 
-it("rejects a request without trying every sequence of the other requests", async () => {
+it("rejects a request without trying every sequence of the other requests", { tags: "slow" }, async () => {
   const closesWithMoney = sourceOf("accounts").replace(" || balance[id] > 0", "");
   expect(await verdictOf("accounts", processesOf(closesWithMoney))).toBe("violated");
 });

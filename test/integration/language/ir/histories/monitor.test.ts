@@ -20,7 +20,7 @@ describe.each(subjects)("$object", (subject) => {
   });
 });
 
-it("the engine agrees when there are too many candidates to enumerate", () => {
+it("the engine agrees when there are too many candidates to enumerate", { tags: "slow" }, () => {
   const text = `use "lockstep/objects/register" model Wide
     history ops: Register by Client with { Value = 0..999 }
     process Client as c[1..4] {

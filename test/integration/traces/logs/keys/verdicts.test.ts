@@ -44,7 +44,7 @@ describe("the order of events", () => {
     expect(outcomes(result)).toEqual({ b: "rejected" });
   });
 
-  it("is found exactly if trying all permutations finds one", async () => {
+  it("is found exactly if trying all permutations finds one", { tags: "slow" }, async () => {
     const model = `state n: 0..20 = 0
       action up { n += 1 }
       action down when n > 0 { n -= 1 }
@@ -281,7 +281,7 @@ it("leaves a hard key undecided, and decides the others", async () => {
   });
 });
 
-it("decides a long key whose neighbouring events may be swapped", async () => {
+it("decides a long key whose neighbouring events may be swapped", { tags: "slow" }, async () => {
   const refunds = Array.from({ length: 3000 }, (_, at) => `refund:${at + 1}@${at}`).join(" ");
   const keys = { long: `create:9000000@0 pay:9000000@0 ${refunds} cancel@9000` };
   expect(outcomes(await checkOrders(keys, { lag: 1 }, { maxStates: 1 }))).toEqual({ long: "rejected" });
