@@ -1,4 +1,5 @@
 /** Tests the CLI as a separate process, for what an in-process host cannot show: pipes, signals and colours. */
+// @module-tag clock
 // @module-tag slow
 import { spawn, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -1,4 +1,5 @@
 /** Tests the setups in docs/tools/lsp.md: the exact Neovim configuration, and the VS Code extension package. */
+// @module-tag clock
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";

@@ -1,4 +1,5 @@
 /** Runs `check worker` and commands with `--queue` from the installed package, against a real server. */
+// @module-tag clock
 // @module-tag slow
 import {
   appendFileSync,

@@ -1,4 +1,5 @@
 /** Copies the `again` command from the page that `check view` serves, and pastes it into a shell. */
+// @module-tag clock
 // @module-tag slow
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";

@@ -1,6 +1,7 @@
 /**
  * Tests the commands `node`, `cluster` and `merge`: their output, their errors, and that they leave no process running.
  */
+// @module-tag clock
 // @module-tag slow
 import { type ChildProcess, spawn } from "node:child_process";
 import {

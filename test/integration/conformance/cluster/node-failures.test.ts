@@ -1,4 +1,5 @@
 /** Checks that `cluster` does not exit with 0 after a node has failed outside its `step`. */
+// @module-tag clock
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";

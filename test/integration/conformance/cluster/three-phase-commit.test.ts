@@ -2,6 +2,7 @@
  * Runs a three-phase commit cluster, whose nodes detect failures through their connections and continue without the
  * failed node.
  */
+// @module-tag clock
 import { afterEach, expect, it } from "vitest";
 import threePhaseCommit from "../../../../src/protocols/three-phase-commit/index.ts";
 import { RunningSystem } from "../../../unit/conformance/cluster/running-system.ts";

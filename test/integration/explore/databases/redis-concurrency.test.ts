@@ -1,3 +1,4 @@
+// @module-tag clock
 import { standardSample } from "../../../sample.ts";
 import { redisConcurrencyTests } from "./redis-concurrency.suite.ts";
 

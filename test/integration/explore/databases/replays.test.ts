@@ -1,3 +1,4 @@
+// @module-tag clock
 import { standardSample } from "../../../sample.ts";
 import { replayTests } from "./replays.suite.ts";
 

@@ -1,3 +1,4 @@
+// @module-tag clock
 // @module-tag slow
 import { standardSample } from "../../../sample.ts";
 import { streamClusterTests } from "./stream-processes.suite.ts";

@@ -1,4 +1,5 @@
 /** Tests connections: framing, greetings, broken links, and peers that speak another protocol. */
+// @module-tag clock
 import { connect, createServer, type Socket } from "node:net";
 import fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";

@@ -1,4 +1,5 @@
 /** Tests how a node handles invalid requests, values that its disk cannot store, and a growing log. */
+// @module-tag clock
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
