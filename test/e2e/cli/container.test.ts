@@ -16,10 +16,12 @@ writeFileSync(
   `require("node:os").availableParallelism = () => 64;
 require("node:module").syncBuiltinESMExports();
 process.constrainedMemory = () => ${limit};
+// On Linux, maxRSS includes the size of the parent at the time of the fork.
+const peak = () => 1024 * parseInt(require("node:fs").readFileSync("/proc/self/status", "utf8").split("VmHWM:")[1]);
 let threads = 0;
 process.on("worker", () => threads++);
 if (require("node:worker_threads").isMainThread)
-  process.on("exit", () => console.log(JSON.stringify({ threads, peak: process.resourceUsage().maxRSS * 1024 })));`,
+  process.on("exit", () => console.log(JSON.stringify({ threads, peak: peak() })));`,
 );
 writeFileSync(
   join(cwd, "dials.spec"),
@@ -39,6 +41,7 @@ it.each(["--reduce off", "--reduce off --workers 64", "--reduce off --disk searc
     expect(status, stdout).toBe(options.includes("--simulate") ? 3 : 0);
     const { threads, peak } = JSON.parse(stdout.trim().split("\n").at(-1));
     expect(threads).toBeGreaterThan(2);
+    expect(peak).toBeGreaterThan(0);
     expect(peak).toBeLessThan(limit);
   },
 );
