@@ -1,6 +1,6 @@
 /** The topics of `explain` that have moved. */
 
-/** The pages that earlier releases had as `docs/NAME.md`, by name, and the page that has the content of each. */
+/** The pages that earlier releases had in `docs`, by name, and the page that has the content of each. */
 export const legacyPages: ReadonlyMap<string, string> = new Map([
   ["agents", "docs/tools/mcp.md"],
   ["architecture", "docs/internals/architecture.md"],
@@ -41,6 +41,7 @@ export const legacyPages: ReadonlyMap<string, string> = new Map([
   ["soundness", "docs/internals/testing.md"],
   ["static-analysis", "docs/code/code.md"],
   ["symmetry", "docs/models/symmetry.md"],
+  ["test-groups", "docs/internals/testing.md"],
   ["traces", "docs/reference/formats.md"],
   ["tutorial", "docs/tutorials/model.md"],
   ["vacuity", "docs/models/coverage.md"],

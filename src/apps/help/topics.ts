@@ -96,7 +96,8 @@ export function explanationOf(topic: string, host: Host): Explanation | undefine
   const name = Object.keys(entries).find(word === plain ? (one) => one === plain : isNamed) ?? verdictTermFor(wanted);
   const rule = name === undefined ? undefined : { name, ...entries[name]! };
   const pages = pagesOf(host);
-  const moved = legacyPages.get(/^docs\/(.+)\.md$/.exec(wanted)?.[1] ?? "") ?? legacySections.get(wanted);
+  const moved =
+    legacyPages.get(/^docs\/(?:internals\/)?(.+)\.md$/.exec(wanted)?.[1] ?? "") ?? legacySections.get(wanted);
   let page = pages.find((one) => isNamed(one.name) || one.name === moved);
   if (!page && !rule) page = word ? sectionAbout(word, host) : pageForWord(wanted, pages);
   return rule || word || page ? { rule, meanings: word ? meaningsOf(word) : [], page } : undefined;
