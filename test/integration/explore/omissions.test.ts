@@ -16,7 +16,7 @@ test("all signal listeners take one line, which names the first", async () => {
   const { omissions, assumptions } = await listeningFor("SIGTERM", "SIGINT");
   expect(omissions).toMatchObject([{ kind: "signal", subject: "SIGTERM", message: assumptions[0] }]);
   expect(assumptions).toEqual([
-    expect.stringMatching(/node a listens for `SIGTERM` at \S+omissions.test.ts:8; to test/),
+    expect.stringMatching(/node a listens for `SIGTERM` at \S+omissions.test.ts:9; to test/),
   ]);
 });
 
