@@ -33,7 +33,7 @@ interface Expected {
 
 /** The claim is `Live`, or else `deadlock`. `«false|true»` marks where the two models differ. */
 function trap(name: string, model: string, { set, verdict, outcome = { status: "unknown" } }: Expected = {}): void {
-  it(name, { tags: "slow" }, async () => {
+  it(name, async () => {
     const [broken, control] = [sideOf(`model Trap\n${model}`, false), sideOf(`model Trap\n${model}`, true)];
     const only = [claimOf(model)];
     const checked = async (text: string) =>

@@ -1,5 +1,4 @@
 /** Tests that the prover compares tuples lexicographically, for all sizes. */
-// @module-tag slow
 import { expect, it } from "vitest";
 import { closeSolverAfterAll, induceAlone, proofJob } from "./support.ts";
 
