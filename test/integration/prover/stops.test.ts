@@ -88,3 +88,22 @@ it.each([
     statuses: { Easy: "proved", Hard: "undecided", noModelError: "proved" },
   });
 });
+
+it("has found a possible model error if it is stopped in a proof of progress", async () => {
+  const failing = `model Gate
+state x: 0..2 = 0
+state step: 1..3 = 1
+action up when x < 2 { x += step }
+action reset when x = 2 { x := 0 }
+fair weak up
+property Live: ◇ x = 2`;
+  let isInProgress = false;
+  const { statuses, limit } = await proveModel(failing, {
+    only: ["Live"],
+    watch: supervised({}, { stopsIf: () => isInProgress }),
+    onQuery: (query) => {
+      isInProgress ||= query.claim === "Live";
+    },
+  });
+  expect([limit, statuses.noModelError]).toEqual(["interrupted", "not inductive"]);
+});

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { afterAll, describe, expect, it } from "vitest";
 import { displayPath } from "../../../../../src/host/display-paths.ts";
 import { bucketOf } from "../../../../sample.ts";
+import { slowIf } from "../../../../tiers.ts";
 import { createFakeHost, type FakeSettings } from "../../../../unit/apps/cli/fake-host.ts";
 import { FakeQueue, observe, packageWithPage } from "./fake-queue.ts";
 
@@ -151,9 +152,10 @@ describe("a queued check equals a local one", () => {
     ["own/sampled.spec --simulate --walks 5", 12],
     ["own/sampled.spec --config stale --simulate --walks 5", 12],
   ];
-  it.each(cases)("for %s", { tags: "slow" }, async (command, exit) => {
-    expect((await expectSame(command)).exit).toBe(exit);
-  });
+  for (const [command, exit] of cases)
+    it(`for ${command}`, slowIf(!command.endsWith("--walks 5")), async () => {
+      expect((await expectSame(command)).exit).toBe(exit);
+    });
 
   const bundled = [...files.keys()].filter((path) => /^models\/(?:known-bugs|as-written)/.test(path));
   for (const path of bundled.filter((one) => bucketOf(one, 16) === 0))
