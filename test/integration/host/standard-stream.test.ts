@@ -1,4 +1,5 @@
 /** Tests the standard output in a process of its own, where it is a pipe. */
+// @module-tag node
 import { execFileSync } from "node:child_process";
 import { symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -6,6 +7,7 @@ import { buildSync } from "esbuild";
 import { expect, it } from "vitest";
 import { project } from "../explore/project.ts";
 
+// On Node 20, a plain `fstat` of a pipe makes the next `require` ignore links.
 it("leaves `require` following symbolic links", () => {
   const main = project({
     "main.cjs": 'require("./stream.cjs").standardStream(process.stdout).write(require("./link.cjs"));',
