@@ -15,7 +15,7 @@ export function resolve(specifier, context, nextResolve) {
 
 export function load(url, context, nextLoad) {
   if (!url.startsWith(sources) || !url.endsWith(".ts")) return nextLoad(url, context);
-  // Relative to the cache, which the sandboxes of the groups share.
+  // Relative to the source map, which is in the cache.
   const sourcefile = `../../../src/${url.slice(sources.length)}`;
   const text = readFileSync(new URL(url), "utf8");
   // The inspector sends every inline source map each time that a lock-step search enables the debugger.
