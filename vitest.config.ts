@@ -35,7 +35,7 @@ const shared = defineConfig({
 /** The files of `npm run test:gate` and `npm run test:node`, by Vitest's `--mode`. Other modes have all files. */
 const modes: Record<string, (file: TestFile) => boolean> = {
   gate: (file) => (file.tier === "integration" || file.tags.includes("node")) && !file.tags.includes("slow"),
-  node: (file) => file.tier === "integration" && file.tags.includes("node") && !file.tags.includes("slow"),
+  node: (file) => file.tier === "integration" && file.tags.includes("node"),
 };
 
 /** Each tier has two projects, such as `unit` and `unit-clock`. */
