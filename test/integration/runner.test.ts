@@ -5,7 +5,7 @@ import fs from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { tierFolders } from "../tiers.ts";
+import { slowIf, tierFolders } from "../tiers.ts";
 
 let folder: string;
 const inCheckout = (path = "") => join(folder, "checkout", path);
@@ -69,7 +69,6 @@ describe("the full run", () => {
       hook: 'afterAll(() => { throw new Error("hook"); })',
       import: 'throw new Error("import")',
       only: 'it.only("a", () => {})',
-      unhandled: 'it("a", () => { Promise.reject(new Error("lost")); return new Promise(setImmediate); })',
     };
     const files = Object.entries(failures).map(([name, code]) => [
       `unit/${name}`,
@@ -77,10 +76,29 @@ describe("the full run", () => {
     ]);
     commit({ ...Object.fromEntries(files), "unit/ok": passing("ok"), "e2e/slow": tagged("slow", passing("slow")) });
     const first = await run("VITEST_MAX_WORKERS=1 npm run test:full");
-    expect(first).toEqual(ending(1, expect.arrayContaining(["ok", "slow"]), "2 passed, 6 failed, 0 not run"));
+    expect(first).toEqual(ending(1, expect.arrayContaining(["ok", "slow"]), "2 passed, 5 failed, 0 not run"));
     setFlag("fixed");
     expect(await run("npm run test:full")).toEqual(ending(0, Object.keys(failures), "Passed after a failure"));
-    expect(await run("npm run test:full")).toEqual(ending(0, [], "8 passed"));
+    expect(await run("npm run test:full")).toEqual(ending(0, [], "7 passed"));
+  });
+
+  for (const reason of ['"lost"', 'new Error("lost")'])
+    it(`keeps an unhandled ${reason} until --fresh`, slowIf(reason !== '"lost"'), async () => {
+      commit({
+        "unit/a": `it("a", () => { if (!isSet("fixed")) Promise.reject(${reason}); return new Promise(setImmediate); });`,
+      });
+      expect(await run("npm run test:full")).toEqual(ending(1, [], "0 passed, 1 failed"));
+      setFlag("fixed");
+      expect(await run("npm run test:full")).toEqual(ending(1, [], "only --fresh clears it: lost"));
+      expect(await run("npm run test:full -- --fresh")).toEqual(ending(0, [], "1 passed"));
+    });
+
+  it("ends a busy worker if only the runner gets a signal", { tags: "slow" }, async () => {
+    const block = "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200_000)";
+    commit({ "unit/a": `it("a", () => { log(process.pid); process.kill(process.ppid); ${block}; });` });
+    const { exit, ran } = await run("npm run test:full");
+    expect(exit).toBe(143);
+    await vi.waitUntil(() => !fs.existsSync(`/proc/${ran[0]}/exe`), 60_000);
   });
 
   it.each(["SIGINT", "SIGKILL"])("resumes its own commit after %s", { tags: "slow" }, async (signal) => {
@@ -100,7 +118,7 @@ describe("the full run", () => {
 
   it("ignores uncommitted changes, and passes with other settings", { tags: "slow" }, async () => {
     commit({ "unit/a": passing("a"), "unit/b": passing("b"), "extended/c": passing("c") });
-    write("test/unit/a.test.ts", "broken(");
+    for (const path of ["test/unit/a.test.ts", "test/tiers.ts"]) write(path, "broken(");
     expect(await run("npm run test:full -- ./test/unit/a.test.ts")).toEqual(ending(0, ["a"], "uncommitted changes"));
     expect(await run("npm run test:full")).toEqual(ending(0, ["b"]));
     expect(await run("npm run test:full -- --fresh unit/b")).toEqual(ending(0, ["b"]));
@@ -128,12 +146,20 @@ it("the extended run selects by name and path, and resumes with its seed", { tag
   commit({
     "extended/models": passing("raft") + passing("paxos"),
     "extended/samples/logs": passing("logs"),
+    "extended/unselected": 'it.only("a", () => {});',
     "extended/broken": `if (!isSet("fixed")) throw new Error("import"); ${passing("raft.spec")}`,
   });
   const first = await run("npm run test:extended -- raft samples/lo");
   expect(first).toEqual(ending(1, ["logs", "raft"], "2 passed, 1 failed"));
   setFlag("fixed");
   expect(await run(/To resume: (.*)/.exec(first.text)[1])).toEqual(ending(0, ["raft.spec"], "3 passed"));
+});
+
+it("the extended run fails a file whose tests change after their selection", { tags: "slow" }, async () => {
+  commit({
+    "extended/a": `if (isSet("loaded")) ${passing("new")} ${passing("old")} fs.writeFileSync("${folder}/loaded", "");`,
+  });
+  expect(await run("npm run test:extended")).toEqual(ending(1, ["new"], "now has 2"));
 });
 
 it("the gate leaves out slow tests, and runs files with real clocks alone", async () => {

@@ -3,8 +3,9 @@
  * Its shards divide the tests of a file, because one file can take an hour.
  */
 import { randomInt } from "node:crypto";
+import { existsSync } from "node:fs";
 import { reject, scriptArguments } from "../script-options.ts";
-import { testFilesIn } from "../tiers.ts";
+import { testFilesOfCopy } from "./frozen-copy.ts";
 import { pathOf } from "./recorder.ts";
 import { Run, runOptions } from "./run.ts";
 import { isAbout, isInShard, pathPartOf } from "./selection.ts";
@@ -17,15 +18,18 @@ process.env.LOCKSTEP_SEED = seed;
 const operands = positionals.map(pathPartOf);
 const run = new Run("extended", values, operands, [values.shard, operands.toSorted()]);
 
-const files = testFilesIn(".").flatMap(({ path, tier }) => (tier === "extended" ? path : []));
+const files = (await testFilesOfCopy()).flatMap(({ path, tier }) => (tier === "extended" ? path : []));
 const parts = operands.filter((one) => one.includes("/") && files.some((file) => file.includes(one)));
 const models = operands.filter((one) => !parts.includes(one));
+for (const path of models.filter((one) => one.includes("/") && !existsSync(one)))
+  reject(`\`${path}\` is neither a committed model or protocol, nor part of a path in test/extended.`);
 const isWholeFile = (file: string) => operands.length === 0 || parts.some((part) => file.includes(part));
 
 const vitest = await run.startVitest({ needsClients: true });
 const candidates = files.filter((file) => models.length > 0 || isWholeFile(file));
 const specifications = (await vitest.globTestSpecifications()).filter((one) => candidates.includes(pathOf(one)));
-const { testModules } = await vitest.collectTests(specifications);
+console.log(`Loading ${specifications.length} files to select their tests.`);
+const testModules = await run.collect(vitest, specifications);
 const all = testModules
   .flatMap((module) => [...module.children.allTests()])
   .map(({ id, module, fullName }) => ({ id, file: pathOf(module), name: `${pathOf(module)} > ${fullName}` }));

@@ -1,9 +1,11 @@
 /** Copies one commit to a temporary folder, where later changes to the checkout cannot reach it. */
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
+import { buildSync } from "esbuild";
 import { reject } from "../script-options.ts";
+import type { TestFile } from "../tiers.ts";
 
 /** Returns the output of a command. If it fails, prints that output and `advice`, and exits. */
 function outputOf(advice: string, program: string, ...words: readonly string[]): string {
@@ -26,11 +28,23 @@ export function resolveCommit(name: string): string {
 
 export const hasUncommittedChanges = (): boolean => git("--no-optional-locks", "status", "--porcelain") !== "";
 
+/** Ends the workers and their children. Unlike Ctrl-C, a signal to this process does not reach them. */
+function killDescendants(): void {
+  const family = [String(process.pid)];
+  for (const pid of family)
+    family.push(...(spawnSync("pgrep", ["-P", pid], { encoding: "utf8" }).stdout?.match(/\d+/g) ?? []));
+  if (family.length > 1) spawnSync("kill", family.slice(1));
+}
+
 /** Makes a copy of `commit` the working folder of this process, and deletes it when the process exits. */
 export function enterCopy(commit: string): void {
   // Outside the checkout, because Node looks for packages in parent folders, and Lockstep for models.
   const folder = realpathSync(mkdtempSync(join(tmpdir(), "lockstep-tests-")));
-  process.on("exit", () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
+  process.on("exit", () => {
+    killDescendants();
+    if (existsSync("node_modules")) console.error(`Deleting ${folder}`);
+    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+  });
   const [checkout, copy, archive] = [process.cwd(), join(folder, "lockstep"), join(folder, "commit.tar")];
   git("archive", "--output", archive, commit);
   mkdirSync(copy);
@@ -43,6 +57,19 @@ export function enterCopy(commit: string): void {
     // The tests start the program thousands of times.
     NODE_COMPILE_CACHE: join(folder, "compile-cache"),
   });
+}
+
+/** Lists the test files by the commit's own tiers, which may differ from those of the checkout. */
+export async function testFilesOfCopy(): Promise<readonly TestFile[]> {
+  if (!existsSync("test/runner")) reject("That commit has no `test/runner`. Check it out, and use its own commands.");
+  const { outputFiles } = buildSync({
+    entryPoints: [resolve("test/tiers.ts")],
+    bundle: true,
+    platform: "node",
+    format: "esm",
+    write: false,
+  });
+  return (await import(`data:text/javascript,${encodeURIComponent(outputFiles[0]!.text)}`)).testFilesIn(".");
 }
 
 /** Runs npm in the copy, and shows its output only if it fails. */

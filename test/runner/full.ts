@@ -1,6 +1,6 @@
 /** `npm run test:full -- [PATH…]`: runs the unit and integration tiers, or their files whose paths contain a `PATH`. */
 import { reject, scriptArguments } from "../script-options.ts";
-import { testFilesIn } from "../tiers.ts";
+import { testFilesOfCopy } from "./frozen-copy.ts";
 import { pathOf } from "./recorder.ts";
 import { Run, runOptions } from "./run.ts";
 import { isInShard, pathPartOf } from "./selection.ts";
@@ -9,7 +9,7 @@ const { values, positionals } = scriptArguments("test:full", runOptions, "[PATH 
 const parts = positionals.map(pathPartOf);
 const run = new Run("full", values, parts);
 
-const all = testFilesIn(".").filter(({ tier }) => tier !== "extended");
+const all = (await testFilesOfCopy()).filter(({ tier }) => tier !== "extended");
 for (const part of parts)
   if (!all.some(({ path }) => path.includes(part)))
     reject(`No committed unit or integration test has \`${part}\` in its path. --list prints the paths.`);

@@ -14,11 +14,18 @@ function failuresOf(module: TestModule): readonly string[] {
   return failures.length > 0 || module.ok() ? failures : ["The file failed without a message."];
 }
 
+interface UnhandledError {
+  readonly message: string;
+  readonly type?: string;
+  readonly VITEST_TEST_PATH?: string;
+}
+
 export class Recorder implements Reporter {
   /** The files that have started. */
   readonly started = new Set<string>();
+  /** The number of tests in each file whose tests were selected by position. */
+  readonly testCounts = new Map<string, number>();
   readonly #running = new Map<string, number>();
-  readonly #unhandled = new Map<string, string>();
   readonly #results: Results;
   /** False while Vitest only collects the tests, which it reports like a run. */
   #isRecording = false;
@@ -38,7 +45,12 @@ export class Recorder implements Reporter {
   }
 
   onTestModuleEnd(module: TestModule): void {
-    if (this.#running.has(pathOf(module))) this.#end(pathOf(module), failuresOf(module));
+    const [file, count] = [pathOf(module), [...module.children.allTests()].length];
+    if (!this.#running.has(file)) return;
+    const expected = this.testCounts.get(file) ?? count;
+    const changes =
+      count === expected ? [] : [`It had ${expected} tests when they were selected, and now has ${count}.`];
+    this.#end(file, [...failuresOf(module), ...changes]);
   }
 
   onTestRunEnd(): void {
@@ -46,16 +58,21 @@ export class Recorder implements Reporter {
   }
 
   /** Fails the file in which an error escaped. Vitest fails only the run, so a resumed run would pass. */
-  recordUnhandled({ VITEST_TEST_PATH: moduleId, message }: { VITEST_TEST_PATH?: string; message: string }): void {
-    if (!moduleId || !this.#isRecording) return;
-    const [file, failure] = [pathOf({ moduleId }), `Unhandled error: ${message}`];
-    this.#unhandled.set(file, failure);
-    if (this.#results.hasPassed(file)) this.#results.set(file, [failure], this.#results.get(file)!.seconds);
+  recordUnhandled({ VITEST_TEST_PATH: moduleId, type, message }: UnhandledError): void {
+    // This type is for the crash of a worker, whose file fails anyway.
+    if (!this.#isRecording || type === "Unhandled Error") return;
+    // A thrown string has no path.
+    const suspects = this.#running.size > 0 ? [...this.#running.keys()] : [...this.started].slice(-1);
+    for (const file of moduleId ? [pathOf({ moduleId })] : suspects)
+      this.#results.addUnhandled(
+        file,
+        `Unhandled error, perhaps from another file; only --fresh clears it: ${message}`,
+      );
   }
 
   #end(file: string, failures: readonly string[]): void {
     const seconds = Math.round(performance.now() - this.#running.get(file)!) / 1000;
     this.#running.delete(file);
-    this.#results.set(file, failures.concat(this.#unhandled.get(file) ?? []), seconds);
+    this.#results.set(file, failures, seconds);
   }
 }

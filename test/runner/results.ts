@@ -8,6 +8,11 @@ export interface FileResult {
   readonly failures: readonly string[];
   /** The failures of the previous attempt. */
   readonly earlierFailures: readonly string[];
+  /**
+   * The errors that escaped while the file ran, which are among its failures. A timer of an earlier file may have thrown
+   * them, so a later attempt at this file does not clear them.
+   */
+  readonly unhandled: readonly string[];
   readonly seconds: number;
 }
 
@@ -32,7 +37,7 @@ export class Results {
   get(file: string): FileResult | undefined {
     try {
       const result = JSON.parse(readFileSync(this.#pathOf(file), "utf8"));
-      return Array.isArray(result.failures) && Array.isArray(result.earlierFailures) ? result : undefined;
+      return [result.failures, result.earlierFailures, result.unhandled].every(Array.isArray) ? result : undefined;
     } catch {
       return undefined;
     }
@@ -43,7 +48,17 @@ export class Results {
   }
 
   set(file: string, failures: readonly string[], seconds: number): void {
-    const result: FileResult = { failures, earlierFailures: this.get(file)?.failures ?? [], seconds };
+    const { failures: earlierFailures = [], unhandled = [] } = this.get(file) ?? {};
+    this.#write(file, { failures: [...failures, ...unhandled], earlierFailures, unhandled, seconds });
+  }
+
+  addUnhandled(file: string, error: string): void {
+    const { failures = [], earlierFailures = [], unhandled = [], seconds = 0 } = this.get(file) ?? {};
+    if (!unhandled.includes(error))
+      this.#write(file, { failures: [...failures, error], earlierFailures, unhandled: [...unhandled, error], seconds });
+  }
+
+  #write(file: string, result: FileResult): void {
     mkdirSync(dirname(this.#pathOf(file)), { recursive: true });
     writeFileSync(this.#pathOf(file), `${JSON.stringify(result, undefined, 2)}\n`);
   }

@@ -6,7 +6,7 @@ import { createRequire } from "node:module";
 import { constants } from "node:os";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { TestSpecification, Vitest } from "vitest/node";
+import type { TestModule, TestSpecification, Vitest } from "vitest/node";
 import { reject } from "../script-options.ts";
 import { enterCopy, hasUncommittedChanges, npm, resolveCommit } from "./frozen-copy.ts";
 import { pathOf, Recorder } from "./recorder.ts";
@@ -17,7 +17,7 @@ export const runOptions = {
   commit: { type: "string", default: "HEAD" },
   /** `3/20` selects the third of 20 shards. */
   shard: { type: "string", default: "1/1" },
-  /** Also runs the files that have passed. */
+  /** Forgets the results of the selected files. */
   fresh: { type: "boolean" },
   /** Prints the selection instead of running it. */
   list: { type: "boolean" },
@@ -81,6 +81,15 @@ export class Run {
     });
     await vitest.standalone();
     return vitest;
+  }
+
+  /** Loads files without running their tests. */
+  async collect(vitest: Vitest, specifications: readonly TestSpecification[]): Promise<readonly TestModule[]> {
+    const { testModules } = await vitest.collectTests([...specifications]);
+    for (const one of testModules) this.#recorder.testCounts.set(pathOf(one), [...one.children.allTests()].length);
+    // Vitest fails the process for any of these files, but only the selected ones count.
+    process.exitCode = undefined;
+    return testModules;
   }
 
   /** Returns those of `files` that must run. From now on, the process fails unless all of `files` have passed. */
