@@ -66,7 +66,7 @@ describe("the full run", () => {
     const failures = {
       assertion: 'it("a", () => expect(1).toBe(2))',
       crash: 'it("a", () => process.kill(process.pid, "SIGKILL"))',
-      hook: 'afterAll(() => { throw new Error("hook"); })',
+      hook: "afterAll(() => { throw { code: 5 }; })",
       import: 'throw new Error("import")',
       only: 'it.only("a", () => {})',
     };
@@ -89,9 +89,17 @@ describe("the full run", () => {
       });
       expect(await run("npm run test:full")).toEqual(ending(1, [], "0 passed, 1 failed"));
       setFlag("fixed");
-      expect(await run("npm run test:full")).toEqual(ending(1, [], "only --fresh clears it: lost"));
+      expect(await run("npm run test:full")).toEqual(ending(1, [], "with --fresh: lost"));
       expect(await run("npm run test:full -- --fresh")).toEqual(ending(0, [], "1 passed"));
     });
+
+  it("keeps a failure if the run is interrupted in the same file", { tags: "slow" }, async () => {
+    const hash = commit({ "unit/a": 'it("a", () => expect.fail("early")); it("b", () => new Promise(() => {}));' });
+    const { pid, ended } = start("npm run test:full");
+    await vi.waitUntil(() => fs.existsSync(inCheckout(`.test-results/${hash}`)), 200_000);
+    process.kill(-pid, "SIGINT");
+    expect((await ended).text).toContain("FAILED: test/unit/a.test.ts\n  a: early");
+  });
 
   it("ends a busy worker if only the runner gets a signal", { tags: "slow" }, async () => {
     const block = "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200_000)";
@@ -137,7 +145,7 @@ it.each(["full", "extended"])("the shards of test:%s run each test once", { tags
   const words = [..."abcdefgh"];
   const files = Object.fromEntries(words.map((word) => [`unit/${word}`, passing(word)]));
   commit({ ...files, "extended/all": words.map((word) => passing(word)).join("") });
-  const shard = (index) => run(`LOCKSTEP_SEED=3 npm run test:${command} -- --shard ${index}/2`);
+  const shard = (index) => run(`LOCKSTEP_SEED=3 npm run test:${command} -- --shard ${index}/2 .`);
   const [first, second] = [await shard(1), await shard(2)];
   expect([first.exit, second.exit, [...first.ran, ...second.ran].sort()]).toEqual([0, 0, words]);
 });
@@ -159,7 +167,7 @@ it("the extended run fails a file whose tests change after their selection", { t
   commit({
     "extended/a": `if (isSet("loaded")) ${passing("new")} ${passing("old")} fs.writeFileSync("${folder}/loaded", "");`,
   });
-  expect(await run("npm run test:extended")).toEqual(ending(1, ["new"], "now has 2"));
+  expect(await run("npm run test:extended")).toEqual(ending(1, ["new"], "have changed since"));
 });
 
 it("the gate leaves out slow tests, and runs files with real clocks alone", async () => {

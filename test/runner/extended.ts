@@ -42,7 +42,8 @@ for (const model of models)
     reject(`No extended test is about \`${model}\`. Name a model, a protocol, or a path in test/extended.`);
 const selected = all
   .filter(({ file, name }) => isWholeFile(file) || models.some((model) => isAbout(name, model)))
-  .filter(({ name }) => isInShard(name, run.shard));
+  // Each shard has its copy in another folder.
+  .filter(({ name }) => isInShard(name.replaceAll(process.cwd(), ""), run.shard));
 if (selected.length + unloaded.length === 0) reject(`Shard ${values.shard} is empty. Use fewer shards.`);
 
 console.log(`${selected.length} extended tests, shard ${values.shard}, seed ${seed}`);

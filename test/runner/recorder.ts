@@ -1,14 +1,19 @@
 /** A Vitest reporter that stores the result of each file as soon as it ends. */
 import { relative } from "node:path";
-import type { Reporter, TestModule } from "vitest/node";
+import type { Reporter, TestCase, TestModule } from "vitest/node";
 import { withSlashes } from "../paths.ts";
 import type { Results } from "./results.ts";
 
 export const pathOf = ({ moduleId }: { readonly moduleId: string }): string => withSlashes(relative(".", moduleId));
 
+export const testNamesOf = (module: TestModule): string =>
+  [...module.children.allTests()].map(({ fullName }) => fullName).join("\n");
+
 function failuresOf(module: TestModule): readonly string[] {
   const failures = [
-    ...[module, ...module.children.allSuites()].flatMap((suite) => suite.errors().map(({ message }) => message)),
+    ...[module, ...module.children.allSuites()].flatMap((suite) =>
+      suite.errors().map(({ message }) => String(message)),
+    ),
     ...[...module.children.allTests("failed")].map((test) => `${test.fullName}: ${test.result().errors?.[0]?.message}`),
   ];
   return failures.length > 0 || module.ok() ? failures : ["The file failed without a message."];
@@ -23,8 +28,8 @@ interface UnhandledError {
 export class Recorder implements Reporter {
   /** The files that have started. */
   readonly started = new Set<string>();
-  /** The number of tests in each file whose tests were selected by position. */
-  readonly testCounts = new Map<string, number>();
+  /** The names of the tests in each file whose tests were selected by position. */
+  readonly testNames = new Map<string, string>();
   readonly #running = new Map<string, number>();
   readonly #results: Results;
   /** False while Vitest only collects the tests, which it reports like a run. */
@@ -44,13 +49,17 @@ export class Recorder implements Reporter {
     this.#running.set(pathOf(module), performance.now());
   }
 
+  /** Stores a failure at once, in case the run is interrupted before the file ends. */
+  onTestCaseResult(test: TestCase): void {
+    const file = pathOf(test.module);
+    if (!test.ok() && this.#running.has(file)) this.#results.set(file, failuresOf(test.module), 0);
+  }
+
   onTestModuleEnd(module: TestModule): void {
-    const [file, count] = [pathOf(module), [...module.children.allTests()].length];
+    const file = pathOf(module);
     if (!this.#running.has(file)) return;
-    const expected = this.testCounts.get(file) ?? count;
-    const changes =
-      count === expected ? [] : [`It had ${expected} tests when they were selected, and now has ${count}.`];
-    this.#end(file, [...failuresOf(module), ...changes]);
+    const hasChanged = this.testNames.has(file) && this.testNames.get(file) !== testNamesOf(module);
+    this.#end(file, failuresOf(module).concat(hasChanged ? "Its tests have changed since they were selected." : []));
   }
 
   onTestRunEnd(): void {
@@ -66,7 +75,7 @@ export class Recorder implements Reporter {
     for (const file of moduleId ? [pathOf({ moduleId })] : suspects)
       this.#results.addUnhandled(
         file,
-        `Unhandled error, perhaps from another file; only --fresh clears it: ${message}`,
+        `Unhandled error, perhaps from another file; repeat the whole run with --fresh: ${message}`,
       );
   }
 

@@ -6,7 +6,7 @@ import { dirname, join, resolve } from "node:path";
 export interface FileResult {
   /** The name and error of each test that failed. The file has passed if there is none. */
   readonly failures: readonly string[];
-  /** The failures of the previous attempt. */
+  /** The failures that were stored before this result. */
   readonly earlierFailures: readonly string[];
   /**
    * The errors that escaped while the file ran, which are among its failures. A timer of an earlier file may have thrown

@@ -9,7 +9,7 @@ import { pathToFileURL } from "node:url";
 import type { TestModule, TestSpecification, Vitest } from "vitest/node";
 import { reject } from "../script-options.ts";
 import { enterCopy, hasUncommittedChanges, npm, resolveCommit } from "./frozen-copy.ts";
-import { pathOf, Recorder } from "./recorder.ts";
+import { pathOf, Recorder, testNamesOf } from "./recorder.ts";
 import { Results, testVariables } from "./results.ts";
 import { parseShard, type Shard } from "./selection.ts";
 
@@ -86,7 +86,7 @@ export class Run {
   /** Loads files without running their tests. */
   async collect(vitest: Vitest, specifications: readonly TestSpecification[]): Promise<readonly TestModule[]> {
     const { testModules } = await vitest.collectTests([...specifications]);
-    for (const one of testModules) this.#recorder.testCounts.set(pathOf(one), [...one.children.allTests()].length);
+    for (const one of testModules) this.#recorder.testNames.set(pathOf(one), testNamesOf(one));
     // Vitest fails the process for any of these files, but only the selected ones count.
     process.exitCode = undefined;
     return testModules;

@@ -19,7 +19,7 @@ export const isInShard = (name: string, { index, count }: Shard): boolean => buc
 
 /** Returns the text to look for in paths. It is `operand` itself, unless that is absolute or starts with `./`. */
 export const pathPartOf = (operand: string): string =>
-  isAbsolute(operand) || /^\.(?:\/|$)/.test(operand) ? withSlashes(relative(".", operand)) : operand;
+  isAbsolute(operand) || /^\.(?:\/|$)/.test(operand) ? withSlashes(relative(".", operand)) || "/" : operand;
 
 /** Whether a test's name mentions a model or protocol, which is given as a name or as a path. */
 export const isAbout = (testName: string, model: string): boolean =>
