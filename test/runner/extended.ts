@@ -21,8 +21,8 @@ const run = new Run("extended", values, operands, [values.shard, operands.toSort
 const files = (await testFilesOfCopy()).flatMap(({ path, tier }) => (tier === "extended" ? path : []));
 const parts = operands.filter((one) => one.includes("/") && files.some((file) => file.includes(one)));
 const models = operands.filter((one) => !parts.includes(one));
-for (const path of models.filter((one) => one.includes("/") && !existsSync(one)))
-  reject(`\`${path}\` is neither a committed model or protocol, nor part of a path in test/extended.`);
+const missing = models.find((one) => one.includes("/") && !existsSync(one));
+if (missing) reject(`\`${missing}\` is neither a committed model or protocol, nor part of a path in test/extended.`);
 const isWholeFile = (file: string) => operands.length === 0 || parts.some((part) => file.includes(part));
 
 const vitest = await run.startVitest({ needsClients: true });

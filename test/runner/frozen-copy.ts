@@ -20,10 +20,8 @@ const git = (...words: readonly string[]): string => outputOf(`\`git ${words[0]}
 /** Returns the first twelve digits of the hash of a branch, tag or commit. */
 export function resolveCommit(name: string): string {
   const advice = `Cannot find the commit \`${name}\`. Run this in a Git clone, and give --commit a branch, tag or hash.`;
-  return outputOf(advice, "git", "rev-parse", "--verify", "--quiet", "--end-of-options", `${name}^{commit}`).slice(
-    0,
-    12,
-  );
+  const hash = outputOf(advice, "git", "rev-parse", "--verify", "--quiet", "--end-of-options", `${name}^{commit}`);
+  return hash.slice(0, 12);
 }
 
 export const hasUncommittedChanges = (): boolean => git("--no-optional-locks", "status", "--porcelain") !== "";
