@@ -82,6 +82,11 @@ export const codeRules = {
     explanation:
       "`check explore` needs a module that can be loaded, and that exports options or calls `explore` itself.\n\n    export default { stores: { db: new Map() }, nodes: { app: ({ db }) => run(db) } };\n\ndocs/code/explore.md lists the options.",
   },
+  "explore-warning": {
+    title: "`explore` noticed something about the system or its search",
+    explanation:
+      "The message says what it is, such as a stand-in that nothing loads, or a server whose states could not be merged. This warning does not fail a strict check. With `strict`, whatever casts doubt on a pass is a violation or makes the search inconclusive instead.",
+  },
   "missing-package": {
     title: "A required package is not installed",
     explanation:

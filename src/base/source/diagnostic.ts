@@ -20,9 +20,15 @@ export interface Diagnostic {
   readonly fix?: Fix;
   /** Related locations, such as the first of two declarations with the same name. */
   readonly related?: readonly { readonly span: Span; readonly message: string }[];
-  /** Marks a `no-effect` warning about text that can hide a violation. A family reports it if one member has it. */
+  /** Marks a `no-effect` warning about text that can hide a violation, and is not merely unused. */
   readonly mayHideViolation?: boolean;
+  /** For a warning: the `lockstep-ignore` comment that accepts it. */
+  readonly acceptance?: { readonly reason: string; readonly span: Span };
 }
+
+/** Equal for diagnostics that say the same about the same place. */
+export const diagnosticKey = ({ rule, message, span, found }: Diagnostic): string =>
+  `${rule} ${span?.start} ${span?.source.path} ${message} ${found}`;
 
 export type Guidance = Pick<Diagnostic, "hint" | "fix">;
 

@@ -1,7 +1,7 @@
 /** Source text, spans and diagnostics. Any other module may import this one. */
 
 export { codePointsOf, confusablePairs, mixesConfusableScripts } from "./confusables.ts";
-export type { Diagnostic, Guidance, Phase } from "./diagnostic.ts";
+export { type Diagnostic, diagnosticKey, type Guidance, type Phase } from "./diagnostic.ts";
 export { EnvironmentError, requireNode, runtimeAdvice, unsupportedRuntime } from "./environment.ts";
 export { applyEdits, type Fix, replace, type SourceEdit, spanAfter, spanBefore, withLineEndingsOf } from "./fix.ts";
 export { foreignWordGuidance, foreignWordHint } from "./foreign-words.ts";
@@ -20,7 +20,9 @@ export {
   positionAt,
   type Source,
   type Span,
+  spanKey,
   spanText,
   wordsOfText,
 } from "./text.ts";
 export { vacuityRules } from "./vacuity-rules.ts";
+export { castsDoubt, isAboutUnusedPart, modelWarningRules } from "./warning-rules.ts";

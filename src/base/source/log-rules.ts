@@ -17,6 +17,11 @@ export const logRules = {
     explanation:
       "Each node's events must be numbered 1, 2, 3, …, in order and without repeats. Vector clocks must never decrease or refer to an event that is not in the log. The last line must be `end`, with the number of events that each node logged. Use a `gap` line to mark events that were dropped on purpose. A log that is readable up to its `end` line but contradicts itself is rejected, because no execution could have produced it.",
   },
+  assumed: {
+    title: "A log conforms only with an assumption",
+    explanation:
+      "The log conforms only with a fault that no line shows, in another order, or with a lost or copied line. That is a failure under `--strict`. If the assumption cannot be true, exclude it in the mapping with `loggedFaults`, `ordered` or `repeats`, to see the violation that it hides.",
+  },
   "no-events": {
     title: "No line of a log file is an event",
     explanation:

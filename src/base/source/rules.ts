@@ -61,6 +61,16 @@ export const rules = {
     explanation:
       "`//` always starts a comment, and integer division is written `div`. The warning appears if a comment follows an integer operand and consists of arithmetic. If it is meant as a comment, add a word or move it to its own line.\n\n    param Half = N div 2\n    param Copies = N     // that is, 2",
   },
+  "invalid-ignore": {
+    title: "A `lockstep-ignore` comment is malformed",
+    explanation:
+      "The comment needs the rule of a warning about the model, a colon and a reason. It goes above the line of the warning, or at its end. Above a `use`, it covers the files that the `use` loads. A violation, an error or an undecided check cannot be accepted.\n\n    // lockstep-ignore never-enabled: only the next version of the client cancels\n    on Cancel { status := Cancelled }",
+  },
+  "unused-ignore": {
+    title: "A `lockstep-ignore` comment is stale",
+    explanation:
+      "No configuration that `--all` checks has this warning where the comment is, so the comment would only hide a future mistake. Remove it. If the warning occurs in another run, such as with `--config deep`, `--set` or `prove`, list `unused-ignore` too.\n\n    // lockstep-ignore held-up, unused-ignore: only `deep` reaches the bound",
+  },
   "not-formatted": {
     title: "Formatting would change a meaning or hide a warning",
     explanation:

@@ -80,5 +80,8 @@ export function codePoint(character: string): string {
 export const encloses = (outer: Span, inner: Span): boolean =>
   outer.source.path === inner.source.path && outer.start <= inner.start && inner.end <= outer.end;
 
+/** Equal for spans of the same text, even if the file has been read twice. */
+export const spanKey = ({ source, start, end }: Span): string => `${source.path} ${start} ${end}`;
+
 /** All identifier-like words in `text`, including those in comments and strings. */
 export const wordsOfText = (text: string): readonly string[] => text.match(/[\p{L}_][\p{L}\p{M}\p{Nd}_]*/gu) ?? [];

@@ -98,6 +98,8 @@ export interface PropertyResult {
   readonly heldUp?: readonly string[];
   /** The antecedents (left sides of implications) of the property that are never true. */
   readonly empty?: readonly Span[];
+  /** The antecedents that are never evaluated, because the conditions around them never hold. */
+  readonly inapplicable?: readonly Span[];
   /** For a `possible` property that holds: a lasso or finite prefix that satisfies it. */
   readonly witness?: Trace;
 }

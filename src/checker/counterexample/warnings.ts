@@ -4,7 +4,7 @@
  * complete search.
  */
 
-import type { Diagnostic, Span } from "../../base/source/index.ts";
+import { type Diagnostic, type Span, spanKey } from "../../base/source/index.ts";
 import {
   type Action,
   conjunctsOf,
@@ -15,34 +15,57 @@ import {
   type TemporalProperty,
 } from "../../language/ir/index.ts";
 import type { Machine, State } from "../interpreter/index.ts";
+import { impossibleActions } from "./impossible-actions.ts";
 import type { Verdict } from "./verdict.ts";
 
-/** Returns the warnings in source order. None of them is necessarily a bug. */
-export function warningsOf(machine: Machine, verdict: Verdict): readonly Diagnostic[] {
-  if (!verdict.marks || verdict.findings.length > 0) return [];
+/** A part of a model that a search should exercise. It has no `warning` if the model leaves it unused on purpose. */
+interface Part {
+  readonly span: Span;
+  readonly isUsed: boolean;
+  readonly warning?: Pick<Diagnostic, "rule" | "message" | "hint"> | undefined;
+}
+
+export interface Vacuity {
+  /** In source order. None of them is necessarily a bug. */
+  readonly warnings: readonly Diagnostic[];
+  /** The messages, actions, faults, choices and premises that were exercised. Absent unless the search was complete. */
+  readonly usedParts?: readonly Span[] | undefined;
+}
+
+export function vacuityOf(machine: Machine, verdict: Verdict): Vacuity {
+  if (!verdict.marks || verdict.findings.length > 0) return { warnings: [] };
   const { model } = machine;
   const seen = new SeenMarks(machine, verdict.marks);
-  const never = [
-    ...neverReceived(model, seen),
-    ...neverEnabled(model, seen),
-    ...unusedFaults(model, seen),
-    ...withoutChoice(model, seen),
-    ...vacuousImplications(model, verdict, seen),
+  const parts = [
+    ...messageParts(model, seen),
+    ...actionParts(model, seen),
+    ...faultParts(model, seen),
+    ...choiceParts(model, seen),
+    ...premiseParts(model, verdict, seen),
   ];
-  const isCut = verdict.statistics.cut > 0;
+  const prefix = verdict.statistics.cut > 0 ? "within the bounds, " : "";
   const all = [
-    ...never.map((item) => (isCut ? { ...item, message: `within the bounds, ${item.message}` } : item)),
+    ...parts.flatMap(({ span, isUsed, warning }) =>
+      isUsed || !warning ? [] : { ...warning, span, message: prefix + warning.message },
+    ),
     ...heldUp(model, verdict),
     ...hiddenTimelock(verdict),
   ];
-  return all.sort((left, right) => compareSourceOrder(left.span, right.span));
+  return {
+    warnings: all.sort((left, right) => compareSourceOrder(left.span, right.span)),
+    usedParts: parts.flatMap(({ span, isUsed }) => (isUsed ? span : [])),
+  };
 }
+
+export const warningsOf = (machine: Machine, verdict: Verdict): readonly Diagnostic[] =>
+  vacuityOf(machine, verdict).warnings;
 
 class SeenMarks {
   readonly #machine: Machine;
   readonly #model: Model;
   readonly #marks: Uint8Array;
   #sampleState: State | undefined;
+  #impossible: ReadonlySet<Action> | undefined;
 
   constructor(machine: Machine, marks: Uint8Array) {
     this.#machine = machine;
@@ -50,11 +73,24 @@ class SeenMarks {
     this.#marks = marks;
   }
 
+  /** The value of a condition that depends only on parameters. */
+  #fixedValue(condition: Expr): boolean | undefined {
+    if (!isFixed(condition)) return undefined;
+    this.#sampleState ??= this.#machine.initialStates().states[0];
+    const value = this.#sampleState && this.#machine.value(condition, this.#sampleState);
+    return typeof value === "boolean" ? value : undefined;
+  }
+
   /** Whether a condition depends only on parameters, and is false. */
   rulesOut(condition: Expr): boolean {
-    if (!isFixed(condition)) return false;
-    this.#sampleState ??= this.#machine.initialStates().states[0];
-    return this.#sampleState !== undefined && this.#machine.value(condition, this.#sampleState) === false;
+    return this.#fixedValue(condition) === false;
+  }
+
+  /** Whether the parameters disable an action, or the model claims that it is impossible. */
+  isUnusedOnPurpose(action: Action): boolean {
+    if (this.action(action)) return false;
+    this.#impossible ??= impossibleActions(this.#model, (condition) => this.#fixedValue(condition));
+    return this.#impossible.has(action) || conjunctsOf(action.guard).some((part) => this.rulesOut(part));
   }
 
   mark(number: number | undefined): boolean {
@@ -78,104 +114,94 @@ class SeenMarks {
   }
 }
 
-const isRuledOut = ({ guard }: Action, seen: SeenMarks) => conjunctsOf(guard).some((part) => seen.rulesOut(part));
-
-function neverReceived(model: Model, seen: SeenMarks): readonly Diagnostic[] {
-  /** Whether the parameters disable all handlers of the message, or the fault that sends it. */
-  const isDisabledByParameters = (message: Model["messages"][number]) => {
+function messageParts(model: Model, seen: SeenMarks): readonly Part[] {
+  /** Whether that holds for all handlers of the message, or the fault that sends it is off. */
+  const isUnusedOnPurpose = (message: Model["messages"][number]): boolean => {
     if (message.isNotice && !model.faults.some(({ kind }) => kind === "disconnect")) return true;
     const handlers = model.actions.filter(({ receives }) => receives?.message === message);
-    return handlers.length > 0 && handlers.every((handler) => isRuledOut(handler, seen));
+    return handlers.length > 0 && handlers.every((handler) => seen.isUnusedOnPurpose(handler));
   };
-  return model.messages
-    .filter((message) => !seen.message(message) && !isDisabledByParameters(message))
-    .map(({ name, span }) => ({ rule: "never-received", span, message: `no ${name} is ever received` }));
+  return model.messages.map((one) => ({
+    span: one.span,
+    isUsed: seen.message(one),
+    warning: isUnusedOnPurpose(one)
+      ? undefined
+      : { rule: "never-received", message: `no ${one.name} is ever received` },
+  }));
 }
 
 const userWrittenKinds: readonly Action["kind"][] = ["action", "step", "handler"];
 
-function neverEnabled(model: Model, seen: SeenMarks): readonly Diagnostic[] {
-  const { properties } = model;
-  /** Whether an invariant of the model states that the action is never enabled. */
-  const isClaimed = (action: Action) =>
-    properties.some(
-      ({ kind, formula }) =>
-        kind === "invariant" &&
-        formula.kind === "not" &&
-        formula.operand.kind === "enabled" &&
-        formula.operand.process === undefined &&
-        formula.operand.actions().includes(action),
-    );
+function actionParts(model: Model, seen: SeenMarks): readonly Part[] {
   return model.actions
-    .filter((action) => userWrittenKinds.includes(action.kind) && !seen.action(action) && !isClaimed(action))
-    .filter((action) => !action.dropsReply && !action.isForgery && !isRuledOut(action, seen))
-    .filter(({ receives }) => !receives || seen.message(receives.message))
-    .map(({ process, name, span }) => ({
-      rule: "never-enabled",
-      span,
-      message: `${process ? `${process.name}.` : ""}${name} is never enabled`,
-    }));
+    .filter((action) => userWrittenKinds.includes(action.kind) && !action.dropsReply && !action.isForgery)
+    .map((action) => {
+      const { process, name, span, receives } = action;
+      // A message that is never received has its own warning.
+      const isExplained = seen.isUnusedOnPurpose(action) || (receives && !seen.message(receives.message));
+      const message = `${process ? `${process.name}.` : ""}${name} is never enabled`;
+      return {
+        span,
+        isUsed: seen.action(action),
+        warning: isExplained ? undefined : { rule: "never-enabled", message },
+      };
+    });
 }
 
-function unusedFaults(model: Model, seen: SeenMarks): readonly Diagnostic[] {
+function faultParts(model: Model, seen: SeenMarks): readonly Part[] {
   const { byzantine, actions, networks, faults } = model;
-  const isUsed = (kind: (typeof faults)[number]["kind"]): boolean => {
-    if (kind === "attacker") return seen.mark(coverageMarksOf(model).forged);
-    if (kind === "byzantine") {
-      const forges = byzantine?.forges ?? [];
-      const isAsked =
-        forges.length > 0 && forges.every(({ network }) => networks[network]?.discipline !== "synchronous");
-      const isQueried = actions.some((action) => action.unaided && seen.action(action));
-      return !isAsked || isQueried || seen.mark(coverageMarksOf(model).forged);
+  return faults.map(({ kind, span }): Part => {
+    if (kind !== "attacker" && kind !== "byzantine") {
+      const own = actions.filter((action) => action.kind === kind);
+      const isUsed = own.length === 0 || own.some((action) => seen.action(action));
+      return { span, isUsed, warning: { rule: "unused-fault", message: `the ${kind} budget is never used` } };
     }
-    const own = actions.filter((action) => action.kind === kind);
-    return own.length === 0 || own.some((action) => seen.action(action));
-  };
-  return faults
-    .filter(({ kind }) => !isUsed(kind))
-    .map(({ kind, span }) => ({
-      rule: "unused-fault",
-      span,
-      message:
-        kind === "byzantine" || kind === "attacker"
-          ? "no forged message is ever received"
-          : `the ${kind} budget is never used`,
-    }));
+    const isForged = seen.mark(coverageMarksOf(model).forged);
+    const warning = { rule: "unused-fault", message: "no forged message is ever received" } as const;
+    if (kind === "attacker") return { span, isUsed: isForged, warning };
+    const forges = byzantine?.forges ?? [];
+    const isAsked = forges.length > 0 && forges.every(({ network }) => networks[network]?.discipline !== "synchronous");
+    const isQueried = actions.some((action) => action.unaided && seen.action(action));
+    return { span, isUsed: isForged || isQueried, warning: isAsked ? warning : undefined };
+  });
 }
 
-function withoutChoice(model: Model, seen: SeenMarks): readonly Diagnostic[] {
-  return [...coverageMarksOf(model).picks]
-    .filter(([, { reached, several }]) => seen.mark(reached) && !seen.mark(several))
-    .map(([{ binders, span }]) => ({
-      rule: "no-choice",
+function choiceParts(model: Model, seen: SeenMarks): readonly Part[] {
+  return [...coverageMarksOf(model).picks].map(([{ binders, span }, { reached, several }]) => {
+    const message = `there is never more than one choice for ${binders.map(({ local }) => local.name).join(", ")}`;
+    return {
       span,
-      message: `there is never more than one choice for ${binders.map(({ local }) => local.name).join(", ")}`,
-    }));
+      isUsed: seen.mark(several),
+      warning: seen.mark(reached) ? { rule: "no-choice", message } : undefined,
+    };
+  });
 }
 
-/** Warns about each antecedent that is never true, in properties that were checked and hold. */
-function vacuousImplications(model: Model, { properties }: Verdict, seen: SeenMarks): readonly Diagnostic[] {
+/** The antecedents of the properties that were checked and hold. One in a definition may belong to several. */
+function premiseParts(model: Model, { properties }: Verdict, seen: SeenMarks): readonly Part[] {
   const verdicts = new Map(properties.map((item) => [item.name, item]));
-  const antecedentSpans = new Map<string, { readonly span: Span; readonly text: Text; isSeen: boolean }>();
-  const note = (span: Span, isSeen: boolean, text: Text = { message: neverTrue }): void => {
-    const name = `${span.source.path} ${span.start} ${span.end}`;
-    const entry = antecedentSpans.get(name) ?? { span, text, isSeen: false };
-    entry.isSeen ||= isSeen;
-    antecedentSpans.set(name, entry);
+  const parts = new Map<string, Part>();
+  const note = (span: Span, isUsed: boolean, isOnPurpose: boolean, text: Text = { message: neverTrue }): void => {
+    const known: Part = parts.get(spanKey(span)) ?? { span, isUsed, warning: { rule: "empty-implication", ...text } };
+    parts.set(spanKey(span), {
+      span,
+      isUsed: known.isUsed || isUsed,
+      warning: isOnPurpose ? undefined : known.warning,
+    });
   };
   const isPossible = (fixed: readonly Expr[]) => !fixed.some((condition) => seen.rulesOut(condition));
-  for (const { property, span, mark, fixed } of coverageMarksOf(model).implications) {
+  for (const { property, span, mark, fixed, isDenied } of coverageMarksOf(model).implications) {
     const verdict = verdicts.get(model.properties[property]?.name ?? "")?.verdict;
-    if (verdict === "holds") note(span, seen.mark(mark) || !fixed.some(isPossible));
+    if (verdict === "holds") note(span, seen.mark(mark), !seen.mark(mark) && (isDenied || !fixed.some(isPossible)));
   }
   for (const { name, antecedents } of model.behaviours.properties) {
-    const verdict = verdicts.get(name);
-    if (verdict?.verdict !== "holds") continue;
-    for (const one of antecedents) note(one.span, !verdict.empty?.includes(one.span), vacuityText(one));
+    const { verdict, empty = [], inapplicable = [] } = verdicts.get(name) ?? {};
+    for (const one of verdict === "holds" ? antecedents : []) {
+      const isInapplicable = inapplicable.includes(one.span);
+      note(one.span, !isInapplicable && !empty.includes(one.span), isInapplicable, vacuityText(one));
+    }
   }
-  return [...antecedentSpans.values()]
-    .filter(({ isSeen }) => !isSeen)
-    .map(({ span, text }) => ({ rule: "empty-implication", span, ...text }));
+  return [...parts.values()];
 }
 
 type Text = Pick<Diagnostic, "message" | "hint">;

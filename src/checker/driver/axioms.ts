@@ -5,7 +5,7 @@
  */
 
 import { type Diagnostic, positionAt } from "../../base/source/index.ts";
-import { expectedViolations } from "../../language/ir/index.ts";
+import { expectedViolations, markAccepted } from "../../language/ir/index.ts";
 import type { PropertyDeclaration, Unit } from "../../language/syntax/tree.ts";
 import { couldFail, type Verdict, warningsOf } from "../counterexample/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
@@ -76,7 +76,7 @@ export async function checkAxioms(
     const found = vacuityWarnings(machine, verdict, theories).filter(
       ({ rule }) => job.member.length === 0 || rule === "held-up",
     );
-    return { verdict, warnings: [...job.warnings, ...found] };
+    return { verdict, warnings: [...job.warnings, ...markAccepted(found, job.program().ignoreComments)] };
   });
   const checked: CheckedAxiom[] = [];
   for (const unit of theories) {

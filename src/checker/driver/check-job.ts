@@ -5,8 +5,8 @@
 
 import type { Diagnostic } from "../../base/source/index.ts";
 import { Cancelled } from "../../base/support/index.ts";
-import { defaultSampleAbove } from "../../language/ir/index.ts";
-import { type Finding, runScenario, verdictKind, warningsOf } from "../counterexample/index.ts";
+import { defaultSampleAbove, markAccepted } from "../../language/ir/index.ts";
+import { type Finding, runScenario, vacuityOf, verdictKind } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
@@ -144,7 +144,12 @@ async function runJob(job: Job, request: JobRequest, watch: CheckerSupervisor): 
           watch.cancellable(() => job.model.runs.map((run) => runScenario(machine, run))),
         )
       : [];
-  const warnings = await runWithinLimit("warnings", () => watch.cancellable(() => warningsOf(machine, verdict)));
+  const vacuity = await runWithinLimit("warnings", () => watch.cancellable(() => vacuityOf(machine, verdict)));
+  const warnings = [
+    ...job.warnings,
+    ...(vacuity?.warnings ?? []),
+    ...(runs ?? []).flatMap((run) => run.warnings ?? []),
+  ];
   const unsought = request.compares && job.isNarrowedByUser ? unsoughtOutcomes(outcomes, verdict, asked.deadlock) : [];
   const others = requestedBesideExpected(job);
   const comparable =
@@ -167,7 +172,8 @@ async function runJob(job: Job, request: JobRequest, watch: CheckerSupervisor): 
     runs: runs ?? [],
     profile: profiled,
     coverage: measured,
-    warnings: [...job.warnings, ...(warnings ?? []), ...(runs ?? []).flatMap((run) => run.warnings ?? [])],
+    warnings: markAccepted(warnings, job.program().ignoreComments),
+    usedParts: vacuity?.usedParts,
     unfinished,
     expectation:
       request.compares && comparable.length > 0 ? checkExpectationBeside(others, comparable, verdict) : undefined,

@@ -22,6 +22,7 @@ export {
   skippedWarning,
   unknownNames,
 } from "./requested-names.ts";
+export { RunWarnings, warningsOfSingleRun } from "./run-warnings.ts";
 export { identityOf, identityOfFamily } from "./search-identity.ts";
 export {
   blame,

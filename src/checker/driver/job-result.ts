@@ -1,6 +1,6 @@
 /** The result of all checks for one configuration. */
 import type { Diagnostic } from "../../base/source/index.ts";
-import type { Coverage, RunResult } from "../counterexample/index.ts";
+import type { Coverage, RunResult, Vacuity } from "../counterexample/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 import type { Profile } from "../search/index.ts";
 import type { Expectation } from "./expectation.ts";
@@ -9,13 +9,13 @@ import type { Simulation } from "./simulate.ts";
 import type { DiskUse } from "./storage-folder.ts";
 import type { SearchWithWalks } from "./walks-at-limit.ts";
 
-export interface JobResult extends SearchWithWalks {
+export interface JobResult extends SearchWithWalks, Pick<Vacuity, "usedParts"> {
   readonly job: Job;
   readonly machine: Machine;
   readonly runs: readonly RunResult[];
   readonly profile?: Profile;
   readonly coverage?: Coverage;
-  /** Warnings, such as those about properties that hold vacuously. */
+  /** Warnings, such as those about properties that hold vacuously. They include the accepted ones. */
   readonly warnings: readonly Diagnostic[];
   /** Present if the request asks to check the file's `expect` clause, and there is one. */
   readonly expectation?: Expectation;

@@ -6,6 +6,7 @@
 import {
   closest,
   type Diagnostic,
+  diagnosticKey,
   type Phase,
   type Source,
   type Span,
@@ -17,11 +18,13 @@ import {
   configurations,
   defaultConfiguration,
   expectedViolations,
+  expectsFailure,
   type Library,
   link,
   linkAsStored,
   lower,
   type Model,
+  markAccepted,
   type Program,
   proofsOf,
   propertyUsesHistory,
@@ -65,7 +68,9 @@ export interface Job {
   readonly withAllProperties?: () => Job | undefined;
   /** Lowers the model with further settings, and with the same properties. */
   readonly modelWith?: (settings: readonly Setting[]) => Phase<Model>;
-  /** The earlier texts of the bundled models that the job uses. It is a function, so that traversals do not enter them. */
+  /** The program that the model is from. It is a function, so that traversals do not enter it. */
+  readonly program: () => Pick<Program, "units" | "ignoreComments">;
+  /** The earlier texts of the bundled models that the job uses. */
   readonly releasedTexts: () => readonly ReleasedText[];
   /** Returns the same job with one of those texts and a warning that gives `reason`, or undefined if that has errors. */
   readonly withReleasedText: (text: ReleasedText, reason: string) => Job | undefined;
@@ -254,6 +259,10 @@ function chosenOf(
   return written.length === 0 || hasScenarios(unit) ? shallow : written;
 }
 
+/** The configurations of a model that `--all` checks. */
+export const configurationsOfAll = (unit: Unit): readonly Configuration[] =>
+  chosenOf(configurations(unit), unit, undefined, true);
+
 interface SelectionContext {
   readonly path: string;
   readonly program: Program;
@@ -320,9 +329,16 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
   const isAsWritten = choice.settings.length === 0;
   const proofs = proofsOf(unit).map(({ name }) => name);
   // Once an expected failure is found, the other properties do not count, even if they are searched.
-  const expectsFailure = configuration.outcomes.some(({ kind }) => kind === "violates" || kind === "deadlocks");
-  const ignoresOthers = expectsFailure && !choice.judgesEach && (choice.all || member.length > 0);
+  const ignoresOthers = expectsFailure(configuration) && !choice.judgesEach && (choice.all || member.length > 0);
   const isOmitted = (name: string): boolean => ignoresOthers || (wanted !== undefined && !isListed(name, wanted));
+  const warnings = [
+    ...model.deprecations,
+    ...(program.variants.get(unit.name.text)?.warnings ?? []),
+    ...unusedSettings(program, unit, override(settings, choice.settings)).map((one) =>
+      locatedInFile(one, configuration.span),
+    ),
+    ...(context.isFirst && choice.only.length === 0 ? unclaimedProperties(program, unit, model, isOmitted) : []),
+  ];
   const job = {
     path,
     configuration,
@@ -343,6 +359,7 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
       const phase = lowered([...choice.settings, ...more]);
       return { ...phase, value: phase.value && restrict(phase.value, wanted) };
     },
+    program: () => program,
     releasedTexts: () => program.releasedTexts ?? [],
     withReleasedText,
     fallback: context.fallback,
@@ -350,14 +367,7 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
     ...(proofs.length > 0 && { proofsNotRun: proofs }),
     name: configuration.name === "default" ? unit.name.text : `${unit.name.text} (${configuration.name})`,
     isAsWritten,
-    warnings: [
-      ...model.deprecations,
-      ...(program.variants.get(unit.name.text)?.warnings ?? []),
-      ...unusedSettings(program, unit, override(settings, choice.settings)).map((one) =>
-        locatedInFile(one, configuration.span),
-      ),
-      ...(context.isFirst && choice.only.length === 0 ? unclaimedProperties(program, unit, model, isOmitted) : []),
-    ],
+    warnings: markAccepted(warnings, program.ignoreComments),
     withRuns: isStandard && isAsWritten,
     skippedRuns: isStandard && !isAsWritten ? unit.declarations.filter((node) => node.kind === "run").length : 0,
   };
@@ -401,9 +411,6 @@ export function blame(
     },
   ];
 }
-
-const diagnosticKey = ({ rule, message, span, found }: Diagnostic): string =>
-  `${rule} ${span?.start} ${span?.source.path} ${message} ${found}`;
 
 /** Whether `wanted` contains `name`, either in full or, for an axiom, without its theory. */
 export const isListed = (name: string, wanted: readonly string[]) =>

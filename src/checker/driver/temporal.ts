@@ -105,8 +105,8 @@ export class TemporalChecker {
 
   async decide(property: TemporalProperty): Promise<Decided> {
     const decided = await this.#decide(property);
-    const empty = decided.verdict.verdict === "holds" ? await this.#vacuousAntecedents(property) : [];
-    return empty.length === 0 ? decided : { ...decided, verdict: { ...decided.verdict, empty } };
+    if (decided.verdict.verdict !== "holds") return decided;
+    return { ...decided, verdict: { ...decided.verdict, ...(await this.#unmetAntecedents(property)) } };
   }
 
   #decide(property: TemporalProperty): Promise<Decided> | Decided {
@@ -206,12 +206,12 @@ export class TemporalChecker {
     return { verdict: { name, verdict: "holds" } };
   }
 
-  /** Returns the antecedents that no fair behaviour meets, although some behaviour meets the conditions around them. */
-  async #vacuousAntecedents({ antecedents }: TemporalProperty): Promise<readonly Span[]> {
-    const empty: Span[] = [];
+  /** Returns the antecedents that no fair behaviour meets, by whether some behaviour meets the conditions around them. */
+  async #unmetAntecedents({ antecedents }: TemporalProperty): Promise<Pick<PropertyResult, "empty" | "inapplicable">> {
+    const [empty, inapplicable]: [Span[], Span[]] = [[], []];
     for (const { formulas, contexts, span } of antecedents)
-      if (!(await this.#maySatisfy(formulas)) && (await this.#maySatisfy(contexts))) empty.push(span);
-    return empty;
+      if (!(await this.#maySatisfy(formulas))) ((await this.#maySatisfy(contexts)) ? empty : inapplicable).push(span);
+    return { ...(empty.length > 0 && { empty }), ...(inapplicable.length > 0 && { inapplicable }) };
   }
 
   /** Whether some fair behaviour within the bounds satisfies one of the formulas. An unknown answer counts as true. */

@@ -95,7 +95,13 @@ export { cardinality, hasInterchangeable, innerTypesOf, maxTicks } from "./model
 export { valuesOf } from "./model/type-values.ts";
 export * from "./model/types.ts";
 export type { LoweringListener } from "./names/listener.ts";
-export { configurations, defaultConfiguration, expectedViolations, proofsOf } from "./program/configurations.ts";
+export {
+  configurations,
+  defaultConfiguration,
+  expectedViolations,
+  expectsFailure,
+  proofsOf,
+} from "./program/configurations.ts";
 export { euclidean } from "./program/constants.ts";
 export { declares, exportsOf, mentionedIn, visibleTheories } from "./program/exports.ts";
 export {
@@ -104,6 +110,7 @@ export {
   gainedParameters,
   missingParameter,
 } from "./program/gained-parameters.ts";
+export { markAccepted, unusedIgnoreWarnings } from "./program/ignore-comments.ts";
 export { importedParameters, parameterNamesOf } from "./program/imported-parameters.ts";
 export {
   type Configuration,

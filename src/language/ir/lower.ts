@@ -46,6 +46,7 @@ import { checkHandshakeSends } from "./names/handshake-rules.ts";
 import type { LoweringListener } from "./names/listener.ts";
 import { propertyScope } from "./names/scope.ts";
 import { checkFamilyNames, configurations, defaultConfiguration } from "./program/configurations.ts";
+import { markAccepted } from "./program/ignore-comments.ts";
 import { warnOfIgnoredText } from "./program/ignored-text.ts";
 import { parameterNamesOf } from "./program/imported-parameters.ts";
 import type { Program } from "./program/program.ts";
@@ -91,6 +92,14 @@ interface Options {
 
 /** Lowers `unit` under `settings`. Returns either a complete model or diagnostics, never a partial model. */
 export function lower(program: Program, unit: Unit, settings: readonly Setting[], options: Options = {}): Phase<Model> {
+  const phase = lowerWithRecords(program, unit, settings, options);
+  if (!phase.value || program.ignoreComments.length === 0) return phase;
+  const deprecations = markAccepted(phase.value.deprecations, program.ignoreComments);
+  return { ...phase, value: { ...phase.value, deprecations } };
+}
+
+/** Lowers a second time if the first shows that forged messages need records, or that a history needs no monitor. */
+function lowerWithRecords(program: Program, unit: Unit, settings: readonly Setting[], options: Options): Phase<Model> {
   const whole = lowerUnit(program, unit, settings, options, [], new Map());
   const first = whole.value ?? lowerWithoutInvalidRuns(program, unit, settings, options, whole.diagnostics);
   if (!first) return whole;

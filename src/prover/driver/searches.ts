@@ -206,6 +206,7 @@ const checkerJob = ({ path, name, configuration }: ProofJob, model: Model): Job 
   wanted: claimedIn(model),
   excluded: [],
   isNarrowedByUser: true,
+  program: () => ({ units: [], ignoreComments: [] }),
   releasedTexts: () => [],
   withReleasedText: () => undefined,
   isAsWritten: false,

@@ -20,6 +20,7 @@ import {
   lower,
   lowerForProof,
   type Model,
+  markAccepted,
   type Program,
   type ProofConfiguration,
   proofsOf,
@@ -139,12 +140,15 @@ function jobOf(
     disabledFaults: unit.declarations.flatMap((node) =>
       node.kind === "fault" && !model.faults.some(({ kind }) => kind === node.fault.text) ? [node.fault.text] : [],
     ),
-    warnings: [
-      ...model.deprecations,
-      ...(program.variants.get(model.name)?.warnings ?? []),
-      ...unusedSettings(program, unit, settings),
-      ...(options.only.length === 0 ? unclaimedProperties(program, unit, whole, isOmitted) : []),
-    ],
+    warnings: markAccepted(
+      [
+        ...model.deprecations,
+        ...(program.variants.get(model.name)?.warnings ?? []),
+        ...unusedSettings(program, unit, settings),
+        ...(options.only.length === 0 ? unclaimedProperties(program, unit, whole, isOmitted) : []),
+      ],
+      program.ignoreComments,
+    ),
     unit,
     settings,
     ranks: new Map(proves?.map(({ name, ranks = [] }) => [name, ranks])),

@@ -18,6 +18,8 @@ export interface Antecedent {
    * The enclosing conditions that depend only on parameters. If one is false, the implication is intentionally unused.
    */
   readonly fixed: readonly Expr[];
+  /** Whether the implication claims that it is never true, as `bad => False` does. */
+  readonly isDenied: boolean;
 }
 
 interface Candidate extends Antecedent {
@@ -134,7 +136,13 @@ function collectInLogic(expr: Extract<Expr, { kind: "logic" }>, use: Use): reado
       return operands.flatMap((operand) => collect(operand, unclaimed(use)));
     case "implies": {
       const [left, right] = operands as readonly [Expr, Expr];
-      const own: Candidate = { span: left.span, formula: left, fixed: [], varies: readsState(left) };
+      const own: Candidate = {
+        span: left.span,
+        formula: left,
+        fixed: [],
+        varies: readsState(left),
+        isDenied: concludesFalse(right),
+      };
       const inside = collect(right, use).map((item) => ({ ...item, formula: both(left, item.formula) }));
       return [own, ...guardedBy(left, inside)];
     }
@@ -156,6 +164,11 @@ function collectInLogic(expr: Extract<Expr, { kind: "logic" }>, use: Use): reado
       });
   }
 }
+
+const concludesFalse = (expr: Expr): boolean =>
+  expr.kind === "logic" && expr.operator === "implies"
+    ? concludesFalse(expr.operands[1]!)
+    : expr.kind === "literal" && expr.value === false;
 
 const guardedBy = (condition: Expr, all: readonly Candidate[]): readonly Candidate[] =>
   isFixed(condition) ? all.map((item) => ({ ...item, fixed: [...item.fixed, condition] })) : all;

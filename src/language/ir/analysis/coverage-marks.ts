@@ -4,7 +4,7 @@
  * antecedent is true. The search keeps one byte per mark, which is 0 until it is covered; this file assigns the byte
  * indices.
  */
-import type { Span } from "../../../base/source/index.ts";
+import { type Span, spanKey } from "../../../base/source/index.ts";
 import { readsState } from "../model/mentions.ts";
 import type { Action, Binder, Expr, Model, Stmt } from "../model/model.ts";
 import { blocksOf, boundBy, partsOf } from "../model/parts.ts";
@@ -23,6 +23,8 @@ export interface ImplicationMark {
   readonly formulas: readonly Expr[];
   /** For each formula, the enclosing conditions that depend only on parameters. */
   readonly fixed: readonly (readonly Expr[])[];
+  /** Whether the property claims that the mark is never covered. */
+  readonly isDenied: boolean;
 }
 
 export interface CoverageMarks {
@@ -59,15 +61,15 @@ function assignMarks(model: Model): CoverageMarks {
     if (kind !== "invariant" && kind !== "step invariant") continue;
     const byLocation = new Map<string, Antecedent[]>();
     for (const item of antecedentsOf(formula)) {
-      const { path } = item.span.source;
-      const name = `${path} ${item.span.start} ${item.span.end}`;
+      const name = spanKey(item.span);
       byLocation.set(name, [...(byLocation.get(name) ?? []), item]);
     }
     for (const items of byLocation.values()) {
       const [first] = items;
       if (!first) continue;
       const formulas = items.map((item) => item.formula);
-      implications.push({ span: first.span, formulas, fixed: items.map(({ fixed }) => fixed), property, mark: take() });
+      const { span, isDenied } = first;
+      implications.push({ span, formulas, fixed: items.map(({ fixed }) => fixed), isDenied, property, mark: take() });
     }
   }
   return { count, actions, forged, picks, implications };

@@ -98,6 +98,7 @@ export function aggregateExpression(
         rule: "no-effect",
         span: node.value.span,
         message: "`count` ignores this value, and counts equal values separately",
+        mayHideViolation: true,
         hint: "write `count({ e for x in S })` for the distinct values, or `count(x in S)` for the elements",
       });
     return { kind: "aggregate", operator: "count", binders, where, type: integer(0, times), span };

@@ -40,6 +40,7 @@ export function warnOfOldProcess(context: Context, operand: Expr): void {
     rule: "no-effect",
     span: operand.span,
     message: `\`old(${text})\` is the same process as \`${text}\`, so its fields have their current values`,
+    mayHideViolation: true,
     hint: `read the field inside \`old\`, as in \`old(${text}.field)\``,
   });
 }

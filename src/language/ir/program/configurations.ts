@@ -50,6 +50,9 @@ export function expectedViolations({ outcomes }: Configuration): readonly string
   return outcomes.some(({ kind }) => kind === "deadlocks") ? [...names, "deadlock"] : names;
 }
 
+export const expectsFailure = ({ outcomes }: Configuration): boolean =>
+  outcomes.some(({ kind }) => kind === "violates" || kind === "deadlocks");
+
 /** Checks that the names after `for` are parameters, and that the check does not set them again. */
 export function checkFamilyNames(
   reporter: Reporter,

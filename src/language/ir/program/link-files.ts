@@ -1,8 +1,10 @@
 /**
  * Links a file and everything that it uses into one program. Each file is loaded once, and import cycles are reported.
  */
-import { type Phase, replace } from "../../../base/source/index.ts";
+
+import { modelWarningRules, type Phase, replace } from "../../../base/source/index.ts";
 import { divisionWarningsOf, type File, precedenceWarningsOf, type Unit } from "../../syntax/tree.ts";
+import { ignoreCommentsOf, markAccepted, unusedIgnoreWarnings } from "./ignore-comments.ts";
 import { reportLookAlikes } from "./look-alikes.ts";
 import type { Library, Program } from "./program.ts";
 import { Reporter } from "./reporter.ts";
@@ -75,14 +77,28 @@ export function linkFiles(path: string, library: Library): Phase<Program> {
   const variants = deriveVariants(reporter, models, theories, skippedNames);
   const units = linked.get(path)!.own.map((unit) => (unit.variant ? (models.get(unit.name.text) ?? unit) : unit));
   const files = [...done.values()].flatMap((file) => file ?? []);
-  const deprecations = files.flatMap((file) => [
+  const filesFrom = (first: string): readonly File[] => {
+    const reached = new Set([first]);
+    for (const at of reached) for (const { value } of done.get(at)?.uses ?? []) reached.add(library.resolve(value, at));
+    return [...reached].flatMap((at) => done.get(at) ?? []);
+  };
+  const ignored = [...done].flatMap(([at, file]) =>
+    file ? ignoreCommentsOf(file, ({ value }) => filesFrom(library.resolve(value, at))) : [],
+  );
+  const ignoreComments = ignored.flatMap(({ comments }) => comments);
+  const warnings = files.flatMap((file) => [
     ...(file.deprecations ?? []),
     ...(file.warnings ?? []),
     ...precedenceWarningsOf(file),
     ...divisionWarningsOf(file, files),
   ]);
+  const deprecations = [
+    ...markAccepted(warnings, ignoreComments),
+    ...ignored.flatMap((one) => one.warnings),
+    ...unusedIgnoreWarnings(ignoreComments, warnings, (rule) => modelWarningRules[rule]?.needs === "text"),
+  ];
   return {
-    value: { path, units, theories, models, variants, skippedNames, deprecations },
+    value: { path, units, theories, models, variants, skippedNames, deprecations, ignoreComments },
     diagnostics: reporter.diagnostics,
   };
 }

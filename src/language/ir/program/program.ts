@@ -2,8 +2,10 @@
  * Defines `Program`: a file together with everything that it uses, before parameters are evaluated. `link` creates it,
  * and `lower` turns one of its models and a list of settings into a typed `Model`.
  */
+
 import type { Diagnostic, Span } from "../../../base/source/index.ts";
 import type { Comprehension, ExpectedOutcome, Expression, File, Setting, Text, Unit } from "../../syntax/tree.ts";
+import type { IgnoreComment } from "./ignore-comments.ts";
 import type { Derivation } from "./variant-parts.ts";
 
 export interface Program {
@@ -20,6 +22,8 @@ export interface Program {
   readonly skippedNames: ReadonlySet<string>;
   /** Warnings about deprecated syntax in these files, and about a fallback to a released text. */
   readonly deprecations: readonly Diagnostic[];
+  /** The comments in these files that accept warnings. */
+  readonly ignoreComments: readonly IgnoreComment[];
   /** The earlier texts of its bundled models, newest first. Absent if there are none, or if a `use` selects a release. */
   readonly releasedTexts?: readonly ReleasedText[];
 }

@@ -73,6 +73,7 @@ export function lowerProperty(
       rule: "no-effect",
       span: theory.span,
       message: `the \`old\` in this mapping has no effect on \`${name}\`, which is not about steps`,
+      mayHideViolation: true,
       hint: "declare it as a `step axiom`, or map the symbol to a ghost that holds the previous value",
       related: [{ span: node.name.span, message: "declared here" }],
     });
@@ -217,6 +218,7 @@ export function lowerInheritedAxiom(context: Context, mapped: MappedAxiom, claim
       rule: "no-effect",
       span: mapped.mapping.span,
       message: `\`${text}\` is not checked under this mapping, because the model already has a property of that name`,
+      mayHideViolation: true,
       hint: `if the model has its own \`satisfies ${mapped.theory.name.text}\`, remove that; otherwise rename its property`,
     });
 }
