@@ -13,6 +13,7 @@ import {
   limitOf,
   stoppedDiagnostic,
   unsupportedFeaturesOfJobs,
+  warningsOfSingleRun,
 } from "../checker/driver/index.ts";
 import {
   allHold,
@@ -27,13 +28,13 @@ import {
   expectationText,
   fallbackNotes,
   formatCounterexample,
-  jsonDiagnostic,
   memoryAdvice,
   partialOrderNotes,
   printableLines,
   smallerViolationOf,
   smallerViolationText,
   verdictLine,
+  WarningCollector,
 } from "../output/report/index.ts";
 import { callerOf } from "./caller.ts";
 import type { Diagnostic } from "./diagnostic.ts";
@@ -43,7 +44,7 @@ import type { ModelOptions } from "./internal/jobs.ts";
 import { diagnosticsError, jobOf, type ModelText, paint, warnOfIgnoredProperties, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
 import { type ModelTrace, traceData } from "./state-data.ts";
-import { rejectWarnings } from "./strict.ts";
+import { acceptedProperty, rejectWarnings, type WithAcceptedWarnings, warningData } from "./warnings.ts";
 
 /** Options of {@link check}. They mirror the command line: `maxStates` is `--max-states`. */
 export interface CheckOptions extends ModelOptions {
@@ -108,7 +109,7 @@ export interface CheckOptions extends ModelOptions {
 }
 
 /** The result of checking one configuration of a model. Field names match those of `check --json`. */
-export interface CheckResult {
+export interface CheckResult extends WithAcceptedWarnings {
   readonly model: string;
   readonly config: string;
   /**
@@ -221,13 +222,14 @@ export interface CheckResult {
  */
 export async function check(model: string | URL | ModelText, options: CheckOptions = {}): Promise<CheckResult> {
   const caller = callerOf(check);
-  const warnings: SourceDiagnostic[] = warnOfIgnoredProperties(model);
+  const warnings = new WarningCollector();
+  warnings.add(warnOfIgnoredProperties(model));
   const { signal, ...requested } = readOptions("check", options, caller, warnings);
   signal?.throwIfAborted();
   const job = jobOf(model, requested, caller, { isSearched: true, stored: resumedSearches(requested) });
   const invalid = diskOptionError(requested) ?? walkOptionError(requested);
   if (invalid) throw diagnosticsError(caller, [invalid]);
-  const ignored = ignoredOptions("check", requested, { syntax: "options" });
+  const ignored = warnings.add(ignoredOptions("check", requested, { syntax: "options" }));
   for (const { message } of ignored) process.emitWarning(message, "LockstepWarning");
   const watch = new Supervisor(libraryEnvironment(signal));
   try {
@@ -239,11 +241,10 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
         : await checkJobOnDisk(job, { ...request, disk }, watch);
     if (!result) throw diagnosticsError(caller, diagnostics);
     signal?.throwIfAborted();
-    // A strict check is undecided if a limit stopped the search for warnings. The warnings themselves reject.
-    const checks = checksOfResult({ ...result, warnings: [] }, { strict: requested.strict });
-    if (requested.strict && allHold(checks))
-      rejectWarnings(caller, checks, [...warnings, ...ignored, ...result.warnings]);
-    return resultData(result, checks, requested);
+    const own = warnings.add(warningsOfSingleRun(result));
+    const checks = checksOfResult(result, { strict: requested.strict });
+    if (allHold(checks)) rejectWarnings(caller, checks, warnings.all, requested.strict);
+    return { ...resultData({ ...result, warnings: own }, checks, requested), ...acceptedProperty(warnings) };
   } catch (error) {
     signal?.throwIfAborted();
     if (error instanceof DisagreementError) throw new DisagreementError(error.disagreement, "options");
@@ -328,7 +329,7 @@ function resultData(result: JobResult, checks: readonly Checked[], options: Chec
       passed: failed === undefined,
       ...(failed ? { message: failed.message } : {}),
     })),
-    warnings: warnings.map((warning) => jsonDiagnostic(warning) as unknown as Diagnostic),
+    warnings: warningData(warnings),
     ...(first && "trace" in first && first.trace ? { trace: traceData(machine, first.trace) } : {}),
     ...(!hasShortestTraces(result) && { shortest: false }),
     ...(smaller && {

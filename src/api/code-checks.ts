@@ -1,10 +1,11 @@
 /** Shared by `lockstep` and `simulate`: time limits, warnings, and the `checks` on their results and errors. */
 
 import type { Stop } from "../base/row-search/index.ts";
+import type { Diagnostic } from "../base/source/index.ts";
 import type { CheckerSupervisor } from "../checker/driver/index.ts";
 import type { ProtocolWarning } from "../conformance/compare/index.ts";
 import type { CodeWarning } from "../instrumentation/interception/index.ts";
-import { stoppedWhileLoading, warningDetailLines } from "../output/report/conformance/index.ts";
+import { collectedCodeWarnings, stoppedWhileLoading, warningDetailLines } from "../output/report/conformance/index.ts";
 import {
   type Checked,
   type CheckItem,
@@ -12,11 +13,13 @@ import {
   printableLines,
   type UncheckedItem,
   uncheckedItems,
+  type WarningCollector,
 } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { libraryEnvironment } from "./environment.ts";
 import { codeSupervisor } from "./internal/code-supervisor.ts";
 import { paint, width } from "./model-file.ts";
+import { acceptedProperty, rejectWarnings, reportModelWarnings, type WithAcceptedWarnings } from "./warnings.ts";
 
 /** The `checks` property of the results and errors of `lockstep` and `simulate`. */
 export interface WithChecks {
@@ -34,13 +37,25 @@ export const withChecks = <T extends object>(result: T, checks: readonly Checked
     notChecked: { value: uncheckedItems(checks) },
   }) as T & WithChecks;
 
-/** The `warnings` of a result. They are also emitted, so that a test run which ignores the result shows them. */
-export function emittedWarnings(warnings: readonly ProtocolWarning[]): { readonly warnings?: readonly CodeWarning[] } {
-  for (const warning of warnings) {
+/**
+ * Concludes a call whose checks all hold. Throws if a warning fails it, and otherwise returns the lists of warnings for its
+ * result. They are also emitted, so that a test run which ignores the result shows them.
+ */
+export function concludePass(
+  caller: Caller,
+  checks: readonly Checked[],
+  collector: WarningCollector,
+  { ofCode, ofModel, strict }: { ofCode: readonly ProtocolWarning[]; ofModel: readonly Diagnostic[]; strict: boolean },
+): { readonly warnings?: readonly CodeWarning[] } & WithAcceptedWarnings {
+  collector.add(collectedCodeWarnings(ofCode, checks[0]!));
+  const added = collector.add(ofModel);
+  rejectWarnings(caller, checks, collector.all, strict);
+  const warnings = [...ofCode, ...reportModelWarnings(added).map((one) => ({ ...one, call: one.rule }))];
+  for (const warning of ofCode) {
     const text = [warning.message, ...warningDetailLines(warning, paint, width)].join("\n");
     process.emitWarning(printableLines(text), "LockstepWarning");
   }
-  return warnings.length > 0 ? { warnings } : {};
+  return { ...(warnings.length > 0 && { warnings }), ...acceptedProperty(collector) };
 }
 
 export function errorWhileLoading(caller: Caller, suite: string, file: string, stop: Stop): Error {

@@ -5,19 +5,22 @@ import { isRecord, Supervisor } from "../base/support/index.ts";
 import { parseSettings, settingTexts } from "../checker/driver/index.ts";
 import {
   allHold,
+  applyStrictness,
   type CheckItem,
   checkedDiagnostic,
   checkItems,
   diagnosticText,
+  type JudgedWarnings,
   printableLines,
   type UncheckedItem,
   uncheckedItems,
+  WarningCollector,
 } from "../output/report/index.ts";
 import {
   type AssumedFaultItem,
   type KeyFailures,
   type KeyTotals,
-  type LogReport,
+  type LogSummary,
   type LogWarningItem,
   logSummary,
 } from "../output/report/traces/index.ts";
@@ -37,7 +40,13 @@ import {
   width,
 } from "./model-file.ts";
 import { readOptions } from "./options.ts";
-import { rejectWarnings } from "./strict.ts";
+import {
+  acceptedProperty,
+  rejectWarnings,
+  reportModelWarnings,
+  strictFailureText,
+  type WithAcceptedWarnings,
+} from "./warnings.ts";
 
 /**
  * A log: a path relative to the working directory, a file URL, its text, or its lines as strings or records. `file`
@@ -59,14 +68,14 @@ export interface ConformOptions extends Pick<ModelOptions, "set"> {
   readonly maxTime?: number;
   /** The maximum number of missing events to guess in one gap (default 8). */
   readonly gap?: number;
-  /** Whether a log with `warnings`, such as an unlogged fault or a reordering, is `unknown`, not `accepted`. */
+  /** Whether a log with `warnings`, such as an unlogged fault or a misleading invariant, is `unknown`, not `accepted`. */
   readonly strict?: boolean;
   /** Cancels the check until its search begins. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
 /** The result of {@link conform}. Field names match those of `conform --json`. */
-export interface ConformResult {
+export interface ConformResult extends WithAcceptedWarnings {
   readonly model: string;
   /**
    * `rejected`: the model cannot explain an event, or a key does not finish. `violated`: it can, but an invariant or
@@ -120,7 +129,14 @@ export async function conform(
   options: ConformOptions = {},
 ): Promise<ConformResult> {
   const caller = callerOf(conform);
-  const { signal, set = {}, mapping: given = {}, ...limits } = readOptions("conform", options, caller);
+  const warnings = new WarningCollector();
+  const lenient = { failsOnlyIfDoubtful: true };
+  const {
+    signal,
+    set = {},
+    mapping: given = {},
+    ...limits
+  } = readOptions("conform", options, caller, warnings, lenient);
   signal?.throwIfAborted();
   const sources = [logs].flat().map((log, at) => sourceOf(log, at, caller));
   const texts = settingTexts(set);
@@ -130,6 +146,7 @@ export async function conform(
   const located = locateModel(model, caller);
   const read = readLogModel(located.path, settings.value, located.files);
   if ("diagnostics" in read) throw diagnosticsError(caller, read.diagnostics);
+  const ofModel = reportModelWarnings(warnings.add(read.model.deprecations, lenient));
   const { mapping, diagnostics } = readMapping(given, read.model);
   if (!mapping) throw diagnosticsError(caller, diagnostics);
   const watch = new Supervisor(libraryEnvironment(signal), limits);
@@ -137,9 +154,13 @@ export async function conform(
     const report = await checkLogs({ ...read, mapping }, sources, limits, watch, files);
     signal?.throwIfAborted();
     if (report.kind === "refused") throw diagnosticsError(caller, report.diagnostics);
-    const result = resultOf(report);
-    if (limits.strict && result.report === "") rejectWarnings(caller, logSummary(report).checks, ignored);
-    return result;
+    const summary = logSummary(report);
+    warnings.add(summary.warnings);
+    const errors = summary.errors.map((error) => checkedDiagnostic(error, summary.errorCode));
+    const judged = applyStrictness([...errors, ...summary.checks], warnings.all, limits);
+    // A mistake in the call rejects, whereas a doubt about the log or the model is a verdict.
+    if (allHold(judged.checks)) rejectWarnings(caller, judged.checks, warnings.add(ignored), limits.strict);
+    return { ...resultOf(summary, judged, ofModel), ...acceptedProperty(warnings) };
   } finally {
     watch.end();
   }
@@ -159,21 +180,23 @@ function sourceOf(log: unknown, index: number, caller: Caller): string | LogFile
   return { path: String(file), open: () => [bytes] };
 }
 
-function resultOf(report: LogReport): ConformResult {
-  const summary = logSummary(report);
-  const checks = [...summary.errors.map((error) => checkedDiagnostic(error, summary.errorCode)), ...summary.checks];
+function resultOf(summary: LogSummary, judged: JudgedWarnings, ofModel: readonly LogWarningItem[]): ConformResult {
+  const { checks } = judged;
+  const failing = judged.failing.filter(({ listedIn }) => !listedIn);
   const text = () => [
     ...summary.errors.map((error) => diagnosticText(error, paint, width)),
     summary.text(paint, width),
+    ...(failing.length > 0 ? [strictFailureText({ ...judged, failing })] : []),
   ];
   const json = summary.json() as Pick<ConformResult, "model" | "verdict"> & Partial<ConformResult>;
   const { model, verdict, events = 0, keys, failures = [], undecided = [], unchecked = [] } = json;
   const { unfinished = [], assumedCopies = [], sharedVersions = [], neverTaken = [] } = json;
-  const { assumedFaults = [], reorderedKeys = [], warnings } = json;
+  const { assumedFaults = [], reorderedKeys = [] } = json;
+  const warnings = [...(json.warnings ?? []), ...ofModel];
   const notChecked = uncheckedItems(checks);
   return {
     model,
-    verdict,
+    verdict: verdict === "accepted" && failing.length > 0 ? "unknown" : verdict,
     events,
     ...(keys && { keys }),
     failures,
@@ -185,7 +208,7 @@ function resultOf(report: LogReport): ConformResult {
     assumedCopies,
     sharedVersions,
     neverTaken,
-    ...(warnings && { warnings }),
+    ...(warnings.length > 0 && { warnings }),
     checks: checkItems(checks),
     ...(notChecked.length > 0 && { notChecked }),
     report: allHold(checks) ? "" : printableLines(text().join("\n")),

@@ -12,13 +12,20 @@ import { disk } from "../host/host.ts";
 import { InputFiles, refusalOfSource } from "../host/input-files.ts";
 import { isOwnSource } from "../host/own-modules.ts";
 import { pageAlone } from "../host/page-files.ts";
-import { type Exploration, explorationChecks, explorationText, failingCases } from "../output/report/explore/index.ts";
-import { allHold, jsonText, printableLines } from "../output/report/index.ts";
+import {
+  type Exploration,
+  explorationChecks,
+  explorationText,
+  explorationWarnings,
+  failingCases,
+} from "../output/report/explore/index.ts";
+import { allHold, applyStrictness, jsonText, printableLines, WarningCollector } from "../output/report/index.ts";
 import { explorationData } from "../output/view/conform/index.ts";
-import type { LiveResult } from "../output/view/run/index.ts";
+import { type LiveResult, withWarnings } from "../output/view/run/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { type WithChecks, withChecks } from "./code-checks.ts";
 import { files, paint, width } from "./model-file.ts";
+import { acceptedProperty, reportModelWarnings, strictFailureText } from "./warnings.ts";
 
 export interface ReportOptions {
   readonly name?: string | undefined;
@@ -28,6 +35,8 @@ export interface ReportOptions {
   readonly inputs?: InputFiles;
   /** What the user's code threw. */
   readonly thrown?: unknown;
+  /** It has the warnings about the model. */
+  readonly warnings?: WarningCollector;
 }
 
 /** Makes a path relative to the working directory, if the file is inside it. */
@@ -68,7 +77,7 @@ export function inputsOfCall(options: ReportOptions | undefined, caller: Caller)
 /** Returns the outcome if every check holds, and otherwise throws an error whose message is the report. */
 export function concludeExploration<Outcome extends ExploreOutcome>(
   outcome: Outcome,
-  { name = "the code", html, traceOut, inputs, thrown }: ReportOptions,
+  { name = "the code", html, traceOut, inputs, thrown, warnings = new WarningCollector() }: ReportOptions,
   caller: Caller,
 ): Outcome & { readonly verdict: "holds" } & WithChecks {
   const replay = outcome.verdict === "violated" ? outcome.counterexample.replay : undefined;
@@ -76,9 +85,16 @@ export function concludeExploration<Outcome extends ExploreOutcome>(
   const againOf = ({ operations }: OperationCase) =>
     `explore({ …, case: [${operations.map((one) => jsonText(one)).join(", ")}] })`;
   const exploration = { name, file, outcome, showPath, again: replayAdvice(outcome, traceOut), againOf };
-  const checks = explorationChecks(exploration);
+  const ofModel = reportModelWarnings(warnings.all).map(
+    ({ file, line, rule, message }) => `${file}:${line}: ${message} [${rule}]`,
+  );
+  const own = explorationChecks(exploration);
+  warnings.add(explorationWarnings(exploration));
+  // Each warning about the model says whether the call is strict.
+  const judged = applyStrictness(own, warnings.all, {});
+  const { checks, failing } = judged;
   const page = () => {
-    const { data, files: sources } = explorationPage(exploration);
+    const { data, files: sources } = withWarnings(explorationPage(exploration), warnings.all, failing);
     return pageAlone(files, { results: [data], files: sources });
   };
   const saved = [
@@ -87,11 +103,16 @@ export function concludeExploration<Outcome extends ExploreOutcome>(
   ];
   if (allHold(checks) && saved.every(({ isWritten }) => isWritten)) {
     for (const warning of outcome.warnings) process.emitWarning(printableLines(warning), "LockstepWarning");
-    return withChecks(outcome as Outcome & { readonly verdict: "holds" }, checks);
+    const result = { ...outcome, warnings: [...outcome.warnings, ...ofModel], ...acceptedProperty(warnings) };
+    return withChecks(result as unknown as Outcome & { readonly verdict: "holds" }, checks);
   }
-  const text = [explorationText(exploration, paint, width), ...saved.map(({ note }) => `  ${note}`)].join("\n");
+  const text = [
+    explorationText(exploration, paint, width),
+    ...(failing.length > 0 && allHold(own) ? [strictFailureText(judged)] : []),
+    ...saved.map(({ note }) => `  ${note}`),
+  ].join("\n");
   const error = withChecks(errorAt(caller, printableLines(text)), checks);
-  const verdict = outcome.verdict === "holds" ? "error" : outcome.verdict;
+  const verdict = outcome.verdict !== "holds" ? outcome.verdict : failing.length > 0 ? "inconclusive" : "error";
   const details = { verdict, outcome, replay, cause: withoutOwnFrames(thrown) };
   for (const [key, value] of Object.entries(details))
     if (value !== undefined) Object.defineProperty(error, key, { value, configurable: true, writable: true });

@@ -4,7 +4,7 @@ import { requireNode } from "../base/source/index.ts";
 import type { ExploreOutcome, SavedFailure } from "../explore/index.ts";
 import type { OperationResult, OperationsOutcome } from "../explore/operations/index.ts";
 import { preloadFetchClasses } from "../host/fetch-classes.ts";
-import { printableLines } from "../output/report/index.ts";
+import { printableLines, WarningCollector } from "../output/report/index.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import type { WithChecks } from "./code-checks.ts";
 import type { ServerStore } from "./database-stores.ts";
@@ -14,6 +14,7 @@ import { runExploration } from "./internal/exploration.ts";
 import { exploreHandler } from "./internal/explore-calls.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
 import { diagnosticsError, files, type ModelText } from "./model-file.ts";
+import type { WithAcceptedWarnings } from "./warnings.ts";
 
 /** The store that an entry of `stores` stands for: the object itself, or what the function returns. */
 type StoreOf<Given> = Given extends () => infer Store ? Awaited<Store> : Given;
@@ -176,7 +177,8 @@ export interface ExploreOptions<
   /**
    * Whether a condition also fails if it returns `0`, `null` or `""`, or `undefined` although it returns `true` in other
    * states, and whether a search is inconclusive if every HTTP request is rejected before it reaches a store (default
-   * false, which only warns). With `model`, a change must also be one visible step, or one of `sequences`.
+   * false, which only warns). With `model`, a change must also be one visible step, or one of `sequences`, and the
+   * model must have no warning that casts doubt on the pass.
    */
   readonly strict?: boolean;
   /** Environment variables of the nodes, in addition to the real ones. `undefined` removes one. */
@@ -269,7 +271,8 @@ export interface ExploreOptions<
 
 /** The result of {@link explore}. */
 export type ExploreResult = Extract<ExploreOutcome, { readonly verdict: "holds" }> &
-  WithChecks & {
+  WithChecks &
+  WithAcceptedWarnings & {
     /** Set with `operations`. The other fields then sum up its cases. */
     readonly operations?: OperationsOutcome;
   };
@@ -315,13 +318,15 @@ export async function explore<
   const handler = exploreHandler();
   if (handler) return concludeExploration(await handler(options, caller.file), {}, caller);
   const inputs = inputsOfCall(options, caller);
+  const warnings = new WarningCollector();
+  const warn = warnings.add.bind(warnings);
   const explored = await inputs.record(() =>
-    runExploration(options, { file: caller.file, files, environment: libraryEnvironment(signal) }),
+    runExploration(options, { file: caller.file, files, warn, environment: libraryEnvironment(signal) }),
   );
   if ("problem" in explored) throw errorAt(caller, printableLines(explored.problem));
   if ("diagnostics" in explored) throw diagnosticsError(caller, explored.diagnostics);
   const { outcome, thrown } = explored;
   if (outcome.verdict === "inconclusive") signal?.throwIfAborted();
   const { name, html, traceOut } = options;
-  return concludeExploration(outcome, { name, html, traceOut, inputs, thrown }, caller);
+  return concludeExploration(outcome, { name, html, traceOut, inputs, thrown, warnings }, caller);
 }

@@ -1,8 +1,7 @@
 /** The `lockstep` function: checks an implementation against its model in every reachable state. */
 
 import { isOptionsObject } from "../base/options/index.ts";
-import type { Diagnostic } from "../base/source/index.ts";
-import { memoryFor, uniqueDiagnostics } from "../checker/driver/index.ts";
+import { memoryFor } from "../checker/driver/index.ts";
 import { validateReplayFormat, withReplacedCode } from "../conformance/compare/index.ts";
 import {
   type Model,
@@ -17,7 +16,6 @@ import type { ReadingDomain } from "../conformance/protocol/runtime/index.ts";
 import { bundledOriginalOf } from "../host/model-path.ts";
 import {
   assumptionFields,
-  codeWarningChecks,
   comparisonText,
   extentOf,
   hasSeveralSearches,
@@ -26,9 +24,9 @@ import {
   searchesResult,
   searchesText,
 } from "../output/report/conformance/index.ts";
-import { printableLines } from "../output/report/index.ts";
+import { printableLines, WarningCollector } from "../output/report/index.ts";
 import { type Caller, callerOf, errorAt } from "./caller.ts";
-import { emittedWarnings, errorWhileLoading, librarySupervisor, type WithChecks, withChecks } from "./code-checks.ts";
+import { concludePass, errorWhileLoading, librarySupervisor, type WithChecks, withChecks } from "./code-checks.ts";
 import { libraryEnvironment } from "./environment.ts";
 import { suitedSearches } from "./internal/inherited-settings.ts";
 import { compareSearches } from "./internal/searches.ts";
@@ -36,7 +34,7 @@ import { isStrict } from "./internal/strictness.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
 import { emitUsageWarning, readOptions } from "./options.ts";
 import { resolveProtocolModel } from "./protocol-model.ts";
-import { rejectWarnings } from "./strict.ts";
+import type { WithAcceptedWarnings } from "./warnings.ts";
 
 export type { SearchExtent };
 
@@ -44,7 +42,7 @@ export type { SearchExtent };
  * The result of {@link lockstep}. With several searches, the counts are sums, and `never` holds for all of them. Like
  * `checks`, `cutBy` and `reachable` are not enumerable.
  */
-export interface LockstepResult extends Report, SearchExtent, WithChecks {
+export interface LockstepResult extends Report, SearchExtent, WithChecks, WithAcceptedWarnings {
   /** The values that the searches tried for each of the code's `readings`. Absent if it has none. */
   readonly readings?: readonly ReadingDomain[];
   /** The statistics of each named search, if the `search` option selected any. */
@@ -87,7 +85,7 @@ async function compare(
   // This comes first, because a newer format may bring options that this version does not know.
   const unreadable = validateReplayFormat(unvalidated?.replayFormat);
   if (unreadable !== undefined) throw fail(unreadable);
-  const warnings: Diagnostic[] = [];
+  const warnings = new WarningCollector();
   const {
     replay,
     replayFormat: _format,
@@ -108,9 +106,10 @@ async function compare(
     throw fail("`replay` is a trace of one search; name only that one in `search`");
   const { config, set, maxStates, partial, ...others } = options;
   const replacesSet = search === undefined && set !== undefined;
-  warnings.push(...lostInputs(given, processes, replacesSet ? set : undefined).map(emitUsageWarning));
+  warnings.add(lostInputs(given, processes, replacesSet ? set : undefined).map(emitUsageWarning));
   const strict =
-    options.strict ?? isStrict(given, path, { ...options, processes, replay, maxTime, maxMemory, warnings }, files);
+    options.strict ??
+    isStrict(given, path, { ...options, processes, replay, maxTime, maxMemory, warnings: warnings.all }, files);
   const runner = librarySupervisor(signal, maxTime);
   const searched = await compareSearches({
     protocol: {
@@ -143,11 +142,8 @@ async function compare(
     });
     throw withChecks(withExtent(error, total.extent), total.checks);
   }
-  const deprecations = uniqueDiagnostics(searched.compared.flatMap((one) => one.deprecations));
-  warnings.push(...deprecations);
-  if (strict)
-    rejectWarnings(caller, total.checks, warnings, codeWarningChecks(total.totals.warnings, total.checks[0]!));
-  for (const { rule, message } of deprecations) if (rule === "usage") emitUsageWarning(message);
+  const ofModel = searched.compared.flatMap((one) => one.deprecations);
+  const warned = concludePass(caller, total.checks, warnings, { ofCode: total.totals.warnings, ofModel, strict });
   const each = results.flatMap(({ search, statistics }) =>
     search ? [[search.name, withExtent(countsOf(statistics), extentOf([statistics]))]] : [],
   );
@@ -157,10 +153,7 @@ async function compare(
   );
   const readings = domains.size > 0 ? { readings: [...domains.values()] } : {};
   return withChecks(
-    withExtent(
-      { ...countsOf(total.totals), ...readings, ...emittedWarnings(total.totals.warnings), ...searches },
-      total.extent,
-    ),
+    withExtent({ ...countsOf(total.totals), ...readings, ...warned, ...searches }, total.extent),
     total.checks,
   );
 }

@@ -87,7 +87,7 @@ function folderOfPackage(folder: string): string {
 
 export const files: Files = {
   ...disk,
-  onFallback,
+  onFallback: emitModelWarning,
   packageFolder: folderOfPackage(dirname(fileURLToPath(import.meta.url))),
 };
 
@@ -98,11 +98,11 @@ const withText = ({ file, text }: ModelText): Files => ({
   read: (path) => (resolve(path) === resolve(file) ? new TextEncoder().encode(text) : files.read(path)),
 });
 
-const emittedFallbacks = new Set<string>();
+const emittedTexts = new Set<string>();
 
-/** Emits the warning about a released text, once in each process. */
-function onFallback(warning: Diagnostic): void {
+/** Emits a warning about a model, once in each process. */
+export function emitModelWarning(warning: Diagnostic): void {
   const text = printableLines(diagnosticText(warning, paint, width, "warning"));
-  if (!emittedFallbacks.has(text)) process.emitWarning(text, "LockstepWarning");
-  emittedFallbacks.add(text);
+  if (!emittedTexts.has(text)) process.emitWarning(text, "LockstepWarning");
+  emittedTexts.add(text);
 }

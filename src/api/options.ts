@@ -2,7 +2,7 @@
 
 import { type CommandName, validateOptions } from "../base/options/index.ts";
 import type { Diagnostic } from "../base/source/index.ts";
-import { jsonDiagnostic, printableLines } from "../output/report/index.ts";
+import { jsonDiagnostic, printableLines, type WarningCollector, type WarningOrigin } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 
 /**
@@ -13,14 +13,16 @@ export function readOptions<Options>(
   command: CommandName,
   given: Options,
   caller: Caller,
-  warnings: Diagnostic[] = [],
+  warnings?: WarningCollector,
+  origin?: WarningOrigin,
 ): Options {
   const result = validateOptions(command, given);
   if ("problem" in result) {
     const diagnostics = [jsonDiagnostic({ rule: "usage", message: result.problem })];
     throw Object.assign(errorAt(caller, printableLines(result.problem)), { diagnostics });
   }
-  warnings.push(...result.warnings.map(emitUsageWarning));
+  const emitted = result.warnings.map(emitUsageWarning);
+  warnings?.add(emitted, origin);
   return Object.fromEntries(Object.entries(result.options).filter(([, value]) => value !== undefined)) as Options;
 }
 

@@ -6,7 +6,7 @@ import { parseSettings, settingTexts } from "../checker/driver/index.ts";
 import { createLibrary, writeTexts } from "../host/files.ts";
 import { disk } from "../host/host.ts";
 import { configOf } from "../host/model-path.ts";
-import { allHold, type CheckItem, checkItems, jsonDiagnostic, printableLines } from "../output/report/index.ts";
+import { allHold, type CheckItem, checkItems, printableLines, WarningCollector } from "../output/report/index.ts";
 import { checksOfProof, type ProofSummary, proofText, summaryOf } from "../output/report/prover/index.ts";
 import type { ProofJob } from "../prover/index.ts";
 import { type Caller, callerOf } from "./caller.ts";
@@ -24,7 +24,7 @@ import {
 } from "./model-file.ts";
 import { readOptions } from "./options.ts";
 import { type ModelTrace, traceData } from "./state-data.ts";
-import { rejectWarnings } from "./strict.ts";
+import { acceptedProperty, rejectWarnings, type WithAcceptedWarnings, warningData } from "./warnings.ts";
 
 /** Options of {@link prove}. They mirror the command line. */
 export interface ProveOptions extends ModelOptions {
@@ -58,7 +58,7 @@ export interface ProveOptions extends ModelOptions {
 }
 
 /** The result of one proof. Field names match those of `prove --json`. */
-export interface ProveResult extends ProofSummary {
+export interface ProveResult extends ProofSummary, WithAcceptedWarnings {
   /** The warnings about the model and its settings, each of which fails a `strict` proof. Absent if there are none. */
   readonly warnings?: readonly Diagnostic[];
   /** For `violated` and `error`: a run from an initial state. */
@@ -82,7 +82,8 @@ export interface ProveResult extends ProofSummary {
  */
 export async function prove(model: string | URL | ModelText, options: ProveOptions = {}): Promise<ProveResult> {
   const caller = callerOf(prove);
-  const warnings: SourceDiagnostic[] = warnOfIgnoredProperties(model);
+  const warnings = new WarningCollector();
+  warnings.add(warnOfIgnoredProperties(model));
   const { signal, ...request } = readOptions("prove", options, caller, warnings);
   signal?.throwIfAborted();
   const job = await proofJobOf(model, request, caller);
@@ -105,13 +106,13 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
   const summary = summaryOf(result);
   const checks = checksOfProof(result, summary);
   if (unwritten) throw diagnosticsError(caller, [{ ...unwritten, hint: `the verdict was "${summary.verdict}"` }]);
-  if (request.strict && allHold(checks)) rejectWarnings(caller, checks, [...warnings, ...job.warnings]);
+  const own = warningData(warnings.add(job.warnings));
+  if (allHold(checks)) rejectWarnings(caller, checks, warnings.all, request.strict);
   const { finding, machine } = result.violation ?? {};
   return {
     ...summary,
-    ...(job.warnings.length > 0 && {
-      warnings: job.warnings.map((one) => jsonDiagnostic(one) as unknown as Diagnostic),
-    }),
+    ...(own.length > 0 && { warnings: own }),
+    ...acceptedProperty(warnings),
     ...(finding && "trace" in finding && finding.trace && { trace: traceData(machine!, finding.trace) }),
     checks: checkItems(checks),
     report: allHold(checks) ? "" : printableLines(proofText(result, summary, checks, { width, paint })),

@@ -1,27 +1,25 @@
 /** The `simulate` function: seeded simulation of a protocol as a test. */
 
 import { againValues, isOptionsObject, valueText } from "../base/options/index.ts";
-import type { Diagnostic } from "../base/source/index.ts";
 import type { Options, Protocol } from "../conformance/protocol/definition/index.ts";
 import { endPrograms, runSeeds, unstartedPrograms } from "../conformance/simulation/index.ts";
 import type { CodeWarning } from "../instrumentation/interception/index.ts";
 import {
   type Assumptions,
   assumptionFields,
-  codeWarningChecks,
   simulatedChecks,
   simulatedRunsText,
   sizeStatistics,
 } from "../output/report/conformance/index.ts";
-import { allHold, printableLines } from "../output/report/index.ts";
+import { allHold, printableLines, WarningCollector } from "../output/report/index.ts";
 import { callerOf, errorAt } from "./caller.ts";
-import { emittedWarnings, errorWhileLoading, librarySupervisor, type WithChecks, withChecks } from "./code-checks.ts";
+import { concludePass, errorWhileLoading, librarySupervisor, type WithChecks, withChecks } from "./code-checks.ts";
 import { prepareCampaign } from "./internal/simulation.ts";
 import { isStrict } from "./internal/strictness.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
 import { emitUsageWarning, readOptions } from "./options.ts";
 import { resolveProtocolModel } from "./protocol-model.ts";
-import { rejectWarnings } from "./strict.ts";
+import type { WithAcceptedWarnings } from "./warnings.ts";
 
 /** Options of {@link simulate}. */
 export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal" | "maxTime" | "strict"> {
@@ -49,7 +47,7 @@ export interface SimulatedSize {
 }
 
 /** Statistics of a simulation in which every run passed. `runs`, `steps` and `operations` cover the protocol's own size. */
-export interface SimulateResult extends Assumptions {
+export interface SimulateResult extends Assumptions, WithAcceptedWarnings {
   readonly runs: number;
   /** The total number of calls into the implementation. */
   readonly steps: number;
@@ -86,17 +84,17 @@ export async function simulate(
   misplaced: unknown = undefined,
 ): Promise<SimulateResult & WithChecks> {
   const caller = callerOf(simulate);
-  const warnings: Diagnostic[] = [];
+  const warnings = new WarningCollector();
   const given = readOptions("simulate", options, caller, warnings);
   // `lockstep` takes its options in this position.
   if (isOptionsObject(misplaced))
-    warnings.push(emitUsageWarning("the third argument is ignored; write `simulate(protocol, options)`"));
+    warnings.add([emitUsageWarning("the third argument is ignored; write `simulate(protocol, options)`")]);
   const { config, set, signal, maxTime, seeds = 100, seed = 1, sizes, validate } = given;
   const sized = sizes === undefined ? protocol : { ...protocol, sizes };
   const path = resolveProtocolModel(sized, caller);
   signal?.throwIfAborted();
   const definition = { model: path, protocol: { ...sized, runs: { ...protocol.runs, ...set } }, file: caller.file };
-  const strict = given.strict ?? isStrict(protocol, path, { ...given, warnings }, files);
+  const strict = given.strict ?? isStrict(protocol, path, { ...given, warnings: warnings.all }, files);
   const runner = librarySupervisor(signal, maxTime);
   try {
     const wanted = {
@@ -126,19 +124,11 @@ export async function simulate(
     };
     const checks = simulatedChecks(facts);
     if (allHold(checks)) {
-      if (strict)
-        rejectWarnings(
-          caller,
-          checks,
-          [...warnings, ...model.deprecations],
-          codeWarningChecks(result.warnings, checks[0]!),
-        );
-      for (const { rule, message } of model.deprecations) if (rule === "usage") emitUsageWarning(message);
       const statistics = {
         runs,
         steps,
         operations,
-        ...emittedWarnings(result.warnings),
+        ...concludePass(caller, checks, warnings, { ofCode: result.warnings, ofModel: model.deprecations, strict }),
         ...assumptionFields({ ...result.scope, merged: result.merged }),
       };
       const hidden = { sizes: { value: sizeStatistics(result) }, neverTaken: { value: result.neverTaken } };

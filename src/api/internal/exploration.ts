@@ -18,7 +18,7 @@ import type { CaseSubject, FinishedCase, OperationSuite, SystemOutcome } from ".
 import { type Files, readSource, withTexts } from "../../host/files.ts";
 import { MemoryGuard } from "../../host/memory-guard.ts";
 import { pathOfModel } from "../../host/model-path.ts";
-import { roughDuration } from "../../output/report/index.ts";
+import { roughDuration, type WarningOrigin } from "../../output/report/index.ts";
 import type { FittedMachine } from "../../traces/logs/index.ts";
 import { sequencesProblem } from "../../traces/matching/index.ts";
 import { codeSupervisor } from "./code-supervisor.ts";
@@ -55,6 +55,8 @@ export interface ExplorationHost {
   readonly runCase?: (due: DueCase) => Promise<FinishedCase>;
   /** The number of cases that `runCase` has given to workers. */
   readonly countTakenCases?: () => number;
+  /** Receives the warnings about the model. */
+  readonly warn?: (warnings: readonly Diagnostic[], origin: WarningOrigin) => void;
   readonly files: Files;
   readonly environment: CheckerEnvironment;
 }
@@ -156,8 +158,8 @@ function loadSavedFailure(
 
 function loadModel(
   model: NonNullable<Settings["model"]>,
-  { config: named, set, sequences = [] }: Settings,
-  { file, files }: ExplorationHost,
+  { config: named, set, sequences = [], strict }: Settings,
+  { file, files, warn }: ExplorationHost,
 ): FittedMachine | Invalid {
   const { file: given = model, text, config: own } = Object(model);
   const config: string | undefined = named ?? own;
@@ -168,6 +170,7 @@ function loadModel(
   const found = jobsOf(path, { config, set }, sources);
   if ("diagnostics" in found) return found;
   const [job, ...others] = found.jobs;
+  warn?.(job.model.deprecations, { isStrict: strict, failsOnlyIfDoubtful: true });
   const problem =
     others.length > 0 ? `\`${path}\` has several models; keep one` : sequencesProblem(sequences, job.model);
   return problem === undefined ? fittedMachineOf(job, { config, set }, sources) : { problem };

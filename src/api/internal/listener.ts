@@ -6,7 +6,7 @@ import type { Job, JobResult } from "../../checker/driver/index.ts";
 import type { Machine } from "../../checker/interpreter/index.ts";
 import type { SearchesResult, SimulatedRuns } from "../../output/report/conformance/index.ts";
 import type { Exploration } from "../../output/report/explore/index.ts";
-import type { Checked, Conclusion, FamilySummary, Severity } from "../../output/report/index.ts";
+import type { Checked, Conclusion, FamilySummary } from "../../output/report/index.ts";
 import type { ProofSummary } from "../../output/report/prover/index.ts";
 import type { ConformanceReport, HistoryReport, KeysReport } from "../../output/report/traces/index.ts";
 import type { liveResult } from "../../output/view/index.ts";
@@ -28,8 +28,8 @@ export interface CodeResultEvent extends ComparedFile {
 }
 
 export type CommandEvent =
-  | { readonly kind: "diagnostics"; readonly diagnostics: readonly Diagnostic[]; readonly severity: Severity }
-  /** The last event of every checking command. */
+  | { readonly kind: "errors"; readonly diagnostics: readonly Diagnostic[] }
+  /** The last event of every checking command. It has all warnings. */
   | { readonly kind: "conclusion"; readonly conclusion: Conclusion }
   | ModelResultEvent
   /**

@@ -4,6 +4,7 @@
  */
 
 import type { CommandListener } from "../../api/internal/listener.ts";
+import type { Diagnostic } from "../../base/source/index.ts";
 import { unreachable } from "../../base/support/index.ts";
 import { limitOf, stoppedDiagnostic } from "../../checker/driver/index.ts";
 import { exitAfterVerdict } from "../../host/deadline.ts";
@@ -16,10 +17,17 @@ import { concludeWithErrors } from "./invocation/conclude.ts";
 import { createContext } from "./invocation/context.ts";
 import { printInternalError } from "./invocation/internal-error.ts";
 
-export async function main(typed: readonly string[], given: Host, listener?: CommandListener): Promise<ExitCode> {
+/** `warnings` are those that the caller has about the arguments from which it built `typed`. */
+export async function main(
+  typed: readonly string[],
+  given: Host,
+  listener?: CommandListener,
+  warnings: readonly Diagnostic[] = [],
+): Promise<ExitCode> {
   const { args, environment } = movePasswords(typed, given.environment);
   const context = createContext({ ...given, environment }, listener);
   const { host } = context;
+  context.warn(warnings);
   try {
     const parsed = await parseArguments(args, host.command, host.version, host.output.columns, host);
     switch (parsed.kind) {

@@ -2,9 +2,19 @@
  * Code actions and code lenses: quick fixes, and the commands "check", "run scenario" and "stop". The commands are also
  * offered as code actions, for editors without lenses.
  */
-import { type CodeAction, CodeActionKind, Command, type Range, type ServerCapabilities } from "vscode-languageserver";
+
+import {
+  type CodeAction,
+  CodeActionKind,
+  Command,
+  type Diagnostic,
+  type Range,
+  type ServerCapabilities,
+} from "vscode-languageserver";
+import type { RuleId } from "../../base/source/index.ts";
+import { distinct } from "../../base/support/index.ts";
 import { type Checks, lensTitle } from "./checks.ts";
-import type { Lens } from "./language/index.ts";
+import { ignoreFix, type Lens, type Problem } from "./language/index.ts";
 import { type EditorSession, failRequest, requestWrappers } from "./session.ts";
 import { type OpenFile, rangeIn } from "./workspace.ts";
 
@@ -22,14 +32,26 @@ export function registerActions(session: EditorSession, checks: Checks): ServerC
       ? Command.create(`stop: ${title}`, commands.stop)
       : Command.create(title, commands.run, file.text.uri, lensTitle(lens));
 
-  const fixes = (file: OpenFile, range: Range): CodeAction[] =>
-    publisher.problemsOf(file).flatMap((problem) => {
-      const { fix } = problem;
-      if (!fix || !shareLine(range, rangeIn(file.text, problem))) return [];
-      const diagnostics = [publisher.diagnosticOf(file, problem)];
+  function fixes(file: OpenFile, range: Range): CodeAction[] {
+    const actionOf = (diagnostic: Diagnostic, fix: Problem["fix"], isPreferred = false): CodeAction[] => {
+      if (!fix || !shareLine(range, diagnostic.range)) return [];
       const edit = workspace.edit(fix.edits);
-      return { title: fix.title, kind: CodeActionKind.QuickFix, isPreferred: true, diagnostics, edit };
-    });
+      return [{ title: fix.title, kind: CodeActionKind.QuickFix, isPreferred, diagnostics: [diagnostic], edit }];
+    };
+    const source = { path: file.path, text: file.text.getText() };
+    const actions = [
+      ...publisher.problemsOf(file).flatMap((problem) => {
+        const diagnostic = publisher.diagnosticOf(file, problem);
+        return [...actionOf(diagnostic, problem.fix, true), ...actionOf(diagnostic, problem.ignoreFix)];
+      }),
+      ...publisher
+        .findingsOf(file)
+        .filter(({ data }) => data?.isInFile)
+        .flatMap((one) => actionOf(one, ignoreFix(source, file.text.offsetAt(one.range.start), one.code as RuleId))),
+    ];
+    // A check repeats the warnings that the editor already shows.
+    return distinct(actions, ({ edit }) => JSON.stringify(edit));
+  }
 
   /**
    * Returns the lenses to offer as code actions. If the client has no code lenses, a model can be checked from any of

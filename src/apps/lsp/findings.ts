@@ -44,9 +44,11 @@ export function findingsIn(result: ResultData, origin: Location, workspace: Work
   const errors = failed.map((run) => diagnostic(DiagnosticSeverity.Error, summaryOf(run, result), run.place, run));
   if (result.tone === "bad" && failed.length === 0)
     errors.push(diagnostic(DiagnosticSeverity.Error, [result.verdict, ...result.notes.map(({ text }) => text)]));
-  const warnings = result.warnings.map(({ message, hint = "", place }) =>
-    diagnostic(DiagnosticSeverity.Warning, [message, hint], place),
-  );
+  const warnings = result.warnings.map(({ rule, message, hint = "", place }) => ({
+    ...diagnostic(DiagnosticSeverity.Warning, [message, hint], place),
+    code: rule,
+    data: { isInFile: place !== undefined && locate(place).uri === origin.uri },
+  }));
   return [...errors, ...warnings];
 }
 

@@ -139,13 +139,13 @@ export class Publisher {
     const text = file.text.getText();
     const last = this.#published.get(file.path);
     const errors = problems?.map((problem) => this.diagnosticOf(file, problem)) ?? [timeoutDiagnostic];
-    const params = { uri, version, diagnostics: [...errors, ...this.#found(file)] };
+    const params = { uri, version, diagnostics: [...errors, ...this.findingsOf(file)] };
     const json = JSON.stringify(params);
     this.#published.set(file.path, { uri, text, problems, json });
     if (json !== last?.json) this.#connection.sendDiagnostics(params);
   }
 
-  #found({ path }: OpenFile): readonly Diagnostic[] {
+  findingsOf({ path }: OpenFile): readonly Diagnostic[] {
     const { diagnostics = [], texts = [] } = this.#findings.get(path) ?? {};
     return [...texts].every(([read, text]) => this.#workspace.textOf(read).getText() === text) ? diagnostics : [];
   }

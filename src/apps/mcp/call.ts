@@ -2,7 +2,9 @@
  * Runs each tool call in its own process, so that files are always reloaded and the user's code cannot crash the
  * server.
  */
+
 import { resolve } from "node:path";
+import type { Diagnostic } from "../../base/source/index.ts";
 import { processBytes, workerCount } from "../../checker/driver/index.ts";
 import type { Host } from "../../host/host.ts";
 import { runInSubprocess } from "../../host/subprocess.ts";
@@ -15,7 +17,7 @@ export interface ToolCall {
   /** The parameter and fault overrides in `args`, such as `N=3`. */
   readonly settings: readonly string[];
   /** Warnings about arguments that `args` leaves out. */
-  readonly warnings?: readonly { readonly rule: string; readonly message: string }[];
+  readonly warnings?: readonly Pick<Diagnostic, "rule" | "message">[];
   readonly unsaved?: { readonly path: string; readonly text: string };
 }
 

@@ -2,7 +2,7 @@
 
 import type { CommandEvent } from "../../api/internal/listener.ts";
 import { type Finding, fullNetworkHint, fullNetworkOf, verdictKind } from "../../checker/counterexample/index.ts";
-import type { DivergenceExplanation, ProtocolWarning } from "../../conformance/compare/index.ts";
+import type { DivergenceExplanation } from "../../conformance/compare/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import {
   extentOf,
@@ -21,9 +21,10 @@ import {
   isProblem,
   jsonDiagnostic,
   plural,
+  warningsField,
 } from "../../output/report/index.ts";
 import { historyVerdict, verdictName } from "../../output/report/traces/histories/history-outcome.ts";
-import { keysVerdict, type LogReport, logSummary, logsName, logVerdict } from "../../output/report/traces/index.ts";
+import { keysVerdict, logsName, logVerdict } from "../../output/report/traces/index.ts";
 import { answerLocation, type ToolAnswer } from "./answer.ts";
 import { suspectsOf } from "./repair/index.ts";
 
@@ -73,26 +74,21 @@ function adviceOn(finding: Finding, model: Model): string {
 const differencesOf = (account: DivergenceExplanation | undefined) =>
   account?.differences.map(({ what, code, model }) => ({ field: what, code, model }));
 
-/** The report has the trace. */
-const withoutTrace = ({ trace: _trace, ...warning }: ProtocolWarning): object => warning;
-
-const warningsOfLog = (report: LogReport) => logSummary(report).json().warnings as ToolAnswer["warnings"];
-
 export function answerPartOf(event: CommandEvent): AnswerPart {
   switch (event.kind) {
     case "conclusion":
       return {
         checks: checkItems(event.conclusion.checks.filter((check) => isProblem(check) && check.verdict !== "error")),
+        ...warningsField(event.conclusion.warnings ?? []),
       };
     case "family":
-      return { warnings: event.summary.warnings.map(jsonDiagnostic) };
     case "replay":
     case "scenario":
       return {};
-    case "diagnostics":
-      return { [event.severity === "error" ? "diagnostics" : "warnings"]: event.diagnostics.map(jsonDiagnostic) };
+    case "errors":
+      return { diagnostics: event.diagnostics.map(jsonDiagnostic) };
     case "model": {
-      const { job, verdict, warnings, expectation, simulation, runs } = event.result;
+      const { job, verdict, expectation, simulation, runs } = event.result;
       const {
         findings: [finding],
         statistics,
@@ -121,7 +117,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
         partialOrderUnused: verdict.partialOrderUnused,
         limit,
       };
-      const part = { results: [result], warnings: warnings.map(jsonDiagnostic) };
+      const part = { results: [result] };
       if (isFine) return { ...part, ...passFields };
       if (simulation && !finding && !runs.some(({ failure }) => failure))
         return { ...part, verdict: "inconclusive", next: nothingFound };
@@ -160,7 +156,6 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
             limit,
           },
         ],
-        warnings: statistics.warnings?.map(withoutTrace),
         differences: differencesOf(explanation),
         places: event.divergenceContext?.places.map(answerLocation),
         next: repairs
@@ -204,7 +199,6 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
             limit: firstUndecidedReason(simulatedChecks(event.runs)),
           },
         ],
-        warnings: result.warnings.map(withoutTrace),
         differences: differencesOf(failure?.explanation.kind === "walk" ? failure.explanation.walk : undefined),
         next: failure
           ? `Fix the code at the last step of \`report\`, and rerun ${runName(failure.seed, failure.size)}. The \`lockstep\` tool may find a shorter trace and suggest edits.`
@@ -232,7 +226,6 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
             within: `this log of ${plural(survey.events, "event")}`,
           },
         ],
-        warnings: warningsOfLog(event),
         places: [
           ...(broken
             ? [
@@ -254,7 +247,6 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       const name = `${logsName(event.paths)} against ${fitted.whole.name}`;
       return {
         results: [{ name, verdict: keysVerdict(event), within: `this log of ${plural(log.events, "event")}` }],
-        warnings: warningsOfLog(event),
         places: results.failures.flatMap(({ cause: { span }, example: { failure } }) => [
           { role: "not explained", file: failure.event.file.path, line: failure.event.line },
           ...(span ? [answerLocation({ role: "blocking condition", span })] : []),
@@ -327,7 +319,6 @@ function explorationPart(exploration: Exploration): AnswerPart {
   return {
     verdict: verdict === "holds" ? undefined : verdict,
     results: [result],
-    warnings: outcome.warnings.map((message) => ({ message })),
     places: source ? [{ role: "throws", file: showPath(source.file), line: source.line }] : [],
     next: advice[verdict],
   };

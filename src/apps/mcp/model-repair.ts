@@ -24,7 +24,7 @@ export function repairOfModel(
     const select = selector(job.path, library, [...given, ...job.member], job);
     return unit && ((watch) => repairModel(failure.result, unit, { ...watch, select }));
   }
-  if (failure.kind !== "diagnostics" || failure.diagnostics.some(({ fix }) => fix)) return undefined;
+  if (failure.kind !== "errors" || failure.diagnostics.some(({ fix }) => fix)) return undefined;
   const [error] = failure.diagnostics;
   const span = error?.span;
   if (!error || !span?.source.path.endsWith(".spec")) return undefined;

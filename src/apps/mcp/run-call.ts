@@ -24,7 +24,12 @@ import { examineImplementation } from "./implementation-repair.ts";
 import { repairOfModel } from "./model-repair.ts";
 import type { RepairState, RepairWatch } from "./repair/index.ts";
 
-type Main = (args: readonly string[], host: Host, listener: CommandListener) => Promise<ExitCode>;
+type Main = (
+  args: readonly string[],
+  host: Host,
+  listener: CommandListener,
+  warnings: ToolCall["warnings"],
+) => Promise<ExitCode>;
 
 export async function answerCall(
   call: ToolCall,
@@ -84,7 +89,7 @@ async function runCommand({ args, seconds, warnings }: ToolCall, main: Main, hos
       return () => clearTimeout(timer);
     },
   };
-  const exit = await main(args, listening, (event) => {
+  const listener: CommandListener = (event) => {
     const part = answerPartOf(event);
     if (event.kind === "conclusion")
       codes.push(...event.conclusion.checks.map(exitCodeOf).filter((code) => code !== exitCodes.interrupted));
@@ -93,10 +98,9 @@ async function runCommand({ args, seconds, warnings }: ToolCall, main: Main, hos
       failure = event;
       parts.unshift(part);
     } else parts.push({ ...part, places: [] });
-  });
-  parts.push({ warnings });
-  const ofArguments = warnings?.length && args.includes("--strict") ? [exitCodes.warning] : [];
-  const code = worstExitCode(exit === exitCodes.interrupted ? codes : [exit, ...ofArguments]);
+  };
+  const exit = await main(args, listening, listener, warnings);
+  const code = exit === exitCodes.interrupted ? worstExitCode(codes) : exit;
   const lists: AnswerPart = Object.fromEntries(
     listFields.map((field) => [field, parts.flatMap<unknown>((part) => part[field] ?? [])]),
   );

@@ -3,10 +3,11 @@
  * count and examples per verdict. Only one row per member is kept, because there may be thousands.
  */
 
-import { type Diagnostic, positionAt, vacuityRules } from "../../base/source/index.ts";
+import { type Diagnostic, isAboutUnusedPart, positionAt, vacuityRules } from "../../base/source/index.ts";
 import { countsRepresentatives, verdictKind } from "../../checker/counterexample/index.ts";
 import type { Expectation, Family, JobResult } from "../../checker/driver/index.ts";
-import { type Checked, checkedWarning } from "./checks/checked.ts";
+import type { Checked } from "./checks/checked.ts";
+import { openWarnings, type Warning } from "./checks/warnings.ts";
 import { fallbackNotes, restartReason } from "./disk.ts";
 import {
   auditNotes,
@@ -23,7 +24,7 @@ import type { Paint } from "./text/paint.ts";
 import { collisionRiskTexts, cutText, statesText } from "./text/statistics.ts";
 import { displayWidth, pad, wrap } from "./text/width.ts";
 import { outcomeText, verdictText } from "./verdict/expectation.ts";
-import { jsonDiagnostic } from "./verdict/json.ts";
+import { jsonWarning } from "./verdict/json.ts";
 import { heldProperties } from "./verdict/pass-scope.ts";
 import { boundTexts, limitTexts } from "./verdict/verdict-line.ts";
 
@@ -43,8 +44,8 @@ interface Row {
  * It is normal that an individual member never takes some action, or has no process that a fault could affect. But a
  * property that is `held-up` in one member may be false there, whatever the other members show.
  */
-const isAboutUnusedPart = ({ rule, mayHideViolation }: Diagnostic): boolean =>
-  (rule === "no-effect" && !mayHideViolation) || (rule in vacuityRules && rule !== "held-up");
+const needsEveryMember = (warning: Diagnostic): boolean =>
+  isAboutUnusedPart(warning) || (warning.rule in vacuityRules && warning.rule !== "held-up");
 
 const isAmong = (one: Diagnostic, others: readonly Diagnostic[]): boolean =>
   others.some(({ rule, span }) => rule === one.rule && span?.start === one.span?.start);
@@ -98,8 +99,8 @@ export class FamilySummary {
     if (result.disk?.isCheckpointMissing) this.#withoutCheckpoint += 1;
     const bounds = boundTexts(job.model);
     this.#bounds = this.#first ? this.#bounds.filter((one) => bounds.includes(one)) : bounds;
-    const kept = this.warnings.filter((one) => !isAboutUnusedPart(one) || isAmong(one, warnings));
-    const added = warnings.filter((one) => !this.#first || !(isAboutUnusedPart(one) || isAmong(one, kept)));
+    const kept = this.warnings.filter((one) => !needsEveryMember(one) || isAmong(one, warnings));
+    const added = warnings.filter((one) => !this.#first || !(needsEveryMember(one) || isAmong(one, kept)));
     this.warnings = [...kept, ...added];
     this.#first ??= result;
   }
@@ -108,7 +109,7 @@ export class FamilySummary {
     this.#total.seconds = seconds;
     if (this.#left === 0) return;
     this.limit = limit;
-    this.warnings = [];
+    this.warnings = this.warnings.filter((one) => !needsEveryMember(one));
   }
 
   get #left(): number {
@@ -219,7 +220,7 @@ export class FamilySummary {
   }
 
   /** Builds an item of `families` in the JSON document. The members themselves are listed in `results`. */
-  json(): object {
+  json(warnings: readonly Warning[]): object {
     const { path, configuration, members } = this.#family;
     const { source, start } = configuration.span;
     return {
@@ -232,15 +233,14 @@ export class FamilySummary {
       met: this.#met,
       limit: this.limit,
       verdicts: this.#groups.map((rows) => ({ found: rows[0].found, met: rows[0].met, members: rows.length })),
-      warnings: this.warnings.map(jsonDiagnostic),
+      warnings: openWarnings(warnings).map(jsonWarning),
     };
   }
 
   /** The checks that belong to the family as a whole. */
-  checks(strict: boolean): readonly Checked[] {
+  checks(): readonly Checked[] {
     const { name: suite, path: file, configuration } = this.#family;
-    const warned = (strict ? this.warnings : []).map((warning) => checkedWarning(warning, { suite, file }));
-    if (this.#left === 0) return warned;
+    if (this.#left === 0) return [];
     const cause = this.limit === "interrupted" ? "interrupt" : undefined;
     const place = configuration.span;
     return [{ suite, file, name: "remaining members", place, verdict: "undecided", reason: this.#leftText, cause }];

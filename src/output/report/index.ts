@@ -1,6 +1,6 @@
 /** Formats results: diagnostics, verdicts and counterexamples as text, and JSON, JUnit, SARIF and lcov for tools. */
 
-export { type Checked, type CheckOutcome, checkedDiagnostic, checkedWarning, exitCodeOf } from "./checks/checked.ts";
+export { type Checked, type CheckOutcome, checkedDiagnostic, exitCodeOf } from "./checks/checked.ts";
 export {
   allHold,
   type CheckItem,
@@ -16,6 +16,16 @@ export {
   verdictTone,
 } from "./checks/conclusion.ts";
 export { type ExitCode, exitCodeOfLimit, exitCodes, worstExitCode } from "./checks/exit-codes.ts";
+export {
+  acceptedText,
+  applyStrictness,
+  type JudgedWarnings,
+  openWarnings,
+  type Strictness,
+  type Warning,
+  WarningCollector,
+  type WarningOrigin,
+} from "./checks/warnings.ts";
 export { coverageContent, coverageJson, coverageText } from "./coverage.ts";
 export { diskJson, diskWarnings, fallbackNotes, memoryAdvice } from "./disk.ts";
 export { FamilySummary } from "./family.ts";
@@ -52,7 +62,18 @@ export {
 export { formatCounterexample } from "./verdict/counterexample.ts";
 export { expectationOf, expectationText } from "./verdict/expectation.ts";
 export { imageJson } from "./verdict/image.ts";
-export { type JsonResult, jsonDiagnostic, jsonDocument, jsonFix, jsonRange, jsonResult } from "./verdict/json.ts";
+export {
+  acceptedField,
+  type JsonResult,
+  jsonDiagnostic,
+  jsonDocument,
+  jsonFix,
+  jsonRange,
+  jsonResult,
+  jsonWarning,
+  runWarningFields,
+  warningsField,
+} from "./verdict/json.ts";
 export { otherConfigurationLines, type PassOptions, passLines } from "./verdict/pass.ts";
 export { extentText, type Remark, remarksOf } from "./verdict/remarks.ts";
 export {

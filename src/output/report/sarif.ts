@@ -3,6 +3,7 @@
  * lines. Passing checks are omitted, because hosts show every result as an alert. Errors without a location become tool
  * execution notifications, because some hosts reject a result that has no location.
  */
+
 import { commandLinePath, positionAt } from "../../base/source/index.ts";
 import { type Checked, type CheckRule, describeRule, fileOf, type Location } from "./checks/checked.ts";
 import {
@@ -13,6 +14,7 @@ import {
   ruleOfProblem as ruleOf,
 } from "./checks/conclusion.ts";
 import { type ExitCode, exitCodes } from "./checks/exit-codes.ts";
+import { acceptedWarnings, checkOfWarning, openWarnings, type Warning } from "./checks/warnings.ts";
 import { jsonText } from "./text/escape.ts";
 
 /** Metadata about the run. */
@@ -23,8 +25,6 @@ interface SarifRun {
    * later one.
    */
   readonly category: string;
-  /** Reported as alerts of level `warning`. Under `--strict` they are among the checks instead. */
-  readonly warnings?: readonly Checked[];
 }
 
 /** The exit codes of runs that ended without a verdict. */
@@ -35,11 +35,14 @@ const withoutVerdict: readonly ExitCode[] = [
   exitCodes.usage,
 ];
 
-export function sarifText({ checks, exit }: Conclusion, run: SarifRun): string {
-  const warnings = new Set(run.warnings);
-  const problems = [...checks, ...warnings].filter(isProblem);
+export function sarifText({ checks, exit, warnings: all = [], failing = [] }: Conclusion, run: SarifRun): string {
+  // A warning that fails the run is among the checks.
+  const passing = [...openWarnings(all).filter((one) => !failing.includes(one)), ...acceptedWarnings(all)];
+  const warnings = new Map<Checked, Warning>(passing.map((one) => [checkOfWarning(one), one]));
+  const problems = [...checks, ...warnings.keys()].filter(isProblem);
   const levelOf = (check: Checked) => (check.verdict === "undecided" || warnings.has(check) ? "warning" : "error");
   const located = problems.filter(hasLocation);
+  const hasSuppressions = passing.some(({ acceptance }) => acceptance);
   const ids = [...new Set(problems.map(ruleOf))].sort();
   const omitted = checks.flatMap((check) => (isOmitted(check) ? `${check.suite}: ${check.name}: ${check.reason}` : []));
   const document = {
@@ -75,6 +78,8 @@ export function sarifText({ checks, exit }: Conclusion, run: SarifRun): string {
               logicalLocations: [{ fullyQualifiedName: `${check.suite}: ${check.name}` }],
             },
           ],
+          // Either all results have this property, or none (§3.27.23).
+          ...(hasSuppressions && { suppressions: suppressionsOf(warnings.get(check)?.acceptance) }),
           // Identifies the same finding in later runs, even if lines have moved.
           partialFingerprints: { "checkName/v1": `${ruleOf(check)} ${check.file} ${check.suite} ${check.name}` },
         })),
@@ -82,6 +87,13 @@ export function sarifText({ checks, exit }: Conclusion, run: SarifRun): string {
     ],
   };
   return `${jsonText(document, 2)}\n`;
+}
+
+function suppressionsOf(acceptance: Warning["acceptance"]): readonly object[] {
+  if (!acceptance) return [];
+  const { reason, span } = acceptance;
+  const location = { physicalLocation: physical({ file: span.source.path, place: span }) };
+  return [{ kind: "inSource", status: "accepted", justification: reason, location }];
 }
 
 const hasLocation = ({ file }: Checked): boolean => file !== "" && file !== commandLinePath;
@@ -111,7 +123,7 @@ function textOf({ suite, reason, details }: FailedCheck): string {
 }
 
 /** GitHub requires a region, so an item about a whole file points at its first line. */
-function physical({ file, place = { file, line: 1 } }: Checked): object {
+function physical({ file, place = { file, line: 1 } }: Pick<Checked, "file" | "place">): object {
   return { artifactLocation: { uri: uriOf(fileOf(place)) }, region: regionOf(place) };
 }
 

@@ -26,6 +26,7 @@ import {
 } from "../../../checker/driver/index.ts";
 import { createLibrary, expandPaths } from "../../../host/files.ts";
 import {
+  applyStrictness,
   type Checked,
   checkedDiagnostic,
   checksOfResult,
@@ -140,18 +141,21 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
   if (errors.length === 0) context.warn(ignoredOptions("check", request.given, { input: "without an axiom table" }));
   context.warn(skipped.map(skippedWarning));
   const scenarios = loading.cancellable(() => scenarioJobs.flatMap((job) => runScenarios(job, request, context)));
-  const verdicts: ExitCode[] = [];
-  const results = new Results(request, context);
+  const checked = new Map<Job | Family, readonly Checked[]>();
+  let isInterrupted = false;
+  const results = new Results(jobs, request, context);
   const checkEach = async (asked: CheckRequest, check = checkJob) => {
-    for (const job of jobs) {
+    for (const [at, job] of jobs.entries()) {
       const first = results.checks.length;
-      if (verdicts.includes(exitCodes.interrupted) || (verdicts.length > 0 && (await watch.pause())))
+      if (isInterrupted || (checked.size > 0 && (await watch.pause())))
         results.checks.push(unchecked(job, "interrupted"));
       else {
         const shown = withProgressLine(context.host, job.name, hidesProgress(request, context.host));
         await checkOne(job, asked, context, results, check, watch.child(request, shown));
-        verdicts.push(conclusionOf(results.checks.slice(first)).exit);
+        checked.set(job, results.checks.slice(first));
+        isInterrupted = conclusionOf(checked.get(job)!).exit === exitCodes.interrupted;
       }
+      if (jobs[at + 1]?.path !== job.path) results.finishFile(job.path);
     }
   };
   let resume: Continuation | undefined;
@@ -162,7 +166,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
     if (failure) {
       context.printDiagnostics([failure]);
       errors.push(failure);
-      results.checks.push(...jobs.slice(verdicts.length).map((job) => unchecked(job, "queue")));
+      results.checks.push(...jobs.slice(checked.size).map((job) => unchecked(job, "queue")));
     }
   } else if (request.disk === undefined || jobs.length === 0) await checkEach(request);
   else {
@@ -174,10 +178,13 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
   }
   if (!request.json && !request.quiet && !request.asRun) printWellTyped(theories, context);
   const unreported = theories.map((one) => ({ ...one, warnings: results.unreported(one.warnings) }));
-  const warned = reportWarnings(unreported, request, context);
+  reportWarnings(unreported, request, context);
   results.saveCoverage();
   if (jobs.length > 0) results.reportMissingTrace();
   errors.push(...results.errors);
+  const verdicts = [...checked].map(
+    ([job, checks]) => conclusionOf(applyStrictness(checks, results.warningsOf(job), request).checks).exit,
+  );
   const hasSummary = (jobs.length > 1 || deep > 0) && !errors.some(({ rule }) => rule === "queue");
   if (!request.json && hasSummary && !request.quiet) printSummary(verdicts, scenarios, faulty, deep, context);
   if (resume && !request.json) (request.asRun ? context.host.errors : context.host.output).write(`\n${resume.note}\n`);
@@ -186,12 +193,10 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
     errors,
     strict: request.strict,
     isOutputData: request.asRun,
-    warnings: results.warnings,
     checks: [
       ...scenarios,
       ...results.checks,
       ...theories.map(checkOfTypes),
-      ...warned.checks,
       ...skipped.map(
         ({ model, diagnostic, isPartial }): Checked => ({
           suite: model,
@@ -207,7 +212,6 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
       jsonDocument(results.json, [...errors, ...results.stops], conclusion, {
         ...(results.families.length === 0 ? {} : { families: results.families }),
         ...(listed.length === 0 ? {} : { theories: listed }),
-        ...warned.json,
         ...(resume === undefined ? {} : { resume: resume.command }),
         ...(skipped.length === 0
           ? {}

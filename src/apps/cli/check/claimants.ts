@@ -4,9 +4,15 @@ import type { Diagnostic } from "../../../base/source/index.ts";
 import { selectJobs } from "../../../checker/driver/index.ts";
 import { readSource, type SpecLibrary } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
-import { configurations, defaultConfiguration, link, type Program } from "../../../language/ir/index.ts";
+import {
+  configurations,
+  defaultConfiguration,
+  expectsFailure,
+  link,
+  type Program,
+} from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
-import { type ClaimingModel, expectsFailure } from "./examples.ts";
+import type { ClaimingModel } from "./examples.ts";
 
 export interface Theory {
   readonly path: string;

@@ -7,7 +7,13 @@
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { couldFail } from "../../../checker/counterexample/index.ts";
 import { axiomsOf, isJob, type Job, selectJobs } from "../../../checker/driver/index.ts";
-import { type Configuration, configurations, expectedViolations, type Library } from "../../../language/ir/index.ts";
+import {
+  type Configuration,
+  configurations,
+  expectedViolations,
+  expectsFailure,
+  type Library,
+} from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
 
 /** A model that declares that it `satisfies` these theories. */
@@ -21,9 +27,6 @@ export interface ClaimingModel {
   readonly isFlawed: boolean;
   readonly isVariant: boolean;
 }
-
-export const expectsFailure = ({ outcomes }: Configuration): boolean =>
-  outcomes.some(({ kind }) => kind === "violates" || kind === "deadlocks");
 
 export const expectsAllToHold = (check: Configuration, axioms: readonly string[]): boolean =>
   !expectsFailure(check) && axioms.every((name) => check.checks?.includes(name) ?? true);

@@ -14,6 +14,7 @@ import {
 } from "../../../checker/driver/index.ts";
 import {
   allHold,
+  applyStrictness,
   checksOfResult,
   conclusionOf,
   diagnosticText,
@@ -56,13 +57,11 @@ export async function checkFamily(
       }
       summary.add(result);
       checked += 1;
-      // The summary reports the warnings of the members.
-      const member = { ...result, warnings: [] };
-      const checks = checksOfResult(member, request);
+      const checks = checksOfResult(result, request);
       const worse = worstExitCode([code, conclusionOf(checks).exit]);
       const isShown = showsEach || worse !== code;
       if (isShown || request.traceOut !== undefined) watch.clear();
-      results.add(member, checks, isShown);
+      results.add(result, checks, isShown);
       code = worse;
     }
     summary.end(watch.seconds, watch.limit);
@@ -74,12 +73,12 @@ export async function checkFamily(
   } finally {
     watch.end();
   }
-  results.addFamily(summary);
-  const isNotable =
-    !allHold(results.checks.slice(first)) || summary.warnings.some(({ rule }) => rule === "released-text");
-  if (request.json || request.asRun || (request.quiet && !isNotable)) return;
+  results.addFamily(family, summary);
+  const hasPassed = allHold(applyStrictness(results.checks.slice(first), results.warningsOf(family), request).checks);
+  const warnings = results.toPrint(results.warningsOf(family));
+  if (request.json || (request.quiet && hasPassed && warnings.length === 0)) return;
+  if (request.asRun) return context.printWarnings(warnings);
   print(summary.text(paint, width, request.verbose));
-  if (allHold(results.checks.slice(first))) printOtherConfigurations(family, request, context);
-  for (const warning of results.unreported(summary.warnings, true))
-    print(diagnosticText(warning, paint, width, "warning"));
+  if (hasPassed) printOtherConfigurations(family, request, context);
+  for (const warning of warnings) print(diagnosticText(warning, paint, width, "warning"));
 }

@@ -27,7 +27,6 @@ import {
   formatCounterexample,
   imageJson,
   type JsonResult,
-  jsonDiagnostic,
   jsonResult,
   memoryAdvice,
   otherConfigurationLines,
@@ -65,7 +64,6 @@ export function jsonOfResult(result: JobResult, request: CheckRequest, command: 
     trace: traces[0],
     again: traces.slice(1),
     witnesses: documents(witnessesOf(result)),
-    warnings: result.warnings.map(jsonDiagnostic),
     expected: expectationOf(result),
     profile: result.profile && profileJson(job.model, result.profile),
     coverage: result.coverage && coverageJson(result.coverage),
@@ -100,7 +98,7 @@ export function printResult(
     if (verdict.findings.length > 0) {
       // The standard output has only the scenarios, so that it can be appended to the model.
       context.printDiagnostics(runs.flatMap(({ failure }) => failure ?? []));
-      if (request.strict) context.printDiagnostics(result.warnings, "warning");
+      context.printWarnings(result.warnings);
       for (const text of measurementTexts(result, context)) context.host.errors.write(`${text}\n`);
       return;
     }
@@ -129,10 +127,7 @@ export function printResult(
     for (const line of undecidedCheckLines(checksAfterSearch(result, request), paint, width)) print(line);
     if (isPass && job.member.length === 0) printOtherConfigurations(job, request, context);
   }
-  // A released text changes what the verdict is about, so `--quiet` does not hide it.
-  for (const warning of result.warnings)
-    if (!request.quiet || request.strict || warning.rule === "released-text")
-      print(diagnosticText(warning, paint, width, "warning"));
+  for (const warning of result.warnings) print(diagnosticText(warning, paint, width, "warning"));
   if (missed) {
     const word = missed.met === "unchecked" ? paint.warning("undecided") : paint.bad("mismatch");
     print(`  ${word}  expected ${missed.expected}; found ${missed.found}    ${paint.faint(locationOf(job))}`);

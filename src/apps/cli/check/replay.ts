@@ -26,7 +26,6 @@ import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import { withinLimit } from "../invocation/within-limit.ts";
 import { failingStep } from "./print-result.ts";
 import type { CheckRequest } from "./requests.ts";
-import { warningsField } from "./theories.ts";
 
 export function replayTrace(request: CheckRequest, file: string, context: CommandContext): ExitCode {
   const { host, print, printLine, paint, width } = context;
@@ -71,7 +70,7 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
   const errors = [...library.diagnostics, ...selected.diagnostics];
   const current: Job | undefined = selected.value?.jobs[0];
   if (errors.length > 0 || !current) return refuse(errors, exitCodeOfErrors(errors));
-  if (request.strict || (!request.json && !request.quiet)) context.warn(current.warnings);
+  context.warn(current.warnings, !request.json && !request.quiet);
 
   const started = host.now();
   const watch = new Supervisor(host, request);
@@ -115,7 +114,7 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
       checks: [check],
       strict: request.strict,
       isOutputData: request.asRun,
-      json: (conclusion) => jsonDocument([], [], conclusion, { replay: replayed, ...warningsField(context.warnings) }),
+      json: (conclusion) => jsonDocument([], [], conclusion, { replay: replayed }),
     });
   if (request.json) return end();
   if (result.kind === "stale") {

@@ -4,38 +4,49 @@
  */
 
 import type { ModelResultEvent } from "../../../api/internal/listener.ts";
-import type { Diagnostic } from "../../../base/source/index.ts";
+import { type Diagnostic, diagnosticKey, modelWarningRules } from "../../../base/source/index.ts";
 import {
   type DisagreementError,
   type Family,
   isResumable,
   type Job,
   type JobResult,
+  RunWarnings,
+  uniqueDiagnostics,
 } from "../../../checker/driver/index.ts";
 import { saveText } from "../../../host/files.ts";
 import {
+  applyStrictness,
   type Checked,
-  checkedWarning,
+  diagnosticText,
   exitCodes,
   type FamilySummary,
   type JsonResult,
   lcovText,
+  openWarnings,
+  type Warning,
+  type WarningOrigin,
+  warningsField,
 } from "../../../output/report/index.ts";
-import { addNewDiagnostics, type CommandContext } from "../invocation/context.ts";
+import type { CommandContext } from "../invocation/context.ts";
 import { printInternalError } from "../invocation/internal-error.ts";
 import { jsonOfResult, printResult, reproduceCommand } from "./print-result.ts";
 import type { CheckRequest } from "./requests.ts";
 import { saveTrace, traceDocument } from "./trace-document.ts";
 
 const isAboutFile = ({ rule }: Diagnostic): boolean =>
-  ["deprecated", "released-text", "misleading-layout", "misleading-precedence", "comment-as-division"].includes(rule);
+  ["deprecated", "released-text", "invalid-ignore", "unused-ignore"].includes(rule) ||
+  modelWarningRules[rule]?.needs === "text";
+
+const originOf = ({ name, path }: Job | Family): WarningOrigin => ({
+  suite: name,
+  file: path,
+  listedIn: "configuration",
+});
 
 export class Results {
-  readonly json: JsonResult[] = [];
-  readonly families: object[] = [];
+  /** The checks, without those that strictness makes of warnings. */
   readonly checks: Checked[] = [];
-  /** Empty with `--strict`, which turns warnings into checks. */
-  readonly warnings: Checked[] = [];
   /** Errors that appeared only in a later member of a family. */
   readonly errors: Diagnostic[] = [];
   /** Why configurations have no result: a limit was reached before the search began, or the audit failed. */
@@ -46,8 +57,12 @@ export class Results {
   readonly limits = new Set<string>();
   /** Whether a search on disk read a damaged file. */
   hasDamagedFile = false;
-  /** The warnings about files that have been printed. */
-  readonly #printed: Diagnostic[] = [];
+  /** The keys of the warnings about files that have been printed. */
+  readonly #printed = new Set<string>();
+  /** The JSON items are completed last, when their warnings are known. A member of a family has no `check` of its own. */
+  readonly #json: { readonly check: Job | undefined; readonly json: JsonResult }[] = [];
+  readonly #families = new Map<Family, FamilySummary>();
+  readonly #runsByFile = new Map<string, RunWarnings>();
   readonly #request: CheckRequest;
   readonly #context: CommandContext;
   #traceOut: string | undefined;
@@ -55,24 +70,41 @@ export class Results {
   /** The member that represents the current family. */
   #member: ModelResultEvent | undefined;
 
-  constructor(request: CheckRequest, context: CommandContext) {
+  constructor(checks: readonly (Job | Family)[], request: CheckRequest, context: CommandContext) {
+    for (const path of new Set(checks.map((one) => one.path)))
+      this.#runsByFile.set(path, new RunWarnings(checks.filter((one) => one.path === path)));
     this.#request = request;
     this.#context = context;
     this.#traceOut = request.traceOut;
   }
 
-  /** Adds a result. `checks` is its list from `checksOfResult`. */
-  add(result: JobResult, checks: readonly Checked[], isShown = true): void {
+  get json(): readonly JsonResult[] {
+    return this.#json.map(({ check, json }) => ({ ...json, ...(check && warningsField(this.warningsOf(check))) }));
+  }
+
+  get families(): readonly object[] {
+    return [...this.#families].map(([family, summary]) => summary.json(this.warningsOf(family)));
+  }
+
+  warningsOf({ name, path }: Job | Family): readonly Warning[] {
+    return this.#context.warnings.all.filter(
+      ({ suite, file, listedIn }) => listedIn && suite === name && file === path,
+    );
+  }
+
+  /** Adds a result. `own` is its list from `checksOfResult`. A family reports the warnings of its members. */
+  add(result: JobResult, own: readonly Checked[], isShown = true): void {
     const request = this.#request;
-    const warnings = this.unreported(result.warnings, isShown);
-    if (request.json) this.json.push(jsonOfResult(result, request, this.#context.host.command));
-    else if (isShown)
-      printResult({ ...result, warnings }, checks, request, this.#context, this.#traceOut !== undefined);
-    this.checks.push(...checks);
+    const check = result.job.member.length === 0 ? result.job : undefined;
+    this.#runsByFile.get(result.job.path)!.observe(result);
+    const warnings = check ? this.#collect(check, result.warnings) : [];
+    const { checks } = applyStrictness(own, warnings, request);
+    const shown = { ...result, warnings: this.toPrint(warnings) };
+    if (request.json) this.#json.push({ check, json: jsonOfResult(result, request, this.#context.host.command) });
+    else if (isShown) printResult(shown, checks, request, this.#context, this.#traceOut !== undefined);
+    this.checks.push(...own);
     this.hasDamagedFile ||= result.disk?.isDamaged === true;
     for (const { limit } of [result.verdict, ...result.unfinished]) if (isResumable(limit)) this.limits.add(limit);
-    const about = { suite: result.job.name, file: result.job.path };
-    if (!request.strict) this.warnings.push(...result.warnings.map((warning) => checkedWarning(warning, about)));
     if (result.coverage) this.#lcov += lcovText(result.job.name, result.coverage);
     this.#saveFirstTrace(result);
     const asked = { ...request, again: reproduceCommand(result, request, this.#context.host.command, false) };
@@ -94,19 +126,48 @@ export class Results {
     this.checks.push({ ...subject, verdict: "error", rule, reason, exit: exitCodes.internal });
   }
 
-  /** Removes the warnings about files that were already printed. With `isShown`, the caller prints the rest. */
-  unreported(warnings: readonly Diagnostic[], isShown = false): readonly Diagnostic[] {
-    const added = addNewDiagnostics(isShown ? this.#printed : [...this.#printed], warnings.filter(isAboutFile));
-    return warnings.filter((warning) => !isAboutFile(warning) || added.includes(warning));
+  /** Adds to the collector the warnings of `check` that need not wait for `finishFile`, and returns them. */
+  #collect(check: Job | Family, warnings: readonly Diagnostic[]): readonly Warning[] {
+    const decided = this.#runsByFile.get(check.path)!.withoutDeferred(check, warnings);
+    return this.#context.warnings.add(decided, originOf(check));
+  }
+
+  /** Reports the warnings that depend on all configurations of a file. Each is printed once. */
+  finishFile(path: string): void {
+    const { warnings, print, printWarnings, paint, width } = this.#context;
+    const late = this.#runsByFile.get(path)!.finish();
+    const added = late.flatMap(({ check, warning }) => warnings.add([warning], originOf(check)));
+    if (this.#request.json) return;
+    for (const warning of uniqueDiagnostics(this.toPrint(added))) {
+      const suites = added.filter((one) => diagnosticKey(one) === diagnosticKey(warning)).map(({ suite }) => suite);
+      const located = isAboutFile(warning) ? warning : { found: `in ${suites.join(", ")}`, ...warning };
+      if (this.#request.asRun) printWarnings([located]);
+      else print(diagnosticText(located, paint, width, "warning"));
+    }
+  }
+
+  /** Removes the warnings about files that were already printed. */
+  unreported(warnings: readonly Diagnostic[]): readonly Diagnostic[] {
+    return warnings.filter((warning) => !this.#printed.has(diagnosticKey(warning)));
+  }
+
+  /** Selects the warnings that the caller must print. */
+  toPrint(warnings: readonly Warning[]): readonly Diagnostic[] {
+    const { failing } = applyStrictness([], warnings, this.#request);
+    const fresh = this.unreported(openWarnings(warnings));
+    for (const warning of fresh.filter(isAboutFile)) this.#printed.add(diagnosticKey(warning));
+    // A released text changes what the verdict is about, so `--quiet` does not hide it.
+    return fresh.filter((one) => !this.#request.quiet || failing.includes(one) || one.rule === "released-text");
   }
 
   /** Adds the summary of a family. Call it after adding the members. */
-  addFamily(summary: FamilySummary): void {
+  addFamily(family: Family, summary: FamilySummary): void {
     const member = this.#member;
     this.#member = undefined;
     if (summary.limit) this.limits.add(summary.limit);
-    this.families.push(summary.json());
-    this.checks.push(...summary.checks(this.#request.strict));
+    this.#families.set(family, summary);
+    this.#collect(family, summary.warnings);
+    this.checks.push(...summary.checks());
     this.#context.listener?.({ kind: "family", summary, member });
   }
 

@@ -1,7 +1,9 @@
 /** Runs the scenarios of a model without its search. */
+
 import { runScenario } from "../../../checker/counterexample/index.ts";
 import type { Job } from "../../../checker/driver/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
+import { markAccepted } from "../../../language/ir/index.ts";
 import { type Checked, checkOfScenario, diagnosticText, verdictMark } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { CheckRequest } from "./requests.ts";
@@ -15,7 +17,7 @@ export function runScenarios(
   const runs = job.model.runs.filter(({ name }) => scenario?.includes(name) ?? true);
   return runs.map((run) => {
     const result = runScenario(createMachine(job.model), run);
-    warn(result.warnings ?? []);
+    warn(markAccepted(result.warnings ?? [], job.program().ignoreComments));
     const check = checkOfScenario(job, result);
     if (!json && result.failure) print(diagnosticText(result.failure, paint, width));
     if (!json && (result.failure || !quiet))

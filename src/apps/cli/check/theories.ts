@@ -12,11 +12,9 @@ import {
   type Checked,
   type CheckOutcome,
   type Claim,
-  checkedWarning,
   type ExitCode,
   exitCodes,
   isProblem,
-  jsonDiagnostic,
   jsonDocument,
   limitTexts,
   type TracedTheory,
@@ -37,25 +35,9 @@ export interface WellTyped {
   readonly warnings: readonly Diagnostic[];
 }
 
-/**
- * Prints the warnings about `theories`. Returns the checks that `--strict` turns them into, and the JSON field that lists
- * them after those of the context.
- */
-export function reportWarnings(
-  theories: readonly WellTyped[],
-  { quiet, strict }: CheckRequest,
-  context: CommandContext,
-) {
-  const warnings = uniqueDiagnostics(theories.flatMap((theory) => theory.warnings));
-  if (!quiet || strict) context.printDiagnostics(warnings, "warning");
-  const checks = theories.flatMap(({ name, path, warnings: own }) =>
-    (strict ? own : []).map((warning) => checkedWarning(warning, { suite: name, file: path })),
-  );
-  return { checks, json: warningsField([...context.warnings, ...warnings]) };
+export function reportWarnings(theories: readonly WellTyped[], { quiet }: CheckRequest, context: CommandContext): void {
+  for (const { name, path, warnings } of theories) context.warn(warnings, !quiet, { suite: name, file: path });
 }
-
-export const warningsField = (warnings: readonly Diagnostic[]): { readonly warnings?: readonly object[] } =>
-  warnings.length > 0 ? { warnings: warnings.map(jsonDiagnostic) } : {};
 
 /** Returns undefined if there is no folder of models to check the theories against. */
 export async function checkTheories(
@@ -97,25 +79,18 @@ export async function checkTheories(
   // A model repeats the warnings of its theories.
   const ofTheories = uniqueDiagnostics(theories.flatMap(({ warnings }) => warnings));
   const warnings = uniqueDiagnostics([...ofTheories, ...table.warnings]).slice(ofTheories.length);
-  const warned = reportWarnings([...theories, { name: "models", path: "", warnings }], request, context);
+  reportWarnings(theories, request, context);
+  context.warn(warnings, !request.quiet, { suite: "models" });
   return conclude(reports, context, {
     strict: request.strict,
     isOutputData: (request.format ?? "text") !== "text",
     errors: diagnostics,
     errorCode: diagnostics.some(({ rule }) => rule === "usage") ? exitCodes.usage : exitCodes.input,
-    warnings: request.strict ? [] : warnings.map((warning) => checkedWarning(warning, { suite: "models", file: "" })),
-    checks: [
-      ...theories.map(checkOfTypes),
-      ...rows.flatMap(checksOfTheory),
-      ...rows.flatMap(omissionsOf),
-      ...rest,
-      ...warned.checks,
-    ],
+    checks: [...theories.map(checkOfTypes), ...rows.flatMap(checksOfTheory), ...rows.flatMap(omissionsOf), ...rest],
     json: (conclusion) =>
       jsonDocument([], diagnostics, conclusion, {
         theories: traceabilityJson(rows),
         ...(request.audit === "off" && { audit: { states: 0, off: true } }),
-        ...warned.json,
       }),
   });
 }

@@ -21,13 +21,13 @@ import {
   unknownNames,
 } from "../../../checker/driver/index.ts";
 import { expandPaths, type SpecLibrary } from "../../../host/files.ts";
-import { type Configuration, configurations } from "../../../language/ir/index.ts";
+import { type Configuration, configurations, expectsFailure } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
 import type { TracedTheory } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
 import { claimantsIn, theoriesIn } from "./claimants.ts";
-import { Examples, expectsFailure } from "./examples.ts";
+import { Examples } from "./examples.ts";
 import { type CheckRequest, hidesProgress } from "./requests.ts";
 import { TheoryRow } from "./theory-row.ts";
 

@@ -16,7 +16,7 @@ import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
 import { saveText } from "../../../host/files.ts";
 import {
   type ComparisonResult,
-  codeWarningChecks,
+  collectedCodeWarnings,
   comparisonText,
   hasSeveralSearches,
   searchesJson,
@@ -98,7 +98,7 @@ async function compare(
     onCalls: recorder?.add,
     maxMemory: memoryFor(request, host),
     onResult(compared, question) {
-      context.warn(compared.deprecations, strict || !(request.json || request.quiet));
+      context.warn(compared.deprecations, !request.json && !request.quiet);
       const search = isNameNeeded ? question.search?.name : undefined;
       const again = againLine(host.command, "compare", [wanted], { ...request, search });
       const result: ComparisonResult = { seconds: (host.now() - started) / 1000, ...compared.result, again };
@@ -124,8 +124,9 @@ async function compare(
   const total = searchesResult(results, searched.skipped, inapplicable);
   if (hasSeveralSearches(total)) {
     context.listener?.({ kind: "searches", total });
-    show(total.kind !== "holds", () => searchesText(total, paint, width));
+    show(total.kind !== "holds" || inapplicable.length > 0, () => searchesText(total, paint, width));
   }
+  context.warnings.add(collectedCodeWarnings(total.totals.warnings, { suite: `lockstep ${name}`, file: found.file }));
   const { decisive: result } = total;
   const { replaySteps } = searched.compared.at(-1)!;
   const unsaved = result.explanation
@@ -136,7 +137,6 @@ async function compare(
   return conclude(request, context, {
     checks: [...results.flatMap(checksWithDetails), ...total.ownChecks],
     strict: isStrictCommand(found, request, context),
-    warnings: codeWarningChecks(total.totals.warnings, { suite: `lockstep ${name}`, file: found.file }),
     errors: [...unsaved, ...(measured?.errors ?? [])],
     errorCode: exitCodes.usage,
     json: (conclusion) => searchesJson(total, conclusion, measured?.coverage),

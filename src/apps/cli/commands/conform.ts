@@ -5,7 +5,14 @@
 
 import { checkLogs, type LogOptions, stoppedEarly } from "../../../api/internal/log-check.ts";
 import { Supervisor } from "../../../base/support/index.ts";
-import { allHold, createPaint, type ExitCode, exitCodes, jsonDocument } from "../../../output/report/index.ts";
+import {
+  allHold,
+  applyStrictness,
+  createPaint,
+  type ExitCode,
+  exitCodes,
+  jsonDocument,
+} from "../../../output/report/index.ts";
 import { type LogReport, logSummary } from "../../../output/report/traces/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
@@ -66,16 +73,19 @@ function report(request: ConformRequest, context: CommandContext, outcome: LogRe
   const { errors, errorCode } = summary;
   const details = () => summary.text(createPaint(false), 100);
   const checks = summary.checks.map((check, at) => ({ details, ...check, ...(at === 0 && { seconds }) }));
+  const own = context.warnings.add(summary.warnings.map((warning) => ({ ...warning, details })));
   if (!request.json) {
     context.printDiagnostics(errors);
-    if (!request.quiet || !allHold(checks)) context.print(summary.text(context.paint, context.width));
+    if (!request.quiet || !allHold(applyStrictness(checks, own, request).checks))
+      context.print(summary.text(context.paint, context.width));
   }
   return conclude(request, context, {
     checks,
     errors,
     errorCode,
-    // The summary has applied `--strict` to the log. A model that is merely written for an earlier release still passes.
-    strict: request.strict && context.warnings.some(({ rule }) => rule !== "deprecated" && rule !== "released-text"),
+    strict: request.strict,
+    // A model that is merely written for an earlier release still passes.
+    tolerated: ["deprecated", "released-text"],
     json: (conclusion) => jsonDocument([{ ...summary.json(), seconds }], errors, conclusion),
   });
 }

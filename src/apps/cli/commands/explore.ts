@@ -18,6 +18,7 @@ import {
   explorationDetails,
   explorationJson,
   explorationText,
+  explorationWarnings,
   failingCases,
   failureText,
   verdictText,
@@ -187,6 +188,7 @@ class ExploreRun {
         realTime: system.realTime,
         started: this.#request.maxTime === undefined ? undefined : this.#began,
         syntax: "flags",
+        warn: (warnings, origin) => this.#context.warn(warnings, !json && !quiet, { ...origin, suite: name }),
         files: host,
         environment,
         cancellable: (work) => withinLimit(host, this.#request, work),
@@ -277,6 +279,7 @@ class ExploreRun {
     const { host, paint, width, listener } = this.#context;
     const { verdict, warnings, seconds, operations } = exploration.outcome;
     this.#explorations.push(exploration);
+    this.#context.warnings.add(explorationWarnings(exploration));
     this.#checks.push(
       ...explorationChecks(exploration).map((check, at) => ({
         ...(at === 0 && { seconds }),

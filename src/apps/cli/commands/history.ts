@@ -62,7 +62,7 @@ async function checkFile(path: string, request: HistoryRequest, context: Command
   }
   if (explanation) {
     const warnings = [...objectWarnings(request.object, host), ...(explanation.warnings ?? [])];
-    context.warn(warnings, request.strict || !(request.json || request.quiet));
+    context.warn(warnings, !request.json && !request.quiet);
     context.listener?.({ kind: "history", explanation });
     if (!request.json && !(request.quiet && allHold(checks))) print(historyText(explanation, paint, width));
     if (request.svg !== undefined) {

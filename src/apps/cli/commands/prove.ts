@@ -18,7 +18,6 @@ import { createLibrary, expandPaths, saveText } from "../../../host/files.ts";
 import type { Solver } from "../../../host/solver/solver.ts";
 import {
   type Checked,
-  checkedWarning,
   checkItems,
   type ExitCode,
   exitCodes,
@@ -26,6 +25,8 @@ import {
   jsonText,
   limitTexts,
   plural,
+  runWarningFields,
+  warningsField,
 } from "../../../output/report/index.ts";
 import { checksOfProof, proofText, summaryOf } from "../../../output/report/prover/index.ts";
 import {
@@ -37,7 +38,7 @@ import {
   type Violation,
 } from "../../../prover/index.ts";
 import { conclude } from "../invocation/conclude.ts";
-import { addNewDiagnostics, type CommandContext } from "../invocation/context.ts";
+import type { CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
@@ -148,12 +149,15 @@ async function proveAndReport(
     errors,
     errorCode: opened && !solver ? exitCodes.usage : undefined,
     checks: [...results.checks, ...notRequested],
-    warnings: jobs.flatMap((job) =>
-      job.warnings.map((one) => checkedWarning(one, { suite: job.name, file: job.path })),
-    ),
-    json: ({ exit, checks }) => {
+    json: (conclusion) => {
+      const { exit, checks } = conclusion;
       const document = { schema: "lockstep/prove/1", exit, solver: solver?.version, results: results.json };
-      return `${jsonText({ ...document, diagnostics: errors.map(jsonDiagnostic), checks: checkItems(checks) }, 2)}\n`;
+      const lists = {
+        diagnostics: errors.map(jsonDiagnostic),
+        ...runWarningFields(conclusion),
+        checks: checkItems(checks),
+      };
+      return `${jsonText({ ...document, ...lists }, 2)}\n`;
     },
   });
 }
@@ -193,7 +197,6 @@ async function proveEach(
   const { host, paint, width } = context;
   const unwritten: Diagnostic[] = [];
   const unsaved: Diagnostic[] = [];
-  const printed: Diagnostic[] = [];
   const onQueryOf =
     request.smt2 === undefined
       ? undefined
@@ -207,7 +210,7 @@ async function proveEach(
       results.checks.push({ ...subject, verdict: "undecided", reason: limitTexts.interrupted, cause: "interrupt" });
       continue;
     }
-    context.printDiagnostics(addNewDiagnostics(printed, job.warnings), "warning");
+    context.warn(job.warnings, true, { suite: job.name, file: job.path, listedIn: "configuration" });
     const shown = withProgressLine(host, job.name, hidesProgress);
     const environment = { watch: watch.child(request, shown), solver, findLemmas, onQuery: onQueryOf?.(job) };
     const result = await proveJob(job, request, environment);
@@ -231,7 +234,7 @@ async function proveEach(
     const saving = request.save ? saveProof(result, summary.verdict === "proved", host) : undefined;
     if (saving?.error) unsaved.push(saving.error);
     if (request.json) {
-      const warnings = job.warnings.length > 0 ? job.warnings.map(jsonDiagnostic) : undefined;
+      const { warnings } = warningsField(job.warnings);
       results.json.push({ file: job.path, ...summary, warnings, saved: saving?.path, ...tracesOf(result) });
     } else {
       if (!request.quiet || summary.verdict !== "proved")

@@ -19,7 +19,7 @@ import {
 } from "../../../conformance/simulation/index.ts";
 import { saveText } from "../../../host/files.ts";
 import {
-  codeWarningChecks,
+  collectedCodeWarnings,
   type SimulatedRuns,
   simulatedChecks,
   simulatedRunsJson,
@@ -107,7 +107,7 @@ async function simulate(
   if ("stop" in prepared) return concludeWhileLoading("simulate", wanted, prepared.stop, request, context);
   if ("diagnostics" in prepared.value) return concludeWithErrors(request, context, prepared.value.diagnostics);
   const { simulator, model, sizes, validate } = prepared.value;
-  context.warn(model.deprecations, strict || !(request.json || request.quiet));
+  context.warn(model.deprecations, !request.json && !request.quiet);
   if (simulator.isModelDriven)
     context.warn(ignoredOptions("simulate", request, { input: "on runs that the model drives" }));
   if (traceOut !== undefined && simulator.isModelDriven)
@@ -183,10 +183,9 @@ function reportRuns(
   const isNotable = !allHold(checks) || runs.result.warnings.length > 0;
   if (!request.json && (!request.quiet || isNotable)) print(simulatedRunsText(runs, paint, width));
   const json = (conclusion: Conclusion) => simulatedRunsJson(runs, [], conclusion);
-  const warnings = codeWarningChecks(runs.result.warnings, checks[0]!);
+  context.warnings.add(collectedCodeWarnings(runs.result.warnings, checks[0]!));
   return conclude(request, context, {
     checks,
-    warnings,
     strict: request.strict,
     errors,
     errorCode: exitCodes.usage,

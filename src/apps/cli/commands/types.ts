@@ -32,7 +32,7 @@ export const types: Subcommand = {
 function writeTypes(
   path: string,
   request: TypesRequest,
-  { host, printLine, printVerbatim, printDiagnostics }: CommandContext,
+  { host, printLine, printVerbatim, printDiagnostics, warn }: CommandContext,
 ): ExitCode {
   const refuse = (diagnostics: readonly Diagnostic[], exit: ExitCode): ExitCode => {
     printDiagnostics(diagnostics);
@@ -58,7 +58,7 @@ function writeTypes(
   if (!model) return refuse(diagnostics, exitCodeOfErrors(diagnostics));
   const dropping = droppedRepliesError(model);
   if (dropping) return refuse([dropping], exitCodeOfErrors([dropping]));
-  printDiagnostics(model.deprecations, "warning");
+  warn(model.deprecations);
   const text = request.mapping ? mappingTypes(model, path) : kindTypes(model, path);
   if (request.out === undefined) {
     printVerbatim(text);

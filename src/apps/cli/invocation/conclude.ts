@@ -5,26 +5,25 @@
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 import {
+  acceptedText,
+  applyStrictness,
   type Checked,
   type Conclusion,
   checkedDiagnostic,
-  checkedWarning,
   conclusionOf,
   type ExitCode,
   exitCodes,
+  footnoteLines,
   jsonDocument,
+  type Strictness,
   strictFailureLine,
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "./context.ts";
 import { exitCodeOfError } from "./error-codes.ts";
 import { type ReportRequest, saveReports } from "./reports.ts";
 
-interface CommandResult {
+interface CommandResult extends Strictness {
   readonly checks?: readonly Checked[];
-  /** Warnings, built with `checkedWarning`. The caller has printed them. They appear in SARIF. */
-  readonly warnings?: readonly Checked[];
-  /** Whether `warnings` and those of the context count as violations. */
-  readonly strict?: boolean;
   /** Whether the standard output is for programs, such as a scenario or a table, and must have no verdict line. */
   readonly isOutputData?: boolean;
   /** Errors in the input, and outputs that could not be written. The caller has printed them. */
@@ -37,27 +36,36 @@ interface CommandResult {
 
 export function conclude(request: ReportRequest, context: CommandContext, result: CommandResult): ExitCode {
   const { checks = [], errors = [], errorCode, json = (conclusion) => jsonDocument([], errors, conclusion) } = result;
-  const all = [...errors.map((error) => checkedDiagnostic(error, errorCode ?? exitCodeOfError(error))), ...checks];
-  const warnings: Checked[] = [];
-  (result.strict ? all : warnings).push(
-    ...(result.warnings ?? []),
-    ...context.warnings.map((warning) =>
-      checkedWarning(warning, { suite: "input", file: warning.span?.source.path ?? "" }),
-    ),
-  );
-  const unwrittenHtml = context.saveHtml?.();
-  if (unwrittenHtml) all.push(checkedDiagnostic(unwrittenHtml, exitCodes.usage));
-  const unwritten = saveReports(request, conclusionOf(all), warnings, context.host);
+  const failed = errors.map((error) => checkedDiagnostic(error, errorCode ?? exitCodeOfError(error)));
+  const judged = applyStrictness([...failed, ...checks], context.warnings.all, result);
+  context.printWarnings(judged.failing.filter(({ listedIn }) => !listedIn));
+  const conclusionWith = (unwritten: readonly Diagnostic[]): Conclusion => ({
+    ...judged,
+    ...conclusionOf([...judged.checks, ...unwritten.map((error) => checkedDiagnostic(error, exitCodes.usage))]),
+  });
+  const unwrittenHtml = [context.saveHtml?.(judged) ?? []].flat();
+  const unwritten = saveReports(request, conclusionWith(unwrittenHtml), context.host);
   context.printDiagnostics(unwritten);
-  const conclusion = conclusionOf([...all, ...unwritten.map((error) => checkedDiagnostic(error, exitCodes.usage))]);
+  const conclusion = conclusionWith([...unwrittenHtml, ...unwritten]);
   context.listener?.({ kind: "conclusion", conclusion });
   if (request.json) context.host.output.write(json(conclusion));
-  else if (result.strict && conclusion.exit === exitCodes.warning) {
-    const line = strictFailureLine(all, context.paint);
-    if (result.isOutputData) context.host.errors.write(`${line}\n`);
-    else context.print(line);
-  }
+  else
+    for (const line of closingLines(conclusion, request, context))
+      if (result.isOutputData) context.host.errors.write(`${line}\n`);
+      else context.print(line);
   return conclusion.exit;
+}
+
+function closingLines(
+  { checks, warnings = [], exit }: Conclusion,
+  { quiet }: ReportRequest,
+  { paint, width }: CommandContext,
+): readonly string[] {
+  const accepted = quiet ? undefined : acceptedText(warnings);
+  return [
+    ...footnoteLines(accepted ? [{ text: accepted, style: "faint" }] : [], paint, width),
+    ...(exit === exitCodes.warning ? [strictFailureLine(checks, paint)] : []),
+  ];
 }
 
 /** Ends a command that cannot check anything: prints `errors`, and concludes with them alone. */

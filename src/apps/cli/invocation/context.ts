@@ -1,8 +1,7 @@
 /** The context that every command receives: the host, colour settings, and output functions. */
 
 import type { CommandListener } from "../../../api/internal/listener.ts";
-import type { Diagnostic } from "../../../base/source/index.ts";
-import { uniqueDiagnostics } from "../../../checker/driver/index.ts";
+import { type Diagnostic, diagnosticKey } from "../../../base/source/index.ts";
 import { withCommand } from "../../../host/command-name.ts";
 import { packagePathsNote } from "../../../host/display-paths.ts";
 import type { Host } from "../../../host/host.ts";
@@ -10,9 +9,14 @@ import {
   createPaint,
   diagnosticText,
   guardOutput,
+  type JudgedWarnings,
+  openWarnings,
   type Paint,
   printable,
   type Severity,
+  type Warning,
+  WarningCollector,
+  type WarningOrigin,
   wantsColor,
 } from "../../../output/report/index.ts";
 
@@ -31,54 +35,46 @@ export interface CommandContext {
   /** Writes file content, such as a formatted model, to stdout. It is escaped only if stdout is a terminal. */
   printVerbatim(text: string): void;
   /** Writes the report of `--html`, so that `conclude` can count a failure, which is printed later. */
-  saveHtml?(): Diagnostic | undefined;
+  saveHtml?(judged: JudgedWarnings): Diagnostic | undefined;
   /** Writes diagnostics to stderr. */
   printDiagnostics(diagnostics: readonly Diagnostic[], severity?: Severity): void;
-  /** The warnings about the invocation as a whole, which `conclude` adds to the reports. */
-  readonly warnings: readonly Diagnostic[];
-  /** Adds warnings to `warnings`, unless they are there already, and prints them if `isShown` (the default). */
-  warn(warnings: readonly Diagnostic[], isShown?: boolean): void;
+  /** All warnings of the invocation, which `conclude` judges and reports. Add directly those that a result prints. */
+  readonly warnings: WarningCollector;
+  /** Adds warnings to `warnings`, and prints them if `isShown` (the default). `conclude` prints any that fail the run. */
+  warn(warnings: readonly Warning[], isShown?: boolean, origin?: WarningOrigin): void;
+  /** Writes to stderr the warnings that are not accepted, and that it has not written before. */
+  printWarnings(warnings: readonly Warning[]): void;
 }
 
 /** The maximum number of diagnostics to print at once. */
 const maxDiagnostics = 50;
 
-/** Appends the diagnostics of `found` that `known` lacks to it, and returns them. `known` must have no duplicates. */
-export function addNewDiagnostics(known: Diagnostic[], found: readonly Diagnostic[]): readonly Diagnostic[] {
-  const added = uniqueDiagnostics([...known, ...found]).slice(known.length);
-  known.push(...added);
-  return added;
-}
-
 export function createContext(given: Host, listener?: CommandListener): CommandContext {
-  const fallbacks = new Set<string>();
-  /** A command may load its model many times, but prints the warning about a released text once. */
-  const isNew = ({ rule, span, message }: Diagnostic): boolean => {
-    const key = `${span?.source.path} ${message}`;
-    return rule !== "released-text" || (!fallbacks.has(key) && Boolean(fallbacks.add(key)));
-  };
+  const printed = new Set<string>();
+  const isNew = (warning: Diagnostic): boolean =>
+    !printed.has(diagnosticKey(warning)) && Boolean(printed.add(diagnosticKey(warning)));
   const onFallback = (warning: Diagnostic) => context.warn([warning]);
   const host = { ...given, onFallback, output: guardOutput(given.output), errors: guardOutput(given.errors) };
   const paint = createPaint(wantsColor(host.environment, host.output.isTerminal));
   const errorPaint = createPaint(wantsColor(host.environment, host.errors.isTerminal));
   const width = Math.max(40, host.output.columns);
-  const warnings: Diagnostic[] = [];
+  const warnings = new WarningCollector();
   const context: CommandContext = {
     host,
     paint,
     width,
     listener,
     warnings,
-    warn(all, isShown = true) {
-      const added = addNewDiagnostics(warnings, all);
-      if (isShown && added.length > 0) context.printDiagnostics(added, "warning");
+    warn(all, isShown = true, origin = {}) {
+      warnings.add(all, origin);
+      if (isShown) context.printWarnings(all);
     },
+    printWarnings: (all) => context.printDiagnostics(openWarnings(all).filter(isNew), "warning"),
     printLine: (line) => host.output.write(`${printable(line)}\n`),
     printVerbatim: (text) => (given.output.isTerminal ? host : given).output.write(text),
     print: (text) => host.output.write(`${text}\n`),
-    printDiagnostics(all, severity = "error") {
-      const diagnostics = severity === "error" ? all : all.filter(isNew);
-      listener?.({ kind: "diagnostics", diagnostics, severity });
+    printDiagnostics(diagnostics, severity = "error") {
+      if (severity === "error") listener?.({ kind: "errors", diagnostics });
       for (const plain of diagnostics.slice(0, maxDiagnostics)) {
         const diagnostic = { ...plain, hint: plain.hint && withCommand(plain.hint, host.command) };
         const { message, hint = "" } = diagnostic;

@@ -69,7 +69,8 @@ export function isStrictCommand(
   request: CodeRequest,
   context: CommandContext,
 ): boolean {
-  return request.strict || isStrict(protocol, model, { ...request, warnings: context.warnings }, context.host);
+  const warnings = context.warnings.all.filter(({ listedIn }) => !listedIn);
+  return request.strict || isStrict(protocol, model, { ...request, warnings }, context.host);
 }
 
 /** Ends a command that was stopped before its first check. */

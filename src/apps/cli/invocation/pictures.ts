@@ -6,7 +6,7 @@
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { saveText } from "../../../host/files.ts";
-import { exitCodes, printable, worstExitCode } from "../../../output/report/index.ts";
+import { exitCodes, type JudgedWarnings, printable, worstExitCode } from "../../../output/report/index.ts";
 import type { Work } from "./subcommand.ts";
 
 export interface PictureRequest {
@@ -23,8 +23,9 @@ export function withPictures({ html, mermaid, json, quiet }: PictureRequest, wor
     const pictures = new (await import("./result-renderer.ts")).ResultRenderer();
     const print = mermaid ? (text: string) => host.errors.write(`${text}\n`) : given.print;
     let saved: { readonly failure: Diagnostic | undefined } | undefined;
-    const saveHtml = () => {
-      if (html !== undefined && !pictures.isEmpty) saved = { failure: saveText(pictures.html(host), html, host) };
+    const saveHtml = (judged?: JudgedWarnings) => {
+      if (html !== undefined && !pictures.isEmpty)
+        saved = { failure: saveText(pictures.html(host, judged), html, host) };
       return saved?.failure;
     };
     const code = await work({

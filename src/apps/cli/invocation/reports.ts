@@ -3,11 +3,10 @@ import { basename } from "node:path";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { saveText } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
-import { type Checked, type Conclusion, junitText, sarifText } from "../../../output/report/index.ts";
+import { type Conclusion, junitText, sarifText } from "../../../output/report/index.ts";
 
 interface ReportInput {
   readonly conclusion: Conclusion;
-  readonly warnings: readonly Checked[];
   /** The path that the report is written to. */
   readonly file: string;
   /** The version of Lockstep. */
@@ -24,8 +23,8 @@ const reportFormats = {
     render: ({ conclusion }) => junitText(conclusion.checks),
   },
   sarif: {
-    render: ({ conclusion, warnings, file, version }) =>
-      sarifText(conclusion, { version, warnings, category: basename(file).replace(/(\.sarif)?(\.json)?$/, "") }),
+    render: ({ conclusion, file, version }) =>
+      sarifText(conclusion, { version, category: basename(file).replace(/(\.sarif)?(\.json)?$/, "") }),
   },
 } satisfies Record<string, ReportFormat>;
 
@@ -33,23 +32,17 @@ type FormatName = keyof typeof reportFormats;
 
 export const reportFormatNames = Object.keys(reportFormats) as readonly FormatName[];
 
-/** An output path per format, and `--json`. */
+/** An output path per format, `--json` and `--quiet`. */
 export interface ReportRequest extends Readonly<Partial<Record<FormatName, string>>> {
   readonly json?: boolean;
+  readonly quiet?: boolean;
 }
 
 /** Writes the reports that `request` asks for. Returns a diagnostic for each file that could not be written. */
-export function saveReports(
-  request: ReportRequest,
-  conclusion: Conclusion,
-  warnings: readonly Checked[],
-  host: Host,
-): readonly Diagnostic[] {
+export function saveReports(request: ReportRequest, conclusion: Conclusion, host: Host): readonly Diagnostic[] {
   return reportFormatNames.flatMap((name) => {
     const file = request[name];
     if (file === undefined) return [];
-    return (
-      saveText(reportFormats[name].render({ conclusion, warnings, file, version: host.version }), file, host) ?? []
-    );
+    return saveText(reportFormats[name].render({ conclusion, file, version: host.version }), file, host) ?? [];
   });
 }

@@ -4,6 +4,7 @@ import { explorationPage } from "../../../api/exploration-report.ts";
 import type { CommandEvent } from "../../../api/internal/listener.ts";
 import type { Host } from "../../../host/host.ts";
 import { pageAlone } from "../../../host/page-files.ts";
+import type { JudgedWarnings } from "../../../output/report/index.ts";
 import {
   comparisonData,
   historyData,
@@ -23,6 +24,7 @@ import {
   mermaid,
   type ResultData,
   standalone,
+  withWarnings,
 } from "../../../output/view/run/index.ts";
 import { classify } from "../../lsp/language/index.ts";
 
@@ -52,12 +54,13 @@ function resultOf(event: CommandEvent): LiveResult | ResultData | undefined {
       return historyData(event.explanation);
     case "proof":
     case "conclusion":
-    case "diagnostics":
+    case "errors":
       return undefined;
   }
 }
 
 const ranks = { bad: 0, open: 1, good: 2 } as const;
+const failuresFirst = (a: LiveResult, b: LiveResult): number => ranks[a.data.tone] - ranks[b.data.tone];
 
 /** Computes the syntax highlighting in advance, because the standalone HTML report has no parser. */
 const coloursOf = (text: string): Coloured[] =>
@@ -79,7 +82,7 @@ export class ResultRenderer {
     const made = resultOf(event);
     if (!made) return;
     this.#results.push("data" in made ? made : { data: made, runs: [], files: {} });
-    this.#results.sort((a, b) => ranks[a.data.tone] - ranks[b.data.tone]);
+    this.#results.sort(failuresFirst);
   };
 
   /** Returns the Mermaid diagram of the first result. */
@@ -88,8 +91,15 @@ export class ResultRenderer {
     return mermaid(data.runs.find(({ tone }) => tone === data.tone) ?? data.runs[0], data);
   }
 
-  html(host: Host): string {
-    const data = standalone(this.#results);
+  html(host: Host, { warnings = [], failing }: Partial<JudgedWarnings> = {}): string {
+    const results = this.#results.map((live) => {
+      const { name, path } = live.data;
+      const own = warnings.filter(
+        (one) => one.listedIn !== "configuration" || (one.suite === name && one.file === path),
+      );
+      return withWarnings(live, own, failing);
+    });
+    const data = standalone(results.sort(failuresFirst));
     const models = Object.entries(data.files).filter(([path]) => !/\.[cm]?[jt]sx?$/.test(path));
     const colours = Object.fromEntries(models.map(([path, text]) => [path, coloursOf(text)]));
     return pageAlone(host, { ...data, colours });

@@ -1,8 +1,9 @@
 /** Converts diagnostics to editor problems, all located in the current file. */
 
 import { type Diagnostic, positionAt, type Span } from "../../../base/source/index.ts";
-import type { Library } from "../../../language/ir/index.ts";
+import { type Library, markAccepted } from "../../../language/ir/index.ts";
 import type { FileAnalysis } from "./analysis.ts";
+import { ignoreFix } from "./ignore-fix.ts";
 import type { FileRange, Problem } from "./types.ts";
 
 export const fileRange = ({ source, start, end }: Span): FileRange => ({ path: source.path, start, end });
@@ -28,6 +29,7 @@ export function problemsOf(analysis: FileAnalysis, library: Library): readonly P
     const here = external
       ? (related.find((one) => one.span.source.path === source.path)?.span ?? useOf(external.source.path))
       : span;
+    const accepted = external ? useOf(external.source.path) : span;
     const where = external ? `${fileAndLine(external)}: ` : "";
     return {
       start: here?.start ?? 0,
@@ -41,6 +43,7 @@ export function problemsOf(analysis: FileAnalysis, library: Library): readonly P
         ...fileRange(one.span),
         message: one.message,
       })),
+      ...(severity === "warning" && accepted && { ignoreFix: ignoreFix(source, accepted.start, rule) }),
       ...(fix &&
         !external && {
           fix: { title: fix.title, edits: fix.edits.map((edit) => ({ ...fileRange(edit.span), text: edit.text })) },
@@ -55,5 +58,8 @@ export function problemsOf(analysis: FileAnalysis, library: Library): readonly P
   );
   const errors = [...unreadable, ...errorDiagnostics].map((one) => problem(one, "error"));
   const warnings = program?.units.flatMap(({ name }) => program.variants.get(name.text)?.warnings ?? []) ?? [];
-  return errors.length > 0 ? errors : [...warnings, ...analysis.deprecations].map((one) => problem(one, "warning"));
+  if (errors.length > 0) return errors;
+  return [...markAccepted(warnings, program?.ignoreComments ?? []), ...analysis.deprecations]
+    .filter(({ acceptance }) => !acceptance)
+    .map((one) => problem(one, "warning"));
 }

@@ -15,8 +15,10 @@ import {
   type JobResult,
   parseSettings,
   profile,
+  RunWarnings,
   selectJobs,
   unsupportedFeaturesOfJobs,
+  warningsOfSingleRun,
 } from "../../../checker/driver/index.ts";
 import { link, lower } from "../../../language/ir/index.ts";
 import { FamilySummary } from "../../../output/report/index.ts";
@@ -26,6 +28,7 @@ import {
   liveFamily,
   liveResult,
   type TextLibrary,
+  withWarnings,
 } from "../../../output/view/index.ts";
 import type { CheckRequest, Target } from "./protocol.ts";
 
@@ -69,7 +72,7 @@ export async function checkTarget(
   if (!isJob(job)) return checkWholeFamily(job, request, world, againOf);
   if (target?.kind !== "run") return checkConfiguration(job, request, world, againOf(job));
   const { live, machine } = executeScenario(job, target.name);
-  return { value: { live, subject: { job, machine } }, diagnostics };
+  return { value: { live: withWarnings(live, job.warnings), subject: { job, machine } }, diagnostics };
 }
 
 /**
@@ -118,12 +121,13 @@ async function checkConfiguration(
   const watch = new Supervisor(world, request);
   const subject = await checkJob(job, request, watch).finally(watch.end);
   const { machine, verdict } = subject;
-  const options = { again, failedScenariosOnly: true };
+  const liveOf = (result: JobResult): LiveResult =>
+    withWarnings(liveResult(result, { again, failedScenariosOnly: true }), warningsOfSingleRun(result));
   async function count() {
     const asked = { ...request, ...counting.limits, deadlock: false, stepsOnly: true };
     const later = new Supervisor(world, asked);
     const counted = await profile(machine, verdict, asked, later).finally(later.end);
-    return counted.limit ? undefined : liveResult({ ...subject, profile: counted }, options);
+    return counted.limit ? undefined : liveOf({ ...subject, profile: counted });
   }
   const { states } = verdict.statistics;
   const isCountable =
@@ -132,7 +136,7 @@ async function checkConfiguration(
     !verdict.partialOrder &&
     verdict.findings.every(({ kind }) => kind === "unreached");
   const isSmall = states <= counting.atOnce && !verdict.symmetry?.types.length && !verdict.reduced;
-  const live = (isCountable && isSmall && (await count())) || liveResult(subject, options);
+  const live = (isCountable && isSmall && (await count())) || liveOf(subject);
   return { value: { live, subject, count: isCountable && !isSmall ? count : undefined }, diagnostics };
 }
 
@@ -146,6 +150,7 @@ async function checkWholeFamily(
   againOf: (member: Job) => string | undefined,
 ): Promise<Phase<CheckedTarget>> {
   const summary = new FamilySummary(family);
+  const run = new RunWarnings([family]);
   const watch = new Supervisor(world, request);
   let subject: JobResult | undefined;
   try {
@@ -153,6 +158,7 @@ async function checkWholeFamily(
     for await (const { value: result, diagnostics } of members) {
       if (!result) return { diagnostics };
       summary.add(result);
+      run.observe(result);
       if (isUnexpected(result)) subject ??= result;
     }
     summary.end(watch.seconds, watch.limit);
@@ -160,5 +166,6 @@ async function checkWholeFamily(
     watch.end();
   }
   const shown = subject && liveResult(subject, { again: againOf(subject.job) });
-  return { value: { live: liveFamily(summary, shown), subject }, diagnostics: [] };
+  const warnings = [...summary.warnings, ...run.finish().map(({ warning }) => warning)];
+  return { value: { live: withWarnings(liveFamily(summary, shown), warnings), subject }, diagnostics: [] };
 }

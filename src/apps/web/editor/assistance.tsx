@@ -30,10 +30,12 @@ function diagnostics(language: LanguageClient): Extension {
   async function underline(view: EditorView, path: string) {
     const problems = await language.aboutMeaning((service, sources) => service.diagnostics(sources));
     const { doc } = view.state;
-    const shown = ({ start, end, severity, message, rule, fix }: Problem): Diagnostic => {
-      const changes = fix?.edits.map((edit) => ({ from: edit.start, to: edit.end, insert: edit.text }));
-      const apply = () => view.state.doc === doc && view.dispatch({ changes });
-      const actions = fix?.edits.every((edit) => edit.path === path) ? [{ name: fix.title, apply }] : [];
+    const shown = ({ start, end, severity, message, rule, fix, ignoreFix }: Problem): Diagnostic => {
+      const actions = [fix, ignoreFix].flatMap((one) => {
+        if (!one?.edits.every((edit) => edit.path === path)) return [];
+        const changes = one.edits.map((edit) => ({ from: edit.start, to: edit.end, insert: edit.text }));
+        return { name: one.title, apply: () => view.state.doc === doc && view.dispatch({ changes }) };
+      });
       return { from: start, to: end, severity, message, source: rule, actions };
     };
     if (problems) view.dispatch(setDiagnostics(view.state, problems.map(shown)));

@@ -14,11 +14,11 @@ const Section = ({ title, children }: { readonly title: string; readonly childre
   </section>
 );
 
-const Warning = ({ message, hint, place }: DiagnosticData) => (
+const Warning = ({ rule, message, hint, place }: DiagnosticData) => (
   <div class="entry">
     <div>
       <p class="by-fault">{message}</p>
-      <p class="soft">{hint}</p>
+      <p class="soft">{[rule && `warning[${rule}]`, hint].filter(Boolean).join(" · ")}</p>
     </div>
     <LocationLink place={place} />
   </div>

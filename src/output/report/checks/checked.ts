@@ -140,12 +140,6 @@ const verdictRules = {
     explanation:
       "A key is not in a `terminal` state by the mapping's `deadline`, or at the end of a log that the mapping declares `complete`. Look for what should have followed its last line.",
   },
-  assumed: {
-    exit: exitCodes.warning,
-    title: "A log conforms only with an assumption",
-    explanation:
-      "The log conforms only with a fault that no line shows, in another order, or with a lost or copied line. That is a failure under `--strict`. If the assumption cannot be true, exclude it in the mapping with `loggedFaults`, `ordered` or `repeats`, to see the violation that it hides.",
-  },
   "rejected-code": {
     exit: exitCodes.safety,
     title: "The code does not conform to the model",
@@ -258,17 +252,3 @@ export function checkedDiagnostic(diagnostic: Diagnostic, exit: ExitCode): Check
   if (exit === exitCodes.interrupted) return { ...subject, verdict: "undecided", rule, reason, cause: "interrupt" };
   return { ...subject, verdict: "error", rule, reason, exit: exit === exitCodes.holds ? exitCodes.input : exit };
 }
-
-/** With `--strict`, a warning is a violated item. */
-export const checkedWarning = (
-  { rule, message, span }: Diagnostic,
-  about: Pick<Checked, "suite" | "file">,
-): Checked => ({
-  ...about,
-  name: `warning ${message}`,
-  place: span,
-  verdict: "violated",
-  rule,
-  reason: message,
-  exit: exitCodes.warning,
-});

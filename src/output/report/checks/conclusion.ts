@@ -8,8 +8,10 @@ import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
 import { type Checked, type CheckRule, exitCodeOf, fileOf, lineOf } from "./checked.ts";
 import { type ExitCode, exitCodes, worstExitCode } from "./exit-codes.ts";
+import type { JudgedWarnings } from "./warnings.ts";
 
-export interface Conclusion {
+/** Only the conclusion of a whole run has the warnings. */
+export interface Conclusion extends Partial<JudgedWarnings> {
   readonly checks: readonly Checked[];
   /** `holds` exactly when `exit` is 0. */
   readonly verdict: "holds" | "violated" | "undecided" | "error";

@@ -1,7 +1,7 @@
 /** Reports of `compare` and `simulate`. This is a separate entry point so that checking a model does not load them. */
 
 export { type Assumptions, assumptionFields } from "./code/assumptions.ts";
-export { codeWarningChecks, codeWarningLines, warningDetailLines } from "./code/code-warnings.ts";
+export { codeWarningLines, collectedCodeWarnings, warningDetailLines } from "./code/code-warnings.ts";
 export { divergenceExtent, repairSuggestions } from "./code/divergence.ts";
 export { declaredProperties, hasAssertions } from "./code/model-properties.ts";
 export { firstUndecidedReason, stoppedWhileLoading, undecidedByStop } from "./code/stopped-checks.ts";

@@ -1,4 +1,5 @@
 /** The list of checks for an exploration of async code, from which its verdict and exit code are derived. */
+
 import {
   type CoveredBound,
   type ExploreOutcome,
@@ -16,6 +17,7 @@ import {
 import type { Checked, CheckOutcome, CheckRule } from "../checks/checked.ts";
 import { isProblem } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
+import type { Warning } from "../checks/warnings.ts";
 import { afterViolation } from "../conformance/code/stopped-checks.ts";
 import { plural } from "../text/numbers.ts";
 import { messageLines, type ShowPath, violationTitle } from "./exploration-trace.ts";
@@ -73,6 +75,17 @@ export function explorationChecks(system: ExploredSystem): readonly Checked[] {
     { suite, file, name: "other schedules", verdict: "not requested", reason: unexploredReason(outcome) },
   ];
 }
+
+/** With `strict`, the search itself has failed on whatever casts doubt on its pass. */
+export const explorationWarnings = ({ name: suite, file, outcome }: ExploredSystem): readonly Warning[] =>
+  outcome.warnings.map((message) => ({
+    rule: "explore-warning",
+    message,
+    suite,
+    file,
+    listedIn: "report",
+    failsOnlyIfDoubtful: true,
+  }));
 
 /** One check stands for all those of a pair or a retry. */
 function caseCheck(

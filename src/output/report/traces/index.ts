@@ -20,7 +20,7 @@ export {
 } from "./logs/keys-examples.ts";
 export type { KeyFailures } from "./logs/keys-json.ts";
 export { keysContent } from "./logs/keys-text.ts";
-export { type LogReport, logSummary } from "./logs/log-summary.ts";
+export { type LogReport, type LogSummary, logSummary } from "./logs/log-summary.ts";
 export { loggedNameLines, reasonLines } from "./logs/reasons.ts";
 export { conformanceContent, conformanceText } from "./logs/trace.ts";
 export { logChecks, logVerdict } from "./logs/trace-checks.ts";

@@ -6,13 +6,7 @@
 
 import { explainFinding, type Finding, type RunResult, type Verdict } from "../../../checker/counterexample/index.ts";
 import { checksProperty, hasShortestTraces, type Job, type JobResult } from "../../../checker/driver/index.ts";
-import {
-  type Checked,
-  type CheckOutcome,
-  type CheckRule,
-  type CheckSubject,
-  checkedWarning,
-} from "../checks/checked.ts";
+import type { Checked, CheckOutcome, CheckRule, CheckSubject } from "../checks/checked.ts";
 import { conclusionOf } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import { createPaint } from "../text/paint.ts";
@@ -24,7 +18,7 @@ import { limitTexts } from "./verdict-line.ts";
 export interface CheckListOptions {
   /** Whether the search continued after the first violation. */
   readonly continue?: boolean;
-  /** Whether warnings count as violations. */
+  /** Whether the check is strict, and so is undecided if a limit stops the search for warnings. */
   readonly strict?: boolean;
   /** How much of a counterexample the details show. */
   readonly trace?: CounterexampleOptions["trace"];
@@ -145,7 +139,7 @@ const holds: CheckOutcome = { verdict: "holds" };
  * share its time limit.
  */
 export function checksAfterSearch(result: JobResult, { strict }: CheckListOptions): readonly Checked[] {
-  const { job, runs, warnings, unfinished } = result;
+  const { job, runs, unfinished } = result;
   const scenarios = runs.map((run) => checkOfScenario(job, run));
   const undecidedTasks = unfinished
     .filter(({ task }) => task !== "warnings" || strict)
@@ -157,7 +151,6 @@ export function checksAfterSearch(result: JobResult, { strict }: CheckListOption
           reason: "it needs WebAssembly; run Node without `--jitless`",
         }),
     }));
-  const about = { suite: job.name, file: job.path };
   const unsought = (result.unsought ?? []).map(
     (outcome): Checked => ({
       ...subjectOf(result, `expect ${outcomeText(outcome)}`),
@@ -165,12 +158,7 @@ export function checksAfterSearch(result: JobResult, { strict }: CheckListOption
       reason: "excluded by `--only`",
     }),
   );
-  return [
-    ...unsought,
-    ...scenarios,
-    ...undecidedTasks,
-    ...(strict ? warnings : []).map((warning) => checkedWarning(warning, about)),
-  ];
+  return [...unsought, ...scenarios, ...undecidedTasks];
 }
 
 export function checkOfScenario({ name: suite, path: file }: Job, { run, failure }: RunResult): Checked {

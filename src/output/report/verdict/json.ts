@@ -7,11 +7,13 @@
 import {
   commandLinePath,
   type Diagnostic,
+  diagnosticKey,
   type Fix,
   positionAt,
   type Span,
   spanText,
 } from "../../../base/source/index.ts";
+import { distinct } from "../../../base/support/index.ts";
 import {
   fullNetworkHint,
   fullNetworkOf,
@@ -22,7 +24,9 @@ import {
 } from "../../../checker/counterexample/index.ts";
 import type { Failure } from "../../../checker/interpreter/index.ts";
 import { type Model, namedOrders } from "../../../language/ir/index.ts";
+import { fileOf, lineOf } from "../checks/checked.ts";
 import { type Conclusion, checkItems, uncheckedItems } from "../checks/conclusion.ts";
+import { acceptedWarnings, openWarnings, type Warning } from "../checks/warnings.ts";
 import { jsonText } from "../text/escape.ts";
 import type { ExpectationText } from "./expectation.ts";
 import { compactBoundsText } from "./verdict-line.ts";
@@ -56,8 +60,6 @@ interface JsonExtras {
   readonly witnesses?: readonly ItfDocument[];
   /** The expected and the actual result, in the syntax of an `expect` clause. */
   readonly expected?: ExpectationText;
-  /** In the format of `jsonDiagnostic`. */
-  readonly warnings?: readonly Readonly<Record<string, unknown>>[];
   /** Present with `--profile` and `--coverage`, respectively. */
   readonly profile?: Readonly<Record<string, unknown>>;
   readonly coverage?: Readonly<Record<string, unknown>>;
@@ -149,7 +151,6 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     ...(extras.simulation === undefined ? {} : { simulation: extras.simulation }),
     ...(extras.guidedWalks && { guidedWalks: extras.guidedWalks }),
     ...(extras.trace === undefined ? {} : { trace: extras.trace }),
-    ...(extras.warnings === undefined || extras.warnings.length === 0 ? {} : { warnings: extras.warnings }),
     ...(extras.witnesses === undefined || extras.witnesses.length === 0 ? {} : { witnesses: extras.witnesses }),
     ...(extras.again === undefined || extras.again.length === 0 ? {} : { furtherTraces: extras.again }),
   };
@@ -210,13 +211,42 @@ export function jsonDiagnostic(diagnostic: Diagnostic): Readonly<Record<string, 
   };
 }
 
+export const jsonWarning = ({ place, call, acceptance, ...warning }: Warning): Readonly<Record<string, unknown>> => ({
+  ...jsonDiagnostic(warning),
+  ...(call !== undefined && { call }),
+  ...(place && { file: fileOf(place), line: lineOf(place) }),
+  ...(acceptance && { reason: acceptance.reason }),
+});
+
+/** The field for the warnings that are not accepted. It is absent if there are none. */
+export function warningsField(warnings: readonly Warning[]): { readonly warnings?: readonly object[] } {
+  const open = distinct(openWarnings(warnings), diagnosticKey);
+  return open.length > 0 ? { warnings: open.map(jsonWarning) } : {};
+}
+
+export function acceptedField(warnings: readonly Warning[]): { readonly acceptedWarnings?: readonly object[] } {
+  const accepted = acceptedWarnings(warnings);
+  return accepted.length > 0 ? { acceptedWarnings: accepted.map(jsonWarning) } : {};
+}
+
+/** The fields at the top of a document: the warnings that none of its results lists, and all accepted ones. */
+export const runWarningFields = ({ warnings = [] }: Conclusion): object => ({
+  ...warningsField(warnings.filter(({ listedIn }) => !listedIn)),
+  ...acceptedField(warnings),
+});
+
 export function jsonDocument(
   results: readonly JsonResult[],
   diagnostics: readonly Diagnostic[],
-  { exit, checks }: Conclusion,
+  conclusion: Conclusion,
   more: Readonly<Record<string, unknown>> = {},
 ): string {
+  const { exit, checks } = conclusion;
   const notChecked = uncheckedItems(checks);
-  const lists = { checks: checkItems(checks), ...(notChecked.length > 0 && { notChecked }) };
+  const lists = {
+    ...runWarningFields(conclusion),
+    checks: checkItems(checks),
+    ...(notChecked.length > 0 && { notChecked }),
+  };
   return `${jsonText({ schema, exit, results, diagnostics: diagnostics.map(jsonDiagnostic), ...more, ...lists }, 2)}\n`;
 }

@@ -42,7 +42,8 @@ export function comparisonData(result: ComparisonResult): ResultData {
 /** The total of several named searches, each of which has a result of its own. */
 export function searchesData(total: SearchesResult): ResultData {
   const { code, model } = total.decisive;
-  const verdict = codeVerdict(searchesContent(total), total.ownChecks);
+  const content = searchesContent(total);
+  const verdict = codeVerdict(content, total.ownChecks, content.warnings);
   return { ...verdict, tone: verdictTone(total.checks), name: `${code}, all searches`, path: model.path, runs: [] };
 }
 

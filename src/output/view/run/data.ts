@@ -55,6 +55,7 @@ export interface ResultData {
 }
 
 export interface DiagnosticData {
+  readonly rule?: string;
   readonly message: string;
   readonly hint?: string;
   readonly place?: LineRange;

@@ -10,3 +10,4 @@ export { liveFamily, liveReplay, liveResult, standalone } from "./result.ts";
 export { executeScenario } from "./scenario.ts";
 export { alternativesIn, stateData, stepText } from "./state.ts";
 export { liveTrace } from "./trace-run.ts";
+export { withWarnings } from "./warnings.ts";

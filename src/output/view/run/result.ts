@@ -1,6 +1,6 @@
 /**
  * Converts the result of a configuration or family to web UI data: the verdict with its limits, the checks, and the
- * runs.
+ * runs. `withWarnings` adds the warnings, which depend on the whole run.
  */
 
 import { type Span, spanText } from "../../../base/source/index.ts";
@@ -68,7 +68,7 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
       verdict: text,
       figures: size.split(" · "),
       notes,
-      warnings: result.warnings.map(diagnosticData),
+      warnings: [],
       asked: checksDataOf(result, options),
       bounds: verdict.statistics.cut > 0 ? boundsOf(job.model) : undefined,
       actions: profile?.actions.flatMap(({ fired, fresh, cut }, at) => {
@@ -175,7 +175,7 @@ export function liveFamily(summary: FamilySummary, shown?: LiveResult): LiveResu
         ...(listed.length < rows.length ? [{ text: `only ${listed.length} members are listed` }] : []),
         ...(shown ? [{ text: `showing: ${shown.data.verdict}` }] : []),
       ],
-      warnings: summary.warnings.map(diagnosticData),
+      warnings: [],
       asked: listed.map((row) => ({ name: row.member, tone: toneOf(row.met), answer: row.found, place })),
     },
     shown?.runs ?? [],

@@ -20,7 +20,7 @@ import {
 } from "../../../../checker/driver/index.ts";
 import { createMachine, type Machine, type State } from "../../../../checker/interpreter/index.ts";
 import { expectedViolations } from "../../../../language/ir/index.ts";
-import { boundsText, plural, visitedText } from "../../../../output/report/index.ts";
+import { boundsText, openWarnings, plural, visitedText } from "../../../../output/report/index.ts";
 import { pastComment } from "../search/layout.ts";
 import type { CandidateFix, RepairWatch, Validation } from "../search/search.ts";
 import type { ModelStructure } from "./model-structure.ts";
@@ -114,7 +114,8 @@ export class ModelValidator {
     if (!job || this.#isRefuted(job)) return undefined;
     const result = await checkCandidate(job, context);
     if (!result) return undefined;
-    const { verdict, machine, warnings, mismatch } = result;
+    const { verdict, machine, mismatch } = result;
+    const warnings = openWarnings(result.warnings);
     this.#keep(result);
     if (verdictKind(verdict) !== "holds") return this.#progressOf(result);
     // A model that does less, or reaches a bound sooner, has not been repaired.

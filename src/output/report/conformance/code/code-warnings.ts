@@ -1,6 +1,8 @@
-/** Formats the warnings of `compare` and `simulate`, as text and as checks. */
+/** Formats the warnings of `compare` and `simulate`, as text and for the collector. */
+
 import type { ProtocolWarning } from "../../../../conformance/compare/index.ts";
-import { type Checked, checkedWarning } from "../../checks/checked.ts";
+import type { Checked } from "../../checks/checked.ts";
+import type { Warning } from "../../checks/warnings.ts";
 import { createPaint, type Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
 import { formatDivergence } from "./divergence.ts";
@@ -34,13 +36,13 @@ export const warningDetailLines = (
   ...(hint ? wrap(`hint: ${hint}`, width, "  ") : []),
 ];
 
-/** The items that warnings become in a strict check, and in SARIF. */
-export const codeWarningChecks = (
+export const collectedCodeWarnings = (
   warnings: readonly ProtocolWarning[],
-  about: Pick<Checked, "suite" | "file">,
-): readonly Checked[] =>
+  { suite, file }: Pick<Checked, "suite" | "file">,
+): readonly Warning[] =>
   warnings.map((warning) => ({
-    ...checkedWarning(warning, { suite: about.suite, file: about.file }),
+    ...{ suite, file, listedIn: "report" },
+    ...{ rule: warning.rule, message: warning.message, hint: warning.hint, call: warning.call },
     place: warning.file && warning.line ? { file: warning.file, line: warning.line } : undefined,
     details: () => codeWarningLines([warning], createPaint(false), 100).join("\n"),
   }));

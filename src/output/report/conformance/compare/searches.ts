@@ -9,6 +9,7 @@ import { plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { jsonDocument } from "../../verdict/json.ts";
 import { assumptionFields } from "../code/assumptions.ts";
+import { codeWarningLines } from "../code/code-warnings.ts";
 import { afterViolation, firstUndecidedReason, stopText, undecidedByStop } from "../code/stopped-checks.ts";
 import { type CodeCoverage, codeCoverageJson } from "./code-coverage.ts";
 import {
@@ -37,13 +38,11 @@ export interface InapplicableSearch {
   readonly reason: string;
 }
 
-const inapplicableText = ({ name, reason }: InapplicableSearch): string => `the search ${name} was skipped: ${reason}`;
-
 /** The user did not exclude such a search, so a strict check does not pass without it. */
 const inapplicableWarning = (search: InapplicableSearch): ProtocolWarning => ({
   rule: "skipped-search",
   call: search.name,
-  message: inapplicableText(search),
+  message: `the search ${search.name} was skipped: ${search.reason}`,
   hint: "list the searches that suit your model in `searches`",
 });
 
@@ -141,11 +140,11 @@ export function searchesContent(total: SearchesResult) {
     skipped[0]?.cause === "violation" ? "a violation was found" : skipped[0] && stopText({ limit: skipped[0].cause });
   return {
     verdict: verdictOf(total),
+    warnings: total.inapplicable.map(inapplicableWarning),
     notes: [
       sizeText(totals, seconds),
       ...(totals.warnings.length > 0 ? [`${plural(totals.warnings.length, "warning")} in these searches`] : []),
       ...(why ? [`not run (${why}): ${skipped.map(({ name }) => name).join(", ")}`] : []),
-      ...total.inapplicable.map(inapplicableText),
       ...(kind !== "violated" && isSearched
         ? [...neverTakenNotes(totals.never), ...claimNotes(extent, isComplete)]
         : []),
@@ -167,7 +166,10 @@ function verdictOf({ results, skipped, decisive, kind }: SearchesResult): string
 
 /** The total, which follows the text of each search. */
 export const searchesText = (total: SearchesResult, paint: Paint, width: number): string =>
-  verdictLines(searchesContent(total), total.checks, paint, width).join("\n");
+  [
+    ...verdictLines(searchesContent(total), total.checks, paint, width),
+    ...codeWarningLines(searchesContent(total).warnings, paint, width),
+  ].join("\n");
 
 /**
  * Builds the JSON document, `{schema, exit, results, diagnostics}`, which has the same shape for every checking

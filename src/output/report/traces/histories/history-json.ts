@@ -7,7 +7,7 @@ import type { Diagnostic } from "../../../../base/source/index.ts";
 import { jsonOf, type Operation, type PartitionResult } from "../../../../traces/histories/index.ts";
 import { type Conclusion, checkItems } from "../../checks/conclusion.ts";
 import { jsonText } from "../../text/escape.ts";
-import { jsonDiagnostic } from "../../verdict/json.ts";
+import { jsonDiagnostic, runWarningFields } from "../../verdict/json.ts";
 import { skippedLinesJson } from "../logs/skipped-lines.ts";
 import { type HistoryReport, historyVerdict, verdictName } from "./history-outcome.ts";
 
@@ -24,6 +24,7 @@ export function historyJson(
     exit: conclusion.exit,
     results,
     diagnostics: diagnostics.map(jsonDiagnostic),
+    ...runWarningFields(conclusion),
     checks: checkItems(conclusion.checks),
   };
   return `${jsonText(document, 2)}\n`;

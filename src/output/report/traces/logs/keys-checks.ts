@@ -2,10 +2,12 @@
  * Builds the list of checks for logs that were checked key by key. Each cause of failure is its own check, so that
  * JUnit and SARIF show every cause once, with its example.
  */
+
 import { requiresFinish } from "../../../../traces/logs/index.ts";
 import type { FailureGroup, UncheckedReason } from "../../../../traces/logs/keys/index.ts";
 import type { Checked, CheckOutcome } from "../../checks/checked.ts";
 import { conclusionOf } from "../../checks/conclusion.ts";
+import { applyStrictness, type Warning } from "../../checks/warnings.ts";
 import { plural } from "../../text/numbers.ts";
 import { createPaint } from "../../text/paint.ts";
 import { exampleLines, groupTitle, type KeysReport, keyTotals, logsName, someKeys } from "./keys-examples.ts";
@@ -13,7 +15,7 @@ import { keysWarnings } from "./keys-warnings.ts";
 import { missingActionsText, requiredName } from "./required-actions.ts";
 import { assertionsName, stoppedOutcome } from "./trace-checks.ts";
 import { unevaluatedChecks } from "./unevaluated.ts";
-import { strictChecks } from "./warnings.ts";
+import { collectedLogWarnings } from "./warnings.ts";
 
 const rules = { rejected: "rejected-trace", invariant: "safety", assertion: "assertion" } as const;
 
@@ -27,7 +29,14 @@ const isOverdue = ({ example }: FailureGroup): boolean => example.failure.overdu
 
 const subjectOf = ({ paths }: KeysReport, name: string) => ({ suite: logsName(paths), file: paths[0] ?? "", name });
 
-export function keysChecks(report: KeysReport): readonly Checked[] {
+export const warningsOfKeys = (report: KeysReport): readonly Warning[] =>
+  collectedLogWarnings(keysWarnings(report), subjectOf(report, ""));
+
+/** The checks that the report's own verdict reflects. */
+export const keysChecks = (report: KeysReport): readonly Checked[] =>
+  applyStrictness(claimsOfKeys(report), warningsOfKeys(report), report).checks;
+
+export function claimsOfKeys(report: KeysReport): readonly Checked[] {
   const { fitted, results } = report.conformance;
   const { failures } = results;
   const gaps = coverageChecks(report);
@@ -59,7 +68,6 @@ export function keysChecks(report: KeysReport): readonly Checked[] {
     ...(requiresFinish(report.mapping) ? checksOf("keys finish", isOverdue) : []),
     ...unevaluatedChecks(fitted, subjectOf(report, "")),
     ...gaps,
-    ...(report.strict ? strictChecks(keysWarnings(report), subjectOf(report, "")) : []),
   ];
 }
 

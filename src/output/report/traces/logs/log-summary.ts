@@ -5,16 +5,17 @@ import type { ConformanceOutcome } from "../../../../traces/logs/index.ts";
 import type { Checked } from "../../checks/checked.ts";
 import { verdictMark } from "../../checks/conclusion.ts";
 import { type ExitCode, exitCodes } from "../../checks/exit-codes.ts";
+import type { Warning } from "../../checks/warnings.ts";
 import { printable } from "../../text/escape.ts";
 import { plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import type { JsonResult } from "../../verdict/json.ts";
-import { keysChecks } from "./keys-checks.ts";
+import { claimsOfKeys, warningsOfKeys } from "./keys-checks.ts";
 import { type KeysReport, logsName } from "./keys-examples.ts";
 import { keysJson } from "./keys-json.ts";
 import { keysText } from "./keys-text.ts";
 import { conformanceText } from "./trace.ts";
-import { logChecks, stoppedOutcome } from "./trace-checks.ts";
+import { claimsOfLog, stoppedOutcome, warningsOfLog } from "./trace-checks.ts";
 import { conformanceJson } from "./trace-json.ts";
 import type { ConformanceReport } from "./trace-lines.ts";
 
@@ -27,8 +28,9 @@ export type LogReport =
   | ({ readonly kind: "keys" } & KeysReport)
   | StoppedReport;
 
-interface LogSummary {
+export interface LogSummary {
   readonly checks: readonly Checked[];
+  readonly warnings: readonly Warning[];
   /** The defects of the log itself, and their exit code. */
   readonly errors: readonly Diagnostic[];
   readonly errorCode: ExitCode;
@@ -42,7 +44,8 @@ export function logSummary(report: LogReport): LogSummary {
   switch (report.kind) {
     case "log":
       return {
-        checks: logChecks(report),
+        checks: claimsOfLog(report),
+        warnings: warningsOfLog(report),
         errors: report.conformance.damage,
         errorCode: errorCodeOf(report.conformance.isContradictory),
         text: (paint, width) => conformanceText(report, paint, width),
@@ -50,7 +53,8 @@ export function logSummary(report: LogReport): LogSummary {
       };
     case "keys":
       return {
-        checks: keysChecks(report),
+        checks: claimsOfKeys(report),
+        warnings: warningsOfKeys(report),
         errors: [],
         errorCode: exitCodes.usage,
         text: (paint, width) => keysText(report, paint, width),
@@ -78,6 +82,7 @@ function stoppedSummary({
   const result = { file, model, config: "log", params: {}, verdict: "unknown", limits: [outcome.reason] };
   return {
     checks,
+    warnings: [],
     errors: diagnostics,
     errorCode: errorCodeOf(isContradictory),
     text: (paint) => `${verdictMark(checks, paint)} ${printable(text)}`,

@@ -3,6 +3,7 @@
  * assertions, and the properties that `conform` does not evaluate. The exit code and every output are derived from this
  * list.
  */
+
 import {
   type Conformance,
   type InvariantReport,
@@ -13,16 +14,24 @@ import {
 import { type Checked, type CheckOutcome, type CheckSubject, notChecked } from "../../checks/checked.ts";
 import { conclusionOf } from "../../checks/conclusion.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
+import { applyStrictness, type Warning } from "../../checks/warnings.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { missingActionsText, requiredName } from "./required-actions.ts";
 import { type ConformanceReport, positionName, stopText, violationText } from "./trace-lines.ts";
 import { logWarnings } from "./trace-warnings.ts";
 import { unevaluatedChecks } from "./unevaluated.ts";
-import { strictChecks } from "./warnings.ts";
+import { collectedLogWarnings } from "./warnings.ts";
 
 const holds: CheckOutcome = { verdict: "holds" };
 
-export function logChecks(report: ConformanceReport): readonly Checked[] {
+export const warningsOfLog = (report: ConformanceReport): readonly Warning[] =>
+  collectedLogWarnings(logWarnings(report), { suite: report.path, file: report.path });
+
+/** The checks that the report's own verdict reflects. */
+export const logChecks = (report: ConformanceReport): readonly Checked[] =>
+  applyStrictness(claimsOfLog(report), warningsOfLog(report), report).checks;
+
+export function claimsOfLog(report: ConformanceReport): readonly Checked[] {
   const { path: file, conformance } = report;
   const { fitted, path, rejection, stop } = conformance;
   const subject = (name: string, place?: CheckSubject["place"]) => ({ suite: file, file, name, place });
@@ -48,7 +57,6 @@ export function logChecks(report: ConformanceReport): readonly Checked[] {
       ...subject(`the events in ${plural(path.gaps, "gap")}`),
       ...notChecked("the log does not contain them"),
     });
-  if (report.strict) checks.push(...strictChecks(logWarnings(report), subject("")));
   if (stop?.limit === "interrupted" && conclusionOf(checks).exit !== exitCodes.interrupted)
     checks.push({ ...subject("the rest of the check"), ...stoppedOutcome(stop, report.maxTime) });
   return checks;

@@ -1,11 +1,12 @@
-/** The warnings about a log of either format, as text, as JSON, and as the checks that fail with `--strict`. */
+/** The warnings about a log of either format, as text, as JSON, and for the collector. */
 
-import { type Checked, type CheckRule, type CheckSubject, fileOf, lineOf } from "../../checks/checked.ts";
-import { exitCodes } from "../../checks/exit-codes.ts";
+import type { RuleId } from "../../../../base/source/index.ts";
+import { type Checked, type CheckSubject, fileOf, lineOf } from "../../checks/checked.ts";
+import type { Warning } from "../../checks/warnings.ts";
 
 export interface LogWarning {
   /** The default is `assumed`. */
-  readonly rule?: CheckRule;
+  readonly rule?: RuleId;
   /** The claim that fails with `--strict`: `no reordering`. */
   readonly name: string;
   /** What happened, followed by what to do about it. */
@@ -23,7 +24,7 @@ export type LogWarningItem = {
   readonly line?: number;
 };
 
-const ruleOf = ({ rule = "assumed" }: LogWarning): CheckRule => rule;
+const ruleOf = ({ rule = "assumed" }: LogWarning): RuleId => rule;
 const messageOf = ({ text, lines = [] }: LogWarning): string => [text, ...lines].join("; ");
 
 export const warningLines = ({ text, lines = [] }: LogWarning): readonly string[] => [
@@ -41,18 +42,18 @@ export function warningsJson(warnings: readonly LogWarning[]): { readonly warnin
   return items.length > 0 ? { warnings: items } : {};
 }
 
-export const strictChecks = (
+export const collectedLogWarnings = (
   warnings: readonly LogWarning[],
-  subject: Pick<CheckSubject, "suite" | "file">,
-): readonly Checked[] =>
+  { suite, file }: Pick<CheckSubject, "suite" | "file">,
+): readonly Warning[] =>
   warnings.map((warning) => ({
-    ...subject,
+    suite,
+    file,
+    listedIn: "report",
     name: warning.name,
     place: warning.place,
-    verdict: "violated",
     rule: ruleOf(warning),
-    reason: messageOf(warning),
-    exit: exitCodes.warning,
+    message: messageOf(warning),
   }));
 
 /** What a verdict line says about a log that conforms, if not every check holds. */

@@ -1,0 +1,63 @@
+/** How a library call reports the warnings that it has collected. */
+import { castsDoubt, type Diagnostic as SourceDiagnostic } from "../base/source/index.ts";
+import {
+  acceptedField,
+  applyStrictness,
+  type Checked,
+  checkItems,
+  diagnosticText,
+  type JudgedWarnings,
+  jsonWarning,
+  openWarnings,
+  printableLines,
+  strictFailureLine,
+  type Warning,
+  type WarningCollector,
+} from "../output/report/index.ts";
+import { type Caller, errorAt } from "./caller.ts";
+import type { Diagnostic } from "./diagnostic.ts";
+import { emitModelWarning, paint, width } from "./model-file.ts";
+import { emitUsageWarning } from "./options.ts";
+
+/** The `acceptedWarnings` property of a result. */
+export interface WithAcceptedWarnings {
+  /** The warnings that `// lockstep-ignore` comments accept, each with its reason. Absent if there are none. */
+  readonly acceptedWarnings?: readonly (Diagnostic & { readonly reason: string })[];
+}
+
+export const acceptedProperty = (warnings: WarningCollector): WithAcceptedWarnings =>
+  acceptedField(warnings.all) as WithAcceptedWarnings;
+
+export const warningData = (warnings: readonly Warning[]): readonly Diagnostic[] =>
+  openWarnings(warnings).map((warning) => jsonWarning(warning) as unknown as Diagnostic);
+
+/**
+ * Emits the warnings about the model of a check of code or logs. Returns those that the result lists too, because they
+ * cast doubt on it. A test may require that list to be empty, and must not fail because of deprecated syntax.
+ */
+export function reportModelWarnings(warnings: readonly SourceDiagnostic[]): readonly Diagnostic[] {
+  for (const one of openWarnings(warnings))
+    if (one.rule === "usage") emitUsageWarning(one.message);
+    else emitModelWarning(one);
+  return warningData(warnings.filter(castsDoubt));
+}
+
+/** The report of a call that fails only because of warnings. */
+export const strictFailureText = ({ checks, failing }: JudgedWarnings): string =>
+  [
+    strictFailureLine(checks, paint),
+    ...failing.map((one) => one.details?.() ?? diagnosticText(one, paint, width, "warning")),
+  ].join("\n");
+
+/** Throws if a warning fails the call. `passed` are its checks, which all hold. */
+export function rejectWarnings(
+  caller: Caller,
+  passed: readonly Checked[],
+  warnings: readonly Warning[],
+  strict: boolean | undefined,
+): void {
+  const judged = applyStrictness(passed, warnings, { strict });
+  if (judged.failing.length === 0) return;
+  const error = errorAt(caller, printableLines(strictFailureText(judged)));
+  throw Object.defineProperty(error, "checks", { value: checkItems(judged.checks) });
+}
