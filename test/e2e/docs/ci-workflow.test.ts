@@ -6,7 +6,7 @@ import { readXml } from "../../unit/output/report/xml.ts";
 import { createReader, type Reader, type Session, wordsOf } from "./reader.ts";
 
 const read = (path: string): string => readFileSync(path, "utf8");
-const commands = [...new Set(read("docs/tools/ci.md").match(/(?<=- run: )npx --no .+/g))];
+const commands = [...new Set(read("docs/tools/ci.md").match(/(?<=- run: )npx --no-install .+/g))];
 
 const model = `/// A register that one process writes.
 model Vote

@@ -54,7 +54,7 @@ export const workflowCommands = (body: string, line: number): readonly CommandBl
     .split("\n")
     .flatMap((text, at) => shellCommands("", /\brun: ((?:npx|node) .*)/.exec(text)?.[1] ?? "", line + at));
 
-const isOurs = (command: string) => /^(npx (--no )?(-- )?)?(check|lockstep) /.test(command);
+const isOurs = (command: string) => /^(npx (--no-install )?)?(check|lockstep) /.test(command);
 
 /**
  * Whether this is an npm command; throws if it names an unknown script. test/e2e/installed covers packing and

@@ -81,7 +81,7 @@ const others = ["node", "go"];
 /** Splits a command line into words, removing quotes and a leading `npx`. */
 export function wordsOf(command: string): readonly string[] {
   const words = [...(splitCommand(command) ?? [])];
-  while (["npx", "--no", "--"].includes(words[0]!)) words.shift();
+  while (["npx", "--no-install"].includes(words[0]!)) words.shift();
   if (!["check", "lockstep", ...others].includes(words[0] ?? "")) throw new Error(`not a command of ours: ${command}`);
   return words;
 }

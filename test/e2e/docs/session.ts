@@ -81,7 +81,7 @@ export function wordsOf(command: string): { readonly program: string; readonly a
   const words = [...command.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)].map(
     (match) => match[1] ?? match[2] ?? match[3] ?? "",
   );
-  while (["npx", "--no", "--"].includes(words[0]!)) words.shift();
+  while (["npx", "--no-install"].includes(words[0]!)) words.shift();
   const [program = "", ...args] = words;
   if (program !== "check" && program !== "lockstep") throw new Error(`not a command of ours: ${command}`);
   return { program, args };

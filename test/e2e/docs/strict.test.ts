@@ -14,7 +14,7 @@ const filesIn = (folder: string): readonly string[] =>
 /** The commands that check a model, a log or source code without `--strict`. A module has its own `strict`. */
 function laxCommands(text: string): readonly string[] {
   const commands =
-    text.replace(/^ {2}again .*/gm, "").match(/(?<=npx (?:--no )?(?:-- )?(?:lockstep|check) )[^`&\n]+/g) ?? [];
+    text.replace(/^ {2}again .*/gm, "").match(/(?<=npx (?:--no-install )?(?:lockstep|check) )[^`&\n]+/g) ?? [];
   return commands.filter((command) => {
     const [name = "", operand = ""] = command.split(" ");
     if (["new", "fmt", "explain", "cluster", "view", "types", "mcp", "--help"].includes(name)) return false;

@@ -11,14 +11,15 @@ const unattended = [...workflows, "skills/lockstep/SKILL.md", "docs/tools/ci.md"
 const linesWith = (pattern: RegExp, files: readonly string[]): readonly string[] =>
   files.flatMap((file) => readFileSync(file, "utf8").split("\n")).filter((line) => pattern.test(line));
 
-it("passes `--no` to npx in workflows, skills and the configurations of servers", () => {
+it("passes `--no-install` to npx in workflows, skills and the configurations of servers", () => {
   expect(linesWith(/npx (?:lockstep|check)/, unattended)).toEqual([]);
-  const stepOrServer = /run: npx (?:lockstep|check)|npx lockstep (?:mcp|lsp|worker)\b|"npx"(?!.*"--no")/;
+  const stepOrServer = /run: npx (?:lockstep|check)|npx lockstep (?:mcp|lsp|worker)\b|"npx"(?!.*"--no-install")/;
   expect(linesWith(stepOrServer, documentation())).toEqual([]);
 });
 
-it("puts no option directly after `npx --no lockstep`", () => {
-  expect(linesWith(/npx --no (?:lockstep|check) -/, [...unattended, ...documentation()])).toEqual([]);
+it("does not recommend `npx --no`, after which npm takes options", () => {
+  const pages = documentation().filter((file) => !/(?:changes|upgrading)\.md$/.test(file));
+  expect(linesWith(/npx --no /, [...unattended, ...pages])).toEqual([]);
 });
 
 /** The options that run npx offline, in a project whose command `lockstep` is this shell script. */
@@ -31,7 +32,7 @@ function projectWith(script: string) {
   return { cwd, env, encoding: "utf8" } as const;
 }
 
-it.each(["--no lockstep models --all --json --strict", "--no -- lockstep --replay bug.json --strict"])(
+it.each(["--no-install lockstep --all models --json --strict", "--no-install lockstep --replay bug.json --strict"])(
   "`npx %s` passes on every argument",
   { tags: "slow" },
   (line) =>
