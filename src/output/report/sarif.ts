@@ -45,6 +45,8 @@ export function sarifText({ checks, exit, warnings: all = [], failing = [] }: Co
   const hasSuppressions = passing.some(({ acceptance }) => acceptance);
   const ids = [...new Set(problems.map(ruleOf))].sort();
   const omitted = checks.flatMap((check) => (isOmitted(check) ? `${check.suite}: ${check.name}: ${check.reason}` : []));
+  // GitHub discards the alerts of an unsuccessful run, so an error at a line of the input counts as a result.
+  const hasInputAlert = exit === exitCodes.input && located.some((check) => check.verdict === "error" && check.place);
   const document = {
     $schema: "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json",
     version: "2.1.0",
@@ -56,7 +58,7 @@ export function sarifText({ checks, exit, warnings: all = [], failing = [] }: Co
         columnKind: "utf16CodeUnits",
         invocations: [
           {
-            executionSuccessful: !withoutVerdict.includes(exit),
+            executionSuccessful: hasInputAlert || !withoutVerdict.includes(exit),
             exitCode: exit,
             toolExecutionNotifications: problems
               .filter((check) => !hasLocation(check))

@@ -153,11 +153,12 @@ describe("a check's reports", () => {
     expect(cases.length).toBeGreaterThan(0);
     expect(cases.every((item) => item.endsWith("error"))).toBe(true);
     expect(results.map((item) => item.locations[0]?.physicalLocation.region?.startLine)).toContain(3);
-    expect(told?.invocations[0]?.executionSuccessful).toBe(false);
+    expect(told?.invocations[0]?.executionSuccessful).toBe(true);
   });
 
   it("show errors without a source location as notifications", async () => {
     const { code, results, run: told } = await run("nowhere.spec");
+    expect(told?.invocations[0]?.executionSuccessful).toBe(false);
     expect(code).toBe(151);
     expect(results).toEqual([]);
     expect(told?.invocations[0]?.toolExecutionNotifications[0]?.message.text).toContain("nowhere.spec");
