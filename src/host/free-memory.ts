@@ -3,7 +3,7 @@
  * cache that it would give up, and a container's usage includes its file cache.
  */
 import { freemem, totalmem } from "node:os";
-import { numberIn, readKernelFile, tightestCgroup } from "./kernel-limits.ts";
+import { isMemoryReservation, numberIn, readKernelFile, tightestCgroup } from "./kernel-limits.ts";
 
 /** The memory statistics of the machine or container, in bytes. */
 export interface MemoryReport {
@@ -26,17 +26,19 @@ export function estimateFreeMemory({ available, total, limit, used, reclaimable 
   return Math.min(total, Math.max(available, Math.min(total * minShare, total - used, reclaimable)));
 }
 
-export function freeMemory(): number {
+export function freeMemory(read = readKernelFile): number {
   const total = totalmem();
   // Without a limit, Node returns 0, undefined or 2^64, depending on its version.
   const constrained = process.constrainedMemory?.() || Number.POSITIVE_INFINITY;
-  const kilobytes = numberIn(readKernelFile("/proc/meminfo"), "MemAvailable:");
+  // Node takes a reservation for a limit, in both of its figures.
+  const isReservation = constrained < total && isMemoryReservation(constrained, read);
+  const kilobytes = numberIn(read("/proc/meminfo"), "MemAvailable:");
   const report = {
-    available: process.availableMemory?.() ?? freemem(),
+    available: isReservation ? freemem() : (process.availableMemory?.() ?? freemem()),
     total,
-    limit: constrained < total ? constrained : undefined,
+    limit: constrained < total && !isReservation ? constrained : undefined,
     used: process.memoryUsage.rss(),
     reclaimable: kilobytes === undefined ? undefined : kilobytes * 1024,
   };
-  return Math.min(estimateFreeMemory(report), estimateFreeMemory({ ...report, ...tightestCgroup(total) }));
+  return Math.min(estimateFreeMemory(report), estimateFreeMemory({ ...report, ...tightestCgroup(total, read) }));
 }

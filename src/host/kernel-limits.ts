@@ -39,15 +39,21 @@ interface Cgroup {
 export function tightestCgroup(total: number, read = readKernelFile): Cgroup | undefined {
   let tightest: Cgroup | undefined;
   for (const file of cgroupFolders("memory", read)) {
-    const limit = Math.min(...memoryLimits.map((name) => Number(file(name)) || total));
-    if (limit >= total) continue;
     const statistics = file("memory.stat");
+    // In version 1, this includes the limits of ancestors that a container cannot see.
+    const inherited = numberIn(statistics, "hierarchical_memory_limit") || total;
+    const limit = Math.min(inherited, ...memoryLimits.map((name) => Number(file(name)) || total));
+    if (limit >= total) continue;
     const usage = memoryUsages.find(([first]) => numberIn(statistics, first!) !== undefined) ?? [];
     const used = usage.reduce((sum, name) => sum + (numberIn(statistics, name) ?? 0), 0);
     if (!tightest || limit - used < tightest.limit - tightest.used) tightest = { limit, used };
   }
   return tightest;
 }
+
+/** Whether `bytes` is a soft limit of version 1: a reservation, which the process may exceed. */
+export const isMemoryReservation = (bytes: number, read = readKernelFile): boolean =>
+  cgroupFolders("memory", read).some((file) => Number(file("memory.soft_limit_in_bytes")) === bytes);
 
 /** The lowest CPU quota of the process's cgroup and its ancestors, rounded up to whole cores. Infinity if there is none. */
 export function cpuQuota(read = readKernelFile): number {

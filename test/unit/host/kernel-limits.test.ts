@@ -1,5 +1,6 @@
 /** Tests which cgroup determines the default memory and the number of cores. */
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { freeMemory } from "../../../src/host/free-memory.ts";
 import { cpuQuota, tightestCgroup } from "../../../src/host/kernel-limits.ts";
 
 const job = { "memory.stat": "anon 900", "a/b/memory.max": "100\n", "a/b/memory.stat": "anon 10\nfile 90\nshmem 5" };
@@ -22,10 +23,27 @@ it.each<[string, string, Record<string, string>, object | undefined]>([
   ],
   ["that of version 1", "4:memory:/a\n0::/\n", version1("a/"), { limit: 100, used: 20 }],
   ["a container's, mounted as the root", "4:cpu,memory:/docker/a\n", version1(""), { limit: 100, used: 20 }],
+  [
+    "an ancestor that a container cannot see",
+    "4:memory:/ecs/task/a\n",
+    {
+      "memory/memory.limit_in_bytes": "9223372036854771712\n",
+      "memory/memory.stat": "hierarchical_memory_limit 512\ntotal_rss 20",
+    },
+    { limit: 512, used: 20 },
+  ],
   ["none without a limit", "0::/other\n", job, undefined],
   ["none outside Linux", "", {}, undefined],
 ])("the cgroup of a process is %s", (_, memberships, files, expected) => {
   expect(tightestCgroup(1000, reader(memberships, files))).toEqual(expected);
+});
+
+it.each([30, 100])("a reservation of %i leaves the room under the hard limit free", (reserved) => {
+  onTestFinished(() => void vi.restoreAllMocks());
+  vi.spyOn(process, "constrainedMemory").mockReturnValue(reserved);
+  vi.spyOn(process, "availableMemory").mockReturnValue(0);
+  const files = { ...version1(""), "memory/memory.soft_limit_in_bytes": `${reserved}\n` };
+  expect(freeMemory(reader("4:memory:/docker/a\n", files))).toBe(80);
 });
 
 const quota1 = (time) => ({ "cpu/cpu.cfs_quota_us": `${time}\n`, "cpu/cpu.cfs_period_us": "100000\n" });
