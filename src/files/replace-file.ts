@@ -29,7 +29,7 @@ import { codeOf } from "./system-errors.ts";
 /**
  * - `state`: a file in a folder that this process has locked. The change is atomic and survives a power failure.
  * - `output`: a result. Other hard links keep the old content, because they may be inputs that were not observed.
- * - `edit`: a new version of a user's file, which all of its hard links get.
+ * - `edit`: a new version of a user's file, written in place so that it keeps its hard links and access control list.
  * - `new`: a file that must not exist yet.
  */
 export type WriteKind = "state" | "output" | "edit" | "new";
@@ -89,7 +89,7 @@ class Replacement {
   readonly #isStream: boolean;
   /** Whether the old file may be overwritten where a draft cannot take its place. */
   readonly #mayOverwrite: boolean;
-  /** Whether renaming the draft would lose hard links, the owner or the mode. */
+  /** Whether renaming the draft might lose hard links, the owner or permissions. */
   #losesAttributes: boolean;
   #draft: string | undefined;
   #chunks: Iterable<Uint8Array> = [];
@@ -102,7 +102,8 @@ class Replacement {
     this.#old = old;
     this.#target = kind === "new" ? path : followLinks(path);
     this.#isStream = old?.isFile() === false || descriptorPath.test(this.#target) || path.startsWith("\\\\.\\");
-    this.#losesAttributes = old !== undefined && old.nlink > 1;
+    // Node cannot read an access control list. Without the list, its mask would become the group's permissions.
+    this.#losesAttributes = kind === "edit";
     this.#mayOverwrite = old !== undefined && (kind === "edit" || (kind === "output" && old.nlink <= 1));
   }
 
@@ -120,7 +121,7 @@ class Replacement {
     try {
       create(draft, old ? old.mode & 0o700 : this.#mode, (file) => {
         this.#draft = draft;
-        if (old && !copyAttributes(old, file)) this.#losesAttributes = true;
+        if (old && !this.#losesAttributes && !copyAttributes(old, file)) this.#losesAttributes = true;
         for (const chunk of this.#chunks) writeWhole(file, chunk);
         if (old || kind !== "output") fsyncSync(file);
       });

@@ -45,6 +45,11 @@ it.each([false, true])("keeps the mode, the owner and links (hard: %s)", async (
   expect(fs.readdirSync(folder).sort().map(read)).toEqual([tidy, "mine", tidy]);
 });
 
+it("formats a file in its inode, which holds its access control list", async () => {
+  const { ino } = fs.statSync(at("a.spec"));
+  expect([await fmt("--write", "a.spec"), read("a.spec"), fs.statSync(at("a.spec")).ino]).toEqual([0, tidy, ino]);
+});
+
 it.each(["", "\ufeff"])("keeps CRLF after the mark %j", async (mark) => {
   fs.writeFileSync(at("a.spec"), mark + untidy.replaceAll("\n", "\r\n"));
   expect([await fmt("--check", "a.spec"), await fmt("--write", "a.spec"), await fmt("--check", "a.spec")]).toEqual([
@@ -113,13 +118,13 @@ it("repeats a rename that Windows refuses", () => {
   expect([disk.write(at("b"), "text"), read("b")]).toEqual([{}, "text"]);
 });
 
-it("applies a rename to all of its files or none", async () => {
+it.each([2, 6])("applies a rename to all of its files or none (sync %i fails)", async (call) => {
   const texts = {
     "a.spec": "model A\ntype Role = Busy | Idle\nstate Busy: 0..1 = 0\naction go { Busy := 1 }\n",
     "b.spec": 'use "a"\nmodel B\nstate y: 0..1 = 0\naction go { y := 1 }\nrefines A with { Busy = y }\n',
   };
   folder = project(texts);
-  failAt("fsyncSync", "ENOSPC", 2);
+  failAt("fsyncSync", "ENOSPC", call);
   expect([await fmt("--write", "."), ...fs.readdirSync(folder).sort().map(read)]).toEqual([
     151,
     ...Object.values(texts),
