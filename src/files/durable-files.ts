@@ -26,8 +26,15 @@ export function syncFolderAndParents(folder: string): void {
 
 /** Writes all bytes, by default at the file's current position. A single `write` may be partial. */
 export function writeWhole(file: number, bytes: Uint8Array, position?: number): void {
-  for (let done = 0; done < bytes.length; )
-    done += writeSync(file, bytes, done, bytes.length - done, position === undefined ? null : position + done);
+  for (let done = 0; done < bytes.length; ) {
+    try {
+      done += writeSync(file, bytes, done, bytes.length - done, position === undefined ? null : position + done);
+    } catch (error) {
+      if (codeOf(error) !== "EAGAIN") throw error;
+      // A non-blocking socket is full until its reader catches up.
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+    }
+  }
 }
 
 export function withFile<T>(path: string, flags: string, work: (file: number) => T): T {

@@ -187,9 +187,10 @@ class Replacement {
     const write = (file: number) => {
       for (const chunk of this.#chunks) writeWhole(file, chunk);
     };
-    // Opening a redirected `/dev/stdout` again would truncate what has been printed.
-    const standard = /^\/(?:dev|proc\/self)\/fd\/([12])$/.exec(this.#target);
-    if (standard && this.#old?.isFile()) write(Number(standard[1]));
+    // A socket cannot be opened, and opening a redirected `/dev/stdout` again would truncate what has been printed.
+    const own = /^\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(this.#target)?.[1];
+    const isRedirected = (own === "1" || own === "2") && this.#old?.isFile();
+    if (own && (isRedirected || this.#old?.isSocket())) write(Number(own));
     else withFile(this.path, "w", write);
   }
 }

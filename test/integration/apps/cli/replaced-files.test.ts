@@ -1,4 +1,5 @@
 /** Tests what a file keeps when a command replaces it. */
+import { spawnSync } from "node:child_process";
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
@@ -21,11 +22,11 @@ const fmt = (flag: string, ...names: string[]) =>
 const isRoot = process.getuid?.() === 0;
 
 /** Makes these calls of a function fail, counted from 1. */
-function failAt(name: "renameSync" | "linkSync" | "fsyncSync", code: string, ...calls: number[]): void {
+function failAt(name: "renameSync" | "linkSync" | "fsyncSync" | "writeSync", code: string, ...calls: number[]): void {
   const original = fs[name];
-  const spy = vi.spyOn(fs, name).mockImplementation((...args: unknown[]): void => {
+  const spy = vi.spyOn(fs, name).mockImplementation((...args: unknown[]) => {
     if (calls.includes(spy.mock.calls.length)) throw Object.assign(new Error(code), { code });
-    Reflect.apply(original, fs, args);
+    return Reflect.apply(original, fs, args);
   });
   syncBuiltinESMExports();
   onTestFinished(() => {
@@ -130,4 +131,18 @@ it.each([2, 6])("applies a rename to all of its files or none (sync %i fails)", 
     ...Object.values(texts),
   ]);
   expect([await fmt("--write", "."), read("b.spec")]).toEqual([0, expect.stringContaining("Busy_2")]);
+});
+
+it.each([
+  ["/dev/stdout", 1],
+  ["/dev/fd/3", 3],
+])("writes a report to %s if that is a socket", { tags: "slow" }, (path, descriptor) => {
+  const args = ["dist/cli.js", at("a.spec"), "--junit", path];
+  const { status, output } = spawnSync(process.execPath, args, { stdio: ["pipe", "pipe", "pipe", "pipe"] });
+  expect([status, `${output[descriptor]}`]).toEqual([11, expect.stringMatching(/<\?xml.*<\/testsuites>/s)]);
+});
+
+it("repeats a write that would block", () => {
+  failAt("writeSync", "EAGAIN", 1, 2);
+  expect([disk.write(at("b"), "text"), read("b")]).toEqual([{}, "text"]);
 });
