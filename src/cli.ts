@@ -9,11 +9,10 @@ if (!process.getBuiltinModule) {
   process.exit(151);
 }
 
-const args = process.argv.slice(2);
-// In `npx --no lockstep --strict FILE`, npm takes the option for itself. No process that this one starts may get it again.
-if (process.env.npm_command === "exec" && process.env.npm_config_strict === "true") {
-  delete process.env.npm_config_strict;
-  if (!args.includes("--strict")) args.splice(args.includes("--") ? args.indexOf("--") : args.length, 0, "--strict");
+let args: readonly string[] = process.argv.slice(2);
+if (process.env.npm_command === "exec") {
+  const { withOptionsFromNpm } = await import("./apps/cli/npm-options.ts");
+  args = withOptionsFromNpm(args, process.env, console.error);
 }
 const { tryPlainCheck } = await import("./apps/cli/fast-start.ts");
 

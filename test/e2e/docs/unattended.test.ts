@@ -46,3 +46,30 @@ it("is strict although npm has taken `--strict` for itself", () => {
   const exitOf = (line: string) => spawnSync("npx", ["--no", "lockstep", ...line.split(" ")], project).status;
   expect(["a.spec", "a.spec --strict", "--strict a.spec"].map(exitOf)).toEqual([0, 15, 15]);
 });
+
+function projectWithFailingConfiguration(): ReturnType<typeof projectWith> {
+  const project = projectWith(`exec node "${resolve("dist/cli.js")}" "$@"`);
+  const model = `model M param N = 1 state x: 0..N = 0 action flip { x := N - x } invariant Low: x < 2
+    check default { } expect holds
+    check wide { N = 2 } expect holds`;
+  writeFileSync(join(project.cwd, "a.spec"), model);
+  return project;
+}
+
+it.each([
+  ["--all", 1],
+  ["--models .", 151],
+])("does not pass when npm has taken `%s`", (option, exit) => {
+  const args = `--no lockstep ${option} a.spec`.split(" ");
+  const { status, stderr } = spawnSync("npx", args, projectWithFailingConfiguration());
+  expect([status, stderr]).toEqual([exit, expect.stringContaining("npm took")]);
+});
+
+it("takes no option from `.npmrc` or from an enclosing `npm run`", { tags: "slow" }, () => {
+  const project = projectWithFailingConfiguration();
+  const scripts = { models: "npx --no-install lockstep a.spec --strict" };
+  writeFileSync(join(project.cwd, "package.json"), JSON.stringify({ scripts }));
+  writeFileSync(join(project.cwd, ".npmrc"), "depth=0\naudit=false\nengine-strict=true\n");
+  const { status, stderr } = spawnSync("npm", ["run", "models", "--config=wide"], project);
+  expect([status, stderr]).toEqual([0, expect.not.stringContaining("note:")]);
+});
