@@ -248,6 +248,11 @@ export const semanticRules = {
     explanation:
       "Every `check` and `proof` leaves the property out, so even `--all` passes if it is false. Add it to a `checks` or `proves` list, or add a check without a list. A check with `expect violates` claims only that violation. The warning affects the exit code only under `--strict`.\n\n    check rest { } checks Forgotten expect holds",
   },
+  "only-lemmas": {
+    title: "A proof claims lemmas, but no property",
+    explanation:
+      "`prove` claims a temporal property or `deadlock` only if `proves` or `--only` names it. This proof passes even if that property is false. Name the property, or name the lemmas if they are all that you want to prove. The warning affects the exit code only under `--strict`.\n\n    proof default { } proves Ends",
+  },
   "quorum-whole": {
     title: "It is not evident of what `isQuorum` needs a majority",
     explanation:
