@@ -4,10 +4,10 @@ import type { RuleId } from "./rules.ts";
 
 interface WarningRule {
   /**
-   * What it takes to know whether a model has such a warning: its `text` alone, the `settings` of each configuration, or
-   * a complete `search` of each.
+   * What it takes to know whether a model has such a warning: its `text` alone, the `settings` of each configuration, a
+   * complete `search` of each, or the claims of each `proof`.
    */
-  readonly needs: "text" | "settings" | "search";
+  readonly needs: "text" | "settings" | "search" | "proof";
   /** The warning says that one configuration never uses a part of the model. Another one may use it. */
   readonly isAboutUnusedPart?: true;
   /**
@@ -51,6 +51,8 @@ export const modelWarningRules: Readonly<Partial<Record<RuleId, WarningRule>>> =
   "unused-fault": { needs: "search", isAboutUnusedPart: true },
   // The property may be false in that configuration, whatever the others show.
   "held-up": { needs: "search" },
+
+  "only-lemmas": { needs: "proof" },
 };
 
 export const castsDoubt = ({ rule, mayHideViolation }: Diagnostic): boolean =>

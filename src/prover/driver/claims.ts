@@ -31,8 +31,10 @@ export interface Claims {
   readonly notRequested: readonly Omission[];
   /** What was requested, but cannot be proved by induction. */
   readonly refused: readonly Omission[];
-  /** Whether nothing names a claim, and the model has no property to prove. */
+  /** Whether nothing names a claim, and the model has no property, lemma or loop invariant to prove. */
   readonly isEmpty: boolean;
+  /** Whether nothing names a claim, and the lemmas and loop invariants are claimed without what they serve. */
+  readonly hasOnlyLemmas: boolean;
 }
 
 /** Whether a claim exists only for the sake of others. */
@@ -99,6 +101,7 @@ export function claimsOf(
   const hasTemporal = model.behaviours.properties.some(isAboutAllBehaviours);
   const isGoal = (claim: Claim): boolean =>
     isAuxiliary(claim) ? (checks ? isListed(claim.name, checks) : !hasTemporal) : claim.kind !== "no model error";
+  const lacksGoal = only.length === 0 && !proves && !requested.some(isGoal);
   const value = {
     provable,
     requested,
@@ -112,9 +115,21 @@ export function claimsOf(
       ...(claimsNoError ? monitorErrorsIn(model, [...configured, ...requested]) : []),
     ],
     refused,
-    isEmpty: only.length === 0 && !proves && !requested.some(isGoal),
+    isEmpty: lacksGoal && !requested.some(isAuxiliary),
+    hasOnlyLemmas: lacksGoal && requested.some(isAuxiliary),
   };
   return { value, diagnostics: [] };
+}
+
+export function onlyLemmasWarning({ requested, notRequested }: Claims): Diagnostic {
+  const lemma = requested.find(isAuxiliary)!;
+  const goal = notRequested.find(({ unprovable }) => !unprovable);
+  return {
+    rule: "only-lemmas",
+    span: goal?.span ?? lemma.span,
+    message: `the proof claims only lemmas or loop invariants${goal ? `, and passes even if \`${goal.name}\` fails` : ""}`,
+    hint: "name what you want to prove after `proves`, or with `--only`; that may be a lemma",
+  };
 }
 
 function unknownClaim(name: string, names: readonly string[], model: Model): Diagnostic {

@@ -31,7 +31,7 @@ import {
 } from "../../language/ir/index.ts";
 import type { Setting, Unit } from "../../language/syntax/tree.ts";
 import { actionName } from "../induction/index.ts";
-import { claimsOf, isAuxiliary } from "./claims.ts";
+import { claimsOf, isAuxiliary, onlyLemmasWarning } from "./claims.ts";
 import type { ProofJob, Values } from "./job.ts";
 import { type VariantFile, withLemmas } from "./variant.ts";
 
@@ -146,6 +146,7 @@ function jobOf(
         ...(program.variants.get(model.name)?.warnings ?? []),
         ...unusedSettings(program, unit, settings),
         ...(options.only.length === 0 ? unclaimedProperties(program, unit, whole, isOmitted) : []),
+        ...(claims.hasOnlyLemmas ? [onlyLemmasWarning(claims)] : []),
       ],
       program.ignoreComments,
     ),

@@ -91,6 +91,14 @@ describe("with the induction", () => {
     return () => void vi.unstubAllEnvs();
   });
 
+  it("warns if only lemmas are claimed, which fails a strict proof", async () => {
+    const text = "model A\nstate x: Bool = True\naction a { }\nlemma Stays: x\nproperty Ends: ◇ ¬x\n";
+    const command = (...flags: string[]) => run({ "a.spec": text }, "prove", "a.spec", ...flags);
+    expect(await command()).toMatchObject(ending(0, "warning[only-lemmas]"));
+    expect(await command("--strict")).toMatchObject(ending(15, "`Ends`"));
+    await expect(prove({ file: "a.spec", text }, { strict: true })).rejects.toThrow("claims only lemmas");
+  });
+
   it("proves each model of a folder, and writes queries that another solver confirms", { tags: "slow" }, async () => {
     const texts = { "m/a.spec": proved, "m/b.spec": tickets.replace("Tickets", "Weak"), "m/c.spec": "theory Empty" };
     const { exit, text, files } = await run(texts, "prove", "m", "--smt2", "out", "--no-search");

@@ -80,16 +80,20 @@ describe("the claims", () => {
     const lemmaOnly = "model A\nstate x: Bool = True\naction a { }\nlemma Stays: x\n";
     const text = `${lemmaOnly}property Ends: ◇ ¬x\n`;
     for (const rest of ["", "proof default { }", "check default { } checks Ends expect holds"])
-      expect(proofJob(text + rest).isEmpty, rest).toBe(true);
+      expect(proofJob(text + rest).hasOnlyLemmas, rest).toBe(true);
     for (const rest of ["invariant Safe: x", "proof a { } proves Stays", "check a { } checks Stays expect holds"])
-      expect(proofJob(text + rest).isEmpty, rest).toBe(false);
-    expect([proofJob(text, { only: ["Stays"] }).isEmpty, proofJob(lemmaOnly).isEmpty]).toEqual([false, false]);
+      expect(proofJob(text + rest).hasOnlyLemmas, rest).toBe(false);
+    expect([proofJob(text, { only: ["Stays"] }).hasOnlyLemmas, proofJob(lemmaOnly).hasOnlyLemmas]).toEqual([
+      false,
+      false,
+    ]);
   });
 
   it("need more than lemmas if a `checks` list names none of them", () => {
     const text = "model A\nstate x: Bool = True\naction a { }\nlemma Stays: x\nreachable Starts: x\n";
-    const isEmpty = (list: string) => proofJob(`${text}check default { } checks ${list} expect holds`).isEmpty;
-    expect(["deadlock", "Starts", "Stays, deadlock"].map(isEmpty)).toEqual([true, true, false]);
+    const hasOnlyLemmas = (list: string) =>
+      proofJob(`${text}check default { } checks ${list} expect holds`).hasOnlyLemmas;
+    expect(["deadlock", "Starts", "Stays, deadlock"].map(hasOnlyLemmas)).toEqual([true, true, false]);
   });
 
   it("come from a proof rather than from a check of the same name", () => {
