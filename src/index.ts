@@ -84,6 +84,6 @@ export {
 export type { AsyncService, ServiceContext, ServiceDisk } from "./explore/async-process/index.ts";
 export type { ExploreOutcome, SavedFailure } from "./explore/index.ts";
 export type { OperationCase, OperationResult, OperationsOutcome } from "./explore/operations/index.ts";
-export type { CheckItem, UncheckedItem } from "./output/report/index.ts";
+export type { CheckItem, InferredQuorum, UncheckedItem } from "./output/report/index.ts";
 export type { ProofClaim, ProofLemmaSearch, ProofScope } from "./output/report/prover/index.ts";
 export type { LogEvent, Mapping, ModelEvent } from "./traces/logs/index.ts";

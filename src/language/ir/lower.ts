@@ -202,6 +202,7 @@ function lowerUnit(
         sizes,
       });
       for (const warning of lowered.value?.deprecations ?? []) context.deprecate(warning);
+      context.inferredWholes = context.inferredWholes.concat(lowered.value?.inferredWholes ?? []);
       if (lowered.value) warnOfUnmappedParameters(context, parameters, lowered.value, own);
       return lowered;
     });
@@ -238,6 +239,7 @@ function lowerUnit(
     histories: [...declared.names.histories.values()].flatMap((entry) => entry?.history ?? []),
     runs: given || sizes ? [] : lowerRuns(context, program, unit, declared, settings),
     deprecations: context.deprecations,
+    ...(context.inferredWholes.length > 0 && { inferredWholes: context.inferredWholes }),
     namesUsedBy: (name) => namesUsedBy(unit, name),
     query: (node) => lowerQuery(context, declared.names, node),
   };

@@ -74,6 +74,7 @@ export {
   runWarningFields,
   warningsField,
 } from "./verdict/json.ts";
+export { type InferredQuorum, quorumFields } from "./verdict/inferred-quorums.ts";
 export { otherConfigurationLines, type PassOptions, passLines } from "./verdict/pass.ts";
 export { extentText, type Remark, remarksOf } from "./verdict/remarks.ts";
 export {

@@ -18,6 +18,7 @@ import { firstItems } from "./text/lists.ts";
 import { plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { wrap } from "./text/width.ts";
+import { quorumNotes } from "./verdict/inferred-quorums.ts";
 import { lineName } from "./verdict/remarks.ts";
 import { limitTexts } from "./verdict/verdict-line.ts";
 
@@ -69,6 +70,7 @@ export function footnotesOf(result: JobResult, options: NoteOptions, isUnderPass
       faint(`symmetry not used${type === undefined ? "" : ` for ${type}`}: ${reason}`),
     ),
     ...(isUnderPass ? orderNotes(job.model) : modelNotes(job.model)),
+    ...quorumNotes(job.model).map(warning),
     ...(expectation || job.wanted ? [] : noPropertiesNotes(job.model, verdict)),
     ...scenarioNotes(result, isUnderPass),
     ...(verdict.findings.length === 0 || expectation?.met === true ? proofNotes(job) : []),

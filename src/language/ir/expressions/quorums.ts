@@ -4,7 +4,7 @@ import type { Expression } from "../../syntax/tree.ts";
 import type { Expr } from "../model/model.ts";
 import { partsOf } from "../model/parts.ts";
 import { includes, join, showType } from "../model/relations.ts";
-import { cardinality } from "../model/type-facts.ts";
+import { boundedPartsOf, cardinality } from "../model/type-facts.ts";
 import { bool, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
@@ -28,6 +28,7 @@ export function isQuorum(context: Context, scope: Scope, node: Extract<Expressio
   )
     return context.poison(span, given);
   const whole = given ?? implicitWhole(context, set, set.type.item, span);
+  if (!given) recordWhole(context, set, whole, first.span);
   const call = { kind: "builtin", name: "isQuorum", arguments: [set, whole], type: bool, span } as const;
   return isSubset(context, set, whole) ? { ...call, isSubset: true } : call;
 }
@@ -67,6 +68,23 @@ function implicitWhole(context: Context, set: Expr, inferred: Type, span: Span):
   else if (mayExceed(set, widest))
     warn(`this set may have elements outside ${showType(widest)}, which \`isQuorum\` does not count`);
   return whole;
+}
+
+/** Keeps the whole of a computed set of integers for the verdict. */
+function recordWhole(context: Context, set: Expr, whole: Expr, span: Span): void {
+  const typesOf = (part: Expr): readonly Type[] =>
+    part.kind === "domain" ? [part.of] : partsOf(part).flatMap(typesOf);
+  const types = typesOf(whole);
+  if (isComputed(context, set) && types.some((type) => boundedPartsOf(type).length > 0))
+    context.inferredWholes = [...context.inferredWholes, { span, types }];
+}
+
+/** Whether no declaration gives the type of the set itself. */
+function isComputed(context: Context, written: Expr): boolean {
+  const set = withoutNames(written);
+  const binding = set.kind === "local" ? context.bindings.get(set.local.id) : undefined;
+  if (set.kind === "local") return binding !== undefined && !("declared" in binding);
+  return !hasDeclaredType(set) && set.kind !== "checked" && !context.declaredTypes.has(set);
 }
 
 /** Whether the bounds of the elements are known, and reach beyond `type`. */

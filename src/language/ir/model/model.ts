@@ -99,10 +99,18 @@ export interface Model {
   readonly runs: readonly Run[];
   /** Warnings about deprecated syntax in the model and the files that it uses. */
   readonly deprecations: readonly Deprecation[];
+  /** The wholes that `isQuorum(S)` has inferred for computed sets of integers. Verdicts name them. */
+  readonly inferredWholes?: readonly InferredWhole[];
   /** The names that occur in the value of the top-level definition or the parameter with this name. */
   readonly namesUsedBy?: (name: string) => readonly string[];
   /** Type-checks an ad hoc expression about a state or step, in the scope of this model. */
   readonly query?: (expression: Expression) => Phase<Expr>;
+}
+
+/** The set at `span` is counted against the values of all of `types`. */
+export interface InferredWhole {
+  readonly span: Span;
+  readonly types: readonly Type[];
 }
 
 /**

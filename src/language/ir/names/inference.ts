@@ -30,6 +30,7 @@ export class Inference {
   run<T>(reporter: Reporter & { readonly listener?: LoweringListener }, span: Span, lower: () => T): T {
     for (; ; this.#passes++) {
       const before = reporter.diagnostics.length;
+      const earlierWholes = reporter.inferredWholes.length;
       this.#hasGrown = false;
       this.#hasNewShape = false;
       this.#assignments = 0;
@@ -41,6 +42,9 @@ export class Inference {
       reporter.rollBack(before);
       reporter.listener?.discard(span);
       reporter.diagnostics.push(...elsewhere);
+      reporter.inferredWholes = reporter.inferredWholes.filter(
+        (one, at) => at < earlierWholes || !encloses(span, one.span),
+      );
     }
   }
 

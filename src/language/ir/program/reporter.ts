@@ -1,7 +1,7 @@
 /** Collects the diagnostics of one phase, without duplicates. */
 import type { Diagnostic, RuleId, Span } from "../../../base/source/index.ts";
 import type { Name } from "../../syntax/tree.ts";
-import type { Deprecation } from "../model/model.ts";
+import type { Deprecation, InferredWhole } from "../model/model.ts";
 
 const maxSuggestions = 100;
 
@@ -10,6 +10,7 @@ const keyOf = ({ rule, span, message }: Diagnostic): string => `${rule} ${span?.
 export class Reporter {
   readonly diagnostics: Diagnostic[] = [];
   readonly deprecations: Deprecation[] = [];
+  inferredWholes: readonly InferredWhole[] = [];
   /** The keys of the diagnostics reported so far. */
   readonly #reported = new Set<string>();
 

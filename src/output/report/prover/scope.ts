@@ -16,6 +16,7 @@ import type { ProofJob } from "../../../prover/index.ts";
 import { exemptionTexts } from "../notes.ts";
 import { faultNouns } from "../text/fault-names.ts";
 import { plural } from "../text/numbers.ts";
+import { type InferredQuorum, quorumFields } from "../verdict/inferred-quorums.ts";
 
 /** What a proof covers. */
 export interface ProofScope {
@@ -41,6 +42,8 @@ export interface ProofScope {
   readonly caveat?: string;
   /** The axioms that the model exempts itself from, and the parts that a variant removes. */
   readonly exemptions: readonly string[];
+  /** The wholes that `isQuorum(S)` has inferred for computed sets of integers. Absent if there are none. */
+  readonly inferredQuorums?: readonly InferredQuorum[];
 }
 
 export function scopeOf({ model, disabledFaults }: ProofJob): ProofScope {
@@ -80,6 +83,7 @@ export function scopeOf({ model, disabledFaults }: ProofJob): ProofScope {
     ...(model.progress && { fairness: fairnessOf(model.progress) }),
     ...caveatOf(model),
     exemptions: exemptionTexts(model),
+    ...quorumFields(model),
   };
 }
 

@@ -8,6 +8,7 @@ import { duration, plural } from "../text/numbers.ts";
 import { statesText } from "../text/statistics.ts";
 import { labelled } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
+import { quorumNotes } from "../verdict/inferred-quorums.ts";
 import { limitTexts } from "../verdict/verdict-line.ts";
 import { failureText } from "./failures.ts";
 import { type LemmaTextOptions, lemmaEndTexts, lemmaHints, lemmaSections } from "./lemmas.ts";
@@ -43,6 +44,7 @@ export function proofText(
   const notes = [
     ...(hasProgress && caveat && summary.verdict !== "proved" ? [{ text: caveat, style: "warning" as const }] : []),
     ...(proved.length > 0 ? summary.scope.exemptions : []).map((text) => ({ text, style: "warning" as const })),
+    ...quorumNotes(job.model).map((text) => ({ text, style: "warning" as const })),
     ...noteTexts(result, summary).map((text) => ({ text, style: "faint" as const })),
   ];
   return [

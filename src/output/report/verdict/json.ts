@@ -29,6 +29,7 @@ import { type Conclusion, checkItems, uncheckedItems } from "../checks/conclusio
 import { acceptedWarnings, openWarnings, type Warning } from "../checks/warnings.ts";
 import { jsonText } from "../text/escape.ts";
 import type { ExpectationText } from "./expectation.ts";
+import { quorumFields } from "./inferred-quorums.ts";
 import { compactBoundsText } from "./verdict-line.ts";
 
 /** Release 0f38c42 listed the properties of kinds that it could not decide. There are no such kinds today. */
@@ -130,6 +131,7 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     ...legacyResultFields,
     ...(extras.otherConfigurations?.length ? { otherConfigurations: extras.otherConfigurations } : {}),
     ...(extras.proofsNotRun && { proofsNotRun: extras.proofsNotRun }),
+    ...quorumFields(model),
     ...(model.exceptions.length === 0
       ? {}
       : { exceptions: model.exceptions.map(({ theory, axiom, because }) => ({ theory, axiom, because })) }),

@@ -15,6 +15,7 @@ import { printable } from "../../text/escape.ts";
 import { duration, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
+import { quorumFields, quorumNotes } from "../../verdict/inferred-quorums.ts";
 import { compactBoundsText } from "../../verdict/verdict-line.ts";
 import { assumptionFields, sequenceNotes } from "../code/assumptions.ts";
 import { codeWarningLines } from "../code/code-warnings.ts";
@@ -60,7 +61,7 @@ export function comparisonContent(result: ComparisonResult) {
   const verdict = verdictOf(result, bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`);
   return {
     verdict: search?.isOneOfSeveral ? `${search.name}: ${verdict}` : verdict,
-    notes: [...notesOf(result), ...designNotes(result)],
+    notes: [...notesOf(result), ...designNotes(result), ...quorumNotes(model)],
   };
 }
 
@@ -178,6 +179,7 @@ export function comparisonFields(result: ComparisonResult): Readonly<Record<stri
     ...(statistics.sequences.length > 0 ? { sequences: statistics.sequences } : {}),
     seconds: roundedSeconds(seconds),
     within: compactBoundsText(model, { cut }),
+    ...quorumFields(model),
     warnings: statistics.warnings ?? [],
     ...legacyFields(statistics, model, result.asked.contractRules),
     ...(explanation ? { violation: { ...explanation, ...legacyViolationFields(explanation) } } : {}),
