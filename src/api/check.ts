@@ -28,9 +28,11 @@ import {
   expectationText,
   fallbackNotes,
   formatCounterexample,
+  type InferredQuorum,
   memoryAdvice,
   partialOrderNotes,
   printableLines,
+  quorumFields,
   smallerViolationOf,
   smallerViolationText,
   verdictLine,
@@ -150,6 +152,8 @@ export interface CheckResult extends WithAcceptedWarnings {
   readonly otherConfigurations?: readonly string[];
   /** The names of the model's proofs, which only `prove` runs. Absent if there are none. */
   readonly proofsNotRun?: readonly string[];
+  /** The wholes that `isQuorum(S)` has inferred for computed sets of integers. Absent if there are none. */
+  readonly inferredQuorums?: readonly InferredQuorum[];
   readonly states: number;
   /** Present if the counts are of states without dead data: the variables and messages to which that applies. */
   readonly reduced?: { readonly variables: readonly string[]; readonly messages: readonly string[] };
@@ -310,6 +314,7 @@ function resultData(result: JobResult, checks: readonly Checked[], options: Chec
     within: compactBoundsText(model, statistics),
     ...(statistics.cutBy?.length ? { cutBy: statistics.cutBy } : {}),
     ...(job.proofsNotRun && { proofsNotRun: job.proofsNotRun }),
+    ...quorumFields(model),
     ...(job.otherConfigurations.length > 0 && { otherConfigurations: job.otherConfigurations.map(({ name }) => name) }),
     states,
     ...(verdict.reduced && { reduced: verdict.reduced }),

@@ -22,6 +22,7 @@ import {
   jsonDiagnostic,
   plural,
   warningsField,
+  quorumFields,
 } from "../../output/report/index.ts";
 import { historyVerdict, verdictName } from "../../output/report/traces/histories/history-outcome.ts";
 import { keysVerdict, logsName, logVerdict } from "../../output/report/traces/index.ts";
@@ -111,6 +112,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
             : statistics.cutBy.map(({ bound, steps }) => ({ bound, steps })),
         otherConfigurations: finding || others.length === 0 ? undefined : others,
         proofsNotRun: job.proofsNotRun,
+        ...quorumFields(job.model),
         asExpected: expectation?.met,
         states: statistics.states,
         partialOrder: verdict.partialOrder,

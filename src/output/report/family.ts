@@ -25,6 +25,7 @@ import { collisionRiskTexts, cutText, statesText } from "./text/statistics.ts";
 import { displayWidth, pad, wrap } from "./text/width.ts";
 import { outcomeText, verdictText } from "./verdict/expectation.ts";
 import { jsonWarning } from "./verdict/json.ts";
+import { quorumNotes } from "./verdict/inferred-quorums.ts";
 import { heldProperties } from "./verdict/pass-scope.ts";
 import { boundTexts, limitTexts } from "./verdict/verdict-line.ts";
 
@@ -93,6 +94,7 @@ export class FamilySummary {
     if (verdict.isRetraced) this.#total.retraced += 1;
     for (const note of [...fallbackNotes(result), ...auditNotes(verdict), ...partialOrderNotes(verdict)])
       this.#notes.add(note);
+    for (const note of quorumNotes(job.model)) this.#notes.add(note);
     if (verdict.partialOrder) this.#notes.add("large members were checked with partial-order reduction");
     if (result.disk?.isRestarted)
       this.#notes.add(`some members started again: the checkpoint of each ${restartReason}`);

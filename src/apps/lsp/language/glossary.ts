@@ -24,7 +24,7 @@ export const builtIn = {
     max(a, b) # The largest of several integers, of a non-empty set, or of \`e for x in S\`.
     abs(n) # The absolute value.
     subsets(set) # The set of all subsets.
-    isQuorum(set) # Whether the set contains more than half the values of its type, or of a second set if one is given.
+    isQuorum(set) # Whether the set contains more than half the values of its type, or of a second set, which a computed set of integers should get.
     index(member) # The number in the name of a member of an ordered type.
     head(sequence) # The first item.
     last(sequence) # The last item.
