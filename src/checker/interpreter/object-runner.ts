@@ -14,7 +14,9 @@ import { installHashFunctions } from "./values/hashing.ts";
 import type { Value } from "./values/values.ts";
 
 /** The new field values and the result, or the reason why the operation is not allowed. */
-type OperationResult = { readonly fields: readonly Value[]; readonly result?: Value } | { readonly refusal: string };
+type OperationResult =
+  | { readonly fields: readonly Value[]; readonly result?: Value }
+  | { readonly refusal: string; readonly isOverflow?: boolean };
 
 interface ObjectRunner {
   readonly initial: OperationResult;
@@ -36,7 +38,8 @@ export function createObjectRunner(object: TypedObject): ObjectRunner {
   const evaluator = evaluatorOf(universe);
   const tried = (run: () => OperationResult): OperationResult => {
     const outcome = attempt(run);
-    return "value" in outcome ? outcome.value : { refusal: outcome.failure.message };
+    if ("value" in outcome) return outcome.value;
+    return { refusal: outcome.failure.message, isOverflow: outcome.failure.cause === "integer-overflow" };
   };
   const emptyScope = new Scope(evaluator, new StoredState(universe, [], []));
   return {

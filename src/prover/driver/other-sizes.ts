@@ -94,7 +94,7 @@ export function contradicts(finding: Finding, instance: Model, job: ProofJob, in
     const { failure, property } = finding;
     // A proof covers neither full networks, nor the checker's limits, nor the monitor of a history.
     const canOverflow = instance.networks.some(({ capacity, overflow }) => capacity && overflow === "error");
-    const mayBeOverflow = canOverflow && failure.rule === "order" && failure.message.includes("only in some orders");
+    const mayBeOverflow = canOverflow && failure.cause === "some-orders";
     if (isFullNetwork(finding) || mayBeOverflow || isEvaluatorLimit(failure)) return false;
     if (property) return provedIn(induction).includes(property.name);
     if (instance.variables.some(({ role }) => role === "monitor")) return false;

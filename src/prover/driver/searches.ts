@@ -141,7 +141,7 @@ export function claimOf(finding: Finding, { provable }: ProofJob): Claim {
   const failure = finding.kind === "error" ? finding.failure : undefined;
   const isFalse = ({ name, kind }: Claim) =>
     failure
-      ? kind === "loop invariant" && failure.kind === "assertion" && failure.message.includes(`loop invariant ${name} `)
+      ? kind === "loop invariant" && failure.loopInvariant === name
       : finding.kind === "deadlock"
         ? kind === "no deadlock"
         : finding.property?.name === name;

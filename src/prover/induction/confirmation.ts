@@ -57,9 +57,8 @@ export function breakInStep(
   const { steps, failures } = machine.expand(state, [action]);
   const { kind } = claim.subject;
   if (kind === "errors" || kind === "loop") {
-    const isOfLoop = (message: string) =>
-      message.startsWith(`the loop invariant ${kind === "loop" ? `${claim.name} ` : ""}`);
-    const found = failures.find(({ failure }) => isOfLoop(failure.message) === (kind === "loop"));
+    const loopInvariant = kind === "loop" ? claim.name : undefined;
+    const found = failures.find(({ failure }) => failure.loopInvariant === loopInvariant);
     return found && { kind: "error", ...found, trace: { model, initial: state, steps: [] } };
   }
   for (const step of steps) {

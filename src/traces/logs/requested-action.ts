@@ -59,6 +59,8 @@ export function* outOfRangeParameters(
       rule: "range",
       message: reason,
       exceeded: asked.isInferred ? undefined : type,
+      excessiveValue: value,
+      limit: high,
       ...location,
     } as const;
     yield {

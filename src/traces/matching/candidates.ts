@@ -162,7 +162,7 @@ export function rangeErrorsOf(made: readonly MadeChoice[], witness: Constraints)
       const exceeded = domain.kind === "range" ? integer(low, high) : type;
       if (exceeded !== type) recordSize(exceeded, { declaration: span, size: span });
       const message = `${local.name} = ${value} is outside ${low}..${high}`;
-      return [{ kind: "error", rule: "range", message, span, values: [], exceeded }];
+      return [{ kind: "error", rule: "range", message, span, values: [], exceeded, excessiveValue: value }];
     }),
   );
 }

@@ -270,13 +270,17 @@ class ObservedChoices {
   #unsolvedFailures(step: ObservedStep, missing: readonly Binder[], isEnumerated: boolean): readonly Failure[] {
     const { span } = missing[0]!.domain;
     if (!isEnumerated)
-      return [{ kind: "error", rule: "capacity", message: unsolvedText(missing[0]), span, values: [] }];
+      return [
+        { kind: "error", rule: "capacity", cause: "enumeration", message: unsolvedText(missing[0]), span, values: [] },
+      ];
     const largest = newIntegersOf(step).reduce((most, value) => Math.max(most, value), -Infinity);
     return missing.flatMap(({ local, domain }): readonly Failure[] => {
       const exceeded = domain.kind === "domain" ? domain.of : local.type;
       if (exceeded.kind !== "int" || largest <= exceeded.high || !this.#open.has(local)) return [];
       const message = `${local.name} = ${largest} is outside ${exceeded.low}..${exceeded.high}`;
-      return [{ kind: "error", rule: "range", message, span: domain.span, values: [], exceeded }];
+      return [
+        { kind: "error", rule: "range", message, span: domain.span, values: [], exceeded, excessiveValue: largest },
+      ];
     });
   }
 

@@ -80,3 +80,11 @@ it("has nothing to save if a proof with found lemmas is withdrawn", async () => 
   });
   expect([found.exit, found.isWithdrawn, found.result.lemmaSearch]).toEqual([12, true, undefined]);
 });
+
+it("does not take an assertion for the loop invariant that its message names", async () => {
+  const { statuses } = await prove(`state x: 0..1 = 0
+action go { for i in 1..N { x := 0 }; assert x = 1, "the loop invariant Zero is not enough" }
+loop invariant Zero in go for i: x = 0
+invariant Claim: True`);
+  expect(Object.keys(statuses).filter((name) => statuses[name] === "violated")).toEqual(["noModelError"]);
+});

@@ -36,11 +36,9 @@ export function checkCommutes<Row>(repetition: Repetition<Row>, scope: Scope, br
   for (const order of proof === "all" ? otherOrders(rows) : [rows.toReversed()]) {
     const found = inOrder(order);
     if (sameItems(expected, found)) continue;
-    const does =
-      expected.has(failed) === found.has(failed)
-        ? "has a different effect in another order"
-        : "fails only in some orders";
-    fail("order", `${what} ${does}, but its members are unordered`, span);
+    const cause = expected.has(failed) === found.has(failed) ? undefined : "some-orders";
+    const does = cause ? "fails only in some orders" : "has a different effect in another order";
+    fail("order", `${what} ${does}, but its members are unordered`, span, [], cause);
   }
 }
 

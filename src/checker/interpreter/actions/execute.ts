@@ -70,6 +70,7 @@ function executeOne(statement: Stmt, scope: Scope, branch: Branch): Flow {
         kind: "assertion",
         rule: "assertion",
         message: statement.why,
+        loopInvariant: statement.checksLoopInvariant,
         span: statement.span,
         values: contributingValues(statement.condition, scope),
       });

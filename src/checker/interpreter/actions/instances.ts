@@ -10,7 +10,7 @@ import { type Action, cardinality, conjunctsOf, type Expr, mentions } from "../.
 import { assignments, bind, itemsOf } from "../expressions/bind.ts";
 import { contains } from "../expressions/membership.ts";
 import { holds, type Scope } from "../expressions/scope.ts";
-import { attempt, fail } from "../states/failure.ts";
+import { attempt, failToEnumerate } from "../states/failure.ts";
 import { byzantineMembers, deliverable, distinct, forgersOf, networkOf, positionsOf } from "../states/network.ts";
 import type { Envelope, Failure, Named, StepFilter } from "../states/steps.ts";
 import { membersOf, type Universe } from "../states/universe.ts";
@@ -178,7 +178,7 @@ const unlistableCount = 2 ** 31 - 1;
 export function contentsOf(message: Envelope["message"], universe: Universe): readonly (readonly Value[])[] {
   const count = cardinality({ kind: "record", fields: message.fields });
   if (count >= unlistableCount)
-    fail("capacity", `${message.name} has ${count} possible contents, which is too many to enumerate`, message.span);
+    failToEnumerate(`${message.name} has ${count} possible contents, which is too many to enumerate`, message.span);
   return combinations(message.fields.map((field) => universe.domain(field.type, message.span).items));
 }
 

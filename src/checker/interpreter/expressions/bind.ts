@@ -16,7 +16,7 @@ import {
   mentions,
   showType,
 } from "../../../language/ir/index.ts";
-import { fail } from "../states/failure.ts";
+import { fail, failToEnumerate } from "../states/failure.ts";
 import { mayBeForged, networkOf, sentLike } from "../states/network.ts";
 import { findTypeMismatch, maxEnumeratedValues } from "../values/domains.ts";
 import { equal, mapValue, type Value } from "../values/values.ts";
@@ -42,7 +42,7 @@ function extentOf(expr: RangeExpr, scope: Scope): { readonly low: number; readon
   const low = evaluateNumber(expr.low, scope);
   const count = evaluateNumber(expr.high, scope) - low + 1;
   if (count > maxEnumeratedValues)
-    fail("capacity", `${spanText(expr.span)} has ${count} values, which is too many to enumerate`, expr.span, [
+    failToEnumerate(`${spanText(expr.span)} has ${count} values, which is too many to enumerate`, expr.span, [
       ...contributingValues(expr.low, scope),
       ...contributingValues(expr.high, scope),
     ]);

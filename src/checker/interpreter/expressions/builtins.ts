@@ -3,7 +3,7 @@ import { Set as ImmutableSet, List } from "immutable";
 import { spanText } from "../../../base/source/index.ts";
 import { assert, InternalError, unreachable } from "../../../base/support/index.ts";
 import { bitwise, type Expr } from "../../../language/ir/index.ts";
-import { fail, ModelFailure } from "../states/failure.ts";
+import { fail, failToEnumerate, ModelFailure } from "../states/failure.ts";
 import { membersOf } from "../states/universe.ts";
 import { bagValue, equal, MapOrBag, type Value } from "../values/values.ts";
 import { contributingValues } from "./contributing-values.ts";
@@ -130,8 +130,7 @@ const knownSubsets = new WeakMap<ImmutableSet<Value>, ImmutableSet<Value>>();
 
 function subsetsOf(set: ImmutableSet<Value>, expr: BuiltinCall, scope: Scope): ImmutableSet<Value> {
   if (set.size > 20)
-    fail(
-      "capacity",
+    failToEnumerate(
       `${spanText(expr.span)}: a set of ${set.size} items has too many subsets`,
       expr.span,
       contributingValues(expr, scope),

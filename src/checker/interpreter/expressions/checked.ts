@@ -46,5 +46,7 @@ export function rangeError(
     span,
     values: [],
     exceeded: found.rule === "partial-map" ? undefined : found.type,
+    excessiveValue: found.type.kind === "int" ? (found.value as number) : undefined,
+    limit: found.capacity,
   };
 }

@@ -25,7 +25,13 @@ export function calculate(
 /** Fails with a model error unless the result is a safe integer. Larger integers would lose precision. */
 function requireInteger(result: number, expr: Expr, scope: Scope): number {
   if (!Number.isSafeInteger(result))
-    fail("range", `integer overflow: ${spanText(expr.span)} is too large`, expr.span, contributingValues(expr, scope));
+    fail(
+      "range",
+      `integer overflow: ${spanText(expr.span)} is too large`,
+      expr.span,
+      contributingValues(expr, scope),
+      "integer-overflow",
+    );
   return result + 0; // never −0
 }
 

@@ -171,7 +171,16 @@ function item(
     const message = `${spanText(span)} does not exist: ${text(index)} is not a key of the map`;
     const exceeded =
       origin.type.kind === "map" ? findTypeMismatch(origin.type.key, index, scope.universe.order)?.type : undefined;
-    throw new ModelFailure({ kind: "error", rule: "missing", message, span, values: values(), exceeded });
+    const excessiveValue = numberOfKey(index);
+    throw new ModelFailure({
+      kind: "error",
+      rule: "missing",
+      message,
+      span,
+      values: values(),
+      exceeded,
+      excessiveValue,
+    });
   }
   const list = collection as List<Value>;
   const position = index as number;
@@ -221,3 +230,10 @@ const originOfPart = (whole: Origin, step: PartStep): Origin => ({
   whole,
   step,
 });
+
+/** An integer key, or the number in the name of a member, which the universe may not have. */
+function numberOfKey(key: Value): number | undefined {
+  if (typeof key === "number") return key;
+  const digits = typeof key === "string" ? /\d+$/.exec(key) : null;
+  return digits ? Number(digits[0]) : undefined;
+}

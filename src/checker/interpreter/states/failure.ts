@@ -23,9 +23,20 @@ export class ModelFailure extends Error {
 type Rule = Exclude<Failure["rule"], "assertion">;
 
 /** Throws a model error. Line breaks in quoted source text are collapsed. */
-export function fail(rule: Rule, message: string, span: Span, values: Failure["values"] = []): never {
+export function fail(
+  rule: Rule,
+  message: string,
+  span: Span,
+  values: Failure["values"] = [],
+  cause?: Failure["cause"],
+): never {
   const line = message.replace(/(?<=[([])\s*\n\s*|\s*\n\s*(?=[)\]])/g, "").replace(/\s*\n\s*/g, " ");
-  throw new ModelFailure({ kind: "error", rule, message: line, span, values });
+  throw new ModelFailure({ kind: "error", rule, message: line, span, values, ...(cause && { cause }) });
+}
+
+/** Throws the model error for more values than the evaluator can list. */
+export function failToEnumerate(message: string, span: Span, values: Failure["values"] = []): never {
+  fail("capacity", message, span, values, "enumeration");
 }
 
 /** Runs `compute`, and returns its value or the failure that it threw. */
@@ -42,7 +53,5 @@ export function attempt<T>(compute: () => T): { readonly value: T } | { readonly
 export type ShownValue = { readonly text: string; readonly value: Value; readonly type?: Type };
 
 /** Whether the evaluator gave up on an expression that may well have a value. */
-export const isEvaluatorLimit = ({ rule, message, exceeded }: Failure): boolean =>
-  rule === "recursion-depth" ||
-  (!exceeded &&
-    ((rule === "capacity" && / too many /.test(message)) || (rule === "range" && /^integer overflow/.test(message))));
+export const isEvaluatorLimit = ({ rule, cause }: Failure): boolean =>
+  rule === "recursion-depth" || cause === "enumeration" || cause === "integer-overflow";

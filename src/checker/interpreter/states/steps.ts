@@ -86,6 +86,13 @@ export interface Failure {
     | "timelock"
     | "no-initial-state"
     | "assertion";
+  /**
+   * Narrows `rule`. `enumeration` (capacity): there are too many values to list. `integer-overflow` (range): a result is
+   * not a safe integer. `some-orders` (order): the code fails in some orders, and not in others.
+   */
+  readonly cause?: "enumeration" | "integer-overflow" | "some-orders";
+  /** The name of the loop invariant that a failed assertion stands for. */
+  readonly loopInvariant?: string;
   /** One sentence: "term becomes 3, outside 0..2". */
   readonly message: string;
   /** The expression or statement at fault. */
@@ -94,6 +101,10 @@ export interface Failure {
   readonly values: readonly { readonly text: string; readonly value: Value; readonly type?: Type }[];
   /** Present if a value does not fit its type: the innermost type whose range or capacity it exceeds. */
   readonly exceeded?: Type;
+  /** The integer, or the number of the member, that does not fit. */
+  readonly excessiveValue?: number;
+  /** The capacity that is exceeded, or the upper end of a range that is not given as `exceeded`. */
+  readonly limit?: number;
   /** Present if a message was sent to a full network. `held` lists the envelopes that use up its capacity. */
   readonly overflow?: {
     readonly network: Network;

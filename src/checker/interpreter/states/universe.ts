@@ -17,7 +17,7 @@ import {
 import { enumerate, maxEnumeratedValues } from "../values/domains.ts";
 import { Order } from "../values/order.ts";
 import type { Value } from "../values/values.ts";
-import { fail } from "./failure.ts";
+import { failToEnumerate } from "./failure.ts";
 
 /** All values of a type, in order and as a set. */
 export interface Domain {
@@ -73,7 +73,7 @@ export class Universe {
     if (!domain) {
       const size = cardinality(type);
       if (size > maxEnumeratedValues)
-        fail("capacity", `this type has ${size} values, which is too many to enumerate`, span);
+        failToEnumerate(`this type has ${size} values, which is too many to enumerate`, span);
       working?.(type.kind === "int" ? size : size * workPerCompoundValue);
       const items = enumerate(type, this.order);
       let set: ImmutableSet<Value> | undefined;

@@ -152,6 +152,7 @@ interface TypeMismatch {
   readonly value: Value;
   /** The type of the offending part. */
   readonly type: Type;
+  readonly capacity?: number;
   readonly words: string;
 }
 
@@ -225,7 +226,14 @@ function computeTypeMismatch(type: Type, value: Value, order: Order): TypeMismat
   };
   const over = (size: number, maxSize: number): TypeMismatch | undefined =>
     size > maxSize
-      ? { rule: "capacity", path: "", value, type, words: `which exceeds its capacity of ${maxSize}` }
+      ? {
+          rule: "capacity",
+          path: "",
+          value,
+          type,
+          capacity: maxSize,
+          words: `which exceeds its capacity of ${maxSize}`,
+        }
       : undefined;
   switch (type.kind) {
     case "bool":

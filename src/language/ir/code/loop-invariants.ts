@@ -45,7 +45,7 @@ export function withInvariants(context: Context, scope: Scope, node: Statement, 
           kind: "assert",
           condition: formula,
           why: `the loop invariant ${name} does not hold ${when}`,
-          checksLoopInvariant: true,
+          checksLoopInvariant: name,
           span,
         },
       ])

@@ -92,8 +92,8 @@ type StmtForm =
       readonly kind: "assert";
       readonly condition: Expr;
       readonly why: string;
-      /** Set for the statements by which a search evaluates a loop invariant. A proof must not assume them. */
-      readonly checksLoopInvariant?: true;
+      /** The name of the loop invariant that a search evaluates by this statement. A proof must not assume it. */
+      readonly checksLoopInvariant?: string;
       readonly span: Span;
     }
   /** Runs the procedure's body with its parameters bound. A `leave` in the body exits only the procedure. */

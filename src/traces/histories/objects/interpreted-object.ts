@@ -67,7 +67,7 @@ export function interpretedObject(
       apply(state) {
         const possible = perform(state).flatMap((after) => {
           if ("refusal" in after) {
-            if (after.refusal.includes("integer overflow: ")) overflow = `${after.refusal}: ${exactRange}`;
+            if (after.isOverflow) overflow = `${after.refusal}: ${exactRange}`;
             return [];
           }
           const fits = call.answer === undefined || (answer !== undefined && equal(answer, after.result!));

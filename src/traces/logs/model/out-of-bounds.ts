@@ -11,12 +11,8 @@ import {
 import type { Type } from "../../../language/ir/index.ts";
 import { isRule } from "./range-rules.ts";
 
-/** The integer that does not fit, or NaN. */
-const excessiveValue = ({ message }: Failure): number =>
-  Number(/(-?\d+)(?:, outside| is outside| is not a key)/.exec(message)?.[1]);
-
-const exceededEnd = (failure: Failure): "low" | "high" =>
-  failure.exceeded?.kind === "int" && excessiveValue(failure) < failure.exceeded.low ? "low" : "high";
+const exceededEnd = ({ exceeded, excessiveValue }: Failure): "low" | "high" =>
+  exceeded?.kind === "int" && excessiveValue !== undefined && excessiveValue < exceeded.low ? "low" : "high";
 
 export class OutOfBounds extends Error {
   override readonly name = "OutOfBounds";
@@ -39,8 +35,8 @@ export class OutOfBounds extends Error {
 
   /** The magnitude of the integer that a logged event needs. */
   get needed(): number | undefined {
-    const value = excessiveValue(this.failure);
-    return this.isLogged && Number.isFinite(value) ? Math.abs(value) : undefined;
+    const value = this.failure.excessiveValue;
+    return this.isLogged && value !== undefined ? Math.abs(value) : undefined;
   }
 
   /** The end of the range that was exceeded. */
@@ -50,10 +46,9 @@ export class OutOfBounds extends Error {
 
   /** The end of the range, or the capacity, that was exceeded. */
   get limit(): number | undefined {
-    const { exceeded } = this.failure;
+    const { exceeded, limit } = this.failure;
     if (exceeded?.kind === "int") return this.end === "low" ? Math.abs(exceeded.low) : exceeded.high;
-    const found = /outside -?\d+\.\.(-?\d+)|capacity of (\d+)/.exec(this.message);
-    return found ? Number(found[1] ?? found[2]) : undefined;
+    return limit;
   }
 }
 

@@ -20,8 +20,8 @@ const otherSizes = [1, 3, 4];
 const maxStates = 60;
 
 /** A proof is for networks of any capacity. */
-const isOfFullNetwork = ({ overflow, message }: Failure, { networks }: Model): boolean =>
-  !!overflow || (message.includes("only in some orders") && networks.some((one) => one.overflow === "error"));
+const isOfFullNetwork = ({ overflow, cause }: Failure, { networks }: Model): boolean =>
+  !!overflow || (cause === "some-orders" && networks.some((one) => one.overflow === "error"));
 
 /** The claims that fail in the first states of a search. */
 function falseClaimsOf(model: Model, tools: Product): ReadonlySet<string> {

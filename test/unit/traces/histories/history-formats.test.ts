@@ -172,7 +172,12 @@ describe("integers beyond 2^53", () => {
     expect((await runHistory(text, options, { files: { "t.spec": spec } })).exit).toBe(exit);
   });
 
-  // The history code recognizes an overflow by the text of the interpreter's message.
+  it("are not blamed for a condition whose comment mentions an overflow", async () => {
+    const guarded = spec.replace("n := n * by", "require by < // avoids integer overflow: see above\n 9; n := n * by");
+    const run = await runHistory(op("times", "10"), ["--object", "t.spec"], { files: { "t.spec": guarded } });
+    expect(run).toMatchObject({ exit: 12, text: expect.stringContaining("not linearizable") });
+  });
+
   it("that an operation computes are an error, not a linearizability violation", async () => {
     const text = op("times", "4000000000") + op("times", "4000000000");
     const run = (...more: string[]) => runHistory(text, ["--object", "t.spec", ...more], { files: { "t.spec": spec } });
