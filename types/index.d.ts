@@ -1831,6 +1831,8 @@ export interface OperationCase extends CaseSubject {
   readonly outcome: ExploreOutcome;
   /** Set if `outcome` is that of a serial run: its nodes, in their order. */
   readonly serialOrder?: readonly string[];
+  /** Set if `outcome` is an error in `prepare`, so that no operation has run. */
+  readonly hasPrepareFailed?: boolean;
   /** Set if that is the violation. */
   readonly race?: Race;
   /** Whether `accept` names the pair, so that its outcomes were not compared. */
@@ -2292,10 +2294,14 @@ interface OutcomeBase {
   readonly unusedServers?: readonly string[];
   /** Sentences that a pass depends on, such as the assumption of `mergeIdle`. */
   readonly assumptions: readonly string[];
+  /** The assumptions that follow from the kind of search or store, whatever the code does. Absent if there are none. */
+  readonly standardAssumptions?: readonly string[];
   /** The assumptions that a particular statement or line has caused, one of each kind. Absent if there are none. */
   readonly omissions?: readonly Omission[];
   /** Sentences about what was probably not intended, such as a fault that could never happen. */
   readonly warnings: readonly string[];
+  /** The warnings about what the search has not reached. Absent if there are none. */
+  readonly unreached?: readonly UnreachedPart[];
   readonly statistics: ExploreStatistics;
   readonly seconds: number;
 }
@@ -2518,6 +2524,12 @@ interface Omission {
   readonly subject: string;
   readonly source?: SourceLine;
   /** What was left out, and what to do about it. It is also one of the `assumptions`. */
+  readonly message: string;
+}
+/** A warning that the search has not reached something: a fault, a stand-in, or a store through a request. */
+interface UnreachedPart {
+  readonly kind: "fault" | "standIn" | "store";
+  /** It is also one of the `warnings`. */
   readonly message: string;
 }
 interface ExploreStatistics {

@@ -5,6 +5,7 @@
 
 import { distinct } from "../../base/support/index.ts";
 import type { ExploreOutcome, SavedFailure, Violation } from "../outcome/outcome.ts";
+import { warningFields, warningsIn } from "../outcome/remarks.ts";
 import { headlineOf } from "../outcome/violations.ts";
 import type { RunEnd } from "../scenario/staging.ts";
 import type { Explored } from "../search/exploration.ts";
@@ -221,18 +222,19 @@ export class CaseSearch {
   }
 
   #withSerialNotes(outcome: ExploreOutcome): ExploreOutcome {
-    const warnings = [...outcome.warnings, ...(outcome.verdict === "violated" ? this.#serial.warnings : [])];
+    const warnings = [...warningsIn(outcome), ...(outcome.verdict === "violated" ? this.#serial.warnings : [])];
     const renewal = this.#finder.hasUsedRenewedFaults ? [renewalAssumption] : [];
-    if (!this.#isRetry) return { ...outcome, warnings, assumptions: [...outcome.assumptions, ...renewal] };
+    if (!this.#isRetry)
+      return { ...outcome, ...warningFields(warnings), assumptions: [...outcome.assumptions, ...renewal] };
     // The faults and the retries are Lockstep's own, so advice about them does not apply.
-    const { omissions = [], ...rest } = outcome;
+    const { omissions = [], unreached: _unreached, ...rest } = outcome;
     const own = omissions.filter(({ kind }) => kind === "downtime" && this.#input.systems.hasOneService);
     const kept = omissions.filter((one) => !own.includes(one));
     return {
       ...rest,
       ...(kept.length > 0 && { omissions: kept }),
       assumptions: outcome.assumptions.filter((text) => !own.some(({ message }) => message === text)),
-      warnings: warnings.filter((text) => !text.startsWith("`faults.")),
+      ...warningFields(warnings.filter((one) => typeof one === "string" || one.kind !== "fault")),
     };
   }
 }

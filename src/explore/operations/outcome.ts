@@ -76,6 +76,8 @@ export interface OperationCase extends CaseSubject {
   readonly outcome: ExploreOutcome;
   /** Set if `outcome` is that of a serial run: its nodes, in their order. */
   readonly serialOrder?: readonly string[];
+  /** Set if `outcome` is an error in `prepare`, so that no operation has run. */
+  readonly hasPrepareFailed?: boolean;
   /** Set if that is the violation. */
   readonly race?: Race;
   /** Whether `accept` names the pair, so that its outcomes were not compared. */

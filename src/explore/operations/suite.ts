@@ -99,8 +99,9 @@ export class OperationSuite {
     }).run();
     const seconds = (performance.now() - began) / 1000;
     const run = { isUnfinished: systems.isPrepareUnfinished, hasDepthLimit: settings.maxDepth !== undefined };
-    const outcome = (this.#given.prepare && failedPrepare(found.outcome, thrown, run)) ?? this.#reported(found);
-    return { found: { ...found, outcome, seconds }, thrown };
+    const failed = this.#given.prepare && failedPrepare(found.outcome, thrown, run);
+    const outcome = failed ?? this.#reported(found);
+    return { found: { ...found, outcome, ...(failed && { hasPrepareFailed: true }), seconds }, thrown };
   }
 
   /** `cases` are the results for the first of `subjects`. */

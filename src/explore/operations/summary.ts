@@ -2,6 +2,15 @@
 
 import { distinct, groupBy, without } from "../../base/support/index.ts";
 import type { ExploreOutcome, ExploreStatistics } from "../outcome/outcome.ts";
+import {
+  asStandard,
+  assumptionFields,
+  assumptionsIn,
+  sentenceOf,
+  type Warning,
+  warningFields,
+  warningsIn,
+} from "../outcome/remarks.ts";
 import { standardAssumptions } from "../outcome/standard-assumptions.ts";
 import type { Inconclusive } from "../search/findings.ts";
 import { casesOf, type GivenOperations } from "./options.ts";
@@ -23,10 +32,6 @@ const riskAssumptions = (ignored: readonly IgnoredData[]): readonly string[] =>
     const paths = ignored.flatMap((one) => (one.reason === reason ? one.path : []));
     return paths.length > 0 ? wording(paths) : [];
   });
-
-/** These warnings are about a search that has not reached something, which another case may have. */
-const unreached =
-  /^`faults\.\w+` had no effect|^the stand-in for .* was not used|^every request (?:was rejected|failed)/;
 
 /** Whether a case is undecided only because it has not reached the model or a store. */
 const isIdle = ({ outcome, serialOrder }: OperationCase): boolean =>
@@ -72,13 +77,15 @@ function neverSucceeding(given: GivenOperations, cases: readonly OperationCase[]
   );
 }
 
-function warningsOf(given: GivenOperations, { cases, neverSucceed }: OperationsOutcome): readonly string[] {
+function warningsOf(given: GivenOperations, { cases, neverSucceed }: OperationsOutcome): readonly Warning[] {
   const isComplete = cases.length === casesOf(given).length && cases.every(({ serialOrder }) => !serialOrder);
   const unused = (given.ignore ?? []).filter((path) => !cases.some(({ usedIgnores }) => usedIgnores.includes(path)));
-  const isGeneral = (text: string) =>
-    !unreached.test(text) || cases.every(({ kind, outcome }) => kind === "retry" || outcome.warnings.includes(text));
+  // What one case has not reached, another may have.
+  const isGeneral = (one: Warning) =>
+    typeof one === "string" ||
+    cases.every(({ kind, outcome }) => kind === "retry" || outcome.warnings.includes(one.message));
   return [
-    ...new Set(cases.flatMap(({ outcome }) => outcome.warnings).filter(isGeneral)),
+    ...distinct(cases.flatMap(({ outcome }) => warningsIn(outcome)).filter(isGeneral), sentenceOf),
     ...(isComplete ? unused : []).map((path) => `\`${path}\` in \`ignore\` has matched nothing`),
     ...without(failingIn(given, cases), neverSucceed, ({ operation }) => operation).map(
       ({ operation, failure }) => `${operation} succeeds in no serial run of the explored cases: it ${failure}`,
@@ -154,6 +161,7 @@ export function summaryOf(
     statuses: _statuses,
     unusedServers = [],
     omissions: _omissions,
+    unreached: _unreached,
     ...worst
   } = worstOf(operations);
   const { mode, bounds, checked } = (cases.find(({ serialOrder }) => !serialOrder) ?? cases[0]!).outcome;
@@ -163,7 +171,7 @@ export function summaryOf(
   const firstOmissions = distinct(omissions, ({ kind }) => kind);
   const isRepeated = (text: string) =>
     [omissions, firstOmissions].filter((all) => all.some(({ message }) => message === text)).length === 1;
-  const assumptions = outcomes.flatMap((outcome) => outcome.assumptions).filter((text) => !isRepeated(text));
+  const assumptions = outcomes.flatMap(assumptionsIn).filter((one) => !isRepeated(sentenceOf(one)));
   const isPrepared = given.prepare || outcomes[0]!.nodes.length > cases[0]!.operations.length;
   return {
     ...worst,
@@ -173,13 +181,13 @@ export function summaryOf(
     nodes: [...new Set(outcomes.flatMap(({ nodes }) => nodes))],
     ...(statuses.length > 0 && { statuses }),
     ...(unused.length > 0 && { unusedServers: unused }),
-    assumptions: [
-      ...new Set(assumptions),
+    ...assumptionFields([
+      ...distinct(assumptions, sentenceOf),
       ...riskAssumptions(given.caches ? ignored.filter(({ reason }) => reason !== "absent") : ignored),
-      ...(isPrepared ? [standardAssumptions.startUp] : []),
-    ],
+      ...(isPrepared ? [asStandard(standardAssumptions.startUp)] : []),
+    ]),
     ...(omissions.length > 0 && { omissions: firstOmissions }),
-    warnings: warningsOf(given, operations),
+    ...warningFields(warningsOf(given, operations)),
     statistics: totalOf(outcomes.map(({ statistics }) => statistics)),
     seconds,
     operations,

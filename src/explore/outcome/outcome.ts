@@ -305,6 +305,13 @@ export interface Omission {
   readonly message: string;
 }
 
+/** A warning that the search has not reached something: a fault, a stand-in, or a store through a request. */
+export interface UnreachedPart {
+  readonly kind: "fault" | "standIn" | "store";
+  /** It is also one of the `warnings`. */
+  readonly message: string;
+}
+
 interface OutcomeBase {
   /** `bounded` covers the schedules within `delays`, `random` is a sample of the schedules, and `replay` is a single one. */
   readonly mode: "exhaustive" | "bounded" | "random" | "replay";
@@ -321,10 +328,14 @@ interface OutcomeBase {
   readonly unusedServers?: readonly string[];
   /** Sentences that a pass depends on, such as the assumption of `mergeIdle`. */
   readonly assumptions: readonly string[];
+  /** The assumptions that follow from the kind of search or store, whatever the code does. Absent if there are none. */
+  readonly standardAssumptions?: readonly string[];
   /** The assumptions that a particular statement or line has caused, one of each kind. Absent if there are none. */
   readonly omissions?: readonly Omission[];
   /** Sentences about what was probably not intended, such as a fault that could never happen. */
   readonly warnings: readonly string[];
+  /** The warnings about what the search has not reached. Absent if there are none. */
+  readonly unreached?: readonly UnreachedPart[];
   readonly statistics: ExploreStatistics;
   readonly seconds: number;
 }

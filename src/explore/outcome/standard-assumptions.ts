@@ -12,6 +12,3 @@ export const standardAssumptions = {
   redisReplies: "unordered replies are sorted, and a scan has one page",
   startUp: "before the first operation, steps happen in one order and without faults",
 } as const;
-
-export const isStandardAssumption = (sentence: string): boolean =>
-  Object.values(standardAssumptions).some((end) => sentence.endsWith(end));

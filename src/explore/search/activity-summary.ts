@@ -1,6 +1,7 @@
 /** What the code did during a search, which decides whether a search without a violation is a pass and what it assumes. */
 
 import type { ExploreOutcome, Omission } from "../outcome/outcome.ts";
+import { type Assumption, asStandard, type Warning } from "../outcome/remarks.ts";
 import { standardAssumptions } from "../outcome/standard-assumptions.ts";
 import { type Failure, headlineOf, messageOf, sourceOf } from "../outcome/violations.ts";
 import { type CallSite, errorSite, type HttpHosts } from "../runtime/index.ts";
@@ -247,25 +248,26 @@ export class ActivitySummary {
     return omissionsOf(sites, this.#settings);
   }
 
-  assumptions(code: UserCode): string[] {
+  assumptions(code: UserCode): Assumption[] {
     const { runtime, modules } = code;
     const { unusedServers = [] } = this.traffic(code);
     const isUsed = (name: string) => !unusedServers.includes(name);
     const servers = [...code.servers].filter(([name]) => isUsed(name));
     const { random, seeds, replay } = this.#settings;
-    const assumptions: string[] = [];
+    const assumptions: Assumption[] = [];
     for (const [overlap, text] of Object.entries(overlapAssumptions)) {
       const names = servers.flatMap(([name, { server }]) =>
         server.kind === "postgres" && server.overlap === overlap ? name : [],
       );
-      if (names.length > 0) assumptions.push(`in ${names.join(", ")}, ${text}`);
+      const sentence = `in ${names.join(", ")}, ${text}`;
+      if (names.length > 0) assumptions.push(overlap === "none" ? sentence : asStandard(sentence));
     }
     // The line names the unused servers too, so that all cases of `operations` have the same one.
     const merged = [...this.#mergedServers];
     if (merged.some(isUsed))
-      assumptions.push(`states of ${merged.join(", ")} were merged: ${standardAssumptions.mergedServers}`);
+      assumptions.push(asStandard(`states of ${merged.join(", ")} were merged: ${standardAssumptions.mergedServers}`));
     const redis = servers.flatMap(([name, { server }]) => (server.kind === "redis" ? name : []));
-    if (redis.length > 0) assumptions.push(`in ${redis.join(", ")}, ${standardAssumptions.redisReplies}`);
+    if (redis.length > 0) assumptions.push(asStandard(`in ${redis.join(", ")}, ${standardAssumptions.redisReplies}`));
     if (this.#drawingServers.size > 0 && seeds === undefined && replay === undefined)
       assumptions.push(
         `random values in ${[...this.#drawingServers].join(", ")} follow one fixed sequence; \`seeds\` tries others`,
@@ -317,14 +319,18 @@ export class ActivitySummary {
     return assumptions;
   }
 
-  warnings({ verdict, mode }: Pick<ExploreOutcome, "verdict" | "mode">): string[] {
+  warnings({ verdict, mode }: Pick<ExploreOutcome, "verdict" | "mode">): Warning[] {
     const { faults, stalls } = this.#settings;
-    const warnings = Array.from(this.#suspectErrors, ([method, error]) => `${method} throws ${messageOf(error)}`);
+    const warnings: Warning[] = Array.from(
+      this.#suspectErrors,
+      ([method, error]) => `${method} throws ${messageOf(error)}`,
+    );
     for (const miss of verdict === "inconclusive" ? [] : [this.#absence(), this.#invalidUrl()])
       if (miss) warnings.push(`${miss.reason}; ${miss.advice}`);
     if (verdict !== "holds") return warnings;
-    for (const doubt of [this.#rejection(), this.#possibleDeadlock()])
-      if (doubt) warnings.push(`${doubt.reason}; ${doubt.advice}`);
+    const [rejection, deadlock] = [this.#rejection(), this.#possibleDeadlock()];
+    if (rejection) warnings.push({ kind: "store", message: `${rejection.reason}; ${rejection.advice}` });
+    if (deadlock) warnings.push(`${deadlock.reason}; ${deadlock.advice}`);
     if (mode === "random" || mode === "replay") return warnings;
     for (const [fault, why] of [
       ["crash", "no node has work in progress"],
@@ -333,7 +339,8 @@ export class ActivitySummary {
       ["outage", "no node connects to a `postgres` or `redis` store"],
       ["pause", "no node has work in progress"],
     ] as const)
-      if (faults[fault] && !this.#made.has(fault)) warnings.push(`\`faults.${fault}\` had no effect, because ${why}`);
+      if (faults[fault] && !this.#made.has(fault))
+        warnings.push({ kind: "fault", message: `\`faults.${fault}\` had no effect, because ${why}` });
     if (faults.late > 0 && !this.#made.has("late") && stalls.length === 0 && this.#hasReadClock)
       warnings.push("the code reads the clock, which moves only to timers; `stalls: [1000]` lets it jump");
     return warnings;

@@ -5,6 +5,7 @@ import type { FittedMachine } from "../../traces/logs/index.ts";
 import { maxStepSeconds, serverOf } from "../databases/index.ts";
 import { ModelFollower } from "../model/follower.ts";
 import type { ExploreOutcome, SavedFailure, ViolationKind } from "../outcome/outcome.ts";
+import { assumptionFields, type Warning, warningFields } from "../outcome/remarks.ts";
 import { sourceOf } from "../outcome/violations.ts";
 import {
   epoch,
@@ -128,7 +129,7 @@ class Exploration {
         ordered,
         ...(now === undefined ? {} : { now }),
       },
-      assumptions:
+      ...assumptionFields(
         verdict.verdict === "violated"
           ? []
           : [
@@ -137,14 +138,17 @@ class Exploration {
               ...this.#code.assumptions,
               ...this.#runtime.assumptions,
             ],
+      ),
       ...(omissions.length > 0 && { omissions }),
       ...(verdict.verdict !== "error" && activity?.traffic(this.#code)),
-      warnings: [
+      ...warningFields([
         ...(activity?.warnings({ verdict: verdict.verdict, mode: this.#mode }) ?? []),
         ...(strict ? [] : conditionWarnings(this.#learned)),
         ...this.#code.warnings,
         ...this.#code.topLevelWarnings,
-        ...(verdict.verdict === "holds" ? this.#code.unusedStandIns : []),
+        ...(verdict.verdict === "holds" ? this.#code.unusedStandIns : []).map(
+          (message): Warning => ({ kind: "standIn", message }),
+        ),
         ...(this.#code.modules?.packages.warnings ?? []),
         ...[...this.#code.servers.values()].flatMap(({ name, needs: { unmergeable } }) =>
           unmergeable ? `the states of ${name} were not merged, which is slow, because of ${unmergeable}` : [],
@@ -156,7 +160,7 @@ class Exploration {
           : [
               `the clock starts at the real time, ${new Date(now!).toISOString()}, because \`${holder}\` holds a time near it; set \`now\` to choose the start`,
             ]),
-      ],
+      ]),
       statistics: {
         ...counts,
         nodeStates: activity?.nodeStates ?? 0,

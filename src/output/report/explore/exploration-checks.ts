@@ -90,7 +90,7 @@ export const explorationWarnings = ({ name: suite, file, outcome }: ExploredSyst
 /** One check stands for all those of a pair or a retry. */
 function caseCheck(
   system: ExploredSystem,
-  { name, kind, outcome, race, serialOrder, isAccepted, seconds }: OperationCase,
+  { name, kind, outcome, race, serialOrder, hasPrepareFailed, isAccepted, seconds }: OperationCase,
 ): Checked {
   const checks = searchChecks({ ...system, outcome });
   const check = { ...(checks.find(isProblem) ?? checks[0]!), name, seconds };
@@ -103,8 +103,7 @@ function caseCheck(
     };
   if (check.verdict === "holds") return isAccepted ? { ...check, name: `${name} (accepted, so not compared)` } : check;
   // The order of the operations does not matter if none of them has run.
-  const isInStartUp = outcome.verdict === "error" && outcome.message.startsWith("`prepare` ");
-  return serialOrder && !isInStartUp
+  return serialOrder && !hasPrepareFailed
     ? { ...check, reason: `in the serial run of ${orderText(serialOrder)}: ${check.reason}` }
     : check;
 }

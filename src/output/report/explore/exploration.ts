@@ -1,5 +1,5 @@
 /** Formats the result of exploring async code as text and JSON. */
-import { type ExploreBounds, type ExploreOutcome, isStandardAssumption } from "../../../explore/index.ts";
+import type { ExploreBounds, ExploreOutcome } from "../../../explore/index.ts";
 import type { OperationCase, OperationsOutcome, SystemOutcome } from "../../../explore/operations/index.ts";
 import { verdictMark } from "../checks/conclusion.ts";
 import { formatDivergence } from "../conformance/code/divergence.ts";
@@ -140,8 +140,10 @@ const statisticsOf = ({
   ].join(" · ");
 
 /** What the search has assumed and left out. One line stands for all that does not depend on the code. */
-function limitNotes({ assumptions, statistics: { cut }, mode, operations }: SystemOutcome): readonly string[] {
-  const notes = assumptions.filter((text) => !isStandardAssumption(text)).map((text) => `assumption: ${text}`);
+function limitNotes(outcome: SystemOutcome): readonly string[] {
+  const { assumptions, standardAssumptions = [], mode, operations } = outcome;
+  const { cut } = outcome.statistics;
+  const notes = assumptions.filter((text) => !standardAssumptions.includes(text)).map((text) => `assumption: ${text}`);
   const standard = assumptions.length - notes.length;
   const counted = standard > 0 ? ` (${plural(standard, "assumption")})` : "";
   if (cut > 0) notes.push(`not checked: what follows ${plural(cut, "state")} in which a timer is due after \`until\``);
