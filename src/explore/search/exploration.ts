@@ -10,7 +10,6 @@ import { sourceOf } from "../outcome/violations.ts";
 import {
   epoch,
   NodeError,
-  outsideSocketAdvice,
   Restart,
   type Runtime,
   setStartTime,
@@ -302,7 +301,7 @@ class Exploration {
   #checkSharedState(verdict: Verdict): Verdict {
     const { problem } = this.#attempt!;
     // Most drivers write in a later tick, so the refusal has no line of the user's.
-    if (verdict.verdict === "error" && verdict.message.endsWith(outsideSocketAdvice)) {
+    if (verdict.verdict === "error" && problem instanceof NodeError && problem.isOutsideSocket) {
       const { connected } = this.#code.sharedState.variables();
       if (connected.length > 0)
         return { ...verdict, message: `${verdict.message} The nodes reach a connection through ${quoted(connected)}.` };

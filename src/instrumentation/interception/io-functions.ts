@@ -10,10 +10,19 @@ export interface IoFunction {
   readonly key: string;
   /** What its caller does, as the predicate of a sentence. */
   readonly what: string;
+  /** Whether it sends a message to another thread or process. */
+  readonly isMessage?: boolean;
 }
 
+// The values of `what` that other modules tell apart.
 export const usesFiles = "uses the file system";
 export const writesToSocket = "writes to a socket";
+export const opensConnection = "opens a network connection";
+export const listensOnPort = "listens on a port";
+export const usesUdp = "uses a UDP socket";
+export const looksUpHost = "looks up a host name";
+export const startsProcess = "starts a process";
+export const startsThread = "starts a worker thread";
 
 const synchronousLoader =
   /^node:assert$|^node:internal\/(?:modules\/cjs|source_map|assert|errors)\/|[\\/](?:jest-runtime|source-map-support|jiti)[\\/.]|[\\/]@jest[\\/]transform/;
@@ -65,8 +74,13 @@ export function ioFunctions(): readonly IoFunction[] {
 
 function listIoFunctions(): readonly IoFunction[] {
   const functions: IoFunction[] = [];
-  const add = (owner: object | undefined, keys: readonly string[], what: string) => {
-    if (owner) functions.push(...keys.map((key) => ({ owner, key, what })));
+  const add = (
+    owner: object | undefined,
+    keys: readonly string[],
+    what: string,
+    traits?: Pick<IoFunction, "isMessage">,
+  ) => {
+    if (owner) functions.push(...keys.map((key) => ({ owner, key, what, ...traits })));
   };
   const files = bindingOf("fs");
   add(files, methodsOf(files, /^(?!internalModule|legacyMain|getFormat)[a-z]/), usesFiles);
@@ -76,22 +90,22 @@ function listIoFunctions(): readonly IoFunction[] {
     add(owner, ["opendir", "opendirSync", "watch", "watchFile"], usesFiles);
 
   const net = builtin("node:net");
-  add(net?.Socket.prototype, ["connect"], "opens a network connection");
+  add(net?.Socket.prototype, ["connect"], opensConnection);
   add(net?.Socket.prototype, ["_write", "_writev"], writesToSocket);
-  add(net?.Server.prototype, ["listen"], "listens on a port");
-  add(builtin("node:dgram")?.Socket.prototype, ["bind", "connect", "send"], "uses a UDP socket");
+  add(net?.Server.prototype, ["listen"], listensOnPort);
+  add(builtin("node:dgram")?.Socket.prototype, ["bind", "connect", "send"], usesUdp);
   const names = bindingOf("cares_wrap");
   const channel = names?.ChannelWrap?.prototype;
-  add(names, ["getaddrinfo", "getnameinfo"], "looks up a host name");
-  add(channel, methodsOf(channel, /^query|^getHostByAddr/), "looks up a host name");
+  add(names, ["getaddrinfo", "getnameinfo"], looksUpHost);
+  add(channel, methodsOf(channel, /^query|^getHostByAddr/), looksUpHost);
 
-  add(bindingOf("spawn_sync"), ["spawn"], "starts a process");
-  add(builtin("node:child_process")?.ChildProcess.prototype, ["spawn"], "starts a process");
+  add(bindingOf("spawn_sync"), ["spawn"], startsProcess);
+  add(builtin("node:child_process")?.ChildProcess.prototype, ["spawn"], startsProcess);
   const threads = builtin("node:worker_threads");
-  add(threads, ["Worker"], "starts a worker thread");
-  add(threads?.MessagePort.prototype, ["postMessage"], "posts a message to a port");
-  add(threads?.BroadcastChannel.prototype, ["postMessage"], "posts a message to a channel");
-  add(globalThis.process, ["send", "_send"], "sends a message to the parent process");
+  add(threads, ["Worker"], startsThread);
+  add(threads?.MessagePort.prototype, ["postMessage"], "posts a message to a port", { isMessage: true });
+  add(threads?.BroadcastChannel.prototype, ["postMessage"], "posts a message to a channel", { isMessage: true });
+  add(globalThis.process, ["send", "_send"], "sends a message to the parent process", { isMessage: true });
   return functions;
 }
 

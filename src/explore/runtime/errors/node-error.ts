@@ -7,6 +7,8 @@ export class NodeError extends Error {
   override readonly name = "NodeError";
   readonly reason: NodeErrorReason;
   readonly site: CallSite | undefined;
+  /** Set if it refuses a write to a connection that was opened outside the search. */
+  isOutsideSocket?: boolean;
 
   constructor(reason: NodeErrorReason, message: string, site?: CallSite) {
     super(message);

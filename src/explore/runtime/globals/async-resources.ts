@@ -4,6 +4,7 @@
  * controlled is refused.
  */
 import { type AsyncHook, AsyncResource, createHook } from "node:async_hooks";
+import { looksUpHost, startsProcess, startsThread } from "../../../instrumentation/interception/index.ts";
 import { callerSite, callingPackages, currentFrames } from "../errors/source-lines.ts";
 import { type Activity, currentActivity, type NodeServices, outsideActivity } from "../step/activity.ts";
 import { ownNativeWork } from "../step/owners.ts";
@@ -46,10 +47,10 @@ const controlledResources = new Set([
 /** Descriptions of Node's other resources, for the refusal. */
 const nativeResources: readonly (readonly [RegExp, string])[] = [
   [/^(?:FS|FILEHANDLE|DIRHANDLE|STATWATCHER)[A-Z]*$/, "uses the file system"],
-  [/^(?:GETADDRINFO|GETNAMEINFO|QUERY|DNS)[A-Z]+$/, "looks up a host name"],
+  [/^(?:GETADDRINFO|GETNAMEINFO|QUERY|DNS)[A-Z]+$/, looksUpHost],
   [/^(?:TCP|UDP|TLS|PIPE|HTTP2|QUIC|SHUTDOWN|WRITE)[A-Z0-9_]+$/, "uses a socket"],
-  [/^PROCESSWRAP$/, "starts a process"],
-  [/^WORKER$/, "starts a worker thread"],
+  [/^PROCESSWRAP$/, startsProcess],
+  [/^WORKER$/, startsThread],
   [/^SIGNALWRAP$/, "listens for a signal"],
   [/^BLOBREADER$/, "reads a Blob"],
 ];

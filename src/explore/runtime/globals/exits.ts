@@ -12,7 +12,9 @@ import {
   isStandardOutput,
   methodsOf,
   PropertyPatches,
+  startsThread,
   usesFiles,
+  usesUdp,
   writesToSocket,
 } from "../../../instrumentation/interception/index.ts";
 import { callingPackages, currentFrames } from "../errors/source-lines.ts";
@@ -50,12 +52,12 @@ function isMessageOfTool(): boolean {
 }
 
 /** Returns the error for a call that must not happen, and reports it. */
-function objection({ what, isHarmless }: Exit, self: unknown, given: readonly unknown[]): Error | undefined {
+function objection({ what, isMessage, isHarmless }: Exit, self: unknown, given: readonly unknown[]): Error | undefined {
   const activity = currentActivity();
   if ((!activity && isInActivity()) || isHarmless?.(self as never, given)) return undefined;
   if (activity) return refuseIo(activity, what);
   const owner = strayOwner();
-  return owner && !(what.includes("a message") && isMessageOfTool()) ? stopStray(owner, what) : undefined;
+  return owner && !(isMessage && isMessageOfTool()) ? stopStray(owner, what) : undefined;
 }
 
 function guardExit(exit: Exit): void {
@@ -137,19 +139,26 @@ function listExits(): Exit[] {
   });
   // A busy socket buffers a write, and sends it later from its own context.
   exits.push(socketExit("write"), socketExit("end"));
-  const add = (owner: object | undefined, keys: RegExp, what: string, isHarmless?: Exit["isHarmless"]) =>
-    exits.push(...methodsOf(owner, keys).map((key) => ({ owner: owner!, key, what, isHarmless })));
+  const add = (
+    owner: object | undefined,
+    keys: RegExp,
+    what: string,
+    traits?: Pick<Exit, "isMessage" | "isHarmless">,
+  ) => exits.push(...methodsOf(owner, keys).map((key) => ({ owner: owner!, key, what, ...traits })));
   // A function that was kept before the guards were installed still goes through these.
   const native = (binding: string, name: string) => bindingOf(binding)?.[name]?.prototype;
   for (const handle of [native("tcp_wrap", "TCP"), native("pipe_wrap", "Pipe")])
     add(handle, /^(?:connect|listen)/, "uses a socket");
-  add(native("udp_wrap", "UDP"), /^send/, "uses a UDP socket");
+  add(native("udp_wrap", "UDP"), /^send/, usesUdp);
   add(native("process_wrap", "Process"), /^kill$/, "sends a signal");
   const stream = Object.getPrototypeOf(native("pipe_wrap", "Pipe") ?? Object.prototype);
-  add(stream, /^write(?!QueueSize)/, "sends a message to a process", ({ fd }: RealSocket) => isStandardOutput(fd));
+  add(stream, /^write(?!QueueSize)/, "sends a message to a process", {
+    isMessage: true,
+    isHarmless: ({ fd }: RealSocket) => isStandardOutput(fd),
+  });
   add(realProcess, /^_kill$/, "sends a signal");
   // The constructor calls that of its parent class before it starts the thread.
-  exits.push({ owner: Worker, key: "__proto__", what: "starts a worker thread" });
+  exits.push({ owner: Worker, key: "__proto__", what: startsThread });
   // Node would open the file or call the listener later, when the stack shows no owner. A step has hooks for both.
   exits.push({ owner: fs, key: "createWriteStream", what: writesToDisk, isHarmless: isInActivity });
   for (const key of ["on", "addListener", "prependListener"])

@@ -4,8 +4,14 @@ import {
   bindingOf,
   hasFrame,
   ioFunctions,
+  listensOnPort,
+  looksUpHost,
   methodsOf,
+  opensConnection,
+  startsProcess,
+  startsThread,
   usesFiles,
+  usesUdp,
   writesToSocket,
 } from "../../../instrumentation/interception/index.ts";
 import type { NodeError } from "../errors/node-error.ts";
@@ -57,17 +63,17 @@ const firstText = (given: readonly unknown[]): unknown => given.find((one) => ty
 
 /** By the `what` of an I/O function. */
 const ioKinds: Readonly<Record<string, IoKind>> = {
-  "opens a network connection": { builtin: "node:net" },
-  "looks up a host name": { builtin: "node:dns", resourceOf: (given) => `The name is ${firstText(given)}.` },
-  "uses a UDP socket": {
+  [opensConnection]: { builtin: "node:net" },
+  [looksUpHost]: { builtin: "node:dns", resourceOf: (given) => `The name is ${firstText(given)}.` },
+  [usesUdp]: {
     builtin: "node:dgram",
     resourceOf: (given) => `The port is ${given.findLast(Number.isInteger) ?? "not given"}.`,
   },
-  "starts a process": {
+  [startsProcess]: {
     builtin: "node:child_process",
     resourceOf: ([options]) => `The command is \`${Object(options).args?.join(" ").slice(0, 200)}\`.`,
   },
-  "starts a worker thread": {
+  [startsThread]: {
     builtin: "node:worker_threads",
     resourceOf: ([file, options]) => `It runs ${Object(options).eval ? "inline code" : file}.`,
   },
@@ -80,7 +86,7 @@ function adviceFor(activity: Activity, what: string, frames: readonly NodeJS.Cal
   if (what === writesToSocket) return outsideSocketAdvice;
   const general = standInAdvice(activity, frames, ioKinds[what]?.builtin);
   if (!activity.node?.targets.length) return general;
-  if (what === "listens on a port")
+  if (what === listensOnPort)
     return `Raw TCP and TLS servers are not supported. Use an HTTP server, or return an object with methods from the node. ${general}`;
   const store = storeAdvice.find(([file]) => hasFrame(frames, file))?.[1];
   const [client] = outsideActivity(() => callingPackages(frames));
@@ -105,6 +111,7 @@ export function refuseIo(activity: Activity, what: string, resource?: string): N
   if (activity.refusal) return activity.refusal;
   const refusal = activity.refuse("io", what, resource ? `${resource} ${advice}` : advice);
   if (!resource) refusalsWithoutResource.add(refusal);
+  if (what === writesToSocket) refusal.isOutsideSocket = true;
   return refusal;
 }
 

@@ -1,6 +1,7 @@
 /** Lets a node's HTTP servers listen without a socket, a name lookup or one of Node's own timers. */
 
 import type { ListenOptions, Server } from "node:net";
+import { listensOnPort } from "../../../instrumentation/interception/index.ts";
 import type { Patches, Substitute } from "../globals/patches.ts";
 import { realNextTick } from "../globals/real-functions.ts";
 import { refuseIo } from "../globals/real-io.ts";
@@ -33,7 +34,7 @@ const listen: Substitute = ({ activity, self }, ...given: unknown[]) => {
   const server = self as Server;
   if (server.constructor.name.startsWith("Http2"))
     throw activity.refuse("io", "starts an HTTP/2 server", "Use HTTP/1.1 in the search.");
-  if (!activity.node?.targets.length || !isHttpServer(server)) throw refuseIo(activity, "listens on a port");
+  if (!activity.node?.targets.length || !isHttpServer(server)) throw refuseIo(activity, listensOnPort);
   const { network } = activity.node;
   const options = optionsOf(given);
   if (!("port" in options))

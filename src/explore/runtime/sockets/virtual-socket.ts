@@ -1,7 +1,7 @@
 /** Turns a `net.Socket` that a node connects to a store's port into calls of that store. No real socket is opened. */
 import { Socket } from "node:net";
 import { Duplex } from "node:stream";
-import { type CallSite, destinationOf } from "../../../instrumentation/interception/index.ts";
+import { type CallSite, destinationOf, opensConnection } from "../../../instrumentation/interception/index.ts";
 import type { Framer } from "../../databases/index.ts";
 import type { Patches } from "../globals/patches.ts";
 import { realNextTick, soon } from "../globals/real-functions.ts";
@@ -310,7 +310,7 @@ export function hookSockets(patches: Patches): void {
     const { node } = activity;
     const socket = self as Socket;
     const { localPort, text } = destinationOf(given);
-    if (!node?.connections) throw refuseIo(activity, "opens a network connection", `The address is ${text}.`);
+    if (!node?.connections) throw refuseIo(activity, opensConnection, `The address is ${text}.`);
     const { routes } = node.connections;
     const route = routeTo(node.connections, localPort);
     const names = Array.from(routes.values(), ({ target }) => `\`${target}.url\``).join(" or ");
