@@ -40,7 +40,7 @@ export function runCoprocess(start: typeof spawn, send: typeof sendReply, { word
   let request: CoprocessRequest | undefined;
   let call = 0;
   /** Why the program can no longer answer. */
-  let failure: string | undefined;
+  let failure: Reply | undefined;
   /** Unexpected lines printed since the last answer, and the current incomplete line. */
   let surplus: string[] = [];
   let unfinished = "";
@@ -76,28 +76,29 @@ export function runCoprocess(start: typeof spawn, send: typeof sendReply, { word
     const text = surplus.map((line) => `${line}\n`).join("") + unfinished;
     return text === "" ? {} : { surplus: text };
   };
-  const fail = (problem: string) => {
-    failure ??= problem;
+  const fail = (problem: string, traits?: Pick<Reply, "cannotStart">) => {
+    failure ??= { problem, ...traits };
     if (request === "end") reply(printed());
-    else reply({ problem: failure, ...printed(), ...stderr() });
+    else reply({ ...failure, ...printed(), ...stderr() });
   };
+  const failToStart = (reason: string) => fail(`cannot be started: ${reason}`, { cannotStart: true });
 
   child.on("error", ({ code, message }: NodeJS.ErrnoException) =>
-    fail(`cannot be started: ${code === "ENOENT" ? "command not found" : message}`),
+    failToStart(code === "ENOENT" ? "command not found" : message),
   );
   child.on("exit", () => watchdogPipe?.end());
-  const ending = () => {
+  const reportEnd = () => {
     const { exitCode: code, signalCode: by } = child;
-    if (by) return `was killed by ${by}`;
+    if (by) return fail(`was killed by ${by}`);
     // The program itself may exit with the same codes as the shell that fails to start it.
     const isFromShell = hasShell && earlyErrors?.startsWith("sh: ");
-    if (isFromShell && code === 127) return "cannot be started: command not found";
-    if (isFromShell && code === 126) return "cannot be started: it is not executable";
-    return code === null ? "closed its standard output" : `exited with code ${code}`;
+    if (isFromShell && code === 127) return failToStart("command not found");
+    if (isFromShell && code === 126) return failToStart("it is not executable");
+    return fail(code === null ? "closed its standard output" : `exited with code ${code}`);
   };
-  child.on("close", () => fail(ending()));
+  child.on("close", reportEnd);
   // If the program is exiting, its exit code arrives shortly and gives a better message.
-  output.on("end", () => setTimeout(() => fail(ending()), 500));
+  output.on("end", () => setTimeout(reportEnd, 500));
   child.stderr!.on("data", (bytes: Buffer) => {
     if (earlyErrors !== undefined) earlyErrors = `${earlyErrors}${bytes}`.slice(-maxEarlyErrors);
     if (!held) passThrough(bytes);

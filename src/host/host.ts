@@ -41,12 +41,12 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
   /** The type of the entry at `path`, or `undefined` if there is none. */
   kind(path: string): "file" | "folder" | undefined;
   /** Returns the bytes of a file, or the reason why it cannot be read. */
-  read(path: string): Uint8Array | { readonly failure: string };
+  read(path: string): Uint8Array | ReadFailure;
   /**
    * Reads a log or history once from a file, a pipe or `-`, and decompresses it. Rejects with `InputError` or
    * `ReadingStopped`. Absent in hosts whose files are all small and uncompressed.
    */
-  snapshot?(path: string, stop?: () => string | undefined): Promise<Snapshot | { readonly failure: string }>;
+  snapshot?(path: string, stop?: () => string | undefined): Promise<Snapshot | ReadFailure>;
   /** Awaits `work`, and abandons it after `milliseconds`, which may be infinite. Absent in hosts with a fake clock. */
   withDeadline?<T>(work: () => Promise<T>, milliseconds: number): Promise<CancellableResult<T>>;
   /** Makes SIGTERM an interrupt; it otherwise ends the process. Absent in hosts without signals. */
@@ -71,6 +71,18 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
 
 const reason = (error: unknown): string => (codeOf(error) === "ENOENT" ? "there is no such file" : reasonOf(error));
 
+/** Why a file cannot be read. */
+interface ReadFailure {
+  readonly failure: string;
+  /** Whether it does not exist. */
+  readonly isMissing?: boolean;
+}
+
+const readFailure = (error: unknown): ReadFailure => ({
+  failure: reason(error),
+  isMissing: codeOf(error) === "ENOENT",
+});
+
 /** The real file system. */
 export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write" | "writeAll"> = {
   kind(path) {
@@ -85,7 +97,7 @@ export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write" | 
     try {
       return readFileSync(path);
     } catch (error) {
-      return { failure: reason(error) };
+      return readFailure(error);
     }
   },
   async snapshot(path, stop) {
@@ -93,7 +105,7 @@ export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write" | 
     try {
       return await takeSnapshot(path, stop);
     } catch (error) {
-      if (error instanceof Error && "syscall" in error) return { failure: reason(error) };
+      if (error instanceof Error && "syscall" in error) return readFailure(error);
       throw error;
     }
   },

@@ -7,7 +7,10 @@ import type { Snapshot } from "./spool.ts";
 
 export type InputHost = Pick<Host, "kind" | "read" | "snapshot">;
 
-export type OpenedInput = Snapshot | { readonly diagnostic: Diagnostic } | { readonly stopped: string };
+export type OpenedInput =
+  | Snapshot
+  | { readonly diagnostic: Diagnostic; readonly isMissing?: boolean }
+  | { readonly stopped: string };
 
 /** `stop` is polled while the input is read, also while a pipe is silent. The caller closes the snapshot. */
 export async function openInput(host: InputHost, path: string, stop?: StopCheck): Promise<OpenedInput> {
@@ -15,7 +18,7 @@ export async function openInput(host: InputHost, path: string, stop?: StopCheck)
   if (path !== "-" && host.kind(path) === "folder") return unreadable("it is a folder");
   try {
     const read = host.snapshot ? await host.snapshot(path, stop) : host.read(path);
-    if ("failure" in read) return unreadable(read.failure);
+    if ("failure" in read) return { ...unreadable(read.failure), isMissing: read.isMissing };
     return "open" in read ? read : { open: () => [read], close: () => {} };
   } catch (error) {
     if (error instanceof ReadingStopped) return { stopped: error.message };

@@ -54,7 +54,7 @@ export function createSession(columns = 80): Session {
           const own = known(path);
           if (own !== undefined) return new TextEncoder().encode(own);
           const found = real(path);
-          return found ? readFileSync(found) : { failure: "there is no such file" };
+          return found ? readFileSync(found) : { failure: "there is no such file", isMissing: true };
         },
         list(path) {
           const found = real(path);

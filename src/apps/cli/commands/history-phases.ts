@@ -105,8 +105,8 @@ class Phases {
     const watch = this.#watch;
     const opened = await openInput(this.#host, this.#path, watch.poll);
     if ("diagnostic" in opened) {
-      const isMissing = opened.diagnostic.message.endsWith("there is no such file");
-      return { diagnostics: [isMissing ? { ...opened.diagnostic, rule: "missing-file" } : opened.diagnostic] };
+      const { diagnostic, isMissing } = opened;
+      return { diagnostics: [isMissing ? { ...diagnostic, rule: "missing-file" } : diagnostic] };
     }
     if ("stopped" in opened) throw new Cancelled(watch.limit ?? "time");
     try {

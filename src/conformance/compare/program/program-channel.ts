@@ -22,6 +22,8 @@ export interface Reply {
   readonly problem?: string;
   /** Whether the problem is a timeout. */
   readonly isSilent?: boolean;
+  /** Whether the problem is that the system could not run the program. */
+  readonly cannotStart?: boolean;
   /**
    * Output other than the answer. If there is no answer, it was printed before the request, which was then not sent.
    */
@@ -102,9 +104,10 @@ export class ProgramChannel {
   /** Ends the program, and returns an error that quotes the latest request and answer. */
   failure(what: string): ImplementationError {
     this.#end();
-    const { stderr = "", problem, isSilent } = this.#reply;
+    const { stderr = "", problem, isSilent, cannotStart } = this.#reply;
     if (!this.hasStarted) {
-      this.#startFailure = startFailure(this.command, what, stderr || this.#printed, what === problem && !isSilent);
+      const state = what !== problem || isSilent ? "running" : cannotStart ? "missing" : "ended";
+      this.#startFailure = startFailure(this.command, what, stderr || this.#printed, state);
       const { message, found, hint } = this.#startFailure;
       this.#lastingError = new ImplementationError(message, [found ?? [], hint ?? []].flat());
       return this.#lastingError;

@@ -31,13 +31,18 @@ export function errorSummary(stderr: string): string {
     .join(" · ");
 }
 
-/** `problem` says what the program did. `hasEnded` is false if it was silent or printed something other than JSON. */
-export function startFailure(command: string, problem: string, output: string, hasEnded: boolean): Diagnostic {
+/** `problem` says what the program did. It was still `running` if it was silent or printed something other than JSON. */
+export function startFailure(
+  command: string,
+  problem: string,
+  output: string,
+  state: "missing" | "ended" | "running",
+): Diagnostic {
   const found = errorSummary(output);
-  const isMissing = problem.startsWith("cannot be started");
+  const isMissing = state === "missing";
   const hint = isMissing
     ? "check the program's name, path and permissions; a script needs its interpreter, as in `python3 server.py`"
-    : hasEnded
+    : state === "ended"
       ? "fix the command or the program; run it by itself to see all of its output"
       : "a program must answer each line of its input with one line of JSON, and flush its output";
   const message = `\`${command}\` ${isMissing ? problem : `did not start: it ${problem}`}`;

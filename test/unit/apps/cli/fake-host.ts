@@ -64,7 +64,7 @@ export function createFakeHost(files: Map<string, string | Uint8Array>, settings
     },
     read(path) {
       const found = files.get(keyOf(path)) ?? objects.get(keyOf(path));
-      if (found === undefined) return { failure: "there is no such file" };
+      if (found === undefined) return { failure: "there is no such file", isMissing: true };
       return typeof found === "string" ? new TextEncoder().encode(found) : found;
     },
     list(path) {
