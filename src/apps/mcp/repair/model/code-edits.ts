@@ -12,7 +12,6 @@ import type { Block, Expression, Statement } from "../../../../language/syntax/i
 import { breakBefore, exchange, operatorSpan, pastComment, removal } from "../search/layout.ts";
 import { type CandidateFix, candidateFix } from "../search/search.ts";
 import { type CodePart, expressionsIn, type ModelStructure, wordsIn } from "./model-structure.ts";
-import { blockingRole, failingRole } from "./suspects.ts";
 import { constantsOf, type Fragment, operandText, PartVocabulary } from "./vocabulary.ts";
 
 type Edits = Generator<CandidateFix>;
@@ -98,7 +97,7 @@ class PartEdits {
       this.structure.statementsIn(body).map((node) => "condition" in node && node.condition),
     ]);
     const blocking = this.structure.suspects
-      .filter(({ role }) => role.startsWith(blockingRole))
+      .filter(({ effect }) => effect === "blocks")
       .flatMap(({ span }) => wordsOfText(spanText(span)));
     const variables = this.structure.model.variables
       .map(({ name }) => name)
@@ -211,7 +210,7 @@ class PartEdits {
   }
 
   #failsIn = (place: Span): boolean =>
-    this.structure.suspects.some(({ span, role }) => role === failingRole && encloses(place, span));
+    this.structure.suspects.some(({ span, effect }) => effect === "fails" && encloses(place, span));
 
   *#ofStatement(node: Statement): Edits {
     const edit = this.#edit;

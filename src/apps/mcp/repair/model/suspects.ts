@@ -16,13 +16,13 @@ export interface Suspect {
   readonly span: Span;
   /** A description such as `guard of step 3`. */
   readonly role: string;
+  /** Set if it is the place of a model error, or disables an action in the last state. */
+  readonly effect?: "fails" | "blocks";
 }
 
 export const isUserAction = ({ kind, isForgery }: Action): boolean =>
   (kind === "action" && !isForgery) || kind === "step" || kind === "handler";
 
-export const failingRole = "fails here";
-export const blockingRole = "blocks";
 const maxBlocked = 100;
 
 export function suspectsOf({ verdict, machine, runs }: JobResult): readonly Suspect[] {
@@ -43,7 +43,7 @@ function* ofFinding(finding: Finding, machine: Machine): Generator<Suspect> {
   if ("property" in finding && finding.property) yield { span: finding.property.span, role: "property" };
   const trace = "trace" in finding ? finding.trace : undefined;
   if (finding.kind === "error") {
-    yield { span: finding.failure.span, role: failingRole };
+    yield { span: finding.failure.span, role: "fails here", effect: "fails" };
     if (trace && finding.label) yield* ofStep(finding.label, trace.steps.length, trace, machine);
   }
   if (!trace) {
@@ -58,7 +58,7 @@ function* ofFinding(finding: Finding, machine: Machine): Generator<Suspect> {
   }
   if (finding.kind === "deadlock" || finding.kind === "liveness")
     for (const { action, span } of machine.blocked(lastState(trace), maxBlocked))
-      if (isUserAction(action)) yield { span, role: `${blockingRole} ${action.name} in the last state` };
+      if (isUserAction(action)) yield { span, role: `blocks ${action.name} in the last state`, effect: "blocks" };
   for (const [at, { label }] of [...trace.steps.entries()].reverse()) yield* ofStep(label, at, trace, machine);
 }
 

@@ -46,7 +46,8 @@ export interface RepairContext extends RepairWatch {
 const maxCounterexamples = 12;
 /** The state limit for checking the file's other configurations. */
 const maxStatesOfOtherConfigurations = 100_000;
-const unexpected = "not as expected";
+
+type ChecksByResult = Map<"as expected" | "not as expected" | "undecided", readonly string[]>;
 
 /**
  * Checks a candidate, or returns undefined if a limit prevents that. It gets at most half the remaining time, since one
@@ -139,10 +140,10 @@ export class ModelValidator {
       ...warnings.map(({ rule }) => `warning: ${rule}`),
       ...result.runs.flatMap(({ run, failure }) => (failure ? `scenario ${run.name} fails` : [])),
       ...(expectedViolations(job.configuration) ? ["the file still expects the violation"] : []),
-      ...others,
+      ...Array.from(others, ([word, checks]) => `${word}: ${checks.join(", ")}`),
     ];
     const distance = jaccardDistance(this.#stepTexts, stepTextsOf(sample, machine));
-    const isOff = mismatch || others.some((note) => note.startsWith(unexpected));
+    const isOff = mismatch || others.has("not as expected");
     return { checked: notes.join("; "), penalty: 1.5 * distance + (isOff ? 3 : 0) };
   };
 
@@ -191,8 +192,8 @@ export class ModelValidator {
     return recurs || failures.length > 0 || (keepsRuns && model.runs.some((run) => runScenario(machine, run).failure));
   }
 
-  /** Checks the file's other configurations and returns notes about them, or undefined if the edit breaks one. */
-  async #elsewhere(text: string): Promise<readonly string[] | undefined> {
+  /** Checks the file's other configurations and returns their names by result, or undefined if the edit breaks one. */
+  async #elsewhere(text: string): Promise<ChecksByResult | undefined> {
     const { context, original, structure } = this;
     const jobs = context.select(text, { all: true }).value;
     const misses = async (job: Job | undefined) => {
@@ -200,7 +201,7 @@ export class ModelValidator {
       const met = result?.runs.some(({ failure }) => failure) ? false : result?.expectation?.met;
       return typeof met === "boolean" ? !met : undefined;
     };
-    const names: Record<string, string[]> = {};
+    const names: ChecksByResult = new Map();
     for (const job of jobs ?? []) {
       const { name } = job.configuration;
       if (job.name === original.job.name && original.job.isAsWritten && original.job.member.length === 0) continue;
@@ -212,10 +213,10 @@ export class ModelValidator {
       // Several configurations may expect the violation that is being repaired.
       const isRepairedToo = expectedViolations(job.configuration) && expectedViolations(original.job.configuration);
       if (isMissed && !this.#missed.get(job.name) && !isRepairedToo) return undefined;
-      const word = isMissed === undefined ? "undecided" : isMissed ? unexpected : "as expected";
-      names[word] = [...(names[word] ?? []), name];
+      const word = isMissed === undefined ? "undecided" : isMissed ? "not as expected" : "as expected";
+      names.set(word, [...(names.get(word) ?? []), name]);
     }
-    return jobs && Object.entries(names).map(([word, checks]) => `${word}: ${checks.join(", ")}`);
+    return jobs && names;
   }
 }
 
