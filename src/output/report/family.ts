@@ -193,6 +193,10 @@ export class FamilySummary {
     return { family: this.#family, met: this.#met, headline: this.#headline(), rows: this.#rows, left, size, notes };
   }
 
+  get hasRepresentatives(): boolean {
+    return this.#hasRepresentatives;
+  }
+
   get #scopeNotes(): readonly Footnote[] {
     const held = this.#left === 0 ? this.#held : [];
     return [

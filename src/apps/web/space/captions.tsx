@@ -64,7 +64,7 @@ export function ExtentLine({ explorer: { surveyor, remote, results, shown } }: {
         {remote.failure.value} Run the check again to continue.
       </p>
     );
-  const isReduced = results.result.value?.figures.some((figure) => /representative state|partial-order/.test(figure));
+  const isReduced = results.result.value?.isReduced;
   return (
     <p class={progress || extent?.end === "complete" ? "extent soft" : "extent by-fault"}>
       {(progress || (extent && !extent.end)) && (

@@ -39,6 +39,8 @@ export interface ResultData {
   readonly verdict: string;
   /** Statistics such as `416 states` and `depth 8`. */
   readonly figures: readonly string[];
+  /** Whether a reduction has made the figures smaller than the state space. */
+  readonly isReduced?: boolean;
   /** What was skipped or undecided, and any unmet expectation. The UI must always show these. */
   readonly notes: readonly { readonly text: string; readonly tone?: Tone }[];
   readonly warnings: readonly DiagnosticData[];

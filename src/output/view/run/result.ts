@@ -4,7 +4,7 @@
  */
 
 import { type Span, spanText } from "../../../base/source/index.ts";
-import { type Finding, formulaText, oneLine } from "../../../checker/counterexample/index.ts";
+import { countsRepresentatives, type Finding, formulaText, oneLine } from "../../../checker/counterexample/index.ts";
 import { checksProperty, hasShortestTraces, type JobResult, witnessesOf } from "../../../checker/driver/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
@@ -67,6 +67,7 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
       tone: verdict.findings.length > 0 ? "bad" : verdictTone(checks),
       verdict: text,
       figures: size.split(" · "),
+      isReduced: countsRepresentatives(verdict) || Boolean(verdict.partialOrder),
       notes,
       warnings: [],
       asked: checksDataOf(result, options),
@@ -169,6 +170,7 @@ export function liveFamily(summary: FamilySummary, shown?: LiveResult): LiveResu
       tone: toneOf(met),
       verdict: headline,
       figures: size.split(" · "),
+      isReduced: summary.hasRepresentatives,
       notes: [
         ...(left ? [{ text: left, tone: "open" as const }] : []),
         ...notes.map(noteData),

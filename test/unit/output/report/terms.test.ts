@@ -34,6 +34,7 @@ describe.each([
 ] as const)("a search reduced by %s", (_name, flags, request) => {
   const summary = async (model: string): Promise<string> => {
     const { data } = await resultOf(model, { engine: "compiled", ...request });
+    expect(data.isReduced).toBe(true);
     return [data.verdict, ...data.figures].join(" · ");
   };
 
