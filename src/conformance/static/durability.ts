@@ -132,7 +132,7 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
     });
     const waypoints = path.steps.flatMap((step, index): readonly Waypoint[] => [
       ...locations.filter((location) => location.at === index),
-      ...(index >= (first?.at ?? 0) || step.text.startsWith("calls") ? [step] : []),
+      ...(index >= (first?.at ?? 0) || step.kind === "call" ? [step] : []),
     ]);
     waypoints.push(...locations.filter((location) => location.at >= path.steps.length));
     const names = [...new Set(changes.map(({ name }) => shownName(name)))];

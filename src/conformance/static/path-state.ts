@@ -9,6 +9,7 @@ import type { Node } from "ts-morph";
 export interface Waypoint {
   readonly node: Node;
   readonly text: string;
+  readonly kind?: "call";
 }
 
 /**
@@ -128,7 +129,7 @@ export function withoutChanges(
   return { ...path, changed: new Map(changed) };
 }
 
-export const withStep = (path: PathState, node: Node, text: string): PathState => ({
+export const withStep = (path: PathState, node: Node, text: string, kind?: Waypoint["kind"]): PathState => ({
   ...path,
-  steps: [...path.steps, { node, text }],
+  steps: [...path.steps, { node, text, kind }],
 });

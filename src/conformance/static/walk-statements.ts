@@ -60,7 +60,7 @@ export class StatementWalker {
   #enterWith(fn: FunctionNode, path: PathState, call: Node | undefined): readonly PathState[] {
     const body = fn.getBody();
     if (!body) return [path];
-    const called = call ? withStep(path, call, `calls ${nameOf(fn)}`) : path;
+    const called = call ? withStep(path, call, `calls ${nameOf(fn)}`, "call") : path;
     const results = this.#known.get(fn) ?? new Map<string, Summary>();
     this.#known.set(fn, results);
     const key = pathKey(path);
