@@ -1,5 +1,6 @@
 /** Parses an expression that stands alone, such as one that the user types or a candidate lemma. */
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
+import { endOfFile } from "./grammar/syntax-error.ts";
 import { parse } from "./parse.ts";
 import type { Expression } from "./tree/index.ts";
 
@@ -21,7 +22,7 @@ export function parseExpression(text: string): Phase<Expression> {
     .trim();
   if (rest !== "" && (!error || error.rule === "syntax"))
     return refuse({ message: `unexpected \`${rest}\` after the expression`, hint: error?.hint });
-  if (error && !error.found?.includes("end of the file")) return refuse(error);
+  if (error && error.found !== endOfFile) return refuse(error);
   if (error || declaration?.kind !== "define") return refuse({ message: "the expression is incomplete" });
   return { value: declaration.value, diagnostics: [] };
 }

@@ -11,15 +11,17 @@ import { collidingName } from "../program/legacy.ts";
 
 interface ValueName {
   readonly name: Name;
+  readonly kind: "param" | "define" | "field";
   readonly what: string;
 }
 
 /** The value names that `declarations` introduce: those that can appear alone in an expression. */
 function valueNamesOf(declarations: readonly Declaration[], owner?: string): readonly ValueName[] {
   return declarations.flatMap((node): readonly ValueName[] => {
-    if (node.kind === "param") return [{ name: node.name, what: "a parameter" }];
-    if (node.kind === "define") return [{ name: node.name, what: "a definition" }];
-    if (node.kind === "field") return [{ name: node.name, what: owner ? `a field of ${owner}` : "a variable" }];
+    if (node.kind === "param") return [{ name: node.name, kind: node.kind, what: "a parameter" }];
+    if (node.kind === "define") return [{ name: node.name, kind: node.kind, what: "a definition" }];
+    if (node.kind === "field")
+      return [{ name: node.name, kind: node.kind, what: owner ? `a field of ${owner}` : "a variable" }];
     return node.kind === "process" ? valueNamesOf(node.body, node.name.text) : [];
   });
 }
@@ -32,10 +34,10 @@ export function reportShadowedNames(context: Context, unit: Unit, names: Names):
   const types = unit.declarations.filter(({ kind }) => kind === "type" || kind === "process");
   // A collision with an integer or Bool parameter is an error.
   const structured = ownParameters(unit).flatMap(({ name }) => (names.constants.has(name.text) ? [] : name.text));
-  for (const { name, what } of valueNamesOf(unit.declarations)) {
-    if (what !== "a parameter" && structured.includes(name.text)) report(name, what, "a parameter");
+  for (const { name, kind, what } of valueNamesOf(unit.declarations)) {
+    if (kind !== "param" && structured.includes(name.text)) report(name, what, "a parameter");
     const member = names.memberOf(name.text);
-    const hidesMember = member && (what === "a parameter" || (what === "a definition" && declares(types, name.text)));
+    const hidesMember = member && (kind === "param" || (kind === "define" && declares(types, name.text)));
     const shadowed = names.describeShadowed(name.text) ?? (hidesMember ? member : undefined);
     if (shadowed !== undefined) report(name, what, shadowed);
   }

@@ -31,7 +31,7 @@ import { allKeywords, Identifier, NameToken, TextToken, tokenSpan } from "../lex
 const maxAlternatives = 6;
 
 function label(type: TokenType): string {
-  if (type === EOF) return "the end of the file";
+  if (type === EOF) return endOfFile;
   return /^an? /.test(type.name) ? type.name : `\`${type.name.replace(" (word)", "")}\``;
 }
 
@@ -52,8 +52,11 @@ export const errorMessageProvider: IParserErrorMessageProvider = {
     customUserDescription || list(expectedIterationPaths.flatMap((path) => path.slice(0, 1))),
 };
 
+/** The `found` of a syntax error at the end of the text. */
+export const endOfFile = "the end of the file";
+
 function show(token: IToken): string {
-  return token.tokenType === EOF ? "the end of the file" : `\`${showText(token.image)}\``;
+  return token.tokenType === EOF ? endOfFile : `\`${showText(token.image)}\``;
 }
 
 /** The keyword that `token` may be a misspelling of, preferring keywords that were expected here. */

@@ -100,7 +100,7 @@ function fairnessOf({ properties, fairness }: Progress): readonly string[] {
 function caveatOf(model: Model): Pick<ProofScope, "caveat"> {
   const bounds = boundsOf(model);
   if (!model.progress || bounds.length === 0) return {};
-  const limit = bounds.every((text) => text.startsWith("constraint ")) ? "constraint" : "bound";
+  const limit = boundsOf({ ...model, constraints: [] }).length === 0 ? "constraint" : "bound";
   return { caveat: `a ${limit} may ${model.progress.properties.length > 0 ? "be why runs end" : "hide a deadlock"}` };
 }
 

@@ -9,7 +9,7 @@ export class TimeCheck {
   readonly #damage: LogErrors;
   readonly #isOrdered: boolean;
   readonly #followsLines: boolean;
-  #first: { readonly notation: string; readonly line: number } | undefined;
+  #first: { readonly notation: string; readonly isSingle: boolean; readonly line: number } | undefined;
   /** For each node, the event whose interval starts last. */
   readonly #latest = new Map<string, { readonly from: bigint; readonly i: number }>();
   #latestOfAll: bigint | undefined;
@@ -40,7 +40,7 @@ export class TimeCheck {
     const report = (message: string, hint?: string) => this.#damage.report("trace-line", line, text, message, hint);
     const interval = intervalOf(ts, text);
     const notation = notationOf(ts);
-    this.#first ??= { notation, line };
+    this.#first ??= { notation, isSingle: !Array.isArray(ts), line };
     const before = this.#latest.get(event.node);
     if (!interval) report("`ts` must be a number, an ISO 8601 time, or [from, to]");
     else if (notation !== this.#first.notation)
@@ -65,7 +65,7 @@ export class TimeCheck {
       this.#damage.report("trace-line", line, text, "the header orders events by `ts`, but no event has one", hint);
     }
     return [
-      this.#first?.notation.startsWith("a single") && "each `ts` is a single time, taken as the moment of its event",
+      this.#first?.isSingle && "each `ts` is a single time, taken as the moment of its event",
       this.#untimed > 0 && `${this.#untimed} of the events had no \`ts\`, and were not ordered by time`,
       this.#againstLines &&
         `${this.#againstLines.isOwnTime ? "`ts`" : "the logger's time"} contradicts the line order at line ${this.#againstLines.line}; the line order is used, because the header's \`order\` has no "ts"`,
