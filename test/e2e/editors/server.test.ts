@@ -2,6 +2,7 @@
  * Tests `check lsp` end to end: that responses arrive, with the right positions. Their content is tested in
  * `test/unit/apps/lsp/language`.
  */
+// @module-tag clock
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -122,6 +123,26 @@ describe("the server", { tags: "slow" }, () => {
     await file.shows("does not hold");
     await editor.connection.sendRequest("shutdown");
     expect(existsSync(reportUrl)).toBe(false);
+  });
+
+  it("offers the comment that accepts a warning, from the text or from a check", async () => {
+    const editor = await startEditor(project({}));
+    const text = "model M\nstate n: 0..1 = 0\naction never when n = 1 { }\naction stay { }\n";
+    const file = editor.open("m.spec", `${text}invariant Both: n = 0 => n < 1 and n = 0 => n < 1\n`);
+    async function accept(at: string, rule: string) {
+      const actions = await file.ask<CodeAction[]>("codeAction", { range: file.range(at), context });
+      const { edit } = actions.find(({ title }) => title.includes(`lockstep-ignore ${rule}`))!;
+      file.replace(file.text(), edited(file.text(), edit?.changes?.[editor.uri("m.spec")]));
+      file.replace(`${rule}: `, `${rule}: it is meant`);
+      await file.shows();
+    }
+    await file.shows("=>");
+    await accept("invariant", "misleading-precedence");
+    await file.click("model M");
+    await file.shows("never is never enabled");
+    await accept("action never", "never-enabled");
+    await file.click("model M");
+    await editor.hears("window/showMessage", "2 accepted warnings");
   });
 
   it("answers requests during a search, reports progress, and cancels the search", async () => {

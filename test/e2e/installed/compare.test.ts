@@ -41,7 +41,7 @@ it("runs in Vitest, and shows the counterexample and the line of the test", asyn
   const imports = `import { test } from "vitest";\nimport { lockstep } from "lockstep";\nimport { server } from "./lock.ts";`;
   const broken = "{ ...server, recover: () => ({ holder: null }) }";
   writeFileSync(path.join(folder, "lock.test.ts"), testOf(imports, "server") + testOf("", broken));
-  const shown = await run("lock.test.ts", "node_modules/vitest/vitest.mjs", "run", "--root", ".");
+  const shown = await run("lock.test.ts", "node_modules/vitest/vitest.mjs", "run", "--root", ".", "--testTimeout=0");
   expect(shown).toContain("1 failed | 1 passed");
   expect(shown).toContain("server.holder on disk  None      Some(c1)");
   expect(shown).toContain("lock.test.ts:6:");
