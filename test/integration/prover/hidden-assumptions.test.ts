@@ -192,7 +192,7 @@ it.each([
   "x := a = { i: True for i in 1..N }",
   "a := if x then a else b",
   "x := [a, b][1][1]",
-  "let c = if x then a else b; x := c[1]",
+  "let c = if x then a else b; a := c",
   "var all = {a}; insert b into all; x := a ∈ all",
 ])("proves that the keys of maps agree only if they do at every size: %s", async (body) => {
   const errorsWith = async (last: string) => {
@@ -222,3 +222,20 @@ fault byzantine { who: {voter} }
 lemma Lies: byzantine(voter) ∧ ¬byzantine(server)`);
   expect([found.statuses.noModelError, found.exit]).toEqual(["violated", 75]);
 });
+
+it.each(["{ i: False for i in 1..N }", "b"])(
+  "covers the sizes at which the initial map %s has extra keys",
+  async (value) => {
+    const job = proofJob(`model M
+param N = 2
+assume N ≥ 2
+state b: Map<1..N, Bool> = { i: False for i in 1..N }
+state a: Map<1..2, Bool> = ${value}
+state x: Bool = N > 8
+action go { let c = if x then a else b; a[2] := c[1] }
+invariant Claim: ¬x`);
+    const { Claim, noModelError } = await induceAlone(job);
+    expect(Claim).not.toBe("proved");
+    expect(noModelError).toBe("proved");
+  },
+);

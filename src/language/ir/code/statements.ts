@@ -13,6 +13,7 @@ import { Deduction } from "../expressions/deduction.ts";
 import { argument } from "../expressions/defines.ts";
 import { coerce, condition, expression, typeSkipped } from "../expressions/expected.ts";
 import { localDefinition, repeated, withInference } from "../expressions/locals.ts";
+import { bindingsOf } from "../expressions/map-joins.ts";
 import { completeFields, findMessage, receivers } from "../expressions/messages.ts";
 import { lowerMatch } from "../expressions/patterns.ts";
 import {
@@ -149,9 +150,10 @@ function declaration(
     };
   }
   const deferred = deferSet(context, scope, value, node.span);
+  const { bindings, named } = bindingsOf(context, local, value);
   return {
-    statements: deferred?.statements ?? [{ kind: "let", local, value, span: node.span }],
-    scope: declareLocal(context, scope, node.name, deferred ? { ...local, standsFor: deferred.value } : local),
+    statements: deferred?.statements ?? bindings.map((one): Stmt => ({ kind: "let", ...one, span: node.span })),
+    scope: declareLocal(context, scope, node.name, deferred ? { ...local, standsFor: deferred.value } : named),
   };
 }
 

@@ -11,6 +11,7 @@ import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
 import { noUsage } from "../names/usage.ts";
 import type { Declared } from "./declare.ts";
+import { withoutExtraKeys } from "./extra-keys.ts";
 
 /**
  * Lowers the initializers, and returns the variables in initialization order, with the environment's variables first.
@@ -71,7 +72,7 @@ export function initializers(
     if (mode === "=") {
       const value = node.timer
         ? timerValue(context, scope, valueNode)
-        : typed(context, scope, valueNode, variable.type, what);
+        : withoutExtraKeys(context, typed(context, scope, valueNode, variable.type, what), variable.type);
       variable.initial = {
         mode: "value",
         value: coerce(context, value, variable.type, what, includes(variable.type, value.type)),

@@ -19,6 +19,7 @@ import { type Reporter, reportDuplicate } from "../program/reporter.ts";
 import type { Settings } from "../program/settings.ts";
 import { operation } from "../program/size-expressions.ts";
 import type { SizeRecorder } from "../program/size-recorder.ts";
+import { withoutExtraKeys } from "./extra-keys.ts";
 import { orderParameters } from "./parameter-order.ts";
 
 /**
@@ -121,7 +122,7 @@ export function lowerStructured(
     const given = mapped?.get(name);
     if (given && compatible(type ?? own.type, given.value.type)) replacements.set(name, given.value);
     else if (given && !given.isNamesake) mismatch(context, given.value, type ?? own.type, `the mapping of \`${name}\``);
-    const value = replacements.get(name) ?? own;
+    const value = replacements.get(name) ?? (type ? withoutExtraKeys(context, own, type) : own);
     names.structured.set(
       name,
       type && compatible(type, value.type)

@@ -13,6 +13,7 @@ import { declareLocal, type Scope } from "../names/scope.ts";
 import { resolveType } from "../names/type-nodes.ts";
 import { bindAll } from "./binders.ts";
 import { coerce, condition, expression, typed } from "./expected.ts";
+import { bindingsOf } from "./map-joins.ts";
 
 /** Lowers `x = e` or `x: T = e`. The local is not yet in scope. */
 export function localDefinition(
@@ -40,7 +41,12 @@ export function letExpression(
 ): Expr {
   const { span } = node;
   const { local, value } = localDefinition(context, scope, node.local);
-  const body = expression(context, declareLocal(context, scope, node.local.name, local), node.body, expected);
+  const { bindings, named } = bindingsOf(context, local, value);
+  const body = expression(context, declareLocal(context, scope, node.local.name, named), node.body, expected);
+  return bindings.reduceRight((inner: Expr, one) => letIn(one.local, one.value, inner, span), body);
+}
+
+function letIn(local: Local, value: Expr, body: Expr, span: Span): Expr {
   if (!isTemporal(body) || isTemporal(value)) return { kind: "letIn", local, value, body, type: body.type, span };
   // Like a quantified name, the local keeps its value in later states.
   const domain: Expr = { kind: "set", items: [value], type: { kind: "set", item: value.type }, span: value.span };

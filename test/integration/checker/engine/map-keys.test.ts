@@ -19,10 +19,7 @@ const invariants = (formulas: readonly string[]): string =>
 const storing = [
   "action go { a := b }",
   "action go { a := { k: 1 for k in L } }",
-  "state c: A = { k: 1 for k in L }",
-  "state c: A = b",
   "state c: A in B",
-  "param P: A = { k: 1 for k in L }\ninvariant I: late => P = a",
   "state c: Option<A> = None\naction go { c := Some(b) }",
   "state c: { m: (Bool, A) } = { m: (True, a) }\naction go { c := { m: (True, b) } }",
   "state c: Set<A, 1> = {}\naction go { insert b into c }",
@@ -43,7 +40,9 @@ const storing = [
   "invariant I: late => len([a] + [b]) > 0",
   "invariant I: late => len({ [False]: a, [True]: b }) > 0",
   "invariant I: late => len([None, None] with { [1]: Some(a), [2]: Some(b) }) > 0",
-  "invariant I: let c = (if late then a else b) in len(c) > 0",
+  "invariant I: let c = (if late then a else b) in len({c}) > 0",
+  "define c: A = if late then b else a\ninvariant I: c[1] = 1",
+  "action go { let c = if late then b else a; a := c }",
   `message Note { m: A } from P to P
    process P as p { durable done: Bool = False\naction go when not done { done := True; send Note { m: b } to self }\non Note { } }`,
 ];
@@ -52,6 +51,30 @@ test.each(storing)("only the same keys fit: %s", async (use) => {
   for (const keys of ["1..1", "1..3", "0..1"])
     expect(await agreedVerdict(`${maps("1..2", keys)}\n${use}`)).toMatch(wrongKeys);
   expect(await agreedVerdict(`${maps("1..2", "1..2")}\n${use}`)).toBe("holds");
+});
+
+test.each([
+  "state c: A = { k: 1 for k in L }\ninvariant I: c = a",
+  "state c: A = if late then a else { k: 1 for k in L }\ninvariant I: c = a",
+  "state c: A = b\ninvariant I: c = a",
+  "param P: A = { k: 1 for k in L }\ninvariant I: late => P = a",
+  "state c: { m: Map<K, A> } = { m: { j: { k: 1 for k in L } for j in L } }\ninvariant I: c.m[2] = a and len(c.m) = 2",
+])("an initial value may have extra keys, but lack none: %s", async (use) => {
+  expect(await agreedVerdict(`${maps("1..2", "0..3")}\n${use}`)).toBe("holds");
+  for (const keys of ["1..1", "0..1"]) expect(await agreedVerdict(`${maps("1..2", keys)}\n${use}`)).toMatch(wrongKeys);
+});
+
+test.each([
+  "invariant I: let c = (if late then a else b) in c[KEY] = 1 and len(c) = (if late then 2 else 3)",
+  'action go { let c = if late then a else b; let d = c; let key = KEY; late := not late; assert d[key] = 1, "one" }',
+  'action go { let c = if late then a else if a[1] = 2 then a else b; assert c[KEY] = 1, "one"; if not late { b := c } }',
+  "invariant I: let c = (match (if late then Some(a) else None) { Some(m): m, None: b }) in c[KEY] = 1",
+  "define c = if late then a else b\ninvariant I: c[KEY] = 1",
+  "define c(small: Bool) = if small then a else b\ninvariant I: let d = c(late) in d[KEY] = 1",
+])("a named choice has the keys of the chosen map: %s", async (use) => {
+  const reading = (key: string) => agreedVerdict(`${maps("1..2", "1..3")}\n${use.replace("KEY", key)}`);
+  expect(await reading("(if late then 2 else 3)")).toBe("holds");
+  expect(await reading("(if late then 3 else 2)")).toMatch(/key|index/);
 });
 
 const unequal = `state noA: Option<A> = None
