@@ -69,32 +69,75 @@ export function modelToReplay(model: Model, document: ItfDocument): Model {
 }
 
 export function replay(document: ItfDocument, origin: TraceOrigin, machine: Machine): Replay {
-  const { trace, reason } = replaySteps(document, machine);
-  return reason === undefined ? confirmViolation(machine, trace, origin, document) : { kind: "stale", reason, trace };
+  const attempt = (forges: boolean): Replay => {
+    const { trace, reason, added } = takeSteps(document, machine, forges);
+    if (reason !== undefined) return { kind: "stale", reason, trace };
+    const { loop } = document;
+    return confirmViolation(
+      machine,
+      trace,
+      origin,
+      typeof loop === "number" ? { ...document, loop: loop + added } : document,
+    );
+  };
+  const asSaved = attempt(false);
+  const forged = asSaved.kind === "stale" && lacksForgeries(machine.model, document) ? attempt(true) : undefined;
+  return forged?.kind === "confirmed" ? forged : asSaved;
 }
 
-/** Takes the saved steps as far as they are possible. `reason` says why the next one is not. */
-export function replaySteps(
+type ReplayedSteps =
+  | { readonly trace: Trace; readonly reason?: undefined }
+  | { readonly trace?: Trace; readonly reason: string };
+
+/**
+ * Takes the saved steps as far as they are possible. `reason` says why the next one is not. The trace numbers its states
+ * as the document does, so it starts after any forgeries that had to be added.
+ */
+export function replaySteps(document: ItfDocument, machine: Machine): ReplayedSteps {
+  const asSaved = takeSteps(document, machine, false);
+  if (asSaved.reason === undefined || !lacksForgeries(machine.model, document)) return asSaved;
+  const { trace, reason, added } = takeSteps(document, machine, true);
+  if (reason !== undefined) return asSaved;
+  return { trace: { ...trace, initial: stateAt(trace, added), steps: trace.steps.slice(added) } };
+}
+
+/** Whether the document lacks a record of forged messages. Its search then took all those messages to be sent. */
+const lacksForgeries = (model: Model, { states }: ItfDocument): boolean =>
+  [...variableNames(model)].some(([{ role }, name]) => role === "forged" && states[0]?.[name] === undefined);
+
+/** The steps that forge every message that can be forged without departing from the saved state. */
+function forgeriesFrom(machine: Machine, state: State, comparison: Comparison | undefined): readonly Step[] {
+  const step = machine
+    .expand(state)
+    .steps.find(({ label, target }) => label.action.isForgery && comparison?.(target) === undefined);
+  return step ? [step, ...forgeriesFrom(machine, step.target, comparison)] : [];
+}
+
+/** With `forges`, the trace starts with `added` steps that fill the records which the document lacks. */
+function takeSteps(
   document: ItfDocument,
   machine: Machine,
-): { readonly trace: Trace; readonly reason?: undefined } | { readonly trace?: Trace; readonly reason: string } {
+  forges: boolean,
+): ReplayedSteps & { readonly added: number } {
   const saved = document.states.map((state) => decodeState(machine, state));
   const initial = machine.initialStates().states.find((state) => saved[0]?.(state) === undefined);
   if (!initial) {
     const first = machine.initialStates().states[0];
     return {
       reason: `the saved initial state is not an initial state of the model${first ? `: ${saved[0]?.(first)}` : ""}`,
+      added: 0,
     };
   }
-  let trace: Trace = { model: machine.model, initial, steps: [] };
-  let state = initial;
+  let trace: Trace = { model: machine.model, initial, steps: forges ? forgeriesFrom(machine, initial, saved[0]) : [] };
+  const added = trace.steps.length;
+  let state = stateAt(trace, added);
   for (let index = 1; index < document.states.length; index++) {
     const step = nextStep(machine, state, document.states[index] ?? {}, saved[index], index);
-    if (typeof step === "string") return { reason: step, trace };
+    if (typeof step === "string") return { reason: step, trace, added };
     trace = { ...trace, steps: [...trace.steps, step] };
     state = step.target;
   }
-  return { trace };
+  return { trace, added };
 }
 
 /** Describes how a state differs from the saved one, or returns undefined if it matches. */
