@@ -8,13 +8,16 @@ import type { Json } from "../../base/log/index.ts";
 import {
   canEnumerate,
   defaultSampleAbove,
+  hasUnlimitedDuplication,
   integer,
   type Model,
   type Variable,
+  withCapacitiesAsBounds,
   withSampling,
 } from "../../language/ir/index.ts";
 import {
   asSearchable,
+  createMachine,
   type Expansion,
   type Failure,
   type Label,
@@ -50,11 +53,21 @@ type Replay =
 /** The maximum number of states to explore for a reachability query. */
 const maxReachabilityStates = 100_000;
 
-/**
- * Returns the model on which to replay a document. If the trace chooses from a range that is too large to enumerate, as
- * random walks do, the model samples it, and the samples include the saved values.
- */
+/** Returns the variant of the model that a search may have used to find the document's trace. */
 export function modelToReplay(model: Model, document: ItfDocument): Model {
+  const sampled = withSavedSamples(model, document);
+  if (!hasUnlimitedDuplication(model)) return sampled;
+  const bounded = withCapacitiesAsBounds(sampled);
+  if ((document["#meta"] as { readonly kind?: Json } | undefined)?.kind !== "error") return bounded;
+  // The saved error may be an overflow, which the bounds would cut.
+  return replaySteps(document, createMachine(sampled)).reason === undefined ? sampled : bounded;
+}
+
+/**
+ * If the trace chooses from a range that is too large to enumerate, as random walks do, the returned model samples it,
+ * and the samples include the saved values.
+ */
+function withSavedSamples(model: Model, document: ItfDocument): Model {
   const meta = document["#meta"] as { readonly kind?: Json; readonly failed?: { readonly picks?: Json } } | undefined;
   const known = [...document.states.map((state) => state["mbt::nondetPicks"]), meta?.failed?.picks].map((picks) =>
     Object.entries(picks ?? {}).map(([name, some]) => ({

@@ -10,6 +10,7 @@ import type { PropertyDeclaration, Unit } from "../../language/syntax/tree.ts";
 import { couldFail, type Verdict, warningsOf } from "../counterexample/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
+import { withRoomForDuplicates } from "./duplicate-overflow.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import type { JobResult } from "./job-result.ts";
 import type { JobRequest, SearchRequest } from "./request.ts";
@@ -69,9 +70,12 @@ export async function checkAxioms(
   if (!first) return [];
   const unrestricted = oncePerJob((job) => (job.wanted && withAllProperties(job)) || job);
   const search = oncePerJob(async (job): Promise<Search> => {
-    const machine = createMachine(job.model);
-    const asked = { ...request, deadlock: checksProperty("deadlock", job) };
-    const verdict = await checkModel(machine, asked, supervisorOf(job));
+    const watch = supervisorOf(job);
+    const { machine, verdict } = await withRoomForDuplicates(job, async (one) => {
+      const searched = createMachine(one.model);
+      const asked = { ...request, deadlock: checksProperty("deadlock", one) };
+      return { machine: searched, verdict: await checkModel(searched, asked, watch) };
+    });
     // It is normal that an implication is vacuous in one member of a family.
     const found = vacuityWarnings(machine, verdict, theories).filter(
       ({ rule }) => job.member.length === 0 || rule === "held-up",

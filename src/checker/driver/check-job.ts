@@ -11,6 +11,7 @@ import { limitsOf } from "../engine/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
 import { measureCoverage } from "./coverage.ts";
+import { withRoomForDuplicates } from "./duplicate-overflow.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import {
   checkExpectation,
@@ -95,7 +96,14 @@ export function refuteJob(job: Job, known: CounterexampleCache): JobResult | und
     : undefined;
 }
 
-async function runJob(job: Job, request: JobRequest, watch: CheckerSupervisor): Promise<JobResult> {
+function runJob(job: Job, request: JobRequest, watch: CheckerSupervisor): Promise<JobResult> {
+  if (request.reportsEveryOverflow) return runOnce(job, request, watch);
+  // Remote workers would walk the model as it is declared.
+  const local: JobRequest & WalkRequest = { ...request, remoteWalks: undefined };
+  return withRoomForDuplicates(job, (one) => runOnce(one, one === job ? request : local, watch));
+}
+
+async function runOnce(job: Job, request: JobRequest, watch: CheckerSupervisor): Promise<JobResult> {
   const machine = watch.cancellable(() => createMachine(job.model));
   const renaming = watch.cancellable(() => planSymmetry(job, request));
   const { outcomes } = job.configuration;

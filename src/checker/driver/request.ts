@@ -84,6 +84,8 @@ export interface JobRequest
   readonly coverage: boolean;
   /** Whether to check the verdict against the configuration's `expect` clause. */
   readonly compares: boolean;
+  /** Whether to report an overflow even if only unlimited duplication causes it. */
+  readonly reportsEveryOverflow?: boolean;
   /** Present for a disk-backed search. */
   readonly storageFolder?: StorageFolder;
 }

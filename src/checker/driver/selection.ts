@@ -76,6 +76,8 @@ export interface Job {
   readonly withReleasedText: (text: ReleasedText, reason: string) => Job | undefined;
   /** For a job from `withReleasedText`, the release and the reason. */
   readonly fallback?: { readonly release: string; readonly reason: string } | undefined;
+  /** Set for the further searches of `withRoomForDuplicates`. */
+  readonly duplicates?: "none" | "bounded";
   /** Whether the job uses the file's own values, with no overrides. */
   readonly isAsWritten: boolean;
   /**

@@ -50,6 +50,12 @@ export { type BitFunction, bitwise, bitwiseBounds } from "./model/bits.ts";
 export { noticeName, notifiedOfResets, resettableConnections } from "./model/connections.ts";
 export { endsFault } from "./model/declarations.ts";
 export { declaredSizeOf, recordSize } from "./model/declared-sizes.ts";
+export {
+  canOverflowWithCopies,
+  hasUnlimitedDuplication,
+  withCapacitiesAsBounds,
+  withoutDuplicates,
+} from "./model/duplication.ts";
 export { canFail, maxRecursionDepth } from "./model/failing.ts";
 export { type HandshakeReceivers, handshakeReceiversOf, isHandshake } from "./model/handshakes.ts";
 export { haveSameKeys, haveSameValues, requiredKeysOf, withKeysOf, withOptionalKeys } from "./model/map-keys.ts";

@@ -380,11 +380,12 @@ function checkReceivers(
 
 function networks({ names }: Declared, environment: Environment): Network[] {
   const duplication = environment.plans.find((plan) => plan.kind === "duplication");
-  return names.networks.map((network) => {
+  return names.networks.map((network): Network => {
     const isDuplicated = !network.handshake && duplication?.messages.some((message) => message.network === network.id);
+    if (!isDuplicated) return network;
+    if (duplication?.total !== undefined) return { ...network, slack: duplication.total };
     // One spare slot is enough to deliver a message any number of times.
-    const slack = duplication?.total ?? (isResettable(network) ? 1 : 0);
-    return { ...network, slack: isDuplicated ? slack : 0 };
+    return isResettable(network) ? { ...network, slack: 1, sendsInSlack: "replacing" } : network;
   });
 }
 

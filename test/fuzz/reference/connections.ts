@@ -50,7 +50,7 @@ function reset(world: World, { at, networks }: State, notes: Notes, ends: readon
       : inFlight,
   );
   const { notice } = world;
-  let outcome: Env = envIn({ at, networks: emptied }, notes);
+  let outcome: Env = envIn({ at, networks: emptied }, notes, undefined, { at, networks });
   for (const [position, to] of ends.entries()) {
     if (!notice || !allMembers(notice.to).includes(to)) continue;
     const count = ({ state }: Env) => state.networks[notice.network]!.length;

@@ -70,9 +70,17 @@ export function send(
     if (arriving.some(isOther)) return [{ ...env, flow: "failed" }];
     return [sending(arriving.filter((envelope) => others(envelope).length === 0))];
   }
+  const isRefilled = world.faults.some(
+    ({ kind, total, messages }) =>
+      kind === "duplication" && total === undefined && messages.some((one) => one.network === message.network),
+  );
+  // Under unlimited duplication, a step may leave the network as far beyond its capacity as it found it.
+  const room = (envelope: Envelope) =>
+    freeCapacity(network, inFlight, envelope) -
+    (isRefilled ? Math.min(0, freeCapacity(network, env.before.networks[message.network]!, envelope)) : 0);
   const fits = network.each
-    ? arriving.filter((envelope) => freeCapacity(network, inFlight, envelope) > 0)
-    : arriving.slice(0, Math.max(0, arriving[0] ? freeCapacity(network, inFlight, arriving[0]) : 0));
+    ? arriving.filter((envelope) => room(envelope) > 0)
+    : arriving.slice(0, Math.max(0, arriving[0] ? room(arriving[0]) : 0));
   if (fits.length === arriving.length) return [sending(arriving)];
   switch (network.overflow) {
     case "error":

@@ -74,12 +74,13 @@ export const checkResultSchema = z.union([
     }),
   }),
   /**
-   * A `JobResult` without its job and machine. `hasAllProperties` says that its job is that of `withAllProperties`, and
-   * `fallback` that it is that of `withReleasedText`.
+   * A `JobResult` without its job and machine. `hasAllProperties` says that its job is that of `withAllProperties`,
+   * `fallback` that of `withReleasedText`, and `boundsDuplicates` that of `withBoundedDuplicates`.
    */
   z.object({
     hasAllProperties: z.boolean(),
     fallback: z.object({ release: z.string(), reason: z.string() }).optional(),
+    boundsDuplicates: z.boolean().optional(),
     graph: objectGraphSchema,
   }),
 ]);

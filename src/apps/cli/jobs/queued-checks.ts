@@ -15,6 +15,7 @@ import {
   type JobResult,
   LimitReached,
   type RemoteWalks,
+  withBoundedDuplicates,
 } from "../../../checker/driver/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
 import { type WalkReport, walksPerBlock } from "../../../checker/search/index.ts";
@@ -155,7 +156,8 @@ function decodeResult(json: unknown, asked: Job): JobResult | LimitReached | Dis
   if ("disagreement" in result) return new DisagreementError(result.disagreement);
   const text = asked.releasedTexts().find(({ release }) => release === result.fallback?.release);
   const checked = text ? asked.withReleasedText(text, result.fallback!.reason)! : asked;
-  const job = result.hasAllProperties ? checked.withAllProperties!()! : checked;
+  const whole = result.hasAllProperties ? checked.withAllProperties!()! : checked;
+  const job = result.boundsDuplicates ? withBoundedDuplicates(whole) : whole;
   const machine = createMachine(job.model);
   const decoded = decodeGraph(result.graph, job, machine);
   resultOutline.parse(decoded);

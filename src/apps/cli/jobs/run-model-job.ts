@@ -52,6 +52,7 @@ export class ModelJobRunner {
       return {
         hasAllProperties,
         fallback: checked.fallback,
+        boundsDuplicates: checked.duplicates === "bounded",
         graph: encodeGraph(result, checked),
       } satisfies CheckResult;
     } catch (error) {

@@ -1,8 +1,11 @@
 /** The control-flow context for compiling statements: the labels to jump to when they end early. */
+import type { Action } from "../../../language/ir/index.ts";
 import type { Label } from "../wasm/structure.ts";
 import type { Choices } from "./choices.ts";
 
 export interface Flow {
+  /** The action that began the step. */
+  readonly action: Action;
   readonly blocked: Label;
   readonly cut: Label;
   readonly leave: Label;

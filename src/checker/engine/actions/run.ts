@@ -32,7 +32,7 @@ export function runInstance(action: Action, instance: Instance, scope: Scope, ma
   const { model } = routine.unit;
   const choices = hasChoices(action, model) ? new Choices(routine) : undefined;
   const [done, cut, blocked, leave] = [new Label("done"), new Label("cut"), new Label("blocked"), new Label("leave")];
-  const flow: Flow = { blocked, cut, leave, choices };
+  const flow: Flow = { action, blocked, cut, leave, choices };
   const failed = new Label("failed");
   const body = routine.trying(
     () => [

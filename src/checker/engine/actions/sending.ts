@@ -1,7 +1,7 @@
 /** Compiles the statements that change a network: `send`, subject to the network's capacity, and `discard`. */
 
 import { assert } from "../../../base/support/index.ts";
-import type { Expr, Message, Stmt } from "../../../language/ir/index.ts";
+import type { Action, Expr, Message, Network, Stmt } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import { offsetBy, type Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
@@ -56,7 +56,7 @@ export function sendAll(statement: Send, scope: Scope, flow: Flow): Code {
     before,
     each((receiver) => {
       const item = encodeFor(receiver);
-      const available = hasCapacity(scope, item);
+      const available = hasRoom(item, scope, flow);
       const put = insert(scope, item, flow.blocked);
       if (!available) return [item.before, put];
       if (network.overflow === "drop") return [item.before, when(available, put)];
@@ -70,6 +70,32 @@ export function sendAll(statement: Send, scope: Scope, flow: Flow): Code {
     }),
   ];
 }
+
+/** Whether a send of `message` may use slack that its step has vacated. */
+function mayReplace(message: Message, { routine }: Scope, { action }: Flow): boolean {
+  const { network } = planOf(routine, message);
+  return (
+    network.sendsInSlack === "replacing" && routine.unit.features.replacingSends && canVacate(action, network, message)
+  );
+}
+
+/** Whether a step of the action can remove an envelope that shares its capacity with `sent`. */
+function canVacate({ kind, receives, process }: Action, { id, each }: Network, sent: Message): boolean {
+  if (kind === "disconnect") return true;
+  return receives?.message.network === id && (!each || sent.to.kinds.some((one) => one === process));
+}
+
+/** Tests whether the step may send the envelope. Returns undefined if it always may. */
+function hasRoom(item: EncodedEnvelope, scope: Scope, flow: Flow): Code | undefined {
+  const { message } = item.envelope;
+  const { sendsInSlack, slack } = planOf(scope.routine, message).network;
+  const fits = hasCapacity(scope, item, sendsInSlack === "all" ? slack : 0);
+  if (!fits || !mayReplace(message, scope, flow)) return fits;
+  return when(fits, i32.const(1), i32.ltS(inFlight(scope, item), inFlightBeforeStep(scope, item)), "i32");
+}
+
+const inFlightBeforeStep = (scope: Scope, item: EncodedEnvelope): Code =>
+  inFlight({ ...scope, state: scope.past }, item);
 
 export function discardAll(statement: Extract<Stmt, { kind: "discard" }>, scope: Scope): Code {
   const { routine } = scope;
@@ -104,6 +130,9 @@ function sendOrDrop(
   const counting = each((receiver) => {
     const item = encodeFor(receiver);
     space = i32.sub(i32.const(capacity), inFlight(scope, item, true));
+    // The slack is one slot.
+    if (mayReplace(item.envelope.message, scope, flow))
+      space = i32.add(space, i32.gtS(inFlightBeforeStep(scope, item), i32.const(capacity)));
     return [item.before, local.set(left, i32.add(local.get(left), needsSlot(item)))];
   });
   const sending = each((receiver) => {

@@ -22,6 +22,8 @@ export const featuresOf = (version: number = engineVersion) => ({
   pieceSums: version >= 4,
   /** `enabled` fails if its action does. This is a correction, so every search has it. */
   failingEnabled: true,
+  /** A send may replace an envelope in the slack of unlimited duplication. This is a correction too. */
+  replacingSends: true,
 });
 
 export type Features = Readonly<ReturnType<typeof featuresOf>>;
@@ -30,4 +32,5 @@ export type Features = Readonly<ReturnType<typeof featuresOf>>;
 export const uncorrectedFeaturesOf = (version: number): Features => ({
   ...featuresOf(version),
   failingEnabled: version >= 4,
+  replacingSends: false,
 });

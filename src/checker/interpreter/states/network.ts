@@ -41,10 +41,11 @@ export function forgersOf(universe: Universe, view: View, message: Message): rea
 
 export type Sending = "next" | "blocked" | "cut";
 
-/** Sends one envelope to each of `receivers`, which must be sorted. */
+/** Sends one envelope to each of `receivers`, which must be sorted. `before` is the state before the step. */
 export function send(
   universe: Universe,
   branch: Branch,
+  before: View | undefined,
   message: Message,
   from: string,
   receivers: readonly string[],
@@ -54,11 +55,11 @@ export function send(
   const network = networkOf(universe.model, message);
   const byzantine = byzantineMembers(universe, branch);
   const parcels = receivers.filter((to) => !byzantine.has(to)).map((to) => parcel(universe, message, from, to, fields));
-  const dropped = network.overflow === "drop" ? chooseDropped(network, branch, parcels) : new Set<Parcel>();
+  const dropped = network.overflow === "drop" ? chooseDropped(network, branch, before, parcels) : new Set<Parcel>();
   for (const item of parcels) {
     const lost = dropped.has(item);
     if (!lost) {
-      if (!hasCapacity(network, branch, item)) {
+      if (!hasCapacity(network, branch, item, slackOfSend(network, before, item))) {
         branch.full = network;
         if (network.overflow === "block") {
           branch.blocked = { reason: `no room in the network for ${message.name} to ${item.envelope.to}`, span };
@@ -94,12 +95,18 @@ function failFull(network: Network, view: View, refused: Envelope, span: Span): 
  * Chooses which messages a network drops if they do not all fit, with one branch per possible subset. Always dropping
  * the last ones would make the order of receivers observable, which would break symmetry and broadcasts.
  */
-function chooseDropped(network: Network, branch: Branch, parcels: readonly Parcel[]): ReadonlySet<Parcel> {
+function chooseDropped(
+  network: Network,
+  branch: Branch,
+  before: View | undefined,
+  parcels: readonly Parcel[],
+): ReadonlySet<Parcel> {
   const dropped = new Set<Parcel>();
-  if (network.capacity === undefined) return dropped;
+  if (network.capacity === undefined || !parcels[0]) return dropped;
   const arriving = parcels.filter((item) => usesCapacity(network, branch, item));
-  if (network.each) return new Set(arriving.filter((item) => !hasCapacity(network, branch, item)));
-  let free = Math.max(0, network.capacity - inFlight(network, branch));
+  if (network.each)
+    return new Set(arriving.filter((item) => !hasCapacity(network, branch, item, slackOfSend(network, before, item))));
+  let free = Math.max(0, network.capacity + slackOfSend(network, before, parcels[0]) - inFlight(network, branch));
   for (const [position, item] of arriving.entries()) {
     const left = arriving.length - position;
     const kept = free >= left || (free > 0 && branch.choices.choose(2) === 0);
@@ -119,7 +126,14 @@ function inFlight(network: Network, view: View, counts: (envelope: Envelope) => 
   return view.networks[network.id]!.reduce((sum, { envelope, count }) => (counts(envelope) ? sum + count : sum), 0);
 }
 
-/** Whether one more envelope fits. `slack` is extra capacity that only duplication may use. */
+/** The slack that a send may use in a step from `before`. */
+function slackOfSend(network: Network, before: View | undefined, item: Parcel): number {
+  const { sendsInSlack, slack } = network;
+  if (sendsInSlack === "all") return slack;
+  return sendsInSlack && before && !hasCapacity(network, before, item, slack) ? slack : 0;
+}
+
+/** Whether one more envelope fits into the capacity plus `slack`. */
 function hasCapacity(network: Network, view: View, item: Parcel, slack = 0): boolean {
   if (network.capacity === undefined || network.discipline === "synchronous" || !usesCapacity(network, view, item))
     return true;

@@ -84,10 +84,12 @@ export function declareEnvironment(
   const crashPlans = [...settings.faults].flatMap(
     ([kind, given]) => (isCrash(kind) && planCrash(context, declared, kind, given)) || [],
   );
+  const hasSpareSlot = settings.faults.get("duplication")?.values.has("total") === false;
   declareIncarnations(
     context,
     declared,
     crashPlans.flatMap(({ dropping }) => dropping ?? []),
+    hasSpareSlot,
     (caller, type, span) => add("incarnation", type, "incarnation", value(0, span), span, caller),
   );
   const plans: FaultPlan[] = [];

@@ -93,12 +93,13 @@ export function listedReplies(
 
 /**
  * Declares the incarnation numbers, and adds their fields to the requests and replies. It replaces entries of
- * `names.messages`, so it must run before anything keeps them.
+ * `names.messages`, so it must run before anything keeps them. `hasSpareSlot` is for unlimited duplication.
  */
 export function declareIncarnations(
   context: Context,
   { names, code }: Declared,
   faults: readonly DroppingFault[],
+  hasSpareSlot: boolean,
   add: (caller: ProcessKind, type: Type, span: Span) => Variable,
 ): void {
   const [first, second] = faults;
@@ -114,7 +115,7 @@ export function declareIncarnations(
   const all = [...names.messages.values()];
   const tracked = all.filter(({ name }) => requests.includes(name) || replies.includes(name));
   const crashes = faults.reduce((sum, { total = Infinity }) => sum + total, 0);
-  const highest = Math.min(crashes, maxInFlight(names, tracked));
+  const highest = Math.min(crashes, maxInFlight(names, tracked, hasSpareSlot ? 1 : 0));
   names.hidden.reusesIncarnations = highest < crashes;
   rejectUnsupported(context, names, tracked, highest, span);
   const type = integer(0, Number.isFinite(highest) ? highest : 0);
@@ -136,11 +137,11 @@ export function declareIncarnations(
 }
 
 /** An upper bound on the number of different envelopes of these messages between one process and all others. */
-function maxInFlight(names: Names, messages: readonly Message[]): number {
+function maxInFlight(names: Names, messages: readonly Message[], slack: number): number {
   const processes = names.everyone().kinds.flatMap(({ members }) => members).length;
   return names.networks.reduce((sum, { id, capacity = Infinity, each }) => {
     const carried = messages.filter(({ network }) => network === id).length;
-    return carried === 0 ? sum : sum + capacity * (each ? 2 * carried * processes : 1);
+    return carried === 0 ? sum : sum + (capacity + slack) * (each ? 2 * carried * processes : 1);
   }, 0);
 }
 

@@ -200,6 +200,12 @@ export interface Network {
    * fault, or 1 if it has none.
    */
   readonly slack: number;
+  /**
+   * Which sends may use the slack. It is set only for duplication without a `total`, which can fill any capacity.
+   * - `replacing`: those that leave no more envelopes than their step found
+   * - `all`: every send (see `withCapacitiesAsBounds`)
+   */
+  readonly sendsInSlack?: "replacing" | "all";
   /** For a synchronous network: rounds 0..rounds are run. */
   readonly rounds?: number;
   readonly span: Span;

@@ -1,6 +1,6 @@
 /**
  * Tests every fault on every network with every way of receiving a message. In each cell, either a model fails only with
- * the fault, or there is a diagnostic.
+ * the fault, or there is a diagnostic. Conversely, no fault makes a correct request and reply fail.
  */
 import { describe, expect, it } from "vitest";
 import { type FaultKind, settingsOfFaults } from "../../../../src/language/ir/program/settings.ts";
@@ -145,3 +145,45 @@ describe.each(Object.keys(networks).flatMap((network) => Object.keys(ways).map((
     });
   },
 );
+
+function requestAndReply(network: string): string {
+  const ask = "{ asked := True; send Ask to server }";
+  const [client, server] =
+    network === "synchronous"
+      ? [
+          `on round 0 ${ask}\non round 2 { done := inbox(Answer)[server] != None }`,
+          "on round 1 when inbox(Ask)[client] != None { stored := True; send Answer to client }",
+        ]
+      : [
+          `action ask when not asked ${ask}\non Answer { done := True }`,
+          // A step has at most one handshake.
+          network === "handshake"
+            ? "on Ask { stored := True }\naction answer when stored { send Answer to client }"
+            : "on Ask { stored := True; reply Answer }",
+        ];
+  return `model M
+    message Ask from Client to Server
+    message Answer from Server to Client
+    network ${networks[network]!.replace("rounds 1", "rounds 2")}
+    process Client as client {
+      durable asked: Bool = False
+      durable done: Bool = False
+      durable timer lease: 0..1 = 1
+      ${client}
+    }
+    process Server as server { durable stored: Bool = False\n${server} }
+    invariant Stored: client.done => server.stored
+    reachable Answered: client.done
+    terminal when True`;
+}
+
+describe.each(Object.keys(networks))("a correct request and reply on network %s", (network) => {
+  it.each(Object.keys(settingsOfFaults) as FaultKind[])("holds under fault %s, if that is allowed", async (kind) => {
+    const { settings, except } = rows[kind];
+    const [exit, diagnostic] = except?.[network] ?? [holds];
+    let model = `${requestAndReply(network)}\nfault ${kind} { ${settings.replace("Data", "Ask")} }`;
+    // An attacker can flood the server, so the model has to say what a full network does.
+    if (kind === "attacker") model = model.replace(/capacity 1( each)?/, "$& overflow block");
+    expectOutcome(await check(model), exit, diagnostic);
+  });
+});

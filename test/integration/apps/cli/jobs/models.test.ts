@@ -60,6 +60,19 @@ possible Returns: □ ◇ n = 0
 `,
   ],
   [
+    "own/duplicates.spec",
+    `model Duplicates
+message Ask from Client to Server
+message Answer from Server to Client
+network fifo capacity 1 each
+process Client as client { task once { step ask { send Ask to server } }  on Answer { } }
+process Server as server { durable seen: 0..4 = 0  on Ask { seen := min(4, seen + 1); reply Answer } }
+fault duplication
+invariant Few: server.seen < 4
+terminal when True
+`,
+  ],
+  [
     "own/tables.spec",
     `model Tables
 type Table = Map<0..2, 0..2>
@@ -145,6 +158,7 @@ describe("a queued check equals a local one", () => {
     ["own/counter.spec --config stale", 11],
     ["own/counter.spec --set Last=7 --set Limit=7 --as-run --engine interpreter", 12],
     ["own/counter.spec --config sizes --max-states 3", 3],
+    ["own/duplicates.spec", 12],
     ["own/tables.spec --config all --only Away --json", 12],
     [`own/rare.spec --simulate --walks 9000 --depth 12 ${reports}`, 12],
     ["own/rare.spec --simulate --walks 2500 --set Bad=10 --seed 7 --json", 3],

@@ -1,0 +1,95 @@
+/** Tests sends on a network that unlimited duplication has filled. */
+import { describe, expect, it } from "vitest";
+import { createSession } from "../../../e2e/docs/session.ts";
+import { agreedVerdict } from "../../checker/engine/verdicts.ts";
+import { check, expectOutcome, holds, modelError, run, violated } from "./check.ts";
+
+const declarations = (network: string, answer = "reply Done { n: msg.n }", orders = 1): string => `
+  message Order { n: 1..2 } from Client to Server
+  message Done { n: 1..2 } from Server to Client
+  network ${network}
+  process Client as client {
+    durable asked: 0..2 = 0
+    durable answered: 0..2 = 0
+    action ask when asked = answered and asked < ${orders} { asked += 1; send Order { n: asked } to server }
+    on Done { answered := max(answered, msg.n) }
+  }
+  process Server as server {
+    durable handled: 0..3 = 0
+    on Order { handled := min(3, handled + 1); ${answer} }
+  }
+  fault duplication
+  invariant Handled: client.answered <= server.handled`;
+
+const model = (network: string, answer?: string, orders = 1): string =>
+  `model M ${declarations(network, answer, orders)}\nterminal when client.answered = ${orders}`;
+const once = "\ninvariant Once: server.handled <= client.asked";
+const twoReplies = "reply Done { n: msg.n }; reply Done { n: 1 }";
+
+describe.each(["unordered capacity 1", "fifo capacity 2", "unordered capacity 2 each", "fifo capacity 1 each"])(
+  "network %s",
+  (network) => {
+    it.each(["", "overflow block", "overflow drop", "overflow bound"])("answers every copy: %s", async (clause) => {
+      const text = model(`${network} ${clause}`);
+      expectOutcome(await check(text), holds);
+      expectOutcome(await check(text + once), violated);
+    });
+  },
+);
+
+it.each(["block", "drop", "bound"])("the engines take the same steps with `overflow %s`", async (overflow) => {
+  const resets = `${declarations(`fifo capacity 2 overflow ${overflow}`, twoReplies)}\nfault disconnect { total: 1 }`;
+  expect(await agreedVerdict(resets.replace("on Done", "on disconnect { }\non Done"))).toBe("holds");
+  const loop = `message Tick from P to P
+    network fifo capacity 1 each overflow ${overflow}
+    process P as p { task begin { step first { send Tick to self } }\non Tick { send Tick to self } }
+    fault duplication
+    step invariant Kept: copies(Tick) >= old(copies(Tick))`;
+  expect(await agreedVerdict(loop)).toBe("holds");
+});
+
+it("cuts nothing if each reply replaces its request", async () => {
+  expect(await run(model("unordered capacity 3"), "--strict")).toMatchObject({
+    code: holds,
+    text: expect.not.stringContaining("cut"),
+  });
+});
+
+describe("an overflow that needs a duplicate", () => {
+  it.each([
+    ["two replies", model("unordered capacity 2", twoReplies)],
+    ["a later request", model("unordered capacity 1", undefined, 2)],
+    ["another network", model("fifo capacity 1 carries Done\nnetwork fifo capacity 1")],
+  ])("is cut, and does not hide a repeated request: %s", async (_, text) => {
+    expectOutcome(await check(text), holds, "cut by");
+    expectOutcome(await check(text + once), violated);
+  });
+
+  it("is an error under a `total`, which a larger capacity can hold", async () => {
+    expectOutcome(await check(model("fifo capacity 1 each"), "duplication.total=1"), modelError);
+  });
+});
+
+it.each([
+  ["an overflow that needs no duplicate", model("unordered capacity 1", twoReplies), modelError],
+  ["a violation after a send into the spare slot", model("unordered capacity 2", twoReplies) + once, violated],
+])("finds and replays %s", async (_, text, exit) => {
+  const session = createSession();
+  session.files.set("m.spec", text);
+  expectOutcome(await session.run(["m.spec", "--trace-out", "m.itf.json"]), exit);
+  expectOutcome(await session.run(["--replay", "m.itf.json"]), holds, "still a counterexample");
+});
+
+it("has an incarnation for each message in flight, and a new one", async () => {
+  const text = `model M
+    message Ask from Client to Server
+    message Answer from Server to Client
+    message Wake from Server to Client
+    network unordered capacity 1 overflow block
+    process Client as client { on Wake { send Ask to server }\non Answer { } }
+    process Server as server { task begin { step wake { send Wake to client } }\non Ask { reply Answer } }
+    fault duplication
+    fault restart { of: Client, dropsReplies: {Answer} }
+    terminal when True`;
+  expectOutcome(await check(text), holds);
+});
