@@ -29,6 +29,7 @@ import {
 import {
   type Attempt,
   type CompiledSearchOptions,
+  hasSavedFailure,
   type LevelObserver,
   type Outcome,
   type Resources,
@@ -40,7 +41,7 @@ import {
 } from "../search/index.ts";
 import type { AuditedSearch } from "./audit/audited-search.ts";
 import { levelSampler } from "./audit/sample.ts";
-import { hasUnhashedCorrection, triesOnlySearchedSteps } from "./corrected-constructs.ts";
+import { hasUnhashedCorrection, trustsUncorrectedCode } from "./corrected-constructs.ts";
 import { needsCutCounters, withCutCounters } from "./cut-bounds.ts";
 import { ReductionAbandoned, withoutDeadData } from "./dead-data/reduced-machine.ts";
 import { restoredResult } from "./dead-data/restore.ts";
@@ -176,7 +177,7 @@ async function attempt(
   };
   const trustsShortSignature = resumed && !hasUnhashedCorrection(original.model);
   const earlierAssembly =
-    resumed && triesOnlySearchedSteps(model)
+    disk && resumed && trustsUncorrectedCode(model, version, hasSavedFailure(disk.storage))
       ? assemble(model, layout, { ...options, features: uncorrectedFeaturesOf(version) })
       : undefined;
   const counting = withCutCounters(searchable, machine);

@@ -14,6 +14,7 @@ import {
   compatible,
   type Expr,
   type Fault,
+  hasUnlimitedDuplication,
   haveSameKeys,
   includes,
   innerTypesOf,
@@ -50,6 +51,18 @@ export function triesOnlySearchedSteps(model: Model): boolean {
   return code.some(triesActions) && !elsewhere.some(({ kind }) => kind === "enabled");
 }
 
+/**
+ * Whether a checkpoint of this engine version is right even if code without the later corrections wrote it. `hasFailedStep`
+ * says whether it has found a model error. Release 0.5.0 refused a send that replaces a duplicate, which changes nothing
+ * if that is an error and has not occurred.
+ */
+export function trustsUncorrectedCode(model: Model, version: number, hasFailedStep: boolean): boolean {
+  if (version < 4) return triesOnlySearchedSteps(model);
+  const isAlwaysError = model.networks.every(({ sendsInSlack, overflow }) => !sendsInSlack || overflow === "error");
+  const refines = model.properties.some(({ abstraction }) => abstraction && hasUnlimitedDuplication(abstraction.model));
+  return hasUnlimitedDuplication(model) && isAlwaysError && !refines && !hasFailedStep;
+}
+
 const triesActions = ({ kind }: Code): boolean => kind === "enabled" || kind === "urgent";
 
 /**
@@ -61,9 +74,12 @@ const hasIgnoredValue = ({ variables, parameters, defersInitializer }: Model): b
   variables.some(({ role, initial }) => role === "timer" && !isNone(initial.value)) ||
   parameters.some(({ shown, replacedDefault = shown }) => replacedDefault !== shown);
 
-/** Whether `total` chooses the Byzantine processes, or a limit replaces the declared `who`. */
-const hasIgnoredLimit = ({ kind, total, who, span }: Fault): boolean =>
-  kind === "byzantine" && !who && (total !== undefined || /\bwho\b/.test(spanText(span)));
+/** Whether `total` differs from the default of one Byzantine process, or a limit replaces the declared one. */
+function hasIgnoredLimit({ kind, total, who, span }: Fault): boolean {
+  if (kind !== "byzantine" || who) return false;
+  const declaration = spanText(span);
+  return /\bwho\b/.test(declaration) || (total !== undefined && (total !== 1 || /\batOnce\b/.test(declaration)));
+}
 
 const isNone = (expr: Expr): boolean => expr.kind === "construct" && expr.caseIndex === 0;
 
