@@ -21,7 +21,7 @@ import type { KeyFailure } from "./key-failure.ts";
 import { KeyModel, type KeySettings } from "./key-model.ts";
 import type { KeyMove } from "./key-moves.ts";
 import { type Conforming, KeyResults } from "./key-results.ts";
-import { remediesOf, slackOf, verdictOfKey } from "./key-verdict.ts";
+import { type KeyVerdict, remediesOf, slackOf, verdictOfKey } from "./key-verdict.ts";
 import { KeyedLog } from "./keyed-log.ts";
 import type { LogFile } from "./log-lines.ts";
 
@@ -166,7 +166,8 @@ class KeysCheck {
     this.#fitter.bounds.hints.clear();
     for (;;) {
       try {
-        this.#decide(key, order);
+        const verdict = this.#decide(key, order);
+        if (verdict && !this.#acceptsRedelivered(key, events, verdict)) this.#results.add(key, verdict);
         return;
       } catch (problem) {
         if (!isOutgrown(problem)) throw problem;
@@ -199,7 +200,14 @@ class KeysCheck {
     }
   }
 
-  #decide(key: string, order: EventOrder): void {
+  /** Decides a key again with redelivered lines as copies, unless the mapping's `window` excuses it. */
+  #acceptsRedelivered(key: string, events: readonly KeyEvent[], { kind }: KeyVerdict): boolean {
+    if (kind === "began earlier" || kind === "cut off" || !events.some((event) => event.mayBeRedelivered)) return false;
+    return this.#decide(key, new EventOrder(events, true)) === undefined;
+  }
+
+  /** Records a key that conforms, and returns the verdict of any other. */
+  #decide(key: string, order: EventOrder): Exclude<KeyVerdict, { kind: "conforms" }> | undefined {
     const results = this.#results;
     const { events } = order;
     const length = events.reduce((sum, { content }) => sum + content.length, 0);
@@ -213,10 +221,7 @@ class KeysCheck {
     let conforming = this.#shared.get(sequence);
     if (!conforming) {
       const verdict = verdictOfKey(this.#model, order, this.#log);
-      if (verdict.kind !== "conforms") {
-        results.add(key, verdict);
-        return;
-      }
+      if (verdict.kind !== "conforms") return verdict;
       const assumptions = assumptionsOf(verdict.search, slackOf(this.#model, order), results.neededLag);
       const { search } = assumptions;
       results.addAssumptions(key, assumptions);
@@ -234,5 +239,6 @@ class KeysCheck {
     results.addConforming(key, conforming);
     if (order.hasSharedVersion) results.sharedVersions.push(key);
     for (let index = 1; index < events.length; index++) results.missingVersions += order.missingBefore(index, 0);
+    return undefined;
   }
 }

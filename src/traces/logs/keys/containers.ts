@@ -9,10 +9,13 @@ import type { KeyEvent } from "./key-event.ts";
  * a copy of the first.
  */
 export function separateByPrefix(events: KeyEvent[], part: "container" | "stamp"): void {
-  const firstValues = new Map<number, string | number>();
+  const firsts = new Map<number, KeyEvent>();
   for (const [at, event] of events.entries()) {
-    const { identity, [part]: value } = event;
-    if (identity !== undefined && value && cached(firstValues, identity, () => value) !== value)
-      events[at] = { ...event, identity: hash(`${identity} ${value}`, 0) };
+    const { identity, time, [part]: value } = event;
+    if (identity === undefined || !value) continue;
+    const first = cached(firsts, identity, () => event);
+    if (first[part] === value) continue;
+    const mayBeRedelivered = part === "stamp" && time !== undefined && time === first.time;
+    events[at] = { ...event, identity: hash(`${identity} ${value}`, 0), mayBeRedelivered };
   }
 }

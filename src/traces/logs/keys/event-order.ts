@@ -67,8 +67,8 @@ export class EventOrder {
   /** For each index, the lowest version from there on. */
   #lowestVersions: readonly number[] | undefined;
 
-  /** `logged` is in the order of the files and their lines. */
-  constructor(logged: readonly KeyEvent[]) {
+  /** `logged` is in the order of the files and their lines. `allowsRedelivery` adds to the possible copies. */
+  constructor(logged: readonly KeyEvent[], allowsRedelivery = false) {
     const { time, sequence } = logged[0]!;
     const hasVersions = logged.every(({ version }) => version !== undefined);
     this.by = hasVersions ? "version" : time !== undefined ? "time" : "entry";
@@ -84,6 +84,7 @@ export class EventOrder {
         if (!event.isUnique) this.possibleCopies.add(event);
         return !event.isUnique;
       });
+    if (allowsRedelivery) for (const event of this.events) if (event.mayBeRedelivered) this.possibleCopies.add(event);
     this.#previous =
       sequence === undefined
         ? this.events.map((_, index) => (this.#continuesLine(index) ? [index - 1] : noIndexes))
@@ -118,7 +119,10 @@ export class EventOrder {
       by === "version" &&
       events.some(
         ({ version }, at) =>
-          Number.isInteger(version) && version === events[at - 1]?.version && !this.#continuesLine(at),
+          Number.isInteger(version) &&
+          version === events[at - 1]?.version &&
+          !this.#continuesLine(at) &&
+          !this.possibleCopies.has(events[at]!),
       )
     );
   }

@@ -15,6 +15,8 @@ export interface KeyEvent extends Position, Pick<ValidEvent, "content" | "time" 
   readonly container?: string;
   /** A hash of the time in the line's prefix, if it has one and the event has no `id`. */
   readonly stamp?: number;
+  /** Whether it repeats an earlier line, including its `time`, after a prefix with another time. */
+  readonly mayBeRedelivered?: boolean;
   /** Whether an equal `identity` proves a copy. Two real events can have identical lines if only a time differs. */
   readonly isUnique: boolean;
 }

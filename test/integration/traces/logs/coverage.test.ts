@@ -242,9 +242,10 @@ describe("several files and containers", () => {
   });
 
   it.each([
-    ["2025-03-01T08:07:00Z ", { version: 2 }, "rejected"],
-    ["2025-03-01T08:07:00Z ", {}, "rejected"],
-    ["web-1  | 2025-03-01T08:07:00Z ", { version: 2 }, "rejected"],
+    ["2025-03-01T08:07:00Z ", { version: 2 }, "accepted assumed"],
+    ["2025-03-01T08:07:00Z ", {}, "accepted assumed"],
+    ["web-1  | 2025-03-01T08:07:00Z ", { version: 2 }, "accepted assumed"],
+    ["web-2  | 2025-03-01T08:07:00Z ", {}, "rejected"],
     ["2025-03-01T08:07:00Z ", { id: 7 }, "accepted"],
     ["2025-03-01T08:00:00Z ", { version: 2 }, "accepted"],
     ["web-1  | ", { version: 2 }, "accepted"],
@@ -252,6 +253,22 @@ describe("several files and containers", () => {
     const reset = line("reset", 2, more);
     const lines = [line("up", 1), `web-1  | 2025-03-01T08:00:00Z ${reset}`, prefix + reset];
     expect(outcomeOf(await check([lines], {}, false))).toBe(outcome);
+  });
+
+  const stamped = (...lines: string[]) => [lines.map((text, at) => `2025-03-01T08:0${at}:00Z ${text}`)];
+
+  it("fails a redelivered line if the check is strict, or the record has no time", async () => {
+    const twice = (more = {}) => {
+      const reset = line("reset", 2, { version: 2, ...more });
+      return stamped(line("up", 1, { version: 1, ...more }), reset, reset);
+    };
+    expect(outcomeOf(await check(twice()))).toBe("unknown assumed");
+    expect(outcomeOf(await check(twice(), { repeats: false }, false))).toBe("rejected");
+    expect(outcomeOf(await check(twice({ time: undefined }), { lag: undefined }, false))).toBe("rejected");
+  });
+
+  it("assumes no redelivery if a second event conforms", async () => {
+    expect(outcomeOf(await check(stamped(line("up", 1), line("up", 1))))).toBe("accepted");
   });
 
   it("warns if one late time postpones the rest of an ordered file", async () => {
