@@ -10,6 +10,7 @@ import { declaredSizeOf } from "../../language/ir/index.ts";
 import { InputError, showJson } from "../input/index.ts";
 import { Advisor } from "./advisor.ts";
 import { withCheckpoints } from "./checkpoints.ts";
+import { isAboutFaultsOnly } from "./fault-assumptions.ts";
 import { fixedLimitOf } from "./fixed-limit.ts";
 import { LogTooWide } from "./log/items.ts";
 import { LogErrors } from "./log/log-errors.ts";
@@ -24,13 +25,14 @@ import { withRetainedMessages } from "./model/lean-model.ts";
 import { actionNamesOf } from "./model/mapping.ts";
 import { NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
 import type { ConformanceOutcome } from "./outcome.ts";
-import { PathCheck } from "./path-check.ts";
+import { type Claim, PathCheck } from "./path-check.ts";
 import { type ConformanceRequest, type LogSearch, prepareSearch } from "./prepare-search.ts";
 import { type FinishedPass, type Pass, Progress } from "./progress.ts";
 import { describeOrRaise, Refitter } from "./refitter.ts";
 import { explainRejection, type Rejection } from "./rejection.ts";
 import { findRemedies } from "./remedies.ts";
 import { TooFewMembers } from "./values.ts";
+import { ViolationFilter } from "./violation-filter.ts";
 
 export function conform(request: ConformanceRequest): ConformanceOutcome {
   const progress = new Progress(new LogErrors(request.path));
@@ -116,6 +118,10 @@ interface Round {
   readonly genuineErrors: ReadonlySet<string>;
   readonly progress: Progress;
   readonly guessing?: Guessing;
+  /** The search takes only paths on which these claims hold. */
+  readonly required?: readonly Claim[];
+  /** The claims whose violation no other guess for the gaps avoids. */
+  readonly confirmed?: readonly Claim[];
 }
 
 function decide(round: Round): ConformanceOutcome {
@@ -171,12 +177,13 @@ function rejectedWithAnyFaults(round: Round, limited: FinishedPass): FinishedPas
 function withoutFaultsIfPossible(round: Round, accepted: FinishedPass): FinishedPass {
   const { request, fitted } = round;
   const { path } = accepted.pass;
-  if (path.report().faults.length === 0 || path.hasViolation || accepted.attempt.result.choices === 0) return accepted;
+  if (path.report().faults.length === 0 || !conforms(accepted) || accepted.attempt.result.choices === 0)
+    return accepted;
   const other = searchAndCheck(
     { ...round, request: withRepeatLimit(request, accepted.attempt) },
     { ...fitted, budgets: new Map() },
   );
-  return other.attempt.result.verdict === "accepted" && !other.pass.path.hasViolation ? other : accepted;
+  return conforms(other) ? other : accepted;
 }
 
 /** Describes the limit that caused a rejection, if any. Throws `OutOfBounds` if a parameter may still raise it. */
@@ -197,13 +204,14 @@ function limitBehind(
 
 /** Searches the model `searched` for a path that matches the log, and checks the invariants along that path. */
 function searchAndCheck(
-  { request, survey, fitted, genuineErrors, progress, guessing }: Round,
+  { request, survey, fitted, genuineErrors, progress, guessing, required, confirmed }: Round,
   searched = fitted,
 ): FinishedPass {
-  const path = new PathCheck(fitted, request, survey.events, genuineErrors);
+  const path = new PathCheck(fitted, request, survey.events, genuineErrors, confirmed);
+  const filter = required && new ViolationFilter(required, fitted, request, genuineErrors);
   const advisor = request.advise ? new Advisor(survey.header, fitted.lean) : undefined;
   let first = true;
-  const search = prepareSearch(request, survey, searched, genuineErrors, { guessing }, (places, moves) => {
+  const search = prepareSearch(request, survey, searched, genuineErrors, { guessing, filter }, (places, moves) => {
     const start = places[0]?.before;
     if (!start) return;
     progress.phase = "invariants";
@@ -217,7 +225,7 @@ function searchAndCheck(
     keepRecent([]);
     for (const searchNode of places) {
       if (!path.hasViolation) keepRecent([searchNode]);
-      path.follow(searchNode);
+      path.follow(searchNode, moves);
     }
     advisor?.follow(places, moves);
     progress.phase = "search";
@@ -237,15 +245,39 @@ function searchAndCheck(
 }
 
 const conforms = ({ attempt, pass }: FinishedPass): boolean =>
-  attempt.result.verdict === "accepted" && !pass.path.hasViolation;
+  attempt.result.verdict === "accepted" && !pass.path.hasViolation && pass.path.suspected.length === 0;
 
 /** Searches with the rule for requests. Unless the check is strict, a log that fails is tried again without it. */
 function searchWithRequests(round: Round): FinishedPass {
   const { requests, strict } = round.request;
-  const finished = searchWithGuesses(round);
+  const finished = searchWithGaps(round);
   if (strict || conforms(finished) || !requests?.looseEvent || requests.isRelaxed) return finished;
   requests.isRelaxed = true;
-  return searchWithGuesses(round);
+  round.progress.retract();
+  return searchWithGaps(round);
+}
+
+/** A violation that may be due to the guess for a gap counts only if no other guess avoids it. */
+function searchWithGaps(round: Round): FinishedPass {
+  const first = searchWithGuesses(round);
+  const { suspected, hasViolation, guessLimits } = first.pass.path;
+  if (suspected.length === 0 || first.attempt.result.verdict !== "accepted") return first;
+  round.progress.decided = first;
+  const requiring = (required: readonly Claim[]): FinishedPass => {
+    const other = searchWithGuesses({ ...round, required });
+    for (const limit of other.attempt.result.limits) guessLimits.add(limit);
+    return other;
+  };
+  const isImpossible = ({ attempt: { result } }: FinishedPass): boolean =>
+    result.verdict === "rejected" && result.sampled.length === 0;
+  // An assumption about faults may become false without a violation.
+  const properties = round.fitted.whole.properties.filter((one) => suspected.includes(one) || !isAboutFaultsOnly(one));
+  const withAll = hasViolation ? undefined : requiring([...properties, "assertions"]);
+  if (withAll?.attempt.result.verdict === "accepted") return withAll;
+  let confirmed = suspected.filter((claim) => isImpossible(requiring([claim])));
+  // Different guesses may violate different claims.
+  if (confirmed.length === 0 && withAll && isImpossible(withAll)) confirmed = [...suspected];
+  return confirmed.length === 0 ? first : searchWithGuesses({ ...round, confirmed });
 }
 
 /** Searches with guessed parameters first. Guesses can only show that the log conforms: see `Guessing`. */

@@ -122,7 +122,7 @@ export class Matcher {
   }
 
   /** Resolves the names of an event's actions and variables. */
-  parse(item: Extract<Item, { readonly kind: "event" }>): ReturnType<EventParser["parse"]> {
+  parse(item: Extract<Item, { readonly kind: "event" | "fault" }>): ReturnType<EventParser["parse"]> {
     return this.#parser.parse(item);
   }
 

@@ -3,35 +3,36 @@
  * and evaluates every invariant and step invariant in every state. If the work is limited, some states are skipped.
  */
 
-import { assert } from "../../base/support/index.ts";
 import {
-  type Envelope,
-  equal,
   type Failure,
   IncrementalEvaluator,
   isEvaluatorLimit,
   type State,
   type Step,
-  type Value,
 } from "../../checker/interpreter/index.ts";
-import type { Action, Property, Variable } from "../../language/ir/index.ts";
-import { largePicksOf, type ObservingMachine } from "../matching/index.ts";
+import type { Property } from "../../language/ir/index.ts";
 import { actionName } from "./action-text.ts";
 import { type AssumedFault, AssumedFaults } from "./assumed-faults.ts";
 import { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
-import { isSameEnvelope } from "./implementation-steps.ts";
-import { limitedMachine } from "./limited-machine.ts";
+import { FullReplay } from "./full-replay.ts";
+import { GuessedValues } from "./guessed-values.ts";
 import type { Item } from "./log/items.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
-import { unchangedActions } from "./model/lean-model.ts";
-import { checkBoundsOfProperty, initialStatesInBounds, isBoundsError, OutOfBounds } from "./model/out-of-bounds.ts";
+import { checkBoundsOfProperty } from "./model/out-of-bounds.ts";
+import type { Moves } from "./moves.ts";
 import type { ConformanceRequest, Limits } from "./prepare-search.ts";
 import type { SearchNode } from "./search-node.ts";
 
-/** Why an invariant is not evaluated in later states. */
+/** What a path can violate: a property, or any of the model's assertions. */
+export type Claim = Property | "assertions";
+
+/** Why an invariant is not known to hold. */
 interface InvariantEnd {
-  /** `assumption ended`: the invariant only constrains faults, and the log has more faults than the model declares. */
-  readonly kind: "violated" | "assumption ended" | "given up";
+  /**
+   * `assumption ended`: the invariant only constrains faults, and the log has more faults than the model declares.
+   * `suspected`: it is violated, but perhaps only because of the events that were guessed for a gap.
+   */
+  readonly kind: "violated" | "suspected" | "assumption ended" | "given up";
   /** The search node at which this happened, or undefined for the initial state. */
   readonly place: SearchNode | undefined;
   /** The model error raised by evaluating the invariant, if any. For `given up`, it is a limit of the evaluator. */
@@ -62,6 +63,12 @@ export interface PathReport {
   readonly broken?: InvariantEnd & { readonly property: Property };
   /** An `assert` that failed during the replay, which ends there. */
   readonly failed?: { readonly place: SearchNode; readonly failure: Failure };
+  /** Like `failed`, if the guess for a gap may be the cause. */
+  readonly suspectedFailure?: PathReport["failed"];
+  /** The limits that ended the search for other guesses. */
+  readonly guessLimits: readonly string[];
+  /** Whether a violation counts because every guess for the gaps has one. */
+  readonly failsWithEveryGuess: boolean;
   /** The total work spent on all properties, in evaluations. */
   readonly cost: number;
   /** How often each action was taken, by action id. Handlers of one message with different guards count separately. */
@@ -74,6 +81,8 @@ interface TrackedInvariant {
   readonly property: Property;
   states: number;
   ending?: InvariantEnd;
+  /** The first suspected violation. The evaluation goes on, because a later one may be certain. */
+  suspicion?: InvariantEnd;
   /** The total work spent on it, in evaluations. */
   work: number;
   /** Whether it was evaluated in the current state. */
@@ -92,14 +101,14 @@ export class PathCheck {
   violatedIn: number | undefined;
   /** The limit of the evaluator at which the replay ended, so that later assertions are unchecked. */
   limit: string | undefined;
-  readonly #fitted: FittedModel;
-  readonly #machine: ObservingMachine;
+  /** See `PathReport`. */
+  readonly guessLimits = new Set<string>();
+  readonly #replay: FullReplay;
+  readonly #guessed: GuessedValues;
+  readonly #confirmed: readonly Claim[];
   readonly #evaluator: IncrementalEvaluator;
   readonly #budgets: FaultBudgets;
   readonly #tracked: readonly TrackedInvariant[];
-  /** The actions that need no replay, because the search has executed all their statements. */
-  readonly #unchanged: ReadonlySet<Action>;
-  readonly #slots: readonly { variable: Variable; owner: string | undefined; isSearched: boolean }[];
   readonly #taken = new Map<number, number>();
   readonly #logged = new Set<string>();
   readonly #limits: Limits;
@@ -108,30 +117,30 @@ export class PathCheck {
   #state: State | undefined;
   /** The search node that led to `state`. */
   #searchNode: SearchNode | undefined;
+  /** The index of the latest step within its move. */
+  #step = 0;
   #isComplete = false;
   #gaps = 0;
   readonly #faults = new AssumedFaults<Item>();
   #broken: PathReport["broken"];
   #failed: PathReport["failed"];
+  #suspectedFailure: PathReport["failed"];
 
-  /** `expected` is the estimated number of states on the path. */
+  /** `expected` is the estimated number of states on the path. No other guess for the gaps saves the `confirmed` claims. */
   constructor(
     fitted: FittedModel,
     { limits, checkpoint }: Pick<ConformanceRequest, "limits" | "checkpoint">,
     expected: number,
     genuineErrors: ReadonlySet<string>,
+    confirmed: readonly Claim[] = [],
   ) {
     const { whole, lean } = fitted;
-    this.#unchanged = unchangedActions(whole, lean);
-    this.#slots = whole.variables.flatMap((variable) => {
-      const isSearched = lean.variables.includes(variable);
-      return (variable.process?.members ?? [undefined]).map((owner) => ({ variable, owner, isSearched }));
-    });
-    this.#fitted = fitted;
+    this.#replay = new FullReplay(fitted, checkpoint, genuineErrors);
+    this.#guessed = new GuessedValues(this.#replay.slots, lean);
+    this.#confirmed = confirmed;
     this.#limits = limits;
     this.#expected = Math.max(1, expected);
     this.#genuineErrors = genuineErrors;
-    this.#machine = limitedMachine(whole, checkpoint);
     this.#evaluator = new IncrementalEvaluator(whole, { checkpoint });
     this.#budgets = new FaultBudgets(whole, fitted.declaredFaults);
     this.#tracked = whole.properties.map((property) => ({ property, states: 0, work: 0, isCurrent: false }));
@@ -141,21 +150,27 @@ export class PathCheck {
     return this.violatedIn !== undefined;
   }
 
+  /** The claims that the path violates, but perhaps only because of its guess for a gap. */
+  get suspected(): readonly Claim[] {
+    const properties = this.#tracked.flatMap(({ property, suspicion }) => (suspicion ? [property] : []));
+    return this.#suspectedFailure ? [...properties, "assertions"] : properties;
+  }
+
   /** Starts the replay in the full-model state that corresponds to `lean`, the search's initial state. */
   start(lean: State): void {
-    const searched = this.#slots.filter(({ isSearched }) => isSearched);
-    const targets = searched.map((slot) => ({ ...slot, value: lean.get(slot.variable, slot.owner) }));
-    const initialStates = () => this.#machine.choices.initialStates(targets);
-    const state = initialStatesInBounds({ initialStates }, this.#genuineErrors).find((state) =>
-      this.#same(lean, state),
-    );
+    const state = this.#replay.start(lean);
     if (state) this.#enter(state, undefined);
   }
 
-  follow(searchNode: SearchNode): void {
+  follow(searchNode: SearchNode, moves: Moves): void {
+    if (searchNode.via) this.#guessed.follow(searchNode.via, moves);
     this.#faults.follow(searchNode, searchNode.via?.item);
     if (searchNode.via?.kind === "gap" && searchNode.via.steps.length === 0) this.#gaps += 1;
-    for (const step of searchNode.via?.steps ?? []) this.#take(step, searchNode);
+    this.#step = -1;
+    for (const step of searchNode.via?.steps ?? []) {
+      this.#step += 1;
+      this.#take(step, searchNode);
+    }
   }
 
   /** Ends the replay. The last state is checked even if the work budget is exhausted. */
@@ -178,12 +193,15 @@ export class PathCheck {
       isComplete,
       gaps,
       faults: [...this.#faults.all, ...this.#faults.unnoticedResets],
-      invariants: this.#tracked.map(({ property, states, work, ending }) => ({
+      invariants: this.#tracked.map(({ property, states, work, suspicion, ending }) => ({
         property,
         states,
         work,
-        ...(ending && { ending }),
+        ending: suspicion ?? ending,
       })),
+      suspectedFailure: this.#suspectedFailure,
+      guessLimits: [...this.guessLimits],
+      failsWithEveryGuess: this.#confirmed.length > 0 && this.hasViolation,
       cost: this.#evaluator.work,
       taken,
       logged: this.#logged,
@@ -192,60 +210,30 @@ export class PathCheck {
     };
   }
 
-  #same(lean: State, state: State): boolean {
-    return this.#fitted.lean.variables.every((variable) =>
-      (variable.process?.members ?? [undefined]).every((owner) =>
-        equal(lean.get(variable, owner), state.get(variable, owner)),
-      ),
-    );
-  }
-
   #take(step: Step, searchNode: SearchNode): void {
-    const { action, self, parameters, picks, envelope } = step.label;
+    const { action } = step.label;
     this.#taken.set(action.id, (this.#taken.get(action.id) ?? 0) + 1);
     if (searchNode.via?.kind === "event" || searchNode.via?.kind === "fault") this.#logged.add(actionName(action));
     if (!this.#state) return;
-    if (this.#unchanged.has(action)) {
-      this.#complete(step, this.#state, searchNode);
+    const taken = this.#replay.take(this.#state, step);
+    if ("target" in taken) {
+      this.#budgets.follow(step);
+      this.#enter(taken.target, searchNode);
       return;
     }
-    const own = this.#fitted.whole.actions.find((one) => one.id === action.id);
-    assert(own, "the full model has every action of the model without ghosts");
-    const attempt = this.#machine.take(this.#state, {
-      action: own,
-      self,
-      parameters: new Map(parameters.map(({ name, value }) => [name, value])),
-      envelope: envelope && ((other: Envelope) => isSameEnvelope(other, envelope)),
-      sought: envelope,
-      forgeries: envelope && [envelope],
-      candidates: largePicksOf(step.label),
-    });
-    const next = attempt.steps.find(({ label }) => samePicks(label.picks, picks));
-    if (next) {
-      this.#complete(step, next.target, searchNode);
-      return;
-    }
-    const failure = attempt.refusals.find((refusal) => refusal.failure)?.failure;
-    assert(failure, "the full model cannot replay a step of the model without ghosts");
-    if (isBoundsError(failure, this.#genuineErrors)) throw new OutOfBounds(failure);
+    const { failure } = taken;
     this.#state = undefined;
     if (isEvaluatorLimit(failure)) {
       this.limit = failure.message;
       for (const one of this.#tracked) one.ending ??= { kind: "given up", place: searchNode, failure };
       return;
     }
+    if (this.#guessed.hasGap && !this.#confirmed.includes("assertions")) {
+      this.#suspectedFailure = { place: searchNode, failure };
+      return;
+    }
     this.#failed = { place: searchNode, failure };
     this.violatedIn ??= this.states + 1;
-  }
-
-  /** Enters the target of a step of the search, with the variables that the search omits taken from `rest`. */
-  #complete(step: Step, rest: State, searchNode: SearchNode): void {
-    const values = this.#slots.map(({ variable, owner, isSearched }) =>
-      (isSearched ? step.target : rest).get(variable, owner),
-    );
-    const parcels = this.#fitted.whole.networks.map(({ id }) => step.target.envelopes(id));
-    this.#budgets.follow(step);
-    this.#enter(this.#machine.assemble(values, parcels), searchNode);
   }
 
   #enter(state: State, searchNode: SearchNode | undefined): void {
@@ -300,15 +288,13 @@ export class PathCheck {
   }
 
   #violate(one: TrackedInvariant, ending: InvariantEnd): void {
+    if (!this.#confirmed.includes(one.property) && this.#guessed.affects(one.property, this.#step)) {
+      one.suspicion ??= { ...ending, kind: "suspected" };
+      return;
+    }
+    one.suspicion = undefined;
     one.ending = ending;
     this.#broken ??= { ...ending, property: one.property };
     this.violatedIn ??= this.states;
   }
 }
-
-const samePicks = (
-  one: readonly { readonly name: string; readonly value: Value }[],
-  other: readonly { readonly name: string; readonly value: Value }[],
-): boolean =>
-  one.length === other.length &&
-  one.every(({ name, value }, at) => name === other[at]?.name && equal(value, other[at].value));

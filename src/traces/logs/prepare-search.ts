@@ -20,7 +20,7 @@ import type { Mapping } from "./model/mapping.ts";
 import { initialStatesInBounds } from "./model/out-of-bounds.ts";
 import { type Assumptions, Moves } from "./moves.ts";
 import { RestartSends } from "./restart-sends.ts";
-import { Search, type SearchResult } from "./search.ts";
+import { type PathFilter, Search, type SearchResult } from "./search.ts";
 import type { SearchNode } from "./search-node.ts";
 import { SendLookahead } from "./send-lookahead.ts";
 import { silentSteps } from "./silent-steps.ts";
@@ -101,7 +101,7 @@ export function prepareSearch(
   survey: Survey,
   fitted: FittedModel,
   genuineErrors: ReadonlySet<string>,
-  assumptions: Assumptions,
+  assumptions: Assumptions & { readonly filter?: PathFilter | undefined },
   onCommit: (places: readonly SearchNode[], moves: Moves) => void = () => {},
   from?: { readonly moves: Moves; readonly starts: readonly SearchNode[]; readonly values: ValueReader },
 ): PreparedSearch {
@@ -142,6 +142,7 @@ export function prepareSearch(
   const committed: SearchNode[] = [];
   const local = whyNotLocal(fitted.lean) === undefined;
   const engine = new Search(moves, {
+    filter: assumptions.filter,
     maxSearchNodes: limits.places,
     checkpoint: request.checkpoint,
     local: local ? moves : undefined,

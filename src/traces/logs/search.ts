@@ -23,7 +23,15 @@ export type SearchSpace = Pick<
   "machine" | "limits" | "isAtEnd" | "ready" | "explain" | "hasSilent" | "silent" | "stateKey"
 >;
 
+/** Excludes paths from a search. */
+export interface PathFilter {
+  allows(searchNode: SearchNode): boolean;
+  /** What the filter's later answers depend on, apart from the search node's state. */
+  keyOf(searchNode: SearchNode): string;
+}
+
 interface SearchSettings {
+  readonly filter?: PathFilter | undefined;
   /** The maximum number of search nodes to visit. */
   readonly maxSearchNodes: number;
   /** Called at every search node. It may throw to end the search. */
@@ -144,6 +152,10 @@ export class Search {
       }
       // This is the frame's last successor, so the search will never return to it.
       if (frame.taken === frame.successors.length && frame.silent === "done") stack.pop();
+      if (this.#settings.filter?.allows(searchNode) === false) {
+        this.#backtrack(searchNode);
+        continue;
+      }
       const isForced = stack.length === 0;
       if (!isForced && this.#hasBacktracked && this.#seen(searchNode, this.#visited)) continue;
 
@@ -264,7 +276,7 @@ export class Search {
   #seen(searchNode: SearchNode, visited: Set<string>): boolean {
     const { state, positions, reached, within, silent, faults, sends, resets } = searchNode;
     const text = `${positions.join()} ${reached.join()} ${within.join()} ${silent} ${faults.hashCode()} ${sends.hashCode()} ${resets?.hashCode()} `;
-    const hash = fingerprint(text + this.#moves.stateKey(state));
+    const hash = fingerprint(text + this.#moves.stateKey(state) + (this.#settings.filter?.keyOf(searchNode) ?? ""));
     if (visited.has(hash)) return true;
     visited.add(hash);
     return false;

@@ -129,11 +129,20 @@ function incompletePath(report: ConformanceReport): CheckOutcome | undefined {
   if (verdict !== "accepted")
     return { verdict: "undecided", reason: "only part of the log was matched to the model", ...causeOf(conformance) };
   if (path.isComplete) return undefined;
+  if (path.suspectedFailure) {
+    const { failure, place } = path.suspectedFailure;
+    return suspectedOutcome(report, `${failure.message} after ${positionName(place)}`);
+  }
   if (stop) return stoppedOutcome(stop, maxTime);
   return {
     verdict: "undecided",
     reason: "the model, including its ghost variables, has no initial state that matches the log",
   };
+}
+
+function suspectedOutcome({ conformance }: ConformanceReport, violation: string): CheckOutcome {
+  const doubt = `${violation}, but the guess for a gap may be the cause`;
+  return { verdict: "undecided", reason: [doubt, ...conformance.path.guessLimits].join("; "), ...causeOf(conformance) };
 }
 
 export function invariantOutcome(
@@ -148,6 +157,8 @@ export function invariantOutcome(
         rule: "safety",
         reason: `${property.kind} ${property.name} ${violationText(ending)}`,
       };
+    case "suspected":
+      return suspectedOutcome(report, `it ${violationText(ending)}`);
     case "given up":
       return {
         verdict: "undecided",

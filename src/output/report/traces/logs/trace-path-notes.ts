@@ -39,7 +39,11 @@ export function pathNotes(report: ConformanceReport): readonly string[] {
   if (result.verdict !== "accepted") return notes;
   notes.push(...sequenceNotes(report.conformance.sequences));
   notes.push(...unevaluatedNotes(fitted));
-  if (path.gaps > 0)
+  if (path.failsWithEveryGuess)
+    notes.push(
+      `the path uses a guess for ${plural(path.gaps, "gap")} of the log, and no other guess avoids a violation`,
+    );
+  else if (path.gaps > 0)
     notes.push(`not checked: the events in ${plural(path.gaps, "gap")} of the log; the path uses a guess for them`);
   return notes;
 }
