@@ -4,19 +4,19 @@ import type { EventOptions } from "./history-event.ts";
 import type { HistoryFile } from "./history-file.ts";
 import type { Doubt, InvalidOperation, Operation } from "./operation.ts";
 
-const guessedFieldOf = ({ resultField, outcome }: Operation, options: EventOptions): string | undefined =>
+export const guessedFieldOf = ({ resultField, outcome }: Operation, options: EventOptions): string | undefined =>
   outcome === "ok" && resultField !== options.resultField ? resultField : undefined;
 
 /** Interpreting a history copies and renumbers its operations, and several may share a line. */
 const placeOf = ({ lastLine, call }: Operation): string => `${lastLine} ${call.name}`;
 
-/** The file in which the guessed results of `misfits` are stray fields. Undefined if they have none. */
+/** The file in which the guessed results of the `dropped` operations are stray fields. Undefined if they have none. */
 export function withoutGuessedResults(
   file: HistoryFile,
-  misfits: readonly InvalidOperation[],
+  dropped: readonly Operation[],
   options: EventOptions,
 ): HistoryFile | undefined {
-  const places = new Set(misfits.map(({ operation }) => placeOf(operation)));
+  const places = new Set(dropped.map(placeOf));
   const strayFields = new Map(file.strayFields);
   let isChanged = false;
   const operations = file.history.operations.map((operation) => {

@@ -3,6 +3,7 @@
  * cut before the first one that does not.
  */
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
+import { groupBy } from "../../base/support/index.ts";
 import { type ByteSource, lineSpan, lineText } from "../input/index.ts";
 import {
   type AlternativeInterpretation,
@@ -10,7 +11,7 @@ import {
   findStricter,
   type StricterInterpretation,
 } from "./alternative-interpretations.ts";
-import { unclearResultDoubt, withoutGuessedResults } from "./guessed-results.ts";
+import { guessedFieldOf, unclearResultDoubt, withoutGuessedResults } from "./guessed-results.ts";
 import { type HistoryFile, maxErrors, readHistory, sourceOf } from "./history-file.ts";
 import { detectKeys } from "./independent-keys.ts";
 import { type Choices, type HistoryOptions, type InterpretedHistory, interpret } from "./interpret.ts";
@@ -77,7 +78,11 @@ export function prepareHistory(
     if ("diagnostics" in outcome) return refused(...outcome.diagnostics);
     if ("specification" in outcome) interpretation = outcome;
     else {
-      const plainFile = withoutGuessedResults(file, outcome.misfits, options);
+      const plainFile = withoutGuessedResults(
+        file,
+        outcome.misfits.map(({ operation }) => operation),
+        options,
+      );
       const plain = plainFile && prepareHistory(path, source, options, plainFile);
       if (plain?.diagnostics.length === file.diagnostics.length) return plain;
       const errors = outcome.misfits.slice(0, maxErrors).map(({ operation, problem, hint, isInResult }): Diagnostic => {
@@ -125,6 +130,30 @@ export function prepareHistory(
   if (!Array.isArray(others)) return refused(others);
   const stricter = findStricter(primary, { ...options, specify: specifyOnce });
   return { ...input, about: interpretation, alternatives: others, stricter };
+}
+
+/**
+ * Reads a violated history again, without the guessed results of the operations that need no result. The `output` of an
+ * `add` may be the sum, or a number of rows. Undefined if there are none.
+ */
+export function withoutOptionalResults(
+  path: string,
+  source: ByteSource,
+  options: HistoryOptions,
+  input: HistoryInput,
+): HistoryInput | undefined {
+  const { about, diagnostics, history } = input;
+  if (!about) return undefined;
+  const sameObject: HistoryOptions = { ...options, specify: () => ({ value: about.specification, diagnostics: [] }) };
+  const guessed = history.operations.filter((operation) => guessedFieldOf(operation, options));
+  let plain: HistoryInput | undefined;
+  for (const operations of groupBy(guessed, ({ call }) => call.name).values()) {
+    const other = prepareHistory(path, source, sameObject, withoutGuessedResults(plain ?? input, operations, options));
+    if (!other.about || other.diagnostics.length > diagnostics.length) continue;
+    const { resultField } = operations[0]!;
+    plain = { ...other, notes: [...other.notes, `the history has a violation if \`${resultField}\` is the result`] };
+  }
+  return plain;
 }
 
 const maxListedFields = 10;

@@ -9,8 +9,9 @@ export {
 } from "./check.ts";
 export { canonical, type Datum, datumOf, formatDatum, isFields, jsonOf } from "./datum.ts";
 export { historyOfLines } from "./from-lines.ts";
+export { guessedFieldOf } from "./guessed-results.ts";
 export { readHistory } from "./history-file.ts";
-export { prepareHistory } from "./history-input.ts";
+export { type HistoryInput, prepareHistory, withoutOptionalResults } from "./history-input.ts";
 export { type InferredInitialValue, inferInitialValue } from "./initial-value.ts";
 export type { HistoryOptions, InterpretedHistory } from "./interpret.ts";
 export { type Isolation, type IsolationAnomaly, isolationLevels, isWeakIsolation } from "./isolation-levels.ts";

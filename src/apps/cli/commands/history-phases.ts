@@ -12,8 +12,10 @@ import type { HistoryReport } from "../../../output/report/traces/index.ts";
 import {
   type Datum,
   datumOf,
+  guessedFieldOf,
   HistoryCheck,
   type HistoryCheckOptions,
+  type HistoryInput,
   type HistoryOptions,
   type HistoryResult,
   hasOverlapInSession,
@@ -25,6 +27,7 @@ import {
   type Operation,
   prepareHistory,
   readHistory,
+  withoutOptionalResults,
   withoutRealTime,
   withSessionChains,
 } from "../../../traces/histories/index.ts";
@@ -120,7 +123,6 @@ class Phases {
     const path = this.#path;
     const settings = this.#settings;
     const host = this.#host;
-    const watch = this.#watch;
     const { object, initial } = settings;
     const options: HistoryOptions = {
       ...settings,
@@ -132,6 +134,18 @@ class Phases {
     };
     const file = await this.#phase("reading", () => readHistory(path, open, options));
     const input = await this.#phase("preparing", () => prepareHistory(path, open, options, file));
+    const decision = await this.#decideInput(input, options);
+    const isViolated = ({ explanation }: Decision) => explanation?.result.verdict === "violated";
+    if (!isViolated(decision) || !input.history.operations.some((one) => guessedFieldOf(one, options))) return decision;
+    const plain = await this.#phase("preparing", () => withoutOptionalResults(path, open, options, input));
+    const other = plain && (await this.#decideInput(plain, options));
+    return other && !isViolated(other) ? other : decision;
+  }
+
+  async #decideInput(input: HistoryInput, options: HistoryOptions): Promise<Decision> {
+    const path = this.#path;
+    const settings = this.#settings;
+    const watch = this.#watch;
     const { about, diagnostics } = input;
     if (!about) return { diagnostics };
 
@@ -197,7 +211,7 @@ class Phases {
         result: await this.#phase("explaining", () => locateViolation(result, about.operations, objectFor)),
       };
       const hint = () =>
-        initial === undefined ? inferInitialValue(about.operations, about.specification, options) : undefined;
+        settings.initial === undefined ? inferInitialValue(about.operations, about.specification, options) : undefined;
       explained = { ...explained, firstValue: await this.#phase("explaining", hint) };
     } catch (error) {
       if (!(error instanceof Cancelled)) throw error;

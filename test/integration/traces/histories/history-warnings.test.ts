@@ -7,6 +7,7 @@ const renamed = (field: string, history: string) => history.replaceAll('"result"
 const put = (result?: string) => ['{"kind":"put","key":7,"value":1}', result] as const;
 const remove = (result: string) => ['{"kind":"delete","key":7}', result] as const;
 const get = (key: string, result = "null") => [`{"kind":"get","key":${key}}`, result] as const;
+const addThenRead = (sum: string) => calls(['{"kind":"add","value":5}', "1"], ['{"kind":"read"}', sum]);
 const jepsenAdd = (more: string) => event("invoke", "add", "1") + event("ok", "add", "1", 0, more);
 const interval = (more: string) => `{"Input":{"op":"add","value":1},"Call":1,"Return":2,${more}}\n`;
 const lostWrite = op("txn", "[[:w 7 1]]") + op("txn", '[[:r "7" nil]]');
@@ -39,7 +40,13 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
   ["a repeated sum as a string", adds('"1"', '"2"', '"2"'), 12],
   ["a repeated sum", adds("1", "2", "2"), 12],
   ["sums in `output`", renamed("output", adds("1", "2")), 0],
-  ["a repeated sum in `output`", renamed("output", adds("1", "1")), 12],
+  ["a repeated sum in `output`", renamed("output", adds("1", "1")), 15],
+  ["the same, declared as the result", renamed("output", adds("1", "1")), 12, "--result-field output"],
+  ["the same, declared as a row count", renamed("output", adds("1", "1")), 0, "--ignore-field output"],
+  ["a row count and a right read in `output`", renamed("output", addThenRead("5")), 15],
+  ["a row count and a wrong read in `output`", renamed("output", addThenRead("4")), 12],
+  ["a stale read in `output`", renamed("output", calls(put(), get("7"))), 12],
+  ["an unwritten value in `output`", renamed("output", calls(get("7", "1"), put())), 12],
   ["sums in an unknown field", renamed("sum", adds("1", "1")), 15],
   ["the same, selected", renamed("sum", adds("1", "1")), 12, "--result-field sum"],
   ["the same, ignored", renamed("sum", adds("1", "1")), 0, "--ignore-field sum"],
@@ -80,7 +87,7 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
   ],
   ["an annotation beside an interval", interval('"result":"0 errors"'), 15],
   ["the same, ignored", interval('"result":"0 errors"'), 0, "--ignore-field result"],
-  ["a repeated sum before an annotation", renamed("output", adds("1", "1", '"0 errors"')), 12],
+  ["a repeated sum before an annotation", renamed("output", adds("1", "1", '"0 errors"')), 15],
   ["a selected field that does not fit", renamed("output", calls(put("1024"))), 151, "--result-field output"],
   ["Jepsen's node", jepsenAdd(', :node "n1", :index 1'), 0],
   ["a result beside an interval", interval('"Response":5'), 15],
