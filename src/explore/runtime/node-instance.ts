@@ -211,9 +211,10 @@ export class NodeInstance {
 
   /**
    * Takes one step at the virtual time `now`, inside a turn. Throws a `NodeError` if the code cannot be explored. A replay
-   * passes the `recorded` effects, which saves looking up their source lines again.
+   * passes the `recorded` effects, which saves looking up their source lines again. With `staysEntered`, the caller must
+   * release the process before any other code runs.
    */
-  runSync(input: NodeInput, now: number, recorded?: readonly NodeEffect[]): StepResult {
+  runSync(input: NodeInput, now: number, recorded?: readonly NodeEffect[], staysEntered = false): StepResult {
     this.#validate(input);
     const answered = "call" in input ? [this.#calls.get(input.call)!.effect] : [];
     const activity = new Activity(this.#who, now, this.#stream, this.#services);
@@ -240,7 +241,9 @@ export class NodeInstance {
     if (!taken.ok) this.#threw("callback", taken.error);
     const drained = attempt(drainMicrotasks);
     this.#services.network.flush();
+    this.process.staysEntered = staysEntered && !this.#code.show;
     activity.end();
+    this.process.staysEntered = false;
     if (activity.refusal) throw activity.refusal;
     if (!drained.ok) throw drained.error;
     if (activity.importSite?.file)

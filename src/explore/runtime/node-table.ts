@@ -25,6 +25,16 @@ export interface NodeView {
   readonly value: unknown;
 }
 
+interface DueTimer {
+  readonly timer: number;
+  readonly due: number;
+}
+
+interface TimerStep extends Pick<StepResult, "effects" | "draws"> {
+  readonly facts: NodeState;
+  readonly showsSameData: boolean;
+}
+
 /** A sequence of inputs, and what the node did after the last one. */
 interface History {
   readonly incarnation: number;
@@ -51,6 +61,8 @@ interface State {
   view?: NodeView;
 }
 
+/** Swapping a node's globals in and out costs more than an idle timer, so `runTimers` does it only this often. */
+const timerBatchMs = 10;
 const maxLiveInstances = 4096;
 /** Instances with modules are large. Those that are kept have evaluated at most this much source text in all. */
 const maxLiveSourceLength = 30_000_000;
@@ -155,6 +167,51 @@ export class NodeTable {
     const instance = this.#replay(this.#states[id]!.history);
     instance.process.isSilent = true;
     return { ...instance.runSync(input, now), settled: instance.callbackResult };
+  }
+
+  /**
+   * Fires timers on a separate instance that starts in a state, and adds nothing to the table. `next` gets each step, and
+   * selects the following timer or ends the run.
+   */
+  *runTimers(
+    id: number,
+    first: DueTimer,
+    next: (step: TimerStep) => DueTimer | undefined,
+  ): Generator<void, void, void> {
+    const instance = this.#replay(this.#states[id]!.history);
+    const shown = this.#dataOf(id);
+    // Passing the previous effects saves looking up source lines.
+    let recorded: StepResult["effects"] = [];
+    let current: DueTimer | undefined = first;
+    while (current) {
+      try {
+        for (const end = this.#runtime.realNow() + timerBatchMs; current && this.#runtime.realNow() < end; ) {
+          const step: StepResult = instance.runSync(
+            { kind: "timer", timer: current.timer },
+            current.due,
+            recorded,
+            true,
+          );
+          const { facts, data } = observe(instance);
+          recorded = step.effects;
+          current = next({
+            effects: step.effects,
+            draws: step.draws,
+            facts,
+            showsSameData: (facts.shown ?? data) === shown,
+          });
+        }
+      } finally {
+        instance.process.release();
+      }
+      yield;
+    }
+  }
+
+  /** Whether a check has seen the node's real object in this state, and so more than `showsSameData` compares. */
+  hasShownObject(id: number): boolean {
+    const { view, history } = this.#states[id]!;
+    return view !== undefined && history.hasResult === true && this.#dataOf(id) === undefined;
   }
 
   /** Undefined if the view needs a replay. */

@@ -60,6 +60,7 @@ export class ActivitySummary {
   #hasLimitedStarts = false;
   #hasFoldedPolls = false;
   #hasSkippedPolls = false;
+  #hasSkippedFaults = false;
   #leaseStore: string | undefined;
   #unfinished: Failure | undefined;
   #stall: Stall | undefined;
@@ -70,10 +71,11 @@ export class ActivitySummary {
     this.#hosts = hosts;
   }
 
-  add({ system, observers, polling, unfinished, stalls, hasBoundedWaits }: CheckedSystem): void {
+  add({ system, observers, polling, unrefSkips, unfinished, stalls, hasBoundedWaits }: CheckedSystem): void {
     if (hasBoundedWaits) this.#overtakenNode ??= system.facts.overtakenNode;
     this.#hasFoldedPolls ||= polling.hasFolded;
     this.#hasSkippedPolls ||= polling.hasSkipped;
+    this.#hasSkippedFaults ||= unrefSkips.hasOmittedFaults;
     this.#unfinished ??= unfinished;
     if (this.#stall?.hasCalls !== false) this.#stall = stalls.cut ?? this.#stall;
     this.#leaseStore ??= system.deadlines.limitedStore;
@@ -283,6 +285,10 @@ export class ActivitySummary {
     if (this.#hasSkippedPolls)
       assumptions.push(
         "long idle stretches were polled only about once a minute: the polls in between find nothing, and the code does not count them; `reduce: false` runs every poll",
+      );
+    if (this.#hasSkippedFaults)
+      assumptions.push(
+        "runs with a late fault left out the idle rounds of unref'ed timers before it: the code does not count them; `reduce: false` runs them all",
       );
     if (this.#merged.size > 0)
       assumptions.push(

@@ -22,6 +22,7 @@ import { FoldedFaults } from "./folded-faults.ts";
 import { firstStretch, pollingRounds, type Stretch, signatureOf, stretchAfter } from "./idle-rounds.ts";
 import { skipFrom, uncountedSteps } from "./poll-skips.ts";
 import { StateLimit } from "./state-limit.ts";
+import { unrefSkipFrom } from "./unref-skips.ts";
 import {
   type BaseOrder,
   baseOrders,
@@ -275,7 +276,8 @@ export class DelaySearch implements Search {
   ): Pausable<{ readonly exits: Exits; readonly stretch: Stretch; readonly end: End | undefined }> {
     let [row, exits, stretch] = [start, first, before];
     while (this.#folds && exits.next) {
-      const skip = skipFrom(this.#checked, this.#settings, row, stretch);
+      const moves = yield* unrefSkipFrom(this.#checked, this.#settings, row, stretch);
+      const skip = moves.length > 0 ? { moves, stretch } : skipFrom(this.#checked, this.#settings, row, stretch);
       ({ stretch } = skip);
       if (skip.moves.length === 0) break;
       let branch = { ...exits.next, depth: exits.next.depth - 1 };

@@ -7,7 +7,7 @@ import type { Settings } from "../scenario/options.ts";
 import { makesWholeRuns, Replan } from "../scenario/search-plan.ts";
 import type { CheckedSystem } from "../system/checked-system.ts";
 import { effortOf } from "./effort.ts";
-import type { Finding, Search } from "./findings.ts";
+import { defaultMaxDepth, type Finding, type Search } from "./findings.ts";
 import { firstStretch, pollingRounds, stretchAfter } from "./idle-rounds.ts";
 
 /** The effort after which the search is first looked at, by default and with `reduce: true`. It doubles after each look. */
@@ -18,14 +18,13 @@ const minForecast = 200;
 export class LongPolling {
   readonly #checked: CheckedSystem;
   readonly #settings: Settings;
-  #budget: number;
+  #looks = 0;
   /** The effort that had been spent when the exhaustive search took over. */
   #start = 0;
 
   constructor(checked: CheckedSystem, settings: Settings) {
     this.#checked = checked;
     this.#settings = settings;
-    this.#budget = firstLook[settings.reduce ? "eager" : "usual"];
   }
 
   /** Call it whenever the search pauses, and with its finding when it has one. It may throw `Replan`. */
@@ -36,8 +35,11 @@ export class LongPolling {
     const effort = effortOf(system, search.counts.states);
     if (makesWholeRuns(this.#checked)) this.#start = effort;
     const isTooDeep = finding && "cause" in finding && finding.cause === "maxDepth" && maxDepth === undefined;
-    if (finding ? !isTooDeep : effort - this.#start < this.#budget) return;
-    this.#budget *= 2;
+    // A round has two steps.
+    const willBeTooDeep = maxDepth === undefined && 2 * system.enabled.unrefedRounds > defaultMaxDepth;
+    const budget = firstLook[reduce || willBeTooDeep ? "eager" : "usual"] * 2 ** this.#looks;
+    if (finding ? !isTooDeep : effort - this.#start < budget) return;
+    this.#looks++;
     if (polling.mostIdleRounds < pollingRounds && !(yield* this.#isPolling(search))) return;
     throw new Replan({ foldsPolls: true, mergesRequests: "never" });
   }

@@ -181,7 +181,7 @@ export class RandomRuns implements Search {
       if (checked.system.enabled.hasOmitted) this.#metChoices.add("complete");
       const move = scheduler.choose(run);
       if (!move) return undefined;
-      if (idle.skipsBefore(move)) continue;
+      if (yield* idle.skipsBefore(move)) continue;
       if (run.steps.length - idle.uncountedSteps >= maxDepth) return depthLimit(this.#settings, maxDepth);
       run.take(move, (branches) => {
         const count = branches - (round !== "complete" ? checked.system.transitions.lastSlowCount : 0);

@@ -23,6 +23,8 @@ export class CheckedSystem {
   readonly learned: Learned;
   /** What the searches have seen of idle polls, and what they have left out (see `idle-rounds.ts`). */
   readonly polling = { mostIdleRounds: 0, hasFolded: false, hasSkipped: false, hasSkippedUserPolls: false };
+  /** The time before which no `unref`ed timers are skipped, and whether a skip has left out faults (see `unref-skips.ts`). */
+  readonly unrefSkips = { from: 0, hasOmittedFaults: false };
   /** Whether an exhaustive search has tried slow waits only with a bound on delays. */
   hasBoundedWaits = false;
   /** The first failure of `atEnd` in a row that `until` has cut. */
@@ -66,6 +68,11 @@ export class CheckedSystem {
     this.observers = [this.#always, this.#atEnd, this.#atUntil, this.#projection].filter(
       (observer) => observer !== undefined,
     );
+  }
+
+  /** Whether `always` or `as` has read the clock. */
+  get readsClockInEachRow(): boolean {
+    return Boolean(this.#always?.readsClock || this.#projection?.readsClock);
   }
 
   initialRow(): Row {

@@ -41,6 +41,8 @@ export class EnabledMoves {
   hasOmitted = false;
   /** The `unref`ed timers that Node would fire after the end of some run, by their keys. */
   readonly unfiredTimers = new Map<string, NodeTimer>();
+  /** The most rounds of one `unref`ed timer that a run has had before `until` when no other work was left. */
+  unrefedRounds = 0;
   readonly #system: SystemParts;
   readonly #settings: Settings;
   readonly #stalls: readonly NodeMove[];
@@ -196,7 +198,11 @@ export class EnabledMoves {
   #waitsForUnrefed(timers: readonly NodeTimer[], started: readonly NodeColumn[]): boolean {
     const { until, atEnd, staging } = this.#settings;
     if (staging?.last && !started.some(({ name }) => name === staging.last)) return false;
-    if (Number.isFinite(until)) return timers.some(({ due }) => due <= until);
+    if (Number.isFinite(until)) {
+      for (const { repeats, hasFired, due, delay } of timers)
+        if (repeats || hasFired) this.unrefedRounds = Math.max(this.unrefedRounds, (until - due) / (delay || 1));
+      return timers.some(({ due }) => due <= until);
+    }
     if (atEnd || staging) return false;
     const nextRound = Math.min(...timers.filter(({ repeats, hasFired }) => repeats || hasFired).map(({ due }) => due));
     return timers.some(({ due, site }) => due < nextRound && !site.isInPackage);

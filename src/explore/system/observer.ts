@@ -53,6 +53,10 @@ export class Observer<Result> {
     return this.hasRun && this.#reads.length === 0 && !this.#readsClock && !factsOf(this.#fn).isConstant;
   }
 
+  get readsClock(): boolean {
+    return this.#readsClock;
+  }
+
   of(row: Row): Result {
     const known = this.#results[this.#indexOf(row)];
     return known === undefined ? this.#learn(row) : known;

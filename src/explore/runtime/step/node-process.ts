@@ -43,6 +43,9 @@ export class NodeProcess {
   modules: NodeModules | undefined;
   /** Whether output is dropped. */
   isSilent = false;
+  /** While it is set, `leave` is put off until `release`, or until the end of the next step. */
+  staysEntered = false;
+  #isHeld = false;
   /** How often the node has changed an environment variable, read one that it has changed, or used its listeners. */
   ownStateUses = 0;
   /** The arguments of the node's function, once it has started. */
@@ -150,12 +153,19 @@ export class NodeProcess {
   }
 
   enter(): void {
+    if (this.#isHeld) return;
     this.modules?.enter();
     this.#listeners.enter();
     if (this.#storages) for (const storage of this.#storages) storage._enable?.();
   }
 
+  release(): void {
+    if (this.#isHeld) this.leave();
+  }
+
   leave(): void {
+    this.#isHeld = this.staysEntered;
+    if (this.#isHeld) return;
     this.modules?.leave();
     this.#listeners.leave();
     if (this.#storages) for (const storage of this.#storages) storage.disable();
