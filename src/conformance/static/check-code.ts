@@ -19,7 +19,15 @@ export interface CodeReport {
   readonly durability: Durability;
 }
 
-const emptyDurability: Durability = { diagnostics: [], changed: [], unseen: [], sends: 0, persists: 0, excuses: [] };
+const emptyDurability: Durability = {
+  diagnostics: [],
+  changed: [],
+  unseen: [],
+  sends: 0,
+  persists: 0,
+  excuses: [],
+  unfollowed: [],
+};
 
 export function checkCode(files: readonly CodeFile[], model: Model, names: CodeNames): CodeReport {
   const code = readCode(files);

@@ -22,6 +22,7 @@ import {
   type Waypoint,
 } from "./path-state.ts";
 import { SideEffects } from "./side-effects.ts";
+import { unfollowedAt } from "./unfollowed.ts";
 import { StatementWalker } from "./walk-statements.ts";
 
 export interface Durability {
@@ -35,6 +36,8 @@ export interface Durability {
   readonly persists: number;
   /** Changes annotated with `// not durable`. */
   readonly excuses: readonly { readonly span: Span; readonly reason: string }[];
+  /** The places at which the analysis loses track of a durable variable of the model, or has to guess. */
+  readonly unfollowed: readonly { readonly variable: string; readonly span: Span; readonly reason: string }[];
 }
 
 /** The maximum number of path steps to show. */
@@ -49,6 +52,16 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
   const unawaited = new Set<Node>();
   const excuses = new Map<Node, string>();
   const seen = { sends: new Set<Node>(), persists: new Set<Node>(), changed: new Set<string>() };
+  const unfollowed: Durability["unfollowed"][number][] = [];
+  const isRestoring = (node: Node) =>
+    node.getAncestors().some((one) => isFunction(one) && names.restore.includes(nameOf(one)));
+  /** The functions that persist. What they do with the data is taken on trust. */
+  const writers = new Set<Node>();
+  const addUnfollowed = (node: Node, variables: Iterable<string>, reason: string) => {
+    for (const name of new Set(variables))
+      if (!isRestoring(node) && !node.getAncestors().some((one) => writers.has(one)))
+        unfollowed.push({ variable: durable.get(name)!, span: code.spanOf(node), reason });
+  };
   const keep = (found: Map<Node, Causes>, at: Node, paths: PathStates) => {
     const known = found.get(at) ?? new Map<string, PathState>();
     // Prefer paths with more changes, so that one path can report all of them.
@@ -62,7 +75,7 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
     send: (call: CallExpression, paths: PathStates) => keep(sent, call, paths),
     reportUnawaited: (call) => void unawaited.add(call),
     isExcused(node) {
-      if (node.getAncestors().some((one) => isFunction(one) && names.restore.includes(nameOf(one)))) return true;
+      if (isRestoring(node)) return true;
       const reason = reasonAt(node);
       if (reason !== undefined) excuses.set(node, reason);
       return reason !== undefined;
@@ -74,7 +87,12 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
     .filter((file) => code.isChecked(file))
     .flatMap((file) => file.getDescendants().filter(isFunction));
   const called = calledFunctions(code);
-  for (const file of code.project.getSourceFiles()) if (code.isChecked(file)) count(file);
+  const files = code.project.getSourceFiles().filter(code.isChecked);
+  for (const file of files) count(file);
+  for (const node of files.flatMap((file) => file.getDescendants())) {
+    const lost = unfollowedAt(node, effects, names);
+    if (lost) addUnfollowed(node, lost.names, lost.reason);
+  }
   // Analyse entry points first, because their paths give the most context.
   const isEntry = (fn: FunctionNode) => !called.has(fn);
   for (const fn of [...functions.filter(isEntry), ...functions.filter((item) => !isEntry(item))]) {
@@ -85,6 +103,7 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
     });
     if (isEntry(fn)) keep(left, fn, mapPaths(reached, unwritten));
   }
+  for (const [fn, pending] of walker.skipped) addUnfollowed(fn, pending, "unpersisted at a recursive or too deep call");
   /** A change that is reported at a send is not reported again at the function's end. */
   const reported = new Set([...sent.values()].flatMap((causes) => [...causes.keys()]));
   const hasCheckedChange = (path: PathState) => [...path.changed.values()].some(({ node }) => code.isChecked(node));
@@ -108,6 +127,7 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
     sends: seen.sends.size,
     persists: seen.persists.size,
     excuses: [...excuses].map(([node, reason]) => ({ span: code.spanOf(node), reason })),
+    unfollowed,
   };
 
   function unawaitedDiagnostic(call: Node): Diagnostic {
@@ -162,6 +182,7 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
       const kind = callee && effects.kindOf(callee);
       if (kind === "send") seen.sends.add(node);
       if (kind === "persist") seen.persists.add(node);
+      if (kind === "persist" && callee?.declaration) writers.add(callee.declaration);
     }
   }
 }

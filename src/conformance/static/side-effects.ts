@@ -3,6 +3,7 @@
  * with previous values, persisting them, or sending. It relies only on syntax and on the types in the given files.
  */
 import {
+  type BinaryExpression,
   type CallExpression,
   Node,
   type PropertyAccessExpression,
@@ -197,14 +198,59 @@ export class SideEffects {
         ? holds
         : (operator === SyntaxKind.ExclamationEqualsEqualsToken || operator === SyntaxKind.ExclamationEqualsToken) &&
           !holds;
-    const name = lastName(left);
-    return isEqual && name !== undefined && name === lastName(right) && areVersions(unwrap(left), unwrap(right), name)
-      ? this.#named([name])
-      : [];
+    const compared = isEqual ? this.comparedVersions(node) : undefined;
+    return compared ? [compared.name] : [];
+  }
+
+  /**
+   * The variable of which a comparison has two versions. `message.term === this.term` has two variables instead.
+   * `isAssumed` means that the code does not show the one side to be a version of the other.
+   */
+  comparedVersions(comparison: BinaryExpression): { readonly name: string; readonly isAssumed: boolean } | undefined {
+    const [one, other] = [unwrap(comparison.getLeft()), unwrap(comparison.getRight())];
+    const name = lastName(one);
+    if (name === undefined || !this.#durable.has(name) || name !== lastName(other)) return undefined;
+    if (one.getText() === other.getText() || this.#followsAssignment(comparison, name)) return undefined;
+    const [first, second] = [originOf(one, name), originOf(other, name)];
+    const field = one.getSymbol()?.getDeclarations()[0];
+    if (first.join() === second.join() || (field && field === other.getSymbol()?.getDeclarations()[0]))
+      return { name, isAssumed: false };
+    const isLikely = first[0] === second[0] || [one, other].some((side) => soundsPrevious(side, name));
+    return isLikely ? { name, isAssumed: true } : undefined;
+  }
+
+  /** Whether the last change before a comparison assigns its one side to the other, so that it cannot detect a change. */
+  #followsAssignment(comparison: BinaryExpression, name: string): boolean {
+    const change = comparison
+      .getFirstAncestor(isFunction)
+      ?.getDescendants()
+      .findLast((node) => node.getEnd() <= comparison.getStart() && this.changedBy(node).includes(name));
+    if (!Node.isBinaryExpression(change) || !change.getOperatorToken().isKind(SyntaxKind.EqualsToken)) return false;
+    const block = change.getParentIfKind(SyntaxKind.ExpressionStatement)?.getParent();
+    const sidesOf = (node: BinaryExpression): string =>
+      String([node.getLeft(), node.getRight()].map((side) => unwrap(side).getText()).sort());
+    return Node.isBlock(block) && block.getEnd() > comparison.getEnd() && sidesOf(change) === sidesOf(comparison);
+  }
+
+  /** Returns the variables with parts that a name or a field stands for, as a whole. */
+  referredToBy(node: Node): readonly string[] {
+    const value = Node.isIdentifier(node) ? localOf(node)?.getInitializer() : undefined;
+    const names = [lastName(node), value && lastName(value)].filter((name) => this.#compound.has(name ?? ""));
+    return names.length === 0 ? [] : this.#containing(node).filter((name) => names.includes(name));
+  }
+
+  /** Returns the variables that are fields of an object, by its literal or its type. */
+  heldBy(object: Node): readonly string[] {
+    return this.#named(
+      unwrap(object)
+        .getType()
+        .getProperties()
+        .map((property) => property.getName()),
+    );
   }
 }
 
-const mutators: ReadonlySet<string> = new Set(
+export const mutators: ReadonlySet<string> = new Set(
   "push pop shift unshift splice sort reverse fill copyWithin set add delete clear append insert remove".split(" "),
 );
 
@@ -301,33 +347,32 @@ function lastName(node: Node): string | undefined {
   return Node.isPropertyAccessExpression(inner) ? inner.getName() : undefined;
 }
 
-const previousValueName = /before|old|prev|last|initial|original|snapshot|saved|stored|persisted|durable|disk/i;
+const previousValueWord = /^(before|old|prev|last|initial|original|snapshot|saved|stored|persisted|durable|disk)/i;
 
-/**
- * Whether two expressions that end in `name` are versions of one variable. `message.term === this.term` compares two
- * variables, and holds after `this.term = message.term`.
- */
-function areVersions(one: Node, other: Node, name: string): boolean {
-  if (one.getText() === other.getText()) return false;
-  if ([one, other].some((side) => previousValueName.test(side.getText().slice(0, -name.length)))) return true;
-  const field = one.getSymbol()?.getDeclarations()[0];
-  if (field && field === other.getSymbol()?.getDeclarations()[0]) return true;
-  return originOf(one, name) === originOf(other, name);
+/** Whether a word before the field `name` suggests a previous value, as in `oldState.term`, but not in `holder.term`. */
+function soundsPrevious(side: Node, name: string): boolean {
+  const words =
+    side
+      .getText()
+      .slice(0, -name.length)
+      .match(/[A-Z]?[a-z]+|[A-Z]+(?![a-z])/g) ?? [];
+  return words.some((word) => previousValueWord.test(word));
 }
 
-/** Returns the name of the object that a value was read from, following local variables and copies. */
-function originOf(expression: Node, field: string): string {
+/** Returns the path of the object that a field was read from, such as `this`, `state`. It follows local variables and copies. */
+function originOf(expression: Node, field: string): readonly string[] {
   const node = unwrap(expression);
+  if (Node.isPropertyAccessExpression(node))
+    return [...originOf(node.getExpression(), field), ...(node.getName() === field ? [] : [node.getName()])];
   let source: Node | undefined;
-  if (Node.isPropertyAccessExpression(node)) source = node.getExpression();
-  else if (Node.isIdentifier(node)) source = localOf(node)?.getInitializer();
+  if (Node.isIdentifier(node)) source = localOf(node)?.getInitializer();
   else if (Node.isCallExpression(node) && node.getExpression().getText() === "structuredClone")
     source = node.getArguments()[0];
   else if (Node.isObjectLiteralExpression(node))
     source =
       node.getProperty(field)?.asKind(SyntaxKind.PropertyAssignment)?.getInitializer() ??
       node.getProperties()[0]?.asKind(SyntaxKind.SpreadAssignment)?.getExpression();
-  return source ? originOf(source, field) : node.getText();
+  return source ? originOf(source, field) : [node.getText()];
 }
 
 /** Returns the earlier declaration of a variable, which may destructure its value. */

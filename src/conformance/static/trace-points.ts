@@ -30,8 +30,7 @@ export function findTracePoints(code: Codebase, names: CodeNames, known: Readonl
     if (!code.isChecked(file)) continue;
     for (const call of file.getDescendantsOfKind(SyntaxKind.CallExpression)) {
       const callee = calleeOf(call);
-      if (!callee || !isNamed(names.trace, callee.name, callee.receivers) || isInsideTraceFunction(call, names))
-        continue;
+      if (!callee || !isNamed(names.trace, callee.name, callee.receivers) || isInside(call, names.trace)) continue;
       const candidates = namesIn(call);
       const named =
         candidates.find(({ texts }) => texts.every((text) => known.has(text))) ??
@@ -40,7 +39,7 @@ export function findTracePoints(code: Codebase, names: CodeNames, known: Readonl
         const span = code.spanOf(call);
         const args = named.args === "unknown" ? undefined : argumentNames(named.args);
         points.push(...named.texts.map((name) => ({ name, span, ...(args ? { args } : {}) })));
-      } else {
+      } else if (!isInside(call, names.trace.map(lastWord))) {
         diagnostics.push({
           rule: "unreadable-trace-point",
           span: code.spanOf(call.getArguments()[0] ?? call),
@@ -83,12 +82,14 @@ function namesIn(call: CallExpression): readonly NameCandidate[] {
 }
 
 /**
- * Whether the call is inside a trace function. Such a function is a wrapper, and its callers are the real trace points.
+ * Whether the call is inside one of these functions. A trace function that calls another is a wrapper, and its callers are
+ * the real trace points.
  */
-function isInsideTraceFunction(call: CallExpression, names: CodeNames): boolean {
-  return call
-    .getAncestors()
-    .some((node) => isFunction(node) && names.trace.some((pattern) => nameOf(node) === lastWord(pattern)));
+function isInside(call: CallExpression, patterns: readonly string[]): boolean {
+  return call.getAncestors().some((node) => {
+    const owner = node.getParentIfKind(SyntaxKind.ClassDeclaration)?.getName();
+    return isFunction(node) && isNamed(patterns, nameOf(node), owner ? [owner] : []);
+  });
 }
 
 const lastWord = (pattern: string): string => pattern.slice(pattern.lastIndexOf(".") + 1);

@@ -31,6 +31,8 @@ interface Summary {
 }
 
 export class StatementWalker {
+  /** The functions that some path has not entered, because the call was recursive or too deep, with its unpersisted variables. */
+  readonly skipped = new Map<FunctionNode, Set<string>>();
   readonly #expressions: ExpressionWalker;
   readonly #active: FunctionNode[] = [];
   /** Memoized results for each function and entry state. */
@@ -52,6 +54,8 @@ export class StatementWalker {
     const recursive = this.#active.indexOf(fn);
     if (recursive >= 0 || this.#active.length >= maxCallDepth) {
       this.#cutAt = Math.min(this.#cutAt, Math.max(0, recursive));
+      const pending = [...paths.values()].flatMap(({ changed }) => Array.from(changed.values(), ({ name }) => name));
+      this.skipped.set(fn, new Set([...(this.skipped.get(fn) ?? []), ...pending]));
       return paths;
     }
     return pathStatesOf([...paths.values()].flatMap((path) => this.#enterWith(fn, path, call)));

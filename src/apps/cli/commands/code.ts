@@ -5,6 +5,7 @@
 
 import { optionNamer } from "../../../base/options/index.ts";
 import { type Diagnostic, positionAt, type Span } from "../../../base/source/index.ts";
+import { groupBy } from "../../../base/support/index.ts";
 import { parseSettings, selectJobs } from "../../../checker/driver/index.ts";
 import type { CodeReport } from "../../../conformance/static/check-code.ts";
 import type { CodeFile } from "../../../conformance/static/code.ts";
@@ -189,11 +190,16 @@ function unknownVariables(names: readonly string[], model: Model): readonly Diag
 
 /** Summarizes what was analyzed, so that a run that found nothing to check does not look like a pass. */
 function notes({ actions, points, durability }: CodeReport, files: number): readonly string[] {
-  const { changed, sends, persists } = durability;
+  const { changed, sends, persists, unfollowed } = durability;
   return [
     `${plural(files, "file")} · ${plural(actions, "action")} · ${plural(points, "trace point")} · ${plural(sends, "send")} · ${plural(persists, "write")}`,
     ...(actions > 0 && points === 0 ? ["pure `step` functions need no trace points: check them with `compare`"] : []),
     ...(changed.length > 0 ? [`persistence checked for: ${changed.join(", ")}`] : []),
+    ...Array.from(groupBy(unfollowed, ({ variable, reason }) => `${variable} ${reason}`).values(), (places) => {
+      const { variable, span, reason } = places[0]!;
+      const more = places.length > 1 ? ` and ${plural(places.length - 1, "more place")}` : "";
+      return `not followed: ${variable} at ${lineOf(span)}${more}: ${reason}`;
+    }),
   ];
 }
 
@@ -209,7 +215,7 @@ function jsonResult(
   seconds: number,
   verdict: Conclusion["verdict"],
 ): JsonResult {
-  const { changed, unseen, sends, persists, excuses } = report.durability;
+  const { changed, unseen, sends, persists, excuses, unfollowed } = report.durability;
   return {
     file: request.paths.join(", "),
     model: model.name,
@@ -222,6 +228,7 @@ function jsonResult(
     writes: persists,
     durable: changed,
     notChecked: unseen,
+    notFollowed: unfollowed.map(({ variable, span, reason }) => ({ variable, place: lineOf(span), reason })),
     excuses: excuses.map(({ span, reason }) => ({ place: lineOf(span), reason })),
     findings: report.findings.map(jsonDiagnostic),
     seconds: Math.round(seconds * 1000) / 1000,

@@ -54,3 +54,13 @@ export function causes(code: string): readonly number[] {
   );
   return [...new Set(lines)].sort((one, other) => one - other);
 }
+
+/** Returns what the analysis could not follow, as `variable: reason`. */
+export function unfollowed(code: string): readonly string[] {
+  const { durability } = checkCode(
+    [{ source: { path: "snippet.ts", text: code }, isChecked: true }],
+    model,
+    defaultNames,
+  );
+  return durability.unfollowed.map(({ variable, reason }) => `${variable}: ${reason}`);
+}

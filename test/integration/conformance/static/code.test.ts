@@ -182,6 +182,17 @@ describe("a user's project", () => {
     expect(output).toContain("✗ examples/vote does not conform to OneVote: 1 finding");
   });
 
+  it("names the state that it cannot follow, without failing --strict", async () => {
+    const files = filesIn(project).set(`${project}/reset.js`, "export function reset(a) { a.state = { vote: 0 }; }");
+    const [place, reason] = [`${project}/reset.js:1`, "its object is replaced"];
+    expect(await check(files, ...projectArguments, "--strict")).toMatchObject({
+      code: 0,
+      output: expect.stringContaining(`not followed: votedFor at ${place}: ${reason}`),
+    });
+    const { output } = await check(files, ...projectArguments, "--json");
+    expect(JSON.parse(output).results[0].notFollowed).toEqual([{ variable: "votedFor", place, reason }]);
+  });
+
   it("is undecided when the given names match no code", async () => {
     const without = projectArguments.filter((word) => word !== "--variable" && word !== "votedFor=vote");
     const { code, output } = await check(filesIn(project), ...without);
