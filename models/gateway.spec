@@ -199,14 +199,17 @@ process Gateway as gateway {
     instance[b] := issued
     send Check { instance: issued } to b
   }
-  action drain(b in Backend) when Managed ∧ status[b] = Ready ∧ scale > desired { status[b] := Draining }
+  /// Only usable backends make a surplus. Otherwise a replacement could be stopped as soon as it starts.
+  action drain(b in Backend) when Managed ∧ status[b] = Ready ∧ (usable > desired ∨ desired = 0) {
+    status[b] := Draining
+  }
   action reinstate(b in Backend) when status[b] = Draining ∧ usable < desired {
     status[b] := Ready
     hasReinstated := True
   }
   define isSurplus(b: Backend) = match status[b] {
     Draining: attemptsAt(b) = {},
-    Starting: scale > desired,
+    Starting: usable > desired,
     Ejected: desired = 0,
     _: False
   }

@@ -364,10 +364,12 @@ satisfies FailureDetection only { StrongCompleteness } with {
 }
 
 fair weak Master.assign, Master.resend, Master.suspect, Worker.finish, Worker.heartbeat, restart
-fair weak deliver Assign, deliver Fetch, deliver Data, deliver Done, deliver Lost, deliver Heartbeat, deliver Release
+fair weak deliver Assign, deliver Fetch, deliver Data, deliver Done, deliver Lost, deliver Release
+fair weak deliver Heartbeat for each from, to
 
-/// Every job ends, and the workers free its output. Without `Steady`, the bound on timeouts makes this vacuous.
-property Ends: ◇ □ (master.live = {} ∧ ∀ w ∈ Worker: w.outputs = {})
+/// Every job ends, and the workers free its output. Without `Steady`, false suspicions can prevent that forever.
+/// A graph job is assumed to need at most `Stages` supersteps.
+property Ends: Steady → ◇ □ (master.live = {} ∧ ∀ w ∈ Worker: w.outputs = {})
 
 reachable Succeeds: ∃ j ∈ master.jobs: j.status = Succeeded
 reachable BacksUp: Timeouts = 0 ∨ Workers = 1 ∨ ∃ p, q ∈ master.placements: p ≠ q ∧ p.work = q.work

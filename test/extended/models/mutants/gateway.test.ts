@@ -33,7 +33,7 @@ brokenRules("gateway", [
   ],
   ["a backend stops without draining", "Draining: attemptsAt(b) = {}", "Draining: True", "Drained", "default"],
   ["an answer from an earlier start counts", "msg.instance = instance[b] ∧ ", "", "Drained", "restarted"],
-  ["a backend that is needed is drained", "Ready ∧ scale > desired", "Ready ∧ scale ≥ desired", "Settles", "default"],
+  ["a backend that is needed is drained", "(usable > desired", "(usable ≥ desired", "Settles", "default"],
   ["an ejected backend never stops", "Ejected: desired = 0", "Ejected: False", "ScalesToZero", "default"],
   ["an open breaker counts as capacity", "Stopped ∧ usable <", "Stopped ∧ scale <", "KeepsInstances", "replacement"],
   [
