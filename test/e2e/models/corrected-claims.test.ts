@@ -1,7 +1,9 @@
-/** Tests the claims that `released/corrections.json` strengthened, each with a bug that the released claim missed. */
+/** Tests the entries of `released/corrections.json`, each with a bug that the released text missed. */
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { examine } from "../../unit/checker/driver/vacuity/examine.ts";
 import { type Edit, modelOf } from "./model.ts";
+import { judge } from "./verdicts.ts";
 
 interface Correction {
   readonly file: string;
@@ -63,4 +65,14 @@ describe.each(corrections)("$property of $file", ({ file, property, settings, bu
       expect(verdict.properties).toMatchObject([{ name: property, verdict: expected }]);
     }
   });
+});
+
+it.each([
+  ["gateway", "four", "KeepsInstances"],
+  ["jobs", "two", "Ends"],
+])("the bounds of the released %s hid a violation", { tags: "slow" }, async (name, config, property) => {
+  const textIn = (folder: string): string => readFileSync(`${folder}/${name}.spec`, "utf8");
+  const edits: readonly Edit[] = [[textIn("models"), textIn("released/9312cc89/models")]];
+  const model = modelOf(`models/guarded/${name}.spec`, { config, edits });
+  expect(await judge(model, { only: [property] })).toBe(`violates ${property}`);
 });

@@ -11,7 +11,7 @@ export const specs = (folder: string) =>
   readdirSync(join(root, folder))
     .filter((name) => name.endsWith(".spec"))
     .map((name) => `${folder}/${name}`);
-export const models = [...specs("models"), ...specs("models/as-written")];
+export const models = ["models", "models/as-written", "models/guarded"].flatMap(specs);
 
 const minDeepStates = 1_000_000;
 
@@ -23,6 +23,7 @@ export async function expectVerdict(path: string, own: ReturnType<typeof configu
     const { expected, found, met } = expectationText(checkExpectation(outcomes, verdict), verdict);
     expect(outcomes.length).toBeGreaterThan(0);
     expect(met, `${settings} expected ${expected}; found ${found}`).toBe(true);
+    if (path.startsWith("models/guarded/")) expect(verdict.properties.filter(({ heldUp }) => heldUp)).toEqual([]);
     if (name === "deep" && !family && verdict.statistics.states < minDeepStates) {
       // That search may have counted orbits, each of which stands for several states.
       const unreduced = await verdictOf(model, { only: checks, symmetry: false, maxStates: minDeepStates });
