@@ -2,6 +2,7 @@
  * Translates typed temporal expressions to `Formula`. Each non-temporal subexpression becomes an atom, which is a
  * closed state predicate. Quantifiers over temporal formulas are expanded for every value of their variables. Bound
  * variables are rigid: they keep their values throughout the behaviour, even if their domain depends on the state.
+ * Every atom is evaluated in every state, so one that can fail is guarded by the domains of the quantifiers around it.
  */
 
 import type { Span } from "../../../base/source/index.ts";
@@ -10,7 +11,7 @@ import { antecedentsOf } from "../analysis/antecedents.ts";
 import { isSystemAction, timeIsBlocked } from "../environment/timelock.ts";
 import { variesWithState } from "../expressions/frozen-names.ts";
 import type { Antecedent, Behaviours, Formula, StepPattern, TemporalProperty } from "../model/behaviours.ts";
-import { isIn, localOf } from "../model/builders.ts";
+import { comparison, isIn, localOf } from "../model/builders.ts";
 import { canFail } from "../model/failing.ts";
 import { conjunction, constant, disjunction, negation } from "../model/formulas.ts";
 import { isFixed, isTemporal } from "../model/mentions.ts";
@@ -19,9 +20,9 @@ import { reaches } from "../model/other-states.ts";
 import { conjunctsOf, partsOf } from "../model/parts.ts";
 import type { Code } from "../model/traversal.ts";
 import { valuesOf } from "../model/type-values.ts";
-import { bool } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { Atoms, type Substitution } from "./atoms.ts";
+import { lastingMembership } from "./lasting-membership.ts";
 import { TemporalAntecedents } from "./temporal-antecedents.ts";
 
 /**
@@ -34,7 +35,7 @@ interface Position {
   readonly positive: boolean;
 }
 
-const emptySubstitution: Substitution = { locals: new Map(), bound: [] };
+const emptySubstitution: Substitution = { locals: new Map(), bound: [], guards: [] };
 
 /** Translates a model's temporal formulas, and collects the atoms, events and goals that they share. */
 export class TemporalTranslator {
@@ -48,7 +49,7 @@ export class TemporalTranslator {
 
   constructor(context: Context) {
     this.#context = context;
-    this.#atoms = new Atoms(() => context.number());
+    this.#atoms = new Atoms(context);
   }
 
   behaviours(
@@ -120,11 +121,12 @@ export class TemporalTranslator {
         return this.#apply(expr, names, position);
       case "temporal": {
         const from = this.#antecedents.count;
-        const formula = this.#temporal(expr, names, position);
+        const inner = expr.operator === "initially" ? names : inLaterStates(names);
+        const formula = this.#temporal(expr, inner, position);
         if (expr.operator !== "initially") this.#antecedents.delay(from);
         const goal = expr.operator === "eventually" || expr.operator === "until" ? expr.operands.at(-1) : undefined;
         if (goal && !isTemporal(goal) && variesWithState(goal))
-          this.#antecedents.addGoal(goal.span, this.#atoms.formula(goal, names));
+          this.#antecedents.addGoal(goal.span, this.#atoms.formula(goal, inner));
         return formula;
       }
       case "taken":
@@ -302,12 +304,15 @@ export class TemporalTranslator {
     }
     const all = quantifier === "forall";
     const varies = variesWithState(domain);
+    const item = localOf(local, domain.span);
+    const membership = isIn(item, domain, domain.span);
+    const guards = domain.kind === "domain" ? [] : [membership, ...(varies ? lastingMembership(item, domain) : [])];
     const parts = values.map((value): Formula => {
       const inner = bind(names, local, value);
       const from = this.#antecedents.count;
-      const formula = this.#quantifier(quantifier, rest, inner, position, body);
+      const formula = this.#quantifier(quantifier, rest, this.#atoms.guarded(inner, guards), position, body);
       if (domain.kind === "domain") return formula;
-      const inside = this.#atoms.formula(isIn(localOf(local, domain.span), domain, domain.span), inner);
+      const inside = this.#atoms.formula(membership, inner);
       this.#antecedents.bind(from, inside, varies);
       if (all && varies && domain.kind !== "set") this.#antecedents.add("domain", domain.span, inside, true);
       return all ? disjunction([negation(inside), formula]) : conjunction([inside, formula]);
@@ -323,7 +328,7 @@ export class TemporalTranslator {
     const { define } = expr;
     const nested = partsOf(expr).find(isTemporal);
     if (nested) return this.#misplaced(nested.span);
-    let inner: Substitution = { locals: names.locals, bound: names.bound, self: names.self };
+    let inner = names;
     const guards: { readonly local: Local; readonly argument: Expr }[] = [];
     for (const [at, local] of define.parameters.entries()) {
       const argument = expr.arguments[at];
@@ -339,8 +344,9 @@ export class TemporalTranslator {
     const withSelf = (scope: Substitution): Formula => {
       if (isKnown || !owner) return body(scope);
       const members = valuesOf(owner.type, expr.span) ?? [];
+      const passing = this.#passing(owner, owner.type, names);
       return disjunction(
-        members.map((self) => conjunction([this.#same(owner, self, names), body({ ...scope, self })])),
+        members.map((self) => conjunction([this.#same(owner, self, names), body({ ...passing(scope, self), self })])),
       );
     };
     const over = (at: number, scope: Substitution): Formula => {
@@ -351,11 +357,12 @@ export class TemporalTranslator {
         this.#context.report("temporal-size", guard.argument.span, `\`${guard.local.name}\` has too many values`);
         return constant(true);
       }
+      const passing = this.#passing(guard.argument, guard.local.type, names);
       return disjunction(
         values.map((value) => {
           const from = this.#antecedents.count;
           const isPassed = this.#same(guard.argument, value, names);
-          const formula = over(at + 1, bind(scope, guard.local, value));
+          const formula = over(at + 1, bind(passing(scope, value), guard.local, value));
           this.#antecedents.bind(from, isPassed, variesWithState(guard.argument));
           return conjunction([isPassed, formula]);
         }),
@@ -364,8 +371,19 @@ export class TemporalTranslator {
     return over(0, inner);
   }
 
+  /** Returns a function that adds to a definition's scope the guard that `argument` has a given value. */
+  #passing(
+    argument: Expr,
+    type: Local["type"],
+    caller: Substitution,
+  ): (scope: Substitution, value: Expr) => Substitution {
+    const local = this.#context.local("argument", type);
+    const isPassed = comparison("=", argument, localOf(local, argument.span), argument.span);
+    return (scope, value) => this.#atoms.guarded(scope, [isPassed], bind(caller, local, value));
+  }
+
   #same(left: Expr, right: Expr, names: Substitution): Formula {
-    return this.#atoms.formula({ kind: "compare", operator: "=", left, right, type: bool, span: left.span }, names);
+    return this.#atoms.formula(comparison("=", left, right, left.span), names);
   }
 
   /** The value of `expr`, if it is a constant or a variable bound to one. */
@@ -423,6 +441,12 @@ const bind = (names: Substitution, local: Local, value: Expr): Substitution => (
   ...names,
   locals: new Map([...names.locals, [local.id, value]]),
   bound: [...names.bound.filter(({ id }) => id !== local.id), local],
+});
+
+/** A value stays bound after it has left its domain, so only the guards that read no state apply in later states. */
+const inLaterStates = (names: Substitution): Substitution => ({
+  ...names,
+  guards: names.guards.filter((guard) => !variesWithState(guard)),
 });
 
 const dependsOnBehaviour = (code: Code): boolean =>
