@@ -122,7 +122,7 @@ export const builtIn = {
     knows: {v} # The secret values that the attacker knows from the start.
     memory: N # How many values the attacker can remember of a type with more than 128 values.
     active: False # Whether there is an attacker.
-    forges: {M} # The messages that may be forged.`,
+    forges: {M} # The only messages that a Byzantine process sends.`,
   ),
 };
 

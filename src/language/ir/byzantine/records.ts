@@ -22,6 +22,7 @@ import type { Names } from "../names/names.ts";
 import { maxBitSetValues } from "../names/type-nodes.ts";
 import { discardedMessages } from "./discarded.ts";
 import type { Query } from "./influence.ts";
+import { limitRemarks } from "./limits.ts";
 import {
   allCodeOf,
   isForgeable,
@@ -83,7 +84,7 @@ export function planRecords(
     return { message, cause, limit, columns, count: canBePacked ? perSender * forgers : Number.MAX_SAFE_INTEGER };
   });
   const warnings = [...new Set(testsOfForgedDelivery(model, byzantine).map(({ span }) => span))].map(assumesDelivery);
-  const remarks: string[] = [];
+  const remarks = [...limitRemarks(model, byzantine)];
   const observed = messagesReadFromStart(model, looksAt);
   let total = 0;
   records.sort((one, other) => other.limit - one.limit || one.count - other.count);

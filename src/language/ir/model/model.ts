@@ -72,7 +72,7 @@ export interface Model {
   readonly actions: readonly Action[];
   /**
    * If there is a Byzantine fault: the variable that holds the set of Byzantine processes, and the messages that they
-   * may forge. `remarks` say how `sent` is read, for the scope of a verdict.
+   * may forge. `remarks` say what they never do and how `sent` is read, for the scope of a verdict.
    */
   readonly byzantine?: {
     readonly variable: Variable;
