@@ -96,6 +96,10 @@ export interface PropertyResult {
   readonly verdict: "holds" | "violated" | "unreached" | "unknown" | "skipped";
   /** Fairness conditions whose steps a bound cut. The property holds only because of these cuts. */
   readonly heldUp?: readonly string[];
+  /** Set if the property is violated when `canReach` takes no step that needs a message of a Byzantine process. */
+  readonly needsByzantineHelp?: boolean;
+  /** Set if the property is violated when a partition that never heals delays the steps that wait for `sent`. */
+  readonly needsCrossing?: boolean;
   /** The antecedents (left sides of implications) of the property that are never true. */
   readonly empty?: readonly Span[];
   /** The antecedents that are never evaluated, because the conditions around them never hold. */

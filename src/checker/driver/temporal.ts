@@ -36,12 +36,14 @@ import {
   type ParallelCaseSearch,
   planSearches,
   Reachability,
-  type StateGraph,
+  StateGraph,
   stateWhere,
   subgraphWhere,
 } from "../search/index.ts";
 import { fairRefinements } from "./abstract-fairness.ts";
 import { atomsOf } from "./graph.ts";
+
+type Formula = TemporalProperty["formula"];
 
 interface Decided {
   readonly verdict: PropertyResult;
@@ -70,6 +72,10 @@ export class TemporalChecker {
   readonly #shared: NonNullable<Parameters<typeof findBehaviour>[5]>;
   /** The index of the predicate that is true in states that satisfy the constraints. */
   readonly #inside: number | undefined;
+  /** The graph without the atoms of goals. */
+  readonly #plain: StateGraph;
+  /** Like `reach`, with silent Byzantine processes. It is computed on first use. */
+  #unaided: Reachability | undefined;
 
   constructor(
     machine: Machine,
@@ -82,6 +88,7 @@ export class TemporalChecker {
     const { goals, atoms, fairness } = machine.model.behaviours;
     this.reach = new Reachability(graph, goals, atomsOf(machine.model).length);
     this.#inside = machine.model.constraints.length > 0 ? atoms.length : undefined;
+    this.#plain = graph;
     this.#machine = machine;
     this.#numbering = numbering;
     this.#watch = watch;
@@ -106,7 +113,13 @@ export class TemporalChecker {
   async decide(property: TemporalProperty): Promise<Decided> {
     const decided = await this.#decide(property);
     if (decided.verdict.verdict !== "holds") return decided;
-    return { ...decided, verdict: { ...decided.verdict, ...(await this.#unmetAntecedents(property)) } };
+    const verdict: PropertyResult = {
+      ...decided.verdict,
+      ...(await this.#unmetAntecedents(property)),
+      ...((await this.#needsByzantineHelp(property)) && { needsByzantineHelp: true }),
+      ...((await this.#needsCrossing(property)) && { needsCrossing: true }),
+    };
+    return { ...decided, verdict };
   }
 
   #decide(property: TemporalProperty): Promise<Decided> | Decided {
@@ -206,6 +219,37 @@ export class TemporalChecker {
     return { verdict: { name, verdict: "holds" } };
   }
 
+  async #needsByzantineHelp({ kind, formula }: TemporalProperty): Promise<boolean> {
+    const { model } = this.#machine;
+    const { goals, byzantineHelp } = model.behaviours;
+    if (byzantineHelp === undefined || kind === "possible" || !hasGoal(formula)) return false;
+    const { cancellable } = this.#watch;
+    this.#unaided ??= cancellable(() => new Reachability(this.#plain, goals, atomsOf(model).length, byzantineHelp));
+    const { graph } = this.#unaided;
+    if (kind === "invariant" && formula.kind === "always") {
+      const operand = this.#unaided.formula(formula.operand, true);
+      return cancellable(() => stateWhere(graph, { kind: "not", operand })) !== undefined;
+    }
+    return this.#isViolatedIn(graph, formula);
+  }
+
+  async #needsCrossing({ kind, formula }: TemporalProperty): Promise<boolean> {
+    const { crossing } = this.#machine.model.behaviours;
+    if (!crossing || kind === "possible" || kind === "invariant") return false;
+    const { graph } = this.reach;
+    const labels = graph.labels.map((one) =>
+      one.events.includes(crossing.waiting) ? { ...one, isAided: true as const } : one,
+    );
+    const connected: Formula = { kind: "not", operand: { kind: "state", atom: crossing.partitioned } };
+    const heals: Formula = { kind: "always", operand: { kind: "eventually", operand: connected } };
+    return this.#isViolatedIn(new StateGraph({ ...graph, labels }, graph), { kind: "or", operands: [heals, formula] });
+  }
+
+  async #isViolatedIn(graph: StateGraph, formula: Formula): Promise<boolean> {
+    const { kind } = await this.#find({ formula }, true, true, graph);
+    return kind === "violated" || kind === "begun";
+  }
+
   /** Returns the antecedents that no fair behaviour meets, by whether some behaviour meets the conditions around them. */
   async #unmetAntecedents({ antecedents }: TemporalProperty): Promise<Pick<PropertyResult, "empty" | "inapplicable">> {
     const [empty, inapplicable]: [Span[], Span[]] = [[], []];
@@ -215,7 +259,7 @@ export class TemporalChecker {
   }
 
   /** Whether some fair behaviour within the bounds satisfies one of the formulas. An unknown answer counts as true. */
-  async #maySatisfy(formulas: readonly TemporalProperty["formula"][]): Promise<boolean> {
+  async #maySatisfy(formulas: readonly Formula[]): Promise<boolean> {
     const { graph } = this.reach;
     for (const formula of formulas) {
       const isSatisfied =
@@ -306,6 +350,12 @@ export class TemporalChecker {
       return fromGraph;
     };
   }
+}
+
+function hasGoal(formula: Formula): boolean {
+  if ("operand" in formula) return hasGoal(formula.operand);
+  if ("operands" in formula) return formula.operands.some(hasGoal);
+  return formula.kind === "until" ? hasGoal(formula.left) || hasGoal(formula.right) : formula.kind === "canReach";
 }
 
 export const unknown = ({ name }: TemporalProperty): PropertyResult => ({ name, verdict: "unknown" });

@@ -27,6 +27,7 @@ import { initializers } from "./declarations/initial-values.ts";
 import { initializationOrderOf } from "./declarations/initialization-order.ts";
 import { checkAssumptions, lowerStructured, namesUsedBy, shownParameters } from "./declarations/parameters.ts";
 import { attackerOf } from "./environment/attacker.ts";
+import { withCrossing } from "./environment/crossing-queries.ts";
 import { observeResets } from "./environment/disconnect.ts";
 import { declareEnvironment, type Environment } from "./environment/environment.ts";
 import { environmentActions } from "./environment/fault-actions.ts";
@@ -214,6 +215,7 @@ function lowerUnit(
     unit.declarations.flatMap((node) => (node.kind === kind ? [condition(context, state, node.condition)] : []));
   const constraints = conditions("constraint");
   const hasForger = Boolean(declared.names.hidden.byzantine ?? declared.names.hidden.attacker);
+  const forgers = byzantine(declared, environment);
   const model: Model = {
     name: unit.name.text,
     path: program.path,
@@ -226,11 +228,11 @@ function lowerUnit(
     variables,
     ...initializationOrderOf(context, declared.names, order),
     actions,
-    byzantine: byzantine(declared, environment),
+    byzantine: forgers,
     attacker: attackerOf(context, declared.names),
     faults: environment.faults,
     properties: claims.properties,
-    behaviours: claims.temporal.behaviours(claims.fairness, actions, constraints, hasForger),
+    behaviours: claims.temporal.behaviours(claims.fairness, actions, constraints, hasForger, forgers),
     terminal: conditions("terminal"),
     constraints,
     initially: conditions("initially"),
@@ -257,7 +259,7 @@ function lowerUnit(
   if (context.diagnostics.length === 0) warnOfIneffective(context, unit, model, environment.plans);
   return context.diagnostics.length > 0
     ? { diagnostics: blameChanges(reportableErrors(context, program), unit, variant, ofBase) }
-    : { value: progress ? { ...model, progress } : model, diagnostics: [] };
+    : { value: withCrossing(progress ? { ...model, progress } : model, environment.plans), diagnostics: [] };
 }
 
 /** Matches the rules that report something as missing. */

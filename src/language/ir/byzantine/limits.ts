@@ -15,5 +15,13 @@ export function limitRemarks(model: Model, byzantine: Byzantine): readonly strin
   const unsent = model.messages.filter(
     (one) => !one.isNotice && !byzantine.forges.includes(one) && suspectsOf(byzantine, one.from).length > 0,
   );
-  return [...remark("never sends", unsent), ...remark("never refuses", handshakesToByzantine(model))];
+  // The label of a round does not say whether an inbox had a forged message, so the graph cannot leave such steps out.
+  const inRounds = byzantine.forges.filter(
+    (one) => model.networks[one.network]!.discipline === "synchronous" && suspectsOf(byzantine, one.from).length > 0,
+  );
+  return [
+    ...remark("never sends", unsent),
+    ...remark("never refuses", handshakesToByzantine(model)),
+    ...remark("`canReach` may rely on a forged", model.behaviours.goals.length > 0 ? inRounds : []),
+  ];
 }

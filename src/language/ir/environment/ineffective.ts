@@ -2,17 +2,14 @@
 import type { Span } from "../../../base/source/index.ts";
 import { unreachable } from "../../../base/support/index.ts";
 import type { Unit } from "../../syntax/tree.ts";
-import { Influences } from "../byzantine/influence.ts";
-import { testedActionsOf } from "../byzantine/queries.ts";
 import { canSeparate } from "../expressions/partitions.ts";
 import { isResettable } from "../model/connections.ts";
-import type { Expr, Message, Model } from "../model/model.ts";
-import { expressionsOf } from "../model/parts.ts";
-import { allCodeIn, type Code, type CodeHolder, calledBodyOf, childrenOf, codeOf, isExpr } from "../model/traversal.ts";
-import type { ProcessKind } from "../model/types.ts";
+import type { Message, Model } from "../model/model.ts";
+import { allCodeIn, type CodeHolder } from "../model/traversal.ts";
 import type { Context } from "../names/context.ts";
+import { crossingQueries, isMeantToEnd } from "./crossing-queries.ts";
 import { type FaultPlan, lastRoundOf, warnOfEmptyFault } from "./environment.ts";
-import { isSide, testsSender } from "./partition-tests.ts";
+import { isSide } from "./partition-tests.ts";
 import { userActionKinds } from "./step-names.ts";
 
 type Warn = (span: Span, message: string, hint: string, more?: { readonly mayHideViolation: true }) => void;
@@ -85,47 +82,15 @@ function canAffectCode({ messages, actions }: Model, { of }: FaultPlan): boolean
 
 const readsPartition = (holder: CodeHolder): boolean => allCodeIn(holder).some(isSide);
 
-/**
- * Warns where a process uses `sent` to see across a partition. That is harmless if a step only waits for the message and
- * all partitions end, because they would merely delay the step, which is possible anyway unless it is urgent or
- * `enabled` asks about it.
- */
-function checkSent(warn: Warn, model: Model, { of, total }: FaultPlan): void {
-  const { actions } = model;
-  const isTemporary = total !== undefined && actions.some(({ kind, fair }) => kind === "heal" && fair);
-  const tested = testedActionsOf(model);
-  const check = (roots: readonly Code[], receiver: ProcessKind, conditions: CodeHolder): void => {
-    for (const statement of roots)
-      if (!isExpr(statement) && !observesOnly(statement))
-        check([...childrenOf(statement), ...calledBodyOf(statement)], receiver, [conditions, expressionsOf(statement)]);
-    for (const code of allCodeIn(roots.filter(isExpr))) {
-      if (code.kind !== "sent" || code.inFlight || code.from?.kind === "self") continue;
-      if (canSeparate(of, code.message, receiver) && !testsSender(conditions, code))
-        warn(
-          code.span,
-          "`fault partition` has no effect on `sent`, which also sees messages from the other side",
-          `receive the message with \`on ${code.message.name}\`, or test \`not partitioned(self, sender)\` in the same condition; if a guard only waits for it, and is not urgent or under \`enabled\`, a \`total\` and \`fair weak heal\` are enough`,
-          { mayHideViolation: true },
-        );
-    }
-  };
-  for (const action of actions) {
-    const { process, parameters, guard, body, urgent, rounds = [] } = action;
-    for (const handler of rounds) check(codeOf(handler), handler.process, handler.guard);
-    if (!process) continue;
-    const mayWait = guard && isTemporary && !urgent && !tested.has(action);
-    const conditions = [parameters, guard, body.filter(({ kind }) => kind === "require")];
-    check(codeOf([parameters, mayWait ? withoutWaiting(guard) : guard, body]), process, conditions);
-  }
+function checkSent(warn: Warn, model: Model, plan: FaultPlan): void {
+  for (const { query } of crossingQueries(model, plan, isMeantToEnd(model, plan)))
+    warn(
+      query.span,
+      "`fault partition` has no effect on `sent`, which also sees messages from the other side",
+      `receive the message with \`on ${query.message.name}\`, or test \`not partitioned(self, sender)\` in the same condition; if a guard only waits for it, and is not urgent or under \`enabled\`, a \`total\` and \`fair weak heal\` are enough`,
+      { mayHideViolation: true },
+    );
 }
-
-const observesOnly = (code: Code): boolean =>
-  !isExpr(code) &&
-  (code.isGhost || code.kind === "assert" || (code.kind === "assign" && code.place.root.variable.storage === "ghost"));
-
-/** The `sent` queries of a guard, except those that can only enable it. */
-const withoutWaiting = (guard: Expr): readonly Expr[] =>
-  new Influences(() => true).onCode(guard).flatMap(({ query, direction }) => (direction === 1 ? [] : query));
 
 function checkNetworks(warn: Warn, { declarations }: Unit, { networks, messages }: Model): void {
   const nodes = declarations.filter((node) => node.kind === "network");

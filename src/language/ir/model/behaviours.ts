@@ -134,4 +134,11 @@ export interface Behaviours {
    * `urgent` is the event for the steps of urgent actions.
    */
   readonly timelock?: { readonly blocked: number; readonly except: number; readonly urgent: number };
+  /** Present if there are goals and a Byzantine fault: the event for the steps that need a forged message. */
+  readonly byzantineHelp?: number;
+  /**
+   * Present if guards wait for `sent` across a partition, and `heal` is fair only in a group. `waiting` is the event for
+   * their steps, and `partitioned` is the atom for the states with a partition.
+   */
+  readonly crossing?: { readonly waiting: number; readonly partitioned: number };
 }

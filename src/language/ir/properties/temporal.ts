@@ -15,7 +15,16 @@ import { comparison, isIn, localOf } from "../model/builders.ts";
 import { canFail } from "../model/failing.ts";
 import { conjunction, constant, disjunction, negation } from "../model/formulas.ts";
 import { isFixed, isTemporal } from "../model/mentions.ts";
-import type { Action, ActionReference, Binder, Connective, Expr, Local, TemporalFormula } from "../model/model.ts";
+import type {
+  Action,
+  ActionReference,
+  Binder,
+  Connective,
+  Expr,
+  Local,
+  Model,
+  TemporalFormula,
+} from "../model/model.ts";
 import { reaches } from "../model/other-states.ts";
 import { conjunctsOf, partsOf } from "../model/parts.ts";
 import type { Code } from "../model/traversal.ts";
@@ -57,6 +66,7 @@ export class TemporalTranslator {
     actions: readonly Action[],
     constraints: readonly Expr[],
     hasForger: boolean,
+    byzantine: Model["byzantine"],
   ): Behaviours {
     const timelock = this.#timelock(actions, constraints, hasForger);
     return {
@@ -66,7 +76,17 @@ export class TemporalTranslator {
       goals: this.#goals,
       fairness,
       ...timelock,
+      ...this.#byzantineHelp(actions, byzantine),
     };
+  }
+
+  #byzantineHelp(actions: readonly Action[], byzantine: Model["byzantine"]): Pick<Behaviours, "byzantineHelp"> {
+    if (!byzantine || this.#goals.length === 0) return {};
+    const helped = actions.filter(
+      ({ receives, unaided }) => unaided || (receives && byzantine.forges.includes(receives.message)),
+    );
+    const event = this.#event(helped.map((action): StepPattern => ({ action, needsForgery: true, where: [] })));
+    return helped.length > 0 && event.kind === "taken" ? { byzantineHelp: event.event } : {};
   }
 
   #timelock(

@@ -148,7 +148,7 @@ function withoutOffset(size: Size): readonly [term: Size, offset: number] {
 const nounsOf = (kind: Fault["kind"]): readonly [one: string, many: string] =>
   kind === "attacker" ? ["forgery by an attacker", "forgeries by an attacker"] : faultNouns[kind];
 
-function faultText(fault: Fault, { sizes, processes, messages, byzantine }: Model): string {
+function faultText(fault: Fault, { sizes, processes, messages, byzantine, behaviours }: Model): string {
   const { kind, who, dropsReplies, isPermanent, targets = fault.of } = fault;
   const { total, atOnce } = sizes!.ofFault(kind);
   const [one, many] = nounsOf(kind);
@@ -170,6 +170,7 @@ function faultText(fault: Fault, { sizes, processes, messages, byzantine }: Mode
       : [
           ...(atOnce === undefined ? [] : [`at most ${showSize(atOnce)} at once`]),
           ...(isPermanent ? ["without restart"] : []),
+          ...(kind === "partition" && behaviours.crossing ? ["no effect on `sent`"] : []),
           ...(dropsReplies ? [`drops ${dropsReplies.join(", ")}`] : []),
         ];
   return [

@@ -74,6 +74,7 @@ function faultText(fault: Fault, model: Model): string {
     ...(isStaggered ? [`${count(atOnce)} at once`] : []),
     ...(kind === "duplication" && total === undefined ? ["at most 1 beyond the capacity"] : []),
     ...(isPermanent ? ["no restart"] : []),
+    ...(kind === "partition" && model.behaviours.crossing ? ["no effect on `sent`"] : []),
     ...(dropsReplies ? [`drops ${dropsReplies.join(" and ")}`] : []),
   ];
   if (remarks.length === 0) return budgetText(fault);

@@ -21,8 +21,11 @@ export class Reachability {
   readonly graph: StateGraph;
   readonly #atomCount: number;
 
-  /** A goal may refer to earlier goals. `atomCount` is the number of atoms in `graph`. */
-  constructor(graph: StateGraph, goals: readonly ReachFormula[], atomCount: number) {
+  /**
+   * A goal may refer to earlier goals. `atomCount` is the number of atoms in `graph`. A path to a goal takes no step of
+   * the event `except`.
+   */
+  constructor(graph: StateGraph, goals: readonly ReachFormula[], atomCount: number, except?: number) {
     this.#atomCount = atomCount;
     if (goals.length === 0) {
       this.graph = graph;
@@ -36,7 +39,7 @@ export class Reachability {
       return wide;
     });
     let extended = new StateGraph(graph, { valuation: graph.valuation, valuations: widened });
-    const reverse = new ReverseGraph(graph);
+    const reverse = new ReverseGraph(graph, except);
     for (const [goal, formula] of goals.entries()) {
       const can = reverse.before(goodStates(extended, this.formula(formula, false)), false);
       const might = reverse.before(goodStates(extended, this.formula(formula, true)), true);
@@ -114,14 +117,16 @@ class ReverseGraph {
   /** The states that have a cut-off step. */
   readonly #fringe: number[] = [];
 
-  constructor(graph: StateGraph) {
+  constructor(graph: StateGraph, except: number | undefined) {
     this.#graph = graph;
     const { size, offsets } = graph;
     const starts = new Uint32Array(size + 2);
+    const isExcepted = except === undefined ? undefined : graph.labels.map(({ events }) => events.includes(except));
     const each = (visit: (source: number, target: number) => void): void => {
       for (let state = 1; state <= size; state++) {
         const end = offsets[state + 1] as number;
-        for (let step = offsets[state] as number; step < end; step++) visit(state, graph.target(step));
+        for (let step = offsets[state] as number; step < end; step++)
+          if (!isExcepted?.[graph.label(step)]) visit(state, graph.target(step));
       }
     };
     each((source, target) => {
