@@ -197,7 +197,7 @@ export const semanticRules = {
   "restart-guard": {
     title: "`on restart` has a guard, or can block",
     explanation:
-      "`on restart` runs at every restart; use `if` in its body for conditional effects. A false `require` or a `pick` from an empty set would prevent the restart, which gets a warning. Neither `on restart` nor `on round` can have a `bound`, because the fault budget and the network already limit how often they run.",
+      "`on restart` runs at every restart; use `if` in its body for conditional effects. A false `require` or a `pick` from an empty set would prevent the restart, which gets a warning unless a search finds that a restart is always possible. Neither `on restart` nor `on round` can have a `bound`, because the fault budget and the network already limit how often they run.",
   },
   "return-value": {
     title: "Invalid `return`",
@@ -212,7 +212,7 @@ export const semanticRules = {
   "silence-not-checked": {
     title: "The silence of a Byzantine process is not checked",
     explanation:
-      "If a model can observe that a message was not sent, as with `not sent(Veto)`, each state records what the Byzantine processes have forged. That is limited to 12 distinct forgeries, and to 6 of a type that only safety claims need. Beyond the limit, `sent` is always true of a Byzantine sender, so a violation that needs its silence is missed. Use smaller types, receive the message in a handler, or state that this reading is intended:\n\n    invariant Backed: decided => forall r in Replica: byzantine(r) or sent(Ok from r)\n\n`enabled` of a handler or a round gets this warning too, because it counts every message that could be forged. Write out the condition with `sent` instead.",
+      "If a model can observe that a message was not sent, as with `not sent(Veto)`, each state records what the Byzantine processes have forged. That is limited to 12 distinct forgeries, and to 6 of a type that only safety claims need. Beyond the limit, `sent` is always true of a Byzantine sender, so a violation that needs its silence is missed. Use smaller types, receive the message in a handler, or state that this reading is intended:\n\n    invariant Backed: decided => forall r in Replica: byzantine(r) or sent(Ok from r)\n\n`enabled` of a handler or a round gets this warning too, because it counts every message that could be forged. Write out the condition with `sent` instead.\n\nSo does a check that passes only because `canReach` counts on a forged message, or because a Byzantine process accepts every handshake.",
   },
   "shadowed-name": {
     title: "A name shadows another declaration",

@@ -16,6 +16,7 @@ import {
 } from "../../language/ir/index.ts";
 import type { Machine, State } from "../interpreter/index.ts";
 import { impossibleActions } from "./impossible-actions.ts";
+import { mildFaultWarnings } from "./fault-warnings.ts";
 import type { Verdict } from "./verdict.ts";
 
 /** A part of a model that a search should exercise. It has no `warning` if the model leaves it unused on purpose. */
@@ -50,6 +51,7 @@ export function vacuityOf(machine: Machine, verdict: Verdict): Vacuity {
     ),
     ...heldUp(model, verdict),
     ...hiddenTimelock(verdict),
+    ...mildFaultWarnings(model, verdict),
   ];
   return {
     warnings: all.sort((left, right) => compareSourceOrder(left.span, right.span)),
