@@ -203,6 +203,7 @@ async function attempt(
     seed: request.seed,
     sorts: request.sorts ?? [],
     isApproximate: resources.approximate === true,
+    deadData,
     removeDeadData,
   };
   const rest = { kind, outcome, resources, marks, ...(request.isAudited && !resources.orderShows && { audited }) };

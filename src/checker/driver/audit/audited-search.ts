@@ -1,5 +1,5 @@
 /** What a compiled search leaves for its audit. */
-import type { Sort } from "../../../language/ir/index.ts";
+import type { DeadData, Sort } from "../../../language/ir/index.ts";
 import type { Failure, Label, Machine, State, Step } from "../../interpreter/index.ts";
 import type { Engine, Outcome, SearchEvidence } from "../../search/index.ts";
 
@@ -15,5 +15,6 @@ export interface AuditedSearch extends SearchEvidence {
   readonly sorts: readonly Sort[];
   /** Whether some orbit may have had several representatives. */
   readonly isApproximate: boolean;
+  readonly deadData: DeadData | undefined;
   readonly removeDeadData: ((words: Uint32Array) => Uint32Array) | undefined;
 }

@@ -4,6 +4,7 @@
  * - **Properties.** The interpreter finds no violation, model error or deadlock that the search has not reported.
  * - **Steps.** Both have the same successors, and cut the same number of steps.
  * - **Packing.** Unpacking a packed state gives that state.
+ * - **Removal.** The code that removes dead data changes only what the analysis has found dead.
  * - **Merging.** States with one fingerprint differ only in the names of members, and have the same successors. A
  *   renamed state has the fingerprint of the original.
  * - **Completeness.** Every state that the sample has seen is in the search's visited table.
@@ -25,6 +26,7 @@ import type { AuditedSearch } from "./audited-search.ts";
 import { abandonAtLimit, type Budget } from "./budget.ts";
 import { disagree, evaluationText, stepText } from "./disagreement.ts";
 import { outlineOf, rotated } from "./orbits.ts";
+import { wronglyRemoved } from "./removal.ts";
 import { chooseAtMost, Sample, sameWords } from "./sample.ts";
 
 /** How the budget is divided. */
@@ -296,7 +298,7 @@ export class SearchAudit {
 
   /** Packs a state and removes its dead data. */
   #pack(state: State, checksInverse: boolean): Uint32Array {
-    const { machine, engine, removeDeadData } = this.#search;
+    const { machine, engine } = this.#search;
     const differ = (...result: readonly (string | State)[]): never =>
       disagree(machine, state, { subject: "how to store a state", interpreter: ["keeps it as is"], engine: result });
     this.#budget.spend(packingWork(engine.assembly.wordCount));
@@ -304,7 +306,22 @@ export class SearchAudit {
     if ("crowded" in words) return differ("has no room for it");
     const unpacked = checksInverse && this.#unpack(words);
     if (unpacked && machine.key(unpacked) !== machine.key(state)) return differ("reads it back as", unpacked);
-    return removeDeadData?.(words) ?? words;
+    return this.#withoutDeadData(state, words);
+  }
+
+  #withoutDeadData(state: State, words: Uint32Array): Uint32Array {
+    const { machine, deadData, removeDeadData } = this.#search;
+    const kept = removeDeadData?.(words) ?? words;
+    if (!deadData || sameWords(kept, words)) return kept;
+    const reduced = this.#unpack(kept);
+    const live = wronglyRemoved(deadData, state, reduced);
+    if (live !== undefined)
+      disagree(machine, state, {
+        subject: "which data is dead",
+        interpreter: [`keeps ${live}`],
+        engine: ["reduces it to", reduced],
+      });
+    return kept;
   }
 
   #unpack(words: Uint32Array): State {
