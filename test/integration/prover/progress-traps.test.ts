@@ -3,50 +3,11 @@
  * would hide a false proof. Each trap has a true neighbour that must be proved with the same effort.
  */
 import { describe, expect, it } from "vitest";
-import { check } from "../../../src/api/check.ts";
 import { positionAt } from "../../../src/base/source/index.ts";
-import { induce } from "../../../src/prover/induction/index.ts";
-import { closeSolverAfterAll, proofJob, sideOf, solve } from "./support.ts";
+import { induced, trap } from "./progress-trap.ts";
+import { closeSolverAfterAll, proofJob } from "./support.ts";
 
 closeSolverAfterAll();
-
-const claimOf = (text: string) => (text.includes("property Live") ? "Live" : "deadlock");
-
-async function induced(text: string) {
-  const claim = claimOf(text);
-  const { model, available, uses } = proofJob(text, { only: [claim] });
-  const { claims } = await induce(
-    { model, claims: [claim], available, uses, seed: 0, effort: 0.05, isQuick: true },
-    { solve, instantiate: () => undefined },
-  );
-  return claims.find(({ name }) => name === claim)!;
-}
-
-interface Expected {
-  /** The size at which `check` refutes the claim, if not the default one. */
-  readonly set?: Readonly<Record<string, number>>;
-  /** The verdict of `check`, if it finds neither a violation nor a deadlock. */
-  readonly verdict?: "holds" | "error";
-  /** The result of the induction. The default is `unknown`. */
-  readonly outcome?: object;
-}
-
-/** The claim is `Live`, or else `deadlock`. `«false|true»` marks where the two models differ. */
-function trap(name: string, model: string, { set, verdict, outcome = { status: "unknown" } }: Expected = {}): void {
-  it(name, async () => {
-    const [broken, control] = [sideOf(`model Trap\n${model}`, false), sideOf(`model Trap\n${model}`, true)];
-    const only = [claimOf(model)];
-    const checked = async (text: string) =>
-      (await check({ file: "trap.spec", text }, { set, only, workers: 1, audit: "off" })).verdict;
-    expect({
-      broken: [await checked(broken), await induced(broken)],
-      control: [await checked(control), await induced(control)],
-    }).toMatchObject({
-      broken: [verdict ?? (only[0] === "Live" ? "violated" : "deadlock"), outcome],
-      control: ["holds", { status: "proved" }],
-    });
-  });
-}
 
 const goal = `state done: Bool = False
 property Live: ◇ done`;
