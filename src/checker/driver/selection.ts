@@ -71,6 +71,9 @@ export interface Job {
   /** The program that the model is from. It is a function, so that traversals do not enter it. */
   readonly program: () => Pick<Program, "units" | "ignoreComments">;
   /** The earlier texts of the bundled models that the job uses. */
+  /** Lowers the model with Byzantine processes that refuse every handshake, and with the same properties. */
+  readonly modelWithRefusals?: () => Model | undefined;
+  /** The earlier texts of the bundled models that the job uses. It is a function, so that traversals do not enter them. */
   readonly releasedTexts: () => readonly ReleasedText[];
   /** Returns the same job with one of those texts and a warning that gives `reason`, or undefined if that has errors. */
   readonly withReleasedText: (text: ReleasedText, reason: string) => Job | undefined;
@@ -310,8 +313,8 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
   const wanted = wantedOf(configuration, choice);
   const judged = choice.judged === undefined ? wanted : [choice.judged];
   const options = { largeSets: choice.largeSets, looksAt: (name: string) => !judged || isListed(name, judged) };
-  const lowered = (given: readonly Setting[]) => {
-    const phase = lower(program, unit, override(settings, given), options);
+  const lowered = (given: readonly Setting[], refusesHandshakes = false) => {
+    const phase = lower(program, unit, override(settings, given), { ...options, refusesHandshakes });
     const { foldProofs } = featuresOf(choice.stored?.engineVersion);
     return foldProofs || !phase.value ? phase : { ...phase, value: withBasicOrderProofs(phase.value) };
   };
@@ -362,6 +365,10 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
       return { ...phase, value: phase.value && restrict(phase.value, wanted) };
     },
     program: () => program,
+    modelWithRefusals: () => {
+      const { value } = lowered(choice.settings, true);
+      return value && restrict(value, wanted);
+    },
     releasedTexts: () => program.releasedTexts ?? [],
     withReleasedText,
     fallback: context.fallback,

@@ -38,6 +38,7 @@ export { labelKey, type StepClasses, type StepLabel, stepClasses } from "./analy
 export { interchangeableMembers, symmetricSwaps } from "./analysis/swaps.ts";
 export { type Asymmetry, isSortOf, namedOrders, type Sort, symmetryOf } from "./analysis/symmetry.ts";
 export { TrackedMembers } from "./analysis/tracked-members.ts";
+export { handshakesToByzantine } from "./byzantine/limits.ts";
 export { allCodeOf, suspectsOf } from "./byzantine/queries.ts";
 export { targetsOf } from "./code/attachments.ts";
 export { isSystemAction } from "./environment/timelock.ts";
@@ -78,6 +79,7 @@ export {
   boundBy,
   conjunctsOf,
   expressionsOf,
+  mapParts,
   outerLocalsSetBy,
   partsOf,
   partsOfSetLocal,

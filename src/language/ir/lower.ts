@@ -84,6 +84,8 @@ interface Options {
   readonly listener?: LoweringListener;
   /** Lowers `fault disconnect` for a log that records what each node receives (see `observedDisconnect`). */
   readonly observesResets?: boolean;
+  /** Makes Byzantine processes refuse every handshake, instead of accepting it. */
+  readonly refusesHandshakes?: boolean;
   /** Set for an instance of a proof, which records forged messages however many there can be, as the proof does. */
   readonly recordsAllForgeries?: boolean;
   /** Set by `lowerForProof`. */
@@ -149,6 +151,7 @@ function lowerUnit(
     skipsImportedAssumptions,
     listener,
     observesResets,
+    refusesHandshakes = false,
     sizes,
     progress: request,
   }: Options,
@@ -156,6 +159,7 @@ function lowerUnit(
   recorded: RecordPlan,
 ): Phase<Model> {
   const context = new Context(lowerExpression, largeSets, listener, sizes);
+  context.refusesHandshakes = refusesHandshakes;
   if (refining && given?.values?.size) context.numberAfter(refining);
   for (const warning of program.deprecations) context.deprecate(warning);
   // `unit` may be only a part of a model, whose parameters must keep their names and values.

@@ -291,9 +291,18 @@ function send(context: Context, code: BlockContext, scope: Scope, node: Sending,
   const fields = completeFields(context, scope, message, node.message);
   const generated = generatedFields(context, scope, message, to, span);
   return [
+    ...refusal(context, scope, message, to),
     { kind: "send", message, fields: [...fields, ...generated], from, to, span },
     ...overheard(context, scope, message, fields, to),
   ];
+}
+
+/** With `Context.refusesHandshakes`, blocks a handshake whose receiver is Byzantine. */
+function refusal(context: Context, { names }: Scope, message: Message, to: Expr): Stmt[] {
+  const { byzantine } = names.hidden;
+  if (!context.refusesHandshakes || !byzantine || !names.networks[message.network]?.handshake) return [];
+  const { span } = to;
+  return [{ kind: "require", condition: negation(isIn(to, readOf(byzantine, undefined, span), span), span), span }];
 }
 
 /** What the attacker learns from a `send`. */

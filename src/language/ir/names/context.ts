@@ -40,6 +40,8 @@ export class Context extends Reporter {
   root: Names | undefined;
   /** Set before any unit is declared. */
   theorySettings: TheorySettings = new Map();
+  /** Set before any code is lowered. See the option of `lower` with this name. */
+  refusesHandshakes = false;
   /** The locals that some expression has referred to. */
   readonly readLocals = new Set<Local>();
   /** For a binder with a tuple pattern: the locals that stand for its components. */

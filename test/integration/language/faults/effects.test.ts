@@ -83,6 +83,14 @@ describe("restarts", () => {
     ["on restart { require not skips; bad := True }", holds, "no restart is checked in a state where this is false"],
     ["on restart { recover(); bad := True }", holds, "no restart is checked in a state where this is false"],
     ["on restart { pick b in saved; bad := True }", holds, "no restart is checked in a state where this is empty"],
+    ["on restart { pick b in Bool; require b = skips }", holds],
+    ["on restart { require not bad }", holds],
+    ["on restart { insert skips into saved; pick b in saved }", holds],
+    [
+      "on restart { pick b in Bool; require b and not skips }",
+      holds,
+      "no restart is checked in a state where this is false",
+    ],
     ["on restart { if saved != {} { pick b in saved }; bad := True }", violated],
   ])("%s", async (handlers, exit, warning) => {
     for (const fault of ["crash", "restart"])
