@@ -54,7 +54,10 @@ it.each(Object.entries(settingsOfFaults).filter(([kind]) => kind !== "attacker")
 );
 
 it.each([
-  ["fault byzantine { who: {s1}, forges: {Deny} }", "the Byzantine processes {s1} (forging only Deny)"],
+  [
+    "fault byzantine { who: {s1}, forges: {Deny} }",
+    "the Byzantine processes {s1} (forging only Deny, never sends Grant or Gossip)",
+  ],
   ["fault crash { who: {Server, c1} }", "any number of crashes of Server, c1"],
   ["fault crash { restart: False }\nfault restart\nfault partition", "any number of crashes (without restart)"],
 ])("describes `%s`", (faults, text) => {

@@ -88,7 +88,10 @@ it.each([
   ["crash { of: Client, total: 1, restart: False }", "at most 1 crash (only Client, no restart)"],
   ["pause { of: Server, total: 2, atOnce: 1 }", "at most 2 pauses (only Server, 1 at once)"],
   ["byzantine { who: {c} }", "the Byzantine processes {c}"],
-  ["byzantine { of: Client, forges: {Ask} }", "at most 1 Byzantine process (only Client, forging only Ask)"],
+  [
+    "byzantine { of: Client, forges: {Ask} }",
+    "at most 1 Byzantine process (only Client, forging only Ask, never sends Note)",
+  ],
 ])("names the restrictions of `fault %s`", async (fault, expected) => {
   const text = `model M
     message Ask from Client to Server
