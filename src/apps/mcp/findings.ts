@@ -21,8 +21,8 @@ import {
   isProblem,
   jsonDiagnostic,
   plural,
-  warningsField,
   quorumFields,
+  warningsField,
 } from "../../output/report/index.ts";
 import { historyVerdict, verdictName } from "../../output/report/traces/histories/history-outcome.ts";
 import { keysVerdict, logsName, logVerdict } from "../../output/report/traces/index.ts";

@@ -15,8 +15,8 @@ import {
   type TemporalProperty,
 } from "../../language/ir/index.ts";
 import type { Machine, State } from "../interpreter/index.ts";
-import { impossibleActions } from "./impossible-actions.ts";
 import { mildFaultWarnings } from "./fault-warnings.ts";
+import { impossibleActions } from "./impossible-actions.ts";
 import type { Verdict } from "./verdict.ts";
 
 /** A part of a model that a search should exercise. It has no `warning` if the model leaves it unused on purpose. */

@@ -9,6 +9,7 @@ import { defaultSampleAbove, markAccepted } from "../../language/ir/index.ts";
 import { type Finding, runScenario, vacuityOf, verdictKind } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
+import { withoutRefutedRestartWarnings } from "./blocked-restarts.ts";
 import { checkModel } from "./check-model.ts";
 import { measureCoverage } from "./coverage.ts";
 import { withRoomForDuplicates } from "./duplicate-overflow.ts";
@@ -26,6 +27,7 @@ import type { CounterexampleCache } from "./families/counterexamples.ts";
 import type { JobResult, UnfinishedTask } from "./job-result.ts";
 import { profile } from "./profile.ts";
 import { planPartialOrder, planRemoval } from "./reduction-plan.ts";
+import { refusalWarnings } from "./refused-handshakes.ts";
 import { withReleasedTexts } from "./released-checks.ts";
 import type { JobRequest, SearchRequest } from "./request.ts";
 import { continuesAfterViolation, identityOf } from "./search-identity.ts";
@@ -152,12 +154,14 @@ async function runOnce(job: Job, request: JobRequest, watch: CheckerSupervisor):
           watch.cancellable(() => job.model.runs.map((run) => runScenario(machine, run))),
         )
       : [];
-  const vacuity = await runWithinLimit("warnings", () => watch.cancellable(() => vacuityOf(machine, verdict)));
-  const warnings = [
-    ...job.warnings,
-    ...(vacuity?.warnings ?? []),
-    ...(runs ?? []).flatMap((run) => run.warnings ?? []),
-  ];
+  const isDecided = !simulation && verdict.limit === undefined;
+  const warned = await runWithinLimit("warnings", async () => {
+    const { warnings, usedParts } = watch.cancellable(() => vacuityOf(machine, verdict));
+    const ofText = isDecided ? await withoutRefutedRestartWarnings(job.warnings, job.model, watch) : job.warnings;
+    const ofRefusals = isDecided && verdict.findings.length === 0 ? await refusalWarnings(job, request, watch) : [];
+    return { warnings: [...ofText, ...warnings, ...ofRefusals], usedParts };
+  });
+  const warnings = [...(warned ?? job).warnings, ...(runs ?? []).flatMap((run) => run.warnings ?? [])];
   const unsought = request.compares && job.isNarrowedByUser ? unsoughtOutcomes(outcomes, verdict, asked.deadlock) : [];
   const others = requestedBesideExpected(job);
   const comparable =
@@ -181,7 +185,7 @@ async function runOnce(job: Job, request: JobRequest, watch: CheckerSupervisor):
     profile: profiled,
     coverage: measured,
     warnings: markAccepted(warnings, job.program().ignoreComments),
-    usedParts: vacuity?.usedParts,
+    usedParts: warned?.usedParts,
     unfinished,
     expectation:
       request.compares && comparable.length > 0 ? checkExpectationBeside(others, comparable, verdict) : undefined,

@@ -48,7 +48,8 @@ export class RunWarnings {
   /** Records the result of a configuration, or of a member of a family. */
   observe({ job, verdict, warnings, usedParts }: JobResult): void {
     this.#program ??= job.program();
-    for (const one of warnings) if (one.acceptance) this.#accepted.set(diagnosticKey(one), one);
+    // A search can withdraw a warning about the text, which other commands still have.
+    for (const one of [...job.warnings, ...warnings]) if (one.acceptance) this.#accepted.set(diagnosticKey(one), one);
     const isFailing = expectsFailure(job.configuration);
     if (verdict.limit || !(usedParts || isFailing)) return;
     if (job.isAsWritten && !job.isNarrowedByUser)

@@ -24,8 +24,8 @@ import type { Paint } from "./text/paint.ts";
 import { collisionRiskTexts, cutText, statesText } from "./text/statistics.ts";
 import { displayWidth, pad, wrap } from "./text/width.ts";
 import { outcomeText, verdictText } from "./verdict/expectation.ts";
-import { jsonWarning } from "./verdict/json.ts";
 import { quorumNotes } from "./verdict/inferred-quorums.ts";
+import { jsonWarning } from "./verdict/json.ts";
 import { heldProperties } from "./verdict/pass-scope.ts";
 import { boundTexts, limitTexts } from "./verdict/verdict-line.ts";
 

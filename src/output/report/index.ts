@@ -62,6 +62,7 @@ export {
 export { formatCounterexample } from "./verdict/counterexample.ts";
 export { expectationOf, expectationText } from "./verdict/expectation.ts";
 export { imageJson } from "./verdict/image.ts";
+export { type InferredQuorum, quorumFields } from "./verdict/inferred-quorums.ts";
 export {
   acceptedField,
   type JsonResult,
@@ -74,7 +75,6 @@ export {
   runWarningFields,
   warningsField,
 } from "./verdict/json.ts";
-export { type InferredQuorum, quorumFields } from "./verdict/inferred-quorums.ts";
 export { otherConfigurationLines, type PassOptions, passLines } from "./verdict/pass.ts";
 export { extentText, type Remark, remarksOf } from "./verdict/remarks.ts";
 export {
