@@ -76,10 +76,13 @@ export function runCoprocess(start: typeof spawn, send: typeof sendReply, { word
     const text = surplus.map((line) => `${line}\n`).join("") + unfinished;
     return text === "" ? {} : { surplus: text };
   };
-  const fail = (problem: string, traits?: Pick<Reply, "cannotStart">) => {
-    failure ??= { problem, ...traits };
+  const reportFailure = () => {
     if (request === "end") reply(printed());
     else reply({ ...failure, ...printed(), ...stderr() });
+  };
+  const fail = (problem: string, traits?: Pick<Reply, "cannotStart">) => {
+    failure ??= { problem, ...traits };
+    reportFailure();
   };
   const failToStart = (reason: string) => fail(`cannot be started: ${reason}`, { cannotStart: true });
 
@@ -139,7 +142,7 @@ export function runCoprocess(start: typeof spawn, send: typeof sendReply, { word
     }
     if (given === "flush") return reply(stderr());
     request = given;
-    if (failure !== undefined) fail(failure);
+    if (failure !== undefined) reportFailure();
     else if (given === "end") {
       input.end();
       setTimeout(() => reply(printed()), 1000);
