@@ -1,7 +1,9 @@
 /** Formats a file for `fmt` and the editors, unless that would change its meaning or hide a likely mistake. */
+
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import { parse } from "./parse.ts";
 import { type PrintOptions, print } from "./print.ts";
+import { withMovedIgnoreComments } from "./printer/ignore-comments.ts";
 import { isSameTree, withoutParentheses } from "./tree/equality.ts";
 import type { Comment, File } from "./tree/index.ts";
 import { divisionWarningsOf } from "./warnings/division.ts";
@@ -38,6 +40,8 @@ export function format(file: File, options: PrintOptions = {}): Phase<string> {
     const hint = "add parentheses, rename what is named like a keyword, or replace any deprecated syntax by hand";
     return { diagnostics: [{ ...refusal("change its meaning"), span: changed?.span, hint }] };
   }
+  const edited = withMovedIgnoreComments(file, result);
+  if (edited !== undefined) return format(parse({ path, text: edited }).value!, options);
   const [divisions, divisionsAfter] = [divisionWarningsOf(file), divisionWarningsOf(result)];
   if (divisionsAfter.length < divisions.length) return hiding(divisions);
   if (divisionsAfter.length > divisions.length) {

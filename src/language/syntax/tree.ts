@@ -3,4 +3,5 @@ export { isSameTree } from "./tree/equality.ts";
 export type * from "./tree/index.ts";
 export { namesIn, nodesIn } from "./tree/walk.ts";
 export { divisionWarningsOf } from "./warnings/division.ts";
+export { ignoreDirective } from "./warnings/ignore-directive.ts";
 export { precedenceWarningsOf } from "./warnings/precedence.ts";

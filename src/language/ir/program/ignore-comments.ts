@@ -14,7 +14,15 @@ import {
   type Span,
   spanText,
 } from "../../../base/source/index.ts";
-import type { Declaration, File, ProcessEdit, TaskStep, Text, VariantEdit } from "../../syntax/tree.ts";
+import {
+  type Declaration,
+  type File,
+  ignoreDirective,
+  type ProcessEdit,
+  type TaskStep,
+  type Text,
+  type VariantEdit,
+} from "../../syntax/tree.ts";
 
 export interface IgnoreComment {
   readonly rules: readonly RuleId[];
@@ -30,7 +38,6 @@ export interface IgnoreComments {
   readonly warnings: readonly Diagnostic[];
 }
 
-const directive = /^\/\/+\s*lockstep-ignore(?![\w-])([^:]*):?(.*)/;
 const acceptableRules: readonly string[] = [...Object.keys(modelWarningRules), "unused-ignore"];
 const form = "write `// lockstep-ignore RULE: reason`, with the rule that the warning shows in brackets";
 
@@ -39,7 +46,7 @@ export function ignoreCommentsOf(file: File, filesOf: (use: Text) => readonly Fi
   const comments: IgnoreComment[] = [];
   const warnings: Diagnostic[] = [];
   for (const { span } of file.comments) {
-    const match = directive.exec(spanText(span));
+    const match = ignoreDirective.exec(spanText(span));
     if (!match) continue;
     const [rules, reason] = [match[1]!.split(",").map((name) => name.trim()), match[2]!.trim()];
     const problem = problemOf(rules, reason);
@@ -102,13 +109,8 @@ function declarationSpans(part: Declaration | VariantEdit | ProcessEdit | TaskSt
 
 const isWithin = (offset: number, { start, end }: Span): boolean => start <= offset && offset < end;
 
-/** The last line of a warning counts too, because `fmt` leaves a trailing comment there when it splits an action. */
-function accepts({ rules, scope, span: comment }: IgnoreComment, { rule, span }: Diagnostic): boolean {
-  if (!span || !rules.includes(rule)) return false;
-  const isCovered = (part: Span): boolean =>
-    isWithin(span.start, part) || (part.end === comment.end && isWithin(span.end, part));
-  return scope.some((part) => part.source.path === span.source.path && isCovered(part));
-}
+const accepts = ({ rules, scope }: IgnoreComment, { rule, span }: Diagnostic): boolean =>
+  rules.includes(rule) && scope.some((part) => part.source.path === span?.source.path && isWithin(span.start, part));
 
 /** Returns all the warnings, with `acceptance` set on those that a comment accepts. */
 export const markAccepted = <Warning extends Diagnostic>(
