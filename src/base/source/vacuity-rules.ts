@@ -8,7 +8,7 @@ export const vacuityRules = {
   "never-enabled": {
     title: "An action is never enabled",
     explanation:
-      "The search visited every state, and the action was not enabled in any of them. Either its guard is too strong, or no state that satisfies it is reachable. The properties were therefore never tested against this action. If the action is meant to be impossible, claim that in one of these ways, and the search verifies it:\n\n    invariant NeverAborts: not enabled(Coordinator.abort)\n    invariant NeverAborts: Managers = 1 => not enabled(Coordinator.abort)\n    on Vote when msg.round > round { assert False }",
+      'The search visited every state, and the action was not enabled in any of them. Either its guard is too strong, or no state that satisfies it is reachable. The properties were therefore never tested against this action. If the action is meant to be impossible, claim that in one of these ways, and the search verifies it:\n\n    invariant NeverAborts: not enabled(Coordinator.abort)\n    invariant NeverAborts: Managers = 1 => not enabled(Coordinator.abort)\n    on Vote when msg.round > round { assert False, "impossible" }',
   },
   "never-received": {
     title: "A message is never received",

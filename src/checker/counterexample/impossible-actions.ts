@@ -4,7 +4,7 @@
  *
  *     invariant Never: not enabled(abort)
  *     invariant Never: Writers = 1 => not enabled(abort)      // if Writers is 1
- *     on Vote when msg.term > term { assert False }
+ *     on Vote when msg.term > term { assert False, "impossible" }
  */
 import { type Action, allCodeIn, type Expr, type Model, type Stmt } from "../../language/ir/index.ts";
 

@@ -192,9 +192,10 @@ function premiseParts(model: Model, { properties }: Verdict, seen: SeenMarks): r
     });
   };
   const isPossible = (fixed: readonly Expr[]) => !fixed.some((condition) => seen.rulesOut(condition));
-  for (const { property, span, mark, fixed, isDenied } of coverageMarksOf(model).implications) {
+  for (const { property, span, mark, fixed, conclusion } of coverageMarksOf(model).implications) {
     const verdict = verdicts.get(model.properties[property]?.name ?? "")?.verdict;
-    if (verdict === "holds") note(span, seen.mark(mark), !seen.mark(mark) && (isDenied || !fixed.some(isPossible)));
+    if (verdict === "holds")
+      note(span, seen.mark(mark), !seen.mark(mark) && (seen.rulesOut(conclusion) || !fixed.some(isPossible)));
   }
   for (const { name, antecedents } of model.behaviours.properties) {
     const { verdict, empty = [], inapplicable = [] } = verdicts.get(name) ?? {};

@@ -70,7 +70,6 @@ export interface Job {
   readonly modelWith?: (settings: readonly Setting[]) => Phase<Model>;
   /** The program that the model is from. It is a function, so that traversals do not enter it. */
   readonly program: () => Pick<Program, "units" | "ignoreComments">;
-  /** The earlier texts of the bundled models that the job uses. */
   /** Lowers the model with Byzantine processes that refuse every handshake, and with the same properties. */
   readonly modelWithRefusals?: () => Model | undefined;
   /** The earlier texts of the bundled models that the job uses. It is a function, so that traversals do not enter them. */

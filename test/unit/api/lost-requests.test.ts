@@ -101,7 +101,7 @@ it("warns if `simulate` gets its options where `lockstep` takes them", async () 
 it("a strict `check` is undecided if a limit ends the search for warnings", async () => {
   const { runBriefly } = Supervisor.prototype;
   vi.spyOn(Supervisor.prototype, "runBriefly").mockImplementation(function (this: Supervisor, work) {
-    if (String(work).includes("warningsOf")) throw new Cancelled("time");
+    if (String(work).includes("vacuityOf")) throw new Cancelled("time");
     return runBriefly.call(this, work);
   });
   expect((await check(file)).report).toBe("");

@@ -18,8 +18,8 @@ export interface Antecedent {
    * The enclosing conditions that depend only on parameters. If one is false, the implication is intentionally unused.
    */
   readonly fixed: readonly Expr[];
-  /** Whether the implication claims that it is never true, as `bad => False` does. */
-  readonly isDenied: boolean;
+  /** The final conclusion: `c` in `a => (b => c)`. If it is `False`, the implication claims that its premises never hold. */
+  readonly conclusion: Expr;
 }
 
 interface Candidate extends Antecedent {
@@ -141,7 +141,7 @@ function collectInLogic(expr: Extract<Expr, { kind: "logic" }>, use: Use): reado
         formula: left,
         fixed: [],
         varies: readsState(left),
-        isDenied: concludesFalse(right),
+        conclusion: finalConclusion(right),
       };
       const inside = collect(right, use).map((item) => ({ ...item, formula: both(left, item.formula) }));
       return [own, ...guardedBy(left, inside)];
@@ -165,10 +165,8 @@ function collectInLogic(expr: Extract<Expr, { kind: "logic" }>, use: Use): reado
   }
 }
 
-const concludesFalse = (expr: Expr): boolean =>
-  expr.kind === "logic" && expr.operator === "implies"
-    ? concludesFalse(expr.operands[1]!)
-    : expr.kind === "literal" && expr.value === false;
+const finalConclusion = (expr: Expr): Expr =>
+  expr.kind === "logic" && expr.operator === "implies" ? finalConclusion(expr.operands[1]!) : expr;
 
 const guardedBy = (condition: Expr, all: readonly Candidate[]): readonly Candidate[] =>
   isFixed(condition) ? all.map((item) => ({ ...item, fixed: [...item.fixed, condition] })) : all;

@@ -23,8 +23,7 @@ export interface ImplicationMark {
   readonly formulas: readonly Expr[];
   /** For each formula, the enclosing conditions that depend only on parameters. */
   readonly fixed: readonly (readonly Expr[])[];
-  /** Whether the property claims that the mark is never covered. */
-  readonly isDenied: boolean;
+  readonly conclusion: Antecedent["conclusion"];
 }
 
 export interface CoverageMarks {
@@ -68,8 +67,8 @@ function assignMarks(model: Model): CoverageMarks {
       const [first] = items;
       if (!first) continue;
       const formulas = items.map((item) => item.formula);
-      const { span, isDenied } = first;
-      implications.push({ span, formulas, fixed: items.map(({ fixed }) => fixed), isDenied, property, mark: take() });
+      const { span, conclusion } = first;
+      implications.push({ span, formulas, fixed: items.map(({ fixed }) => fixed), conclusion, property, mark: take() });
     }
   }
   return { count, actions, forged, picks, implications };

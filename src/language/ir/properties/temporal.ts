@@ -169,11 +169,12 @@ export class TemporalTranslator {
   #predicate(expr: Expr, names: Substitution): Formula {
     const atom = this.#atoms.formula(expr, names);
     if (!this.#antecedents.isAsserted) return atom;
-    for (const { formula, fixed, span, isDenied } of antecedentsOf(expr, "atom")) {
+    for (const { formula, fixed, span, conclusion } of antecedentsOf(expr, "atom")) {
       // These conditions are evaluated without their guards, which must add no model error.
       if (fixed.some(canFail)) continue;
       const from = this.#antecedents.count;
-      // A denied condition keeps its atom, because stored searches have a label for each.
+      const isDenied = conclusion.kind === "literal" && conclusion.value === false;
+      // The premise of `bad => False` keeps its atom, because stored searches have a label for each.
       const condition = this.#atoms.formula(formula, names);
       if (!isDenied) this.#antecedents.add("condition", span, condition, true);
       for (const one of fixed) this.#antecedents.guard(from, this.#atoms.formula(one, names), false);

@@ -188,9 +188,9 @@ describe("an implication", () => {
     const text = counter(
       "define big(v: 0..3) = v = 3 => x = 0",
       "invariant A: ∀ v ∈ 0..2: x = v => big(x)",
-      "invariant B: if x > 1 then (x = 2 => True) else (x = 2 => False)",
-      "invariant C: x > 0 => (x = 3 => False)",
-      "invariant D: ∀ v ∈ {w for w in 0..3 where w = x}: v = 3 => False",
+      "invariant B: if x > 1 then (x = 2 => True) else (x = 2 => x = 0)",
+      "invariant C: x > 0 => (x = 3 => x = 0)",
+      "invariant D: ∀ v ∈ {w for w in 0..3 where w = x}: v = 3 => x = 0",
     );
     expect(await warningsIn(text)).toEqual([
       `empty-implication 5 ${never}`,
@@ -205,13 +205,13 @@ describe("an implication", () => {
       "state last: Option<0..3> = None",
       "action note { last := Some(x) }",
       "invariant A: last ≠ None => (last.value = 2 => True)",
-      "invariant B: last = None or (last.value = 3 => False)",
+      "invariant B: last = None or (last.value = 3 => last = None)",
     );
     expect(await warningsIn(text)).toEqual([`empty-implication 8 ${never}`]);
   });
 
   it("is not reported if its premise depends only on parameters", async () => {
-    expect(await warningsIn(counter("invariant A: N = 3 => (x = 3 => False)", "invariant B: N > 2 => False"))).toEqual(
+    expect(await warningsIn(counter("invariant A: N = 3 => (x = 3 => x = 0)", "invariant B: N > 2 => False"))).toEqual(
       [],
     );
   });
