@@ -4,7 +4,7 @@
  */
 
 import { basename, join } from "node:path";
-import { closest, type Rule, rules, wordsOfText } from "../../base/source/index.ts";
+import { closest, modelWarningRules, type Rule, type RuleId, rules, wordsOfText } from "../../base/source/index.ts";
 import { legacyRules } from "../../base/source/legacy-rules.ts";
 import { readSource } from "../../host/files.ts";
 import type { Host } from "../../host/host.ts";
@@ -94,13 +94,23 @@ export function explanationOf(topic: string, host: Host): Explanation | undefine
   const isNamed = (name: string) => [wanted, `${wanted}s`].includes(name.toLowerCase());
   // The keyword `state` is not the statistic `states`.
   const name = Object.keys(entries).find(word === plain ? (one) => one === plain : isNamed) ?? verdictTermFor(wanted);
-  const rule = name === undefined ? undefined : { name, ...entries[name]! };
+  const rule = name === undefined ? undefined : { name, ...withAdviceOnWarning(name, entries[name]!) };
   const pages = pagesOf(host);
   const moved =
     legacyPages.get(/^docs\/(?:internals\/)?(.+)\.md$/.exec(wanted)?.[1] ?? "") ?? legacySections.get(wanted);
   let page = pages.find((one) => isNamed(one.name) || one.name === moved);
   if (!page && !rule) page = word ? sectionAbout(word, host) : pageForWord(wanted, pages);
   return rule || word || page ? { rule, meanings: word ? meaningsOf(word) : [], page } : undefined;
+}
+
+function withAdviceOnWarning(name: string, rule: Rule): Rule {
+  const warning = modelWarningRules[name as RuleId];
+  if (!warning) return rule;
+  const doubt = warning.castsDoubt
+    ? " It casts doubt on runs of real code, so it also fails a strict `conform()` or `explore`."
+    : "";
+  const advice = `To accept such a warning, write \`// lockstep-ignore ${name}: reason\` above its line.${doubt}`;
+  return { ...rule, explanation: `${rule.explanation}\n\n${advice}` };
 }
 
 function languageWordFor(text: string): string | undefined {
