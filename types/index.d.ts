@@ -95,7 +95,7 @@ export interface CheckOptions extends ModelOptions {
   readonly signal?: AbortSignal;
 }
 /** The result of checking one configuration of a model. Field names match those of `check --json`. */
-export interface CheckResult {
+export interface CheckResult extends WithAcceptedWarnings {
   readonly model: string;
   readonly config: string;
   /**
@@ -136,6 +136,8 @@ export interface CheckResult {
   readonly otherConfigurations?: readonly string[];
   /** The names of the model's proofs, which only `prove` runs. Absent if there are none. */
   readonly proofsNotRun?: readonly string[];
+  /** The wholes that `isQuorum(S)` has inferred for computed sets of integers. Absent if there are none. */
+  readonly inferredQuorums?: readonly InferredQuorum[];
   readonly states: number;
   /** Present if the counts are of states without dead data: the variables and messages to which that applies. */
   readonly reduced?: {
@@ -238,13 +240,13 @@ export interface ConformOptions extends Pick<ModelOptions, "set"> {
   readonly maxTime?: number;
   /** The maximum number of missing events to guess in one gap (default 8). */
   readonly gap?: number;
-  /** Whether a log with `warnings`, such as an unlogged fault or a reordering, is `unknown`, not `accepted`. */
+  /** Whether a log with `warnings`, such as an unlogged fault or a misleading invariant, is `unknown`, not `accepted`. */
   readonly strict?: boolean;
   /** Cancels the check until its search begins. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 /** The result of {@link conform}. Field names match those of `conform --json`. */
-export interface ConformResult {
+export interface ConformResult extends WithAcceptedWarnings {
   readonly model: string;
   /**
    * `rejected`: the model cannot explain an event, or a key does not finish. `violated`: it can, but an invariant or
@@ -485,7 +487,8 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   /**
    * Whether a condition also fails if it returns `0`, `null` or `""`, or `undefined` although it returns `true` in other
    * states, and whether a search is inconclusive if every HTTP request is rejected before it reaches a store (default
-   * false, which only warns). With `model`, a change must also be one visible step, or one of `sequences`.
+   * false, which only warns). With `model`, a change must also be one visible step, or one of `sequences`, and the
+   * model must have no warning that casts doubt on the pass.
    */
   readonly strict?: boolean;
   /** Environment variables of the nodes, in addition to the real ones. `undefined` removes one. */
@@ -574,7 +577,7 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
 /** The result of {@link explore}. */
 export type ExploreResult = Extract<ExploreOutcome, {
   readonly verdict: "holds";
-}> & WithChecks & {
+}> & WithChecks & WithAcceptedWarnings & {
   /** Set with `operations`. The other fields then sum up its cases. */
   readonly operations?: OperationsOutcome;
 };
@@ -674,7 +677,7 @@ export declare function load(model: string | URL | ModelText, options?: LoadOpti
  * The result of {@link lockstep}. With several searches, the counts are sums, and `never` holds for all of them. Like
  * `checks`, `cutBy` and `reachable` are not enumerable.
  */
-export interface LockstepResult extends Report, SearchExtent, WithChecks {
+export interface LockstepResult extends Report, SearchExtent, WithChecks, WithAcceptedWarnings {
   /** The values that the searches tried for each of the code's `readings`. Absent if it has none. */
   readonly readings?: readonly ReadingDomain[];
   /** The statistics of each named search, if the `search` option selected any. */
@@ -766,7 +769,7 @@ export interface ProveOptions extends ModelOptions {
   readonly signal?: AbortSignal;
 }
 /** The result of one proof. Field names match those of `prove --json`. */
-export interface ProveResult extends ProofSummary {
+export interface ProveResult extends ProofSummary, WithAcceptedWarnings {
   /** The warnings about the model and its settings, each of which fails a `strict` proof. Absent if there are none. */
   readonly warnings?: readonly Diagnostic[];
   /** For `violated` and `error`: a run from an initial state. */
@@ -812,7 +815,7 @@ export interface SimulateOptions extends Pick<Options, "config" | "set" | "signa
   readonly validate?: "sample" | "all" | "none";
 }
 /** Statistics of a simulation in which every run passed. `runs`, `steps` and `operations` cover the protocol's own size. */
-export interface SimulateResult extends Assumptions {
+export interface SimulateResult extends Assumptions, WithAcceptedWarnings {
   readonly runs: number;
   /** The total number of calls into the implementation. */
   readonly steps: number;
@@ -1886,6 +1889,15 @@ export interface CheckItem {
   readonly file?: string;
   readonly line?: number;
 }
+/** A call `isQuorum(S)` of a computed set of integers. */
+export interface InferredQuorum {
+  /** The place of the call, as `file:line`. */
+  readonly source: string;
+  /** What it needs a majority of, such as `1..5`. */
+  readonly whole: string;
+  /** The call with that second argument, or with `…` if the whole is not made of ranges. */
+  readonly explicitCall: string;
+}
 /** Something that a pass does not include, because it is outside the scope of the command. */
 export interface UncheckedItem extends Pick<CheckItem, "suite" | "name"> {
   readonly reason: string;
@@ -1974,6 +1986,8 @@ export interface ProofScope {
   readonly caveat?: string;
   /** The axioms that the model exempts itself from, and the parts that a variant removes. */
   readonly exemptions: readonly string[];
+  /** The wholes that `isQuorum(S)` has inferred for computed sets of integers. Absent if there are none. */
+  readonly inferredQuorums?: readonly InferredQuorum[];
 }
 /** An event that a mapping's `read` finds in a line. */
 export interface LogEvent {
@@ -2078,6 +2092,13 @@ export interface ModelEvent {
     readonly received?: MessageView;
     readonly sent?: readonly MessageView[];
   };
+}
+/** The `acceptedWarnings` property of a result. */
+interface WithAcceptedWarnings {
+  /** The warnings that `// lockstep-ignore` comments accept, each with its reason. Absent if there are none. */
+  readonly acceptedWarnings?: readonly (Diagnostic & {
+    readonly reason: string;
+  })[];
 }
 /** The number of keys with each verdict. The last four add up to `total`. */
 interface KeyTotals {
