@@ -79,7 +79,7 @@ export interface Job {
   /** For a job from `withReleasedText`, the release and the reason. */
   readonly fallback?: { readonly release: string; readonly reason: string } | undefined;
   /** Set for the further searches of `withRoomForDuplicates`. */
-  readonly duplicates?: "none" | "bounded";
+  readonly duplicates?: "none" | "few" | "bounded";
   /** Whether the job uses the file's own values, with no overrides. */
   readonly isAsWritten: boolean;
   /**

@@ -56,6 +56,7 @@ export {
   hasUnlimitedDuplication,
   withCapacitiesAsBounds,
   withoutDuplicates,
+  withRoomForCopies,
 } from "./model/duplication.ts";
 export { canFail, maxRecursionDepth } from "./model/failing.ts";
 export { type HandshakeReceivers, handshakeReceiversOf, isHandshake } from "./model/handshakes.ts";

@@ -33,3 +33,20 @@ export const withoutDuplicates = (model: Model): Model => ({
   properties: [],
   behaviours: { ...model.behaviours, properties: [], timelock: undefined },
 });
+
+/**
+ * The model with room for each of `copies` duplicates to repeat all messages. It lacks the claims that something can happen,
+ * which may need more duplicates.
+ */
+export const withRoomForCopies = (model: Model, copies: number): Model => ({
+  ...model,
+  networks: model.networks.map(
+    (network): Network =>
+      canOverflowWithCopies(network) ? { ...network, capacity: network.capacity! * (copies + 1) + copies } : network,
+  ),
+  properties: model.properties.filter(({ kind }) => kind !== "reachable"),
+  behaviours: {
+    ...model.behaviours,
+    properties: model.behaviours.properties.filter(({ kind }) => kind !== "possible"),
+  },
+});

@@ -93,3 +93,23 @@ it("has an incarnation for each message in flight, and a new one", async () => {
     terminal when True`;
   expectOutcome(await check(text), holds);
 });
+
+it("does not cut the only step that shows the effect of a duplicate", async () => {
+  const batch = (capacity: number, count: string) => `model M
+    message Pay from Client to Server
+    message Charge from Server to Replica
+    network unordered capacity ${capacity}
+    process Client as client { task once { step ask { send Pay to server } } }
+    process Server as server {
+      durable pending: 0..2 = 0
+      on Pay { pending := min(pending + 1, 2) }
+      task batch { step settle when pending > 0 { for i in 1..${count} { send Charge to Replica } } }
+    }
+    process Replica as r[1..2] { durable charges: 0..2 = 0  on Charge { charges += 1 } }
+    fault duplication { of: Pay }
+    invariant Once: forall p in Replica: p.charges <= 1
+    terminal when True`;
+  expectOutcome(await check(batch(2, "pending")), modelError);
+  expectOutcome(await check(batch(4, "pending")), violated);
+  expectOutcome(await check(batch(2, "1")), holds);
+});
