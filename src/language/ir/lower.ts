@@ -21,6 +21,7 @@ import { elaborateProcedure } from "./code/procedures.ts";
 import { checkBounded } from "./declarations/bounded.ts";
 import { warnOfCapturedNames } from "./declarations/captured-names.ts";
 import { type Declared, declare, type TypeSubstitution } from "./declarations/declare.ts";
+import { warnOfTrimmedComparisons } from "./declarations/extra-keys.ts";
 import { ImportedValues } from "./declarations/imported-values.ts";
 import { reportClashingMembers } from "./declarations/imports.ts";
 import { initializers } from "./declarations/initial-values.ts";
@@ -257,6 +258,7 @@ function lowerUnit(
   if (!given) checkConfigurations(context, unit, claims, adjustableSettings);
   if (!given) checkProofs(context, unit, declared, claims, adjustableSettings);
   const progress = !given && lowerProgress(context, unit, state, claims, request);
+  warnOfTrimmedComparisons(context, model);
   warnOfIgnoredText(context, program, whole);
   warnOfCapturedNames(context, program, whole);
   context.runPostponed();

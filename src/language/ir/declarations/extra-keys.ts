@@ -1,7 +1,9 @@
 /** Drops the keys that the maps in an initial value or a parameter have beyond those of their declared types. */
+import { allCodeOf } from "../byzantine/queries.ts";
 import { checkedKeys, hasKeysOf } from "../expressions/map-joins.ts";
 import { conjunctionOf, isIn, localOf } from "../model/builders.ts";
-import type { Expr } from "../model/model.ts";
+import { haveSameKeys } from "../model/map-keys.ts";
+import type { Expr, Model } from "../model/model.ts";
 import { compatible, includes, join } from "../model/relations.ts";
 import { boundedPartsOf } from "../model/type-facts.ts";
 import { fieldNamed, type Type } from "../model/types.ts";
@@ -34,10 +36,12 @@ export function withoutExtraKeys(context: Context, value: Expr, type: Type): Exp
       ? value.where
       : conjunctionOf([...(value.where ? [value.where] : []), isIn(value.key, keys, span)], span);
     if (entry === value.value && where === value.where) return value;
+    if (!includes(type.key, value.key.type)) context.trimmedMaps.push(value);
     return { ...value, value: entry, where, type: { ...type, value: entry.type } };
   }
   // A proof also covers sizes at which no key is missing.
   if (hasKeysOf(context, value.type, type) || !(context.sizes || includes(value.type.key, type.key))) return value;
+  if (!haveSameKeys(value.type, type)) context.trimmedMaps.push(value);
   const [whole, local] = [context.local("map", value.type), context.local("key", type.key)];
   const key = localOf(local, span);
   const read: Expr = { kind: "index", collection: localOf(whole, span), index: key, type: value.type.value, span };
@@ -56,4 +60,21 @@ function staysWithin({ sizes }: Context, { key, binders }: Extract<Expr, { kind:
   if (domain?.kind !== "range" || !bounds) return false;
   const ends = [domain.low, domain.high].map((end) => (end.kind === "literal" ? (end.size ?? end.value) : undefined));
   return JSON.stringify(ends) === JSON.stringify([bounds.low, bounds.high]);
+}
+
+/** After `state done: Map<1..2, Bool> = fresh` has dropped a key, `done = fresh` is false even in the initial state. */
+export function warnOfTrimmedComparisons(context: Context, model: Model): void {
+  const [trimmed] = context.trimmedMaps;
+  if (!trimmed) return;
+  for (const code of allCodeOf(model)) {
+    if (code.kind !== "compare" || !compatible(code.left.type, code.right.type)) continue;
+    if (haveSameKeys(code.left.type, code.right.type)) continue;
+    context.warn({
+      rule: "type-mismatch",
+      span: code.span,
+      message: "these maps have different keys, so they are never equal",
+      hint: "give each map exactly the keys of its type",
+      related: [{ span: trimmed.span, message: "the extra keys of this value are dropped" }],
+    });
+  }
 }

@@ -52,6 +52,8 @@ export class Context extends Reporter {
   readonly bindings = new Map<number, Binding>();
   /** The constants that stand for a query, such as `up(p)`, about a fault that cannot occur. */
   readonly absentFaults = new WeakMap<object, FaultKind>();
+  /** The initial values and parameters whose extra keys are dropped. */
+  readonly trimmedMaps: Expr[] = [];
   readonly #postponed: (() => void)[] = [];
   #locals = 0;
   #numbers = 0;

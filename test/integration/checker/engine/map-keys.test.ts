@@ -1,5 +1,7 @@
 /** Tests that a map has exactly the keys of its type, in the interpreter and in the compiled engine. */
+
 import { describe, expect, test } from "vitest";
+import { runLine } from "../../apps/cli/option-effects.ts";
 import { agreedVerdict } from "./verdicts.ts";
 
 const wrongKeys = /has no value for|outside its key type|'s key/;
@@ -170,4 +172,12 @@ test.each([
     process Q as q { }
     invariant Same: not p.differs`;
   expect(await agreedVerdict(model)).toMatch(verdict);
+});
+
+test.each([
+  ["c != b", 15],
+  ["c = a", 0],
+])("after an initial value has lost a key, a strict check of `%s` exits with %i", async (formula, exit) => {
+  const text = `model M\n${maps("1..2", "0..2")}\nstate c: A = b\ninvariant I: ${formula}`;
+  expect(await runLine("m.spec --strict", { "m.spec": text })).toMatchObject({ exit });
 });
