@@ -20,7 +20,7 @@ export interface Diagnostic {
   readonly fix?: Fix;
   /** Related locations, such as the first of two declarations with the same name. */
   readonly related?: readonly { readonly span: Span; readonly message: string }[];
-  /** Marks a `no-effect` warning about text that can hide a violation, and is not merely unused. */
+  /** Marks a warning about text that can hide a violation, if others of its rule cannot. */
   readonly mayHideViolation?: boolean;
   /** For a warning: the `lockstep-ignore` comment that accepts it. */
   readonly acceptance?: { readonly reason: string; readonly span: Span };

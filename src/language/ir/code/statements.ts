@@ -82,6 +82,7 @@ function list(context: Context, code: BlockContext, scope: Scope, nodes: readonl
         span: node.span,
         message: `this statement never runs, because it follows \`${previous}\``,
         hint: `move it before the \`${previous}\`, or remove it`,
+        mayHideViolation: true,
       });
     if (node.kind === "let" && node.isMutable && !inner.inference) {
       const span = cover(node.span, nodes.at(-1)!.span);

@@ -106,6 +106,9 @@ function warnOfInitialPart(
       : `for ${states}, write \`${operator} (${textOf(claim.span)})\``;
   reporter.warn({
     rule: "initial-only",
+    // `always a and b` is meant as an invariant, which a run of real code can violate.
+    mayHideViolation:
+      kind !== "possible" && parts.every((part) => part.kind !== "temporal" || part.operator === "always"),
     span: expr.span,
     message: `\`${text}\` is evaluated only in the initial state, because no temporal operator covers it`,
     hint: isIndex
