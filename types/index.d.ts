@@ -2504,6 +2504,8 @@ interface ExploredModel {
   readonly hidden: readonly string[];
   /** The undeclared sequences of visible actions that single changes matched, as entries for the option `sequences`. */
   readonly sequences: readonly (readonly string[])[];
+  /** The temporal properties of the model, which are not checked. Absent if it has none. */
+  readonly temporalProperties?: readonly string[];
   /** If `as` returns a Map: the number of its distinct keys in all runs. */
   readonly keys?: number;
   /** The number of keys that were past the model's initial state before the code started. */

@@ -45,8 +45,10 @@ export class ModelCoverage {
     const visible = namesOf(
       own.filter((action) => [...summaryOf(action).writes.keys()].some((one) => this.#shown.has(qualifiedName(one)))),
     );
+    const temporalProperties = model.behaviours.properties.map(({ name }) => name);
     return {
       name: model.name,
+      ...(temporalProperties.length > 0 && { temporalProperties }),
       exercised: namesOf(own).filter((name) => this.#exercised.has(name)),
       neverExercised: namesOf(own).filter((name) => !this.#exercised.has(name)),
       hidden: namesOf(own).filter((name) => !visible.includes(name)),

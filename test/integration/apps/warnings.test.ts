@@ -36,6 +36,18 @@ const sources = [
     reaches: kinds.filter((kind) => kind !== "history"),
   },
   {
+    name: "a dead assertion",
+    rule: "no-effect",
+    model: 'procedure test() { return; assert False, "dead" }',
+    reaches: ["check", "conform", "explore"],
+  },
+  {
+    name: "half an invariant",
+    rule: "initial-only",
+    model: "property Half: always (lamp.lit or not lamp.lit) and not lamp.lit",
+    reaches: ["check", "conform"],
+  },
+  {
     name: "deprecated syntax",
     rule: "deprecated",
     model: "theory Old\nstate done: Bool\nliveness axiom Done: ◇ done",
@@ -280,4 +292,12 @@ invariant Charged: status = Paid => charged and status = Shipped => charged`;
   const result = await conform({ file: "order.spec", text }, { lines: [{ event: "ship" }] }, { mapping, strict: true });
   expect(result).toMatchObject({ verdict: "unknown", warnings: [{ rule: "misleading-precedence", line: 6 }] });
   expect(result.report).toContain("warning[misleading-precedence]");
+});
+
+it("`explore` names the temporal properties of its model, which it does not check", async () => {
+  const { output } = await observe(
+    argsOf("explore", projectOf({ model: "property Dark: always not lamp.lit" })),
+    hostOf(),
+  );
+  expect(output).toContain("not checked, because they are temporal: Dark");
 });

@@ -23,6 +23,7 @@ export function modelNotes(model: ExploredModel): readonly string[] {
       lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`),
     ),
     ...listed("types widened to fit the code", widened),
+    ...listed("not checked, because they are temporal", model.temporalProperties ?? []),
     ...(keys === undefined ? [] : ["not checked: properties across keys"]),
     ...(seededKeys ? [`not checked: the earlier steps of ${plural(seededKeys, "key")} in the initial data`] : []),
   ];
