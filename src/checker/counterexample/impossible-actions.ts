@@ -11,7 +11,10 @@ import { type Action, allCodeIn, type Expr, type Model, type Stmt } from "../../
 /** The value of a condition that depends only on parameters. Undefined for any other. */
 type FixedValue = (condition: Expr) => boolean | undefined;
 
-export function impossibleActions({ actions, properties }: Model, fixedValue: FixedValue): ReadonlySet<Action> {
+export function impossibleActions(
+  { actions, properties, behaviours }: Model,
+  fixedValue: FixedValue,
+): ReadonlySet<Action> {
   /** The bound variables that take every value of their type. */
   const universal = new Set<number>();
 
@@ -67,6 +70,12 @@ export function impossibleActions({ actions, properties }: Model, fixedValue: Fi
 
   return new Set([
     ...properties.flatMap(({ kind, formula }) => (kind === "invariant" ? disabledIf(formula, true) : [])),
+    ...behaviours.properties.flatMap(({ kind, written }) => {
+      const formula = kind === "possible" ? undefined : written?.();
+      return formula?.kind === "temporal" && formula.operator === "always"
+        ? disabledIf(formula.operands[0]!, true)
+        : [];
+    }),
     ...actions.filter(({ body }) => alwaysFails(body)),
   ]);
 }

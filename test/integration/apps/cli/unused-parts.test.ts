@@ -110,6 +110,7 @@ it.each([
   ["action late when seen and not asked { }", "invariant Never: forall q in P: not enabled(q.late)", []],
   ['on Ping when msg.n = 1 { if seen { assert False, "impossible" } }', "", ["default never-enabled"]],
   ['on Ping when msg.n = 1 { assert seen, "impossible" }', "", ["default never-enabled"]],
+  ["action late when seen and not asked { }", "property Never: always not enabled(P.late)", []],
   ["", "invariant Asked: forall q in P: q.seen and not q.asked => False", []],
   ["", "property Asked: always (p.seen and not p.asked => False)", []],
 ])("`%s` and `%s` get the warnings %j", async (code, declaration, expected) => {
