@@ -347,7 +347,8 @@ function lastName(node: Node): string | undefined {
   return Node.isPropertyAccessExpression(inner) ? inner.getName() : undefined;
 }
 
-const previousValueWord = /^(before|old|prev|last|initial|original|snapshot|saved|stored|persisted|durable|disk)/i;
+const previousValueWord =
+  /^(before|old(er)?|prev(ious(ly)?)?|last|initial|original|snapshot|saved|(re)?stored|persisted|durable|disk)s?$/i;
 
 /** Whether a word before the field `name` suggests a previous value, as in `oldState.term`, but not in `holder.term`. */
 function soundsPrevious(side: Node, name: string): boolean {

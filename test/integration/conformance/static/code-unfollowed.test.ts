@@ -6,15 +6,18 @@ const classWith = (body: string) => `class P { x = 0; items = []; handle(message
 const skippingWrite = (other: string, value: string) =>
   classWith(`this.x = ${value}; if (${other}.x !== this.x) persist(); send();`);
 
-it.each(["holder", "threshold", "ballast", "unsaved"])("does not take `%s` for a previous value", (name) => {
+it.each(["holder", "threshold", "ballast", "unsaved", "prevote"])("does not take `%s` for a previous value", (name) => {
   expect(durabilityFindings(skippingWrite(name, "1"))).toEqual(["sent-before-durable 1"]);
 });
 
-it.each(["old", "previous", "lastRequest", "state_before", "this.peer"])("only assumes it of `%s`", (name) => {
-  expect(durabilityFindings(skippingWrite(name, "1"))).toEqual([]);
-  expect(unfollowed(skippingWrite(name, "1"))).toEqual(["x: assumed to be compared with its previous value"]);
-  expect(durabilityFindings(skippingWrite(name, `${name}.x`))).toEqual(["sent-before-durable 1"]);
-});
+it.each(["old", "previous", "restored", "lastRequest", "state_before", "this.peer"])(
+  "only assumes it of `%s`",
+  (name) => {
+    expect(durabilityFindings(skippingWrite(name, "1"))).toEqual([]);
+    expect(unfollowed(skippingWrite(name, "1"))).toEqual(["x: assumed to be compared with its previous value"]);
+    expect(durabilityFindings(skippingWrite(name, `${name}.x`))).toEqual(["sent-before-durable 1"]);
+  },
+);
 
 it("accepts a change that may be rolled back", () => {
   const body = "const a = { ...this }; this.x++; if (message) this.x = a.x; if (a.x !== this.x) persist(); send();";
