@@ -9,17 +9,17 @@ if (!process.getBuiltinModule) {
   process.exit(151);
 }
 
-let args: readonly string[] = process.argv.slice(2);
-if (process.env.npm_command === "exec") {
-  const { withOptionsFromNpm } = await import("./apps/cli/npm-options.ts");
-  args = withOptionsFromNpm(args, process.env, console.error);
-}
+const typed = process.argv.slice(2);
+const { args, warnings } =
+  process.env.npm_command === "exec"
+    ? (await import("./apps/cli/npm-options.ts")).withOptionsFromNpm(typed, process.env, console.error)
+    : { args: typed, warnings: [] };
 const { tryPlainCheck } = await import("./apps/cli/fast-start.ts");
 
-if (!(await tryPlainCheck(args, import.meta.url))) {
+if (warnings.length > 0 || !(await tryPlainCheck(args, import.meta.url))) {
   const [{ mainOfProcess }, { createHost }] = await Promise.all([
     import("./apps/cli/main.ts"),
     import("./host/host.ts"),
   ]);
-  await mainOfProcess(args, createHost(import.meta.url));
+  await mainOfProcess(args, createHost(import.meta.url), warnings);
 }

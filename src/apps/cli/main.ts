@@ -54,7 +54,11 @@ export async function main(
 }
 
 /** Runs `main` as the whole process and sets `process.exitCode`. */
-export async function mainOfProcess(args: readonly string[], host: Host): Promise<void> {
+export async function mainOfProcess(
+  args: readonly string[],
+  host: Host,
+  warnings?: readonly Diagnostic[],
+): Promise<void> {
   // A user's mapping may call `process.exit` or await a promise that never settles. Node would then exit with 0 or 13,
   // which would be mistaken for verdicts.
   const onEarlyExit = () => {
@@ -66,7 +70,7 @@ export async function mainOfProcess(args: readonly string[], host: Host): Promis
   const { exit } = process;
   let verdict: number | undefined;
   process.exit = (code) => exit(Number(code) || process.exitCode || verdict);
-  verdict = await main(args, host);
+  verdict = await main(args, host, undefined, warnings);
   process.exitCode = verdict;
   process.off("exit", onEarlyExit).on("exit", () => {
     process.exitCode ||= verdict;

@@ -1,5 +1,7 @@
 /** Recovers or reports the options that npm takes for itself in `npx --no lockstep --all FILE` and `npm exec`. */
+
 import { optionsOf } from "../../base/options/index.ts";
+import type { Diagnostic } from "../../base/source/index.ts";
 import { type NpmSettings, npmCommandLineSettings, npmVariable } from "../../host/npm-settings.ts";
 import { subcommandAliases } from "./commands/index.ts";
 
@@ -14,17 +16,22 @@ const expansions = [
   ["--format", "format-package-lock", "true"],
 ] as const;
 
+const hint = "write Lockstep's options after `npx --no-install lockstep`";
+
 /** A short option with its value attached, as in `-cwide`, unless it starts like a setting of npm. */
 const attachedValue =
   /^(?!ca(?:$|che|file|ll)|cert|cidr|color|commit-|cpu|fetch-|force|foreground-|format-|fund|save|sbom-|scope|script-|search|shell|shrinkwrap|sign-|strict)(?:[cfs].|w\d)/;
 
-/** Returns `args` with the options that npm has taken, and names those through `print`. Changes `environment`. */
+/**
+ * Returns `args` with the options that npm has taken, and names those through `print`. An option that can only have been
+ * meant for Lockstep, and is lost, gets a warning. Changes `environment`.
+ */
 export function withOptionsFromNpm(
   args: readonly string[],
   environment: Record<string, string | undefined>,
   print: (line: string) => void,
   read?: (path: string) => string,
-): readonly string[] {
+): { readonly args: readonly string[]; readonly warnings: readonly Diagnostic[] } {
   // The options in `npm exec vitest --coverage` are not for a Lockstep that the tests start. Nor are ours for a child.
   const isStartedByNpm = /^["']?(?:\S*[\\/])?(?:lockstep|check)["']?$/.test(environment.npm_lifecycle_script ?? "");
   if (isStartedByNpm) delete environment.npm_lifecycle_script;
@@ -50,13 +57,12 @@ export function withOptionsFromNpm(
   const unclear = environment.npm_config_yes === "" ? unclearOptions(remaining, args) : [];
   const note = (options: readonly string[], outcome: string): void => {
     const flags = [...new Set(options.map((option) => `\`${option.split("=")[0]}\``))].join(", ");
-    if (flags)
-      print(
-        `note: npm took ${flags}, which Lockstep ${outcome}; write Lockstep's options after \`npx --no-install lockstep\``,
-      );
+    if (flags) print(`note: npm took ${flags}, which Lockstep ${outcome}; ${hint}`);
   };
   note(missing, "has recovered");
-  note([...incomplete, ...unclear], "cannot recover");
+  // The settings of other packages, such as `sass-binary-site`, have several words.
+  const lost = unclear.filter((option) => /^-[^-]{2,}$/.test(option));
+  note([...incomplete, ...unclear.filter((option) => !lost.includes(option))], "cannot recover");
   if (
     isStartedByNpm &&
     environment.npm_config_all === "true" &&
@@ -66,7 +72,15 @@ export function withOptionsFromNpm(
     print("note: npm's setting `all` is ignored; for Lockstep's option, write `npx --no-install lockstep --all`");
   const end = args.includes("--") ? args.indexOf("--") : args.length;
   // An option without its value comes last, where the parser refuses it.
-  return [...args.slice(0, end), ...missing, ...(incomplete.length > 0 ? incomplete.slice(0, 1) : args.slice(end))];
+  const rest = incomplete.length > 0 ? incomplete.slice(0, 1) : args.slice(end);
+  const warnings = lost.map(
+    (option): Diagnostic => ({
+      rule: "ignored-option",
+      message: `npm took \`${option}\`, which Lockstep cannot recover`,
+      hint,
+    }),
+  );
+  return { args: [...args.slice(0, end), ...missing, ...rest], warnings };
 }
 
 /** The long flags of the main command and of the subcommand `word`, each with its `<value>` or `[value]`. */

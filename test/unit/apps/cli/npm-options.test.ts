@@ -12,7 +12,7 @@ const environmentWith = (settings: Texts, script = "'lockstep'"): Texts => ({
 
 function recover(line: string, environment: Texts, files: Texts = {}): [line: string, notes: string] {
   const notes: string[] = [];
-  const args = withOptionsFromNpm(
+  const { args } = withOptionsFromNpm(
     line.split(" "),
     environment,
     (note) => notes.push(note),
@@ -38,7 +38,6 @@ it.each<[string, Texts, string, string]>([
   ["lib -- a", { models: "true" }, "lib --models", "--models"],
   ["N=1 a", { loglevel: "silent" }, "N=1 a", "-s"],
   ["a", { loglevel: "verbose" }, "a", "--verbose"],
-  ["a", { cwide: "true" }, "a", "-cwide"],
 ])("reports what `%s` has lost to %j", (line, settings, expected, flag) => {
   const note = expect.stringContaining(`\`${flag}\`, which Lockstep cannot recover`);
   expect(recover(line, environmentWith(settings))).toEqual([expected, note]);
@@ -57,4 +56,14 @@ it("leaves what npm's files set, unless the command line has changed it", () => 
   expect(recovered({})).toEqual(["a", ""]);
   expect(recovered({ depth: "5", exact: "true" })[0]).toBe("a --exact --depth=5");
   expect(recovered({ all: "true" })).toEqual(["a", expect.stringContaining("`all` is ignored")]);
+});
+
+it("warns of a lost short option, so that a strict check fails", () => {
+  const { warnings } = withOptionsFromNpm(
+    ["a"],
+    environmentWith({ cwide: "true", sass_binary_site: "x" }),
+    () => {},
+    () => "",
+  );
+  expect(warnings).toMatchObject([{ rule: "ignored-option", message: expect.stringContaining("`-cwide`") }]);
 });
