@@ -77,7 +77,8 @@ describe("a variant that needs a released text", { tags: "slow" }, () => {
   ])("warns once in `%s`", async (line) => {
     const { code, text } = await program.run(folder(), line.split(" "));
     expect(code, text).toBe(0);
-    expect(warningsIn(text), text).toHaveLength(1);
+    // A JSON report lists it too.
+    expect(warningsIn(text), text).toHaveLength(line.includes("--json") ? 2 : 1);
   });
 
   it("warns once in the library", () => {
