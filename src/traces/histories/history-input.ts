@@ -134,7 +134,7 @@ export function prepareHistory(
 
 /**
  * Reads a violated history again, without the guessed results of the operations that need no result. The `output` of an
- * `add` may be the sum, or a number of rows. Undefined if there are none.
+ * `add` may be the sum, or a number of rows. A Boolean is not ambiguous. Undefined if there are none.
  */
 export function withoutOptionalResults(
   path: string,
@@ -145,7 +145,7 @@ export function withoutOptionalResults(
   const { about, diagnostics, history } = input;
   if (!about) return undefined;
   const sameObject: HistoryOptions = { ...options, specify: () => ({ value: about.specification, diagnostics: [] }) };
-  const guessed = history.operations.filter((operation) => guessedFieldOf(operation, options));
+  const guessed = history.operations.filter((one) => guessedFieldOf(one, options) && typeof one.result !== "boolean");
   let plain: HistoryInput | undefined;
   for (const operations of groupBy(guessed, ({ call }) => call.name).values()) {
     const other = prepareHistory(path, source, sameObject, withoutGuessedResults(plain ?? input, operations, options));

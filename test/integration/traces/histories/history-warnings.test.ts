@@ -45,6 +45,14 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
   ["the same, declared as a row count", renamed("output", adds("1", "1")), 0, "--ignore-field output"],
   ["a row count and a right read in `output`", renamed("output", addThenRead("5")), 15],
   ["a row count and a wrong read in `output`", renamed("output", addThenRead("4")), 12],
+  [
+    "a failed `cas` that took effect",
+    renamed(
+      "output",
+      calls(['{"kind":"write","value":1}'], ['{"kind":"cas","from":1,"to":2}', "false"], ['{"kind":"read"}', "2"]),
+    ),
+    12,
+  ],
   ["a stale read in `output`", renamed("output", calls(put(), get("7"))), 12],
   ["an unwritten value in `output`", renamed("output", calls(get("7", "1"), put())), 12],
   ["sums in an unknown field", renamed("sum", adds("1", "1")), 15],
