@@ -82,6 +82,10 @@ function initialParts(
   ];
 }
 
+/** `always a and b` and `always a => b` are meant as invariants, which a run of real code can violate. */
+const isAboutSafety = (parts: readonly Code[]): boolean =>
+  parts.every((part) => part.kind !== "temporal" || part.operator === "always");
+
 const isSingleton = (expr: Expr): boolean => expr.kind === "set" && expr.items.length === 1;
 
 /** `parts` has all parts of the property. */
@@ -106,9 +110,7 @@ function warnOfInitialPart(
       : `for ${states}, write \`${operator} (${textOf(claim.span)})\``;
   reporter.warn({
     rule: "initial-only",
-    // `always a and b` is meant as an invariant, which a run of real code can violate.
-    mayHideViolation:
-      kind !== "possible" && parts.every((part) => part.kind !== "temporal" || part.operator === "always"),
+    mayHideViolation: kind !== "possible" && isAboutSafety(parts),
     span: expr.span,
     message: `\`${text}\` is evaluated only in the initial state, because no temporal operator covers it`,
     hint: isIndex
@@ -184,6 +186,7 @@ function warnOfNarrowOperator(reporter: Reporter, narrow: Operation, whole: Expr
   const rest = { ...whole, span: { ...whole.span, start: narrow.span.start } };
   reporter.warn({
     rule: "always-scope",
+    mayHideViolation: isAboutSafety(allCodeIn(whole)),
     span: narrow.span,
     message: `\`${narrow.operator}\` covers only the left side, so this means \`${closed} ${textOf({ ...whole.span, start: narrow.span.end })}\``,
     hint: `to cover both sides, write \`${widened(narrow, rest)}\`; to keep this meaning, write \`${closed}\``,
