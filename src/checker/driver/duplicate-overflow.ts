@@ -18,7 +18,7 @@ import { type Finding, type Verdict, verdictKind } from "../counterexample/index
 import type { Job } from "./selection.ts";
 import { parseSettings } from "./settings.ts";
 
-const fewDuplicates = 2;
+export const fewDuplicates = 2;
 
 /** Returns the result of `run` for the job, or for `withBoundedDuplicates` of it. */
 export async function withRoomForDuplicates<Result extends { readonly verdict: Verdict }>(

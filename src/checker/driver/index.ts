@@ -6,7 +6,7 @@ export { DisagreementError } from "./audit/disagreement.ts";
 export { type AxiomVerdict, axiomsOf, type CheckedAxiom, checkAxioms } from "./axioms.ts";
 export { checkJob, hasShortestTraces, unsupportedFeaturesOfJobs, witnessesOf } from "./check-job.ts";
 export { checkMembers } from "./check-members.ts";
-export { withBoundedDuplicates } from "./duplicate-overflow.ts";
+export { fewDuplicates, withBoundedDuplicates } from "./duplicate-overflow.ts";
 export type { CheckerEnvironment, CheckerSupervisor } from "./environment.ts";
 export type { Expectation } from "./expectation.ts";
 export { checkInvariants } from "./invariants.ts";

@@ -4,7 +4,7 @@
  */
 
 import { countsRepresentatives, type Verdict, verdictKind } from "../../checker/counterexample/index.ts";
-import { fairRefinements, isResumable, type Job, type JobResult } from "../../checker/driver/index.ts";
+import { fairRefinements, fewDuplicates, isResumable, type Job, type JobResult } from "../../checker/driver/index.ts";
 import { type Formula, type Model, namedOrders } from "../../language/ir/index.ts";
 import { diskText, diskWarnings, type EngineOptions, fallbackNotes, memoryAdvice } from "./disk.ts";
 import {
@@ -60,6 +60,9 @@ export function footnotesOf(result: JobResult, options: NoteOptions, isUnderPass
           verdict.statistics.cutBy?.map(({ bound }) => bound),
         )),
     ...livelockNotes(job.model, verdict),
+    ...(job.duplicates === "bounded" && verdictKind(verdict) === "holds"
+      ? [warning(`not checked: runs with more than ${fewDuplicates} duplicates that exceed the network's capacity`)]
+      : []),
     ...(simulation ? undecidedByWalks(job.model, verdict).map(warning) : []),
     ...fallbackNotes(result).map(warning),
     ...auditNotes(verdict).map(warning),

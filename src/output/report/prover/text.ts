@@ -189,7 +189,7 @@ function noteTexts({ searches, violation, limit, induction }: ProofResult, summa
       ? [`the ${induction.isUnfinished ? "induction" : "searches"} ended early: ${limitTexts[limit]}`]
       : []),
     ...(searches[0]?.fillsNetwork
-      ? ["a network overflows at the default size, which `check` reports as an error"]
+      ? ["a network overflows at the default size, which `check` may report as an error"]
       : []),
     ...(summary.notRequested.length > 0 ? [`not requested: ${summary.notRequested.join(", ")}`] : []),
   ];

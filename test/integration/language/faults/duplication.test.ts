@@ -111,5 +111,5 @@ it("does not cut the only step that shows the effect of a duplicate", async () =
     terminal when True`;
   expectOutcome(await check(batch(2, "pending")), modelError);
   expectOutcome(await check(batch(4, "pending")), violated);
-  expectOutcome(await check(batch(2, "1")), holds);
+  expectOutcome(await check(batch(2, "1")), holds, "not checked: runs with more than 2 duplicates");
 });
