@@ -3,7 +3,7 @@
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import { parse } from "./parse.ts";
 import { type PrintOptions, print } from "./print.ts";
-import { withMovedIgnoreComments } from "./printer/ignore-comments.ts";
+import { commentOnWholeBlock, withMovedIgnoreComments } from "./printer/ignore-comments.ts";
 import { isSameTree, withoutParentheses } from "./tree/equality.ts";
 import type { Comment, File } from "./tree/index.ts";
 import { divisionWarningsOf } from "./warnings/division.ts";
@@ -39,6 +39,11 @@ export function format(file: File, options: PrintOptions = {}): Phase<string> {
       .find((one, at) => !isSameTree(one, after[at], withoutParentheses));
     const hint = "add parentheses, rename what is named like a keyword, or replace any deprecated syntax by hand";
     return { diagnostics: [{ ...refusal("change its meaning"), span: changed?.span, hint }] };
+  }
+  const stranded = commentOnWholeBlock(file);
+  if (stranded && !commentOnWholeBlock(result)) {
+    const hint = "split the line yourself, and put the comment above the part that has the warning";
+    return { diagnostics: [{ ...refusal("separate a `lockstep-ignore` from its warning"), span: stranded, hint }] };
   }
   const edited = withMovedIgnoreComments(file, result);
   if (edited !== undefined) return format(parse({ path, text: edited }).value!, options);

@@ -1,7 +1,9 @@
 /** Keeps a trailing `lockstep-ignore` comment in force if formatting splits its line, by moving it above that line. */
-import { applyEdits, type SourceEdit, type Span, spanText } from "../../../base/source/index.ts";
+
+import { applyEdits, positionAt, type SourceEdit, type Span, spanText } from "../../../base/source/index.ts";
 import { tokenize } from "../lexer/tokenize.ts";
 import type { File } from "../tree/index.ts";
+import { nodesIn } from "../tree/walk.ts";
 import { ignoreDirective } from "../warnings/ignore-directive.ts";
 
 const ignoreCommentsIn = ({ comments }: File): readonly Span[] =>
@@ -24,4 +26,17 @@ export function withMovedIgnoreComments(file: File, formatted: File): string | u
     return [{ span: { ...code, end: comment.end }, text: `${spanText(comment)}\n${spanText(code)}` }];
   });
   return edits.length > 0 ? applyEdits(file.span.source.text, edits) : undefined;
+}
+
+/** The comment above or after a process or task on one line. Formatting would split off the parts that it covers. */
+export function commentOnWholeBlock(file: File): Span | undefined {
+  const lineOf = (offset: number): number => positionAt(file.span.source, offset).line;
+  return ignoreCommentsIn(file).find((comment) => {
+    const line = lineOf(comment.start) + (tokenCount(codeBefore(comment)) > 0 ? 0 : 1);
+    return nodesIn(file.units)
+      .filter(
+        (node) => /^(?:open )?(?:process|task)$/.test(node.kind) && /\{\s*[^\s}]/.test(spanText(node.span as Span)),
+      )
+      .some(({ span }) => lineOf((span as Span).start) === line && lineOf((span as Span).end) === line);
+  });
 }
