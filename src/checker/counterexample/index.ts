@@ -57,4 +57,4 @@ export {
   type Verdict,
   verdictKind,
 } from "./verdict.ts";
-export { type Vacuity, vacuityOf, warningsOf } from "./warnings.ts";
+export { type Vacuity, vacuityOf } from "./warnings.ts";

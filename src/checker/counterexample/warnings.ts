@@ -59,9 +59,6 @@ export function vacuityOf(machine: Machine, verdict: Verdict): Vacuity {
   };
 }
 
-export const warningsOf = (machine: Machine, verdict: Verdict): readonly Diagnostic[] =>
-  vacuityOf(machine, verdict).warnings;
-
 class SeenMarks {
   readonly #machine: Machine;
   readonly #model: Model;

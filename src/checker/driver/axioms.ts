@@ -4,16 +4,17 @@
  * it is used instead.
  */
 
-import { type Diagnostic, positionAt } from "../../base/source/index.ts";
+import { type Diagnostic, isAboutUnusedPart, positionAt } from "../../base/source/index.ts";
 import { expectedViolations, markAccepted } from "../../language/ir/index.ts";
 import type { PropertyDeclaration, Unit } from "../../language/syntax/tree.ts";
-import { couldFail, type Verdict, warningsOf } from "../counterexample/index.ts";
-import { createMachine, type Machine } from "../interpreter/index.ts";
+import { couldFail, type Verdict } from "../counterexample/index.ts";
+import { createMachine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
 import { withRoomForDuplicates } from "./duplicate-overflow.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import type { JobResult } from "./job-result.ts";
 import type { JobRequest, SearchRequest } from "./request.ts";
+import { warningsAfterSearch } from "./search-warnings.ts";
 import { checksProperty, isListed, type Job } from "./selection.ts";
 
 /** The verdict for one axiom in one model. */
@@ -76,11 +77,17 @@ export async function checkAxioms(
       const asked = { ...request, deadlock: checksProperty("deadlock", one) };
       return { machine: searched, verdict: await checkModel(searched, asked, watch) };
     });
-    // It is normal that an implication is vacuous in one member of a family.
-    const found = vacuityWarnings(machine, verdict, theories).filter(
-      ({ rule }) => job.member.length === 0 || rule === "held-up",
+    const axioms = verdict.properties.filter(({ name }) => theories.some((one) => hasAxiom(job, one.name.text, name)));
+    const ofAxioms = { ...job, wanted: axioms.map(({ name }) => name) };
+    const { warnings } = await warningsAfterSearch(
+      ofAxioms,
+      machine,
+      { ...verdict, properties: axioms },
+      request,
+      watch,
     );
-    return { verdict, warnings: [...job.warnings, ...markAccepted(found, job.program().ignoreComments)] };
+    const relevant = warnings.filter((one) => job.warnings.includes(one) || concernsAxioms(one, job));
+    return { verdict, warnings: markAccepted(relevant, job.program().ignoreComments) };
   });
   const checked: CheckedAxiom[] = [];
   for (const unit of theories) {
@@ -109,15 +116,12 @@ export async function checkAxioms(
   return checked;
 }
 
-/** Returns the search's warnings about axioms. Unused parts of the model may be meant for its other configurations. */
-function vacuityWarnings(machine: Machine, verdict: Verdict, theories: readonly Unit[]): readonly Diagnostic[] {
-  const properties = verdict.properties.filter(({ name }) =>
-    theories.some((one) => hasAxiom(machine, one.name.text, name)),
-  );
-  return warningsOf(machine, { ...verdict, properties }).filter(
-    ({ rule }) => rule === "empty-implication" || rule === "held-up",
-  );
-}
+/**
+ * Unused parts of the model may be meant for its other configurations. It is also normal that an implication is vacuous in
+ * one member of a family.
+ */
+const concernsAxioms = (warning: Diagnostic, { member }: Job): boolean =>
+  !isAboutUnusedPart(warning) || (warning.rule === "empty-implication" && member.length === 0);
 
 function oncePerJob<T>(compute: (job: Job) => T): (job: Job) => T {
   const known = new Map<Job, T>();

@@ -6,10 +6,9 @@
 import type { Diagnostic } from "../../base/source/index.ts";
 import { Cancelled } from "../../base/support/index.ts";
 import { defaultSampleAbove, markAccepted } from "../../language/ir/index.ts";
-import { type Finding, runScenario, vacuityOf, verdictKind } from "../counterexample/index.ts";
+import { type Finding, runScenario, verdictKind } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
-import { withoutRefutedRestartWarnings } from "./blocked-restarts.ts";
 import { checkModel } from "./check-model.ts";
 import { measureCoverage } from "./coverage.ts";
 import { withRoomForDuplicates } from "./duplicate-overflow.ts";
@@ -27,10 +26,10 @@ import type { CounterexampleCache } from "./families/counterexamples.ts";
 import type { JobResult, UnfinishedTask } from "./job-result.ts";
 import { profile } from "./profile.ts";
 import { planPartialOrder, planRemoval } from "./reduction-plan.ts";
-import { refusalWarnings } from "./refused-handshakes.ts";
 import { withReleasedTexts } from "./released-checks.ts";
 import type { JobRequest, SearchRequest } from "./request.ts";
 import { continuesAfterViolation, identityOf } from "./search-identity.ts";
+import { warningsAfterSearch } from "./search-warnings.ts";
 import { checksProperty, type Job, uniqueDiagnostics } from "./selection.ts";
 import { simulateModel, type WalkRequest } from "./simulate.ts";
 import { limitOf } from "./stopped.ts";
@@ -154,13 +153,7 @@ async function runOnce(job: Job, request: JobRequest, watch: CheckerSupervisor):
           watch.cancellable(() => job.model.runs.map((run) => runScenario(machine, run))),
         )
       : [];
-  const isDecided = !simulation && verdict.limit === undefined;
-  const warned = await runWithinLimit("warnings", async () => {
-    const { warnings, usedParts } = watch.cancellable(() => vacuityOf(machine, verdict));
-    const ofText = isDecided ? await withoutRefutedRestartWarnings(job.warnings, job.model, watch) : job.warnings;
-    const ofRefusals = isDecided && verdict.findings.length === 0 ? await refusalWarnings(job, request, watch) : [];
-    return { warnings: [...ofText, ...warnings, ...ofRefusals], usedParts };
-  });
+  const warned = await runWithinLimit("warnings", () => warningsAfterSearch(job, machine, verdict, request, watch));
   const warnings = [...(warned ?? job).warnings, ...(runs ?? []).flatMap((run) => run.warnings ?? [])];
   const unsought = request.compares && job.isNarrowedByUser ? unsoughtOutcomes(outcomes, verdict, asked.deadlock) : [];
   const others = requestedBesideExpected(job);

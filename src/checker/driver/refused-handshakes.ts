@@ -7,7 +7,7 @@ import type { CheckerSupervisor } from "./environment.ts";
 import { needsGraph } from "./needs-graph.ts";
 import { planPartialOrder, planRemoval } from "./reduction-plan.ts";
 import type { JobRequest, SearchRequest } from "./request.ts";
-import { checksProperty, type Job } from "./selection.ts";
+import { checksProperty, type Job, restrict } from "./selection.ts";
 import { planSymmetry } from "./symmetry.ts";
 
 /** A search that stops at a limit gives no warning. The verdict says in any case that no handshake is refused. */
@@ -21,7 +21,7 @@ export async function refusalWarnings(
   if (handshakes.length === 0 || !(deadlock || needsGraph(job.model))) return [];
   const refusing = watch.cancellable(() => job.modelWithRefusals?.());
   if (!refusing) return [];
-  const { properties, behaviours } = refusing;
+  const { properties, behaviours } = restrict(refusing, job.wanted);
   // What can happen if the process accepts can still happen if it has the choice.
   const model: Model = {
     ...refusing,

@@ -70,7 +70,7 @@ export interface Job {
   readonly modelWith?: (settings: readonly Setting[]) => Phase<Model>;
   /** The program that the model is from. It is a function, so that traversals do not enter it. */
   readonly program: () => Pick<Program, "units" | "ignoreComments">;
-  /** Lowers the model with Byzantine processes that refuse every handshake, and with the same properties. */
+  /** Lowers the model with Byzantine processes that refuse every handshake. */
   readonly modelWithRefusals?: () => Model | undefined;
   /** The earlier texts of the bundled models that the job uses. It is a function, so that traversals do not enter them. */
   readonly releasedTexts: () => readonly ReleasedText[];
@@ -182,7 +182,7 @@ export function selectJobs(path: string, library: Library, choice: SelectionOpti
 /**
  * By convention, a configuration named `deep` takes minutes, and is needed only to find bugs that require long traces.
  */
-const isDeep = ({ name }: Configuration): boolean => name === "deep";
+export const isDeep = ({ name }: Configuration): boolean => name === "deep";
 
 const hasScenarios = (unit: Unit): boolean => unit.declarations.some(({ kind }) => kind === "run");
 
@@ -364,10 +364,7 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
       return { ...phase, value: phase.value && restrict(phase.value, wanted) };
     },
     program: () => program,
-    modelWithRefusals: () => {
-      const { value } = lowered(choice.settings, true);
-      return value && restrict(value, wanted);
-    },
+    modelWithRefusals: () => lowered(choice.settings, true).value,
     releasedTexts: () => program.releasedTexts ?? [],
     withReleasedText,
     fallback: context.fallback,
@@ -449,7 +446,7 @@ function withClaims(wanted: readonly string[], model: Model): readonly string[] 
 }
 
 /** Returns the model with only the wanted properties. */
-function restrict(model: Model, wanted: readonly string[] | undefined): Model {
+export function restrict(model: Model, wanted: readonly string[] | undefined): Model {
   if (!wanted) return model;
   return {
     ...model,

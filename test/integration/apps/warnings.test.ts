@@ -48,6 +48,12 @@ const sources = [
     reaches: ["check", "conform"],
   },
   {
+    name: "a narrow `always`",
+    rule: "always-scope",
+    model: "property Narrow: always lamp.lit => not lamp.lit",
+    reaches: ["conform"],
+  },
+  {
     name: "deprecated syntax",
     rule: "deprecated",
     model: "theory Old\nstate done: Bool\nliveness axiom Done: ◇ done",
@@ -300,4 +306,26 @@ it("`explore` names the temporal properties of its model, which it does not chec
     hostOf(),
   );
   expect(output).toContain("not checked, because they are temporal: Dark");
+});
+
+it("the axiom table has the warnings that need a second search", async () => {
+  const model = `use "../spec/live.spec"
+model Pool
+message Job from Main to Worker
+network unordered capacity 0
+process Main as main { durable given: Bool = False  action give when not given { given := True; send Job to worker } }
+process Worker as worker { on Job { } }
+fault byzantine { of: Worker, forges: {} }
+fair weak give
+terminal when True
+satisfies Live with { finished = main.given }`;
+  const theory = "theory Live\nstate finished: Bool\naxiom Ends: eventually finished";
+  const host = createFakeHost(
+    new Map([
+      ["spec/live.spec", theory],
+      ["models/pool.spec", model],
+    ]),
+  );
+  const { exit, errors } = await observe(["spec/live.spec", "--all", "--strict"], host);
+  expect([exit, errors]).toEqual([15, expect.stringContaining("silence-not-checked")]);
 });

@@ -1,7 +1,7 @@
 /** Tests the warnings about temporal formulas that claim less than they appear to, and the ways to avoid them. */
 import { describe, expect, it } from "vitest";
 import { type Diagnostic, spanText } from "../../../../../src/base/source/index.ts";
-import { warningsOf } from "../../../../../src/checker/counterexample/index.ts";
+import { vacuityOf } from "../../../../../src/checker/counterexample/index.ts";
 import { createMachine } from "../../../../../src/checker/interpreter/index.ts";
 import { verified } from "../../../../fuzz/lowering/verifier.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
@@ -29,7 +29,7 @@ async function expectResult(text: string, expected: string, vacuous?: readonly s
   for (const engine of ["compiled", "interpreter"] as const) {
     const { verdict } = await examine(model, { engine });
     expect(verdict.properties).toMatchObject([{ verdict: expected }]);
-    const warnings = warningsOf(createMachine(model), verdict).map(shown);
+    const warnings = vacuityOf(createMachine(model), verdict).warnings.map(shown);
     if (vacuous) expect(warnings).toEqual(vacuous.map((one) => `empty-implication: ${one}`));
   }
 }
@@ -220,7 +220,7 @@ describe.each(["when", "bound"])("after a search that `%s` limits", (limit) => {
 it("describes a temporal operand of `or` in terms of behaviours", async () => {
   const model = modelIn(counter("not eventually x = 3 or always mode"));
   const { verdict } = await examine(model, {});
-  expect(warningsOf(createMachine(model), verdict)).toMatchObject([
+  expect(vacuityOf(createMachine(model), verdict).warnings).toMatchObject([
     { message: expect.stringContaining("every fair behaviour satisfies"), hint: expect.not.stringContaining("always") },
   ]);
 });
@@ -255,6 +255,6 @@ define costly(n: 0..3) = forall i, j in 0..99: i + j = x => x < n
   it("is tested for vacuity if the definition is memoized", async () => {
     const model = modelIn(counter("define ok = forall i, j in 3..99: i + j = x => mode  invariant P: ok"));
     const { verdict } = await examine(model, { engine });
-    expect(warningsOf(createMachine(model), verdict).map(shown)).toEqual(["empty-implication: i + j = x"]);
+    expect(vacuityOf(createMachine(model), verdict).warnings.map(shown)).toEqual(["empty-implication: i + j = x"]);
   });
 });

@@ -1,6 +1,6 @@
 /** Tests formulas that a finite prefix refutes at the boundary of the explored states, regardless of fairness. */
 import { describe, expect, it } from "vitest";
-import { warningsOf } from "../../../../../src/checker/counterexample/index.ts";
+import { vacuityOf } from "../../../../../src/checker/counterexample/index.ts";
 import { standardSample } from "../../../../sample.ts";
 import { check, summary } from "../../../../unit/checker/search/liveness/check.ts";
 import { finitePrefixTests } from "./finite-prefix.suite.ts";
@@ -52,7 +52,7 @@ it("a refinement that holds only because of a bound is reported like any other p
     model Above state n: 0..9 = 0 action inc when n < 9 { n += 1 } fair weak inc terminal when True`;
   const { machine, verdict } = await check(text);
   expect(verdict.properties).toMatchObject([{ name: "Above", verdict: "holds", heldUp: ["up"] }]);
-  expect(warningsOf(machine, verdict).map(({ rule }) => rule)).toEqual(["held-up"]);
+  expect(vacuityOf(machine, verdict).warnings.map(({ rule }) => rule)).toEqual(["held-up"]);
 });
 
 finitePrefixTests(standardSample);

@@ -2,7 +2,7 @@
 
 import { positionAt } from "../../../../../src/base/source/index.ts";
 import { Supervisor } from "../../../../../src/base/support/index.ts";
-import { type Verdict, warningsOf } from "../../../../../src/checker/counterexample/index.ts";
+import { type Verdict, vacuityOf } from "../../../../../src/checker/counterexample/index.ts";
 import { checkModel } from "../../../../../src/checker/driver/check-model.ts";
 import type { SearchRequest } from "../../../../../src/checker/driver/request.ts";
 import { createMachine } from "../../../../../src/checker/interpreter/index.ts";
@@ -28,7 +28,7 @@ export async function examine(model: Model, request: Partial<SearchRequest> = {}
     ...request,
   };
   const verdict = await checkModel(machine, asked, new Supervisor(host));
-  const warnings = warningsOf(machine, verdict).map(({ rule, message, span }) => {
+  const warnings = vacuityOf(machine, verdict).warnings.map(({ rule, message, span }) => {
     const line = span ? positionAt(span.source, span.start).line : 0;
     return `${rule} ${line} ${message}`;
   });

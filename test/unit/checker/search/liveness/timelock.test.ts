@@ -1,6 +1,6 @@
 /** Tests timelock detection with both engines. A state from which time can never advance is a model error. */
 import { describe, expect, it } from "vitest";
-import { warningsOf } from "../../../../../src/checker/counterexample/index.ts";
+import { vacuityOf } from "../../../../../src/checker/counterexample/index.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { allSymmetry } from "../../engine/symmetry/behaviours.ts";
 import { check } from "./check.ts";
@@ -107,7 +107,7 @@ describe("a timelock", () => {
     for (const engine of ["interpreter", "compiled"] as const) {
       const { machine, verdict } = await check(alarm(parts), { engine });
       expect(verdict.findings).toEqual([]);
-      expect(warningsOf(machine, verdict).filter(({ rule }) => rule === "held-up")).toMatchObject(
+      expect(vacuityOf(machine, verdict).warnings.filter(({ rule }) => rule === "held-up")).toMatchObject(
         isWarned ? [{ message: expect.stringContaining("within the bounds, time can never advance") }] : [],
       );
     }
