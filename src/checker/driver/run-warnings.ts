@@ -16,19 +16,33 @@ import {
   spanKey,
 } from "../../base/source/index.ts";
 import { cached } from "../../base/support/index.ts";
-import { expectsFailure, unusedIgnoreWarnings } from "../../language/ir/index.ts";
+import {
+  type Configuration,
+  configurations,
+  expectsFailure,
+  settingName,
+  unusedIgnoreWarnings,
+} from "../../language/ir/index.ts";
 import type { JobResult } from "./job-result.ts";
-import { configurationsOfAll, type Family, isJob, type Job } from "./selection.ts";
+import { configurationsOfAll, type Family, isDeep, isJob, type Job } from "./selection.ts";
 
 type Check = Job | Family;
 type Program = ReturnType<Job["program"]>;
 
 export interface LateWarning {
   readonly check: Check;
-  readonly warning: Diagnostic;
+  readonly warning: Diagnostic & { readonly failsOnlyIfDoubtful?: boolean };
 }
 
 const modelNameOf = (check: Check): string => (isJob(check) ? check.model.name : check.modelName);
+
+/** Whether a fault can have no effect in a configuration that sets it. No other configuration uses that setting. */
+const isAboutOwnFault = ({ rule, span }: Diagnostic, check: Check): boolean =>
+  rule === "no-effect" &&
+  isJob(check) &&
+  check.model.faults
+    .filter((fault) => span && encloses(fault.span, span))
+    .some(({ kind }) => check.configuration.settings.some((one) => settingName(one).startsWith(`${kind}.`)));
 
 export class RunWarnings {
   readonly #checks: readonly Check[];
@@ -66,8 +80,9 @@ export class RunWarnings {
       (one) => one.name !== check.name && modelNameOf(one) === modelNameOf(check) && !expectsFailure(one.configuration),
     );
     if (!hasOthers) return warnings;
-    this.#deferred.push(...warnings.filter(isAboutUnusedPart).map((warning) => ({ check, warning })));
-    return warnings.filter((warning) => !isAboutUnusedPart(warning));
+    const deferred = warnings.filter((one) => isAboutUnusedPart(one) && !isAboutOwnFault(one, check));
+    this.#deferred.push(...deferred.map((warning) => ({ check, warning })));
+    return warnings.filter((one) => !deferred.includes(one));
   }
 
   /** Returns the deferred warnings whose parts are still unused, and those about stale comments. */
@@ -82,22 +97,31 @@ export class RunWarnings {
   }
 
   /** A comment in a theory or in another file may serve other models, so it is not judged. */
-  #staleComments({ units, ignoreComments }: Program): readonly Diagnostic[] {
+  #staleComments({ units, ignoreComments }: Program): readonly LateWarning["warning"][] {
     const own = ignoreComments.filter(
       ({ span }) =>
         span.source.path === units[0]!.name.span.source.path &&
         !units.some((unit) => unit.kind === "theory" && encloses(unit.span, span)),
     );
     if (own.length === 0) return [];
-    const missing = units
-      .filter(({ kind }) => kind === "model")
-      .flatMap((unit) => configurationsOfAll(unit).filter(({ name }) => !this.#isCompleted(unit.name.text, name)));
+    const unchecked = (select: typeof configurations): readonly Configuration[] =>
+      units
+        .filter(({ kind }) => kind === "model")
+        .flatMap((unit) => select(unit).filter(({ name }) => !this.#isCompleted(unit.name.text, name)));
+    const missing = unchecked(configurationsOfAll);
     const isComplete = (rule: RuleId): boolean => {
       const { needs } = modelWarningRules[rule]!;
       // Linking has judged the rules that need only the text.
       return needs === "search" ? missing.every(expectsFailure) : needs === "settings" && missing.length === 0;
     };
-    return unusedIgnoreWarnings(own, [...this.#accepted.values()], isComplete);
+    const stale = unusedIgnoreWarnings(own, [...this.#accepted.values()], isComplete);
+    if (!unchecked(configurations).some(isDeep)) return stale;
+    // Hardly any run has `deep` and all the others, so the comment is reported, but fails no strict check.
+    return stale.map((one) => ({
+      ...one,
+      message: `${one.message}, unless \`deep\` has one`,
+      failsOnlyIfDoubtful: true,
+    }));
   }
 
   #isCompleted(model: string, configuration: string): boolean {

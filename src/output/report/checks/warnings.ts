@@ -14,7 +14,7 @@ export interface WarningOrigin extends Partial<Pick<CheckSubject, "suite" | "fil
    * concerns the run as a whole.
    */
   readonly listedIn?: "configuration" | "report";
-  /** Set where a released strict run passed with such a warning. It then fails only if its rule casts doubt on the pass. */
+  /** Whether it fails a strict run only if it casts doubt on the pass, as where a released strict run passed with it. */
   readonly failsOnlyIfDoubtful?: boolean;
   /** Set if this part of the run is strict by itself, as a system of `explore` can be. */
   readonly isStrict?: boolean;

@@ -113,3 +113,18 @@ it("the verdict counts an accepted warning once for all configurations", async (
   expect(output).toMatch(/all passed\n {2}1 accepted warning: never-enabled \(m.spec:7\)\n$/);
   expect(output).not.toContain("warning[");
 });
+
+it("reports a comment that only `deep` may need, and passes", async () => {
+  const text = `${counter}${comment}\n${down}\ncheck default { Max = 2 } expect holds\ncheck deep { Max = 1 } expect holds`;
+  expect(await runLine("m.spec --all --strict", { "m.spec": text })).toMatchObject({
+    exit: 0,
+    output: expect.stringContaining("unless `deep`"),
+  });
+});
+
+it("`fmt` does not split a process whose comment would then cover nothing", async () => {
+  const text = `${counter}process P as p { volatile b: Bool = False  action a when b { } } ${comment}`;
+  expect(await run(text)).toEqual(accepted);
+  const { errors, files } = await runLine("fmt m.spec --write", { "m.spec": text });
+  expect([errors, files]).toEqual([expect.stringContaining("not-formatted"), {}]);
+});

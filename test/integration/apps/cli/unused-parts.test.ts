@@ -86,6 +86,7 @@ process B as b { on Ping { } }
 fault loss { total: 1 }
 ${standard}check none { Room = 0 } expect holds`;
   expect(await warningsOf(text, "-c none")).toContain("none no-effect");
+  expect(await warningsOf(text.replace("Room = 0", "Room = 0, loss.total = 2"))).toEqual(["none no-effect"]);
   expect(await warningsOf(text)).toEqual([]);
 });
 
