@@ -54,6 +54,7 @@ export function impossibleActions(
           : [];
       }
       default:
+        // A claim that is not recognized leaves the warning in place.
         return [];
     }
   }

@@ -97,7 +97,7 @@ export interface Model {
   readonly removed: readonly Removed[];
   readonly histories: readonly ModelHistory[];
   readonly runs: readonly Run[];
-  /** Warnings about deprecated syntax in the model and the files that it uses. */
+  /** All warnings about the text of the model and the files that it uses, including the accepted ones. */
   readonly deprecations: readonly Deprecation[];
   /** The wholes that `isQuorum(S)` has inferred for computed sets of integers. Verdicts name them. */
   readonly inferredWholes?: readonly InferredWhole[];

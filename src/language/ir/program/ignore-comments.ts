@@ -103,6 +103,7 @@ function declarationSpans(part: Declaration | VariantEdit | ProcessEdit | TaskSt
     case "replace":
       return declarationSpans(part.by);
     default:
+      // Any other declaration is covered as a whole.
       return [part.span];
   }
 }
