@@ -18,7 +18,7 @@ import type { CaseSubject, FinishedCase, OperationSuite, SystemOutcome } from ".
 import { type Files, readSource, withTexts } from "../../host/files.ts";
 import { MemoryGuard } from "../../host/memory-guard.ts";
 import { pathOfModel } from "../../host/model-path.ts";
-import { roughDuration, type WarningOrigin } from "../../output/report/index.ts";
+import { quorumNotes, roughDuration, type WarningOrigin } from "../../output/report/index.ts";
 import type { FittedMachine } from "../../traces/logs/index.ts";
 import { sequencesProblem } from "../../traces/matching/index.ts";
 import { codeSupervisor } from "./code-supervisor.ts";
@@ -92,12 +92,17 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
   };
   const source = { file, scenario, loadTools };
   const input = { settings, source, realTime, saved, machine, createRunner };
+  const withQuorums = (explored: ExploredSystem): ExploredSystem => {
+    if (!machine || explored.outcome.verdict !== "holds") return explored;
+    const assumptions = [...new Set([...explored.outcome.assumptions, ...quorumNotes(machine.machine.model)])];
+    return { ...explored, outcome: { ...explored.outcome, assumptions } };
+  };
   if (!settings.operations) {
     if (saved?.case) return { problem: "the saved failure is from a system with `operations`, and this one has none" };
-    return exploreAsyncCode(input).finally(end);
+    return exploreAsyncCode(input).then(withQuorums).finally(end);
   }
   const suite = (await import("../../explore/operations/index.ts")).operationSuiteOf(input);
-  return "problem" in suite ? suite : exploreCases(suite, createRunner(), host).finally(end);
+  return "problem" in suite ? suite : exploreCases(suite, createRunner(), host).then(withQuorums).finally(end);
 }
 
 /** Goes on after a failure, up to an interrupt or the time limit. */

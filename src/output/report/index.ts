@@ -62,7 +62,7 @@ export {
 export { formatCounterexample } from "./verdict/counterexample.ts";
 export { expectationOf, expectationText } from "./verdict/expectation.ts";
 export { imageJson } from "./verdict/image.ts";
-export { type InferredQuorum, quorumFields } from "./verdict/inferred-quorums.ts";
+export { type InferredQuorum, quorumFields, quorumNotes } from "./verdict/inferred-quorums.ts";
 export {
   acceptedField,
   type JsonResult,

@@ -329,3 +329,12 @@ satisfies Live with { finished = main.given }`;
   const { exit, errors } = await observe(["spec/live.spec", "--all", "--strict"], host);
   expect([exit, errors]).toEqual([15, expect.stringContaining("silence-not-checked")]);
 });
+
+it.each(without("prove", "code", "history"))(
+  "%s names the whole that `isQuorum` has inferred, and passes",
+  async (kind) => {
+    const model = "invariant Most: isQuorum({ i for i in 1..3 where i < 3 or lamp.lit })";
+    const { exit, output } = await observe(argsOf(kind, projectOf({ model }), true), hostOf());
+    expect([exit, output]).toEqual([0, expect.stringContaining("took 1..3 as the whole")]);
+  },
+);

@@ -6,6 +6,7 @@ import { type Conclusion, conclusionOf, undecidedCheckLines, verdictMark } from 
 import { count, duration, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
+import { quorumFields, quorumNotes } from "../../verdict/inferred-quorums.ts";
 import { jsonDocument } from "../../verdict/json.ts";
 import { assumptionFields } from "../code/assumptions.ts";
 import { codeWarningLines } from "../code/code-warnings.ts";
@@ -69,6 +70,7 @@ export function simulatedRunsContent(runs: SimulatedRuns) {
       : []),
     ...(open === undefined && !failure ? neverTakenNotes(runs) : []),
     ...outputNotes(checks),
+    ...quorumNotes(model),
     ...(failure && stop ? [`the failing run was not minimized: ${stopText(stop)}`] : []),
   ];
   return { verdict, notes };
@@ -143,6 +145,7 @@ export function simulatedRunsJson(
         ...(result.neverTaken && !failure ? { neverTaken: result.neverTaken } : {}),
         ...(result.scope.changesMembership && { membershipChanges: sumOverSizes(result, ({ changes }) => changes) }),
         warnings: result.warnings,
+        ...quorumFields(model),
         ...assumptionFields({ ...result.scope, merged: result.merged }),
       },
       ...(failure

@@ -1,6 +1,7 @@
 /** Formats the result of checking logs key by key as an entry of `results` in the JSON document. */
 
 import type { FailureGroup } from "../../../../traces/logs/keys/index.ts";
+import { quorumFields } from "../../verdict/inferred-quorums.ts";
 import type { JsonResult } from "../../verdict/json.ts";
 import { keysVerdict } from "./keys-checks.ts";
 import {
@@ -64,6 +65,7 @@ export function keysJson(report: KeysReport) {
     file: paths[0] ?? "",
     files: paths,
     model: fitted.whole.name,
+    ...quorumFields(fitted.whole),
     config: "log",
     params: parametersJson(fitted),
     verdict: keysVerdict(report),

@@ -6,6 +6,7 @@ import { printable } from "../../text/escape.ts";
 import { count, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { crop, wrap } from "../../text/width.ts";
+import { quorumNotes } from "../../verdict/inferred-quorums.ts";
 import { coverageChecks, keysChecks, keysVerdict } from "./keys-checks.ts";
 import {
   exampleLines,
@@ -188,7 +189,7 @@ function modelNotes(report: KeysReport): readonly string[] {
   if (never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
   const { length } = fitted.whole.properties;
   if (length > 0) notes.push(`${plural(length, "property holds", "properties hold")} after every checked event`);
-  notes.push(...unevaluatedNotes(fitted));
+  notes.push(...unevaluatedNotes(fitted), ...quorumNotes(fitted.whole));
   if (log.hasKeys) notes.push("each key was checked by itself, so properties across keys were not");
   return notes;
 }

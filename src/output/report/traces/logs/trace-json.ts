@@ -2,6 +2,7 @@
 
 import { positionAt, type Span } from "../../../../base/source/index.ts";
 import { type BlockedEvent, type Conformance, verdictOf } from "../../../../traces/logs/index.ts";
+import { quorumFields } from "../../verdict/inferred-quorums.ts";
 import type { JsonResult } from "../../verdict/json.ts";
 import { skippedLinesJson } from "./skipped-lines.ts";
 import { invariantOutcome, logVerdict, searchLimits } from "./trace-checks.ts";
@@ -17,6 +18,7 @@ export function conformanceJson(report: ConformanceReport): JsonResult {
   return {
     file: path,
     model: fitted.whole.name,
+    ...quorumFields(fitted.whole),
     config: "log",
     params: parametersJson(fitted),
     verdict: logVerdict(report),

@@ -5,6 +5,7 @@
 
 import { sequenceNotes } from "../../conformance/code/assumptions.ts";
 import { count, plural } from "../../text/numbers.ts";
+import { quorumNotes } from "../../verdict/inferred-quorums.ts";
 import { requiredName } from "./required-actions.ts";
 import { assertionsName, invariantOutcome, logChecks, missingActionsOf } from "./trace-checks.ts";
 import { type ConformanceReport, positionName, stopText } from "./trace-lines.ts";
@@ -38,7 +39,7 @@ export function pathNotes(report: ConformanceReport): readonly string[] {
       );
   if (result.verdict !== "accepted") return notes;
   notes.push(...sequenceNotes(report.conformance.sequences));
-  notes.push(...unevaluatedNotes(fitted));
+  notes.push(...unevaluatedNotes(fitted), ...quorumNotes(fitted.whole));
   if (path.failsWithEveryGuess)
     notes.push(
       `the path uses a guess for ${plural(path.gaps, "gap")} of the log, and no other guess avoids a violation`,
