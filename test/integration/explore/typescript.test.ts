@@ -1,11 +1,15 @@
 /** TypeScript in a node does what the output of `tsc` does in Node, with each compiler and with none. */
+
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { cached } from "../../../src/base/support/index.ts";
 import { counterexampleOf, endsOf, Log } from "../../unit/explore/outcomes.ts";
 import { project } from "./project.ts";
+import { saveReflect } from "./reflect.ts";
+
+beforeAll(saveReflect);
 
 const compilers = {
   5: path.resolve("test/clients/node_modules/typescript-5"),

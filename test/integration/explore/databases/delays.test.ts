@@ -12,8 +12,8 @@ const db = await startPostgres(setup);
 const statementsIn = (steps) => steps.flatMap(({ event }) => (event.call?.statement ? event.call : []));
 
 it.each(Object.entries(applications))("finds a lost update among five requests on %s", async (_, file) => {
-  const { counterexample, statistics } = await outcomeOf(ticketSystem(db, file, false));
-  expect(counterexample).toMatchObject({ violation: { kind: "atEnd" }, isShortest: false });
+  const { counterexample, statistics, message, reason } = await outcomeOf(ticketSystem(db, file, false));
+  expect(counterexample, message ?? reason).toMatchObject({ violation: { kind: "atEnd" }, isShortest: false });
   expect(statistics.states).toBeLessThan(500);
   // The trace has only the application's statements, each with the line that caused it.
   const lines = readFileSync(file, "utf8").split("\n");

@@ -1,5 +1,6 @@
 /** What an instance leaves in an emitter or in a function of Node neither keeps it, nor runs in another one's steps. */
 // @module-tag node
+
 import { AsyncResource, createHook } from "node:async_hooks";
 import cluster from "node:cluster";
 import diagnostics from "node:diagnostics_channel";
@@ -13,6 +14,7 @@ import { runInNewContext } from "node:vm";
 import { expect, it, onTestFinished } from "vitest";
 import { endsOf, outcomeOf, sleep } from "../../../unit/explore/outcomes.ts";
 import { project } from "../project.ts";
+import { saveReflect } from "../reflect.ts";
 
 setFlagsFromString("--expose-gc");
 const collect = runInNewContext("gc");
@@ -179,7 +181,7 @@ it.each([
     "node_modules/reflect-metadata/index.js":
       "const data = new WeakMap(); (Reflect.providers ??= []).push(() => module); Reflect.defineMetadata = (_, value, target) => data.set(target, value)",
   });
-  onTestFinished(() => void ["providers", "defineMetadata"].map((key) => Reflect.deleteProperty(Reflect, key)));
+  onTestFinished(saveReflect());
   const standIns = name === "graceful-fs" ? { [name]: createRequire(import.meta.url).resolve(name) } : {};
   const outcome = await freeing((keep) => {
     const node = (handles) => listening(keep, handles.load(file).listen, () => {})(handles);
