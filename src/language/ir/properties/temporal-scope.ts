@@ -110,7 +110,7 @@ function warnOfInitialPart(
       : `for ${states}, write \`${operator} (${textOf(claim.span)})\``;
   reporter.warn({
     rule: "initial-only",
-    mayHideViolation: kind !== "possible" && isAboutSafety(parts),
+    mayHideViolation: kind !== "possible" && (isJunction || parent === expr) && isAboutSafety(parts),
     span: expr.span,
     message: `\`${text}\` is evaluated only in the initial state, because no temporal operator covers it`,
     hint: isIndex
