@@ -17,6 +17,7 @@ export {
   type KeysReport,
   type KeyTotals,
   logsName,
+  timeSuffix,
 } from "./logs/keys-examples.ts";
 export type { KeyFailures } from "./logs/keys-json.ts";
 export { keysContent } from "./logs/keys-text.ts";

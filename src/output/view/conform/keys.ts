@@ -12,6 +12,7 @@ import {
   keysChecks,
   keysContent,
   logsName,
+  timeSuffix,
 } from "../../report/traces/index.ts";
 import { emptyResult, emptyStep } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
@@ -77,7 +78,9 @@ function exampleRun(report: KeysReport, group: FailureGroup, title: string, tone
     remarks: [
       { label: "fails", lines: exampleReasons(group, Infinity).map((line) => line.trim()), place },
       ...labelledLines({
-        log: logged.flatMap(({ file, line, text }) => (file === undefined ? [] : `${file}:${line}  ${text}`)),
+        log: logged.flatMap(({ action, file, line, text, time }) =>
+          file === undefined ? [] : `${file}:${line}${timeSuffix(time)}  ${time === undefined ? text : action}`,
+        ),
         hint: exampleHints(report, group),
         also: listed.length > 0 ? listed.join(", ") : undefined,
       }),

@@ -6,6 +6,8 @@
  * No event overtakes an earlier one of its *sequence*: the lines that the mapping declares as `ordered`, or else the
  * events of one line. A time that goes backwards within a sequence counts as the latest time before it. Sequences
  * without times and versions all have rank 0, so they may interleave in any way.
+ *
+ * A batch is one sequence, in the order of its times, until `withSplitBatches` makes each of its events a line.
  */
 import { cached } from "../../../base/support/index.ts";
 import type { KeyEvent } from "./key-event.ts";
@@ -66,9 +68,15 @@ export class EventOrder {
   #lastIndexes: readonly number[] = [];
   /** For each index, the lowest version from there on. */
   #lowestVersions: readonly number[] | undefined;
+  readonly #logged: readonly KeyEvent[];
+  readonly #allowsRedelivery: boolean;
+  readonly #splitsBatches: boolean;
 
   /** `logged` is in the order of the files and their lines. `allowsRedelivery` adds to the possible copies. */
-  constructor(logged: readonly KeyEvent[], allowsRedelivery = false) {
+  constructor(logged: readonly KeyEvent[], allowsRedelivery = false, splitsBatches = false) {
+    this.#logged = logged;
+    this.#allowsRedelivery = allowsRedelivery;
+    this.#splitsBatches = splitsBatches;
     const { time, sequence } = logged[0]!;
     const hasVersions = logged.every(({ version }) => version !== undefined);
     this.by = hasVersions ? "version" : time !== undefined ? "time" : "entry";
@@ -93,6 +101,15 @@ export class EventOrder {
       this.by === "time" &&
       sequence === undefined &&
       logged.some((event, at) => event.file === logged[at - 1]?.file && event.time! < logged[at - 1]!.time!);
+  }
+
+  /** The orders of the same events if those of a batch count as separate lines. Undefined if that adds no order. */
+  withSplitBatches(): EventOrder | undefined {
+    const isLinked = ({ isBatched, sequence }: KeyEvent, index: number) =>
+      isBatched && sequence === undefined && this.#continuesLine(index);
+    return this.by === "time" && this.events.some(isLinked)
+      ? new EventOrder(this.#logged, this.#allowsRedelivery, true)
+      : undefined;
   }
 
   rankOf(event: KeyEvent): number {
@@ -241,6 +258,7 @@ export class EventOrder {
 
   #continuesLine(index: number): boolean {
     const [before, event] = [this.events[index - 1], this.events[index]];
+    if (this.#splitsBatches && event?.isBatched) return false;
     return before?.entry === event?.entry && before?.file === event?.file;
   }
 }

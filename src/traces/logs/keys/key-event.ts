@@ -7,6 +7,8 @@ export interface KeyEvent extends Position, Pick<ValidEvent, "content" | "time" 
   readonly file: LogFile;
   /** Its index among the events of its line. */
   readonly part: number;
+  /** Whether its line is a *batch*: one whose events, of any keys, do not all have the same time. */
+  readonly isBatched?: boolean;
   /** Equal for the events whose lines the mapping declares to be in order. Undefined without `ordered`. */
   readonly sequence: number | undefined;
   /** A hash that is equal for the copies of an event. Undefined if copies cannot be recognised. */

@@ -34,7 +34,24 @@ const stepsPerEvent = 20;
 /** The number of missing lines that are tried for one key where no version says how many there are. */
 const maxGuessedLines = 2;
 
+/**
+ * Batches are split only for a key that needs it. The additional orders could exhaust the search of a key that passes
+ * without them.
+ */
 export function verdictOfKey(model: KeyModel, order: EventOrder, log: KeyedLog): KeyVerdict {
+  const whole = verdictInOrder(model, order, log);
+  const split = passesWithoutFaults(whole) ? undefined : order.withSplitBatches();
+  if (!split) return whole;
+  const verdict = verdictInOrder(model, split, log);
+  return verdict.kind === "conforms" || whole.kind === "fails" || whole.kind === "undecided" ? verdict : whole;
+}
+
+const passesWithoutFaults = (verdict: KeyVerdict): boolean =>
+  verdict.kind === "conforms"
+    ? verdict.search.faults.length === 0
+    : (verdict.kind === "began earlier" || verdict.kind === "cut off") && !verdict.needsFaults;
+
+function verdictInOrder(model: KeyModel, order: EventOrder, log: KeyedLog): KeyVerdict {
   const { limits } = model.settings;
   const maxSteps = limits.places + stepsPerEvent * order.events.length;
   model.forgetIds();

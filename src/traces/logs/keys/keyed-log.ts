@@ -195,9 +195,10 @@ export class KeyedLog {
     this.#hasStamps ||= stamp !== undefined;
     const results = this.#apply(found, file.path, prefix);
     if (!this.#hasEvents.get(file)) this.#hasEvents.set(file, results.some(Boolean));
+    const events = results.map((given) => (given ? this.#reader.read(given) : undefined));
+    const isBatched = events.length > 1 && new Set(events.flatMap((event) => event?.time ?? [])).size > 1;
     let part = 0;
-    for (const given of results) {
-      const event = given ? this.#reader.read(given) : undefined;
+    for (const [at, event] of events.entries()) {
       if (!event) continue;
       const { time, version, id } = event;
       const content = this.#shared(event.content);
@@ -205,10 +206,11 @@ export class KeyedLog {
       const mayRepeat = (isUnique || time !== undefined) && this.#mapping.repeats !== false;
       const source = id === undefined ? text : `${version} ${id}`;
       const identity = mayRepeat ? hash(`${part} ${source}${content}`, 0) : undefined;
-      const sequence = this.#sequenceOf(file, given as LogEvent);
+      const sequence = this.#sequenceOf(file, results[at] as LogEvent);
       if (time === undefined && this.#mapping.deadline !== undefined)
         throw new MappingError("this event has no `time`, which the mapping's `deadline` needs");
-      const added = { content, time, version, file, line, entry, part, sequence, identity, isUnique };
+      const plain = { content, time, version, file, line, entry, part, sequence, identity, isUnique };
+      const added = isBatched ? { ...plain, isBatched } : plain;
       if (event.key !== undefined || !event.isProcessFault) this.#checkKeyed(event.key);
       this.#addEvent(event.key, prefix && id === undefined ? { ...added, container, stamp } : added);
       part += 1;

@@ -78,7 +78,17 @@ export interface ExampleStep {
   readonly line?: number;
   /** The original line. */
   readonly text?: string;
+  /** The event's time in milliseconds, if its line has events with different times. */
+  readonly time?: number;
 }
+
+/** What tells the events of a batch apart, to follow their `file:line`. */
+export const timeSuffix = (time: number | undefined): string =>
+  time === undefined ? "" : ` at time ${Number(time.toFixed(3))}`;
+
+/** The `file:line` of an event, with its time if the line is a batch. */
+export const eventPlace = ({ file, line, time, isBatched }: KeyFailure["event"]): string =>
+  `${file.path}:${line}${isBatched ? timeSuffix(time) : ""}`;
 
 /** Returns the steps of a group's example in the order in which the model took them, ending with the one that fails. */
 export function exampleSteps(
@@ -96,6 +106,7 @@ export function exampleSteps(
       file: event.file.path,
       line: event.line,
       text: conformance.texts.get(event) ?? "",
+      ...(event.isBatched && event.time !== undefined && { time: event.time }),
     };
   };
   const before = movesBefore(failure).map(({ event, steps }) => {
@@ -166,7 +177,7 @@ const maxAlsoBlocked = 4;
 export const exampleHints = (report: KeysReport, group: FailureGroup): readonly string[] => [
   ...group.example.failure.alsoBlocked
     .slice(0, maxAlsoBlocked)
-    .map(({ event, cause }) => `Also blocked: ${event.file.path}:${event.line}, where ${cause.text}.`),
+    .map(({ event, cause }) => `Also blocked: ${eventPlace(event)}, where ${cause.text}.`),
   ...remedyHints(report, group),
 ];
 
@@ -197,11 +208,11 @@ export function exampleLines(report: KeysReport, group: FailureGroup, paint: Pai
     failure.from.explained + Number(!failure.overdue?.isAtEnd) - steps.filter(({ file }) => file !== undefined).length;
   if (omitted > 0) lines.push(paint.faint(`    … ${plural(omitted, "earlier event")}`));
   for (const step of steps) {
-    const { node, file, line, text } = step;
+    const { node, file, line, text, time } = step;
     const action = node === undefined ? step.action : `${node}: ${step.action}`;
-    const place = file === undefined ? "not logged" : `${printable(file)}:${line}`;
+    const place = file === undefined ? "not logged" : `${printable(file)}:${line}${timeSuffix(time)}`;
     lines.push(`  ${step === steps.at(-1) ? paint.bad("✗") : " "} ${crop(action, width - 4)}    ${paint.faint(place)}`);
-    if (text) lines.push(paint.faint(`      ${crop(text, maxLineLength)}`));
+    if (text && time === undefined) lines.push(paint.faint(`      ${crop(text, maxLineLength)}`));
   }
   const hints = exampleHints(report, group).flatMap((hint) => wrap(hint, width - 4).map((line) => `    ${line}`));
   return [...lines, ...exampleReasons(group, width), ...hints];

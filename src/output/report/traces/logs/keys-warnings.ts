@@ -4,7 +4,7 @@ import type { KeyEvent } from "../../../../traces/logs/keys/index.ts";
 import { plural } from "../../text/numbers.ts";
 import { crop } from "../../text/width.ts";
 import { type AssumedFaultItem, faultCountsText, faultItemOf, faultPlacesText } from "./assumptions.ts";
-import { type KeysReport, someKeys } from "./keys-examples.ts";
+import { eventPlace, type KeysReport, someKeys } from "./keys-examples.ts";
 import { unevaluatedWarnings } from "./unevaluated.ts";
 import type { LogWarning } from "./warnings.ts";
 
@@ -119,7 +119,7 @@ function orderAssumption(report: KeysReport): LogWarning | undefined {
   return {
     name: "no reordering",
     text: `${log.hasKeys ? plural(size, "key") : "the events"} needed reordering, ${extent}${advice}`,
-    lines: [`${subject}${moved.file.path}:${moved.line} was moved earlier`],
+    lines: [`${subject}${eventPlace(moved)} was moved earlier`],
     place: placeOf(moved),
   };
 }
