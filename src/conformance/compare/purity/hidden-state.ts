@@ -12,7 +12,7 @@ import {
   type Inspector,
   type Observer,
   type PrivateField,
-  type Reachable,
+  Reachable,
   type Snapshot,
   unwatchedFields,
   variablesIn,
@@ -97,34 +97,69 @@ export class HiddenState {
     const steps = sample.filter(({ start }) => start);
     for (const { again } of steps) again();
     const changes = [...this.#changedVariables(), ...this.#changedFields()];
-    this.#findCells(changes);
+    this.#findCells(changes, ({ again }) => again(dependsOn(changes.map(({ name }) => name))));
     this.#reachable.trackNewGlobals();
     const latest = [...this.#reachable.objects.keys()].map((first) => [first, first.retake()] as const);
     const objects = latest.flatMap(([first, now]) => (first.equals(now) ? [] : [first]));
     if (changes.length + objects.length === 0) return;
     const cells = changes.flatMap(({ cell }) => cell ?? []);
     const values = cells.map((cell) => cell.get());
+    const changed = objects.map((first) => first.retake());
+    const roots = changed.flatMap(({ properties, entries }) => [...properties.values(), ...entries.flat()]);
+    const snapshots = [...latest.map(([, now]) => now), ...this.#createdObjects([...values, ...roots])];
     const putBack = () => {
-      for (const [, now] of latest) if (!now.equals(now.retake())) now.restore();
+      for (const now of snapshots) if (!now.equals(now.retake())) now.restore();
       for (const [at, cell] of cells.entries()) cell.set(values[at]);
     };
     const reset = (resetsWeak = true) => {
       for (const object of objects) if (resetsWeak || !object.isWeak) object.restore();
       for (const { cell, first } of changes) cell?.set(first);
     };
+    const undo = () => {
+      putBack();
+      this.#resetAllBut(changes);
+      // That may have called the code.
+      putBack();
+    };
     pendingRestore = putBack;
     try {
       this.#checkFromStart(changes, objects, reset);
       putBack();
       const candidates = [...cells, ...objects.flatMap((first) => this.#numbersOf(first))];
-      checkCounters(checkCounters(candidates, sample), steps);
+      checkCounters(checkCounters(candidates, sample, undo), steps, undo);
     } catch (problem) {
       // Restore the state later, so that another search in this process finds the same error.
-      pendingRestore = reset;
+      pendingRestore = () => {
+        putBack();
+        reset();
+      };
       throw problem;
     } finally {
+      undo();
       restoreHiddenState();
     }
+  }
+
+  /** Takes snapshots of the objects that `values` lead to, and that did not exist before the first call. */
+  #createdObjects(values: readonly unknown[]): readonly Snapshot[] {
+    const skips = (value: object) => typeof value === "function" || this.constants.has(value);
+    return [...new Reachable(this.#inspector, values, { skips }).objects.keys()];
+  }
+
+  /** Resets the variables and fields that only this check has changed, such as a flag that a large counter sets. */
+  #resetAllBut(known: readonly Change[]): void {
+    const others = [...this.#changedVariables(), ...this.#changedFields()].filter(
+      ({ name, holders }) =>
+        holders.length > 0 && !known.some((one) => one.name === name && one.holders.some((fn) => holders.includes(fn))),
+    );
+    this.#findCells(others, ({ again }) => {
+      try {
+        again();
+      } catch {
+        // The call may fail until they are reset.
+      }
+    });
+    for (const { cell, first } of others) cell?.set(first);
   }
 
   /**
@@ -164,7 +199,7 @@ export class HiddenState {
   }
 
   /** A getter and a setter for a variable can only be made inside a function that sees it, so calls are repeated until one runs. */
-  #findCells(changes: readonly Change[]): void {
+  #findCells(changes: readonly Change[], repeat: (call: RepeatableCall) => void): void {
     const isMissing = () => changes.some(({ cell }) => !cell);
     for (const holder of new Set(changes.flatMap(({ holders }) => holders)))
       this.#inspector.onEntry(holder, (entry) => {
@@ -180,7 +215,7 @@ export class HiddenState {
       });
     for (const call of this.#calls) {
       if (!isMissing()) break;
-      call.again(dependsOn(changes.map(({ name }) => name)));
+      repeat(call);
     }
   }
 
@@ -242,9 +277,9 @@ export class HiddenState {
 
 /**
  * Tests large counter values: a number that grows whenever the same calls are repeated becomes arbitrarily large in a
- * long-running node. Returns the numbers that these calls do not move steadily.
+ * long-running node. Returns the numbers that these calls do not move steadily. `undo` restores all hidden state.
  */
-function checkCounters(cells: readonly Cell[], calls: readonly RepeatableCall[]): readonly Cell[] {
+function checkCounters(cells: readonly Cell[], calls: readonly RepeatableCall[], undo: () => void): readonly Cell[] {
   const numbers = cells.filter((cell) => Number.isSafeInteger(cell.get()));
   if (numbers.length === 0) return [];
   const drift = () => {
@@ -256,13 +291,13 @@ function checkCounters(cells: readonly Cell[], calls: readonly RepeatableCall[])
   const [, second, third] = [drift(), drift(), drift()];
   const others: Cell[] = [];
   for (const [at, cell] of numbers.entries())
-    if (second[at] !== 0 && second[at] === third[at]) advance(cell, Math.sign(second[at]!), calls);
+    if (second[at] !== 0 && second[at] === third[at]) advance(cell, Math.sign(second[at]!), calls, undo);
     else others.push(cell);
   return others;
 }
 
 /** Only moves the counter in its own direction, because code may rely on never seeing a value twice. */
-function advance(cell: Cell, sign: number, calls: readonly RepeatableCall[]): void {
+function advance(cell: Cell, sign: number, calls: readonly RepeatableCall[], undo: () => void): void {
   // Try each value in a way that covers both `++count` and `count++`.
   for (const round of roundNumbers)
     for (const { again } of calls)
@@ -276,6 +311,7 @@ function advance(cell: Cell, sign: number, calls: readonly RepeatableCall[]): vo
         } catch (problem) {
           if (problem instanceof ImpureCodeError) throw problem;
           // A test may count calls in order to end a search that runs away.
+          undo();
           return;
         }
       }

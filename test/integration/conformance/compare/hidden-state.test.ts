@@ -294,6 +294,38 @@ it("leaves a test's counter and log as the search left them", { tags: "slow" }, 
   expect(calls).toBe(log.length);
 });
 
+it("accepts code that limits its calls, also if it remembers having reached the limit", { tags: "slow" }, async () => {
+  const usage = { calls: 0, limit: 1e6 };
+  let isSpent = false;
+  const Server = serverThat(() => {
+    isSpent ||= ++usage.calls > usage.limit;
+    if (isSpent) throw new Error("too many calls");
+    return false;
+  });
+  expect(await failureOf(lockModel, { Server })).toBe("nothing was found");
+  expect(isSpent).toBe(false);
+  expect(usage.calls).toBeLessThan(usage.limit);
+});
+
+it("restores an object that the code has created during the search", { tags: "slow" }, async () => {
+  let calls = 0;
+  let ids: Set<number> | undefined;
+  const Server = serverThat(() => {
+    ids ??= new Set();
+    return ids.size === ids.add(++calls).size;
+  });
+  await lockstep(lockModel, { Server });
+  expect(ids!.size).toBe(calls);
+});
+
+it("restores what a large counter has changed, even if that is an error", { tags: "slow" }, async () => {
+  let calls = 0;
+  const alarms: number[] = [];
+  const Server = serverThat(() => ++calls > 1e6 && alarms.push(calls) > 0);
+  expect(await failureOf(lockModel, { Server })).toContain("not deterministic");
+  expect(alarms).toEqual([]);
+});
+
 it("finds a set in a child program by restarting the program", { tags: "slow" }, async () => {
   const script = `
     const met = new Set();
