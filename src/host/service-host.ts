@@ -4,7 +4,7 @@
  */
 
 import { pathToFileURL } from "node:url";
-import { type AsyncService, ServiceServer, validateService } from "../explore/async-process/index.ts";
+import { type AsyncService, refusalAnswer, ServiceServer, validateService } from "../explore/async-process/index.ts";
 import { NodeError, withRuntime } from "../explore/runtime/index.ts";
 import { preloadFetchClasses } from "./fetch-classes.ts";
 
@@ -55,7 +55,7 @@ await withRuntime(async (runtime) => {
       });
     } catch (problem) {
       if (!(problem instanceof NodeError)) throw problem;
-      while (answers.length < lines.length) answers.push({ error: problem.message });
+      while (answers.length < lines.length) answers.push(refusalAnswer(problem));
     }
     write(answers.map((answer) => `${JSON.stringify(answer)}\n`).join(""));
   }

@@ -148,7 +148,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
           {
             name: `${code} against ${name}`,
             search: search?.name,
-            verdict: kind,
+            verdict: kind === "error" ? "rejected" : kind,
             why: explanation?.title,
             within: bounds,
             pairs: statistics.pairs,
@@ -160,19 +160,23 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
         ],
         differences: differencesOf(explanation),
         places: event.divergenceContext?.places.map(answerLocation),
-        next: repairs
-          ? `If the model is right, ${repairs.code}. If the code is right, ${repairs.model}.`
-          : explanation && (explanation.rows.length > 0 ? "Fix the code at the last step of `report`." : startupAdvice),
+        next:
+          kind === "error"
+            ? fixProblem
+            : repairs
+              ? `If the model is right, ${repairs.code}. If the code is right, ${repairs.model}.`
+              : explanation &&
+                (explanation.rows.length > 0 ? "Fix the code at the last step of `report`." : startupAdvice),
       };
     }
     case "searches": {
       const { decisive, kind, totals, extent, skipped, limit } = event.total;
       const result = {
         name: `${decisive.code} against ${decisive.model.name}, all searches`,
-        verdict: kind,
+        verdict: kind === "error" ? "rejected" : kind,
         pairs: totals.pairs,
-        neverTaken: kind === "violated" ? [] : totals.never,
-        neverReached: kind === "violated" ? undefined : extent.reachable?.unreached,
+        neverTaken: kind === "violated" || kind === "error" ? [] : totals.never,
+        neverReached: kind === "violated" || kind === "error" ? undefined : extent.reachable?.unreached,
         notRun: skipped.length > 0 ? skipped.map(({ name }) => name) : undefined,
         limit,
       };
@@ -183,7 +187,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       const { failure, runs } = result;
       const others = result.sizes.filter((size) => size.runs > 0);
       const validated = validatedRuns(result);
-      const verdict = failure ? "violated" : "inconclusive";
+      const verdict = !failure ? "inconclusive" : failure.violation.isUncheckable ? "rejected" : "violated";
       return {
         verdict,
         results: [
@@ -202,9 +206,12 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
           },
         ],
         differences: differencesOf(failure?.explanation.kind === "walk" ? failure.explanation.walk : undefined),
-        next: failure
-          ? `Fix the code at the last step of \`report\`, and rerun ${runName(failure.seed, failure.size)}. The \`lockstep\` tool may find a shorter trace and suggest edits.`
-          : nothingFound,
+        next:
+          verdict === "rejected"
+            ? fixProblem
+            : failure
+              ? `Fix the code at the last step of \`report\`, and rerun ${runName(failure.seed, failure.size)}. The \`lockstep\` tool may find a shorter trace and suggest edits.`
+              : nothingFound,
       };
     }
     case "exploration":
@@ -294,6 +301,8 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
   }
 }
 
+const fixProblem = "Fix the problem shown in `report` and call again.";
+
 function explorationPart(exploration: Exploration): AnswerPart {
   const { name, outcome, showPath } = exploration;
   const trace = exploredTrace(outcome, showPath);
@@ -313,7 +322,7 @@ function explorationPart(exploration: Exploration): AnswerPart {
     holds: undefined,
     violated:
       "Find the first step in `report` that the code does not handle correctly, and fix it. Do not weaken the condition or remove a fault.",
-    rejected: "Fix the problem shown in `report` and call again.",
+    rejected: fixProblem,
     inconclusive:
       "No violation was found, which proves nothing. Explore fewer nodes or faults without `seeds`, or raise the limit named in `report`.",
   };

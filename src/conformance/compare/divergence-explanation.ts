@@ -44,6 +44,8 @@ export interface DivergenceExplanation {
    * goal. `output`: it reaches the goal with a wrong output. `call`: a call into the code failed or was not pure.
    */
   readonly kind: "model" | "contract" | "goal" | "output" | "call";
+  /** Set for a `call` that shows only that the code cannot be checked, and not that it is wrong. */
+  readonly isUncheckable?: true;
   /** The name of the `output` check that fails. */
   readonly check?: string;
   readonly title: string;
@@ -76,6 +78,13 @@ export function matchLimitOf(divergence: Divergence, earlier: MatchLimitReached 
   return (event || overdue) && !(implementationError || breach || livelock || lost) ? earlier?.message : undefined;
 }
 
+const uncheckableField = ({
+  lost,
+  livelock,
+  implementationError,
+}: Divergence): Pick<DivergenceExplanation, "isUncheckable"> =>
+  lost || (livelock?.implementationError ?? implementationError)?.isUncheckable ? { isUncheckable: true } : {};
+
 export function explainDivergence(
   divergence: Divergence,
   nodes: readonly CodeNode[],
@@ -84,6 +93,7 @@ export function explainDivergence(
   const words = describeDivergence(divergence, nodes, model);
   return {
     ...words,
+    ...uncheckableField(divergence),
     notes: [
       ...words.notes,
       ...inputNotes(divergence),
@@ -105,13 +115,14 @@ export function explainDivergenceBriefly(
   const { pair, event, implementationError, breach } = divergence;
   const { machine } = model;
   const course = () => ({ divergence, machine, lastSteps: [] });
-  if (!event) return { ...describeDivergence(divergence, nodes, model), course };
+  if (!event) return { ...describeDivergence(divergence, nodes, model), ...uncheckableField(divergence), course };
   const rows = [...rowsTo(pair, machine), rowOf(pair.depth + 1, event, [], [], machine)];
   if (breach) return { ...explainContractViolation(breach), rows, course };
   const notes = [{ label: "note", text: "a limit was reached before the last step could be explained" }];
   const title = implementationError?.message ?? "the code takes a step that the model does not allow";
   return {
     kind: implementationError ? "call" : "model",
+    ...uncheckableField(divergence),
     title,
     rows,
     notes,

@@ -7,6 +7,8 @@ import { ImplementationError, type Self, type StepCall } from "../protocol/runti
 
 export interface RuleViolation {
   readonly kind: "contract" | "timing" | "property" | "goal" | "output" | "history" | "model" | "code";
+  /** Set for the kind `code` if the code cannot be checked, and may be right. */
+  readonly isUncheckable?: true;
   /** The rule's name in the protocol. */
   readonly rule: string;
   readonly why: string;
@@ -45,6 +47,18 @@ export class InvariantChecker {
     at = this.#now(),
   ): void {
     this.violation ??= { kind, rule, why, at, about };
+  }
+
+  recordError({ message, details, isUncheckable }: ImplementationError, about: readonly number[]): void {
+    const why = details.join("\n");
+    this.violation ??= {
+      kind: "code",
+      rule: message,
+      why,
+      at: this.#now(),
+      about,
+      ...(isUncheckable && { isUncheckable }),
+    };
   }
 
   /**

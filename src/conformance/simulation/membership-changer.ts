@@ -9,6 +9,7 @@ import {
   type ClientAction,
   ImplementationError,
   type Outgoing,
+  UncheckableError,
   WorkloadClient,
   type WorkloadContext,
 } from "../protocol/runtime/index.ts";
@@ -59,7 +60,7 @@ export class MembershipChanger {
       undefined,
     );
     if (!Array.isArray(initial) || !initial.every((node) => recipients.includes(node)))
-      throw new ImplementationError(`\`membership.initial\` must return some of ${recipients.join(", ")}`);
+      throw new UncheckableError(`\`membership.initial\` must return some of ${recipients.join(", ")}`);
     this.#initial = initial;
     this.#members = new Set(initial);
     this.#candidates = recipients;
@@ -147,7 +148,7 @@ export class MembershipChanger {
     try {
       const run: CommandRun = this.#membership[verb](node, this.#commandClient(context));
       if (typeof run?.next !== "function")
-        throw new ImplementationError(`\`membership.${verb}\` is not a generator function`);
+        throw new UncheckableError(`\`membership.${verb}\` is not a generator function`);
       let next = run.next();
       hasBegun = true;
       record({ operation: "invoke", call: { kind: verb, node } });

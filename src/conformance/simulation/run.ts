@@ -204,7 +204,7 @@ class Simulation implements NodeEnvironment {
       if (!isCutShort) yield* this.#awaitLongTimers();
     } catch (problem) {
       if (!(problem instanceof ImplementationError)) throw problem;
-      checker.recordViolation("code", problem.message, problem.details.join("\n"), [this.#eventLog.last]);
+      checker.recordError(problem, [this.#eventLog.last]);
     }
     this.#endTrace();
     const history = isPrefix ? {} : this.#checkHistory();

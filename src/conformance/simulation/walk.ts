@@ -239,8 +239,7 @@ export class ModelWalk {
     if (matchLimit !== undefined) return { matchLimit, ...this.#progress() };
     const { breach, implementationError } = divergence;
     if (breach) this.#checker.recordViolation("contract", breach.rule, breach.why, []);
-    else if (implementationError)
-      this.#checker.recordViolation("code", implementationError.message, implementationError.details.join("\n"), []);
+    else if (implementationError) this.#checker.recordError(implementationError, []);
     else this.#checker.recordViolation("model", "model", "the code takes a step that the model does not allow", []);
     return { violation: this.#checker.violation!, divergence, ...this.#progress() };
   }

@@ -2,4 +2,4 @@
 
 export { type AsyncService, type ServiceContext, type ServiceDisk, validateService } from "./service.ts";
 export { serviceProcess } from "./service-process.ts";
-export { ServiceServer } from "./service-server.ts";
+export { refusalAnswer, ServiceServer } from "./service-server.ts";

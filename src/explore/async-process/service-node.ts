@@ -14,6 +14,7 @@ import {
   epoch,
   errorSite,
   type NodeEffect,
+  NodeError,
   type NodeInput,
   NodeInstance,
   type NodeOptions,
@@ -277,7 +278,8 @@ export class ServiceNode {
     const show = () => toJsonData(service.shows(started, this.#disk));
     const shown = runtime.atTime(this.#time, show, { who: "`shows`" });
     if (!shown.ok) throw new ServiceError(`\`shows\` throws ${String(shown.error)}`, errorSite(shown.error));
-    if (!isRecord(shown.value)) throw new ServiceError("`shows` must return an object with the model's variables");
+    if (!isRecord(shown.value))
+      throw new NodeError("usage", "`shows` must return an object with the model's variables");
     return shown.value;
   }
 

@@ -34,6 +34,9 @@ const greeting = {
     "idle states with equal fields, closures, timers and disk are equal, and so are states before and after an input that changes none of these",
 };
 
+/** The answer for a service that the runtime cannot control. */
+export const refusalAnswer = ({ message }: NodeError): object => ({ error: message, uncheckable: true });
+
 export class ServiceServer {
   readonly #runtime: Runtime;
   readonly #service: AsyncService;
@@ -57,7 +60,8 @@ export class ServiceServer {
       return {};
     } catch (error) {
       this.#nodes.delete(handle);
-      if (error instanceof ServiceError || error instanceof NodeError) return { error: error.message };
+      if (error instanceof NodeError) return refusalAnswer(error);
+      if (error instanceof ServiceError) return { error: error.message };
       throw error;
     }
   }

@@ -51,7 +51,7 @@ export function reportCoverage(
     isPartial: skipped.length > 0 || results.some(({ statistics }) => !statistics.isComplete),
     unmeasured: processes.flatMap(([type, process]) => (isProgram(process) ? [type] : [])),
   };
-  return { coverage, errors: printCoverage(name, coverage, kind === "violated", request, context) };
+  return { coverage, errors: printCoverage(name, coverage, kind === "violated" || kind === "error", request, context) };
 }
 
 /** Returns the error if the lcov file could not be written. */

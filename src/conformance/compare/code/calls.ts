@@ -6,7 +6,12 @@
 
 import { cached } from "../../../base/support/index.ts";
 import type { Call, Protocol } from "../../protocol/definition/index.ts";
-import { canonicalText, ImplementationError, type ReadingValues } from "../../protocol/runtime/index.ts";
+import {
+  canonicalText,
+  ImplementationError,
+  type ReadingValues,
+  UncheckableError,
+} from "../../protocol/runtime/index.ts";
 import type { Bound } from "../model/bound.ts";
 import { exactText } from "../purity/exact-text.ts";
 import type { CodeNode, Input, StepEffects } from "./node.ts";
@@ -123,7 +128,7 @@ function checked(rule: string, check: () => unknown): string | undefined {
     throw new ImplementationError(`cannot check this step against the contract: \`${rule}\` threw ${String(problem)}`);
   }
   if (why === undefined || typeof why === "string") return why;
-  throw new ImplementationError(
+  throw new UncheckableError(
     `the contract rule \`${rule}\` must return an error message or undefined, but returned ${String(why)}`,
   );
 }

@@ -5,7 +5,7 @@
 
 import { cached } from "../../../base/support/index.ts";
 import type { Envelope, State } from "../../../checker/interpreter/index.ts";
-import { ImplementationError } from "../../protocol/runtime/index.ts";
+import { UncheckableError } from "../../protocol/runtime/index.ts";
 import type { InFlightMessages } from "../model/in-flight-messages.ts";
 import type { CodeNode, Input } from "./node.ts";
 import type { Content, SentEnvelope } from "./sender.ts";
@@ -28,7 +28,7 @@ export function extraPayloadsAfter(
     const text = mail.textOf(envelope);
     const other = extraPayloads.get(text);
     if (other?.isProjected && content.isProjected && other.text !== content.text)
-      throw new ImplementationError(
+      throw new UncheckableError(
         `${from} has two different ${message.name} messages in flight that the model cannot distinguish`,
         [
           `one    ${other.text}`,

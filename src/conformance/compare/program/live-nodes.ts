@@ -34,10 +34,14 @@ export class LiveNodes {
   step(state: unknown, input: object, me: Self): readonly object[] {
     const node = this.#nodes.get(me.name);
     if (!node || !this.#session.isAlive(node.handle) || (state !== node.state && stateText(state) !== node.text))
-      throw new LostStateError(`\`${this.#session.command}\` keeps its own state, and no longer has this one`, [
-        "why      a process that wraps a stateful program must spread it, `{ ...program(…), step }`, and pass on",
-        "         `state` and `me` unchanged; simulations that run concurrently each need their own `program(…)`",
-      ]);
+      throw new LostStateError(
+        `\`${this.#session.command}\` keeps its own state, and no longer has this one`,
+        [
+          "why      a process that wraps a stateful program must spread it, `{ ...program(…), step }`, and pass on",
+          "         `state` and `me` unchanged; simulations that run concurrently each need their own `program(…)`",
+        ],
+        true,
+      );
     const { handle, shows, effects } = this.#ask(me, node.handle, questionText(input, true));
     const text = stateText(shows);
     if (text === node.text) return effects;
@@ -53,10 +57,16 @@ export class LiveNodes {
       if (!answer.error) return { ...answer, handle };
       session.drop(handle);
       const { message, details } = errorReport(session.command, answer.error);
-      throw new ImplementationError(message, [...detailLines(given ? "input" : "disk", event), ...details]);
+      throw new ImplementationError(
+        message,
+        [...detailLines(given ? "input" : "disk", event), ...details],
+        answer.error.isUncheckable,
+      );
     } catch (problem) {
       this.#nodes.delete(me.name);
-      throw problem instanceof ImplementationError ? new LostStateError(problem.message, problem.details) : problem;
+      throw problem instanceof ImplementationError
+        ? new LostStateError(problem.message, problem.details, problem.isUncheckable)
+        : problem;
     }
   }
 }

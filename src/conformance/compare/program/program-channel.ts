@@ -112,11 +112,13 @@ export class ProgramChannel {
       this.#lastingError = new ImplementationError(message, [found ?? [], hint ?? []].flat());
       return this.#lastingError;
     }
-    return new ImplementationError(`\`${this.command}\` ${what}`, [
+    const details = [
       ...detailLines("asked", this.#asked),
       ...detailLines("printed", this.#printed),
       ...detailLines("stderr", errorSummary(stderr)),
-    ]);
+    ];
+    // A program that dies or hangs has failed. One whose answers cannot be read may still be right.
+    return new ImplementationError(`\`${this.command}\` ${what}`, details, what !== problem);
   }
 
   /** Lets the program exit. Throws if it has printed more than its answers. */

@@ -3,7 +3,7 @@
  * `1`, all of which another language can notice. An affected object or list is therefore sent back to the program
  * exactly as the program wrote it.
  */
-import { ImplementationError, isRecord } from "../../protocol/runtime/index.ts";
+import { isRecord, UncheckableError } from "../../protocol/runtime/index.ts";
 import { sourceTexts } from "../purity/exact-text.ts";
 
 const mayLose = /"\d+"\s*:|\d[.eE]|\d{16}|-0/;
@@ -65,6 +65,5 @@ function rejectNonJson(name: string, data: unknown): void {
     (typeof data === "number" && !Number.isFinite(data)) ||
     data instanceof Map ||
     data instanceof Set;
-  if (isOther)
-    throw new ImplementationError(`\`${name}\` is ${String(data)}, which cannot be sent to a program as JSON`);
+  if (isOther) throw new UncheckableError(`\`${name}\` is ${String(data)}, which cannot be sent to a program as JSON`);
 }

@@ -48,6 +48,8 @@ export interface Answer {
     readonly stack: string;
     /** The node is not at fault: the adapter cannot describe it. */
     readonly isUndecided?: boolean;
+    /** The node may be right, but does something that the adapter cannot control. */
+    readonly isUncheckable?: boolean;
   };
 }
 
@@ -124,7 +126,8 @@ export class StatefulSession {
         return at < replayed ? ignored : this.#read(answer, me, at === 0 && !given, hasId);
       count = at + 1;
       const [message, stack] = [textOf(answer.error), textOf(answer.stack ?? "")];
-      return { ...ignored, error: { message, stack, isUndecided: answer.undecided === true } };
+      const [isUndecided, isUncheckable] = [answer.undecided === true, answer.uncheckable === true];
+      return { ...ignored, error: { message, stack, isUndecided, isUncheckable } };
     });
     return { handle, answers: answers.slice(drops.length, drops.length + count) };
   }
@@ -181,8 +184,8 @@ const answerFields: readonly string[] = ["shows", "id", "effects", "unchanged", 
 const textOf = (data: unknown): string => (typeof data === "string" ? data : canonicalText(data, "an error"));
 
 /** The message and the details for a node's panic or exception. */
-export const errorReport = (command: string, { message, stack }: NonNullable<Answer["error"]>) => ({
-  message: `\`${command}\` failed: ${message.split("\n")[0]}`,
+export const errorReport = (command: string, { message, stack, isUncheckable }: NonNullable<Answer["error"]>) => ({
+  message: `\`${command}\` ${isUncheckable ? "cannot be checked" : "failed"}: ${message.split("\n")[0]}`,
   details: [...detailLines("error", message.includes("\n") ? message : ""), ...detailLines("stack", stack)],
 });
 

@@ -8,6 +8,7 @@ import {
   ImplementationError,
   isRecord,
   type Self,
+  UncheckableError,
   UndecidedError,
 } from "../../protocol/runtime/index.ts";
 import { questionText } from "./program-json.ts";
@@ -67,7 +68,7 @@ export class StateGraph {
   step(state: unknown, input: object): readonly object[] {
     const from = isRecord(state) ? this.#vertices[state[stateField] as number] : undefined;
     if (!from)
-      throw new ImplementationError(
+      throw new UncheckableError(
         `\`${this.#session.command}\` keeps its own state, so \`step\` needs a state that it has returned, with its \`${stateField}\``,
       );
     const transition = this.#transition(from, questionText(input, true));
@@ -126,7 +127,11 @@ export class StateGraph {
     if (transition.to) return transition.to;
     if (transition.error!.isUndecided) throw new UndecidedError(transition.error!.message);
     const { message, details } = errorReport(this.#session.command, transition.error!);
-    throw new ImplementationError(message, [...historyLines("inputs", historyOf(transition)), ...details]);
+    throw new ImplementationError(
+      message,
+      [...historyLines("inputs", historyOf(transition)), ...details],
+      transition.error!.isUncheckable,
+    );
   }
 
   #transition(from: Vertex | undefined, event: string): Transition {

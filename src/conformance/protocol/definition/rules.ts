@@ -114,9 +114,10 @@ function notSynchronous(rule: string, deferred: object): TypeError {
   // The promise rejects as soon as the rule uses its turn again. The error below already reports the cause.
   (deferred as Partial<PromiseLike<unknown>>).then?.(undefined, () => {});
   const what = /Generator/.test(tagOf(deferred)) ? "a generator" : "a promise";
-  return new TypeError(
+  const error = new TypeError(
     `the rule \`${rule}\` returns ${what}, but rules must be synchronous: send a message or start a timer, and continue in the rule for that input; or run async code unchanged with \`explore\` (docs/tutorials/async-code.md) or \`asyncProcess\` (docs/code/async-process.md)`,
   );
+  return Object.assign(error, { isUncheckable: true });
 }
 
 /** `state` is a plain property because objects with their own getters are slow to create. */

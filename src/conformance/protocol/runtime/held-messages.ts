@@ -3,7 +3,7 @@
  * flight for the model until a step has the effects of their handler.
  */
 import { isRecord } from "../../../base/support/index.ts";
-import { ImplementationError, wrapThrown } from "./plain-data.ts";
+import { UncheckableError, wrapThrown } from "./plain-data.ts";
 import { isSame } from "./same-data.ts";
 
 /** The part of a process that lists its held messages. */
@@ -40,5 +40,5 @@ function listOf(code: HoldingCode, node: string, state: unknown): readonly { rea
     throw wrapThrown(node, problem, "holds(…)");
   }
   if (Array.isArray(listed) && listed.every(isRecord)) return listed;
-  throw new ImplementationError(`\`holds\` of ${node} must return an array of the inputs that the node is working on`);
+  throw new UncheckableError(`\`holds\` of ${node} must return an array of the inputs that the node is working on`);
 }

@@ -4,7 +4,7 @@
  */
 import { isRecord } from "../../../base/support/index.ts";
 import { type HeldDuringCall, HeldLog, type HeldMessage, withHeldMessages } from "./held-log.ts";
-import { assertSynchronous, canonicalText, ImplementationError, wrapThrown } from "./plain-data.ts";
+import { assertSynchronous, canonicalText, ImplementationError, UncheckableError, wrapThrown } from "./plain-data.ts";
 import {
   type DeclaredReadings,
   type FieldReadings,
@@ -185,7 +185,7 @@ export class LiveNode {
     const { name } = this.me;
     const all = steps.map((step) => partsOfStep(step, name));
     if (all.some((parts) => parts.some(({ kind }) => kind === "share")))
-      throw new ImplementationError(
+      throw new UncheckableError(
         `${name} writes to shared memory (\`share\`), which is not available to running nodes`,
       );
     return all;

@@ -10,15 +10,25 @@ import type { Map as ImmutableMap } from "immutable";
 export class ImplementationError extends Error {
   override readonly name = "ImplementationError";
   readonly details: readonly string[];
+  /** Whether the code cannot be checked, which says nothing about whether it is right. */
+  readonly isUncheckable: boolean;
 
-  constructor(message: string, details: readonly string[] = []) {
+  constructor(message: string, details: readonly string[] = [], isUncheckable = false) {
     super(message);
     this.details = details;
+    this.isUncheckable = isUncheckable;
+  }
+}
+
+/** The code or its definition does not meet a requirement of the check. */
+export class UncheckableError extends ImplementationError {
+  constructor(message: string, details?: readonly string[]) {
+    super(message, details, true);
   }
 }
 
 /** The code is not a pure function, so no result obtained with it can be trusted. */
-export class ImpureCodeError extends ImplementationError {}
+export class ImpureCodeError extends UncheckableError {}
 
 /** A call has failed and taken the node's memory with it, so the node cannot continue from its previous state. */
 export class LostStateError extends ImplementationError {}
@@ -31,15 +41,20 @@ export class UndecidedError extends ImplementationError {}
 
 /**
  * Wraps an exception thrown by a node's code. Errors from an external program already carry the request as their
- * details.
+ * details. `rules` and other copies of this package mark errors of other classes with `isUncheckable`.
  */
 export const wrapThrown = (node: string, thrown: unknown, call: string): ImplementationError =>
   thrown instanceof ImplementationError
     ? new ([LostStateError, UndecidedError].find((kind) => thrown instanceof kind) ?? ImplementationError)(
         `${node}: ${thrown.message}`,
         thrown.details,
+        thrown.isUncheckable,
       )
-    : new ImplementationError(`${node} throws ${String(thrown)}`, [`call   ${call}`]);
+    : new ImplementationError(
+        `${node} throws ${String(thrown)}`,
+        [`call   ${call}`],
+        Object(thrown).isUncheckable === true,
+      );
 
 /** Data nested deeper than this is assumed to be cyclic. */
 const maxDepth = 100;
@@ -72,13 +87,10 @@ export function assertSynchronous(result: unknown, what: string): void {
   if (!isPromise && tag !== "Generator" && tag !== "AsyncGenerator") return;
   // The error below reports the cause; a later rejection must not end the process.
   if (isPromise) then.call(result, undefined, () => {});
-  throw new ImplementationError(
-    `${what} is a ${isPromise ? "promise" : "generator"}: the function must be synchronous`,
-    [
-      "instead  run async code unchanged with `explore` (docs/tutorials/async-code.md),",
-      "         or check it against the model with `asyncProcess` (docs/code/async-process.md)",
-    ],
-  );
+  throw new UncheckableError(`${what} is a ${isPromise ? "promise" : "generator"}: the function must be synchronous`, [
+    "instead  run async code unchanged with `explore` (docs/tutorials/async-code.md),",
+    "         or check it against the model with `asyncProcess` (docs/code/async-process.md)",
+  ]);
 }
 
 /**
@@ -102,13 +114,12 @@ function textOf(data: unknown, location: DataPath, depth: number): string {
     case "object":
       return data === null ? "null" : objectText(data, location, depth + 1);
     default:
-      throw new ImplementationError(`${formatPath(location)} is a ${typeof data}, which is not plain data`);
+      throw new UncheckableError(`${formatPath(location)} is a ${typeof data}, which is not plain data`);
   }
 }
 
 function objectText(data: object, location: DataPath, depth: number): string {
-  if (depth > maxDepth)
-    throw new ImplementationError(`${formatPath(location)} contains a cycle, so it is not plain data`);
+  if (depth > maxDepth) throw new UncheckableError(`${formatPath(location)} contains a cycle, so it is not plain data`);
   const text = (item: unknown, at: unknown) => textOf(item, { within: location, at }, depth);
   const listed = (texts: readonly string[]) => texts.toSorted().join(", ");
   if (Array.isArray(data)) return `[${data.map(text).join(", ")}]`;
@@ -162,7 +173,7 @@ function instanceText(data: object, location: DataPath, depth: number): string {
   if (ArrayBuffer.isView(data) && !(data instanceof DataView)) return `${name} [${(data as Uint8Array).join(", ")}]`;
   const { toJSON } = data as { readonly toJSON?: unknown };
   if (typeof toJSON === "function") return `${name} ${textOf(toJSON.call(data), location, depth)}`;
-  throw new ImplementationError(`${formatPath(location)} is an instance of ${name}, which is not plain data`, [
+  throw new UncheckableError(`${formatPath(location)} is an instance of ${name}, which is not plain data`, [
     `instead  use a plain object, or give ${name} a \`toJSON\` that returns all of its state`,
     "or       run classes unchanged with `explore` (docs/tutorials/async-code.md) or `asyncProcess` (docs/code/async-process.md)",
   ]);

@@ -3,7 +3,7 @@
  * and clusters all share these definitions.
  */
 import { isRecord } from "../../../base/support/index.ts";
-import { canonicalText, ImplementationError } from "./plain-data.ts";
+import { canonicalText, ImplementationError, UncheckableError } from "./plain-data.ts";
 
 /** One effect of a step. A crash may occur between any two effects. */
 export type StepPart =
@@ -35,10 +35,10 @@ export const stepsOf = (answer: unknown): readonly unknown[] =>
 /** Validates a step of `node` and splits it into effects, with one effect per message. */
 export function partsOfStep(step: unknown, node: string): readonly StepPart[] {
   const what = `the result of \`step\` of ${node}`;
-  if (!isRecord(step)) throw new ImplementationError(`${what} must be an object, but is ${canonicalText(step, what)}`);
+  if (!isRecord(step)) throw new UncheckableError(`${what} must be an object, but is ${canonicalText(step, what)}`);
   for (const name in step)
     if (!members.has(name))
-      throw new ImplementationError(
+      throw new UncheckableError(
         `${what} has the unknown field \`${name}\`; a step may have ${[...members].join(", ")}`,
       );
   const { state, store, append, share, send, later } = step;
@@ -88,12 +88,12 @@ const listOf = (some: unknown): readonly unknown[] => (some === undefined ? [] :
 function record(data: unknown, what: string, member: string): Fields {
   if (data === undefined) return {};
   if (!isRecord(data))
-    throw new ImplementationError(`\`${member}\` in ${what} is not an object: ${canonicalText(data, member)}`);
+    throw new UncheckableError(`\`${member}\` in ${what} is not an object: ${canonicalText(data, member)}`);
   return data;
 }
 
 function typed(data: unknown, what: string, member: string): TypedData {
   if (!isRecord(data) || typeof data.type !== "string")
-    throw new ImplementationError(`\`${member}\` in ${what} has no \`type\`: ${canonicalText(data, member)}`);
+    throw new UncheckableError(`\`${member}\` in ${what} has no \`type\`: ${canonicalText(data, member)}`);
   return data as TypedData;
 }

@@ -4,7 +4,7 @@
  */
 import { isCollection, isKeyed, isList, isMap, isSet, List } from "immutable";
 import type { Json } from "../../../base/log/index.ts";
-import { ImplementationError } from "./plain-data.ts";
+import { UncheckableError } from "./plain-data.ts";
 
 /** An option is its value or `null`, a set is a sorted array, and a map is an object. */
 export function traceValue(value: unknown): Json {
@@ -27,7 +27,7 @@ export function traceValue(value: unknown): Json {
   if (value instanceof Map) return { "#map": [...value].map(([key, item]) => [traceValue(key), traceValue(item)]) };
   if (typeof value === "object")
     return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, traceValue(item)]));
-  throw new ImplementationError(`a ${typeof value} cannot be written to a trace`);
+  throw new UncheckableError(`a ${typeof value} cannot be written to a trace`);
 }
 
 /**

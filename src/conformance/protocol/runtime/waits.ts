@@ -1,5 +1,5 @@
 /** Resolves a timer's `after` (a number, a range, or a name in `waits`) to a range of milliseconds. */
-import { canonicalText, ImplementationError } from "./plain-data.ts";
+import { canonicalText, ImplementationError, UncheckableError } from "./plain-data.ts";
 
 export type Wait = readonly [from: number, to: number];
 
@@ -25,7 +25,7 @@ export function invalidDelay(timer: string, after: unknown, waits: Waits = {}): 
   const problem = names.includes(after)
     ? "whose entry in `waits` is not a range of milliseconds, such as [150, 300]"
     : `which \`waits\` does not define${names.length > 0 ? `; it defines ${names.join(", ")}` : ""}`;
-  return new ImplementationError(`${timer} uses the delay \`${after}\`, ${problem}`);
+  return new UncheckableError(`${timer} uses the delay \`${after}\`, ${problem}`);
 }
 
 const resolved = (after: unknown, waits: Waits | undefined): unknown =>

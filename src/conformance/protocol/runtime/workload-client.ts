@@ -6,7 +6,7 @@
 import type { OperationLine } from "../../../base/log/index.ts";
 import { isRecord } from "../../../base/support/index.ts";
 import { type ClientObject, type ObjectOperation, OperationGenerator } from "./operations.ts";
-import { canonicalText, ImplementationError } from "./plain-data.ts";
+import { canonicalText, ImplementationError, UncheckableError } from "./plain-data.ts";
 import type { TypedData } from "./step-parts.ts";
 import type { Outgoing } from "./trace-note.ts";
 import { traceValue } from "./trace-values.ts";
@@ -221,7 +221,7 @@ export class WorkloadClient {
   #validateRequest(ask: unknown) {
     const { recipients, nodes, random } = this.#settings;
     const problem = (what: string) =>
-      new ImplementationError(`${this.subject} yields ${canonicalText(ask, "the yielded value")}, ${what}`);
+      new UncheckableError(`${this.subject} yields ${canonicalText(ask, "the yielded value")}, ${what}`);
     if (!isRecord(ask) || typeof ask.within !== "number")
       throw problem("which has no `within` (a timeout in milliseconds)");
     const { to = recipients[Math.floor(random() * recipients.length)], request, within } = ask;

@@ -200,9 +200,9 @@ const verdictRules = {
   },
   "unexplorable-code": {
     exit: exitCodes.input,
-    title: "Async code cannot be explored",
+    title: "The code cannot be checked",
     explanation:
-      "The code does real I/O, or behaves differently when it gets the same inputs again. Replace the I/O with a store, and create all mutable state inside the node's function.",
+      "The code may be right, but the search cannot control it. For example, it does real I/O, or behaves differently when it gets the same inputs again. The message says what to change.",
   },
   "rejected-history": {
     exit: exitCodes.safety,

@@ -72,7 +72,7 @@ it("includes the request and the trace in the report", async () => {
                                               c1 ─Request→ server
   2  server  receives Request from c1  –
   asked    {"state":{},"input":{"type":"Request","from":"c1"},"me":{"name":"server","names":{"Server":"server"},"peers":[],"nodes":{"Server":["server"],"Client":["c1","c2"]},"parameters":{"Clients":2}}}
-✗ Server cannot be checked against Lock for Clients=2, crash ≤ 1, network ≤ 4
+✗ Server fails when checked against Lock for Clients=2, crash ≤ 1, network ≤ 4
   6 product states · 0 steps of the code`);
 });
 

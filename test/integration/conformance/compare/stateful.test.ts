@@ -154,10 +154,11 @@ describe("a faulty program", () => {
     ["omits its id", Server, answering({ shows: {} }), /must answer with an `id`/],
     ["misplaces an effect", Server, answering({ shows: {}, id: 1, send: [] }), /unknown field `send`/],
     ["returns a state", Server, answering({ shows: {}, id: 1, effects: { state: {} } }), /`state` among its effects/],
-  ] as const)("is reported if it %s", async (_what, Class, behaviour, expected) => {
+  ] as const)("is reported if it %s", async (what, Class, behaviour, expected) => {
     const message = await failure(Class, behaviour);
     expect(message).toMatch(expected);
-    expect(message).toContain("cannot be checked against Lock");
+    const isWrong = what === "throws" || what === "dies";
+    expect(message).toContain(`${isWrong ? "fails when" : "cannot be"} checked against Lock`);
   });
 
   it("is not asked again once it is silent", async () => {

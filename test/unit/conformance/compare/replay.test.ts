@@ -73,7 +73,7 @@ it("reports a saved trace that is no longer possible", async () => {
   const replay = ["c1: ask", "server: Request from c1", "c1: on Refuse from server"];
   const { message } = await failureOf(lock, {}, { replay });
   expect(message).toMatch(
-    /^✗ the next step of the saved trace is no longer possible: c1: on Refuse from server {4}2 steps/,
+    /^\? the next step of the saved trace is no longer possible: c1: on Refuse from server {4}2 steps/,
   );
   expect(message).toContain("could  c1: on Grant from server · c2: ask · server: crash");
 });

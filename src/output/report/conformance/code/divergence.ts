@@ -47,9 +47,10 @@ export function formatDivergence(
 ): readonly string[] {
   const { title, rows, calm, notes, details = [], differences } = explanation;
   const note = (label: string, text: string) => labelled(label, text, width, paint.strong);
+  const isOpen = isUndecided || explanation.isUncheckable;
   return [
-    ...wrap(`${isUndecided ? "?" : "✗"} ${title}    ${divergenceExtent(explanation, origin)}`, width, "  ").map(
-      isUndecided ? paint.warning : paint.bad,
+    ...wrap(`${isOpen ? "?" : "✗"} ${title}    ${divergenceExtent(explanation, origin)}`, width, "  ").map(
+      isOpen ? paint.warning : paint.bad,
     ),
     ...(rows.length === 0
       ? [`  ${paint.faint("in the initial state")}`]

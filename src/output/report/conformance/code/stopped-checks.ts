@@ -1,6 +1,7 @@
 /** Outcomes for checks of code that were stopped early, shared by `compare` and `simulate`. */
 import type { Stop } from "../../../../base/row-search/index.ts";
 import type { Checked, CheckOutcome } from "../../checks/checked.ts";
+import { exitCodes } from "../../checks/exit-codes.ts";
 import { limitTexts } from "../../verdict/verdict-line.ts";
 
 export const stopText = ({ limit }: Pick<Stop, "limit">): string => limitTexts[limit];
@@ -17,6 +18,17 @@ export const afterViolation: CheckOutcome = {
   reason: "the check stopped at the first violation",
   cause: "violation",
 };
+
+export const uncheckable = (reason: string): CheckOutcome => ({
+  verdict: "error",
+  rule: "unexplorable-code",
+  reason,
+  exit: exitCodes.input,
+});
+
+/** The outcome of the checks that another one's violation or error has left open. */
+export const afterFailure = ({ isUncheckable }: { readonly isUncheckable?: true } = {}): CheckOutcome =>
+  isUncheckable ? { verdict: "undecided", reason: "the code cannot be checked", cause: "violation" } : afterViolation;
 
 /** The only item of a run that was stopped before its definition and model were loaded. */
 export const stoppedWhileLoading = (

@@ -6,7 +6,7 @@ import { type Checked, type CheckOutcome, notChecked } from "../../checks/checke
 import { count, plural } from "../../text/numbers.ts";
 import { assumptionChecks } from "../code/assumptions.ts";
 import { outputCheckName } from "../code/output-checks.ts";
-import { afterViolation, undecidedByStop } from "../code/stopped-checks.ts";
+import { afterFailure, uncheckable, undecidedByStop } from "../code/stopped-checks.ts";
 import { legacyGoalOmission } from "./legacy-comparison.ts";
 import { type EmptySearch, emptySearchReason } from "./search-extent.ts";
 
@@ -74,7 +74,8 @@ export function comparisonChecks(facts: ComparisonReportInput): readonly Checked
       ? { verdict: "violated", rule: ruleByKind[explanation.kind], reason: explanation.title }
       : undefined;
   const searched = searchOutcome(facts);
-  const checks = [item(`conforms to ${name}`, violation("model", "call") ?? searched)];
+  const failure = explanation?.isUncheckable ? uncheckable(explanation.title) : violation("model", "call");
+  const checks = [item(`conforms to ${name}`, failure ?? searched)];
   if (requested.contractRules > 0) checks.push(item("satisfies its contract", violation("contract") ?? searched));
   if (requested.hasGoal && requested.progress !== 0)
     checks.push(item("reaches its goal", violation("goal") ?? goalOutcome(facts)));
@@ -98,7 +99,7 @@ export function comparisonChecks(facts: ComparisonReportInput): readonly Checked
 function searchOutcome({ statistics, explanation, empty, asked: requested }: ComparisonReportInput): CheckOutcome {
   const { isSearched, isComplete, isActive, cut, claims, stop } = statistics;
   if (statistics.undecidedStep) return { verdict: "undecided", reason: statistics.undecidedStep.title };
-  if (explanation && (!isSearched || explanation.kind === "call")) return afterViolation;
+  if (explanation && (!isSearched || explanation.kind === "call")) return afterFailure(explanation);
   if (!isSearched) return undecidedByStop(stop!, isComplete ? "while repeating calls to check that they are pure" : "");
   if (!isComplete && !requested.isPartial) return { verdict: "undecided", reason: stateLimitHint(requested.syntax) };
   if (requested.isReplay) return { verdict: "holds" };
@@ -122,7 +123,7 @@ function outputOutcome(facts: ComparisonReportInput): CheckOutcome {
 
 function goalOutcome(facts: ComparisonReportInput): CheckOutcome {
   const { goal, pairs, stop, isSearched, isComplete } = facts.statistics;
-  if (facts.explanation) return afterViolation;
+  if (facts.explanation) return afterFailure(facts.explanation);
   if (facts.statistics.undecidedStep) return searchOutcome(facts);
   if (!isSearched) return undecidedByStop(stop!);
   if (stop && !goal.isFinished)

@@ -34,7 +34,7 @@ export interface ComparisonResult extends ComparisonReportInput {
   readonly design?: DesignResult;
   readonly checks: readonly Checked[];
   /** `kind` and `limit` summarize `checks`. `limit` says what stopped the search before everything was compared. */
-  readonly kind: "holds" | "violated" | "inconclusive";
+  readonly kind: "holds" | "violated" | "inconclusive" | "error";
   readonly limit?: string;
   readonly seconds?: number;
   /** The command that reproduces this result. */
@@ -46,9 +46,9 @@ export function comparisonResult(
 ): ComparisonResult {
   const checks = [...comparisonChecks(facts), ...designChecks(facts)];
   const { verdict } = conclusionOf(checks);
-  const kind = verdict === "holds" || verdict === "violated" ? verdict : "inconclusive";
+  const kind = verdict === "undecided" ? "inconclusive" : verdict;
   const unexplored = facts.statistics.isComplete ? undefined : stateLimitHint(facts.asked.syntax);
-  const limit = kind === "violated" ? undefined : (firstUndecidedReason(checks) ?? unexplored);
+  const limit = kind === "violated" || kind === "error" ? undefined : (firstUndecidedReason(checks) ?? unexplored);
   return { ...facts, checks, kind, ...(limit === undefined ? {} : { limit }) };
 }
 
@@ -94,20 +94,23 @@ export const verdictLines = (
   ...notes.flatMap((note) => wrap(note, width - 4, "  ").map((line) => `  ${paint.faint(line)}`)),
 ];
 
-export const failurePhrases: Readonly<Record<DivergenceExplanation["kind"], string>> = {
+const failurePhrases: Readonly<Record<DivergenceExplanation["kind"], string>> = {
   model: "does not conform to",
   contract: "violates its contract when checked against",
   goal: "does not reach its goal when checked against",
   output: "has a wrong final output when checked against",
-  call: "cannot be checked against",
+  call: "fails when checked against",
 };
+
+export const failurePhrase = ({ kind, isUncheckable }: DivergenceExplanation): string =>
+  isUncheckable ? "cannot be checked against" : failurePhrases[kind];
 
 /** Names the code as a singular subject. Code without a name of its own is called by the list of its process types. */
 export const codeSubject = (code: string): string => (code.includes(", ") ? `the code of ${code}` : code);
 
 function verdictOf({ code, name, kind, explanation, limit }: ComparisonResult, scope: string): string {
   const subject = codeSubject(code);
-  if (explanation) return `${subject} ${failurePhrases[explanation.kind]} ${name}${scope}`;
+  if (explanation) return `${subject} ${failurePhrase(explanation)} ${name}${scope}`;
   if (kind === "inconclusive")
     return `the check of ${code} against ${name} is inconclusive${scope}: ${limit}; no violation found so far`;
   return `${subject} conforms to ${name}${scope}${limit === undefined ? "" : ` (partial check: ${limit})`}`;
@@ -137,7 +140,7 @@ const memoryAdvice = ({ isHeapFull }: Stop, syntax: OptionSyntax): string =>
 function notesOf({ kind, statistics, seconds, model, search, asked, checks }: ComparisonResult): readonly string[] {
   const { unsent, never, stop } = statistics;
   const compared = sizeText(statistics, seconds);
-  if (kind === "violated") return [compared];
+  if (kind === "violated" || kind === "error") return [compared];
   const isLossy = model.faults.some((fault) => fault.kind === "loss" && fault.total !== 0);
   const why = isLossy ? "the model's budget for lost messages is used up" : "the model has no `fault loss`";
   const crashes = `${plural(unsent, "crash", "crashes")} between a write and a send, because ${why}`;

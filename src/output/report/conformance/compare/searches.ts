@@ -10,13 +10,13 @@ import type { Paint } from "../../text/paint.ts";
 import { jsonDocument } from "../../verdict/json.ts";
 import { assumptionFields } from "../code/assumptions.ts";
 import { codeWarningLines } from "../code/code-warnings.ts";
-import { afterViolation, firstUndecidedReason, stopText, undecidedByStop } from "../code/stopped-checks.ts";
+import { afterFailure, firstUndecidedReason, stopText, undecidedByStop } from "../code/stopped-checks.ts";
 import { type CodeCoverage, codeCoverageJson } from "./code-coverage.ts";
 import {
   type ComparisonResult,
   codeSubject,
   comparisonFields,
-  failurePhrases,
+  failurePhrase,
   neverTakenNotes,
   roundedSeconds,
   sizeText,
@@ -50,7 +50,7 @@ export interface SearchesResult {
   readonly results: readonly ComparisonResult[];
   readonly skipped: readonly SkippedSearch[];
   readonly inapplicable: readonly InapplicableSearch[];
-  /** The result that determines the verdict: the violated one, or else the first inconclusive one, or else the first. */
+  /** The result that determines the verdict: the one that failed, or else the first inconclusive one, or else the first. */
   readonly decisive: ComparisonResult;
   /** The checks of the total: those that no single result has. */
   readonly ownChecks: readonly Checked[];
@@ -72,16 +72,18 @@ export function searchesResult(
   inapplicable: readonly InapplicableSearch[],
 ): SearchesResult {
   const ofKind = (wanted: ComparisonResult["kind"]) => results.find(({ kind }) => kind === wanted);
-  const decisive = ofKind("violated") ?? ofKind("inconclusive") ?? results[0]!;
+  const decisive = ofKind("violated") ?? ofKind("error") ?? ofKind("inconclusive") ?? results[0]!;
   const ownChecks = [
-    ...skipped.map((search) => checkOfSearch(search.name, skippedOutcome(search), decisive)),
+    ...skipped.map((search) => checkOfSearch(search.name, skippedOutcome(search, decisive), decisive)),
     ...inapplicable.map(({ name, reason }) => checkOfSearch(name, { verdict: "not requested", reason }, decisive)),
   ];
   const checks = [...results.flatMap((result) => result.checks), ...ownChecks];
   const { verdict } = conclusionOf(checks);
-  const kind = verdict === "holds" || verdict === "violated" ? verdict : "inconclusive";
+  const kind = verdict === "undecided" ? "inconclusive" : verdict;
   const limit =
-    kind === "violated" ? undefined : (firstUndecidedReason(checks) ?? results.find((one) => one.limit)?.limit);
+    kind === "violated" || kind === "error"
+      ? undefined
+      : (firstUndecidedReason(checks) ?? results.find((one) => one.limit)?.limit);
   const seconds = decisive.seconds === undefined ? undefined : sum(results, (result) => result.seconds ?? 0);
   const { cutBy, reachable } = extentOf(results.map(({ statistics }) => statistics));
   const extent = { cutBy, ...(reachable && skipped.length === 0 ? { reachable } : {}) };
@@ -94,8 +96,10 @@ export function searchesResult(
 export const hasSeveralSearches = ({ results, ownChecks }: SearchesResult): boolean =>
   results.length + ownChecks.length > 1;
 
-const skippedOutcome = ({ name, cause }: SkippedSearch): CheckOutcome =>
-  cause === "violation" ? afterViolation : undecidedByStop({ limit: cause }, `before the search ${name} began`);
+const skippedOutcome = ({ name, cause }: SkippedSearch, { explanation }: ComparisonResult): CheckOutcome =>
+  cause === "violation"
+    ? afterFailure(explanation)
+    : undecidedByStop({ limit: cause }, `before the search ${name} began`);
 
 const checkOfSearch = (name: string, outcome: CheckOutcome, { code, file }: ComparisonResult): Checked => ({
   suite: suiteOf(code, { name, isOneOfSeveral: true }),
@@ -136,8 +140,8 @@ export function searchesContent(total: SearchesResult) {
   const { results, skipped, kind, totals, extent, seconds } = total;
   const isComplete = results.every(({ statistics }) => statistics.isComplete);
   const isSearched = skipped.length === 0 && results.every(({ statistics }) => statistics.isSearched);
-  const why =
-    skipped[0]?.cause === "violation" ? "a violation was found" : skipped[0] && stopText({ limit: skipped[0].cause });
+  const failure = kind === "error" ? "the code cannot be checked" : "a violation was found";
+  const why = skipped[0]?.cause === "violation" ? failure : skipped[0] && stopText({ limit: skipped[0].cause });
   return {
     verdict: verdictOf(total),
     warnings: total.inapplicable.map(inapplicableWarning),
@@ -145,7 +149,7 @@ export function searchesContent(total: SearchesResult) {
       sizeText(totals, seconds),
       ...(totals.warnings.length > 0 ? [`${plural(totals.warnings.length, "warning")} in these searches`] : []),
       ...(why ? [`not run (${why}): ${skipped.map(({ name }) => name).join(", ")}`] : []),
-      ...(kind !== "violated" && isSearched
+      ...(kind !== "violated" && kind !== "error" && isSearched
         ? [...neverTakenNotes(totals.never), ...claimNotes(extent, isComplete)]
         : []),
     ],
@@ -156,7 +160,7 @@ function verdictOf({ results, skipped, decisive, kind }: SearchesResult): string
   const { code, model, explanation, search } = decisive;
   const subject = codeSubject(code);
   const all = plural(results.length + skipped.length, "search", "searches");
-  if (explanation) return `${subject} ${failurePhrases[explanation.kind]} ${model.name} in the search ${search?.name}`;
+  if (explanation) return `${subject} ${failurePhrase(explanation)} ${model.name} in the search ${search?.name}`;
   const passed = results.filter((result) => result.kind === "holds");
   if (kind === "inconclusive")
     return `the check of ${code} against ${model.name} is inconclusive: ${passed.length} of ${all} passed; no violation found so far`;

@@ -17,7 +17,7 @@ import { count, plural } from "../../text/numbers.ts";
 import { assumptionChecks } from "../code/assumptions.ts";
 import { assertionsName, declaredProperties, hasAssertions } from "../code/model-properties.ts";
 import { outputCheckName } from "../code/output-checks.ts";
-import { afterViolation, undecidedByStop } from "../code/stopped-checks.ts";
+import { afterFailure, uncheckable, undecidedByStop } from "../code/stopped-checks.ts";
 import { failureTitle } from "./simulated-failure.ts";
 import { runName, sizeText, sumOverSizes, totalsBySize, validatedRuns } from "./simulated-sizes.ts";
 
@@ -145,17 +145,21 @@ type Claim = "rules" | "history" | "goal" | "output" | "model";
 const claimOf = ({ violation: { kind }, conformance }: SimulatedFailure): Claim =>
   conformance ? "model" : kind === "history" || kind === "goal" || kind === "output" ? kind : "rules";
 
-const violationOf = (failure: NonNullable<CampaignResult["failure"]>): CheckOutcome => ({
-  verdict: "violated",
-  rule: failure.conformance ? "rejected-trace" : failure.violation.kind === "output" ? "wrong-output" : "broken-rule",
-  reason: `${failureTitle(failure)}${failure.size ? ` (${runName(failure.seed, failure.size)})` : ""}`,
-  exit: failure.violation.kind === "goal" ? exitCodes.liveness : exitCodes.safety,
-});
+function violationOf(failure: NonNullable<CampaignResult["failure"]>): CheckOutcome {
+  const reason = `${failureTitle(failure)}${failure.size ? ` (${runName(failure.seed, failure.size)})` : ""}`;
+  if (failure.violation.isUncheckable) return uncheckable(reason);
+  return {
+    verdict: "violated",
+    rule: failure.conformance ? "rejected-trace" : failure.violation.kind === "output" ? "wrong-output" : "broken-rule",
+    reason,
+    exit: failure.violation.kind === "goal" ? exitCodes.liveness : exitCodes.safety,
+  };
+}
 
 /** The outcome of every claim if some of the requested runs did not complete; otherwise undefined. */
 function unfinishedOutcome({ result }: SimulationReportInput): CheckOutcome | undefined {
   const { failure, stop, stoppedIn } = result;
-  if (failure) return afterViolation;
+  if (failure) return afterFailure(failure.violation);
   if (stop) {
     const phase = stoppedIn?.isValidation ? "the validation" : "a step or the history check";
     const inside =

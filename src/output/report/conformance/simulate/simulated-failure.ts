@@ -27,8 +27,9 @@ export function failureLines(
   const { rows, earlier } = run;
   const { title, extent, remarks } = failedRunContent(run, seed, size);
   const steps = rows.map((row) => ({ ...row, number: count(Math.round(row.at)), actions: [] }));
+  const [mark, style] = run.violation.isUncheckable ? ["?", paint.warning] : ["✗", paint.bad];
   return [
-    ...wrap(`✗ ${title}    ${extent}`, width, "  ").map((line) => paint.bad(line)),
+    ...wrap(`${mark} ${title}    ${extent}`, width, "  ").map((line) => style(line)),
     ...(earlier > 0 ? [`  ${paint.faint(`the last ${rows.length} events before the violation`)}`] : []),
     ...codeStepLines(steps, { numberHeading: "ms" }, paint, width),
     ...Object.entries(remarks).flatMap(([label, text]) => (text ? labelled(label, text, width, paint.strong) : [])),

@@ -39,7 +39,7 @@ export function simulatedRunsContent(runs: SimulatedRuns) {
   // The runs that a validation follows have passed only the rules.
   const earlier = allRuns > 1 && !failure?.conformance ? `, after ${plural(allRuns - 1, "passing run")}` : "";
   const verdict = failure
-    ? `${codeSubject(code)} fails with seed ${failure.seed}${failure.size ? ` and ${sizeText(failure.size)}` : ""}${earlier}`
+    ? `${codeSubject(code)} ${failure.violation.isUncheckable ? "cannot be checked" : "fails"} with seed ${failure.seed}${failure.size ? ` and ${sizeText(failure.size)}` : ""}${earlier}`
     : open !== undefined
       ? `the simulation of ${code} is inconclusive: ${open}; no violation found so far`
       : `${codeSubject(code)} passes ${plural(result.runs, "simulated run")}${more}`;
@@ -114,7 +114,7 @@ export function simulatedRunsText(runs: SimulatedRuns, paint: Paint, width: numb
   ].join("\n");
 }
 
-const verdicts = { holds: "kept", violated: "violated", undecided: "inconclusive", error: "inconclusive" } as const;
+const verdicts = { holds: "kept", violated: "violated", undecided: "inconclusive", error: "error" } as const;
 
 export function simulatedRunsJson(
   runs: SimulatedRuns | undefined,
