@@ -34,8 +34,14 @@ const greeting = {
     "idle states with equal fields, closures, timers and disk are equal, and so are states before and after an input that changes none of these",
 };
 
-/** The answer for a service that the runtime cannot control. */
-export const refusalAnswer = ({ message }: NodeError): object => ({ error: message, uncheckable: true });
+const controlAdvice =
+  "`asyncProcess` cannot control that. To check this code unchanged, use a definition with `system` (docs/code/system.md).";
+
+/** The answer for a service that the runtime cannot control. A service has no `load`, stores or stand-ins to recommend. */
+export const refusalAnswer = ({ reason, finding, message }: NodeError): object => ({
+  error: reason === "io" || reason === "nondeterminism" ? `${finding} ${controlAdvice}` : message,
+  uncheckable: true,
+});
 
 export class ServiceServer {
   readonly #runtime: Runtime;

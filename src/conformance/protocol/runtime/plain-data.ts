@@ -89,7 +89,7 @@ export function assertSynchronous(result: unknown, what: string): void {
   if (isPromise) then.call(result, undefined, () => {});
   throw new UncheckableError(`${what} is a ${isPromise ? "promise" : "generator"}: the function must be synchronous`, [
     "instead  run async code unchanged with `explore` (docs/tutorials/async-code.md),",
-    "         or check it against the model with `asyncProcess` (docs/code/async-process.md)",
+    "         or check it against the model with `system` (docs/code/system.md) or `asyncProcess` (docs/code/async-process.md)",
   ]);
 }
 
@@ -175,6 +175,7 @@ function instanceText(data: object, location: DataPath, depth: number): string {
   if (typeof toJSON === "function") return `${name} ${textOf(toJSON.call(data), location, depth)}`;
   throw new UncheckableError(`${formatPath(location)} is an instance of ${name}, which is not plain data`, [
     `instead  use a plain object, or give ${name} a \`toJSON\` that returns all of its state`,
-    "or       run classes unchanged with `explore` (docs/tutorials/async-code.md) or `asyncProcess` (docs/code/async-process.md)",
+    "or       run classes unchanged with `explore` (docs/tutorials/async-code.md) or `asyncProcess` (docs/code/async-process.md),",
+    "         or in a definition with `system` (docs/code/system.md)",
   ]);
 }

@@ -9,9 +9,12 @@ export class NodeError extends Error {
   readonly site: CallSite | undefined;
   /** Set if it refuses a write to a connection that was opened outside the search. */
   isOutsideSocket?: boolean;
+  /** The message without its advice, which may suit only `explore`. */
+  readonly finding: string;
 
-  constructor(reason: NodeErrorReason, message: string, site?: CallSite) {
-    super(message);
+  constructor(reason: NodeErrorReason, finding: string, site?: CallSite, advice?: string) {
+    super(advice === undefined ? finding : `${finding} ${advice}`);
+    this.finding = finding;
     this.reason = reason;
     this.site = site;
   }

@@ -72,7 +72,7 @@ export class FileCall {
 
   refuse(what: string, reason: string): NodeError {
     const advice = `${reason} ${standInAdvice(this.#activity, this.#frames)}`;
-    return this.#activity.refuse("io", usesFiles, `It ${what}. ${advice}`, callerSite(this.#frames));
+    return this.#activity.refuse("io", usesFiles, advice, callerSite(this.#frames), `It ${what}.`);
   }
 
   /** Returns the real path for an argument of `fs`. */

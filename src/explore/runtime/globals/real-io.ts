@@ -109,7 +109,7 @@ export function refuseIo(activity: Activity, what: string, resource?: string): N
   const advice = `The search cannot control real I/O. ${adviceFor(activity, what, frames)}`;
   if (resource && refusalsWithoutResource.has(activity.refusal!)) activity.refusal = undefined;
   if (activity.refusal) return activity.refusal;
-  const refusal = activity.refuse("io", what, resource ? `${resource} ${advice}` : advice);
+  const refusal = activity.refuse("io", what, advice, undefined, resource);
   if (!resource) refusalsWithoutResource.add(refusal);
   if (what === writesToSocket) refusal.isOutsideSocket = true;
   return refusal;

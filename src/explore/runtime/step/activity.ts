@@ -154,11 +154,15 @@ export class Activity {
     return this.chosenRandom?.[at] ?? this.stream.fraction();
   }
 
-  /** Records that the code cannot be explored, with the line that is running, and returns the error. */
-  refuse(reason: NodeErrorReason, what: string, advice: string, knownSite?: CallSite): NodeError {
+  /**
+   * Records that the code cannot be explored, with the line that is running, and returns the error. `detail` is a
+   * sentence that says more about what the code does.
+   */
+  refuse(reason: NodeErrorReason, what: string, advice: string, knownSite?: CallSite, detail?: string): NodeError {
     if (!this.refusal) {
       const site = knownSite ?? outsideActivity(callerSite);
-      this.refusal = new NodeError(reason, `${this.who} ${what}${atSite(site)}. ${advice}`, site);
+      const finding = `${this.who} ${what}${atSite(site)}.${detail ? ` ${detail}` : ""}`;
+      this.refusal = new NodeError(reason, finding, site, advice);
     }
     return this.refusal;
   }

@@ -96,8 +96,9 @@ const isSearching = (owner: Owner): boolean =>
   search !== undefined && (owner === someNode || search.owners.get(owner.who) === owner);
 
 /** Returns an error that does not end the process if nothing catches it. `warns` makes it visible in that case too. */
-export function stopError(message: string, site: CallSite, warns: boolean): NodeError {
-  const error = new NodeError("io", message, site);
+export function stopError(finding: string, site: CallSite, warns: boolean, advice?: string): NodeError {
+  const error = new NodeError("io", finding, site, advice);
+  const { message } = error;
   stops.add(error);
   if (warns && warnings.size < warnings.add(message).size) process.emitWarning(message, "LockstepWarning");
   return error;
@@ -108,8 +109,8 @@ export function stopStray(owner: Owner, what: string): NodeError {
   const previous = enterOwner(undefined);
   const site = callerSite();
   const when = isSearching(owner) ? "outside its steps" : "after its search has ended";
-  const message = `${owner.who} ${what}${atSite(site)} ${when}, which Lockstep has prevented. ${strayAdvice}`;
-  const error = stopError(message, site, !isSearching(owner));
+  const finding = `${owner.who} ${what}${atSite(site)} ${when}, which Lockstep has prevented.`;
+  const error = stopError(finding, site, !isSearching(owner), strayAdvice);
   if (isSearching(owner)) search!.refusal ??= error;
   enterOwner(previous);
   return error;
@@ -119,5 +120,5 @@ export function stopStray(owner: Owner, what: string): NodeError {
 export function absorbStrayError(owner: Owner, error: unknown): void {
   if (!isSearching(owner) || isStop(error)) return;
   const text = String(Object(error).message ?? error);
-  search!.refusal ??= new NodeError("io", `${owner.who} throws outside its steps: ${text}. ${strayAdvice}`);
+  search!.refusal ??= new NodeError("io", `${owner.who} throws outside its steps: ${text}.`, undefined, strayAdvice);
 }

@@ -37,6 +37,8 @@ describe.each([
   ])("classifies the service `%s`", { tags: "slow" }, async (name, expected) => {
     const { checks } = await failureOf(service(name));
     expect(checks[0]).toMatchObject(expected);
+    expect(checks[0].reason.includes("a definition with `system`")).toBe(expected === error);
+    expect(checks[0].reason).not.toMatch(/`load`|a store/);
   });
 });
 
