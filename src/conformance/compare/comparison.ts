@@ -26,6 +26,7 @@ import {
   explainDivergenceBriefly,
   matchLimitOf,
 } from "./divergence-explanation.ts";
+import { type GrowingField, growingFieldsOf } from "./growing-fields.ts";
 import { ReadRecorder } from "./memo/read-recorder.ts";
 import { mergedStatesOf } from "./merged-states.ts";
 import type { StrictRules } from "./model/strict-rules.ts";
@@ -58,6 +59,8 @@ export interface ComparisonOutcome extends Compared {
   readonly sequences: Sequences;
   /** The values that were tried for the time and for random choices. */
   readonly readings: readonly ReadingDomain[];
+  /** Set if a limit stopped a search that was meant to end, and some fields may be the cause. */
+  readonly growing?: readonly GrowingField[];
   /** The explanation of the divergence, if there is one. */
   readonly explanation?: DivergenceExplanation;
   readonly divergenceContext?: DivergenceContext;
@@ -207,8 +210,11 @@ async function compare(
     mayModelReach,
     isOverBudget,
   });
+  const isUnfinished = !searched.isComplete && !searched.divergence && !protocol.partial;
+  const growing = isUnfinished && runner.runBriefly(() => growingFieldsOf(nodes));
   const compared = {
     ...searched,
+    ...(growing && "value" in growing && growing.value.length > 0 && { growing: growing.value }),
     isNarrowed,
     sequences: [...side.matcher.sequences].sort().map(([, items]) => items),
     readings: readingDomainsOf(members, nodes),

@@ -6,9 +6,14 @@ import { createHash } from "node:crypto";
 import v8 from "node:v8";
 import { cached } from "../../base/support/index.ts";
 import type { Step } from "../../conformance/protocol/definition/index.ts";
-import type { TypedData } from "../../conformance/protocol/runtime/index.ts";
-import { type DataKey, dataKeyOf, type NodeInstance } from "../runtime/index.ts";
-import { type InstanceStep, type NodeSetup, ServiceNode } from "./service-node.ts";
+import {
+  type FieldValue,
+  fieldValuesOf,
+  type Members,
+  type TypedData,
+} from "../../conformance/protocol/runtime/index.ts";
+import { type Contents, type DataKey, dataKeyOf, type NodeInstance } from "../runtime/index.ts";
+import { type InstanceStep, type NodeSetup, ServiceNode, type Started } from "./service-node.ts";
 
 export interface Identity {
   readonly id: string;
@@ -16,6 +21,8 @@ export interface Identity {
   readonly length: number;
   /** The number of those that have moved its clock or its random stream, which no merge undoes. */
   readonly readings: number;
+  /** The data behind the `id` of an idle state. */
+  readonly fields?: readonly FieldValue[];
 }
 
 interface Transition {
@@ -31,6 +38,7 @@ export class Identities {
   /** By the id of their source, and their input. */
   readonly transitions = new Map<string, Transition>();
   readonly dataKeys = new Map<string, DataKey | undefined>();
+  readonly fields = new Map<string, readonly FieldValue[]>();
 
   constructor(mergesIdle: boolean) {
     this.mergesIdle = mergesIdle;
@@ -96,11 +104,13 @@ export class SearchedNode {
   /** Returns the identity of an idle state, if all of its data can be read. */
   #merged(readings: number): Identity | undefined {
     const { node } = this;
-    const data = this.#known.mergesIdle && node.isIdle ? this.#dataKey() : undefined;
+    const own = new Map<object, Contents>();
+    const data = this.#known.mergesIdle && node.isIdle ? this.#dataKey(own) : undefined;
     if (!data?.isComplete) return undefined;
     const id = hashOf([node.name, data.key, node.surroundings, readings]);
     this.#known.dataKeys.set(id, data);
-    return { id, length: readings, readings };
+    const fields = cached(this.#known.fields, id, () => fieldsOf(node.instance, own));
+    return { id, length: readings, readings, fields };
   }
 
   /** Whether the instance has the same data as before its last `count` steps. */
@@ -111,8 +121,8 @@ export class SearchedNode {
     return before !== undefined && before.key === this.#dataKey()?.key;
   }
 
-  #dataKey(): DataKey | undefined {
-    return dataKeyOf(this.node.instance, this.#replay(this.#history));
+  #dataKey(own?: Map<object, Contents>): DataKey | undefined {
+    return dataKeyOf(this.node.instance, this.#replay(this.#history), own);
   }
 
   #replay(steps: readonly InstanceStep[]): NodeInstance {
@@ -120,6 +130,16 @@ export class SearchedNode {
     for (const { input, now, effects } of steps) instance.runSync(input, now, effects);
     return instance;
   }
+}
+
+/** Lists the fields of what `start` has returned, and the variables of its closures and timers. */
+function fieldsOf({ roots, runningTimers }: NodeInstance, own: ReadonlyMap<object, Contents>): readonly FieldValue[] {
+  const unnamed = (values: readonly unknown[]): Members =>
+    values.filter((value) => own.has(value as object)).map((value) => [undefined, value]);
+  return fieldValuesOf(unnamed([(roots[0] as Started).started, ...runningTimers]), (object) => {
+    const [, parts, named = []] = own.get(object) ?? [];
+    return parts && [...named, ...unnamed(parts)];
+  });
 }
 
 /** Whether the steps are a whole handler, or one round of a repeating timer, that at most sends messages. */

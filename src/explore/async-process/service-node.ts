@@ -343,7 +343,7 @@ export class ServiceNode {
   }
 }
 
-interface Started {
+export interface Started {
   readonly started: unknown;
   /** Resolves with true if the service has returned no promise. */
   receive(input: never): Promise<boolean>;

@@ -101,7 +101,7 @@ export class ServiceServer {
     const { shown, held } = found.node;
     const shows = { ...shown, [heldField]: held };
     if (!(found instanceof SearchedNode)) return { shows, effects };
-    const { id, length } = found.identity;
-    return { shows: { ...shows, [historyField]: length }, id, effects };
+    const { id, length, fields } = found.identity;
+    return { shows: { ...shows, [historyField]: length }, id, fields, effects };
   }
 }

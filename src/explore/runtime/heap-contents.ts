@@ -10,8 +10,10 @@ import { VirtualTimer } from "./step/virtual-timers.ts";
 import { handleNames } from "./values/encode.ts";
 import { heldValues } from "./values/held-values.ts";
 
-/** A label for the kind of an object, and the values below it. */
-export type Contents = readonly [label: string, parts: readonly unknown[]];
+/** A label for the kind of an object, the values below it, and those of them that have a name. */
+export type Contents = readonly [label: string, parts: readonly unknown[], named?: readonly Named[]];
+
+type Named = readonly [name: string, value: unknown];
 
 /** The label of a pending promise and of its resolvers, through which a suspended function may hold more. */
 export const suspendedLabel = "suspended";
@@ -32,7 +34,7 @@ export function heapReader(
     const attached = weakCollections.flatMap((one, at) =>
       one.has(object) ? [at, "get" in one && one.get(object)] : [],
     );
-    return own && [own[0], [...own[1], ...attached]];
+    return own && [own[0], [...own[1], ...attached], own[2] ?? []];
   };
 }
 
@@ -60,17 +62,22 @@ function contentsOf(
   const prototype: object | null = Object.getPrototypeOf(object);
   const parts = [prototype, Object.isExtensible(object), ...internal[1]];
   if (ArrayBuffer.isView(object)) return [internal[0], parts];
+  const named = [...(internal[2] ?? [])];
   for (const key of Reflect.ownKeys(object)) {
     // Async hooks number each promise and resource, and an error's stack depends on how the search got there.
     if (types.isPromise(object) ? typeof key === "symbol" : key === "stack" && types.isNativeError(object)) continue;
     if (object instanceof AsyncResource && String(key).endsWith("async_id_symbol)")) continue;
     const { value, get, set } = Reflect.getOwnPropertyDescriptor(object, key)!;
     parts.push(key, ...(get || set ? [get, set] : [value]));
+    if (typeof object !== "function") named.push([String(key), value]);
   }
   const mayHavePrivateFields =
     typeof object === "function" ? factsOf(object).hasStaticPrivateMembers : hasPrivateMembers(prototype);
-  if (mayHavePrivateFields) parts.push(...inspector.privateFieldsOf(object).flat());
-  return [internal[0], parts];
+  for (const field of mayHavePrivateFields ? inspector.privateFieldsOf(object) : []) {
+    parts.push(...field);
+    named.push(field);
+  }
+  return [internal[0], parts, named];
 }
 
 /** What an object holds besides its properties. */
@@ -99,5 +106,6 @@ function closureOf(fn: AnyFunction, inspector: Inspector): Contents | undefined 
   // A native function that belongs to one instance resolves a promise, for which a suspended function may be waiting.
   if (isNative(fn)) return suspended;
   const own = inspector.isNodeFunction(fn) ? scopes.slice(0, -1) : scopes;
-  return [sourceOf(fn), variablesOf(fn, own).flatMap(({ name, value }) => [name, value])];
+  const variables = variablesOf(fn, own).map(({ name, value }): Named => [name, value]);
+  return [sourceOf(fn), variables.flat(), variables];
 }

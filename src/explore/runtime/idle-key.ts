@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { cached } from "../../base/support/index.ts";
 import { arrowsWithHiddenThis } from "../../instrumentation/interception/index.ts";
-import { type EntryOrder, heapReader, maxHeapObjects, suspendedLabel } from "./heap-contents.ts";
+import { type Contents, type EntryOrder, heapReader, maxHeapObjects, suspendedLabel } from "./heap-contents.ts";
 import type { NodeInstance } from "./node-instance.ts";
 import type { Runtime } from "./runtime.ts";
 import type { NodeState } from "./step/steps.ts";
@@ -43,14 +43,21 @@ export interface DataKey {
   readonly isComplete: boolean;
 }
 
-/** The key of what an instance's result, modules and running timers refer to. Undefined if part of that cannot be read. */
-export function dataKeyOf(instance: NodeInstance, twin: NodeInstance): DataKey | undefined {
+/**
+ * The key of what an instance's result, modules and running timers refer to. Undefined if part of that cannot be read.
+ * `own` receives the objects that the key covers.
+ */
+export function dataKeyOf(
+  instance: NodeInstance,
+  twin: NodeInstance,
+  own?: Map<object, Contents>,
+): DataKey | undefined {
   const rootsOf = ({ randomPosition, roots, runningTimers }: NodeInstance) => [
     randomPosition,
     ...roots,
     ...runningTimers,
   ];
-  const found = keyOf(instance.runtime, rootsOf(instance), rootsOf(twin));
+  const found = keyOf(instance.runtime, rootsOf(instance), rootsOf(twin), undefined, own);
   return typeof found === "object" ? found : undefined;
 }
 
@@ -59,6 +66,7 @@ function keyOf(
   root: unknown,
   twin: unknown,
   order?: EntryOrder,
+  own?: Map<object, Contents>,
 ): DataKey | "different" | "unreadable" {
   let isComplete = true;
   const contents = heapReader(runtime, order);
@@ -78,6 +86,7 @@ function keyOf(
         const [first, second] = [contents(one as object), contents(other as object)];
         if (!first || !second || seen.set(one, seen.size).size > maxHeapObjects) return "unreadable";
         if (first[0] !== second[0] || first[1].length !== second[1].length) return "different";
+        own?.set(one as object, first);
         isComplete &&= first[0] !== suspendedLabel;
         text = `${first[1].length} ${first[0]}`;
         for (const [at, part] of first[1].entries()) pairs.push([part, second[1][at]]);

@@ -10,7 +10,7 @@ export { dateAt, epoch, setStartTime } from "./globals/readings.ts";
 export { outsideSocketAdvice } from "./globals/real-io.ts";
 export { waitIfSlow } from "./globals/short-wait.ts";
 export { refusingUnknownNames } from "./handles.ts";
-export { type EntryOrder, heapReader } from "./heap-contents.ts";
+export { type Contents, type EntryOrder, heapReader } from "./heap-contents.ts";
 export { bodyErrorsOf, type LastResponse, replyErrorsOf, watchResponses } from "./http/body-errors.ts";
 export { connectionClosed, connectionRefused, connectionReset } from "./http/connection-errors.ts";
 export { defaultTarget, type HttpHosts, httpMethod, httpMethodOf } from "./http/hosts.ts";

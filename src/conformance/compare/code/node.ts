@@ -164,6 +164,11 @@ export class CodeNode {
     return this.#known.size;
   }
 
+  /** Those states, in the order in which they were found. */
+  get states(): readonly NodeState[] {
+    return [...this.#known.values()];
+  }
+
   get isProgram(): boolean {
     return isProgram(this.#implementation.process);
   }

@@ -3,7 +3,7 @@
  * `docs/reference/external-programs.md`.
  */
 
-import { canonicalText, isRecord, type Self } from "../../protocol/runtime/index.ts";
+import { canonicalText, type FieldValue, isRecord, type Self } from "../../protocol/runtime/index.ts";
 import { detailLines, type ProgramChannel } from "./program-channel.ts";
 import { questionText } from "./program-json.ts";
 import { stepsIn } from "./program-steps.ts";
@@ -39,6 +39,8 @@ export interface Handle {
 export interface Answer {
   readonly shows: { readonly [variable: string]: unknown };
   readonly id?: string | number;
+  /** The fields behind `id`, from which a search that does not end names those that grow. */
+  readonly fields?: readonly FieldValue[] | undefined;
   readonly effects: readonly object[];
   /** The program asserts that the input has not changed the node's memory. */
   readonly isUnchanged?: boolean;
@@ -155,7 +157,7 @@ export class StatefulSession {
 
   #read(answer: { readonly [field: string]: unknown }, me: Self, isBoot: boolean, hasId: boolean): Answer {
     const channel = this.#channel;
-    const { shows, id, unchanged } = answer;
+    const { shows, id, fields, unchanged } = answer;
     const unknown = Object.keys(answer).find((field) => !answerFields.includes(field));
     if (unknown !== undefined)
       throw channel.failure(
@@ -166,6 +168,8 @@ export class StatefulSession {
       throw channel.failure(
         'must answer with an `id`, a string or an integer below 2^53, because its `identity` is "id"',
       );
+    if (fields !== undefined && !(Array.isArray(fields) && fields.every(Array.isArray)))
+      throw channel.failure("answered with `fields` that are not a list of pairs `[name, value]`");
     const effects = stepsIn(answer.effects, me.name, channel);
     if (isBoot && effects.length > 0)
       throw channel.failure(
@@ -175,11 +179,17 @@ export class StatefulSession {
       throw channel.failure(
         "answered with `state` among its effects; a stateful program reports its variables in `shows`",
       );
-    return { shows, effects, ...(hasId && { id: id as string | number }), isUnchanged: unchanged === true };
+    return {
+      shows,
+      effects,
+      fields: fields as Answer["fields"],
+      ...(hasId && { id: id as string | number }),
+      isUnchanged: unchanged === true,
+    };
   }
 }
 
-const answerFields: readonly string[] = ["shows", "id", "effects", "unchanged", "error", "stack"];
+const answerFields: readonly string[] = ["shows", "id", "effects", "unchanged", "error", "stack", "fields"];
 
 const textOf = (data: unknown): string => (typeof data === "string" ? data : canonicalText(data, "an error"));
 

@@ -65,8 +65,12 @@ export class StateGraph {
     return this.#targetOf(this.#transition(undefined, questionText(disk, true))).state;
   }
 
+  vertexOf(state: unknown): Vertex | undefined {
+    return isRecord(state) ? this.#vertices[state[stateField] as number] : undefined;
+  }
+
   step(state: unknown, input: object): readonly object[] {
-    const from = isRecord(state) ? this.#vertices[state[stateField] as number] : undefined;
+    const from = this.vertexOf(state);
     if (!from)
       throw new UncheckableError(
         `\`${this.#session.command}\` keeps its own state, so \`step\` needs a state that it has returned, with its \`${stateField}\``,
@@ -175,7 +179,7 @@ export class StateGraph {
     return nondeterminismError(this.me.name, history, { shows: {}, effects: [] }, answers.at(-1)!);
   }
 
-  #vertexFor(origin: Transition, { shows, id, isUnchanged }: Answer): Vertex {
+  #vertexFor(origin: Transition, { shows, id, fields, isUnchanged }: Answer): Vertex {
     const textOf = (data: object) => canonicalText(data, "`shows`");
     const { from } = origin;
     const key = this.greeting.identity === "history" ? undefined : textOf([id, shows]);
@@ -183,7 +187,7 @@ export class StateGraph {
     const known = key === undefined ? undefined : this.#byIdentity.get(key);
     if (known) return known;
     const state = { ...shows, [stateField]: this.#vertices.length };
-    const vertex: Vertex = { state, shows, id, origin, transitions: new Map() };
+    const vertex: Vertex = { state, shows, id, fields, origin, transitions: new Map() };
     this.#vertices.push(vertex);
     if (key !== undefined) this.#byIdentity.set(key, vertex);
     return vertex;

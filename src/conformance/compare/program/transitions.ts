@@ -9,6 +9,7 @@ export interface Vertex {
   readonly state: object;
   readonly shows: Answer["shows"];
   readonly id: Answer["id"];
+  readonly fields: Answer["fields"];
   /** The transition that first reached this state. Following these back gives its history. */
   readonly origin: Origin;
   /** By the JSON of the input. */

@@ -5,6 +5,7 @@
 
 export { isRecord } from "../../../base/support/index.ts";
 export { dataSize, sizeChange } from "./data-size.ts";
+export { type FieldValue, fieldValuesOf, type Members } from "./field-values.ts";
 export type { HeldMessage } from "./held-log.ts";
 export { areListed } from "./held-messages.ts";
 export * from "./live-node.ts";

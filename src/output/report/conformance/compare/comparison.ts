@@ -25,7 +25,7 @@ import { firstUndecidedReason } from "../code/stopped-checks.ts";
 import { type ComparisonReportInput, comparisonChecks, stateLimitHint } from "./comparison-checks.ts";
 import { type DesignResult, designChecks, designNotes } from "./design.ts";
 import { legacyFields, legacyNotes, legacyViolationFields } from "./legacy-comparison.ts";
-import { claimNotes, cutNotes, extentOf, raiseFieldOf } from "./search-extent.ts";
+import { claimNotes, cutNotes, extentOf, growthNotes, raiseFieldOf } from "./search-extent.ts";
 
 export interface ComparisonResult extends ComparisonReportInput {
   readonly model: Model;
@@ -147,6 +147,7 @@ function notesOf({ kind, statistics, seconds, model, search, asked, checks }: Co
   const extent = extentOf([statistics]);
   return [
     compared,
+    ...growthNotes(statistics),
     ...readingNotes(statistics.readings),
     ...cutNotes(extent),
     ...sequenceNotes(statistics.sequences),
@@ -176,6 +177,7 @@ export function comparisonFields(result: ComparisonResult): Readonly<Record<stri
     ...{ pairs, steps, cut, unsent, never },
     ...extentOf([statistics]),
     raise: raiseFieldOf(result.empty),
+    growing: statistics.growing,
     ...(statistics.isNarrowed ? { narrowed: true } : {}),
     ...(statistics.readings.length > 0 ? { readings: statistics.readings } : {}),
     ...assumptionFields(statistics),

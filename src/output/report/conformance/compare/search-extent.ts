@@ -5,6 +5,7 @@
 
 import { type OptionSyntax, valueText } from "../../../../base/options/index.ts";
 import type { Bound, ComparisonOutcome, RaisedSettings } from "../../../../conformance/compare/index.ts";
+import { printable } from "../../text/escape.ts";
 import { count } from "../../text/numbers.ts";
 
 /** How far a lock-step search got within its bounds. */
@@ -61,6 +62,18 @@ export const cutNotes = ({ cutBy }: SearchExtent): readonly string[] =>
     "steps cut",
     cutBy.map(({ bound, steps }) => `${count(steps)} by ${bound}`),
   );
+
+export function growthNotes({ growing = [] }: ComparisonOutcome): readonly string[] {
+  if (growing.length === 0) return [];
+  const fields = growing.map(
+    ({ process, field, first, last }) =>
+      `\`${field}\` of ${process} (from ${JSON.stringify(first)} to ${JSON.stringify(last)})`,
+  );
+  return [
+    `still growing: ${printable(fields.join(", "))}`,
+    "a field without a limit keeps the search from ending; bound it, leave it out of the state, or use a definition with `system` (docs/code/system.md)",
+  ];
+}
 
 /** `isComplete` is whether all product states were explored. */
 export const claimNotes = ({ reachable }: SearchExtent, isComplete: boolean): readonly string[] => [

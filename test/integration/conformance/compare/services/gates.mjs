@@ -16,3 +16,17 @@ export const spawning = gateThat(() => () => spawnSync("true"));
 export const spawningAtStart = gateThat(() => spawnSync("true"));
 export const waiting = gateThat(() => () => never);
 export const throwing = gateThat(() => () => Promise.reject(new Error("jammed")));
+
+class Meter {
+  #visits = 0;
+
+  count() {
+    return ++this.#visits;
+  }
+}
+
+export const counting = gateThat(() => {
+  const meter = new Meter();
+  const log = [];
+  return () => log.push(meter.count() > 0);
+});
