@@ -11,20 +11,32 @@ const overdueMilliseconds = 250;
 const maxTimeout = 2 ** 31 - 1;
 
 /**
- * Statements for an unref'ed thread, which end the task that the main thread is running. The thread then stays alive,
- * because Node aborts the process if it exits while the main thread is closing its session.
+ * A terminated callback leaves its id on Node's stack of async contexts, for which Node would abort the process. Its
+ * recovery from a handled exception clears that stack.
  */
-export const terminateMainThread = `
+const clearAsyncContexts = `if (!process.hasUncaughtExceptionCaptureCallback()) {
+  process.setUncaughtExceptionCaptureCallback(() => {});
+  process._fatalException(new Error("terminated"));
+  process.setUncaughtExceptionCaptureCallback(null);
+}`;
+
+/**
+ * Statements for an unref'ed thread, which end the task that the main thread is running. The thread then stays alive,
+ * because Node aborts the process if it exits while the main thread is closing its session. `then` is a
+ * statement to run afterwards.
+ */
+export const terminateMainThread = (then = ""): string => `
   const session = new (require("node:inspector").Session)();
   setInterval(() => {}, 1000);
   session.connectToMainThread();
-  session.post("Runtime.terminateExecution", () => session.disconnect());`;
+  session.post("Runtime.evaluate", { expression: ${JSON.stringify(clearAsyncContexts)} });
+  session.post("Runtime.terminateExecution", () => { session.disconnect(); ${then} });`;
 
 /** `state[0]` becomes 1 when the main thread has given up waiting, or the work is done. */
 const watchdog = `
   const { state, deadline } = require("node:worker_threads").workerData;
   if (Atomics.wait(state, 0, 0, Math.max(0, deadline - Date.now())) === "timed-out") {
-    ${terminateMainThread}
+    ${terminateMainThread()}
   }`;
 
 export async function withDeadline<T>(work: () => Promise<T>, milliseconds: number): Promise<CancellableResult<T>> {

@@ -37,7 +37,7 @@ const watchdog = `
     const ticks = Atomics.add(state, ${slot.busyTicks}, 1) + 1;
     if (ticks % (isLoading || isCancellable ? ${patience.stoppable} : ${patience.other}) !== 0) return;
     if (!isLoading || isCancellable) process.kill(process.pid, "SIGINT");
-    else if (ticks < ${patience.other}) { ${terminateMainThread} }
+    else if (ticks < ${patience.other}) { ${terminateMainThread()} }
     else process.kill(process.pid, "SIGKILL"); // The module is blocked in a system call.
   }
   let ticking;
