@@ -69,6 +69,9 @@ export {
   type Search,
   type Some,
   type Step,
+  type System,
+  type SystemCoverage,
+  type SystemDefinition,
   type Turn,
   type Workload,
 } from "./conformance/protocol/definition/index.ts";

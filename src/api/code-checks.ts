@@ -4,6 +4,8 @@ import type { Stop } from "../base/row-search/index.ts";
 import type { Diagnostic } from "../base/source/index.ts";
 import type { CheckerSupervisor } from "../checker/driver/index.ts";
 import type { ProtocolWarning } from "../conformance/compare/index.ts";
+import { realSystemOf } from "../conformance/protocol/definition/index.ts";
+import { deferSignals } from "../host/interrupts.ts";
 import type { CodeWarning } from "../instrumentation/interception/index.ts";
 import { collectedCodeWarnings, stoppedWhileLoading, warningDetailLines } from "../output/report/conformance/index.ts";
 import {
@@ -63,6 +65,21 @@ export function errorWhileLoading(caller: Caller, suite: string, file: string, s
   return withChecks(errorAt(caller, `? inconclusive: ${check.reason}`), [check]);
 }
 
-/** Creates the runner for one library call. The caller must call its `end` afterwards. */
-export const librarySupervisor = (signal: AbortSignal | undefined, maxTime: number | undefined): CheckerSupervisor =>
-  codeSupervisor(libraryEnvironment(signal), { maxTime });
+/**
+ * Creates the runner for one library call. The caller must call its `end` afterwards. If `definition` has a `system`,
+ * Ctrl-C waits for that to be stopped.
+ */
+export function librarySupervisor(
+  signal: AbortSignal | undefined,
+  maxTime: number | undefined,
+  definition: object = {},
+): CheckerSupervisor {
+  const environment = libraryEnvironment(signal);
+  const onInterrupt = (handler: () => void) => {
+    const releases = [environment.onInterrupt(handler), deferSignals(handler)];
+    return () => {
+      for (const release of releases) release();
+    };
+  };
+  return codeSupervisor(realSystemOf(definition) ? { ...environment, onInterrupt } : environment, { maxTime });
+}

@@ -1,14 +1,18 @@
 /** The `lockstep` function: checks an implementation against its model in every reachable state. */
 
-import { isOptionsObject } from "../base/options/index.ts";
+import { ignoredOptions, isOptionsObject } from "../base/options/index.ts";
 import { memoryFor } from "../checker/driver/index.ts";
 import { validateReplayFormat, withReplacedCode } from "../conformance/compare/index.ts";
 import {
+  asProtocol,
   type Model,
   type Options,
   type ProcessesOf,
   type Protocol,
   type Report,
+  realSystemOf,
+  type SystemCoverage,
+  type SystemDefinition,
   selectSearches,
   type UntypedKinds,
 } from "../conformance/protocol/definition/index.ts";
@@ -45,13 +49,16 @@ export type { SearchExtent };
 export interface LockstepResult extends Report, SearchExtent, WithChecks, WithAcceptedWarnings {
   /** The values that the searches tried for each of the code's `readings`. Absent if it has none. */
   readonly readings?: readonly ReadingDomain[];
+  /** What the check of a `system` has covered; with several searches, the first. Its `pairs` count positions. */
+  readonly system?: SystemCoverage;
   /** The statistics of each named search, if the `search` option selected any. */
   readonly searches?: { readonly [name: string]: Report & SearchExtent };
 }
 
 /**
  * Checks that an implementation conforms to a model, by exploring every state that the two can reach together. The code
- * implements its processes. The model supplies the network, the faults, and every process type that has no code.
+ * implements its processes. The model supplies the network, the faults, and every process type that has no code. A
+ * definition with `system` is tested instead, by tours of the model.
  *
  * The promise rejects if the code takes a step that the model does not allow, or if anything remains undecided. The
  * error's message shows a shortest counterexample, and its `replay` property can be passed back as an option, together
@@ -66,13 +73,18 @@ export interface LockstepResult extends Report, SearchExtent, WithChecks, WithAc
  * test("the server conforms to its model", () => lockstep("lock.spec", { Server: server }));
  */
 export function lockstep<Kinds = UntypedKinds>(
-  of: string | URL | Model<Kinds> | Protocol<Kinds>,
+  of: string | URL | Model<Kinds> | Protocol<Kinds> | SystemDefinition,
   processes?: ProcessesOf<NoInfer<Kinds>>,
   options: Options = {},
 ): Promise<LockstepResult> {
   const caller = callerOf(lockstep);
   const protocol = (typeof of === "object" && "model" in of ? of : { model: of, processes: {} }) as Protocol;
-  return compare(protocol, (processes ?? {}) as Protocol["processes"], options, caller);
+  return compare(
+    realSystemOf(protocol) ? asProtocol(protocol) : protocol,
+    (processes ?? {}) as Protocol["processes"],
+    options,
+    caller,
+  );
 }
 
 async function compare(
@@ -93,11 +105,17 @@ async function compare(
     signal,
     search,
     engine,
+    seed,
     maxMemory,
     ...options
   } = readOptions("compare", unvalidated, caller, warnings);
   signal?.throwIfAborted();
   const path = resolveProtocolModel(given, caller);
+  if (realSystemOf(given) && Object.keys(processes).length > 0)
+    throw fail("a definition with `system` has no processes; write `lockstep(definition, {}, options)`");
+  const input = realSystemOf(given) ? "on a definition with `system`" : "without `system`";
+  const ignored = ignoredOptions("compare", { ...options, engine, seed }, { input, syntax: "options" });
+  warnings.add(ignored.map(({ message }) => emitUsageWarning(message)));
   const named = [search ?? []].flat();
   const selected = selectSearches(given, named);
   if ("problem" in selected) throw fail(selected.problem);
@@ -110,7 +128,7 @@ async function compare(
   const strict =
     options.strict ??
     isStrict(given, path, { ...options, processes, replay, maxTime, maxMemory, warnings: warnings.all }, files);
-  const runner = librarySupervisor(signal, maxTime);
+  const runner = librarySupervisor(signal, maxTime, given);
   const searched = await compareSearches({
     protocol: {
       ...given,
@@ -123,7 +141,7 @@ async function compare(
     overrides: replacesSet ? {} : { config, set, maxStates, partial },
     maxMemory: memoryFor({ maxMemory }, libraryEnvironment(signal)),
     syntax: "options",
-    ...{ names, path, files, replay, runner, engine },
+    ...{ names, path, files, replay, runner, engine, seed },
   }).finally(runner.end);
   if ("limit" in searched) throw errorWhileLoading(caller, "lockstep", path, searched);
   if ("problem" in searched) throw fail(searched.problem);
@@ -152,8 +170,9 @@ async function compare(
     results.flatMap(({ statistics }) => statistics.readings.map((one) => [JSON.stringify(one), one])),
   );
   const readings = domains.size > 0 ? { readings: [...domains.values()] } : {};
+  const system = total.decisive.system && { system: total.decisive.system.coverage };
   return withChecks(
-    withExtent({ ...countsOf(total.totals), ...readings, ...warned, ...searches }, total.extent),
+    withExtent({ ...countsOf(total.totals), ...readings, ...system, ...warned, ...searches }, total.extent),
     total.checks,
   );
 }

@@ -1,7 +1,13 @@
 /** The `simulate` function: seeded simulation of a protocol as a test. */
 
 import { againValues, isOptionsObject, valueText } from "../base/options/index.ts";
-import type { Options, Protocol } from "../conformance/protocol/definition/index.ts";
+import {
+  asProtocol,
+  type Options,
+  type Protocol,
+  realSystemOf,
+  type SystemDefinition,
+} from "../conformance/protocol/definition/index.ts";
 import { endPrograms, runSeeds, unstartedPrograms } from "../conformance/simulation/index.ts";
 import type { CodeWarning } from "../instrumentation/interception/index.ts";
 import {
@@ -19,6 +25,7 @@ import { isStrict } from "./internal/strictness.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
 import { emitUsageWarning, readOptions } from "./options.ts";
 import { resolveProtocolModel } from "./protocol-model.ts";
+import { simulateSystem } from "./simulate-system.ts";
 import type { WithAcceptedWarnings } from "./warnings.ts";
 
 /** Options of {@link simulate}. */
@@ -77,13 +84,17 @@ export interface SimulateResult extends Assumptions, WithAcceptedWarnings {
  * @example
  * test("the lock survives faults", () => simulate(protocol, { seeds: 1000 }));
  */
-export function simulate(protocol: Protocol, options?: SimulateOptions): Promise<SimulateResult & WithChecks>;
+export function simulate(
+  protocol: Protocol | SystemDefinition,
+  options?: SimulateOptions,
+): Promise<SimulateResult & WithChecks>;
 export async function simulate(
-  protocol: Protocol,
+  of: Protocol | SystemDefinition,
   options: SimulateOptions = {},
   misplaced: unknown = undefined,
 ): Promise<SimulateResult & WithChecks> {
   const caller = callerOf(simulate);
+  const protocol = realSystemOf(Object(of)) ? asProtocol(of) : (of as Protocol);
   const warnings = new WarningCollector();
   const given = readOptions("simulate", options, caller, warnings);
   // `lockstep` takes its options in this position.
@@ -95,6 +106,7 @@ export async function simulate(
   signal?.throwIfAborted();
   const definition = { model: path, protocol: { ...sized, runs: { ...protocol.runs, ...set } }, file: caller.file };
   const strict = given.strict ?? isStrict(protocol, path, { ...given, warnings: warnings.all }, files);
+  if (realSystemOf(protocol)) return simulateSystem(sized, path, { ...given, seeds, strict }, caller, warnings);
   const runner = librarySupervisor(signal, maxTime);
   try {
     const wanted = {

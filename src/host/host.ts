@@ -15,7 +15,7 @@ import type { Output } from "../output/report/index.ts";
 import type { JobQueue } from "../queue/job-queue.ts";
 import { cancellable } from "./cancellable.ts";
 import { commandAsStarted } from "./command-name.ts";
-import { withDeadline } from "./deadline.ts";
+import { exitAfterVerdict, withDeadline } from "./deadline.ts";
 import { freeMemory } from "./free-memory.ts";
 import { type InputFiles, noteInput } from "./input-files.ts";
 import { onInterrupt } from "./interrupts.ts";
@@ -49,6 +49,8 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
   snapshot?(path: string, stop?: () => string | undefined): Promise<Snapshot | ReadFailure>;
   /** Awaits `work`, and abandons it after `milliseconds`, which may be infinite. Absent in hosts with a fake clock. */
   withDeadline?<T>(work: () => Promise<T>, milliseconds: number): Promise<CancellableResult<T>>;
+  /** Ends the process after the verdict, even if the user's code has left sockets or timers open. */
+  exitAfterVerdict?(): void;
   /** Makes SIGTERM an interrupt; it otherwise ends the process. Absent in hosts without signals. */
   readonly withTermination?: typeof withTermination;
   /** Reports the use of an older text: a released model, or an outdated build. It may get the same warning repeatedly. */
@@ -68,6 +70,9 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
   /** Writes several files, or none of them. Absent in hosts without a real disk. */
   readonly writeAll?: typeof writeAll;
 }
+
+/** The user's code may install a fake clock later. */
+const { setImmediate, setTimeout } = globalThis;
 
 const reason = (error: unknown): string => (codeOf(error) === "ENOENT" ? "there is no such file" : reasonOf(error));
 
@@ -147,6 +152,7 @@ export function createHost(entry: string): Host {
     yieldToEventLoop: () => new Promise((resolve) => setImmediate(resolve)),
     cancellable,
     withDeadline,
+    exitAfterVerdict,
     tuneForConformance,
     // Node's options may change how code loads, or attach a debugger.
     localWorkers:

@@ -75,3 +75,23 @@ function findWatchdog(): Watchdog | undefined {
     return undefined;
   }
 }
+
+/**
+ * Calls `handler` on SIGINT or SIGTERM, and puts off the end of the process until the returned function is called. It is
+ * for a library call that has to clean up.
+ */
+export function deferSignals(handler: () => void): () => void {
+  let fatal: NodeJS.Signals | undefined;
+  const listener = (signal: NodeJS.Signals): void => {
+    if (process.listeners(signal).every((one) => deferring.has(one))) fatal = signal;
+    handler();
+  };
+  deferring.add(listener);
+  process.on("SIGINT", listener).on("SIGTERM", listener);
+  return () => {
+    process.off("SIGINT", listener).off("SIGTERM", listener);
+    if (fatal) process.kill(process.pid, fatal);
+  };
+}
+
+const deferring = new WeakSet<object>();

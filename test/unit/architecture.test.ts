@@ -119,6 +119,17 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "conformance/protocol",
     "conformance/compare",
   ],
+  "conformance/system": [
+    "base",
+    "language/ir",
+    "checker/interpreter",
+    "checker/counterexample",
+    "traces/logs",
+    "traces/matching",
+    "conformance/protocol",
+    "conformance/compare",
+    "conformance/simulation",
+  ],
   "conformance/records": [
     "base/source",
     "conformance/protocol",

@@ -1,8 +1,44 @@
-/** The possible outcomes of one search of `compare`. */
+/** The request for one search of `compare`, and its possible outcomes. */
+
+import type { OptionSyntax } from "../../base/options/index.ts";
 import type { Stop } from "../../base/row-search/index.ts";
 import type { Diagnostic } from "../../base/source/index.ts";
-import type { DivergenceContext } from "../../conformance/compare/index.ts";
-import type { ComparisonResult } from "../../output/report/conformance/index.ts";
+import type { CheckerSupervisor, Job } from "../../checker/driver/index.ts";
+import type { ComparisonInput, DivergenceContext } from "../../conformance/compare/index.ts";
+import type { Options, Protocol, Search } from "../../conformance/protocol/definition/index.ts";
+import type { Files } from "../../host/files.ts";
+import type { ComparisonResult, NamedSearch } from "../../output/report/conformance/index.ts";
+import type { ModelChoice } from "./jobs.ts";
+
+export interface ComparisonRequest extends Pick<ComparisonInput, "legacy" | "onCalls"> {
+  readonly runner: CheckerSupervisor;
+  readonly protocol: Protocol;
+  /** The named search to run, instead of one with the definition's own settings. */
+  readonly search?: NamedSearch | undefined;
+  /** Settings that override those of the definition and of the named search. */
+  readonly overrides?: Search;
+  readonly engine?: Options["engine"];
+  /** The path of the model. */
+  readonly path: string;
+  /** Model settings that override the protocol's own. */
+  readonly choice?: ModelChoice;
+  readonly files: Files;
+  /** The name of the implementation in reports. */
+  readonly name?: string;
+  /** A saved trace to replay instead of searching. */
+  readonly replay?: readonly string[] | undefined;
+  /** For a definition with `system`: the first seed, and the number of random walks to make instead of tours. */
+  readonly seed?: number | undefined;
+  readonly walks?: { readonly seeds: number | undefined };
+  /** How the user gives settings, for advice (default: `flags`). */
+  readonly syntax?: OptionSyntax;
+}
+
+/** A search whose model is loaded and suits the code. */
+export interface PreparedComparison {
+  readonly job: Job;
+  run(): Promise<NotCompared | ComparedFile>;
+}
 
 export interface ComparedFile {
   readonly result: ComparisonResult;

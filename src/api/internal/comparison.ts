@@ -1,8 +1,7 @@
 /** Checks a protocol's code against a model file. Shared by the `lockstep` function and the `compare` command. */
 
-import type { OptionSyntax } from "../../base/options/index.ts";
 import type { Diagnostic } from "../../base/source/index.ts";
-import { type CheckerSupervisor, type Job, settingTexts } from "../../checker/driver/index.ts";
+import { type Job, settingTexts } from "../../checker/driver/index.ts";
 import {
   type ComparisonInput,
   compareWithModel,
@@ -11,51 +10,24 @@ import {
   validateComparison,
   validateMessages,
 } from "../../conformance/compare/index.ts";
-import { type Options, type Protocol, type Search, withSearch } from "../../conformance/protocol/definition/index.ts";
+import { realSystemOf, withSearch } from "../../conformance/protocol/definition/index.ts";
 import { ImplementationError } from "../../conformance/protocol/runtime/index.ts";
-import type { Files } from "../../host/files.ts";
 import { configOf } from "../../host/model-path.ts";
-import { comparisonResult, type NamedSearch } from "../../output/report/conformance/index.ts";
-import type { ComparedFile, NotCompared } from "./comparison-outcome.ts";
+import { comparisonResult } from "../../output/report/conformance/index.ts";
+import type { ComparedFile, ComparisonRequest, NotCompared, PreparedComparison } from "./comparison-outcome.ts";
 import { validateUnchecked, withDesignCheck } from "./design-check.ts";
 import { emptySearchOf, mayModelReach } from "./empty-search.ts";
 import { hasAdaptedDesign, validateSequences, withSuitedSettings } from "./inherited-settings.ts";
 import { enlarged, jobForCode, jobsOf, type ModelChoice, overriddenSettings } from "./jobs.ts";
 import { compareRelaxed } from "./relaxed-comparison.ts";
+import { prepareSystemComparison } from "./system-comparison.ts";
 
-export interface ComparisonRequest extends Pick<ComparisonInput, "legacy" | "onCalls"> {
-  readonly runner: CheckerSupervisor;
-  readonly protocol: Protocol;
-  /** The named search to run, instead of one with the definition's own settings. */
-  readonly search?: NamedSearch | undefined;
-  /** Settings that override those of the definition and of the named search. */
-  readonly overrides?: Search;
-  readonly engine?: Options["engine"];
-  /** The path of the model. */
-  readonly path: string;
-  /** Model settings that override the protocol's own. */
-  readonly choice?: ModelChoice;
-  readonly files: Files;
-  /** The name of the implementation in reports. */
-  readonly name?: string;
-  /** A saved trace to replay instead of searching. */
-  readonly replay?: readonly string[] | undefined;
-  /** How the user gives settings, for advice (default: `flags`). */
-  readonly syntax?: OptionSyntax;
-}
-
-export type { ComparedFile, NotCompared };
+export type { ComparedFile, ComparisonRequest, NotCompared, PreparedComparison };
 
 /** Describes an error that a function of the definition raised before the first step. Any other error is rethrown. */
 export function describeDefinitionError(error: unknown): { readonly problem: string } {
   if (!(error instanceof ImplementationError)) throw error;
   return { problem: [error.message, ...error.details.map((line) => line.replace(/\s+/g, " "))].join("; ") };
-}
-
-/** A search whose model is loaded and suits the code. */
-export interface PreparedComparison {
-  readonly job: Job;
-  run(): Promise<NotCompared | ComparedFile>;
 }
 
 export async function compareFile(request: ComparisonRequest): Promise<NotCompared | ComparedFile> {
@@ -76,6 +48,12 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
   if ("diagnostics" in selected.value) return selected.value;
   const job = jobForCode(selected.value.jobs, Object.keys(processes));
   const { model } = job;
+  if (realSystemOf(protocol)) {
+    const problem = validateUnchecked(job, protocol);
+    if (problem !== undefined) return { problem };
+    const deprecations = [...model.deprecations, ...configurationWarnings(job, request)];
+    return prepareSystemComparison({ ...request, protocol }, { ...job, model: { ...model, deprecations } });
+  }
   const problem =
     validateComparison(model, processes, goal) ??
     validateMessages(model, protocol) ??

@@ -6,7 +6,12 @@
 import { basename, dirname, extname, join, resolve } from "node:path";
 import { closest, closestPath, type Diagnostic } from "../../base/source/index.ts";
 import { isProgram } from "../../conformance/compare/index.ts";
-import { byzantineCodeOf, type Protocol, validateDefinition } from "../../conformance/protocol/definition/index.ts";
+import {
+  asProtocol,
+  byzantineCodeOf,
+  type Protocol,
+  validateDefinition,
+} from "../../conformance/protocol/definition/index.ts";
 import { displayPath } from "../../host/display-paths.ts";
 import type { Host } from "../../host/host.ts";
 import { fileOfModel, pathOfProtocolModel } from "../../host/model-path.ts";
@@ -72,12 +77,14 @@ export async function importProtocol(
     );
     const hint = isForExplore
       ? "to check a system with `nodes` or `operations`, use the command `explore`"
-      : 'a protocol is `export default { model: "lock.spec", processes: { Server: server } }`';
+      : "system" in Object(value) || "actions" in Object(value)
+        ? 'a system is `export default { model: "lock.spec", system: { start, actions, shows } }`'
+        : 'a protocol is `export default { model: "lock.spec", processes: { Server: server } }`';
     return {
       diagnostic: { rule: "protocol", message: `\`${file}\` does not define a valid protocol: ${problem}`, hint },
     };
   }
-  return { protocol: isBundled ? withBundledStrictness(value as Protocol) : (value as Protocol) };
+  return { protocol: isBundled ? withBundledStrictness(value as Protocol) : asProtocol(value as Protocol) };
 }
 
 type Found = { readonly file: string; readonly isBundled: boolean } | { readonly diagnostic: Diagnostic };
@@ -113,7 +120,7 @@ function findDefinition(host: Host, wanted: string): Found {
  * The default export of a module. For CommonJS it is the exports object itself, or its `default` if it was transpiled.
  */
 export function defaultExportOf(exports: Readonly<Record<string, unknown>>): unknown {
-  const value = exports.default ?? ("processes" in exports ? exports : undefined);
+  const value = exports.default ?? ("processes" in exports || "system" in exports ? exports : undefined);
   const isNested = typeof value === "object" && value !== null && "__esModule" in value && "default" in value;
   return isNested ? value.default : value;
 }

@@ -87,7 +87,7 @@ export async function withDesignCheck(
 const noBehaviours: Model["behaviours"] = { properties: [], atoms: [], events: [], goals: [], fairness: [] };
 
 /** Returns the model with only the properties to evaluate, and accounts for the others. */
-function selectProperties(
+export function selectProperties(
   { model: whole, configuration, excluded }: Job,
   unchecked: NonNullable<Protocol["unchecked"]>,
 ): Omit<DesignResult, "mayBeUnfinished"> & { readonly model: Model } {

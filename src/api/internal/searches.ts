@@ -33,7 +33,7 @@ export interface SearchesRequest extends Omit<ComparisonRequest, "search" | "run
 }
 
 /** The options of `compare` that shape its searches. */
-export interface CommandOptions extends LegacyOptions, Pick<ComparisonRequest, "engine"> {
+export interface CommandOptions extends LegacyOptions, Pick<ComparisonRequest, "engine" | "seed"> {
   readonly config?: string;
   readonly set: readonly string[];
   readonly fault: readonly string[];
@@ -53,6 +53,7 @@ export const commandComparison = ({ name, protocol, model }: Definition, options
     faults: options.fault,
   },
   engine: options.engine,
+  seed: options.seed,
   legacy: { leftOut: options.leftOut, progress: options.progress },
 });
 

@@ -3,8 +3,10 @@
 import type { CommandEvent } from "../../api/internal/listener.ts";
 import { type Finding, fullNetworkHint, fullNetworkOf, verdictKind } from "../../checker/counterexample/index.ts";
 import type { DivergenceExplanation } from "../../conformance/compare/index.ts";
+import type { SystemOutcome } from "../../conformance/system/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import {
+  type ComparisonResult,
   extentOf,
   failureTitle,
   firstUndecidedReason,
@@ -139,6 +141,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       };
     }
     case "code": {
+      if (event.result.system) return systemPart(event.result, event.result.system);
       const { code, name, kind, model, statistics, limit, explanation, search } = event.result;
       const bounds = compactBoundsText(model, statistics) || "the sizes in the model";
       const { repairs } = explanation ?? {};
@@ -302,6 +305,25 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
 }
 
 const fixProblem = "Fix the problem shown in `report` and call again.";
+
+function systemPart(result: ComparisonResult, { coverage, failure }: SystemOutcome): AnswerPart {
+  const { code, name, kind, model, statistics, limit, search } = result;
+  const isSample = kind === "holds" && coverage.method === "walks";
+  const verdict = isSample ? "inconclusive" : kind;
+  const within = compactBoundsText(model, statistics) || "the sizes in the model";
+  const why = failure?.explanation.title;
+  const results = [{ name: `${code} against ${name}`, search: search?.name, verdict, why, within, coverage, limit }];
+  if (!failure) return isSample ? { verdict, results, next: nothingFound } : { results };
+  return {
+    results,
+    differences: differencesOf(failure.explanation),
+    places: failure.span ? [answerLocation({ role: "the model's rule", span: failure.span })] : [],
+    next:
+      failure.rule === "rejected-code"
+        ? "Fix the system, or its handler or `shows`, so that the calls in `report` give the model's result. An earlier call may have changed an uncompared variable."
+        : "The model itself fails (see `places`). Fix it, and call `check` with the same parameters.",
+  };
+}
 
 function explorationPart(exploration: Exploration): AnswerPart {
   const { name, outcome, showPath } = exploration;

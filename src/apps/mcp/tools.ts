@@ -130,7 +130,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
   lockstep: agentTool(
     {
       description:
-        "Checks code against its model in every reachable product state. Returns the first step that the model does not allow, the values that differ, source locations in the model and the code, and verified suggested edits to the code. Executes the code and edited copies of it.",
+        "Checks code against its model in every reachable product state, or tests a real `system` by tours of the model. Returns the first step that the model does not allow, the values that differ, source locations in the model and the code, and verified suggested edits to the code. Executes the code and edited copies of it.",
       runsCode: true,
       input: toolInput("compare", ["run", "model", "config", "maxStates", "maxMemory"], {
         protocol: z.string().min(1).describe(`${protocol}, or a .spec file if \`run\` is given`),

@@ -77,6 +77,13 @@ export const compare = {
       help: "`tables` (default), or `interpreter` for the slow reference search",
       again: true,
     },
+    seed: {
+      flag: "--seed <n>",
+      type: types.integer(0),
+      library: types.integer(0),
+      help: "with `system`: the seed that orders the calls (default: 1)",
+      again: true,
+    },
     workers: shared.processes("the named searches"),
     queue: shared.queue("the searches"),
   }),
@@ -160,6 +167,7 @@ export const simulate = {
   ...shared.pictures,
   ...shared.reports,
   ...group("Output", {
+    testOut: { flag: "--test-out <file>", help: "with `system`: save the calls of a failure as a test" },
     traceOut: { flag: "--trace-out <file>", help: "save the log of a single run, for `conform`", again: true },
   }),
   signal: shared.signal,

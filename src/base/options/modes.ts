@@ -16,6 +16,8 @@ export type InputMode =
   | "on a replay without `operations`"
   | "on a single run"
   | "on runs that the model drives"
+  | "on a definition with `system`"
+  | "without `system`"
   | "without a model";
 
 /** A mode is selected by an option, with the given value or with any, or by the input. */
@@ -99,6 +101,12 @@ const modes: { readonly [Command in CommandName]?: readonly Mode<OptionName<Comm
     },
   ],
   compare: [
+    {
+      input: "on a definition with `system`",
+      ignores: ["engine", "leftOut", "progress", "partial", "sequences"],
+      hint: "it applies only to `processes`",
+    },
+    { input: "without `system`", ignores: ["seed"], hint: "the search of `processes` is exhaustive" },
     inQueue,
     ...(["coverage", "html", "mermaid", "maxMemory"] as const).map(
       (option): Mode<OptionName<"compare">> => ({
@@ -109,6 +117,8 @@ const modes: { readonly [Command in CommandName]?: readonly Mode<OptionName<Comm
     ),
   ],
   simulate: [
+    { input: "on a definition with `system`", ignores: ["validate"], hint: "every walk is checked against the model" },
+    { input: "without `system`", ignores: ["testOut"], hint: "the seed of a run is enough to repeat it" },
     inQueue,
     { input: "on a single run", ignores: ["workers"], hint: "add `--seeds` for several runs" },
     {

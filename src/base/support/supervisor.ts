@@ -244,6 +244,16 @@ export class Supervisor<E extends Environment = Environment> {
     (this.#display ?? this.#parent)?.show(progress);
   }
 
+  /** Shows counts by their plural names. */
+  showCounts(counts: Readonly<Record<string, number>>): void {
+    this.show(countsText(counts));
+  }
+
+  /** Keeps the display's clock running, for work that cannot `pause`. */
+  showAgain(): void {
+    this.show(this.#progress);
+  }
+
   /** Erases the progress display, before other output is written. */
   clear(): void {
     this.#display?.clear();

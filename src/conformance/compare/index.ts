@@ -1,5 +1,6 @@
 /** Lock-step: exhaustively compares an implementation with its model, in every reachable product state. */
 
+export { blameVariable } from "./blame.ts";
 export { type RaisedSettings, settingsThatAllow } from "./bounds/raised-settings.ts";
 export {
   byzantineSetsOf,
@@ -9,7 +10,12 @@ export {
 } from "./code/byzantine-nodes.ts";
 export { Calls } from "./code/calls.ts";
 export { comparedFields, uncomparedNames } from "./code/compared-fields.ts";
-export { unofferedRequestsOf } from "./code/excluded-arguments.ts";
+export {
+  type DomainScope,
+  excludedArguments,
+  sampledParameters,
+  unofferedRequestsOf,
+} from "./code/excluded-arguments.ts";
 export { actionInputs } from "./code/inputs.ts";
 export { type Membership, nodesOf, parametersOf } from "./code/membership.ts";
 export { CodeNode } from "./code/node.ts";
@@ -53,6 +59,7 @@ export {
 } from "./program/program.ts";
 export type { ProgramConnection, Reply } from "./program/program-channel.ts";
 export { guardProtocol, restoreGlobals } from "./purity/guard.ts";
+export { lineOf } from "./repairs.ts";
 export { savedTestText, validateReplayFormat } from "./saved-test.ts";
 export { traceHeaderOf } from "./trace-header.ts";
 export { kindTypes } from "./type-writer.ts";

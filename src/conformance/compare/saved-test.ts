@@ -15,6 +15,8 @@ export interface SavedTest {
   readonly programs?: { readonly [kind: string]: string };
   /** For each process type, the variables to leave uncompared, where the definition does not say so already. */
   readonly uncompared?: { readonly [kind: string]: readonly string[] };
+  /** Set for a definition with `system`, with all its uncompared variables if the command has added any. */
+  readonly system?: { readonly uncompared: readonly string[] | undefined } | undefined;
   readonly options: Pick<Options, "search" | "config" | "set" | "strict" | "sequences">;
   readonly replaySteps: readonly string[];
 }
@@ -22,10 +24,14 @@ export interface SavedTest {
 /** Increase it when the texts of `replay.ts` change, and keep reading the older ones. Tests without a format have version 1. */
 const replayVersion = 1;
 const replayFormat = `lockstep/replay/${replayVersion}`;
+/** The format of the calls of a definition with `system`. */
+const callsFormat = "lockstep/calls/1";
+/** A real system may need longer than a test runner allows by default. Each of its calls has a limit of its own. */
+const systemTestMilliseconds = 600_000;
 
 /** Returns an error message if a saved test with this `replayFormat` cannot be run. */
 export function validateReplayFormat(format: unknown = replayFormat): string | undefined {
-  const version = typeof format === "string" ? /^lockstep\/replay\/([1-9]\d*)$/.exec(format)?.[1] : undefined;
+  const version = typeof format === "string" ? /^lockstep\/(?:replay|calls)\/([1-9]\d*)$/.exec(format)?.[1] : undefined;
   if (version === undefined)
     return `\`${String(format)}\` is not a format of saved tests; this version of Lockstep reads \`${replayFormat}\``;
   if (Number(version) <= replayVersion) return undefined;
@@ -33,11 +39,15 @@ export function validateReplayFormat(format: unknown = replayFormat): string | u
 }
 
 export function savedTestText(test: SavedTest): string {
-  const { runner, title, report, code, programs = {}, uncompared = {}, options, replaySteps } = test;
+  const { runner, title, report, code, programs = {}, uncompared = {}, system, options, replaySteps } = test;
   const text = (value: unknown) => JSON.stringify(value);
   const isDefinition = "definition" in code;
   const model = code.model === undefined ? "" : text(code.model);
-  const whole = model === "" ? "definition" : `{ ...definition, model: ${model} }`;
+  const replaced = [
+    ...(model === "" ? [] : [`model: ${model}`]),
+    ...(system?.uncompared ? [`system: { ...definition.system, uncompared: ${text(system.uncompared)} }`] : []),
+  ];
+  const whole = replaced.length === 0 ? "definition" : `{ ...definition, ${replaced.join(", ")} }`;
   const entries = Object.keys({ ...programs, ...uncompared }).map((kind) => {
     const process = kind in programs ? `program(${text(programs[kind])})` : `definition.processes.${kind}`;
     return `${kind}: ${kind in uncompared ? `{ ...${process}, uncompared: ${text(uncompared[kind])} }` : process}`;
@@ -55,9 +65,9 @@ ${report
 import { lockstep${Object.keys(programs).length > 0 ? ", program" : ""} } from "lockstep";
 import { test } from ${text(runner)};
 ${isDefinition ? `import definition from ${text(code.definition)};\n` : ""}
-test(${text(title)}, () =>
+test(${text(title)}, ${system ? `{ timeout: ${systemTestMilliseconds} }, ` : ""}() =>
   lockstep(${isDefinition ? whole : model}, {${entries.length > 0 ? ` ${entries.join(", ")} ` : ""}}, {
-${given.map(([name, value]) => `    ${name}: ${text(value)},\n`).join("")}    replayFormat: ${text(replayFormat)},
+${given.map(([name, value]) => `    ${name}: ${text(value)},\n`).join("")}    replayFormat: ${text(system ? callsFormat : replayFormat)},
     replay: [
 ${replaySteps.map((step) => `      ${text(step)},\n`).join("")}    ],
   }));

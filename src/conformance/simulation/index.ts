@@ -7,6 +7,7 @@ export { type Campaign, type CampaignResult, type ClusterSize, runSeeds } from "
 export { hasRules, type Models } from "./config.ts";
 export type { EventLog, RunEvent } from "./event-log.ts";
 export { memoryValues, operationText, type RunExplanation, runRow, typedText } from "./explanation.ts";
+export { createRandom, type Random } from "./random.ts";
 export { maxRunSteps } from "./run.ts";
 export {
   type Attempt,

@@ -20,7 +20,7 @@ import {
   systemOf,
 } from "../../../conformance/cluster/index.ts";
 import { byzantineSetsOf, endProgram, nodesOf, validateCode } from "../../../conformance/compare/index.ts";
-import type { Protocol } from "../../../conformance/protocol/definition/index.ts";
+import { type Protocol, realSystemOf } from "../../../conformance/protocol/definition/index.ts";
 import { objectKindOf } from "../../../conformance/protocol/runtime/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { bundledOriginalOf } from "../../../host/model-path.ts";
@@ -79,6 +79,10 @@ export async function loadSystem(
 ): Promise<RunnableSystem | SystemErrors> {
   const loaded = await loadDefinition(context.host, wanted);
   if ("diagnostic" in loaded) return { diagnostics: [loaded.diagnostic] };
+  if (realSystemOf(loaded.protocol)) {
+    const message = `\`${wanted}\` has a \`system\`, and only \`processes\` can run as nodes`;
+    return { diagnostics: [{ rule: "usage", message, hint: "check it with `compare` or `simulate`" }] };
+  }
   const legacy = await loadLegacy(loaded, context.host);
   const isSingle = (request.addresses ?? request.nodes) === 1;
   const { definition, host } = asSingleNode(loaded, context.host, isSingle ? legacy : undefined);

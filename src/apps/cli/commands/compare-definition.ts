@@ -11,9 +11,8 @@ import { commandComparison, compareSearches, type SearchesRequest } from "../../
 import { againLine } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { memoryFor } from "../../../checker/driver/index.ts";
-import { selectSearches } from "../../../conformance/protocol/definition/index.ts";
+import { realSystemOf, selectSearches } from "../../../conformance/protocol/definition/index.ts";
 import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
-import { saveText } from "../../../host/files.ts";
 import {
   type ComparisonResult,
   collectedCodeWarnings,
@@ -26,11 +25,11 @@ import {
 import { type Checked, createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { concludeWhileLoading, isStrictCommand, loadCode } from "../invocation/load-code.ts";
+import { concludeWhileLoading, ignoredFor, isStrictCommand, loadCode } from "../invocation/load-code.ts";
 import { compareOnAllCores } from "../jobs/local-searches.ts";
 import { measureCoverage, reportCoverage, startCoverage, validateCoverage } from "./code-coverage.ts";
 import { type LockstepRequest, wantedSearches } from "./compare-request.ts";
-import { testText } from "./compare-test.ts";
+import { saveTest } from "./compare-test.ts";
 import { legacyWarnings, withLegacyConfig } from "./legacy-compare.ts";
 
 const testOutsideWorkingFolder: Diagnostic = {
@@ -57,6 +56,7 @@ export async function compareDefinition(
     const found = await loadCode(wanted, request, host);
     if ("limit" in found) return concludeWhileLoading("lockstep", wanted, found, request, context);
     if ("diagnostic" in found) return concludeWithErrors(request, context, [found.diagnostic], exitCodes.usage);
+    context.warn(ignoredFor("compare", found, request));
     const unmeasurable = recorder && validateCoverage(found);
     if (unmeasurable) return concludeWithErrors(request, context, [unmeasurable], exitCodes.usage);
     return await compare(wanted, found, began, recorder, withLegacyConfig(request, found, host), context);
@@ -151,8 +151,9 @@ async function runSearches(
   { host, listener }: CommandContext,
 ) {
   if (queue === undefined) {
-    // Coverage, pictures and an explicit memory limit concern this process.
-    const isAlone = (request.coverage ?? listener ?? request.maxMemory) !== undefined;
+    // Coverage, pictures and an explicit memory limit concern this process. A real system may own a port.
+    const isAlone =
+      (request.coverage ?? listener ?? request.maxMemory ?? realSystemOf(definition.protocol)) !== undefined;
     const searched = await (isAlone
       ? compareSearches(searches)
       : compareOnAllCores(definition, searches, request, host));
@@ -164,32 +165,7 @@ async function runSearches(
 }
 
 /** The checks of one search, with its report and its time for JUnit and SARIF. */
-function checksWithDetails(result: ComparisonResult): readonly Checked[] {
+export function checksWithDetails(result: ComparisonResult): readonly Checked[] {
   const details = () => comparisonText(result, createPaint(false), 100);
   return result.checks.map((check, at) => ({ ...check, details, ...(at === 0 ? { seconds: result.seconds } : {}) }));
-}
-
-/** Saves the test for `--test-out`. Returns the error if it could not be saved. */
-function saveTest(
-  {
-    replaySteps,
-    ...found
-  }: Omit<Parameters<typeof testText>[1], "replaySteps"> & { readonly replaySteps?: readonly string[] | undefined },
-  request: LockstepRequest,
-  { host, printDiagnostics, print, paint }: CommandContext,
-): readonly Diagnostic[] {
-  const { testOut, json, quiet } = request;
-  if (testOut === undefined) return [];
-  const failure: Diagnostic | undefined = replaySteps
-    ? saveText(testText(testOut, { ...found, replaySteps }, request, host), testOut, host)
-    : {
-        rule: "usage",
-        message: "cannot save a test: this violation appears only when many calls are compared, not in a single trace",
-      };
-  if (failure) {
-    printDiagnostics([failure]);
-    return [failure];
-  }
-  if (!json && !quiet) print(`  ${paint.faint(`test saved to ${testOut}`)}`);
-  return [];
 }

@@ -13,6 +13,7 @@ export interface LockstepRequest extends ReportRequest, CodeRequest, LegacyOptio
   readonly config?: string;
   readonly set: readonly string[];
   readonly fault: readonly string[];
+  readonly seed?: number | undefined;
   readonly maxStates?: number;
   /** The lcov output path, or the empty string to print coverage only. */
   readonly coverage?: string;

@@ -2,14 +2,19 @@
  * `--test-out FILE`: saves the trace to a violation as a test. The test calls `lockstep` with the command's settings
  * and replays only that trace.
  */
+
 import { dirname, relative } from "node:path";
 import type { Definition } from "../../../api/internal/definition.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
 import { savedTestText } from "../../../conformance/compare/index.ts";
+import { realSystemOf } from "../../../conformance/protocol/definition/index.ts";
+import { saveText } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
 import { pathOfProtocolModel } from "../../../host/model-path.ts";
 import { ownProtocols } from "../../../host/own-modules.ts";
 import { type ComparisonResult, comparisonText } from "../../../output/report/conformance/index.ts";
 import { createPaint } from "../../../output/report/index.ts";
+import type { CommandContext } from "../invocation/context.ts";
 import type { LockstepRequest } from "./compare-request.ts";
 
 interface Saved {
@@ -19,8 +24,30 @@ interface Saved {
   readonly replaySteps: readonly string[];
 }
 
+/** Saves the test for `--test-out`. Returns the error if it could not be saved. */
+export function saveTest(
+  { replaySteps, ...found }: Omit<Saved, "replaySteps"> & { readonly replaySteps?: readonly string[] | undefined },
+  request: LockstepRequest,
+  { host, printDiagnostics, print, paint }: CommandContext,
+): readonly Diagnostic[] {
+  const { testOut, json, quiet } = request;
+  if (testOut === undefined) return [];
+  const failure: Diagnostic | undefined = replaySteps
+    ? saveText(testText(testOut, { ...found, replaySteps }, request, host), testOut, host)
+    : {
+        rule: "usage",
+        message: "cannot save a test: this violation appears only when many calls are compared, not in a single trace",
+      };
+  if (failure) {
+    printDiagnostics([failure]);
+    return [failure];
+  }
+  if (!json && !quiet) print(`  ${paint.faint(`test saved to ${testOut}`)}`);
+  return [];
+}
+
 /** Generates the test for vitest if it is installed or the file is TypeScript, and for `node:test` otherwise. */
-export function testText(
+function testText(
   path: string,
   { wanted, definition, result, replaySteps }: Saved,
   { run, sequence, uncompared, set, fault, model, config, strict }: LockstepRequest,
@@ -36,6 +63,7 @@ export function testText(
   const isFound = isBundled || pathOfProtocolModel(definition.protocol, path, host) === definition.model;
   const other = model === undefined && isFound ? {} : { model: relativeToTest(model ?? definition.model) };
   const settings = [...set, ...fault].map(splitSetting);
+  const system = realSystemOf(definition.protocol);
   return savedTestText({
     runner: hasVitest ? "vitest" : "node:test",
     title: result.explanation?.title ?? "the code conforms to the model",
@@ -49,6 +77,7 @@ export function testText(
         process.uncompared ? [[kind, process.uncompared]] : [],
       ),
     ),
+    system: system && { uncompared: uncompared && system.uncompared },
     options: {
       search: result.search?.name,
       config,

@@ -10,6 +10,7 @@ import { atSize, prepareCampaign } from "../../../api/internal/simulation.ts";
 import { againLine, ignoredOptions } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { CheckerSupervisor } from "../../../checker/driver/index.ts";
+import { realSystemOf } from "../../../conformance/protocol/definition/index.ts";
 import {
   endPrograms,
   hasRules,
@@ -28,11 +29,18 @@ import {
 import { allHold, type Conclusion, createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type CodeRequest, concludeWhileLoading, isStrictCommand, loadCode } from "../invocation/load-code.ts";
+import {
+  type CodeRequest,
+  concludeWhileLoading,
+  ignoredFor,
+  isStrictCommand,
+  loadCode,
+} from "../invocation/load-code.ts";
 import { type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
 import { runSeedsOnAllCores } from "../jobs/local-seeds.ts";
+import { simulateSystem } from "./simulate-system.ts";
 
 interface SimulateRequest extends ReportRequest, PictureRequest, RunOptions, CodeRequest {
   readonly seeds?: number;
@@ -58,6 +66,10 @@ export const simulateCommand: Subcommand = {
 
 const isOneRun = ({ seed, seeds = 1 }: SimulateRequest): boolean => seed !== undefined && seeds === 1;
 
+/** Undefined if only the time limit ends the runs. */
+const seedCount = (request: SimulateRequest): number | undefined =>
+  isOneRun(request) ? 1 : (request.seeds ?? (request.maxTime === undefined ? defaultSeeds : undefined));
+
 const usageError = (request: SimulateRequest, context: CommandContext, message: string, hint: string): ExitCode =>
   concludeWithErrors(request, context, [{ rule: "usage", message, hint }], exitCodes.usage);
 
@@ -81,9 +93,13 @@ async function start(wanted: string, request: SimulateRequest, context: CommandC
   const definition = await loadCode(wanted, request, host);
   if ("limit" in definition) return concludeWhileLoading("simulate", wanted, definition, request, context);
   if ("diagnostic" in definition) return concludeWithErrors(request, context, [definition.diagnostic], exitCodes.usage);
+  context.warn(ignoredFor("simulate", definition, request));
   host.tuneForConformance?.();
   const runner = commandSupervisor(host, definition.name, request, began);
   try {
+    const extent = { seeds: seedCount(request), isOneRun: isOneRun(request) };
+    if (realSystemOf(definition.protocol))
+      return await simulateSystem(wanted, definition, runner, request, extent, context);
     return await simulate(wanted, definition, runner, request, context);
   } finally {
     runner.end();
@@ -99,7 +115,7 @@ async function simulate(
   context: CommandContext,
 ): Promise<ExitCode> {
   const { host } = context;
-  const { seed: from = 1, seeds, maxTime, traceOut } = request;
+  const { seed: from = 1, traceOut } = request;
   if (isOneRun(request)) context.warn(ignoredOptions("simulate", request, { input: "on a single run" }));
   const strict = isStrictCommand(definition, request, context);
   const options = { ...request, strict, isOneRun: isOneRun(request), watch: runner };
@@ -122,7 +138,7 @@ async function simulate(
   const lines: string[] = [];
   const campaign = {
     from,
-    seeds: isOneRun(request) ? 1 : (seeds ?? (maxTime === undefined ? defaultSeeds : undefined)),
+    seeds: seedCount(request),
     ...{ runner, sizes, validate },
     write: traceOut === undefined ? undefined : (line: string) => lines.push(line),
   };

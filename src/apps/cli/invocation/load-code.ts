@@ -2,11 +2,11 @@
 
 import { type Definition, loadDefinition } from "../../../api/internal/definition.ts";
 import { isStrict } from "../../../api/internal/strictness.ts";
-import { shellQuote } from "../../../base/options/index.ts";
+import { ignoredOptions, shellQuote } from "../../../base/options/index.ts";
 import type { Stop } from "../../../base/row-search/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { withReplacedCode } from "../../../conformance/compare/index.ts";
-import type { Processes, Protocol } from "../../../conformance/protocol/definition/index.ts";
+import { type Processes, type Protocol, realSystemOf } from "../../../conformance/protocol/definition/index.ts";
 import type { InputRecorder } from "../../../host/code-inputs/input-recorder.ts";
 import type { Host } from "../../../host/host.ts";
 import { programIn } from "../../../host/program.ts";
@@ -98,9 +98,16 @@ function withSequences(code: LoadedCode, added: NonNullable<Protocol["sequences"
 /** Adds the variables of `--uncompared` to the code that implements their process. */
 export function withUncompared(definition: Definition, texts: readonly string[]): Loaded {
   if (texts.length === 0) return definition;
+  const names = texts.flatMap((text) => text.split(",")).map((one) => one.trim());
+  const system = realSystemOf(definition.protocol);
+  if (system) {
+    const uncompared = [...(system.uncompared ?? []), ...names];
+    const protocol = { ...definition.protocol, system: Object.create(system, { uncompared: { value: uncompared } }) };
+    return { ...definition, protocol };
+  }
   const processes = { ...definition.protocol.processes };
   const kinds = Object.keys(processes);
-  for (const name of texts.flatMap((text) => text.split(",")).map((one) => one.trim())) {
+  for (const name of names) {
     const [, kind, variable] = /^(?:([^.]+)\.)?([^.]+)$/.exec(name) ?? [];
     if (variable === undefined)
       return usage(`invalid value \`${name}\` for \`--uncompared\`; expected VARIABLE or PROCESS.VARIABLE`);
@@ -122,6 +129,24 @@ async function recordedCodeOf(wanted: string, request: CodeRequest, host: Host):
   const loaded = await inputs.loading(() => codeOf(wanted, request, host));
   return "diagnostic" in loaded ? loaded : { ...loaded, inputs };
 }
+
+const notForSystems = [
+  { option: "run", flag: "--run", hint: "start the program in `start`" },
+  { option: "queue", flag: "--queue", hint: "the system runs on this machine, one instance at a time" },
+  { option: "coverage", flag: "--coverage", hint: "run the check under the coverage tool of the system's language" },
+  { option: "nodes", flag: "--nodes", hint: "use `--set`" },
+  { option: "traceOut", flag: "--trace-out", hint: "use `--test-out`" },
+];
+
+/** Warns of the options that have no effect on this kind of definition. */
+export const ignoredFor = (
+  command: "compare" | "simulate",
+  { protocol }: Definition,
+  request: object,
+): readonly Diagnostic[] =>
+  ignoredOptions(command, request, {
+    input: realSystemOf(protocol) ? "on a definition with `system`" : "without `system`",
+  });
 
 async function codeOf(wanted: string, request: CodeRequest, host: Host): Promise<Loaded> {
   const programs: { [kind: string]: Processes[string] } = {};
@@ -153,6 +178,12 @@ async function codeOf(wanted: string, request: CodeRequest, host: Host): Promise
   }
   const found = await loadDefinition(host, wanted);
   if ("diagnostic" in found) return found;
+  if (realSystemOf(found.protocol)) {
+    host.exitAfterVerdict?.();
+    const given = Object.entries(request).flatMap(([name, value]) => ([value ?? []].flat().length > 0 ? name : []));
+    const refused = notForSystems.find(({ option }) => given.includes(option));
+    if (refused) return usage(`\`${refused.flag}\` cannot be used on a definition with \`system\``, refused.hint);
+  }
   const protocol: Protocol =
     request.run.length === 0
       ? found.protocol

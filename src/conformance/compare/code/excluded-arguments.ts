@@ -22,7 +22,7 @@ import { examplesOf, neighboursOf } from "./nearby-values.ts";
 export interface DomainScope {
   readonly machine: Machine;
   readonly state: State;
-  readonly self: string;
+  readonly self: string | undefined;
   readonly locals: ReadonlyMap<number, Value>;
 }
 
@@ -58,12 +58,14 @@ export function unofferedRequestsOf(
       if (action.kind !== "action" || !action.process || ![kind, ...also].includes(action.process.name)) continue;
       const name = `${action.process.name}.${action.name}`;
       if (assumeValid?.includes(action.name)) assumedValid.push(name);
-      else
-        for (const [{ local }, checked] of checkedParametersOf(action))
-          if (checked === "sampled") sampled.push(`${name}(${local.name})`);
+      else sampled.push(...sampledParameters(action).map((parameter) => `${name}(${parameter})`));
     }
   return { assumedValid, sampled };
 }
+
+/** The names of the parameters that get only some of the values outside their domains. */
+export const sampledParameters = (action: Action): readonly string[] =>
+  [...checkedParametersOf(action)].flatMap(([{ local }, checked]) => (checked === "sampled" ? local.name : []));
 
 const known = new WeakMap<Action, ReadonlyMap<Binder, Expr | "sampled">>();
 

@@ -12,5 +12,6 @@ export type * from "./protocol.ts";
 export type * from "./requests.ts";
 export { isLateUse, type Rules, ruleNamesOf, ruleNamesProperty, rules, type Turn } from "./rules.ts";
 export { allSearches, selectSearches, withSearch } from "./searches.ts";
+export { asProtocol, realSystemOf, type System, type SystemCoverage, type SystemDefinition } from "./system.ts";
 export type { Model, ProcessesOf, UntypedKinds } from "./typed-model.ts";
 export { processProperties, validateDefinition } from "./validate.ts";

@@ -179,6 +179,8 @@ export interface Options {
    * Replay this one trace instead of searching, with one string per event, as written by `check compare --test-out`.
    */
   readonly replay?: readonly string[];
+  /** For a definition with `system`: the seed that orders its calls (default 1). */
+  readonly seed?: number;
   /** The format version of `replay`, as written by `--test-out`. */
   readonly replayFormat?: string;
   /**

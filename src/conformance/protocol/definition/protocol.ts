@@ -15,7 +15,7 @@ import type { Model, ProcessesOf, UntypedKinds } from "./typed-model.ts";
  * export default { model: "lock.spec", processes: { Server: server } } satisfies Protocol;
  */
 export interface Protocol<Kinds = UntypedKinds>
-  extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal" | "search" | "engine" | "maxMemory"> {
+  extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal" | "search" | "engine" | "maxMemory" | "seed"> {
   /**
    * The model file, resolved against the definition's folder and the folders above it, or the typed model that
    * `check types` generates.

@@ -6,6 +6,7 @@ import { isRecord } from "../runtime/index.ts";
 import { builtInCommands, type Command } from "./commands.ts";
 import type { Capacity, Protocol, Search } from "./protocol.ts";
 import { allSearches } from "./searches.ts";
+import { type System, sharedProperties } from "./system.ts";
 
 const isText = (value: unknown) => typeof value === "string";
 const isUrl = (value: unknown) => value instanceof URL;
@@ -141,9 +142,43 @@ const commandProperties: { readonly [name in keyof Required<Command>]: PropertyR
   run: { isValid: isFunction, what: "a generator function" },
 };
 
+const names: PropertyRule = { isValid: protocolProperties.tunable.isValid, what: "a list of names" };
+const isAmount = (value: unknown) => value === 0 || isCount(value);
+
+const systemProperties: { readonly [name in keyof Required<System>]: PropertyRule } = {
+  start: { isValid: isFunction, what: "a function that creates a new system" },
+  actions: { isValid: functions, what: "an object with one function per action" },
+  shows: { isValid: isFunction, what: "a function that returns the model's variables" },
+  stop: { isValid: isFunction, what: "a function" },
+  uncompared: names,
+  answers: names,
+  assumeValid: names,
+  timeout: { isValid: isCount, what: "a positive whole number of milliseconds" },
+  settle: { isValid: isAmount, what: "a whole number of milliseconds" },
+  randomCalls: { isValid: isAmount, what: "a number of calls, or 0" },
+};
+
+/** Validates `system`, and refuses the properties that it would ignore. */
+function validateSystem({ system, processes = {}, ...others }: Readonly<Record<string, unknown>>): string | undefined {
+  if (!isRecord(system)) return "`system` must be an object with `start`, `actions` and `shows`";
+  if (Object.keys(processes ?? {}).length > 0) return "a definition has either `system` or `processes`, not both";
+  for (const name of [others, ...Object.values(others.searches ?? {})].flatMap((one) => Object.keys(one ?? {}))) {
+    if (Object.hasOwn(systemProperties, name)) return `\`${name}\` belongs in \`system\``;
+    const isKnown = Object.hasOwn(protocolProperties, name) || processProperties.includes(name) || name === "liars";
+    if (isKnown && ![...sharedProperties, "searches"].includes(name)) return `\`${name}\` does not apply to \`system\``;
+  }
+  const missing = (["start", "actions"] as const).find((name) => system[name] === undefined);
+  const problem =
+    validateProperties(system, systemProperties) ??
+    (missing && `\`${missing}\` is missing; it must be ${systemProperties[missing].what}`);
+  return problem ? `in \`system\`: ${problem}` : validateDefinition({ ...others, processes: {} });
+}
+
 /** Returns why `value` is not a valid definition, or `undefined` if it is. */
 export function validateDefinition(value: unknown): string | undefined {
   if (!isRecord(value)) return "expected an object with `model` and `processes`";
+  if ("system" in value) return validateSystem(value);
+  if ("start" in value && "actions" in value) return "`start` and `actions` belong in `system: { … }`";
   const misplaced = processProperties.find((name) => Object.hasOwn(value, name));
   if (misplaced) return `\`${misplaced}\` belongs to a process: \`processes: { Server: { …, ${misplaced} } }\``;
   const problem = validateProperties(value, protocolProperties);

@@ -35,6 +35,7 @@ export {
   searchesResult,
   searchesText,
 } from "./compare/searches.ts";
+export { systemOrigin } from "./compare/system-verdict.ts";
 export { simulatedChecks } from "./simulate/simulated-checks.ts";
 export { failedRunContent, failureTitle, modelReasons } from "./simulate/simulated-failure.ts";
 export {
@@ -44,3 +45,4 @@ export {
   simulatedRunsText,
 } from "./simulate/simulated-runs.ts";
 export { runName, sizeStatistics, sizeText, validatedRuns } from "./simulate/simulated-sizes.ts";
+export { type WalkedSize, walkedSizesJson, walkStatistics } from "./system/walked-sizes.ts";

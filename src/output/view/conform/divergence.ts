@@ -13,6 +13,7 @@ import {
   type ProductEvent,
 } from "../../../conformance/compare/index.ts";
 import { memoryValues } from "../../../conformance/simulation/index.ts";
+import type { SystemFailure } from "../../../conformance/system/index.ts";
 import type { CodeWarning } from "../../../instrumentation/interception/index.ts";
 import {
   type ComparisonResult,
@@ -21,20 +22,26 @@ import {
   repairSuggestions,
   type SearchesResult,
   searchesContent,
+  systemOrigin,
 } from "../../report/conformance/index.ts";
 import { type Checked, verdictTone } from "../../report/index.ts";
 import { emptyResult, emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
 import type { MessageData, ResultData, RunData, StepData } from "../run/data.ts";
+import { lineRange } from "../run/line-ranges.ts";
 import { stateData } from "../run/state.ts";
 import { linesOfSteps } from "../run/step-lines.ts";
 import { laneMark, lanesOf } from "../run/trace-run.ts";
 import { affordableAlternatives, stepsWithAlternatives } from "./work-budget.ts";
 
 export function comparisonData(result: ComparisonResult): ResultData {
-  const { code, model, checks, again, statistics, search } = result;
+  const { code, model, checks, again, statistics, search, system } = result;
   const explanation = result.explanation ?? statistics.undecidedStep ?? statistics.undecidedGoalExplanation;
-  const runs = explanation?.course ? [divergenceRun(explanation, again)] : [];
+  const runs = system?.failure
+    ? [systemRun(system.failure, again, systemOrigin(system))]
+    : explanation?.course
+      ? [divergenceRun(explanation, again)]
+      : [];
   const name = search?.isOneOfSeveral ? `${code}, search ${search.name}` : code;
   return { ...codeVerdict(comparisonContent(result), checks, statistics.warnings), name, path: model.path, runs };
 }
@@ -75,7 +82,7 @@ interface Move {
 
 /** Builds the run. `origin` says where the trace came from, and defaults to `shortest`. */
 export function divergenceRun(explanation: DivergenceExplanation, again?: string, origin?: string): RunData {
-  const { title, rows, notes, details, differences } = explanation;
+  const { title, rows } = explanation;
   const { divergence, machine, lastSteps } = explanation.course!();
   const { model } = machine;
   const last = divergence.pair.states[0]!;
@@ -111,17 +118,50 @@ export function divergenceRun(explanation: DivergenceExplanation, again?: string
       ...steps,
     ],
     messages: traffic.messages(),
-    remarks: [
-      ...notes.map(({ label, text }) => ({ label, lines: [text] })),
-      ...labelledLines({
-        call: details,
-        differ: differences.map(({ what, code, model }) => `${what}: ${code} in the code, ${model} in the model`),
-        ...repairSuggestions(explanation),
-        again,
-      }),
-    ],
+    remarks: remarksOf(explanation, again),
   };
   return withLanes(divergence.livelock ? withLivelock(run, divergence.livelock) : run);
+}
+
+function remarksOf(explanation: DivergenceExplanation, again: string | undefined): RunData["remarks"] {
+  const { notes, details, differences } = explanation;
+  return [
+    ...notes.map(({ label, text }) => ({ label, lines: [text] })),
+    ...labelledLines({
+      call: details,
+      differ: differences.map(({ what, code, model }) => `${what}: ${code} in the code, ${model} in the model`),
+      ...repairSuggestions(explanation),
+      again,
+    }),
+  ];
+}
+
+/** The run of a real system, which has no messages. */
+function systemRun(
+  { explanation, path, machine, span }: SystemFailure,
+  again: string | undefined,
+  origin: string,
+): RunData {
+  const { model } = machine;
+  const place = span && lineRange(span);
+  const steps = explanation.rows.map((row, at): StepData => {
+    const { state, steps: taken, previous } = path[at + 1]!;
+    const fails = row.number === explanation.rows.length || undefined;
+    const places = linesOfSteps({ model, initial: previous!.state, steps: taken }, model).flat();
+    return {
+      ...stepOf(row),
+      ...(taken[0] && laneMark(taken[0].label, taken[0].target, model)),
+      fails,
+      places: fails && place ? [place, ...places] : places,
+      state: stateData(state, machine),
+    };
+  });
+  return {
+    ...{ ...emptyRun, title: explanation.title, place, lanes: lanesOf(model) },
+    extent: divergenceExtent(explanation, origin),
+    steps: [{ ...startStep, state: stateData(path[0]!.state, machine) }, ...steps],
+    remarks: remarksOf(explanation, again),
+  };
 }
 
 export const stepOf = ({ who, what, actions, changes, sent }: DivergenceExplanation["rows"][number]): StepData => ({

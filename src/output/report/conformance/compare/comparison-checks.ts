@@ -2,6 +2,7 @@
 
 import { type OptionSyntax, optionNamer } from "../../../../base/options/index.ts";
 import type { ComparisonOutcome, DivergenceExplanation } from "../../../../conformance/compare/index.ts";
+import type { SystemOutcome } from "../../../../conformance/system/index.ts";
 import { type Checked, type CheckOutcome, notChecked } from "../../checks/checked.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { assumptionChecks } from "../code/assumptions.ts";
@@ -26,6 +27,8 @@ export interface ComparisonReportInput {
   readonly file: string;
   readonly search?: NamedSearch | undefined;
   readonly statistics: ComparisonOutcome;
+  /** Set for a definition with `system`. */
+  readonly system?: SystemOutcome;
   readonly explanation?: DivergenceExplanation | undefined;
   /** Set if the bounds stopped the code so early that the search is inconclusive. */
   readonly empty?: EmptySearch | undefined;

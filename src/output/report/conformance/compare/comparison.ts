@@ -26,6 +26,15 @@ import { type ComparisonReportInput, comparisonChecks, stateLimitHint } from "./
 import { type DesignResult, designChecks, designNotes } from "./design.ts";
 import { legacyFields, legacyNotes, legacyViolationFields } from "./legacy-comparison.ts";
 import { claimNotes, cutNotes, extentOf, growthNotes, raiseFieldOf } from "./search-extent.ts";
+import {
+  noDifference,
+  systemChecks,
+  systemFailureVerdict,
+  systemFields,
+  systemNotes,
+  systemOrigin,
+  systemSizeText,
+} from "./system-verdict.ts";
 
 export interface ComparisonResult extends ComparisonReportInput {
   readonly model: Model;
@@ -44,7 +53,10 @@ export interface ComparisonResult extends ComparisonReportInput {
 export function comparisonResult(
   facts: ComparisonReportInput & Pick<ComparisonResult, "model" | "configuration" | "design">,
 ): ComparisonResult {
-  const checks = [...comparisonChecks(facts), ...designChecks(facts)];
+  const checks = [
+    ...(facts.system ? systemChecks(facts, facts.system) : comparisonChecks(facts)),
+    ...designChecks(facts),
+  ];
   const { verdict } = conclusionOf(checks);
   const kind = verdict === "undecided" ? "inconclusive" : verdict;
   const unexplored = facts.statistics.isComplete ? undefined : stateLimitHint(facts.asked.syntax);
@@ -72,10 +84,12 @@ const undecidedTraceOf = ({ statistics }: ComparisonResult): DivergenceExplanati
     : statistics.undecidedGoalExplanation;
 
 export function comparisonText(result: ComparisonResult, paint: Paint, width: number): string {
-  const { explanation, checks, again, statistics } = result;
+  const { explanation, checks, again, statistics, system } = result;
   const undecided = undecidedTraceOf(result);
   return [
-    ...(explanation ? formatDivergence(explanation, result, paint, width) : []),
+    ...(explanation
+      ? formatDivergence(explanation, { again, origin: system && systemOrigin(system) }, paint, width)
+      : []),
     ...(undecided ? formatDivergence(undecided, { again, isUndecided: true }, paint, width) : []),
     ...verdictLines(comparisonContent(result), checks, paint, width),
     ...undecidedCheckLines(checks, paint, width),
@@ -108,7 +122,10 @@ export const failurePhrase = ({ kind, isUncheckable }: DivergenceExplanation): s
 /** Names the code as a singular subject. Code without a name of its own is called by the list of its process types. */
 export const codeSubject = (code: string): string => (code.includes(", ") ? `the code of ${code}` : code);
 
-function verdictOf({ code, name, kind, explanation, limit }: ComparisonResult, scope: string): string {
+function verdictOf(result: ComparisonResult, scope: string): string {
+  const { code, name, kind, explanation, limit, system } = result;
+  if (system?.failure) return `${systemFailureVerdict(result, system)}${scope}`;
+  if (system && kind === "holds") return `${noDifference(code, name)}${scope}`;
   const subject = codeSubject(code);
   if (explanation) return `${subject} ${failurePhrase(explanation)} ${name}${scope}`;
   if (kind === "inconclusive")
@@ -137,7 +154,9 @@ const memoryAdvice = ({ isHeapFull }: Stop, syntax: OptionSyntax): string =>
     : `use ${optionNamer("compare", syntax)("maxMemory")} to raise the memory limit of the search`;
 
 /** With several searches, what the code never does is judged across all of them, and reported with the total. */
-function notesOf({ kind, statistics, seconds, model, search, asked, checks }: ComparisonResult): readonly string[] {
+function notesOf(result: ComparisonResult): readonly string[] {
+  const { kind, statistics, seconds, model, search, asked, checks, system } = result;
+  if (system) return [systemSizeText([system], seconds), ...(system.failure ? [] : systemNotes(result, system))];
   const { unsent, never, stop } = statistics;
   const compared = sizeText(statistics, seconds);
   if (kind === "violated" || kind === "error") return [compared];
@@ -176,6 +195,7 @@ export function comparisonFields(result: ComparisonResult): Readonly<Record<stri
     ...(limit === undefined ? {} : { limit }),
     ...{ pairs, steps, cut, unsent, never },
     ...extentOf([statistics]),
+    system: result.system && systemFields(result.system),
     raise: raiseFieldOf(result.empty),
     growing: statistics.growing,
     ...(statistics.isNarrowed ? { narrowed: true } : {}),

@@ -25,6 +25,8 @@ export interface DesignResult {
   readonly unchecked: readonly string[];
   /** Whether the definition accepts an unfinished search, which then needs no warning. */
   readonly mayBeUnfinished: boolean;
+  /** Set if the properties were evaluated only in the runs of a real system. */
+  readonly isSampled?: true;
   /** The title of a violation, and the limit that ended the search. Without both, the design holds. */
   readonly violation?: string | undefined;
   readonly limit?: "size" | Stop["limit"] | undefined;
@@ -73,7 +75,9 @@ const limitText = (limit: "size" | Stop["limit"]): string =>
 
 export function designNotes({ model, design }: Facts): readonly string[] {
   const names = design && !design.violation && !design.limit ? evaluatedNames(model, design) : [];
-  return names.length === 0 ? [] : [`the design satisfies ${names.join(", ")}`];
+  return names.length === 0
+    ? []
+    : [`${design?.isSampled ? "these runs satisfy" : "the design satisfies"} ${names.join(", ")}`];
 }
 
 export function designWarnings(

@@ -25,6 +25,7 @@ import {
 import { suiteOf } from "./comparison-checks.ts";
 import { combinedLegacyStatistics, legacyFields } from "./legacy-comparison.ts";
 import { claimNotes, extentOf, type SearchExtent } from "./search-extent.ts";
+import { noDifference, systemSizeText } from "./system-verdict.ts";
 
 /** A search that was not started, because of an earlier violation or a limit on the whole command. */
 export interface SkippedSearch {
@@ -131,9 +132,9 @@ function totalsOf(results: readonly ComparisonResult[]): SearchesResult["totals"
 }
 
 /** A search lists only the actions that it could have taken, so `never` omits those of a process type without members. */
-const hasTaken = ({ model, statistics }: ComparisonResult, action: string): boolean =>
+const hasTaken = ({ model, statistics, system }: ComparisonResult, action: string): boolean =>
   !statistics.never.includes(action) &&
-  model.actions.some(({ name, process }) => name === action && process !== undefined && process.members.length > 0);
+  model.actions.some(({ name, process }) => name === action && (process ? process.members.length > 0 : system));
 
 /** The wording of the total without layout, shared by the terminal and the web UI. The first note holds the statistics. */
 export function searchesContent(total: SearchesResult) {
@@ -146,7 +147,12 @@ export function searchesContent(total: SearchesResult) {
     verdict: verdictOf(total),
     warnings: total.inapplicable.map(inapplicableWarning),
     notes: [
-      sizeText(totals, seconds),
+      total.decisive.system
+        ? systemSizeText(
+            results.map(({ system }) => system!),
+            seconds,
+          )
+        : sizeText(totals, seconds),
       ...(totals.warnings.length > 0 ? [`${plural(totals.warnings.length, "warning")} in these searches`] : []),
       ...(why ? [`not run (${why}): ${skipped.map(({ name }) => name).join(", ")}`] : []),
       ...(kind !== "violated" && kind !== "error" && isSearched
@@ -164,6 +170,7 @@ function verdictOf({ results, skipped, decisive, kind }: SearchesResult): string
   const passed = results.filter((result) => result.kind === "holds");
   if (kind === "inconclusive")
     return `the check of ${code} against ${model.name} is inconclusive: ${passed.length} of ${all} passed; no violation found so far`;
+  if (decisive.system) return `${noDifference(code, model.name)} in ${all}`;
   const partial = passed.filter(({ limit }) => limit !== undefined).map((result) => result.search?.name);
   return `${subject} conforms to ${model.name} in ${all}${partial.length > 0 ? ` (partial check: ${partial.join(", ")})` : ""}`;
 }

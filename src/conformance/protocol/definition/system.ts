@@ -1,0 +1,99 @@
+/** The definition of a real system, which Lockstep drives through one handler for each action of the model. */
+// biome-ignore-all lint/suspicious/noExplicitAny: without generated types, users must be able to access any field of their data
+import type { NodeContext } from "./process.ts";
+import type { Protocol, Search } from "./protocol.ts";
+
+/**
+ * How to start, call and observe a real system. Every function may be async, and may do I/O. Calls never overlap.
+ *
+ * After a call, the system must show the result of that action, taken once with those arguments. If the action is
+ * disabled, it must show no change.
+ *
+ * @example
+ * const system: System<Account> = {
+ *   start: () => new Account(),
+ *   actions: { login: (account, { correct }) => account.login(correct ? "secret" : "guess") },
+ *   shows: (account) => ({ locked: account.isLocked }),
+ *   uncompared: ["misses"],
+ * };
+ */
+export interface System<Instance = any> {
+  /** Creates a new system in its initial state, for one run. It gets the values of the model's parameters. */
+  start(parameters: NodeContext["parameters"]): Instance | PromiseLike<Instance>;
+  /**
+   * A handler for each action and fault, which gets the action's arguments by name. An `urgent` action without a handler
+   * is one that the system takes by itself. An exception fails the check, so catch those that mean a refusal.
+   */
+  readonly actions: { readonly [action: string]: (instance: Instance, args: any) => unknown };
+  /** Returns the value of each variable of the model, except for ghosts and those in `uncompared` and `answers`. */
+  shows?(instance: Instance): object | PromiseLike<object>;
+  /** Releases the system at the end of each run, also after a failure or an interrupt. */
+  stop?(instance: Instance): unknown;
+  /** The variables that the system does not show. */
+  readonly uncompared?: readonly string[];
+  /**
+   * The variables that hold answers. The handler of an action that assigns one must return the assigned value, or the
+   * variable's initial value if the action is disabled or skips the assignment.
+   */
+  readonly answers?: readonly string[];
+  /** The actions to call only when they are enabled. */
+  readonly assumeValid?: readonly string[];
+  /** The time limit of each call of these functions, in milliseconds (default 10,000). */
+  readonly timeout?: number;
+  /** How long after a call the system may need to show its effect, in milliseconds (default 0). */
+  readonly settle?: number;
+  /** The number of random calls that `compare` makes after its tours (default 2,000). */
+  readonly randomCalls?: number;
+}
+
+/** A definition with a real system in place of `processes`. */
+export interface SystemDefinition<Instance = any> extends Pick<Protocol<any>, (typeof sharedProperties)[number]> {
+  readonly system: System<Instance>;
+  /** Named searches, each of which adjusts these settings. */
+  readonly searches?: { readonly [name: string]: Pick<Search, "config" | "set" | "maxStates" | "unchecked"> };
+}
+
+/** The properties that mean the same with `system` as with `processes`. */
+export const sharedProperties = [
+  "model",
+  "config",
+  "set",
+  "runs",
+  "sizes",
+  "values",
+  "unchecked",
+  "maxStates",
+  "maxMatchStates",
+  "strict",
+] as const;
+
+/** What a check of a real system has covered. */
+export interface SystemCoverage {
+  readonly method: "tours" | "walks" | "replay";
+  /** The seed of the tours, of the failing walk, or else of the first walk. */
+  readonly seed: number;
+  /** How often the system was started, and how often a handler was called. Shrinking does not count. */
+  readonly runs: number;
+  readonly calls: number;
+  /** The actions whose answers were compared. */
+  readonly answered: readonly string[];
+  readonly tours?: {
+    /** The positions that the system reached. A position is the set of model states that explain a run so far. */
+    readonly positions: number;
+    /** The calls that are possible at these positions, by whether the model enables them. */
+    readonly enabled: number;
+    readonly disabled: number;
+    /** The pairs of a call and an action before it that the tours must try, and how many of these are left. */
+    readonly pairs: number;
+    readonly untried: number;
+    /** The outcomes that the model allows, but that the system never chose. */
+    readonly unseenOutcomes: number;
+  };
+}
+
+/** Lets a definition with `system` share the code for settings and searches, as a protocol without processes. */
+export const asProtocol = (definition: Protocol<any> | SystemDefinition): Protocol =>
+  "processes" in definition ? (definition as Protocol) : ({ ...definition, processes: {} } as Protocol);
+
+export const realSystemOf = (definition: object): System | undefined =>
+  (definition as Partial<SystemDefinition>).system;

@@ -1,0 +1,158 @@
+/** Connects the names in a `system` to the model. Nothing is inferred: a missing or unknown name is an error. */
+import { closest, type Diagnostic, type Span } from "../../base/source/index.ts";
+import type { Slot } from "../../checker/interpreter/index.ts";
+import { type Action, allCodeIn, isFixed, type Model, type Variable } from "../../language/ir/index.ts";
+import type { System } from "../protocol/definition/index.ts";
+import { assigns, declaredVariables, needsOwner, qualifiedName, undrivableConstruct } from "./model-interface.ts";
+
+/** An action that has a handler. */
+export interface HandledAction {
+  readonly action: Action;
+  /** The key in `actions`. */
+  readonly handler: string;
+  readonly passesSelf: boolean;
+  readonly isAssumedValid: boolean;
+  /** The variable that the handler's result is compared with. */
+  readonly answer: Variable | undefined;
+}
+
+export interface Binding {
+  readonly handled: readonly HandledAction[];
+  /** The urgent actions without a handler. */
+  readonly automatic: readonly Action[];
+  readonly compared: readonly Slot[];
+  readonly uncompared: readonly Variable[];
+  readonly answers: readonly Variable[];
+}
+
+/** A mistake in the definition, or a system that cannot be started or stopped. It says nothing about conformance. */
+export class SetupError extends Error {
+  readonly diagnostic: Diagnostic;
+
+  constructor(message: string, hint?: string, span?: Span) {
+    super(message);
+    this.diagnostic = { rule: "protocol", message, ...(hint && { hint }), ...(span && { span }) };
+  }
+}
+
+export const slotsOf = (variable: Variable): readonly Slot[] =>
+  (variable.process?.members ?? [undefined]).map((owner) => ({ variable, owner }));
+
+const handlersOfFaults: Readonly<Record<string, readonly string[]>> = {
+  crash: ["crash", "restart"],
+  pause: ["pause", "resume"],
+  partition: ["partition", "heal"],
+};
+
+/** `declaredFaults` includes those that a budget of 0 has removed, which may keep their handlers. Throws `SetupError`. */
+export function bindSystem(model: Model, system: System, declaredFaults: readonly string[]): Binding {
+  const refusal = undrivableConstruct(model);
+  if (refusal) throw new SetupError(refusal.message, refusal.hint, refusal.span);
+  const variables = declaredVariables(model);
+  const answers = resolve(system.answers, variables, "answers", "variable");
+  const uncompared = resolve(system.uncompared, variables, "uncompared", "variable");
+  const assumed = resolve(system.assumeValid, model.actions, "assumeValid", "action");
+  const ofFaults = declaredFaults.flatMap((kind) => handlersOfFaults[kind] ?? kind);
+  const prefixes = ["", ...model.processes.map(({ name }) => `${name}.`)];
+  const isOfFault = (key: string): boolean => prefixes.some((start) => ofFaults.some((name) => key === start + name));
+  const keys = Object.keys(system.actions);
+  resolve(
+    keys.filter((key) => !isOfFault(key)),
+    model.actions,
+    "actions",
+    "action",
+  );
+
+  const handled = model.actions.flatMap((action): readonly HandledAction[] => {
+    const handler = [qualifiedName(action), action.name].find((name) => keys.includes(name));
+    if (handler === undefined) return [];
+    const [passesSelf, isAssumedValid] = [needsOwner(action, model.actions), assumed.includes(action)];
+    return [{ action, handler, passesSelf, isAssumedValid, answer: answerOf(action, answers) }];
+  });
+  const automatic = model.actions.filter((action) => !handled.some((one) => one.action === action));
+  const missing = automatic.filter(({ urgent }) => !urgent);
+  if (missing[0])
+    throw new SetupError(
+      `\`actions\` has no handler for ${quoted(missing)}`,
+      missing[0].kind === "action"
+        ? "add a handler; if the system takes an action by itself, declare it `urgent` instead"
+        : `add a handler that ${missing[0].kind === "tick" ? "advances the system's clock by one tick" : "causes this event"}`,
+      missing[0].span,
+    );
+  for (const answer of answers) validateAnswer(answer, model, { handled, automatic, uncompared });
+
+  const shown = variables.filter((one) => one.storage !== "ghost" && ![...uncompared, ...answers].includes(one));
+  if (shown.length === 0 && answers.length === 0)
+    throw new SetupError("nothing would be compared", "remove a variable from `uncompared`, or declare `answers`");
+  if (shown[0] && !system.shows)
+    throw new SetupError(
+      "`shows` is missing",
+      `return ${quoted(shown)}, or list them in \`uncompared\``,
+      shown[0].span,
+    );
+  return { handled, automatic, compared: shown.flatMap(slotsOf), uncompared, answers };
+}
+
+const quoted = (items: readonly { readonly name: string }[]): string =>
+  [...new Set(items.map(({ name }) => `\`${name}\``))].join(", ");
+
+export function suggestion(name: string, known: readonly string[]): string {
+  const near = closest(name, known);
+  return near ? `did you mean \`${near}\`?` : `the names are ${[...new Set(known)].join(", ") || "none"}`;
+}
+
+function resolve<T extends Action | Variable>(
+  names: readonly string[] | undefined,
+  all: readonly T[],
+  property: keyof System,
+  noun: string,
+): readonly T[] {
+  const found = (names ?? []).flatMap((name) => {
+    const named = all.filter((one) => one.name === name || qualifiedName(one) === name);
+    if (named.length > 0) return named;
+    const known = all.map((one) => one.name);
+    throw new SetupError(
+      `\`${property}\` names \`${name}\`, but the model has no such ${noun}`,
+      suggestion(name, known),
+    );
+  });
+  return [...new Set(found)];
+}
+
+function answerOf(action: Action, answers: readonly Variable[]): Variable | undefined {
+  // A crash resets a volatile variable, which is no answer.
+  const assigned = action.kind === "action" ? answers.filter((one) => assigns(action, one)) : [];
+  if (assigned.length > 1)
+    throw new SetupError(
+      `\`${action.name}\` assigns several answers: ${quoted(assigned)}`,
+      "use one record",
+      action.span,
+    );
+  return assigned[0];
+}
+
+function validateAnswer(
+  answer: Variable,
+  model: Model,
+  { handled, automatic, uncompared }: Pick<Binding, "handled" | "automatic" | "uncompared">,
+): void {
+  const refuse = (problem: string, hint: string, span = answer.span): never => {
+    throw new SetupError(`\`${answer.name}\` is in \`answers\`, but ${problem}`, hint, span);
+  };
+  if (uncompared.includes(answer)) refuse("also in `uncompared`", "remove it from one of the lists");
+  if (answer.initial.mode !== "value" || !isFixed(answer.initial.value))
+    refuse("has no constant initial value", "initialize it with the answer to a refused call");
+  const code = allCodeIn([model.actions, model.constraints]);
+  const read = code.find((one) => one.kind === "read" && one.variable === answer);
+  if (read)
+    refuse("the model reads it", "only properties may read an answer; use a `let` or another variable", read.span);
+  const unasked = automatic.find((action) => assigns(action, answer));
+  if (unasked) refuse("an action without a handler assigns it", "assign it in the action that is called", unasked.span);
+  const foreign = code.find(
+    (one) => one.kind === "assign" && one.place.root.variable === answer && one.place.root.owner?.kind !== "self",
+  );
+  if (foreign && answer.process && !answer.process.single)
+    refuse("another process assigns it", "declare it at the top level", foreign.span);
+  if (!handled.some((one) => one.answer === answer))
+    refuse("no action assigns it", "assign it in each action whose answer is to be compared");
+}

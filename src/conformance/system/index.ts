@@ -1,0 +1,8 @@
+/** Checks a real system against a model, by calling one handler for each action and comparing what the system shows. */
+export { type Binding, bindSystem, SetupError } from "./binding.ts";
+export { checkSystem, type Method, type SystemOutcome, type Unfinished } from "./check.ts";
+export { type CallGuard, type CallResult, defaultTimeout } from "./driver.ts";
+export type { SystemFailure } from "./explanation.ts";
+export { qualifiedName } from "./model-interface.ts";
+export { Positions, TooManyCandidates } from "./positions.ts";
+export { statisticsOf } from "./statistics.ts";

@@ -1,0 +1,37 @@
+/** What a model asks of a real system, whatever its definition says: the actions to handle, and the variables to show. */
+import type { Diagnostic, Span } from "../../base/source/index.ts";
+import { type Action, allCodeIn, type Model, type Variable } from "../../language/ir/index.ts";
+
+/** Returns an error for the first construct that handlers cannot drive, if there is one. */
+export function undrivableConstruct({ messages, actions, faults }: Model): Diagnostic | undefined {
+  const refusal = (span: Span, what: string, hint: string): Diagnostic => ({
+    rule: "protocol",
+    span,
+    message: `\`system\` cannot drive ${what}`,
+    hint,
+  });
+  const useProcesses = "model each request as an action, or implement the model with `processes`";
+  const [message] = messages;
+  if (message) return refusal(message.span, `the message ${message.name}`, useProcesses);
+  const round = actions.find(({ kind }) => kind === "round");
+  if (round) return refusal(round.span, "synchronous rounds", useProcesses);
+  const step = actions.find(({ kind }) => kind === "step");
+  if (step)
+    return refusal(step.span, "a task", "write its steps as actions, and mark those that need no call as `urgent`");
+  const fault = faults.find(({ kind }) => kind === "byzantine" || kind === "attacker");
+  return fault && refusal(fault.span, `\`fault ${fault.kind}\``, "model the hostile requests as actions");
+}
+
+/** The variables that the user has declared, including ghosts. */
+export const declaredVariables = ({ variables }: Model): readonly Variable[] =>
+  variables.filter(({ role }) => role === "field");
+
+export const qualifiedName = ({ name, process }: Action | Variable): string =>
+  process ? `${process.name}.${name}` : name;
+
+/** Whether a name alone does not identify the process. A handler then gets `self`, and `shows` nests the variable. */
+export const needsOwner = <T extends Action | Variable>({ name, process }: T, all: readonly T[]): boolean =>
+  process !== undefined && (!process.single || all.some((one) => one.name === name && one.process !== process));
+
+export const assigns = ({ body }: Action, variable: Variable): boolean =>
+  allCodeIn(body).some((code) => code.kind === "assign" && code.place.root.variable === variable);

@@ -1,0 +1,95 @@
+/** Converts what a system shows and answers to values of the model. */
+import { isRecord } from "../../base/support/index.ts";
+import { equal, type Value } from "../../checker/interpreter/index.ts";
+import type { Model, Type, Variable } from "../../language/ir/index.ts";
+import { ConversionError } from "../../traces/logs/index.ts";
+import type { Values } from "../compare/index.ts";
+import { type Binding, SetupError, suggestion } from "./binding.ts";
+import { declaredVariables, needsOwner } from "./model-interface.ts";
+import type { Outcome, View } from "./positions.ts";
+
+/** Data that is no value of its type, and so differs from every value of the model, is kept as the error that says why. */
+export type Observed = Value | ConversionError | undefined;
+
+export interface Observation {
+  /** Absent if the answer alone was wrong. */
+  readonly view?: readonly Observed[];
+  readonly answer: Observed;
+}
+
+export const agrees = (observed: Observed, expected: Value | undefined): boolean =>
+  expected === undefined ||
+  (observed !== undefined && !(observed instanceof ConversionError) && equal(observed, expected));
+
+export const showsView = (observed: readonly Observed[], { view }: Pick<Outcome, "view">): boolean =>
+  view.every((value, at) => agrees(observed[at], value));
+
+export class ObservationReader {
+  readonly #values: Values;
+  readonly #binding: Binding;
+  readonly #variables: readonly Variable[];
+  readonly #nested: ReadonlySet<Variable>;
+
+  constructor(model: Model, binding: Binding, values: Values) {
+    this.#values = values;
+    this.#binding = binding;
+    this.#variables = declaredVariables(model);
+    this.#nested = new Set(this.#variables.filter((one) => needsOwner(one, this.#variables)));
+  }
+
+  value(type: Type, data: unknown): Observed {
+    try {
+      return this.#values.read(type, data);
+    } catch (error) {
+      if (error instanceof ConversionError) return error;
+      throw error;
+    }
+  }
+
+  /** Reads the variables that have a value in `expected`. Throws `SetupError` if a name is missing or unknown. */
+  view(shown: unknown, expected: View): readonly Observed[] {
+    if (!isRecord(shown))
+      throw new SetupError("`shows` must return an object", "an arrow function needs parentheses: `() => ({ … })`");
+    const nested = [...this.#nested];
+    const owners = [...new Set(nested.flatMap(({ process }) => process!.members))];
+    this.#validateNames(
+      shown,
+      this.#variables.filter((one) => !this.#nested.has(one)),
+      owners,
+    );
+    for (const owner of owners)
+      this.#validateNames(
+        shown[owner],
+        nested.filter(({ process }) => process!.members.includes(owner)),
+        [],
+      );
+    return this.#binding.compared.map(({ variable, owner }, at) => {
+      if (expected[at] === undefined) return undefined;
+      const { name, type, span } = variable;
+      const [holder, path] = this.#nested.has(variable) ? [shown[owner!], `${owner}.${name}`] : [shown, name];
+      if (isRecord(holder) && name in holder) return this.value(type, holder[name]);
+      throw new SetupError(
+        `\`shows\` returned no \`${path}\``,
+        `return it, or list \`${name}\` in \`uncompared\``,
+        span,
+      );
+    });
+  }
+
+  #validateNames(holder: unknown, variables: readonly Variable[], owners: readonly string[]): void {
+    const { answers, uncompared } = this.#binding;
+    for (const name of isRecord(holder) ? Object.keys(holder) : []) {
+      const variable = variables.find((one) => one.name === name);
+      if (!variable && !owners.includes(name)) {
+        const hint = suggestion(name, [...owners, ...variables.map((one) => one.name)]);
+        throw new SetupError(`\`shows\` returned the unknown name \`${name}\``, hint);
+      }
+      if (variable && (answers.includes(variable) || (variable.storage === "ghost" && !uncompared.includes(variable))))
+        throw new SetupError(
+          `\`shows\` returned \`${name}\`, which is ${answers.includes(variable) ? "an answer" : "a ghost"}, and would not be compared there`,
+          "remove it from `shows`; a variable in `answers` is compared with the result of a handler",
+          variable.span,
+        );
+    }
+  }
+}

@@ -1,0 +1,48 @@
+/** Expresses the outcome of a system's check in the terms of a lock-step search, whose reports and totals it shares. */
+import type { Action, Property } from "../../language/ir/index.ts";
+import { variablesOf } from "../../traces/matching/index.ts";
+import { type ComparisonOutcome, sampledParameters } from "../compare/index.ts";
+import type { SystemOutcome } from "./check.ts";
+import { qualifiedName } from "./model-interface.ts";
+import type { Positions } from "./positions.ts";
+
+export function statisticsOf(
+  { coverage, tally, unfinished, failure }: SystemOutcome,
+  { machine: { model }, binding }: Positions,
+): ComparisonOutcome {
+  const isComplete = !unfinished && !failure;
+  const isSearch = coverage.method !== "replay";
+  const cutBy = [...tally.cuts.values()].sort((one, other) => other.steps - one.steps);
+  const claimNames = (test: (claim: Property) => boolean): readonly string[] =>
+    model.properties.filter((one) => one.kind === "reachable" && test(one)).map(({ name }) => name);
+  const readsGhosts = ({ formula }: Property): boolean =>
+    [...variablesOf(formula)].some((one) => one.storage === "ghost");
+  const claims = {
+    reached: claimNames((claim) => !tally.unreached.has(claim)),
+    unreached: claimNames((claim) => tally.unreached.has(claim) && !readsGhosts(claim)),
+    undecided: claimNames((claim) => tally.unreached.has(claim) && readsGhosts(claim)),
+    missed: [],
+  };
+  const actionsWhere = (isAssumedValid: boolean): readonly Action[] =>
+    binding.handled.filter((one) => one.isAssumedValid === isAssumedValid).map(({ action }) => action);
+  const untaken = model.actions.filter((action) => !tally.taken.has(action) && action.process?.members.length !== 0);
+  const actions = Array.from(tally.taken, ([action, taken]) => ({ name: qualifiedName(action), taken }));
+  return {
+    pairs: coverage.tours?.positions ?? 0,
+    steps: coverage.calls,
+    cut: cutBy.reduce((sum, { steps }) => sum + steps, 0),
+    cutBy,
+    never: isSearch ? [...new Set(untaken.map(({ name }) => name))] : [],
+    uncompared: binding.uncompared.map(qualifiedName),
+    assumedValid: actionsWhere(true).map(qualifiedName),
+    sampled: actionsWhere(false).flatMap((action) =>
+      action.kind === "action" ? sampledParameters(action).map((name) => `${qualifiedName(action)}(${name})`) : [],
+    ),
+    ...{ isComplete, isSearched: isComplete, isActive: tally.hasSeenEffect },
+    ...(isComplete && isSearch && { claims }),
+    ...(unfinished?.kind === "stop" && { stop: unfinished.stop }),
+    ...{ unsent: 0, isNarrowed: false, sequences: [], readings: [] },
+    goal: { reached: 0, longest: 0, isFinished: true },
+    legacy: { stutters: 0, interrupted: 0, depth: 0, actions },
+  };
+}

@@ -1,0 +1,132 @@
+/**
+ * Calls the functions of a real system with a time limit, and catches the errors that it leaves unhandled. If a call never
+ * yields, no timer fires, so a thread terminates it through the inspector.
+ */
+import timers from "node:timers";
+import { isMainThread, Worker } from "node:worker_threads";
+import type { Supervisor } from "../base/support/index.ts";
+import type { CallGuard, CallResult } from "../conformance/system/index.ts";
+import { cancellable } from "./cancellable.ts";
+import { terminateMainThread } from "./deadline.ts";
+
+/** A system may install a fake clock, which also replaces the functions of `node:timers`. */
+const { setTimeout, clearTimeout, setImmediate } = timers;
+const now = (): number => process.uptime() * 1000;
+
+const tickMilliseconds = 100;
+/** After an interrupt, a pending call gets this long, so that `stop` finds whatever that call creates. */
+const graceMilliseconds = 2000;
+/** The thread stops a call that is still running this long after its time limit. */
+const overdueMilliseconds = 500;
+/** The shared word holds the number of the running call, or one of these. */
+const [idle, terminating] = [0, -1];
+
+const watchdog = `
+  const { workerData: { running, limit }, parentPort } = require("node:worker_threads");
+  let [call, since] = [${idle}, 0];
+  setInterval(() => {
+    const current = Atomics.load(running, 0);
+    if (current !== call) [call, since] = [current, performance.now()];
+    if (call <= ${idle} || performance.now() - since < limit) return;
+    if (Atomics.compareExchange(running, 0, call, ${terminating}) !== call) return;
+    ${terminateMainThread("parentPort.postMessage(call)")}
+  }, ${tickMilliseconds});`;
+
+export class NodeCallGuard implements CallGuard {
+  readonly now = now;
+  onExit: (() => void) | undefined;
+  readonly #timeout: number;
+  readonly #supervisor: Supervisor;
+  readonly #running = new Int32Array(new SharedArrayBuffer(4));
+  readonly #watchdog: Worker | undefined;
+  #calls = 0;
+  #hasTerminated = false;
+  #uncaught: { readonly uncaught: unknown } | undefined;
+  #onTerminated: (() => void) | undefined;
+
+  /** `timeout` is in milliseconds. The caller must call `close`. */
+  constructor(timeout: number, supervisor: Supervisor) {
+    this.#timeout = timeout;
+    this.#supervisor = supervisor;
+    process.on("uncaughtException", this.#onUncaught).on("unhandledRejection", this.#onUncaught).on("exit", this.#exit);
+    // A debugger may pause a call for any time.
+    if (!isMainThread || !process.features.inspector || process.getBuiltinModule("node:inspector").url()) return;
+    const workerData = { running: this.#running, limit: timeout + overdueMilliseconds };
+    this.#watchdog = new Worker(watchdog, { eval: true, env: {}, execArgv: [], workerData })
+      .on("error", () => this.#onTerminated?.())
+      .on("message", () => this.#onTerminated?.());
+  }
+
+  readonly #onUncaught = (error: unknown): void => {
+    this.#uncaught ??= { uncaught: error };
+  };
+
+  readonly #exit = (): void => this.onExit?.();
+
+  readonly sleep = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+  async call<T>(work: () => T | PromiseLike<T>, { mustFinish = false } = {}): Promise<CallResult<T>> {
+    const result = await this.#race(work, mustFinish);
+    // Signals and unhandled rejections arrive only between tasks.
+    await new Promise((resolve) => setImmediate(resolve));
+    const uncaught = this.#uncaught;
+    this.#uncaught = undefined;
+    return uncaught ?? result;
+  }
+
+  #race<T>(work: () => T | PromiseLike<T>, mustFinish: boolean): Promise<CallResult<T>> {
+    const call = (this.#calls++ % 2 ** 30) + 1;
+    const deadline = now() + this.#timeout;
+    let abandonAt = Infinity;
+    let isOver = false;
+    return new Promise((resolve) => {
+      const finish = (result: CallResult<T>): void => {
+        if (isOver) return;
+        if (Atomics.compareExchange(this.#running, 0, call, idle) === terminating) {
+          // The thread has already decided to terminate a task. It must hit this one, and not the caller.
+          for (const end = now() + overdueMilliseconds; now() < end; );
+          timer = setTimeout(tick, tickMilliseconds);
+          return;
+        }
+        isOver = true;
+        clearTimeout(timer);
+        resolve(now() > deadline ? { ended: "timeout" } : result);
+      };
+      const tick = (): void => {
+        this.#supervisor.showAgain();
+        if (!mustFinish && (this.#uncaught || this.#supervisor.poll()))
+          abandonAt = Math.min(abandonAt, now() + graceMilliseconds);
+        if (now() > Math.min(deadline, abandonAt)) finish({ ended: "abandoned" });
+        else timer = setTimeout(tick, tickMilliseconds);
+      };
+      let timer = setTimeout(tick, Math.min(tickMilliseconds, this.#timeout + 1));
+      this.#onTerminated = () => {
+        if (Atomics.compareExchange(this.#running, 0, terminating, idle) !== terminating) return;
+        this.#hasTerminated = true;
+        finish({ ended: "timeout" });
+      };
+      Atomics.store(this.#running, 0, call);
+      // The call gets a microtask of its own, so that terminating it does not unwind the caller.
+      Promise.resolve()
+        .then(isMainThread ? work : () => this.#inScript(work))
+        .then(
+          (value) => finish({ value }),
+          (error: unknown) => finish({ error }),
+        );
+    });
+  }
+
+  /** In a test runner's thread, only the part of a call before its first `await` can be stopped. */
+  #inScript<T>(work: () => T | PromiseLike<T>): T | PromiseLike<T> {
+    const done = cancellable(work, this.#timeout, false);
+    return "value" in done ? done.value : new Promise<never>(() => {});
+  }
+
+  close(): void {
+    process.off("uncaughtException", this.#onUncaught).off("unhandledRejection", this.#onUncaught);
+    process.off("exit", this.#exit);
+    // See `terminateMainThread` for why such a thread must stay alive.
+    if (this.#hasTerminated) this.#watchdog?.unref();
+    else void this.#watchdog?.terminate();
+  }
+}
