@@ -190,8 +190,7 @@ export class Driver {
     const visible = expected[0]!.view;
     const isHidden = visible.every((value) => value === undefined);
     const read = async () => this.#reader.view(await this.#system.shows!(instance), visible);
-    for (let pause = 1; ; pause = Math.min(2 * pause, Math.ceil(settle / 10), 100)) {
-      const isLast = this.#guard.now() >= end;
+    for (let [pause, isLast] = [1, settle === 0]; ; pause = Math.min(2 * pause, Math.ceil(settle / 10), 100)) {
       const result = await this.#call(() => (isHidden ? visible : read()));
       if (!("value" in result)) return { kind: "shows", result };
       const view = result.value;
@@ -199,6 +198,7 @@ export class Driver {
       if (isLast || until === (outcome ? "match" : "mismatch"))
         return outcome ?? { kind: "difference", observation: { view, answer }, expected };
       await this.#guard.sleep(Math.max(0, Math.min(pause, end - this.#guard.now())));
+      isLast = this.#guard.now() >= end;
     }
   }
 

@@ -1,0 +1,85 @@
+/** Tests definitions with `system` in real processes: reports, saved tests, signals, and calls that never end. */
+// @module-tag node
+import { spawnSync } from "node:child_process";
+import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { copyOfFixture } from "../../compat/fixtures.ts";
+import { connect } from "../../unit/apps/mcp/client.ts";
+import { installedProject } from "../installed/package.ts";
+
+const cli = "node_modules/lockstep/dist/cli.js";
+
+/** `changed.mjs` has `put` as that handler, reports `stop`, and leaves a timer running. */
+async function shelf(put = "Object") {
+  const cwd = copyOfFixture("next/system");
+  symlinkSync(join(await installedProject(), "node_modules"), join(cwd, "node_modules"));
+  const system = `{ ...shelf.system, timeout: 2000, actions: { ...shelf.system.actions, put: ${put} }, stop }`;
+  writeFileSync(
+    join(cwd, "changed.mjs"),
+    `import shelf from "./shelf.mjs";
+    const stop = async () => { await new Promise(setImmediate); console.error("stopped"); };
+    setInterval(Object, 1000);
+    export default { ...shelf, system: ${system} };`,
+  );
+  writeFileSync(
+    join(cwd, "call.mjs"),
+    'import { lockstep } from "lockstep"; import one from "./changed.mjs"; await lockstep(one);',
+  );
+  const node = (line: string, FIXED = "") =>
+    spawnSync(process.execPath, line.split(" "), { cwd, encoding: "utf8", env: { ...process.env, FIXED } });
+  return { cwd, node, read: (name: string) => readFileSync(join(cwd, name), "utf8") };
+}
+
+it("replays a test in the format `lockstep/calls/1`", async () => {
+  const { node } = await shelf();
+  expect(node("saved.mjs")).toMatchObject({ status: 1, stdout: expect.stringContaining("2 steps, replayed") });
+  expect(node("saved.mjs", "1").status).toBe(0);
+});
+
+it.each([
+  ["compare", "lockstep", "replay: ["],
+  ["simulate", "simulated", '"Items":"4"'],
+])("%s writes its reports", async (command, field, saved) => {
+  const { node, read } = await shelf();
+  const { status, stdout } = node(`${cli} ${command} shelf.mjs --json --junit r.xml --html r.html --test-out t.mjs`);
+  const { violation, system } = JSON.parse(stdout)[field];
+  expect([status, violation.differences[0].what, system.repeatedFailures]).toEqual([12, "items", 5]);
+  for (const name of ["r.xml", "r.html", "t.mjs"]) expect(read(name)).toContain(violation.title);
+  expect(read("t.mjs")).toContain(saved);
+});
+
+it("answers an agent", { tags: "slow" }, async () => {
+  const agent = await connect((await shelf()).cwd);
+  try {
+    for (const tool of ["lockstep", "simulate"])
+      expect(await agent.ask(tool, { protocol: "shelf.mjs", maxTime: 600 })).toMatchObject({
+        verdict: "violated",
+        differences: [{ field: "items" }],
+        places: [{ line: 6 }],
+      });
+  } finally {
+    await agent.client.close();
+  }
+});
+
+it.each([
+  ["SIGINT", `${cli} compare changed.mjs`, { status: 130 }],
+  ["SIGTERM", `${cli} simulate changed.mjs`, { status: 143 }],
+  ["SIGINT", "call.mjs", { signal: "SIGINT" }],
+])("stops the system after %s to `%s`", { tags: "clock" }, async (signal, line, ending) => {
+  const { node } = await shelf(`() => { process.kill(process.pid, "${signal}"); return new Promise(Object); }`);
+  expect(node(line, "1")).toMatchObject({ ...ending, stderr: expect.stringContaining("stopped") });
+});
+
+it.each([
+  ["() => new Promise(Object)", "did not finish"],
+  ["() => { for (;;); }", "did not finish"],
+  ["async () => { for (;;) await 0; }", "did not finish"],
+  ["() => new Promise(() => setTimeout(() => { for (;;); }))", "did not finish"],
+  ["() => void Promise.reject(new Error('lost'))", "unhandled Error: lost"],
+])("reports the handler %s", { tags: ["slow", "clock"] }, async (put, words) => {
+  const { status, stdout, stderr } = (await shelf(put)).node(`${cli} compare changed.mjs --json`, "1");
+  expect([status, JSON.parse(stdout).checks[0].reason]).toEqual([12, expect.stringContaining(words)]);
+  expect(stderr).toMatch(/^(stopped\n)+$/);
+});
