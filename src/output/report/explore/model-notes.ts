@@ -24,6 +24,7 @@ export function modelNotes(model: ExploredModel): readonly string[] {
     ),
     ...listed("types widened to fit the code", widened),
     ...listed("not checked, because they are temporal", model.temporalProperties ?? []),
+    "not checked: that a change is the action that its request asked for",
     ...(keys === undefined ? [] : ["not checked: properties across keys"]),
     ...(seededKeys ? [`not checked: the earlier steps of ${plural(seededKeys, "key")} in the initial data`] : []),
   ];
