@@ -8,6 +8,7 @@ import {
   type RaisedSettings,
   StrictRules,
   validateComparison,
+  validateMatching,
   validateMessages,
 } from "../../conformance/compare/index.ts";
 import { realSystemOf, withSearch } from "../../conformance/protocol/definition/index.ts";
@@ -58,6 +59,7 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
     validateComparison(model, processes, goal) ??
     validateMessages(model, protocol) ??
     validateUnchecked(job, protocol) ??
+    validateMatching(model, protocol) ??
     validateSequences(model, protocol);
   if (problem !== undefined) return { problem };
   const run = (rules: StrictRules, isOverBudget?: () => boolean) =>

@@ -8,6 +8,7 @@ import { parseSettings, settingTexts } from "../../checker/driver/index.ts";
 import {
   validateByzantineImplementations,
   validateComparison,
+  validateMatching,
   validateMessages,
 } from "../../conformance/compare/index.ts";
 import {
@@ -69,6 +70,7 @@ export function prepareRuns(
     validateComparison(model, processes) ??
     validateByzantineImplementations(model, definition.protocol) ??
     validateMessages(model, definition.protocol) ??
+    validateMatching(model, definition.protocol) ??
     validateSequences(model, definition.protocol);
   if (problem !== undefined) return usageError(problem);
   const loaded = objectOfProtocol(definition, files);

@@ -57,6 +57,11 @@ export const codeRules = {
     explanation:
       "Every duration that the timer can have must fit the model's, with ticks of one length for all timers. `after` must be a number of milliseconds, a range, or a name in `waits`. An urgent action must not wait for a further timer that has a delay. This is a violation in a strict check, and a warning otherwise.",
   },
+  "urgent-action": {
+    title: "The code does not take an urgent action",
+    explanation:
+      "An urgent action is enabled, and the code has nothing pending that could take it, as when a worker misses its wake-up. A later request for another action does not count, because no client has to make it. This is a violation in a strict check, and a warning otherwise.",
+  },
   "crash-stop": {
     title: "The goal is reached only if a crashed node restarts",
     explanation:

@@ -39,6 +39,7 @@ import { abandonPrograms, startFailuresOf } from "./program/program.ts";
 import { guardProtocol } from "./purity/guard.ts";
 import type { HiddenState } from "./purity/hidden-state.ts";
 import { pathTo } from "./replay.ts";
+import { bootCollisionOf } from "./requested-result.ts";
 import { type Compared, type Exploration, exploreProductStates } from "./search.ts";
 
 export interface ComparisonInput
@@ -77,7 +78,7 @@ const defaultPartialStates = 100_000;
 
 /**
  * Runs the comparison. Returns a bare `Stop` if a limit is reached before the search can begin, and `diagnostics` if a
- * program does not start.
+ * program does not start or strict code confuses a request with its boot input.
  */
 export async function compareWithModel(
   request: ComparisonInput,
@@ -93,6 +94,8 @@ export async function compareWithModel(
     // A promise from the code may only now have used a turn; if so, a second search fails at its first call.
     if (!("limit" in outcome || outcome.stop) && (await guard.hasFailedLate())) outcome = await run();
     if ("limit" in outcome) return outcome;
+    const collision = request.protocol.strict && outcome.divergence && bootCollisionOf(outcome.divergence);
+    if (collision) return { diagnostics: [{ rule: "usage", ...collision }] };
     const hasRunAll = outcome.isSearched && !outcome.stop && !request.replay;
     const warnings = [
       ...unknownNameWarnings(request.model, request.protocol),

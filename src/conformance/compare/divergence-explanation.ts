@@ -13,13 +13,15 @@ import type { CodeNode } from "./code/node.ts";
 import { type FaultFreeTrace, formatFaultFreeRun } from "./fault-free-trace.ts";
 import { inputNotes } from "./input-notes.ts";
 import { looseMatchNotes, looseMatchOf } from "./loose-match.ts";
-import { type Nearest, nearestTo } from "./nearest-match.ts";
+import { attemptsOf, isEnabled } from "./model/request-status.ts";
+import { comparedRequestOf, type Nearest, nearestTo } from "./nearest-match.ts";
 import { isDeclared } from "./product/activity.ts";
 import type { MatchLimitReached } from "./product/match-limit.ts";
 import type { Disagreement, ModelSide } from "./product/model-side.ts";
 import type { Divergence, ProductState } from "./product/product-state.ts";
 import { nearestRound } from "./product/rounds.ts";
 import { lineOf, type Repairs, repairsOf, splitWriteRepairs } from "./repairs.ts";
+import { bootCollisionOf, exactRuleText } from "./requested-result.ts";
 import { oneWriteText, splitWriteIn } from "./split-write.ts";
 import {
   actionTexts,
@@ -91,10 +93,12 @@ export function explainDivergence(
   model: ModelSide,
 ): DivergenceExplanation {
   const words = describeDivergence(divergence, nodes, model);
+  const collision = bootCollisionOf(divergence);
   return {
     ...words,
     ...uncheckableField(divergence),
     notes: [
+      ...(collision ? [{ label: "note", text: `${collision.message}; ${collision.hint}` }] : []),
       ...words.notes,
       ...inputNotes(divergence),
       ...(words.kind === "call" ? [] : earlierSplitWrite(divergence.pair, nodes)),
@@ -220,7 +224,9 @@ function explainMissedUrgentAction(
   const where = lineOf(action.span, machine.model);
   return {
     kind: "model",
-    title: `${node.name} lets time pass, but the model requires it to act first`,
+    title: machine.model.actions.some(({ kind }) => kind === "tick")
+      ? `${node.name} lets time pass, but the model requires it to act first`
+      : `${node.name} must take an urgent action, but has nothing pending that could take it`,
     notes: [{ label: "urgent", text: `${action.name} is enabled here (${where})` }],
     differences: [],
     repairs: {
@@ -289,7 +295,9 @@ function lastSteps({ pair, event, implementationError, breach }: Divergence, mod
   const { node, effects: stepEffects, opening } = event;
   const followed = breach
     ? model.follow(pair.states, node, opening, stepEffects)[0]
-    : (looseMatchOf(event, pair, model) ?? nearestTo(event, pair, model));
+    : comparedRequestOf(event, pair, model)
+      ? nearestTo(event, pair, model)
+      : (looseMatchOf(event, pair, model) ?? nearestTo(event, pair, model));
   return followed?.steps ?? [];
 }
 
@@ -311,16 +319,25 @@ function explainCodeStep(
   nodes: readonly CodeNode[],
   model: ModelSide,
 ): Omit<DivergenceExplanation, "rows"> {
+  const loose = looseMatchOf(event, pair, model);
+  if (!loose) return explainDifferences(event, pair, nodes, model);
+  const requested = comparedRequestOf(event, pair, model) && explainDifferences(event, pair, nodes, model);
+  return {
+    kind: "model",
+    title: "the code takes a step that its input does not ask for",
+    notes: [...(requested?.notes ?? []), ...looseMatchNotes(loose, event, model.machine)],
+    differences: requested?.differences ?? [],
+  };
+}
+
+function explainDifferences(
+  event: CodeEvent,
+  pair: ProductState,
+  nodes: readonly CodeNode[],
+  model: ModelSide,
+): Omit<DivergenceExplanation, "rows"> {
   const { machine } = model;
   const { node, input } = event;
-  const loose = looseMatchOf(event, pair, model);
-  if (loose)
-    return {
-      kind: "model",
-      title: "the code takes a step that its input does not ask for",
-      notes: looseMatchNotes(loose, event, machine),
-      differences: [],
-    };
   const nearest = nearestTo(event, pair, model);
   const { asked, refusals } = refusalsOf(event, pair, model);
   const [difference] = nearest?.differences ?? [];
@@ -346,6 +363,7 @@ function explainCodeStep(
         const what = `${label.action.name}: ${reason.replace(/\s+/g, " ")}${where}`;
         return { label: "can't", text: `${what}   (${lineOf(span, machine.model)})` };
       }),
+      ...(node.requests.isExact ? [{ label: "rule", text: exactRuleText(event) }] : []),
     ],
     differences: nearest?.differences.map(told) ?? [],
     repairs: split
@@ -391,11 +409,17 @@ function insteadOf(
  * is true if the input identifies the action.
  */
 export function refusalsOf(
-  { node, opening, input }: CodeEvent,
-  { states }: ProductState,
+  event: CodeEvent,
+  pair: ProductState,
   model: ModelSide,
 ): { readonly asked: boolean; readonly refusals: Attempt["refusals"] } {
-  const [state] = states;
+  const { node, opening, input } = event;
+  const [state] = pair.states;
+  const request = comparedRequestOf(event, pair, model);
+  if (request) {
+    const attempts = attemptsOf(model.machine, state!, node, request, { explained: true });
+    return { asked: true, refusals: isEnabled(attempts) ? [] : attempts.flatMap(({ refusals }) => refusals) };
+  }
   const own = node.parts.flatMap(({ name: self, kind }) =>
     model.actionsOf(kind, "action").map((action) => ({ action, self, explained: true })),
   );

@@ -1,5 +1,6 @@
 /** Lock-step: exhaustively compares an implementation with its model, in every reachable product state. */
 
+export type { Sequences } from "../../traces/matching/index.ts";
 export { blameVariable } from "./blame.ts";
 export { type RaisedSettings, settingsThatAllow } from "./bounds/raised-settings.ts";
 export {
@@ -20,6 +21,7 @@ export { actionInputs } from "./code/inputs.ts";
 export { type Membership, nodesOf, parametersOf } from "./code/membership.ts";
 export { CodeNode } from "./code/node.ts";
 export { deliveredText } from "./code/timers.ts";
+export { validateMatching } from "./code/validate-matching.ts";
 export { Values } from "./code/values.ts";
 export { type ComparisonInput, type ComparisonOutcome, compareWithModel } from "./comparison.ts";
 export { validateCode, validateComparison, validateMessages } from "./configuration.ts";
@@ -43,6 +45,7 @@ export { NameRecorder } from "./names/name-recorder.ts";
 export { unusedNameWarnings } from "./names/unused-names.ts";
 export { clientTypesOf, OutsideInputs } from "./outside-input.ts";
 export { isActiveStep } from "./product/activity.ts";
+export { type DeclinedRequests, declinedIn, sumOfDeclined } from "./product/declined-requests.ts";
 export type { ExploredCalls } from "./product/explored-calls.ts";
 export { ModelSide } from "./product/model-side.ts";
 export type { Sides, Successor } from "./product/outcome.ts";

@@ -12,11 +12,12 @@ import { actionTexts, type CodeEvent } from "./trace-rows.ts";
 const maxUnboundedStates = 100;
 
 export function looseMatchOf(
-  { node, opening, effects }: CodeEvent,
+  { node, input, opening, effects }: CodeEvent,
   { states }: ProductState,
   model: ModelSide,
 ): LooseMatch | undefined {
   if (!effects || !model.rules.relevant.has("own-action")) return undefined;
+  if (node.requests.isExact && node.requests.namedBy(input)) return undefined;
   const bounded = model.looseMatch(states, node, opening, effects);
   const larger = bounded || effects.interrupted ? undefined : model.larger?.();
   if (!larger) return bounded;

@@ -15,6 +15,9 @@ export const modelNamesOf = (
   parts: Object.entries<string>(names).map(([kind, process]) => ({
     process,
     kind,
+    logsSilentRequests:
+      Object.keys(names).some((one) => processes[one]?.matching === "exact") &&
+      Boolean(uncomparedOf(model, processes, kind)?.length),
     actions: model.actions.filter((one) => one.kind === "action" && one.process?.name === kind).map(({ name }) => name),
     variables: comparedVariables(model, kind, uncomparedOf(model, processes, kind)).map(({ name, type }) => ({
       name,

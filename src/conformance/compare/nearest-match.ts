@@ -4,9 +4,12 @@ import { equal, type State, type Step } from "../../checker/interpreter/index.ts
 import { type Blame, blameMessage, blameVariable } from "./blame.ts";
 import { comparedFields } from "./code/compared-fields.ts";
 import type { CodeNode, StepEffects } from "./code/node.ts";
+import { looseMatchOf } from "./loose-match.ts";
 import type { Explained } from "./model/adversary.ts";
+import type { NamedRequest } from "./model/request-status.ts";
 import type { Disagreement, ModelSide, Opening } from "./product/model-side.ts";
 import type { ProductState } from "./product/product-state.ts";
+import { requestedPaths } from "./requested-result.ts";
 import { type CodeEvent, changesOfModel } from "./trace-rows.ts";
 
 export interface Nearest {
@@ -36,19 +39,25 @@ const known = new WeakMap<CodeEvent, { readonly nearest: Nearest | undefined }>(
 export const nearestTo = (event: CodeEvent, from: ProductState, model: ModelSide): Nearest | undefined =>
   cached(known, event, () => ({ nearest: findNearest(event, from, model) })).nearest;
 
-function findNearest(
-  { node, input, opening, effects }: CodeEvent,
-  { states }: ProductState,
-  model: ModelSide,
-): Nearest | undefined {
+/** Returns the request of a step if it is to be compared with the requested action alone. */
+export function comparedRequestOf(event: CodeEvent, from: ProductState, model: ModelSide): NamedRequest | undefined {
+  const { node, input, opening, effects } = event;
+  const request = opening || effects?.interrupted ? undefined : node.requests.namedBy(input);
+  return request && (node.requests.isExact || looseMatchOf(event, from, model)) ? request : undefined;
+}
+
+function findNearest(event: CodeEvent, from: ProductState, model: ModelSide): Nearest | undefined {
+  const { node, input, opening, effects } = event;
+  const { states } = from;
   if (!effects) return undefined;
-  const within = candidatesOf(model, states, node, opening, effects);
+  const request = comparedRequestOf(event, from, model);
+  const within = candidatesOf(model, states, node, opening, effects, request);
   const bounded = closest(within);
   const isCut = !within.some(({ explained }) => explained.steps[0]?.label.action.name === input.type);
   const larger = model.larger?.();
   const adopted = larger ? states.map((state) => larger.adopted(state, model.machine)) : [];
   const beyond = larger
-    ? candidatesOf(larger, adopted, node, larger.adoptedOpening(opening), larger.adoptedEffects(node, effects))
+    ? candidatesOf(larger, adopted, node, larger.adoptedOpening(opening), larger.adoptedEffects(node, effects), request)
     : [];
   const isBetter = (one: Candidate) =>
     !bounded ||
@@ -96,11 +105,15 @@ function candidatesOf(
   node: CodeNode,
   opening: Opening,
   effects: StepEffects,
+  request: NamedRequest | undefined,
 ): Candidate[] {
   const expected = model.expected(states[0]!, opening, effects);
   const { textOf } = model.inFlightMessages;
   const fields = comparedFields(model.machine.model, node);
-  return model.nearMisses(states, node, opening, effects).flatMap((path) => {
+  const paths = request
+    ? requestedPaths(model, states, node, request)
+    : model.nearMisses(states, node, opening, effects);
+  return paths.flatMap((path) => {
     const before = path.origin ?? states[0]!;
     const sent = path.steps.flatMap((step) => step.sent.map(({ envelope }) => envelope));
     const hasCounterpart = (list: typeof effects.sent) => (one: (typeof sent)[number]) =>

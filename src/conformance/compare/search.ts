@@ -25,6 +25,7 @@ import { type LegacyCounts, type LegacyOptions, LegacyStatistics } from "./legac
 import type { ReadRecorder } from "./memo/read-recorder.ts";
 import { refutationOf, testMerges } from "./merged-states.ts";
 import { PlainExplorer, productStateKeys } from "./plain-explorer.ts";
+import { type DeclinedRequests, sumOfDeclined } from "./product/declined-requests.ts";
 import { type ExploredCalls, exploredCalls } from "./product/explored-calls.ts";
 import type { Explorer } from "./product/explored-states.ts";
 import type { Sides } from "./product/outcome.ts";
@@ -82,6 +83,7 @@ export interface Compared extends Report, CutSummary {
   /** Which `reachable` claims the code reaches. Absent for a replay, or if the search or this check was stopped. */
   readonly claims?: ClaimResults;
   readonly goal: GoalProgress;
+  readonly declined: readonly DeclinedRequests[];
   readonly legacy: LegacyCounts;
   readonly warnings?: readonly ProtocolWarning[];
   readonly divergence?: Divergence;
@@ -329,6 +331,7 @@ class ProductSearch {
     return {
       ...statistics,
       ...found,
+      declined: sumOfDeclined(this.#pass.successors.steps.declined.values()),
       isActive: isActive && !isVoid,
       ...summarizeCuts(cutBy, model.cutCauses),
       ...(divergence ? { divergence } : {}),

@@ -5,7 +5,14 @@
  */
 
 import type { Pausable, Runner, Stop } from "../../base/row-search/index.ts";
-import { distinctWarnings, type ProtocolWarning, sumOfMergedStates } from "../compare/index.ts";
+import {
+  type DeclinedRequests,
+  distinctWarnings,
+  type ProtocolWarning,
+  type Sequences,
+  sumOfDeclined,
+  sumOfMergedStates,
+} from "../compare/index.ts";
 import type { MergedStates, Protocol } from "../protocol/definition/index.ts";
 import { evidenceOfFixedSize } from "./fixed-size.ts";
 import { omissionWarnings } from "./omission-warnings.ts";
@@ -58,6 +65,9 @@ export interface CampaignResult extends Readonly<RunTotals> {
   readonly hasFailedLate: boolean;
   readonly warnings: readonly ProtocolWarning[];
   readonly merged: readonly MergedStates[];
+  /** The inferred matches and the declined requests, at all sizes. */
+  readonly sequences: Sequences;
+  readonly declined: readonly DeclinedRequests[];
   /** Why the campaign ended before all seeds had run, or before the failure was shrunk. */
   readonly stop?: Stop;
   /** The run that was in progress at `stop`. */
@@ -120,6 +130,8 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
     neverTaken: isMatched ? simulator.neverTaken(new Set(started().flatMap(({ taken }) => [...taken]))) : undefined,
     warnings: distinctWarnings(warnings),
     merged: sumOfMergedStates(simulators.flatMap((one) => one.merged?.() ?? [])),
+    sequences: [...new Map(started().flatMap(({ sequences }) => [...sequences]))].sort().map(([, items]) => items),
+    declined: sumOfDeclined(started().flatMap(({ declined }) => declined)),
     hasFailedLate: (await Promise.all(simulators.map((one) => one.hasFailedLate()))).includes(true),
   };
   // Without a seed count, reaching the time limit is the normal end, unless a step had to be terminated: it might

@@ -117,7 +117,12 @@ export function setUpModelWalk(protocol: Protocol, { model, larger, bounding }: 
   const widened = withWidenedTypes(ample, (type, end) =>
     isSizedBy(type, bounding, end) ? 0 : Math.max(ampleBounds, type.kind === "int" ? type.high - type.low : 0),
   );
-  return createWalkSetup(protocol, { nodes, model: sideOf(widened), unbounded, values }, bounding);
+  let bounded: ModelSide | undefined;
+  const declared = (): ModelSide => {
+    bounded ??= new ModelSide(createMachine(withoutGhosts(model)), nodes);
+    return bounded;
+  };
+  return createWalkSetup(protocol, { nodes, model: sideOf(widened), unbounded, declared, values }, bounding);
 }
 
 /** `warn` receives the warnings about what the runs leave out. */

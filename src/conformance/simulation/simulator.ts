@@ -4,6 +4,7 @@ import { type Pausable, runToEnd } from "../../base/row-search/index.ts";
 import type { Conformance } from "../../traces/logs/index.ts";
 import {
   abandonPrograms,
+  type DeclinedRequests,
   type DivergenceExplanation,
   explainDivergence,
   explainDivergenceBriefly,
@@ -14,6 +15,7 @@ import {
   type ProtocolWarning,
   parametersOf,
   processesOf,
+  type Sequences,
   startFailuresOf,
   uncomparedNames,
   unknownNameWarnings,
@@ -81,6 +83,9 @@ export interface Attempt
   readonly matchLimit?: string | undefined;
   /** The names that the definition has used up to the end of this run. See `NameRecorder`. */
   readonly nameUses?: readonly string[] | undefined;
+  /** The enabled requests that the code declined, and the inferred matches so far. Only model-driven runs have them. */
+  readonly declined?: readonly DeclinedRequests[] | undefined;
+  readonly sequences?: Sequences | undefined;
   /** Describes the run for choosing a sample to validate. Absent for a model-driven run. */
   readonly summary?: () => Omit<Candidate, "seed">;
   /** Set if there is a violation. */
@@ -98,6 +103,8 @@ export interface SimulationScope extends ReturnType<typeof unofferedRequestsOf> 
   readonly hasWorkload: boolean;
   /** Whether each seed has a second run, in which nodes join and leave. */
   readonly changesMembership: boolean;
+  /** Whether each seed has a further, model-driven run for the sake of `matching: "exact"`. */
+  readonly hasExactWalks: boolean;
   /** The names of the `output` checks. */
   readonly outputChecks: readonly string[];
   /** The variables that are left uncompared. */
@@ -152,8 +159,12 @@ export function simulatorOf(definition: Protocol, models: Models): Simulator {
   const parameters = parametersOf(models.model);
   const isPromised =
     !protocol.linearizable || evaluateRule("linearizable", protocol.linearizable, parameters) !== false;
-  const runs = isModelDriven(protocol, models) ? modelDrivenRuns(protocol, models) : standaloneRuns(protocol, models);
+  const usual = isModelDriven(protocol, models) ? modelDrivenRuns(protocol, models) : standaloneRuns(protocol, models);
+  const hasExactWalks =
+    !usual.isModelDriven && Object.values(protocol.processes).some(({ matching }) => matching === "exact");
+  const runs = hasExactWalks ? withExactWalks(usual, protocol, models) : usual;
   const scope = {
+    hasExactWalks,
     hasGoal: protocol.goal !== undefined,
     hasWorkload: protocol.workload !== undefined,
     changesMembership: !runs.isModelDriven && changesMembership(protocol),
@@ -189,6 +200,21 @@ export const unstartedPrograms = (protocol: Protocol) => startFailuresOf(codeOf(
 
 type Runs = Omit<Simulator, "scope" | "warnings" | "unusedNames" | "hasFailedLate" | "run"> &
   Partial<Pick<Simulator, "warnings">>;
+
+/** The validation of a trace lets the code decline any request, so only a model-driven run can match requests exactly. */
+function withExactWalks(runs: Runs, protocol: Protocol, models: Models): Runs {
+  const walks = modelDrivenRuns({ ...protocol, properties: undefined, timing: undefined }, models);
+  return {
+    ...runs,
+    merged: walks.merged,
+    warnings: () => [runs, walks].flatMap((one) => one.warnings?.() ?? []),
+    *start(seed, write) {
+      const run = yield* runs.start(seed, write);
+      if (run.violation || run.isCutShort) return run;
+      return { ...run, ...combine(run, yield* walks.start(seed)), isActive: run.isActive };
+    },
+  };
+}
 
 function standaloneRuns(protocol: Protocol, models: Models): Runs {
   const ofRuns = new Map<string, ProtocolWarning>();
@@ -262,6 +288,7 @@ function* validateSeed(
 ): Pausable<Validation> {
   let [events, work] = [0, 0];
   const taken = new Set<string>();
+  const sequences: Sequences[number][] = [];
   let unchecked: TraceVerdict | undefined;
   for (const plan of plansForSeed(config, seed).slice(Number.isFinite(maxEvents) ? -1 : 0)) {
     const one = yield* validateRun(config, models, validator, { seed, plan, maxEvents });
@@ -270,10 +297,11 @@ function* validateSeed(
     if (verdict.kind === "violated" || verdict.kind === "stopped") return { ...one, work };
     if (verdict.kind === "accepted") {
       events += verdict.events;
+      sequences.push(...(verdict.sequences ?? []));
       for (const key of verdict.taken) taken.add(key);
     } else if (unchecked?.kind !== "undecided") unchecked = verdict;
   }
-  return { verdict: unchecked ?? { kind: "accepted", events, taken: [...taken] }, work };
+  return { verdict: unchecked ?? { kind: "accepted", events, taken: [...taken], sequences }, work };
 }
 
 function* validateRun(
@@ -368,8 +396,18 @@ function modelDrivenRuns(protocol: Protocol, models: Models): Runs {
 }
 
 function attemptOfWalk(play: WalkSetup, seed: number, first: WalkOutcome): Attempt {
-  const { steps, isActive, violation, matchLimit, taken } = first;
-  const attempt = { steps, isActive, taken, operations: 0, matchLimit, isCutShort: matchLimit !== undefined };
+  const { steps, isActive, violation, matchLimit, taken, declined } = first;
+  const sequences = [...play.sides.model.matcher.sequences.values()];
+  const attempt = {
+    steps,
+    isActive,
+    taken,
+    declined,
+    sequences,
+    operations: 0,
+    matchLimit,
+    isCutShort: matchLimit !== undefined,
+  };
   if (!violation) return attempt;
   const failureOf = (found: WalkOutcome, explain: typeof explainDivergence): SimulatedFailure => {
     const walk = explain(found.divergence!, play.sides.nodes, play.sides.model);

@@ -1,5 +1,6 @@
 /** The runs of a campaign at one cluster size: their totals, and the validation of a sample of them. */
 import type { Pausable } from "../../base/row-search/index.ts";
+import { type DeclinedRequests, sumOfDeclined } from "../compare/index.ts";
 import type { Attempt, Simulator, TraceWriter } from "./simulator.ts";
 import { type Candidate, type Choice, ValidationSample, validationOverhead } from "./validation-sample.ts";
 
@@ -70,6 +71,9 @@ export class SizeRuns {
   /** The keys of the model's actions that the runs took. */
   readonly taken = new Set<string>();
   readonly nameUses = new Set<string>();
+  /** The inferred matches, by their text. */
+  readonly sequences = new Map<string, readonly string[]>();
+  declined: readonly DeclinedRequests[] = [];
   /** The run in progress, for the report of a campaign that had to be terminated. */
   current: { readonly seed: number; readonly isValidation: boolean } | undefined;
   readonly #from: number;
@@ -122,6 +126,8 @@ export class SizeRuns {
       this.#addActivity(attempt);
       for (const key of attempt.taken) this.taken.add(key);
       for (const use of attempt.nameUses ?? []) this.nameUses.add(use);
+      for (const items of attempt.sequences ?? []) this.sequences.set(items.join(), items);
+      if (attempt.declined) this.declined = sumOfDeclined([...this.declined, ...attempt.declined]);
       if (failure) return failure;
     }
     return undefined;
@@ -171,6 +177,7 @@ export class SizeRuns {
       if (verdict.kind === "accepted") {
         validated.seeds.push(seed);
         validated.events += verdict.events;
+        for (const items of verdict.sequences ?? []) this.sequences.set(items.join(), items);
         for (const key of verdict.taken) this.taken.add(key);
       } else if (verdict.kind !== "violated") validated[verdict.kind].push({ seed, reason: verdict.reason });
       return failure;

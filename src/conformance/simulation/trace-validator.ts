@@ -18,7 +18,7 @@ import {
   refusalLines,
   verdictOf,
 } from "../../traces/logs/index.ts";
-import type { ProtocolWarning } from "../compare/index.ts";
+import type { ProtocolWarning, Sequences } from "../compare/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import { actionKey } from "./taken-actions.ts";
 import { widenedTypeWarning } from "./widened-type-warning.ts";
@@ -28,7 +28,12 @@ export type ValidationSetup = Pick<ConformanceRequest, "program" | "unit" | "set
 
 export type TraceVerdict =
   /** `taken` has the keys of the actions that explain the trace. */
-  | { readonly kind: "accepted"; readonly events: number; readonly taken: readonly string[] }
+  | {
+      readonly kind: "accepted";
+      readonly events: number;
+      readonly taken: readonly string[];
+      readonly sequences?: Sequences | undefined;
+    }
   /** The model does not allow the event in `line`, or one of its assertions fails there. */
   | { readonly kind: "violated"; readonly conformance: Conformance; readonly line: number; readonly why: string }
   /** A limit of the search was reached. */
@@ -123,7 +128,7 @@ export class TraceValidator {
     }
     if (result.verdict === "unknown") return { kind: "undecided", reason: result.limits.join("; ") };
     const taken = whole.actions.filter(({ id }) => path.taken.has(id)).map((action) => actionKey(whole, action));
-    return { kind: "accepted", events: survey.events, taken };
+    return { kind: "accepted", events: survey.events, taken, sequences: conformance.sequences };
   }
 }
 

@@ -12,7 +12,9 @@ import {
   type Bound,
   Calls,
   type CodeNode,
+  type DeclinedRequests,
   type Divergence,
+  declinedIn,
   deliveredText,
   isActiveStep,
   matchLimitOf,
@@ -23,6 +25,7 @@ import {
   type Sides,
   type Successor,
   Successors,
+  sumOfDeclined,
 } from "../compare/index.ts";
 import { type Call, effectsOf, type Protocol } from "../protocol/definition/index.ts";
 import { canonicalText, ImplementationError, waitOf } from "../protocol/runtime/index.ts";
@@ -70,6 +73,7 @@ export interface WalkOutcome {
   readonly path: readonly string[];
   /** The keys of the model's actions that were taken. */
   readonly taken: readonly string[];
+  readonly declined: readonly DeclinedRequests[];
 }
 
 type Reached = Successor & { readonly kind: "pair" };
@@ -97,6 +101,8 @@ export class ModelWalk {
   readonly #path: string[] = [];
   readonly #taken = new Set<Action>();
   readonly #exceededTypes = new Set<Type>();
+  /** By the effects of the step, so that a request counts once in each state of its node. */
+  readonly #declined = new Map<object, DeclinedRequests | undefined>();
   #now = 0;
   #steps = 0;
   #isActive = false;
@@ -174,6 +180,7 @@ export class ModelWalk {
           if (successor.kind === "divergence") return this.#ended(successor.divergence);
           if (successor.kind === "pair") candidates.push(successor);
           if (successor.kind === "cut") this.#noteCut(successor.bound);
+          else this.#noteDeclined(pair, successor.event);
         }
         const next = choose(candidates);
         if (!next) break;
@@ -198,17 +205,35 @@ export class ModelWalk {
     return { matchLimit: this.#fixedLimit, unexpiredTimer: this.#unexpiredTimer, ...this.#progress() };
   }
 
-  #progress(): Pick<WalkOutcome, "steps" | "isActive" | "path" | "taken" | "exceededTypes"> {
+  #progress(): Pick<WalkOutcome, "steps" | "isActive" | "path" | "taken" | "exceededTypes" | "declined"> {
     const { model } = this.#setup.sides.model.machine;
     const taken = [...this.#taken].map((action) => actionKey(model, action));
     const exceededTypes = [...this.#exceededTypes].map(limitText);
-    return { steps: this.#steps, isActive: this.#isActive, path: this.#path, taken, exceededTypes };
+    return {
+      steps: this.#steps,
+      isActive: this.#isActive,
+      path: this.#path,
+      taken,
+      exceededTypes,
+      declined: sumOfDeclined(this.#declined.values()),
+    };
   }
 
   #noteExceededTypes({ states }: ProductState): void {
     const { machine } = this.#setup.sides.model;
     for (const [whole, value] of states.flatMap((state) => valuesIn(machine, state)))
       for (const type of outgrownTypesIn(machine, whole, value)) this.#exceededTypes.add(type);
+  }
+
+  #noteDeclined({ states }: ProductState, event: Reached["event"]): void {
+    if (event.kind !== "code" || event.opening || !event.effects?.isSilent || this.#declined.has(event.effects)) return;
+    const { sides, successors } = this.#setup;
+    const { node, effects } = event;
+    const find = () => declinedIn(sides.model, states, effects);
+    this.#declined.set(
+      effects,
+      successors.steps.cache.once(effects, { node, text: "declined", on: "steps" }, states, find),
+    );
   }
 
   #noteCut(bound: Bound): void {

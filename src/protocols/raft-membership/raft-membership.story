@@ -9,6 +9,7 @@ $ check lockstep raft-membership --search small --set MaxLog=1
 |   steps cut: 338 by MaxLog = 1, 112 by the definition's `within`, 72 by
 |     InFlight = 1, 5 by MaxElections = 1
 |   inferred matches: reconfigure: clientRequest · removeServer: clientRequest
+|   to require just the requested action, add `matching: "exact"` to the process
 |   not compared: states excluded by the definition's `within`
 |   never taken by the code: changeMembership, leaveJointConfiguration
 |   never reached by the code: ChangeCommitted, CandidateDisregarded

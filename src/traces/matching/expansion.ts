@@ -18,7 +18,7 @@ import { afterStep, emptyOutbox, hasSameAddress, type Outbox, outboxKey, queuesT
 import { type Candidate, parameterRows, type Row } from "./parameters.ts";
 import type { MatchProblem, Observe, Path } from "./problem.ts";
 import { type Branch, reduced } from "./reduction.ts";
-import type { Position, RequestRule } from "./request-rule.ts";
+import type { MatchRule, Position } from "./request-rule.ts";
 import type { TargetValue } from "./target-value.ts";
 import { mayRise } from "./trends.ts";
 import { valueDistance } from "./value-distance.ts";
@@ -63,12 +63,12 @@ export class Expansion<Start extends Path> {
   evaluatorLimit: string | undefined;
   readonly #problem: MatchProblem<Start>;
   readonly #isTolerant: boolean;
-  readonly #rule: RequestRule | undefined;
+  readonly #rule: MatchRule | undefined;
   #slots: readonly (readonly [Variable, string | undefined])[] | undefined;
   #exempt: readonly string[] | undefined;
 
   /** If `isTolerant`, the steps that make a match impossible are included too. */
-  constructor(problem: MatchProblem<Start>, isTolerant: boolean, rule?: RequestRule) {
+  constructor(problem: MatchProblem<Start>, isTolerant: boolean, rule?: MatchRule) {
     this.#rule = rule;
     this.#problem = problem;
     this.#isTolerant = isTolerant;

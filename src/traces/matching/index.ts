@@ -2,6 +2,7 @@
 
 export { summaryOf } from "./action-summary.ts";
 export { bindersOf, choicesOf, integerTypesIn, isLarge, largePicksOf } from "./choice-domains.ts";
+export { exactRule } from "./exact-rule.ts";
 export { type NodeAction, NodeActions, nodeAction } from "./node-actions.ts";
 export {
   ChoiceHints,

@@ -5,7 +5,7 @@ import type { Action, Variable } from "../../language/ir/index.ts";
 import type { NodeAction, NodeActions } from "./node-actions.ts";
 import type { OutboxRules } from "./outbox.ts";
 import type { Row } from "./parameters.ts";
-import type { RequestRule } from "./request-rule.ts";
+import type { MatchRule } from "./request-rule.ts";
 import type { TargetValue } from "./target-value.ts";
 
 /** The default for `maxMatchStates`, in protocol definitions and in the mappings of logs. */
@@ -46,7 +46,7 @@ export interface MatchProblem<Start extends Path> extends OutboxRules {
   /** Restricts an action's parameters to these rows, unless it returns undefined. */
   readonly rowsOf?: (action: Action) => readonly Row[] | undefined;
   /** Restricts the matches, but not the near misses. */
-  readonly rule?: RequestRule | undefined;
+  readonly rule?: MatchRule | undefined;
   /** The names of actions that a match must include. */
   readonly including?: readonly string[];
   /** If set, exactly these actions are taken, in order. Each entry lists alternatives. */

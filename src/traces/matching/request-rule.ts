@@ -1,6 +1,7 @@
 /**
  * The rule that a request is matched with its own action: first, once, with its arguments, and not undone by the rest
- * of the match. It is a nondeterministic automaton that reads a path. Handlers and hidden steps may occur anywhere.
+ * of the match. It is a nondeterministic automaton that reads a path. Handlers may occur anywhere, and so may hidden
+ * steps other than requests that nobody has made.
  */
 import { equal, type State, type Step } from "../../checker/interpreter/index.ts";
 import type { Action } from "../../language/ir/index.ts";
@@ -31,6 +32,8 @@ export interface StepInput {
   initiatorOf(step: Step): Initiator;
   /** Whether a step may be a client's request although no client has sent this input. The verdict names such a match. */
   isDoubtful?(step: Step): boolean;
+  /** Whether only a client may start the action, and none has. It then counts even if it is hidden. */
+  isUnrequested?(action: Action): boolean;
 }
 
 export interface RequestSettings {
@@ -53,9 +56,21 @@ export interface LooseMatch {
 export type Position =
   /** The request's action is still to come. */
   | { readonly kind: "start" }
+  /** The same, but the match may also end without it. Only the exact rule has this position. */
+  | { readonly kind: "optional" }
+  /** The step ends without the changes of `own` to the targets with these indexes, which urgent actions must explain. */
+  | { readonly kind: "undone"; readonly own: string; readonly targets: readonly number[] }
   /** `effect` tells what remains of the request's action, `own`, at the end of the step. */
   | { readonly kind: "rest"; readonly own?: string; readonly effect: "kept" | "overwritten" | "none" }
   | { readonly kind: "declared"; readonly index: number; readonly count: number };
+
+/** An automaton that restricts the paths of a search. */
+export interface MatchRule
+  extends Pick<RequestRule, "rejects" | "positionsAfter" | "next" | "accepts" | "isOrderFree" | "needs">,
+    Pick<RequestSettings, "isEnforced"> {
+  /** Whether it directs the search from the start, and cannot be relaxed. */
+  readonly isExact?: boolean;
+}
 
 const start: Position = { kind: "start" };
 const unrequested: Position = { kind: "rest", effect: "kept" };
@@ -123,7 +138,9 @@ export class RequestRule {
   }
 
   accepts = (positions: readonly Position[]): boolean =>
-    positions.some((one) => one.kind !== "declared" || this.#isInterrupted || this.#isFinished(one));
+    positions.some((one) =>
+      one.kind === "declared" ? this.#isInterrupted || this.#isFinished(one) : one.kind !== "undone",
+    );
 
   /** Whether the order of further steps makes no difference to the rule. */
   isOrderFree = (positions: readonly Position[]): boolean =>
@@ -225,7 +242,8 @@ export class RequestRule {
       if (counts.length > 0 && this.#undeclaredArguments(step, isVisible && position.count === 0)) return [];
       return counts.map((count) => ({ ...position, count }));
     }
-    if (position.kind === "start") {
+    if (position.kind === "undone") return [this.#afterUndoing(position, step, before)];
+    if (position.kind !== "rest") {
       // The actions that follow a held message need not belong to the request.
       if (action.receives) return [start, unrequested];
       const own = this.#input.request!.action;
@@ -245,6 +263,20 @@ export class RequestRule {
     if (initiator === "node" || effect === "kept") return [position];
     if (summaryOf(action).writes.size === 0 && !hasDataParameter(action)) return [position];
     return [effect === "none" ? `${own} has no effect, unlike ${action.name}` : `the effect of ${own} is overwritten`];
+  }
+
+  /** An urgent action may use up the effect of a request, as when it launches the job that was just queued. */
+  #afterUndoing(position: Position & { readonly kind: "undone" }, step: Step, before: State): Position | string {
+    const { own } = position;
+    const { action } = step.label;
+    const targets = position.targets.filter((at) => {
+      const { variable, owner } = this.#targets[at]!;
+      return equal(before.get(variable, owner), step.target.get(variable, owner));
+    });
+    const isHidden = targets.length === position.targets.length && !this.#isVisible(step, before);
+    if (action.name === own || !(isHidden || (action.urgent && this.#input.initiatorOf(step) === "node")))
+      return `the effect of ${own} is undone`;
+    return targets.length > 0 ? { ...position, targets } : { kind: "rest", own, effect: "overwritten" };
   }
 
   /** The first action of a request with another name is not its own if the node chooses it, or chooses its peer. */
@@ -269,15 +301,21 @@ export class RequestRule {
     if (changes.length + sent.length === 0 && !changesState(action, before, target))
       return { kind: "rest", own, effect: "none" };
     if (changes.every((values) => isMixtureOf(...values))) return { kind: "rest", own, effect: "kept" };
-    if (sent.length === 0 && changes.every((values) => isUndone(...values))) return `the effect of ${own} is undone`;
+    if (sent.length === 0 && changes.every((values) => isUndone(...values))) {
+      const targets = this.#targets.flatMap(({ variable, owner }, at) =>
+        equal(target.get(variable, owner), before.get(variable, owner)) ? [] : at,
+      );
+      return { kind: "undone", own, targets };
+    }
     return { kind: "rest", own, effect: "overwritten" };
   }
 
-  /** Whether a step is an action that sends a message, sets a timer or changes a compared variable. */
+  /** Whether a step is an action that sends a message, sets a timer, changes a compared variable or is unrequested. */
   #isVisible({ label: { action }, target, sent }: Step, before: State): boolean {
     return (
       (action.kind === "action" || action.kind === "step") &&
       (sent.length > 0 ||
+        this.#input.isUnrequested?.(action) ||
         this.#targets.some(({ variable, owner }) => !equal(before.get(variable, owner), target.get(variable, owner))) ||
         [...summaryOf(action).writes.keys()].some(({ role }) => role === "timer"))
     );

@@ -6,7 +6,7 @@
 import { Expansion, type PartialMatch } from "./expansion.ts";
 import { isComplete } from "./outbox.ts";
 import type { MatchOutcome, MatchProblem, Path } from "./problem.ts";
-import type { RequestRule } from "./request-rule.ts";
+import type { MatchRule } from "./request-rule.ts";
 
 /**
  * The search is breadth-first, which finds the shortest matches, until a level has more states than this. From then on
@@ -23,7 +23,7 @@ const maxStatesWithoutRule = 100;
  */
 export function findMatches<Start extends Path>(problem: MatchProblem<Start>): MatchOutcome<Start> {
   const { rule, before } = problem;
-  if (!rule) return matchesUnder(undefined, problem);
+  if (!rule || rule.isExact) return matchesUnder(rule, problem);
   let isBroken = false;
   const accepts = (path: Start): boolean => {
     isBroken ||= rule.rejects(path.steps, path.origin ?? before[0]!);
@@ -37,7 +37,7 @@ export function findMatches<Start extends Path>(problem: MatchProblem<Start>): M
 }
 
 function matchesUnder<Start extends Path>(
-  rule: RequestRule | undefined,
+  rule: MatchRule | undefined,
   problem: MatchProblem<Start>,
 ): MatchOutcome<Start> {
   const expansion = new Expansion(problem, false, rule);

@@ -62,6 +62,8 @@ export const protocolResultSchema = z.object({
 });
 export type ProtocolResult = z.infer<typeof protocolResultSchema>;
 
+const sequences = z.array(z.array(z.string()).readonly()).readonly().optional();
+
 const seedRunSchema = z.object({
   /** Absent if the run violates a rule. The client then repeats it, to shrink and explain it. */
   attempt: z
@@ -74,6 +76,19 @@ const seedRunSchema = z.object({
       isActive: z.boolean(),
       taken: z.array(z.string()).readonly(),
       nameUses: z.array(z.string()).readonly().optional(),
+      sequences,
+      declined: z
+        .array(
+          z.object({
+            process: z.string(),
+            action: z.string(),
+            declined: whole,
+            hidden: whole,
+            canBeExact: z.boolean(),
+          }),
+        )
+        .readonly()
+        .optional(),
       isUndecided: z.boolean().optional(),
       isCutShort: z.boolean().optional(),
       isStalled: z.boolean().optional(),
@@ -87,7 +102,7 @@ const seedRunSchema = z.object({
   /** With `--validate all`: the verdict on the whole trace. The client repeats a validation that finds a violation. */
   validation: z
     .union([
-      z.object({ kind: z.literal("accepted"), events: whole, taken: z.array(z.string()).readonly() }),
+      z.object({ kind: z.literal("accepted"), events: whole, taken: z.array(z.string()).readonly(), sequences }),
       z.object({ kind: z.enum(["undecided", "inapplicable"]), reason: z.string() }),
       z.object({ kind: z.literal("violated") }),
     ])

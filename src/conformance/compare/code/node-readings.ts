@@ -25,6 +25,8 @@ export interface ReadingHistory {
   readonly time: number;
   /** The number of nonces that the node has used. */
   readonly nonces: number;
+  /** The hidden actions for which it has accepted a request, in order of name. It may have deferred them. */
+  readonly requested?: readonly string[];
 }
 
 export const nothingRead: ReadingHistory = { time: 0, nonces: 0 };
@@ -111,6 +113,7 @@ export class NodeReadings {
     const nonces = fields.filter(([, reading]) => "nonce" in reading);
     const others = Object.fromEntries(nonces.map(([field], at) => [field, this.#nonce(-at)]));
     return {
+      ...history,
       time: clock ? (values[clock[0]] as number) : history.time,
       nonces: history.nonces + (nonces.length > 0 && usesNonces(others) ? nonces.length : 0),
     };

@@ -32,6 +32,7 @@ import { RedundantTimers } from "./redundant-timers.ts";
 import { NodeRequests } from "./requests.ts";
 import { Sender, type SentEnvelope } from "./sender.ts";
 import { deliveredText } from "./timers.ts";
+import { exactMatchingObstacle } from "./validate-matching.ts";
 import type { Values } from "./values.ts";
 
 /** A message, a timer or any other input to a node. */
@@ -68,6 +69,8 @@ export interface StepEffects {
   readonly asked?: RequestedAction | undefined;
   /** For a complete step: the call that produced it. */
   readonly call?: NodeCall;
+  /** For a complete step: whether it sends nothing, and changes neither shared memory nor a compared variable. */
+  readonly isSilent?: boolean;
   /** For a crash: the effects of the complete step. */
   readonly whole?: StepEffects;
   /** For a crash: how many of the step's writes and sends were performed, and their total. */
@@ -145,7 +148,8 @@ export class CodeNode {
     const own = inputs?.map(textOf);
     this.#redundantTimers = new RedundantTimers(
       inputs?.map(({ type }) => type) ?? this.#actions.flatMap(({ kind, name }) => (kind === "action" ? name : [])),
-      (timer) => own?.includes(textOf(timer)) ?? isAlwaysAvailable(timer, this.#actions, values),
+      (timer) =>
+        !this.requests.isExact && (own?.includes(textOf(timer)) ?? isAlwaysAvailable(timer, this.#actions, values)),
     );
   }
 
@@ -167,6 +171,15 @@ export class CodeNode {
   /** Those states, in the order in which they were found. */
   get states(): readonly NodeState[] {
     return [...this.#known.values()];
+  }
+
+  get canBeExact(): boolean {
+    return exactMatchingObstacle(this.#model, this.#implementation.process) === undefined;
+  }
+
+  /** Whether a timer may be running that the node's states do not list. */
+  get hasUntrackedTimers(): boolean {
+    return this.#redundantTimers.isAnyStarted;
   }
 
   get isProgram(): boolean {
@@ -246,11 +259,12 @@ export class CodeNode {
 
   /** Returns the state with another history of readings. */
   withHistory(state: NodeState, history: ReadingHistory): NodeState {
-    const { time, nonces } = history;
-    if (time === state.history.time && nonces === state.history.nonces) return state;
+    const { time, nonces, requested } = history;
+    if (time === state.history.time && nonces === state.history.nonces && requested === state.history.requested)
+      return state;
     const plain = this.#plainStates.get(state) ?? state;
-    if (time === 0 && nonces === 0) return plain;
-    const other = this.#intern(`read ${plain.id} ${time} ${nonces}`, () => ({ ...plain, history }));
+    if (time === 0 && nonces === 0 && !requested) return plain;
+    const other = this.#intern(`read ${plain.id} ${time} ${nonces} ${requested ?? ""}`, () => ({ ...plain, history }));
     this.#plainStates.set(other, plain);
     return other;
   }
@@ -308,7 +322,7 @@ export class CodeNode {
   /** Whether the code has to decline the requests that the domains of an action exclude. */
   checksArgumentsOf({ name }: Action): boolean {
     const { inputs, assumeValid } = this.#implementation.process;
-    return !inputs && !assumeValid?.includes(name) && this.rules.applies("excluded-request");
+    return !inputs && !assumeValid?.includes(name) && (this.requests.isExact || this.rules.applies("excluded-request"));
   }
 
   /**
@@ -318,6 +332,8 @@ export class CodeNode {
   inputs(ofModel: () => readonly { readonly type: string }[]): readonly object[] {
     const own = this.ownInputs();
     const report = this.#implementation.process.detector?.(this.name);
+    if (!own && this.requests.isExact)
+      return ofModel().filter(({ type }) => type === report?.type || !this.requests.isUrgent(type));
     return own && report ? [...own, ...ofModel().filter(({ type }) => type === report.type)] : (own ?? ofModel());
   }
 
@@ -374,11 +390,19 @@ export class CodeNode {
       ),
     );
     const asked = requestedActionOf(input, this.#actions, this.#values);
-    const after =
+    const reached =
       effects.length === 0 ? before : this.withHistory(this.#state(memory, disk, timers, selfSent), history);
+    const isSilent =
+      sent.length + writes.size === 0 &&
+      reached.shown.every((value, at) => value !== undefined && equal(value, before.shown[at]!));
+    const noted = isSilent && reached !== before ? this.requests.historyAfter(history, input) : history;
+    const after = this.withHistory(reached, noted);
     const call = { node: this, before, input };
-    const whole = { after, steps, sent, answers, writes, started, asked, call };
-    return { whole, parts: parts.map((part) => Object.assign(part, { whole })) };
+    const whole = { after, steps, sent, answers, writes, started, asked, call, isSilent };
+    return {
+      whole,
+      parts: parts.map((part) => Object.assign(part, { whole, after: this.withHistory(part.after, noted) })),
+    };
   }
 
   /**
@@ -400,8 +424,7 @@ export class CodeNode {
 
   /** Whether an input makes the code send a message, write to shared memory or change a compared variable. */
   actsOn(before: NodeState, input: Input): boolean {
-    const { after, sent, writes } = this.step(before, input).whole;
-    return sent.length + writes.size > 0 || after.shown.some((value, at) => !equal(value!, before.shown[at]!));
+    return !this.step(before, input).whole.isSilent;
   }
 
   /** Runs the code of a step again, without caches or checks: `recover` for a restart, then `step` and `shows`. */

@@ -21,6 +21,11 @@ export class RedundantTimers {
     this.#isAlwaysAvailable = isAlwaysAvailable;
   }
 
+  /** Whether the code has started a timer that is not tracked. */
+  get isAnyStarted(): boolean {
+    return [...this.#started].some((type) => !this.senderDependent.has(type));
+  }
+
   has(timer: TypedData): boolean {
     const { type } = timer;
     if (this.senderDependent.has(type) || !this.#isAlwaysAvailable(timer)) return false;

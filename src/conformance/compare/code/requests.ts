@@ -13,7 +13,7 @@ import {
   type StepInput,
   summaryOf,
 } from "../../../traces/matching/index.ts";
-import { type Call, type NodeContext, ruleNamesOf } from "../../protocol/definition/index.ts";
+import { type Call, type NodeContext, type Processes, ruleNamesOf } from "../../protocol/definition/index.ts";
 import {
   heldField,
   ImplementationError,
@@ -21,7 +21,10 @@ import {
   serviceEventType,
   type TypedData,
 } from "../../protocol/runtime/index.ts";
-import type { NodeReadings } from "./node-readings.ts";
+import type { NamedRequest } from "../model/request-status.ts";
+import type { StrictRules } from "../model/strict-rules.ts";
+import { mayBeHidden } from "./hidden-requests.ts";
+import type { NodeReadings, ReadingHistory } from "./node-readings.ts";
 import type { NodeState } from "./node-state.ts";
 import type { Values } from "./values.ts";
 
@@ -37,6 +40,9 @@ const backgroundLabel = "background";
 interface RequestedNode {
   readonly me: NodeContext;
   readonly readings: NodeReadings;
+  readonly rules: StrictRules;
+  readonly uncompared: readonly string[];
+  readonly uses: readonly string[];
   ownInputs(): readonly object[] | undefined;
   isCalled(name: string): boolean;
   actsOn(before: NodeState, input: Input): boolean;
@@ -59,6 +65,13 @@ function isUpdate(action: Action): boolean {
 }
 
 export class NodeRequests {
+  /** Whether the process has `matching: "exact"`. */
+  readonly isExact: boolean;
+  /** Whether `inputs` lists one that comes from the node itself. */
+  readonly hasOwnInputs: boolean;
+  /** The type of the failure detector's reports. */
+  readonly #report: () => string | undefined;
+  readonly #hidden: ReadonlySet<string>;
   readonly #node: RequestedNode;
   readonly #values: Values;
   readonly #actions: ReadonlyMap<string, Action>;
@@ -69,15 +82,57 @@ export class NodeRequests {
   /** Those actions. Undefined if the code has no `inputs`. */
   readonly #listed: readonly string[] | undefined;
 
-  constructor(node: RequestedNode, actions: readonly Action[], values: Values, code: object) {
+  constructor(node: RequestedNode, actions: readonly Action[], values: Values, code: Processes[string]) {
     this.#node = node;
     this.#values = values;
     this.#ruleNames = ruleNamesOf(code);
     this.#actions = new Map(actions.filter(({ kind }) => kind === "action").map((one) => [one.name, one]));
     this.#messageNames = new Set(actions.flatMap(({ receives }) => receives?.message.name ?? []));
-    const types = requestTypesOf(node.ownInputs(), node.me);
+    const inputs = node.ownInputs() as readonly Input[] | undefined;
+    const types = requestTypesOf(inputs, node.me);
+    this.isExact = code.matching === "exact";
+    this.hasOwnInputs = inputs?.some(({ from }) => node.isCalled(from)) ?? false;
+    this.#report = () => code.detector?.(node.me.name)?.type;
+    this.#hidden = new Set(actions.filter((one) => mayBeHidden(one, node)).map(({ name }) => name));
     this.#requests = new Map(types?.map((type) => [type, actionNamedBy(String(type), [...this.#actions.keys()])]));
     this.#listed = types && [...this.#requests.values()].filter((name) => name !== undefined);
+  }
+
+  /** Returns what an input requests, if it comes from a client and is named after an action. */
+  namedBy(input: Input): NamedRequest | undefined {
+    const { type, from } = input;
+    const action = this.#listed ? this.#requests.get(type) : this.#actions.get(type)?.name;
+    if (action === undefined || this.#node.isCalled(from) || this.#messageNames.has(type) || type === this.#report())
+      return undefined;
+    return { action, argumentsOf: (one) => this.#argumentsOf(input, one) };
+  }
+
+  /** Under exact matching: whether the action is taken only on request. */
+  isForClients({ name, kind, urgent }: Action): boolean {
+    return this.#listed?.includes(name) ?? (kind === "action" && !urgent && name !== this.#report());
+  }
+
+  isBoot = ({ type, from }: Input): boolean => (type === "start" || type === "restart") && this.#node.isCalled(from);
+
+  isUrgent = (action: string): boolean => this.#actions.get(action)?.urgent === true;
+
+  mayBeHidden = (action: string): boolean => this.#hidden.has(action);
+
+  /** Returns the request of an input if the model has to take it now or never, even if the code shows no effect. */
+  immediateOf(input: Input): NamedRequest | undefined {
+    if (!this.isExact && (!this.#listed || this.#hidden.size === 0)) return undefined;
+    const request = this.namedBy(input);
+    return request && (this.isExact || (this.#hidden.has(request.action) && this.#node.rules.applies("own-action")))
+      ? request
+      : undefined;
+  }
+
+  /** Returns the history after an input that has changed only what the code does not show. */
+  historyAfter(history: ReadingHistory, input: Input): ReadingHistory {
+    const { requested = [] } = history;
+    const action = this.isExact ? undefined : this.immediateOf(input)?.action;
+    if (action === undefined || requested.includes(action)) return history;
+    return { ...history, requested: [...requested, action].sort() };
   }
 
   /** `state` is a state of the model before the step. Only its clocks are read. */
@@ -86,8 +141,13 @@ export class NodeRequests {
     const shared = "shared" in input ? { shared: input.shared } : {};
     const arrivals: Arrivals = (one) =>
       this.#node.readings.choices(one.type, before.history, state).map((values) => ({ ...one, ...values, ...shared }));
-    if (type === serviceEventType) return this.#serviceEventOf(before, arrivals);
+    if (type === serviceEventType)
+      return {
+        ...this.#serviceEventOf(before, arrivals),
+        isUnrequested: this.#unrequestedIn(before, input, undefined),
+      };
     const request = this.#requestOf(before, input, steps, arrivals);
+    if (this.isExact) return { type, request, initiatorOf: () => "node" };
     const listed = this.#listed;
     const hasRule = (action: Action) => request && hasDataParameter(action) && this.#ruleNames.includes(action.name);
     const isServed = (step: Step) => hasRule(step.label.action) || this.#serves(before, step, arrivals);
@@ -95,8 +155,22 @@ export class NodeRequests {
       type,
       request,
       initiatorOf: (step) => initiatorOf(step.label.action, request, listed, () => isServed(step)),
+      isUnrequested: this.#unrequestedIn(before, input, request),
       ...(!request && !listed && { isDoubtful: (step: Step) => isUpdate(step.label.action) && isServed(step) }),
     };
+  }
+
+  /** A timer or a message may take a hidden request that the code has deferred. A request for another action may not. */
+  #unrequestedIn(
+    { history, memory }: NodeState,
+    input: Input,
+    request: StepInput["request"],
+  ): StepInput["isUnrequested"] {
+    const listed = this.#listed;
+    if (!listed || this.#hidden.size === 0 || request?.isGuessed) return undefined;
+    const mayResume = !this.namedBy(input) || Object(memory)[heldField]?.length > 0;
+    const made = [request?.action, ...((mayResume && history.requested) || [])];
+    return ({ name, urgent }) => !urgent && this.#hidden.has(name) && listed.includes(name) && !made.includes(name);
   }
 
   /** When a disk call or a timer of an async service ends, the service may act on any input that it has not finished. */
@@ -137,8 +211,7 @@ export class NodeRequests {
     const { type, from } = input;
     const isFromClient = !this.#node.isCalled(from);
     if (this.#messageNames.has(type)) return undefined;
-    if (!isFromClient && (type === "start" || type === "restart" || this.#repeatsRequest(before, input, arrivals)))
-      return undefined;
+    if (this.isBoot(input) || (!isFromClient && this.#repeatsRequest(before, input, arrivals))) return undefined;
     const argumentsOf = (action: Action) => this.#argumentsOf(input, action);
     if (this.#actions.has(type)) return { action: type, argumentsOf };
     if (!isFromClient || !this.#requests.has(type)) return undefined;

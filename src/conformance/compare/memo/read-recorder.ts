@@ -27,6 +27,14 @@ export class ReadRecorder {
     }
   }
 
+  /** Runs a computation on which the result of the enclosing one does not depend. */
+  aside<Result>(compute: () => Result): Result {
+    const outer = this.#reads;
+    const result = compute();
+    this.#reads = outer;
+    return result;
+  }
+
   /** Adds the reads of a computation whose result is taken from a cache. */
   add(reads: Reads): void {
     this.#reads |= reads;

@@ -25,6 +25,10 @@ export const strictRuleTexts = {
     breach: "sets a timer that can fire earlier or later than the model allows",
     hint: "give each timer a duration whose whole range fits the model's, and take urgent actions without a delay",
   },
+  "urgent-action": {
+    breach: "leaves an urgent action waiting for a request that need not come",
+    hint: "take the action in the step that enables it, or on a timer; if it may wait, remove `urgent` in the model",
+  },
   "crash-stop": {
     breach: "fails if a crashed node stays down, although the model never restarts it",
     hint: "make the other nodes reach the goal without it, or let the model restart crashed nodes; the goal gets only the states of running nodes",

@@ -13,6 +13,7 @@ import type { Explained } from "../model/adversary.ts";
 import { withinBound } from "../model/bound.ts";
 import { isInjected } from "../model/in-flight-messages.ts";
 import { followWithAddedKeys } from "./added-keys.ts";
+import { type DeclinedRequests, declinedIn } from "./declined-requests.ts";
 import { enumeratedLimitOf, missingKeyLimitOf } from "./enumerated-cut.ts";
 import { envelopeOf, type ModelSide, type Opening } from "./model-side.ts";
 import {
@@ -27,6 +28,7 @@ import {
   withoutSteps,
 } from "./outcome.ts";
 import type { ProductEvent, ProductState } from "./product-state.ts";
+import { requestStatusOf } from "./request-bounds.ts";
 
 interface WithinCall {
   readonly after: NodeState;
@@ -47,6 +49,8 @@ export class NodeSteps {
   readonly cache: TransitionCache;
   /** The idle steps that have been taken, by the state of the node. */
   readonly idleSteps = new Map<NodeState, Map<StepEffects, IdleStep>>();
+  /** In a search: each request without a visible effect, judged in the first product state in which it was made. */
+  readonly declined = new Map<StepEffects, DeclinedRequests | undefined>();
   readonly #sides: Sides;
   /** The transition cache for the model with larger bounds. */
   #largerBoundsCache: TransitionCache | undefined;
@@ -75,6 +79,7 @@ export class NodeSteps {
       const taken = this.#sides.calls.take(node, before, input, sharedIn(this.#sides, pair), readings);
       if (taken.exceeded) return [unfollowedSuccessor(pair, { ...event, effects: taken.whole }, taken.exceeded)];
       this.#sides.model.clocks.checkDelays(node, taken.whole.started, this.#sides.waits);
+      if (taken.whole.isSilent && !event.opening) this.#recordSilentStep(pair, taken.whole);
       const held = heldDuring(pair.nodes[at]!, event, taken.whole);
       const whole = held
         ? this.#wholeWithHeld(pair, at, event, taken.whole, held)
@@ -99,6 +104,15 @@ export class NodeSteps {
       });
     }
     return found;
+  }
+
+  #recordSilentStep({ states }: ProductState, effects: StepEffects): void {
+    const { recorder, model } = this.#sides;
+    if (recorder && !this.declined.has(effects))
+      this.declined.set(
+        effects,
+        recorder.aside(() => declinedIn(model, states, effects)),
+      );
   }
 
   #recordIdleStep(pair: ProductState, at: number, { node, input, received }: CodeEvent, effects: StepEffects): void {
@@ -136,6 +150,11 @@ export class NodeSteps {
     // Avoid spreading: this runs for every message in every product state.
     const event = { effects: whole, kind, node, input, readings, opening, received };
     const isIdle = isSame && opening !== "restart" && !model.clocks.postpones(pair.states, node, whole.started);
+    const request = whole.isSilent && !opening ? node.requests.immediateOf(input) : undefined;
+    const status = request && requestStatusOf(this.#sides, pair.states, node, request);
+    if (typeof status === "object" && (node.requests.isExact || !isIdle))
+      return [unfollowedSuccessor(pair, event, status)];
+    if (isIdle && status && status !== "disabled") return this.#idleRequest(pair, at, event);
     if (isIdle && (!received || model.leavesNetworkUnchanged(pair.states[0]!, received)))
       return [{ kind: "nothing", event }];
     const standing = this.#within(pair, at, whole.after);
@@ -162,6 +181,21 @@ export class NodeSteps {
     if (standing === "edge" && !result.why)
       return [{ kind: "cut", count: 1, bound: withinBound, event, ways: result.found }];
     return this.#successorsFor(pair, at, event, result);
+  }
+
+  /** Returns the successors for an enabled request that leaves the code as it is. The model may still take its action. */
+  #idleRequest(
+    pair: ProductState,
+    at: number,
+    event: CodeEvent & { readonly effects: StepEffects },
+  ): readonly Successor[] {
+    const { model } = this.#sides;
+    const found = model.follow(pair.states, event.node, undefined, event.effects);
+    if (found.length === 0)
+      return [unfollowedSuccessor(pair, event, event.node.requests.isExact ? "divergence" : "nothing")];
+    const keys = new Set(pair.states.map((state) => model.projection.key(state)));
+    const isSame = found.length === keys.size && found.every(({ state }) => keys.has(model.projection.key(state)));
+    return this.#successorsFor(pair, at, event, isSame ? { found: [], why: "nothing" } : { found });
   }
 
   /**

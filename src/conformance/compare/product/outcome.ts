@@ -19,6 +19,8 @@ export interface Sides {
   readonly model: ModelSide;
   /** The model with larger bounds, consulted only when the model cannot follow. */
   readonly unbounded: () => ModelSide | undefined;
+  /** In a walk, whose `model` has raised bounds: the model with those that the code was told. */
+  readonly declared?: () => ModelSide;
   readonly values: Values;
   readonly calls: Calls;
   readonly waits?: Protocol["waits"];

@@ -25,6 +25,7 @@ import type { StepEffects } from "../code/node.ts";
 import type { Actor, Explained } from "../model/adversary.ts";
 import type { InFlightMessages } from "../model/in-flight-messages.ts";
 import type { SharedVariables } from "../model/shared-variables.ts";
+import { exactProblem, settledMatches } from "./exact-matching.ts";
 import { EvaluatorLimitReached, MatchLimitReached } from "./match-limit.ts";
 
 /** A step of a node's code, to be matched from any of `states`. */
@@ -93,6 +94,8 @@ export class StepMatcher {
     if (!targets.every((target) => target !== undefined)) return [];
     const rule = this.#ruleOf(step, targets);
     const found = this.#match(step, targets, accepts, rule);
+    const exact = exactCallOf(step);
+    if (exact) return step.whole ? found : settledMatches(this.#machine, found, exact, step.effects);
     const [first] = found;
     const sequence = first && !step.whole && rule?.undeclaredSequenceOf(first.steps, first.origin ?? step.states[0]!);
     if (sequence) this.sequences.set(sequence.join(), sequence);
@@ -132,7 +135,9 @@ export class StepMatcher {
   ): readonly Explained[] {
     const messages = this.#messagesOf(step);
     if (this.#overflows(step, messages)) return [];
-    const problem = { ...this.#problemOf(step, targets, messages, accepts), rule };
+    const inferring = { ...this.#problemOf(step, targets, messages, accepts), rule };
+    const exact = exactCallOf(step);
+    const problem = exact ? exactProblem(inferring, exact, step.effects) : inferring;
     const { found, limit, evaluatorLimit } = matchesOf(step, problem);
     if (evaluatorLimit && found.length === 0) throw new EvaluatorLimitReached(step.actor.name, evaluatorLimit);
     if (evaluatorLimit && problem.isExhaustive)
@@ -252,6 +257,12 @@ export class StepMatcher {
       return count - (received?.message.network === id ? 1 : 0) > capacity;
     });
   }
+}
+
+/** Returns the call of a step if its node has `matching: "exact"`. */
+function exactCallOf({ whole, effects }: CodeStep): StepEffects["call"] {
+  const { call } = whole ?? effects;
+  return call?.node.requests.isExact ? call : undefined;
 }
 
 function matchesOf(step: CodeStep, problem: MatchProblem<Explained>): MatchOutcome<Explained> {

@@ -25,6 +25,7 @@ import {
 } from "./outcome.ts";
 import type { Divergence, ProductState } from "./product-state.ts";
 import { roundsOf } from "./rounds.ts";
+import { isOtherRequest, stalledIn } from "./stalled-nodes.ts";
 
 /** An event that happens to one node. */
 export type Trigger =
@@ -46,9 +47,10 @@ const start: Trigger = { kind: "start" };
 export const restart: Trigger = { kind: "restart" };
 
 export class Successors {
-  /** Whether the model has actions that must be taken before time passes. */
+  /** Whether the model has urgent actions. */
   readonly hasUrgent: boolean;
   readonly steps: NodeSteps;
+  readonly #isTimed: boolean;
   readonly #sides: Sides;
   readonly #arrivals: ArrivingInputs;
   readonly #timers = new Map<NodeState, readonly Trigger[]>();
@@ -60,7 +62,8 @@ export class Successors {
     this.#arrivals = new ArrivingInputs(sides.model.inFlightMessages);
     this.steps = new NodeSteps(sides);
     const { actions } = sides.model.machine.model;
-    this.hasUrgent = actions.some(({ urgent }) => urgent) && actions.some(({ kind }) => kind === "tick");
+    this.hasUrgent = actions.some(({ urgent }) => urgent);
+    this.#isTimed = actions.some(({ kind }) => kind === "tick");
   }
 
   /**
@@ -140,7 +143,7 @@ export class Successors {
           yield successor;
         }
     }
-    const divergence = this.overdue(pair, active) ?? (isDeadlock ? this.heldForever(pair) : undefined);
+    const divergence = this.overdue(pair, active, isDeadlock) ?? (isDeadlock ? this.heldForever(pair) : undefined);
     if (divergence) yield { kind: "divergence", divergence };
   }
 
@@ -223,18 +226,24 @@ export class Successors {
    * Whether the node takes an urgent action, or makes progress because a model timer has expired. Any other input could
    * equally arrive after time has passed, and so could a timer of the code's own that has a delay. So could a request
    * that such a timer repeats, or whose action is urgent because a timer has expired. Merely restarting the same timer
-   * is not progress.
+   * is not progress. In a model without time, any progress that needs no other request counts.
    */
   preventsDelay(pair: ProductState, at: number, trigger: Trigger, successor: Successor): boolean {
     if (!this.hasUrgent || (successor.kind !== "pair" && successor.kind !== "cut")) return false;
     if (trigger.kind !== "start" && trigger.kind !== "input" && trigger.kind !== "timer") return false;
     const { nodes, model } = this.#sides;
+    const isRequest = trigger.kind === "input" && isOtherRequest(successor);
+    if (!this.#isTimed) {
+      if (isRequest || successor.kind === "cut" || trigger.kind === "start") return !isRequest;
+      return successor.pair.nodes[at] !== pair.nodes[at] || successor.ways.some(({ steps }) => steps.length > 0);
+    }
     const isOfModel =
       trigger.kind === "timer" && !trigger.isSuperseded && model.clocks.has(nodes[at]!, trigger.input.type);
     const isDelayed = "input" in trigger && !isOfModel && nodes[at]!.isDelayed(pair.nodes[at]!, trigger.input);
     const isLate = isDelayed || (trigger.kind === "input" && model.clocks.isUrgentByExpiry(pair.states, nodes[at]!));
     if (isLate && model.rules.applies("timer-duration")) return false;
     const isUrgent = successor.ways?.some(({ steps }) => steps.some(({ label }) => label.action.urgent));
+    if (isRequest && (nodes[at]!.requests.isExact || (isUrgent && model.rules.applies("urgent-action")))) return false;
     if (isUrgent || successor.kind === "cut") return isUrgent ?? true;
     const isForced = trigger.kind === "start" || isOfModel;
     return isForced && successor.pair.nodes[at] !== pair.nodes[at];
@@ -272,9 +281,10 @@ export class Successors {
    * does unless something triggers it now. It would then act later than the search assumes, and those states would
    * never be explored.
    */
-  overdue(pair: ProductState, active: ReadonlySet<CodeNode>): Divergence | undefined {
+  overdue(pair: ProductState, active: ReadonlySet<CodeNode>, isDeadlock: boolean): Divergence | undefined {
     const { nodes, model } = this.#sides;
     if (!this.hasUrgent) return undefined;
+    if (!this.#isTimed) return stalledIn(this.#sides, pair, active, isDeadlock);
     let overdue: Divergence["overdue"];
     for (const state of pair.states) {
       const found = nodes

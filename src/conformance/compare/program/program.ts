@@ -27,18 +27,19 @@ export const codeReplacedBy = (process: object): Processes[string] | undefined =
   (process as { readonly [replaced]?: Processes[string] })[replaced];
 
 /**
- * Replaces the code of some process types. A program cannot declare `readings`, `uncompared` or `assumeValid`, so it
- * keeps those of the code it replaces.
+ * Replaces the code of some process types. A program cannot declare `readings`, `uncompared`, `assumeValid` or
+ * `matching`, so it keeps those of the code it replaces.
  */
 export const withReplacedCode = (own: Processes, others: Processes): Processes => ({
   ...own,
   ...Object.fromEntries(
     Object.entries(others).map(([kind, code]) => {
-      const { readings, uncompared, assumeValid } = own[kind] ?? {};
+      const { readings, uncompared, assumeValid, matching } = own[kind] ?? {};
       const kept = {
         ...(readings && { readings }),
         ...(uncompared && { uncompared }),
         ...(assumeValid && { assumeValid }),
+        ...(matching && { matching }),
         ...(own[kind] && { [replaced]: own[kind] }),
       };
       return [kind, isRecord(code) && isProgram(code) ? { ...kept, ...code } : code];

@@ -183,7 +183,11 @@ export class TableExplorer implements Explorer {
     }
     if (mayBeOverdue) {
       const active = this.#sides.nodes.filter((_node, at) => nodes[at]!.preventsDelay);
-      this.#divergence = this.#successors.overdue(this.#cursor.state, new Set(active));
+      this.#divergence = this.#successors.overdue(
+        this.#cursor.state,
+        new Set(active),
+        this.#transitions === this.#crashes,
+      );
     }
     if (this.#mayHold && this.#transitions === this.#crashes)
       this.#divergence ??= this.#successors.heldForever(this.#cursor.state);

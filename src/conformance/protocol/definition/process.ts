@@ -50,6 +50,11 @@ export type Process<K extends Kind = Untyped, O extends Extensions = object> = W
    */
   readonly assumeValid?: readonly string[];
   /**
+   * With `"exact"`, an enabled request must take its action, once and with its arguments, and a disabled one must change
+   * nothing. Only urgent actions may follow. By default, the code may decline any request, and further actions are inferred.
+   */
+  readonly matching?: "exact";
+  /**
    * Returns the input with which a failure detector reports that the node `failed` is down. The model's action of the
    * same name determines when it may arrive.
    */
@@ -284,6 +289,7 @@ interface AnyProcess {
   step(state: any, input: any, me: any): OneOrMany<object> | undefined;
   readonly also?: readonly string[];
   readonly inputs?: (me: any) => readonly object[];
+  readonly matching?: string;
   readonly assumeValid?: readonly string[];
   readonly readings?: Readings | ((me: any) => Readings);
   readonly detector?: (failed: any) => Typed;

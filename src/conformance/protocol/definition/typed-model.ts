@@ -36,6 +36,7 @@ interface ProcessFor<K extends Kind> {
   readonly inputs?: (me: any) => readonly object[];
   readonly readings?: Readings | ((me: any) => Readings);
   holds?(state: any): readonly object[];
+  readonly matching?: string;
   readonly maxHeld?: number;
   readonly uses?: readonly string[];
   readonly uncompared?: readonly string[];

@@ -29,6 +29,7 @@ export const processProperties: readonly string[] = [
   "detector",
   "holds",
   "inputs",
+  "matching",
   "maxHeld",
   "readings",
   "shows",

@@ -30,6 +30,8 @@ interface Part {
   readonly process: string;
   /** The actions that an input may request. */
   readonly actions?: readonly string[];
+  /** Whether a request is logged even without a visible effect, since it may change uncompared variables. */
+  readonly logsSilentRequests?: boolean;
   /** The process type, which may qualify the keys of `shows`. */
   readonly kind?: string;
   readonly variables: readonly { readonly name: string; readonly isSequence: boolean; readonly isMap?: boolean }[];
@@ -97,7 +99,8 @@ function noteOfPart(names: ModelNames, part: Part, happened: AppliedStep): Trace
   // A step does not say which role its action belongs to, so the name is used only for nodes with one role.
   const named = isRecord(step) && !hasSeveralRoles ? (step.action as LoggedEvent["action"] | undefined) : undefined;
   const isIdle = Object.keys(set).length === 0 && sent.length === 0;
-  if (isIdle && !received && named === undefined) return undefined;
+  const isRequest = cause && !received && namesAction(cause.input, part, names);
+  if (isIdle && !received && named === undefined && !(isRequest && part.logsSilentRequests)) return undefined;
   const msg = {
     ...(received ? { received: viewOf({ to: node, message: received }, names.views) } : {}),
     ...(sent.length > 0 ? { sent } : {}),
@@ -105,7 +108,6 @@ function noteOfPart(names: ModelNames, part: Part, happened: AppliedStep): Trace
   // Without an action name, log validation infers the action, including one that only consumes a message.
   const mayBeRequested = named === undefined || [named].flat().includes(cause?.input.type ?? "");
   const args = cause && !received && mayBeRequested ? fieldsOf(cause.input) : {};
-  const isRequest = cause && !received && namesAction(cause.input, part, names);
   return {
     node,
     action: named ?? null,

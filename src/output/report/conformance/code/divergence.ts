@@ -48,6 +48,10 @@ export function formatDivergence(
   const { title, rows, calm, notes, details = [], differences } = explanation;
   const note = (label: string, text: string) => labelled(label, text, width, paint.strong);
   const isOpen = isUndecided || explanation.isUncheckable;
+  const noteLines = (some: typeof notes) => some.flatMap(({ label, text }) => note(label, text));
+  // The differences from the requested action come before a match with other actions.
+  const match = notes.findIndex(({ label }) => label === "match");
+  const end = match < 0 ? notes.length : match;
   return [
     ...wrap(`${isOpen ? "?" : "✗"} ${title}    ${divergenceExtent(explanation, origin)}`, width, "  ").map(
       isOpen ? paint.warning : paint.bad,
@@ -67,9 +71,10 @@ export function formatDivergence(
           ...note("end", calm.end),
         ]
       : []),
-    ...notes.flatMap(({ label, text }) => note(label, text)),
+    ...noteLines(notes.slice(0, end)),
     ...details.map((line) => `  ${line}`),
     ...differenceLines(differences, paint, width),
+    ...noteLines(notes.slice(end)),
     ...Object.entries(repairSuggestions(explanation)).flatMap(([label, text]) => note(label, text)),
     ...againLines(again, paint),
   ];

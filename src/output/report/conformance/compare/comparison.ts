@@ -17,9 +17,10 @@ import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
 import { quorumFields, quorumNotes } from "../../verdict/inferred-quorums.ts";
 import { compactBoundsText } from "../../verdict/verdict-line.ts";
-import { assumptionFields, sequenceNotes } from "../code/assumptions.ts";
+import { assumptionFields } from "../code/assumptions.ts";
 import { codeWarningLines } from "../code/code-warnings.ts";
 import { formatDivergence } from "../code/divergence.ts";
+import { matchingFields, matchingNotes } from "../code/matching-notes.ts";
 import { outputNotes } from "../code/output-checks.ts";
 import { firstUndecidedReason } from "../code/stopped-checks.ts";
 import { type ComparisonReportInput, comparisonChecks, stateLimitHint } from "./comparison-checks.ts";
@@ -169,7 +170,7 @@ function notesOf(result: ComparisonResult): readonly string[] {
     ...growthNotes(statistics),
     ...readingNotes(statistics.readings),
     ...cutNotes(extent),
-    ...sequenceNotes(statistics.sequences),
+    ...matchingNotes(statistics),
     ...(statistics.isNarrowed ? ["not compared: states excluded by the definition's `within`"] : []),
     ...(unsent === 0 ? [] : [`not compared: ${crashes}`]),
     ...(statistics.isSearched && !search?.isOneOfSeveral ? neverTakenNotes(never) : []),
@@ -201,7 +202,7 @@ export function comparisonFields(result: ComparisonResult): Readonly<Record<stri
     ...(statistics.isNarrowed ? { narrowed: true } : {}),
     ...(statistics.readings.length > 0 ? { readings: statistics.readings } : {}),
     ...assumptionFields(statistics),
-    ...(statistics.sequences.length > 0 ? { sequences: statistics.sequences } : {}),
+    ...matchingFields(statistics),
     seconds: roundedSeconds(seconds),
     within: compactBoundsText(model, { cut }),
     ...quorumFields(model),

@@ -10,6 +10,7 @@ import { quorumFields, quorumNotes } from "../../verdict/inferred-quorums.ts";
 import { jsonDocument } from "../../verdict/json.ts";
 import { assumptionFields } from "../code/assumptions.ts";
 import { codeWarningLines } from "../code/code-warnings.ts";
+import { matchingFields, matchingNotes } from "../code/matching-notes.ts";
 import { outputNotes } from "../code/output-checks.ts";
 import { firstUndecidedReason, stopText } from "../code/stopped-checks.ts";
 import { codeSubject } from "../compare/comparison.ts";
@@ -69,6 +70,10 @@ export function simulatedRunsContent(runs: SimulatedRuns) {
       ? [`every step of the code conformed to ${model.name}, which also stood in for the processes without code`]
       : []),
     ...(open === undefined && !failure ? neverTakenNotes(runs) : []),
+    ...(result.scope.hasExactWalks && !failure
+      ? ["each seed also had a run that the model drove, in which requests were matched exactly"]
+      : []),
+    ...(failure ? [] : matchingNotes(result)),
     ...outputNotes(checks),
     ...quorumNotes(model),
     ...(failure && stop ? [`the failing run was not minimized: ${stopText(stop)}`] : []),
@@ -146,6 +151,7 @@ export function simulatedRunsJson(
         ...(result.scope.changesMembership && { membershipChanges: sumOverSizes(result, ({ changes }) => changes) }),
         warnings: result.warnings,
         ...quorumFields(model),
+        ...matchingFields(result),
         ...assumptionFields({ ...result.scope, merged: result.merged }),
       },
       ...(failure
