@@ -5,6 +5,9 @@
  * @type {import("lockstep").Process}
  */
 const server = {
+  // This server only handles messages. Once it has actions that clients request, require it to perform each enabled one:
+  // matching: "exact",
+
   /** Builds the in-memory state from the disk, which is {} on the first start. */
   recover: (disk) => ({ holder: disk.holder }),
 
