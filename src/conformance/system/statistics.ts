@@ -41,7 +41,7 @@ export function statisticsOf(
     ...{ isComplete, isSearched: isComplete, isActive: tally.hasSeenEffect },
     ...(isComplete && isSearch && { claims }),
     ...(unfinished?.kind === "stop" && { stop: unfinished.stop }),
-    ...{ unsent: 0, isNarrowed: false, sequences: [], readings: [] },
+    ...{ unsent: 0, isNarrowed: false, sequences: [], readings: [], declined: [] },
     goal: { reached: 0, longest: 0, isFinished: true },
     legacy: { stutters: 0, interrupted: 0, depth: 0, actions },
   };
