@@ -28,8 +28,9 @@ function laxCode(text: string): readonly string[] {
   const found: string[] = [];
   const needsStrict = (node: ts.Node): boolean =>
     ts.isObjectLiteralExpression(node)
-      ? node.properties.some(({ name }) => /^(?:processes|stores|nodes|operations)$/.test(name?.getText() ?? "")) &&
-        !node.properties.some(ts.isSpreadAssignment)
+      ? node.properties.some(({ name }) =>
+          /^(?:processes|system|stores|nodes|operations)$/.test(name?.getText() ?? ""),
+        ) && !node.properties.some(ts.isSpreadAssignment)
       : ts.isCallExpression(node) && /^(?:lockstep|simulate|check|prove|conform)\("/.test(node.getText());
   const visit = (node: ts.Node): void => {
     if (needsStrict(node) && !node.getText().includes("strict: true")) found.push(node.getText());
