@@ -1,7 +1,7 @@
 /** The tables about running code: `explore`, `compare` and `cluster`. */
 import { join } from "node:path";
 import { cases } from "../explore-cases.js";
-import { count, lockstep, measure, rounded, settings } from "../measure.js";
+import { check, count, lockstep, measure, rounded, settings } from "../measure.js";
 
 export const explore = {
   columns: ["system", "result", "searched", "CPU seconds", "peak MiB"],
@@ -25,6 +25,18 @@ export const compare = {
     const { stdout, cpu, mebibytes } = lockstep(build, command, { memory: true });
     const { pairs } = JSON.parse(stdout).lockstep;
     return { cpu, cells: [`\`${name}\``, `\`${bounds}\``, count(pairs), rounded(cpu), count(mebibytes)] };
+  }),
+};
+
+export const system = {
+  columns: ["settings", "model states", "positions", "pairs", "calls", "CPU seconds", "peak MiB"],
+  rows: ["Jobs=3 MaxPriority=1", "Jobs=4 MaxPriority=2"].map((bounds) => (build) => {
+    const { states } = check(build, ["examples/p-queue/queue.spec", ...settings(bounds)]);
+    const command = ["compare", "./examples/p-queue", ...settings(bounds), "--json"];
+    const { stdout, cpu, mebibytes } = lockstep(build, command, { memory: true });
+    const { tours, calls } = JSON.parse(stdout).lockstep.system;
+    const counts = [states, tours.positions, tours.pairs, calls].map(count);
+    return { cpu, cells: [`\`${bounds}\``, ...counts, rounded(cpu), count(mebibytes)] };
   }),
 };
 
