@@ -88,6 +88,8 @@ export function simulate(
   protocol: Protocol | SystemDefinition,
   options?: SimulateOptions,
 ): Promise<SimulateResult & WithChecks>;
+/** Simulates a protocol. This signature comes last, so that `Parameters<typeof simulate>[0]` is `Protocol`. */
+export function simulate(protocol: Protocol, options?: SimulateOptions): Promise<SimulateResult & WithChecks>;
 export async function simulate(
   of: Protocol | SystemDefinition,
   options: SimulateOptions = {},

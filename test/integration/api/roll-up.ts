@@ -7,7 +7,8 @@ import path from "node:path";
 import ts from "typescript";
 
 interface Declarations {
-  readonly own: ReadonlyMap<string, ts.Statement>;
+  /** An overloaded function has several statements. */
+  readonly own: ReadonlyMap<string, readonly ts.Statement[]>;
   /** The names that are imported or re-exported from other files. */
   readonly others: ReadonlyMap<string, { readonly file: string; readonly name: string }>;
   /** The files that are re-exported with `export *`. */
@@ -40,9 +41,10 @@ export function rollUp(entry: string): string {
     if (home !== undefined) return;
     homes.set(name, found.file);
     const { own, source } = open(found.file);
-    const statement = own.get(name)!;
-    texts.push(textOf(statement, source, isPublic));
-    for (const mentioned of mentionedIn(statement)) rest.push([found.file, mentioned]);
+    for (const statement of own.get(name)!) {
+      texts.push(textOf(statement, source, isPublic));
+      for (const mentioned of mentionedIn(statement)) rest.push([found.file, mentioned]);
+    }
   };
   const rest: [string, string][] = [];
   for (const name of open(entry).others.keys()) add(entry, name, true);
@@ -57,7 +59,7 @@ function read(file: string): Declarations {
     compilerOptions: { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.NodeNext },
   });
   const source = ts.createSourceFile(file, outputText, ts.ScriptTarget.ES2022, true);
-  const own = new Map<string, ts.Statement>();
+  const own = new Map<string, readonly ts.Statement[]>();
   const others = new Map<string, { readonly file: string; readonly name: string }>();
   const whole: string[] = [];
   for (const statement of source.statements) {
@@ -80,8 +82,11 @@ function read(file: string): Declarations {
         for (const { name, propertyName } of names.elements)
           others.set(name.text, { file: target, name: (propertyName ?? name).text });
     } else if (ts.isVariableStatement(statement)) {
-      for (const { name } of statement.declarationList.declarations) own.set(name.getText(source), statement);
-    } else if ("name" in statement) own.set((statement.name as ts.Identifier).text, statement);
+      for (const { name } of statement.declarationList.declarations) own.set(name.getText(source), [statement]);
+    } else if ("name" in statement) {
+      const { text } = statement.name as ts.Identifier;
+      own.set(text, [...(own.get(text) ?? []), statement]);
+    }
   }
   return { own, others, whole, source };
 }
