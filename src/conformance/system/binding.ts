@@ -38,7 +38,7 @@ export class SetupError extends Error {
 export const slotsOf = (variable: Variable): readonly Slot[] =>
   (variable.process?.members ?? [undefined]).map((owner) => ({ variable, owner }));
 
-const handlersOfFaults: Readonly<Record<string, readonly string[]>> = {
+export const handlersOfFaults: Readonly<Record<string, readonly string[]>> = {
   crash: ["crash", "restart"],
   pause: ["pause", "resume"],
   partition: ["partition", "heal"],
