@@ -65,5 +65,6 @@ export { guardProtocol, restoreGlobals } from "./purity/guard.ts";
 export { lineOf } from "./repairs.ts";
 export { savedTestText, validateReplayFormat } from "./saved-test.ts";
 export { traceHeaderOf } from "./trace-header.ts";
-export { kindTypes } from "./type-writer.ts";
+export { property, propertyKey, quoted, TypeText, union } from "./type-text.ts";
+export { type Declarations, kindTypes } from "./type-writer.ts";
 export { distinctWarnings, type ProtocolWarning, strictRuleWarning, traceOf } from "./warning.ts";

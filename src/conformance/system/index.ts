@@ -3,6 +3,7 @@ export { type Binding, bindSystem, SetupError } from "./binding.ts";
 export { checkSystem, type Method, type SystemOutcome, type Unfinished } from "./check.ts";
 export { type CallGuard, type CallResult, defaultTimeout } from "./driver.ts";
 export type { SystemFailure } from "./explanation.ts";
-export { qualifiedName } from "./model-interface.ts";
+export { qualifiedName, undrivableConstruct } from "./model-interface.ts";
 export { Positions, TooManyCandidates } from "./positions.ts";
 export { statisticsOf } from "./statistics.ts";
+export { systemTypes } from "./type-writer.ts";

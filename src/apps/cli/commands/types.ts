@@ -3,16 +3,14 @@
  * does not compile.
  */
 
-import type { Diagnostic } from "../../../base/source/index.ts";
-import { parseSettings } from "../../../checker/driver/index.ts";
 import { kindTypes } from "../../../conformance/compare/index.ts";
-import { createLibrary, saveText } from "../../../host/files.ts";
-import { configurations, defaultConfiguration, droppedRepliesError, link, lower } from "../../../language/ir/index.ts";
+import { systemTypes } from "../../../conformance/system/index.ts";
+import { saveText } from "../../../host/files.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { mappingTypes } from "../../../traces/logs/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
+import { loadSoleModel } from "./sole-model.ts";
 
 interface TypesRequest {
   readonly mapping?: boolean;
@@ -29,43 +27,21 @@ export const types: Subcommand = {
   },
 };
 
-function writeTypes(
-  path: string,
-  request: TypesRequest,
-  { host, printLine, printVerbatim, printDiagnostics, warn }: CommandContext,
-): ExitCode {
-  const refuse = (diagnostics: readonly Diagnostic[], exit: ExitCode): ExitCode => {
-    printDiagnostics(diagnostics);
-    return exit;
-  };
-  const settings = parseSettings(request.set, []);
-  if (!settings.value) return refuse(settings.diagnostics, exitCodes.usage);
-  if (host.kind(path) !== "file")
-    return refuse([{ rule: "missing-file", message: `no such file: \`${path}\`` }], exitCodes.usage);
-  const library = createLibrary(host);
-  const linked = link(path, library);
-  const [unit, another] = linked.value?.units.filter(({ kind }) => kind === "model") ?? [];
-  const errors = [...library.diagnostics, ...linked.diagnostics];
-  if (!linked.value || errors.length > 0) return refuse(errors, exitCodeOfErrors(errors));
-  if (!unit || another) {
-    const message = `\`${path}\` has ${unit ? "several models" : "no model"}; generating types requires exactly one`;
-    return refuse([{ rule: "usage", message }], exitCodes.usage);
-  }
-  const standard = defaultConfiguration(configurations(unit));
-  const { value: model, diagnostics } = lower(linked.value, unit, [...standard.settings, ...settings.value], {
-    largeSets: true,
-  });
-  if (!model) return refuse(diagnostics, exitCodeOfErrors(diagnostics));
-  const dropping = droppedRepliesError(model);
-  if (dropping) return refuse([dropping], exitCodeOfErrors([dropping]));
-  warn(model.deprecations);
-  const text = request.mapping ? mappingTypes(model, path) : kindTypes(model, path);
+function writeTypes(path: string, request: TypesRequest, context: CommandContext): ExitCode {
+  const { host, printLine, printVerbatim, printDiagnostics } = context;
+  const loaded = loadSoleModel(path, request.set, context);
+  if (typeof loaded === "number") return loaded;
+  const { model, declaredFaults } = loaded;
+  const text = request.mapping ? mappingTypes(model, path) : kindTypes(model, path, systemTypes(model, declaredFaults));
   if (request.out === undefined) {
     printVerbatim(text);
     return exitCodes.holds;
   }
   const failure = saveText(text, request.out, host);
-  if (failure) return refuse([failure], exitCodes.usage);
+  if (failure) {
+    printDiagnostics([failure]);
+    return exitCodes.usage;
+  }
   printLine(`Wrote ${request.out}`);
   return exitCodes.holds;
 }
