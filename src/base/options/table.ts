@@ -5,7 +5,7 @@ import { explore, postgres, server } from "./explore-options.ts";
 import { conform, history, merge } from "./log-options.ts";
 import { check, evaluate, fmt, load, prove, view } from "./model-options.ts";
 import type { OptionSpec, OptionSpecs } from "./option.ts";
-import { lsp, types, worker } from "./tool-options.ts";
+import { lsp, starter, types, worker } from "./tool-options.ts";
 
 export const optionTable = {
   check,
@@ -26,6 +26,7 @@ export const optionTable = {
   conform,
   history,
   merge,
+  new: starter,
   types,
   worker,
   lsp,

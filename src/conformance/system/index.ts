@@ -5,5 +5,6 @@ export { type CallGuard, type CallResult, defaultTimeout } from "./driver.ts";
 export type { SystemFailure } from "./explanation.ts";
 export { qualifiedName, undrivableConstruct } from "./model-interface.ts";
 export { Positions, TooManyCandidates } from "./positions.ts";
+export { systemSkeleton } from "./skeleton.ts";
 export { statisticsOf } from "./statistics.ts";
 export { systemTypes } from "./type-writer.ts";

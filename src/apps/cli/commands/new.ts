@@ -1,37 +1,56 @@
 /**
  * `new NAME` writes a small, commented model that passes its checks. `new protocol NAME` writes a folder with a model
- * and its implementation. `new service` writes a file that explores the project in the current folder.
+ * and its implementation. So does `new system NAME`, or it writes a skeleton for an existing model.
+ * `new service` writes a file that explores the project in the current folder.
  */
 
-import { basename, isAbsolute, join } from "node:path";
+import { basename, dirname, isAbsolute, join, relative, sep } from "node:path";
 import { shellQuote } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { errorMessage } from "../../../base/support/index.ts";
+import { systemSkeleton, undrivableConstruct } from "../../../conformance/system/index.ts";
 import { readSource, saveText, saveTexts } from "../../../host/files.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
 import { serviceStarter } from "./service-starter/index.ts";
+import { loadSoleModel } from "./sole-model.ts";
 
 export const newModel: Subcommand = {
   declare(command, call) {
     command
-      .description("Create a starter model NAME.spec, a `protocol` with code, or a file that explores your `service`")
-      .argument("<name...>", "file name, with or without .spec; `protocol` followed by a folder name; or `service`")
-      .action(([first = "", second, ...others]: readonly string[]) =>
-        call((context) => {
-          if (second === undefined) return first === "service" ? createService(context) : createModel(first, context);
-          return first === "protocol" && others.length === 0
-            ? createProtocol(second, context)
-            : failWith(context, {
-                rule: "usage",
-                message: "expected `new NAME`, `new protocol NAME` or `new service`",
-                hint: "`new lock` creates a model; `new protocol lock` creates a model with code",
-              });
-        }),
+      .description(
+        "Create a starter model NAME.spec, a `system` or `protocol` with code, or a file that explores your `service`",
+      )
+      .argument(
+        "<name...>",
+        "file name, with or without .spec; `system` or `protocol` followed by a folder name; or `service`",
+      )
+      .action((words: readonly string[], { model }: { readonly model?: string }) =>
+        call((context) => create(words, model, context)),
       );
   },
 };
+
+const usage: Diagnostic = {
+  rule: "usage",
+  message: "expected `new NAME`, `new system NAME [--model FILE]`, `new protocol NAME` or `new service`",
+  hint: "`new lock` creates a model; `new protocol lock` creates a model with code; `new system lock.spec` creates handlers for your model",
+};
+
+function create(
+  [first = "", ...rest]: readonly string[],
+  model: string | undefined,
+  context: CommandContext,
+): ExitCode {
+  if (first === "system" && (rest.length > 0 || model !== undefined)) return createSystem(rest, model, context);
+  if (model !== undefined) return failWith(context, usage);
+  if (first === "protocol" && rest.length === 1) return copyExample("protocol", rest[0]!, context);
+  if (rest.length > 0) return failWith(context, usage);
+  if (first === "system")
+    context.printLine("`system` is taken as the name of a model. For a model with handlers, use `new system NAME`.");
+  return first === "service" ? createService(context) : createModel(first, context);
+}
 
 function createModel(wanted: string, context: CommandContext): ExitCode {
   const { host, printLine } = context;
@@ -45,27 +64,82 @@ function createModel(wanted: string, context: CommandContext): ExitCode {
   return exitCodes.holds;
 }
 
-/** Copies the bundled lock example under a new name. */
-function createProtocol(wanted: string, context: CommandContext): ExitCode {
+/** The model is the flag's value, an argument that ends in `.spec`, or the existing file `NAME.spec`. */
+function createSystem(words: readonly string[], flag: string | undefined, context: CommandContext): ExitCode {
+  const models = [...words.filter((word) => word.endsWith(".spec")), ...(flag === undefined ? [] : [flag])];
+  const names = words.filter((word) => !word.endsWith(".spec"));
+  if (models.length > 1 || names.length > 1) return failWith(context, usage);
+  const name = names[0] ?? basename(models[0]!, ".spec");
+  const model = models[0] ?? `${name}.spec`;
+  return models.length > 0 || context.host.kind(model) === "file"
+    ? createSkeleton(name, model, context)
+    : copyExample("system", name, context);
+}
+
+/** Writes a folder with a definition and a test, or only the definition if `wanted` names a script. */
+function createSkeleton(wanted: string, path: string, context: CommandContext): ExitCode {
+  const { host, printLine, printDiagnostics } = context;
+  const loaded = loadSoleModel(path, [], context);
+  if (typeof loaded === "number") return loaded;
+  const refusal = undrivableConstruct(loaded.model);
+  if (refusal) {
+    printDiagnostics([refusal]);
+    return exitCodes.input;
+  }
+  if (nameFor(basename(wanted)) === undefined) return failWith(context, invalidName(wanted, "a system"));
+  if (host.kind(wanted) !== undefined)
+    return failWith(context, { ...alreadyExists(wanted), hint: "choose another name: `new system NAME --model FILE`" });
+  const isScript = /\.m?[jt]s$/.test(wanted);
+  const definition = isScript ? wanted : join(wanted, "index.mjs");
+  const toModel = relative(dirname(definition), path).replaceAll(sep, "/");
+  const texts = new Map([[definition, systemSkeleton(loaded.model, loaded.declaredFaults, toModel)]]);
+  if (!isScript) {
+    const test = readSource(host, join(host.packageFolder, "examples", "account", "account.test.mjs"));
+    if ("diagnostic" in test) return failWith(context, test.diagnostic);
+    texts.set(join(wanted, `${basename(wanted)}.test.mjs`), test.source.text);
+  }
+  const failure = saveTexts(texts, host);
+  if (failure) return failWith(context, failure);
+  printLine(`Created ${[...texts.keys()].join(" and ")} for the model ${path}.`);
+  printLine(`Replace each call of \`todo\`. Next: ${host.command} compare ${shellQuote(definition)}`);
+  return exitCodes.holds;
+}
+
+/** The folder in `examples` that each starter copies, and its files of code. */
+const examples = {
+  protocol: { example: "lock", code: ["index.mjs"] },
+  system: { example: "account", code: ["account.mjs", "index.mjs"] },
+};
+
+/** Copies a bundled example under a new name. */
+function copyExample(kind: keyof typeof examples, wanted: string, context: CommandContext): ExitCode {
   const { host, printLine } = context;
   const folder = wanted.replace(/(?!^)[\\/]+$/, "");
   const file = basename(folder);
   const name = nameFor(file);
-  if (name === undefined) return failWith(context, invalidName(wanted, "a protocol"));
+  if (name === undefined) return failWith(context, invalidName(wanted, `a ${kind}`));
   if (host.kind(folder) !== undefined) return failWith(context, alreadyExists(folder));
-  const example = join(host.packageFolder, "examples", "lock");
+  const { example, code } = examples[kind];
+  const stem = String.raw`\b${example}(?=\.(?:spec|test))`;
+  const paths = new RegExp(String.raw`(?:\./)?examples/${example}(/${example}\.test\.mjs)?|${stem}`, "g");
   const texts = new Map<string, string>();
-  for (const part of ["lock.spec", "index.mjs", "lock.test.mjs", "README.md"]) {
-    const read = readSource(host, join(example, part));
+  for (const part of [`${example}.spec`, ...code, `${example}.test.mjs`, "README.md"]) {
+    const read = readSource(host, join(host.packageFolder, "examples", example, part));
     if ("diagnostic" in read) return failWith(context, read.diagnostic);
     const text = read.source.text
-      .replace(/(?:\.\/)?examples\/lock(\/lock\.test\.mjs)?|\block(?=\.(?:spec|test))/g, (found, test) =>
-        found === "lock"
+      .replace(paths, (found, test) =>
+        found === example
           ? file
           : shellQuote(test ? `${folder}/${file}.test.mjs` : isAbsolute(folder) ? folder : `./${folder}`),
       )
-      .replace(/^(model|#) Lock$/gm, `$1 ${name}`);
-    texts.set(join(folder, part.replace(/^lock\b/, file)), text);
+      .replace(new RegExp(`^(model|#) ${nameFor(example)}$`, "gm"), `$1 ${name}`);
+    texts.set(
+      join(
+        folder,
+        part.replace(new RegExp(stem), () => file),
+      ),
+      text,
+    );
   }
   const failure = saveTexts(texts, host);
   if (failure) return failWith(context, failure);
