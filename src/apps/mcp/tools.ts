@@ -40,7 +40,7 @@ const model = {
   path: word("the .spec file"),
   text: z.string().optional().describe("model text to use instead of the file's content; nothing is written"),
 };
-const protocol = "the folder or file whose default export is { model, processes }";
+const protocol = "the folder or file whose default export is { model, processes } or { model, system }";
 
 interface Arguments {
   readonly maxTime?: number;
@@ -102,7 +102,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
   simulate: agentTool(
     {
       description:
-        "Random testing for systems too large to check exhaustively: random walks of a model (`path` or `text`), or a simulation of a protocol's code with faults (`protocol`), at several cluster sizes and with a sample of runs validated against the model. Can find bugs, but proves nothing.",
+        "Random testing for systems too large to check exhaustively: random walks of a model (`path` or `text`), or a simulation of a protocol's code with faults (`protocol`), at several cluster sizes and with a sample of runs validated against the model. A real `system` gets random calls. Can find bugs, but proves nothing.",
       runsCode: true,
       input: toolInput("simulate", ["config", "seed", "validate"], {
         ...model,

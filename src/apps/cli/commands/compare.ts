@@ -12,10 +12,12 @@ import type { LockstepRequest } from "./compare-request.ts";
 export const lockstep: Subcommand = {
   declare(command, call) {
     command
-      .description("Check code against a model, exhaustively and in lock-step")
+      .description(
+        "Check code against a model: pure `processes` exhaustively, or a real `system` by tours of the model",
+      )
       .argument(
         "<protocol>",
-        "folder that defines the protocol, the name of a bundled protocol, or a model file with --run",
+        "file or folder with the definition, the name of a bundled protocol, or a model file with --run",
       )
       .action((protocol: string, request: LockstepRequest & PictureRequest) =>
         call(withPictures(request, (context) => compareDefinition(protocol, request, context))),

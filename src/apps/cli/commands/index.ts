@@ -20,7 +20,7 @@ export const subcommands: ReadonlyMap<string, SubcommandEntry> = new Map(
     },
     new: {
       group: "Commands for models",
-      summary: "create a starter model, protocol, or file to explore a service",
+      summary: "create starter files for a model, system, protocol or service",
       load: async () => (await import("./new.ts")).newModel,
     },
     view: {
@@ -46,12 +46,12 @@ export const subcommands: ReadonlyMap<string, SubcommandEntry> = new Map(
     },
     compare: {
       group: "Commands for code and logs",
-      summary: "check code against its model in every reachable state",
+      summary: "check a protocol or a real system against its model",
       load: async () => (await import("./compare.ts")).lockstep,
     },
     simulate: {
       group: "Commands for code and logs",
-      summary: "test a protocol's code in random runs with faults",
+      summary: "test a protocol or a real system in random runs with faults",
       load: async () => (await import("./simulate.ts")).simulateCommand,
     },
     code: {

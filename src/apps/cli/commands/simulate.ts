@@ -56,8 +56,10 @@ const defaultSeeds = 100;
 export const simulateCommand: Subcommand = {
   declare(command, call) {
     command
-      .description("Run a protocol's nodes and clients in a deterministic simulation with injected faults")
-      .argument("<protocol>", "folder whose `index.ts` or `index.js` defines the protocol, or a model file with --run")
+      .description(
+        "Run a protocol in a deterministic simulation with injected faults, or call a real `system` at random",
+      )
+      .argument("<protocol>", "file or folder with the definition, or a model file with --run")
       .action((protocol: string, request: SimulateRequest) =>
         call(withPictures(request, (context) => start(protocol, request, context))),
       );
