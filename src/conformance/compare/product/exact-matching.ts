@@ -8,7 +8,7 @@ import { urgentStepsOf } from "./urgent-steps.ts";
 
 type Problem = MatchProblem<Explained>;
 
-/** A request allows its own action and urgent ones. Any other input allows no request, except one of its own name. */
+/** A request allows its own action and urgent ones. Any other input allows no request, unless `inputs` also lists that as the node's own. */
 export function exactProblem(
   problem: Problem,
   { node, input }: NodeCall,
@@ -16,13 +16,18 @@ export function exactProblem(
 ): Problem {
   const { requests } = node;
   const request = requests.namedBy(input);
+  const isOwnInput = (): boolean =>
+    !requests.isBoot(input) &&
+    ((node.ownInputs() ?? []) as readonly (typeof input)[]).some(
+      ({ type, from }) => type === input.type && node.isCalled(from),
+    );
   const rowsOf: Problem["rowsOf"] = (action) => {
     if (action.name === request?.action) {
       const row = request.argumentsOf(action);
       return typeof row === "string" ? [] : [row];
     }
     if (request) return action.urgent && !requests.isForClients(action) ? undefined : [];
-    const isNamed = action.name === input.type && !requests.isBoot(input);
+    const isNamed = action.name === input.type && isOwnInput();
     return requests.isForClients(action) && !isNamed ? [] : problem.rowsOf?.(action);
   };
   if (!request) return { ...problem, rowsOf };
