@@ -49,7 +49,7 @@ export type { SearchExtent };
 export interface LockstepResult extends Report, SearchExtent, WithChecks, WithAcceptedWarnings {
   /** The values that the searches tried for each of the code's `readings`. Absent if it has none. */
   readonly readings?: readonly ReadingDomain[];
-  /** What the check of a `system` has covered; with several searches, the first. Its `pairs` count positions. */
+  /** What the check of a `system` has covered; with several searches, the first. The result's own `pairs` then counts positions. */
   readonly system?: SystemCoverage;
   /** The statistics of each named search, if the `search` option selected any. */
   readonly searches?: { readonly [name: string]: Report & SearchExtent };
@@ -156,6 +156,7 @@ async function compare(
     const error = Object.defineProperties(fail(texts.join("\n")), {
       replay: { value: searched.compared.at(-1)!.replaySteps },
       search: { value: total.decisive.search?.name },
+      system: { value: total.decisive.system?.coverage },
       raise: { value: raiseFieldOf(total.decisive.empty) },
     });
     throw withChecks(withExtent(error, total.extent), total.checks);

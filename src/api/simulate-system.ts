@@ -28,7 +28,12 @@ export async function simulateSystem(
   const { result, set: size } = walked.at(-1)!;
   if (result.kind === "inconclusive") signal?.throwIfAborted();
   if (result.kind !== "holds") {
-    const repeated = { config, seed: result.system!.coverage.seed, seeds: 1, set: { ...size, ...set } };
+    const repeated = {
+      config,
+      seed: result.system!.coverage.seed,
+      seeds: 1,
+      set: walked.length > 1 ? { ...size, ...set } : set,
+    };
     const again = `simulate(…, ${valueText(againValues("simulate", repeated))})`;
     throw withChecks(errorAt(caller, printableLines(comparisonText({ ...result, again }, paint, width))), checks);
   }

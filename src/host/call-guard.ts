@@ -2,12 +2,16 @@
  * Calls the functions of a real system with a time limit, and catches the errors that it leaves unhandled. If a call never
  * yields, no timer fires, so a thread terminates it through the inspector.
  */
+
 import timers from "node:timers";
+import { fileURLToPath } from "node:url";
 import { isMainThread, Worker } from "node:worker_threads";
 import type { Supervisor } from "../base/support/index.ts";
-import type { CallGuard, CallResult } from "../conformance/system/index.ts";
+import type { CallGuard, CallOptions, CallResult } from "../conformance/system/index.ts";
 import { cancellable } from "./cancellable.ts";
 import { terminateMainThread } from "./deadline.ts";
+import { displayPath } from "./display-paths.ts";
+import { isOwnSource } from "./own-modules.ts";
 
 /** A system may install a fake clock, which also replaces the functions of `node:timers`. */
 const { setTimeout, clearTimeout, setImmediate } = timers;
@@ -41,7 +45,7 @@ export class NodeCallGuard implements CallGuard {
   readonly #watchdog: Worker | undefined;
   #calls = 0;
   #hasTerminated = false;
-  #uncaught: { readonly uncaught: unknown } | undefined;
+  #uncaught: CallResult<never> | undefined;
   #onTerminated: (() => void) | undefined;
 
   /** `timeout` is in milliseconds. The caller must call `close`. */
@@ -49,6 +53,7 @@ export class NodeCallGuard implements CallGuard {
     this.#timeout = timeout;
     this.#supervisor = supervisor;
     process.on("uncaughtException", this.#onUncaught).on("unhandledRejection", this.#onUncaught).on("exit", this.#exit);
+    if (process.listenerCount("SIGHUP") === 0) process.on("SIGHUP", this.#hangUp);
     // A debugger may pause a call for any time.
     if (!isMainThread || !process.features.inspector || process.getBuiltinModule("node:inspector").url()) return;
     const workerData = { running: this.#running, limit: timeout + overdueMilliseconds };
@@ -58,25 +63,24 @@ export class NodeCallGuard implements CallGuard {
   }
 
   readonly #onUncaught = (error: unknown): void => {
-    this.#uncaught ??= { uncaught: error };
+    this.#uncaught ??= { uncaught: error, place: placeOf(error) };
   };
+
+  /** A closed terminal must stop the system too. */
+  readonly #hangUp = (): void => void process.kill(process.pid, "SIGTERM");
 
   readonly #exit = (): void => this.onExit?.();
 
-  readonly sleep = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
-
-  async call<T>(work: () => T | PromiseLike<T>, { mustFinish = false } = {}): Promise<CallResult<T>> {
-    const result = await this.#race(work, mustFinish);
-    // Signals and unhandled rejections arrive only between tasks.
-    await new Promise((resolve) => setImmediate(resolve));
+  async call<T>(work: () => T | PromiseLike<T>, options: CallOptions = {}): Promise<CallResult<T>> {
+    const result = await this.#race(work, options);
     const uncaught = this.#uncaught;
     this.#uncaught = undefined;
     return uncaught ?? result;
   }
 
-  #race<T>(work: () => T | PromiseLike<T>, mustFinish: boolean): Promise<CallResult<T>> {
+  #race<T>(work: () => T | PromiseLike<T>, { mustFinish, delay = 0 }: CallOptions): Promise<CallResult<T>> {
     const call = (this.#calls++ % 2 ** 30) + 1;
-    const deadline = now() + this.#timeout;
+    const deadline = now() + delay + this.#timeout;
     let abandonAt = Infinity;
     let isOver = false;
     return new Promise((resolve) => {
@@ -107,11 +111,13 @@ export class NodeCallGuard implements CallGuard {
       };
       Atomics.store(this.#running, 0, call);
       // The call gets a microtask of its own, so that terminating it does not unwind the caller.
-      Promise.resolve()
+      new Promise<void>((resolve) => (delay > 0 ? setTimeout(resolve, delay) : resolve()))
         .then(isMainThread ? work : () => this.#inScript(work))
+        // Signals and unhandled rejections arrive only between tasks.
+        .finally(() => new Promise((resolve) => setImmediate(resolve)))
         .then(
           (value) => finish({ value }),
-          (error: unknown) => finish({ error }),
+          (error: unknown) => finish({ error, place: placeOf(error) }),
         );
     });
   }
@@ -124,9 +130,21 @@ export class NodeCallGuard implements CallGuard {
 
   close(): void {
     process.off("uncaughtException", this.#onUncaught).off("unhandledRejection", this.#onUncaught);
-    process.off("exit", this.#exit);
+    process.off("exit", this.#exit).off("SIGHUP", this.#hangUp);
     // See `terminateMainThread` for why such a thread must stay alive.
     if (this.#hasTerminated) this.#watchdog?.unref();
     else void this.#watchdog?.terminate();
   }
+}
+
+/** The innermost frame of an error's stack that belongs neither to Node nor to Lockstep. */
+function placeOf(error: unknown): string | undefined {
+  const stack = error instanceof Error ? String(error.stack) : "";
+  for (const [, name = "", line] of stack.matchAll(
+    /^ +at (?:[^(]*\(|async )?((?:file:\/\/\/|\/|\w:\\).*):(\d+):\d+\)?$/gm,
+  )) {
+    const file = name.startsWith("file:") ? fileURLToPath(name) : name;
+    if (!isOwnSource(file)) return `${displayPath(file)}:${line}`;
+  }
+  return undefined;
 }

@@ -21,7 +21,7 @@ import { type InputFiles, noteInput } from "./input-files.ts";
 import { onInterrupt } from "./interrupts.ts";
 import { addressSpaceLimit, cpuQuota } from "./kernel-limits.ts";
 import type { Snapshot } from "./spool.ts";
-import { standardStream } from "./standard-stream.ts";
+import { reserveOutput, standardStream } from "./standard-stream.ts";
 import { tuneForConformance } from "./startup/inlining-budget.ts";
 import { withTermination } from "./termination.ts";
 import { createWorkerStarter } from "./workers.ts";
@@ -51,6 +51,8 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
   withDeadline?<T>(work: () => Promise<T>, milliseconds: number): Promise<CancellableResult<T>>;
   /** Ends the process after the verdict, even if the user's code has left sockets or timers open. */
   exitAfterVerdict?(): void;
+  /** Sends what the user's code prints to `errors`, so that `output` has only the command's own text. */
+  reserveOutput?(): void;
   /** Makes SIGTERM an interrupt; it otherwise ends the process. Absent in hosts without signals. */
   readonly withTermination?: typeof withTermination;
   /** Reports the use of an older text: a released model, or an outdated build. It may get the same warning repeatedly. */
@@ -153,6 +155,7 @@ export function createHost(entry: string): Host {
     cancellable,
     withDeadline,
     exitAfterVerdict,
+    reserveOutput,
     tuneForConformance,
     // Node's options may change how code loads, or attach a debugger.
     localWorkers:

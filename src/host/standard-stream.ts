@@ -23,10 +23,11 @@ export function standardStream(stream: NodeJS.WriteStream & { readonly fd?: numb
   stream.on("error", close);
   // Node's stream for a file ignores a partial write, which is how a disk fills up.
   const file = isFile(stream.fd) ? stream.fd : undefined;
+  const write = stream.write.bind(stream);
   return {
     write(text) {
       if (!isOpen) return;
-      if (file === undefined) return void stream.write(text);
+      if (file === undefined) return void write(text);
       try {
         writeWhole(file, Buffer.from(text));
       } catch (error) {
@@ -48,4 +49,9 @@ function isFile(descriptor: number | undefined): boolean {
   } catch {
     return false; // Windows has no status for some consoles.
   }
+}
+
+/** Sends what the user's code prints to the standard error. An existing `standardStream` keeps its target. */
+export function reserveOutput(): void {
+  process.stdout.write = process.stderr.write.bind(process.stderr);
 }

@@ -35,7 +35,8 @@ export function validateReplayFormat(format: unknown = replayFormat): string | u
   if (version === undefined)
     return `\`${String(format)}\` is not a format of saved tests; this version of Lockstep reads \`${replayFormat}\``;
   if (Number(version) <= replayVersion) return undefined;
-  return `this test was saved in the format \`${format}\` by a newer version of Lockstep, and this version reads \`${replayFormat}\`; upgrade Lockstep, or save the test again with \`--test-out\``;
+  const known = String(format).replace(/\d+$/, String(replayVersion));
+  return `this test was saved in the format \`${format}\` by a newer version of Lockstep, and this version reads \`${known}\`; upgrade Lockstep, or save the test again with \`--test-out\``;
 }
 
 export function savedTestText(test: SavedTest): string {

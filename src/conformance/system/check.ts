@@ -1,4 +1,5 @@
 /** Checks a real system against a model by tours, by walks, or by replaying saved calls. */
+
 import { Cancelled, millisecondsBetweenPauses, type Stop, type Supervisor } from "../../base/support/index.ts";
 import type { Property } from "../../language/ir/index.ts";
 import type { Values } from "../compare/index.ts";
@@ -6,8 +7,9 @@ import type { System, SystemCoverage } from "../protocol/definition/index.ts";
 import { createRandom } from "../simulation/index.ts";
 import { SetupError } from "./binding.ts";
 import { type Call, Calls, savedCall } from "./calls.ts";
-import { type CallGuard, type Cause, Driver, type FailedRun, type Script } from "./driver.ts";
+import { AbandonedCall, type Cause, Driver, type FailedRun, type Script } from "./driver.ts";
 import { explainFailure, type SystemFailure } from "./explanation.ts";
+import type { CallGuard } from "./guarded-call.ts";
 import { type Move, type Outcome, type Positions, TooManyCandidates } from "./positions.ts";
 import { repetitions, shrink } from "./shrink.ts";
 import { Tally } from "./tally.ts";
@@ -42,6 +44,10 @@ export interface SystemOutcome {
   readonly coverage: SystemCoverage;
   readonly tally: Tally;
   readonly unfinished?: Unfinished | undefined;
+  /** The actions with outcomes that the tours never saw. */
+  readonly partlySeen?: readonly string[] | undefined;
+  /** Set if the system could not be stopped after a limit. */
+  readonly stopError?: string | undefined;
   readonly failure?: SystemFailure;
   readonly savedCalls?: readonly string[];
 }
@@ -83,7 +89,14 @@ class SystemCheck {
       answered: [...new Set(positions.binding.handled.flatMap(({ answer, handler }) => (answer ? handler : [])))],
       ...(this.#tours && { tours: this.#tours.coverage }),
     };
-    if (!ending || "kind" in ending) return { coverage, tally, unfinished: ending };
+    if (!ending || "kind" in ending)
+      return {
+        coverage,
+        tally,
+        unfinished: ending,
+        partlySeen: this.#tours?.partlySeen,
+        stopError: this.#driver.stopError,
+      };
     const shrunk =
       method.kind === "replay"
         ? { run: ending, repeats: 0, failures: 0, isFinished: true }
@@ -129,6 +142,7 @@ class SystemCheck {
         this.#seed = seed;
         return failed;
       } catch (error) {
+        if (error instanceof AbandonedCall || this.#driver.stopError) throw error;
         if (error instanceof Cancelled && error.limit === "time" && seeds === Infinity && seed > this.#seed) break;
         throw error;
       }

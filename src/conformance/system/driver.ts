@@ -1,31 +1,15 @@
 /** Makes one run of a real system: starts it, makes the calls of a script, compares after each, and stops it. */
-import { Cancelled, errorMessage, type Supervisor } from "../../base/support/index.ts";
+
+import { Cancelled, type Supervisor } from "../../base/support/index.ts";
 import type { Failure } from "../../checker/interpreter/index.ts";
 import type { Property } from "../../language/ir/index.ts";
 import { parametersOf, type Values } from "../compare/index.ts";
 import type { System } from "../protocol/definition/index.ts";
 import { SetupError } from "./binding.ts";
 import { argumentsOf, type Call } from "./calls.ts";
+import { type CallError, type CallGuard, type CallResult, callErrorText } from "./guarded-call.ts";
 import { agrees, type Observation, ObservationReader, type Observed, showsView } from "./observation.ts";
 import type { Move, Outcome, Position, Positions } from "./positions.ts";
-
-export type CallError =
-  | { readonly error: unknown }
-  /** An exception or a rejection that nothing handled, since the previous call. */
-  | { readonly uncaught: unknown }
-  /** `abandoned`: the check was stopped. */
-  | { readonly ended: "timeout" | "abandoned" };
-
-export type CallResult<T> = { readonly value: T } | CallError;
-
-/** The real clock, and calls with a time limit. */
-export interface CallGuard {
-  call<T>(work: () => T | PromiseLike<T>, options?: { readonly mustFinish?: boolean }): Promise<CallResult<T>>;
-  now(): number;
-  sleep(milliseconds: number): Promise<void>;
-  /** Called if the process exits during the check. */
-  onExit: (() => void) | undefined;
-}
 
 /** Chooses the calls of a run. It is resumed with the outcome that the system showed. */
 export type Script = (start: Outcome) => Generator<Move, void, Outcome>;
@@ -49,26 +33,16 @@ export type RunListener = (
   last?: { readonly move: Move; readonly from: Position },
 ) => Cause | undefined;
 
-export const defaultTimeout = 10_000;
 /** Ctrl-C also kills a server that the system has started, and that failure may be noticed before the signal. */
 const signalMilliseconds = 50;
+const unstartedHint = "the cause may be in the definition, in its environment, or in the system itself";
 
-export function callErrorText(subject: string, result: CallError, { timeout = defaultTimeout }: System): string {
-  if ("ended" in result) return `${subject} did not finish within the \`timeout\` of ${timeout} ms`;
-  const error = "error" in result ? result.error : result.uncaught;
-  const cause = error instanceof Error && error.cause !== undefined ? ` (${thrownText(error.cause)})` : "";
-  return `${"error" in result ? `${subject} threw` : `while ${subject} ran, there was an unhandled`} ${thrownText(error)}${cause}`;
-}
-
-function thrownText(error: unknown): string {
-  try {
-    return error instanceof Error ? `${error.name}: ${error.message}` : (JSON.stringify(error) ?? errorMessage(error));
-  } catch {
-    return "a value that cannot be shown";
-  }
-}
+/** A limit was reached during a call, which may never have returned. */
+export class AbandonedCall extends Cancelled {}
 
 export class Driver {
+  /** Set if the latest run could not stop its system. */
+  stopError: string | undefined;
   readonly #system: System;
   readonly #positions: Positions;
   readonly #values: Values;
@@ -91,12 +65,12 @@ export class Driver {
     const { instance } = await this.#start();
     const calls: FailedRun["calls"][number][] = [];
     let cause: Cause | undefined;
-    let stopError: string | undefined;
     try {
       cause = await this.#follow(instance, script, listener, calls);
     } finally {
-      stopError = await this.#stop(instance);
+      this.stopError = await this.#stop(instance);
     }
+    const { stopError } = this;
     if (cause) return { calls, cause, ...(stopError && { stopError }) };
     if (stopError) throw new SetupError(stopError, "the system may still be running");
     return undefined;
@@ -104,7 +78,7 @@ export class Driver {
 
   /** Throws `Cancelled` if an interrupt may have caused a failure. */
   async ruleOutInterrupt(): Promise<void> {
-    await this.#guard.sleep(signalMilliseconds);
+    await this.#guard.call(() => {}, { delay: signalMilliseconds });
     if (this.#supervisor.poll() === "interrupted") throw new Cancelled("interrupted");
   }
 
@@ -119,7 +93,7 @@ export class Driver {
     }
     // A start that is merely late gets the same time again, so that its system can be stopped.
     await this.#guard.call(() => starting?.then(({ instance }) => this.#system.stop?.(instance)), { mustFinish: true });
-    throw new SetupError(callErrorText("`start`", result, this.#system));
+    throw new SetupError(callErrorText("`start`", result, this.#system), unstartedHint);
   }
 
   async #stop(instance: unknown): Promise<string | undefined> {
@@ -137,7 +111,7 @@ export class Driver {
     const { initial } = this.#positions;
     const first = await this.#observe(instance, initial, undefined, initial.length === 1 ? "match" : "end");
     if ("result" in first)
-      throw new SetupError(`after \`start\`, ${callErrorText("`shows`", first.result, this.#system)}`);
+      throw new SetupError(`after \`start\`, ${callErrorText("`shows`", first.result, this.#system)}`, unstartedHint);
     if ("kind" in first) return first;
     let here = first;
     let cause = listener(here);
@@ -158,7 +132,7 @@ export class Driver {
 
   async #make(
     instance: unknown,
-    { call, outcomes, isEnabled, failure }: Move,
+    { call, outcomes, isEnabled, failure, mustLast }: Move,
     from: Position,
   ): Promise<Outcome | Cause> {
     if (failure) return { kind: "model", failure };
@@ -172,12 +146,18 @@ export class Driver {
     const expected = outcomes.filter((outcome) => agrees(answer, outcome.answer));
     if (expected.length === 0) return { kind: "difference", observation: { answer }, expected: outcomes };
     const mustChange = expected.length === 1 && !showsView(from.view, expected[0]!);
-    return this.#observe(instance, expected, answer, mustChange ? "match" : isEnabled ? "end" : "mismatch");
+    return this.#observe(
+      instance,
+      expected,
+      answer,
+      mustChange && !mustLast ? "match" : isEnabled ? "end" : "mismatch",
+    );
   }
 
   /**
    * Polls `shows` for the settling time. A match ends that early only if it is the one possible change: an unchanged
    * system may yet change, and one outcome may be on the way to another. A disabled call may not even change it briefly.
+   * After any other call, `shows` may throw for a while, as it does until a restarted server listens.
    */
   async #observe(
     instance: unknown,
@@ -190,23 +170,25 @@ export class Driver {
     const visible = expected[0]!.view;
     const isHidden = visible.every((value) => value === undefined);
     const read = async () => this.#reader.view(await this.#system.shows!(instance), visible);
-    for (let [pause, isLast] = [1, settle === 0]; ; pause = Math.min(2 * pause, Math.ceil(settle / 10), 100)) {
-      const result = await this.#call(() => (isHidden ? visible : read()));
-      if (!("value" in result)) return { kind: "shows", result };
-      const view = result.value;
-      const outcome = expected.find((one) => showsView(view, one));
-      if (isLast || until === (outcome ? "match" : "mismatch"))
-        return outcome ?? { kind: "difference", observation: { view, answer }, expected };
-      await this.#guard.sleep(Math.max(0, Math.min(pause, end - this.#guard.now())));
-      isLast = this.#guard.now() >= end;
+    for (let [delay, isLast] = [0, settle === 0]; ; ) {
+      const result = await this.#call(() => (isHidden ? visible : read()), delay);
+      if ("value" in result) {
+        const view = result.value;
+        const outcome = expected.find((one) => showsView(view, one));
+        if (isLast || until === (outcome ? "match" : "mismatch"))
+          return outcome ?? { kind: "difference", observation: { view, answer }, expected };
+      } else if (isLast || until === "mismatch" || !("error" in result)) return { kind: "shows", result };
+      const left = Math.ceil(end - this.#guard.now());
+      delay = Math.max(0, Math.min(2 * delay + 1, Math.ceil(settle / 10), 100, left));
+      isLast = delay >= left;
     }
   }
 
-  async #call<T>(work: () => T | PromiseLike<T>): Promise<CallResult<T>> {
+  async #call<T>(work: () => T | PromiseLike<T>, delay = 0): Promise<CallResult<T>> {
     this.#supervisor.throwIfStopped();
-    const result = await this.#guard.call(work);
+    const result = await this.#guard.call(work, { delay });
     if ("error" in result && result.error instanceof SetupError) throw result.error;
-    if ("ended" in result && result.ended === "abandoned") this.#supervisor.throwIfStopped();
+    if ("ended" in result && result.ended === "abandoned") throw new AbandonedCall(this.#supervisor.limit!);
     return result;
   }
 }

@@ -1,15 +1,16 @@
 /** Explains a failed run of a system: its calls, the values that differ, and the line of the model that decides them. */
+
 import type { Span } from "../../base/source/index.ts";
 import { actionText, actor, differences, valueFormatter } from "../../checker/counterexample/index.ts";
 import { equal, type Machine, type Slot, type State, type Value } from "../../checker/interpreter/index.ts";
-import { ConversionError } from "../../traces/logs/index.ts";
 import { blameVariable, type DivergenceExplanation, lineOf } from "../compare/index.ts";
 import type { System } from "../protocol/definition/index.ts";
 import { slotsOf } from "./binding.ts";
 import { type Call, callText } from "./calls.ts";
-import { type Cause, callErrorText, type FailedRun } from "./driver.ts";
+import type { Cause, FailedRun } from "./driver.ts";
+import { callErrorText } from "./guarded-call.ts";
 import { declaredVariables, needsOwner } from "./model-interface.ts";
-import { agrees, type Observation, type Observed } from "./observation.ts";
+import { agrees, type Observation, type Observed, Unreadable } from "./observation.ts";
 import type { Candidate, Outcome, Positions } from "./positions.ts";
 import type { ShrunkRun } from "./shrink.ts";
 
@@ -129,13 +130,15 @@ function differenceEnding(
         ? `after ${name}, the system differs from the model`
         : `${name} is disabled, but the system changes`;
   const unreadable = mismatches.flatMap((one) =>
-    one.observed instanceof ConversionError ? `${slotName(one, machine)}: ${one.observed.message}` : [],
+    one.observed instanceof Unreadable ? `${slotName(one, machine)}: ${one.observed.reason}` : [],
   );
   const remarks = [
     ...unreadable,
     ...(expected.length > 1 ? [`the model allows ${expected.length} outcomes, of which the nearest is shown`] : []),
     ...(settle && isEnabled && observation.view ? [`the system had ${settle} ms to settle`] : []),
-    ...(call ? [] : ["`start` must create a new system for each run, without the data of earlier runs"]),
+    ...(call || unreadable.length > 0
+      ? []
+      : ["`start` must create a new system for each run, without the data of earlier runs"]),
   ];
   const state: State = {
     get(variable, owner) {
@@ -153,15 +156,14 @@ function differenceEnding(
       ...remarks.map((text) => ({ label: "note", text })),
     ],
     differences: mismatches.map((one) => {
-      const [value, { type }] = [modelValue(one.observed), one.variable];
-      const code = value === undefined ? "not of its type" : show(value, type);
+      const [{ observed }, { type }] = [one, one.variable];
+      const code = observed instanceof Unreadable ? observed.text : show(observed!, type);
       return { what: slotName(one, machine), code, model: show(one.expected, type) };
     }),
   };
 }
 
-const modelValue = (observed: Observed): Value | undefined =>
-  observed instanceof ConversionError ? undefined : observed;
+const modelValue = (observed: Observed): Value | undefined => (observed instanceof Unreadable ? undefined : observed);
 
 const slotName = ({ variable, owner }: Slot, { model }: Machine): string =>
   owner !== undefined && needsOwner(variable, declaredVariables(model)) ? `${owner}.${variable.name}` : variable.name;
@@ -212,7 +214,10 @@ function rowOf(
   const taken = steps.map(({ label }) => actionText(label, show));
   return {
     number,
-    who: actor({ action, self: call.self, parameters: [], picks: [], forged: false }),
+    who:
+      action.kind === "action" && !action.process
+        ? "system"
+        : actor({ action, self: call.self, parameters: [], picks: [], forged: false }),
     what: callText(call, machine),
     actions: cause?.kind === "model" ? ["fails"] : taken.length > 0 ? taken : ["disabled"],
     changes: [

@@ -1,8 +1,8 @@
 /** Checks a real system against a model, by calling one handler for each action and comparing what the system shows. */
 export { type Binding, bindSystem, SetupError } from "./binding.ts";
 export { checkSystem, type Method, type SystemOutcome, type Unfinished } from "./check.ts";
-export { type CallGuard, type CallResult, defaultTimeout } from "./driver.ts";
 export type { SystemFailure } from "./explanation.ts";
+export { type CallGuard, type CallOptions, type CallResult, defaultTimeout } from "./guarded-call.ts";
 export { qualifiedName, undrivableConstruct } from "./model-interface.ts";
 export { Positions, TooManyCandidates } from "./positions.ts";
 export { systemSkeleton } from "./skeleton.ts";

@@ -2,14 +2,24 @@
 import { isRecord } from "../../base/support/index.ts";
 import { equal, type Value } from "../../checker/interpreter/index.ts";
 import type { Model, Type, Variable } from "../../language/ir/index.ts";
-import { ConversionError } from "../../traces/logs/index.ts";
+import { ConversionError, dataText } from "../../traces/logs/index.ts";
 import type { Values } from "../compare/index.ts";
 import { type Binding, SetupError, suggestion } from "./binding.ts";
 import { declaredVariables, needsOwner } from "./model-interface.ts";
 import type { Outcome, View } from "./positions.ts";
 
-/** Data that is no value of its type, and so differs from every value of the model, is kept as the error that says why. */
-export type Observed = Value | ConversionError | undefined;
+/** Data that is no value of its type, and so differs from every value of the model. */
+export class Unreadable {
+  readonly text: string;
+  readonly reason: string;
+
+  constructor(data: unknown, reason: string) {
+    this.text = dataText(data);
+    this.reason = reason;
+  }
+}
+
+export type Observed = Value | Unreadable | undefined;
 
 export interface Observation {
   /** Absent if the answer alone was wrong. */
@@ -18,8 +28,7 @@ export interface Observation {
 }
 
 export const agrees = (observed: Observed, expected: Value | undefined): boolean =>
-  expected === undefined ||
-  (observed !== undefined && !(observed instanceof ConversionError) && equal(observed, expected));
+  expected === undefined || (observed !== undefined && !(observed instanceof Unreadable) && equal(observed, expected));
 
 export const showsView = (observed: readonly Observed[], { view }: Pick<Outcome, "view">): boolean =>
   view.every((value, at) => agrees(observed[at], value));
@@ -39,9 +48,9 @@ export class ObservationReader {
 
   value(type: Type, data: unknown): Observed {
     try {
-      return this.#values.read(type, data);
+      return this.#values.readExactly(type, data);
     } catch (error) {
-      if (error instanceof ConversionError) return error;
+      if (error instanceof ConversionError) return new Unreadable(data, error.message);
       throw error;
     }
   }

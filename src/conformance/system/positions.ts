@@ -58,6 +58,8 @@ export interface Move {
   readonly outcomes: readonly Outcome[];
   /** Set if the model itself fails. There are no outcomes then. */
   readonly failure?: Failure;
+  /** Whether to wait the whole settling time even after the expected change, which might be undone or repeated. */
+  readonly mustLast?: boolean;
 }
 
 /** A call that is not made, because of a bound, or else because it is impossible, like a restart of a running process. */

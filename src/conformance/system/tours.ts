@@ -17,7 +17,8 @@ import type { Tally } from "./tally.ts";
 /** What is known about a position. It holds no model states, since each run computes them again. */
 interface Visit {
   readonly keeping: readonly Call[];
-  readonly leaving: readonly Call[];
+  /** The other calls, and whether each has been made. */
+  readonly leaving: Map<Call, boolean>;
   /** The leaving calls that are still to be made after a sweep. */
   readonly afterSweep: Call[];
   /** The calls with several outcomes. */
@@ -67,6 +68,14 @@ export class Tours {
     return { positions: this.#visits.size, ...this.#counts };
   }
 
+  /** The names of the actions that have unseen outcomes. */
+  get partlySeen(): readonly string[] {
+    const choices = [...this.#visits.values()].flatMap((visit) => [...visit.choices]);
+    return [
+      ...new Set(choices.flatMap(([call, { seen, outcomes }]) => (seen.size < outcomes ? call.handled.handler : []))),
+    ];
+  }
+
   /** Whether another run may achieve something. With untried pairs, it is false if the system no longer gets to them. */
   get needsRun(): boolean {
     if (this.#counts.untried > 0) return this.#idleRuns < maxIdleRuns;
@@ -91,10 +100,11 @@ export class Tours {
       const leg = route.pop();
       if (!task && !leg) return;
       for (const call of task?.calls ?? [leg!.call]) {
-        position = yield this.#positions.move(position, call) as Move;
+        position = yield { ...(this.#positions.move(position, call) as Move), mustLast: !visit.leaving.get(call) };
         length++;
         this.#countOutcome(visit, call, position);
-        if (!visit.leaving.includes(call)) continue;
+        if (!visit.leaving.has(call)) continue;
+        visit.leaving.set(call, true);
         here = this.#arrive(position, call.handled);
         // A call with one outcome is the surer way.
         if (!visit.exits.has(here) || !visit.choices.has(call)) visit.exits.set(here, call);
@@ -133,8 +143,8 @@ export class Tours {
   #arrive(position: Outcome, by: HandledAction | undefined): Arrival {
     const visit = cached(this.#visits, position.key, () => this.#survey(position));
     return cached(visit.arrivals, by, () => {
-      this.#addPairs(visit.leaving.length + visit.keeping.length);
-      return { visit, untried: this.#shuffled(visit.leaving), needsSweep: visit.keeping.length > 0 };
+      this.#addPairs(visit.leaving.size + visit.keeping.length);
+      return { visit, untried: this.#shuffled([...visit.leaving.keys()]), needsSweep: visit.keeping.length > 0 };
     });
   }
 
@@ -157,7 +167,15 @@ export class Tours {
     const oneOfEachAction = new Map(this.#shuffled(leaving).map((call) => [call.handled, call]));
     const afterSweep = keeping.length > 0 ? [...oneOfEachAction.values()] : [];
     this.#addPairs(afterSweep.length);
-    return { keeping, leaving, afterSweep, choices, arrivals: new Map(), exits: new Map(), isSwept: false };
+    return {
+      keeping,
+      leaving: new Map(leaving.map((call) => [call, false])),
+      afterSweep,
+      choices,
+      arrivals: new Map(),
+      exits: new Map(),
+      isSwept: false,
+    };
   }
 
   #addPairs(count: number): void {

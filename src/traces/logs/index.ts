@@ -30,6 +30,7 @@ export { isSizedBy, limitText, withWidenedTypes } from "./model/widened-types.ts
 export { firstWidenedUse, type WidenedUse } from "./model/widened-uses.ts";
 export {
   ConversionError,
+  dataText,
   type NameResolver,
   readFields,
   throwTypeMismatch,

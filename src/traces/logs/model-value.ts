@@ -34,6 +34,8 @@ export interface NameResolver {
   member(type: SymmetricType, given: unknown): string;
   /** Whether a missing field of an option type is read as `None`. */
   readonly absentIsNone: boolean;
+  /** Whether the list for a set must have each item only once. */
+  readonly refusesRepeats?: boolean;
 }
 
 export function toModelValue(type: Type, given: unknown, resolver: NameResolver): Value {
@@ -68,8 +70,11 @@ export function toModelValue(type: Type, given: unknown, resolver: NameResolver)
     }
     case "seq":
       return List(readItems(type.item, given, resolver));
-    case "set":
-      return ImmutableSet(readItems(type.item, given, resolver));
+    case "set": {
+      const items = readItems(type.item, given, resolver);
+      const set = ImmutableSet(items);
+      return resolver.refusesRepeats && set.size < items.length ? throwTypeMismatch(given, "each item only once") : set;
+    }
     case "bag":
       return bagValue(ImmutableMap(List(readItems(type.item, given, resolver)).countBy((item) => item)));
     case "map":
@@ -174,6 +179,18 @@ const hasFields = (given: unknown): given is { readonly [name: string]: unknown 
   isRecord(given) && !isCollection(given);
 
 export function throwTypeMismatch(given: unknown, expected: string): never {
-  const text = given === undefined ? "nothing" : showJson(given);
-  throw new ConversionError(`${shorten(text, 60)} where the model expects ${expected}`);
+  throw new ConversionError(`${dataText(given)} where the model expects ${expected}`);
+}
+
+/** Quotes any data briefly. */
+export function dataText(given: unknown): string {
+  if (given === undefined) return "nothing";
+  if (typeof given === "number") return String(given);
+  if (given instanceof Promise) return "a promise";
+  if (typeof given === "function") return "a function";
+  try {
+    return shorten(showJson(given instanceof Set || given instanceof Map ? [...given] : given), 60);
+  } catch {
+    return "an object that is not plain data";
+  }
 }

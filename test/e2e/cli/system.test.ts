@@ -11,10 +11,10 @@ import { installedProject } from "../installed/package.ts";
 const cli = "node_modules/lockstep/dist/cli.js";
 
 /** `changed.mjs` has `put` as that handler, reports `stop`, and leaves a timer running. */
-async function shelf(put = "Object") {
+async function shelf(put = "Object", timeout = 2000) {
   const cwd = copyOfFixture("next/system");
   symlinkSync(join(await installedProject(), "node_modules"), join(cwd, "node_modules"));
-  const system = `{ ...shelf.system, timeout: 2000, actions: { ...shelf.system.actions, put: ${put} }, stop }`;
+  const system = `{ ...shelf.system, timeout: ${timeout}, actions: { ...shelf.system.actions, put: ${put} }, stop }`;
   writeFileSync(
     join(cwd, "changed.mjs"),
     `import shelf from "./shelf.mjs";
@@ -66,6 +66,7 @@ it("answers an agent", { tags: "slow" }, async () => {
 it.each([
   ["SIGINT", `${cli} compare changed.mjs`, { status: 130 }],
   ["SIGTERM", `${cli} simulate changed.mjs`, { status: 143 }],
+  ["SIGHUP", `${cli} compare changed.mjs`, { status: 143 }],
   ["SIGINT", "call.mjs", { signal: "SIGINT" }],
 ])("stops the system after %s to `%s`", { tags: "clock" }, async (signal, line, ending) => {
   const { node } = await shelf(`() => { process.kill(process.pid, "${signal}"); return new Promise(Object); }`);
@@ -77,9 +78,20 @@ it.each([
   ["() => { for (;;); }", "did not finish"],
   ["async () => { for (;;) await 0; }", "did not finish"],
   ["() => new Promise(() => setTimeout(() => { for (;;); }))", "did not finish"],
-  ["() => void Promise.reject(new Error('lost'))", "unhandled Error: lost"],
+  ["() => void Promise.reject(new Error('lost'))", "unhandled Error: lost at changed.mjs:4"],
+  ["() => void setImmediate(() => { for (;;); })", "did not finish"],
 ])("reports the handler %s", { tags: ["slow", "clock"] }, async (put, words) => {
   const { status, stdout, stderr } = (await shelf(put)).node(`${cli} compare changed.mjs --json`, "1");
   expect([status, JSON.parse(stdout).checks[0].reason]).toEqual([12, expect.stringContaining(words)]);
   expect(stderr).toMatch(/^(stopped\n)+$/);
+});
+
+it("does not pass a call that hangs until the time limit", { tags: "clock" }, async () => {
+  const put = "(items, { item }) => ((globalThis.first ??= items) === items ? items.add(item) : new Promise(Object))";
+  expect((await shelf(put, 600_000)).node(`${cli} simulate changed.mjs --max-time 3`, "1").status).toBe(3);
+});
+
+it("keeps the system's output out of the JSON", async () => {
+  const { stdout, stderr } = (await shelf("() => console.log('hello')")).node(`${cli} compare changed.mjs --json`);
+  expect([JSON.parse(stdout).exit, stderr]).toEqual([12, expect.stringContaining("hello")]);
 });

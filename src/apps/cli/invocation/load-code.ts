@@ -20,6 +20,7 @@ import type { ReportRequest } from "./reports.ts";
 export interface CodeRequest {
   readonly model?: string;
   readonly strict?: boolean;
+  readonly json?: boolean;
   /** The values of `--run`, such as `Server=python3 server.py`. */
   readonly run: readonly string[];
   /** The values of `--uncompared`, such as `votesGranted,Server.nextIndex`. */
@@ -51,6 +52,7 @@ export async function loadCode(wanted: string, request: CodeRequest, host: Host)
   const sequences = (request.sequence ?? []).map((text) => text.split(",").map((item) => item.trim()));
   if (sequences.length > 0 && request.run.length === 0)
     return usage("`--sequence` needs `--run`", "list the actions in the definition's `sequences` instead");
+  if (request.json) host.reserveOutput?.();
   const load = async () => {
     const loaded = await (request.queue === undefined ? codeOf : recordedCodeOf)(wanted, request, host);
     return "diagnostic" in loaded ? loaded : withUncompared(withSequences(loaded, sequences), request.uncompared ?? []);

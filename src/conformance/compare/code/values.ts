@@ -60,6 +60,11 @@ export class Values {
     return toModelValue(type, data, this.#resolver);
   }
 
+  /** Like `read`, but a list with a repeated item is no set. */
+  readExactly(type: Type, data: unknown): Value {
+    return toModelValue(type, data, { ...this.#resolver, refusesRepeats: true });
+  }
+
   readFields(fields: readonly Field[], data: object): List<Value> {
     return List(readFields(fields, data, this.#resolver));
   }

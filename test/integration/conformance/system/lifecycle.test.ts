@@ -96,3 +96,24 @@ it("is inconclusive at the time limit", { tags: "clock" }, async () => {
   const definition = definitionOf(counterModel, counter({}, { settle: 600_000 }));
   expect((await rejectionOf(lockstep(definition, {}, { maxTime: 0.3 }))).checks[0].verdict).toBe("undecided");
 });
+
+it("sees a change that is undone, although the next call would hide that", async () => {
+  const model = "state n: 0..1 = 0\naction add bound n = 0 { n := 1 }\naction clear bound n = 1 { n := 0 }";
+  const actions = { add: (s) => (s.values = [1, 0]), clear: (s) => (s.values = [0]) };
+  const system = { ...late(Object, 30), actions };
+  expect((await failureOf(model, system)).system.calls).toBe(1);
+});
+
+it("lets `shows` throw until the system has settled", async () => {
+  const system = counter(
+    { clear: (s) => Object.assign(s, { n: 0, failures: 1 }) },
+    { shows: (s) => (s.failures-- > 0 ? fail() : { n: s.n }) },
+  );
+  expect((await toured(counterModel, { ...system, settle: 5 })).pairs).toBe(3);
+  expect((await failureOf(counterModel, system)).text).toContain("`shows` threw");
+});
+
+it("reports a failing `stop` at the time limit", { tags: "clock" }, async () => {
+  const definition = definitionOf(counterModel, counter({}, { settle: 600_000, stop: fail }));
+  expect((await rejectionOf(lockstep(definition, {}, { maxTime: 2 }))).text).toContain("`stop` threw");
+});

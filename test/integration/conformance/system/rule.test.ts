@@ -182,3 +182,10 @@ it("does not pass a saved call that the model lacks", async () => {
   const { checks } = await rejectionOf(lockstep(definitionOf(counterModel, counter()), {}, { replay: ["gone {}"] }));
   expect(checks[0].verdict).toBe("undecided");
 });
+
+it("does not take a list with a repeated item for a set", async () => {
+  const system = { start: () => [], actions: { add: (all) => all.push(1) }, shows: (all) => ({ all }) };
+  expect((await failureOf("state all: Set<1..2> = {}\naction add { insert 1 into all }", system)).text).toContain(
+    "all [1,1] {1}",
+  );
+});

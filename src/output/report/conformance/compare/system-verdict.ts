@@ -18,10 +18,17 @@ export function systemChecks(facts: ComparisonReportInput, system: SystemOutcome
   });
   const main = item(`behaves like ${facts.name}`, outcomeOf(facts, system));
   if (system.failure) return [{ ...main, ...(system.failure.span && { place: system.failure.span }) }];
+  const { sampled = [], uncompared = [], assumedValid = [] } = statistics;
+  const omission = (what: string, names: readonly string[], list: string): readonly Checked[] =>
+    names.length === 0
+      ? []
+      : [item(`${what} ${names.join(", ")}`, { verdict: "not requested", reason: `listed in \`${list}\`` })];
   const unanswered = item("answers", { verdict: "not requested", reason: "the definition declares no `answers`" });
   return [
     main,
-    ...assumptionChecks(statistics, item),
+    ...assumptionChecks({ sampled }, item),
+    ...omission("comparison of", uncompared, "uncompared"),
+    ...omission("disabled calls of", assumedValid, "assumeValid"),
     ...(system.coverage.answered.length === 0 ? [unanswered] : []),
     item("races", { verdict: "not checked", reason: "calls did not overlap; use `explore`" }),
   ];
@@ -79,7 +86,7 @@ export const systemSizeText = (outcomes: readonly SystemOutcome[], seconds: numb
 /** The notes that follow the statistics, unless there is a failure. */
 export function systemNotes(
   { statistics, search }: ComparisonReportInput,
-  { coverage }: SystemOutcome,
+  { coverage, partlySeen = [], stopError }: SystemOutcome,
 ): readonly string[] {
   const { tours, answered } = coverage;
   const { isComplete, never } = statistics;
@@ -89,8 +96,11 @@ export function systemNotes(
     coverageText(coverage),
     ...(answered.length > 0 ? [`answers compared: ${answered.join(", ")}`] : []),
     ...(isComplete && tours?.unseenOutcomes
-      ? [`the system never chose ${plural(tours.unseenOutcomes, "outcome")} that the model allows`]
+      ? [
+          `the system never chose ${plural(tours.unseenOutcomes, "outcome")} that the model allows for ${partlySeen.join(", ") || "its start"}`,
+        ]
       : []),
+    ...(stopError ? [`${stopError}; the system may still be running`] : []),
     ...cutNotes(extent),
     ...(isAlone && never.length > 0 ? [`never enabled: ${never.join(", ")}`] : []),
     ...(isAlone ? claimNotes(extent, tours !== undefined) : []),
