@@ -5,8 +5,8 @@
  * @type {import("lockstep").Process}
  */
 const server = {
-  // This server only handles messages. Once it has actions that clients request, require it to perform each enabled one:
-  // matching: "exact",
+  /** If the model gives the server actions, the code must perform each one that is requested and enabled. */
+  matching: "exact",
 
   /** Builds the in-memory state from the disk, which is {} on the first start. */
   recover: (disk) => ({ holder: disk.holder }),
