@@ -71,7 +71,9 @@ export function simulatedRunsContent(runs: SimulatedRuns) {
       : []),
     ...(open === undefined && !failure ? neverTakenNotes(runs) : []),
     ...(result.scope.hasExactWalks && !failure
-      ? ["each seed also had a run that the model drove, in which requests were matched exactly"]
+      ? [
+          `requests were matched exactly only in one further run per seed, which the model drove${result.scope.hasWorkload ? "; the workload's requests were not" : ""}`,
+        ]
       : []),
     ...(failure ? [] : matchingNotes(result)),
     ...outputNotes(checks),
