@@ -21,6 +21,7 @@ import type { CodeNode } from "./code/node.ts";
 import { FewerTimers } from "./fewer-timers.ts";
 import type { Livelock } from "./goal/fault-free-run.ts";
 import { GoalChecker } from "./goal-checker.ts";
+import { findInventedRequest, type InventedRequestResult, startRecording } from "./invented-requests.ts";
 import { type LegacyCounts, type LegacyOptions, LegacyStatistics } from "./legacy-statistics.ts";
 import type { ReadRecorder } from "./memo/read-recorder.ts";
 import { refutationOf, testMerges } from "./merged-states.ts";
@@ -40,7 +41,7 @@ import type { ProtocolWarning } from "./warning.ts";
 
 export interface Exploration extends Omit<Sides, "calls"> {
   readonly recorder: ReadRecorder;
-  readonly protocol: Pick<Protocol, "contract" | "goal" | "output" | "waits">;
+  readonly protocol: Pick<Protocol, "contract" | "goal" | "output" | "waits" | "partial">;
   /** The model with its ghosts and properties. */
   readonly wholeModel: Model;
   /** The limit on product states. By default, `defaultLimits` apply. */
@@ -70,7 +71,7 @@ interface GoalProgress {
   readonly givenUp?: Divergence | undefined;
 }
 
-export interface Compared extends Report, CutSummary {
+export interface Compared extends Report, CutSummary, Pick<InventedRequestResult, "hiddenRequestStates"> {
   /** Whether all product states were explored. */
   readonly isComplete: boolean;
   /**
@@ -91,7 +92,7 @@ export interface Compared extends Report, CutSummary {
 }
 
 /** What one pass has found so far. It is up to date at any moment, because the search may be ended from outside. */
-interface Found {
+interface Found extends Pick<InventedRequestResult, "hiddenRequestStates"> {
   isComplete: boolean;
   isSearched: boolean;
   claims?: ClaimResults;
@@ -249,19 +250,22 @@ class ProductSearch {
   }
 
   *#breadthFirst(first: readonly ProductState[]): Pausable<void> {
-    const { found, explorer } = this.#pass;
+    const { found, explorer, sides } = this.#pass;
     found.divergence = this.#firstErrorOf((node) => runPurityPrecheck(node, this.#search));
     if (found.divergence) return;
     for (const pair of first) explorer.add(pair);
     const search = new BreadthFirstSearch(explorer);
     found.divergence = yield* search.run(() => this.#isAtLimit() || !this.#isPassValid());
     found.isComplete = search.isComplete;
+    if (!found.divergence && this.#isPassValid() && (found.isComplete || this.#search.protocol.partial))
+      Object.assign(found, yield* findInventedRequest(sides, found.isComplete ? undefined : explorer.size));
   }
 
   /** Replays a single path. */
   #replayOnly(path: readonly string[], first: readonly ProductState[]): void {
     const { found, explorer, successors, sides } = this.#pass;
-    const { pairs, divergence } = replayPath(path, first, successors, this.#search.model.machine);
+    const recording = first.map((pair) => startRecording(sides, pair));
+    const { pairs, divergence } = replayPath(path, recording, successors, this.#search.model.machine);
     for (const pair of pairs) explorer.add(pair);
     // The goal check needs the idle steps of the last states.
     if (!divergence && this.#search.protocol.goal) for (const pair of pairs) Array.from(successors.of(pair));

@@ -25,6 +25,8 @@ import {
   type Sides,
   type Successor,
   Successors,
+  startRecording,
+  stopRecording,
   sumOfDeclined,
 } from "../compare/index.ts";
 import { type Call, effectsOf, type Protocol } from "../protocol/definition/index.ts";
@@ -83,6 +85,8 @@ type Choice = (candidates: readonly Reached[]) => Reached | undefined;
 const faultPhaseLength = 3000;
 const maxTime = 10_000;
 const maxSteps = 400;
+/** With more hidden requests in their states, the walks would share few cached steps. */
+const maxRecordedRequests = 2;
 /** The maximum number of further steps for which a walk waits for its long timers, and the steps that follow those. */
 const [maxWaitingSteps, stepsAfterTimers] = [400, 50];
 
@@ -163,7 +167,7 @@ export class ModelWalk {
   *#go(random: Random, choose: Choice): Pausable<WalkOutcome> {
     const { first, successors } = this.#setup;
     if ("pair" in first) return this.#ended(first);
-    let pair = random.pick(first);
+    let pair = startRecording(this.#setup.sides, random.pick(first));
     try {
       for (const [at, node] of this.#setup.sides.nodes.entries())
         this.#checker.recovered(node.me, pair.nodes[at]!.memory, 0);
@@ -193,7 +197,7 @@ export class ModelWalk {
           const { rule, why } = violation;
           return this.#ended({ pair, event: next.event, breach: { rule, why } });
         }
-        pair = next.pair;
+        pair = stopRecording(this.#setup.sides, next.pair, maxRecordedRequests + 1);
         this.#noteExceededTypes(pair);
       }
       const refutation = refutationOf({ pair }, this.#setup.sides);

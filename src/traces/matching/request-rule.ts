@@ -32,8 +32,8 @@ export interface StepInput {
   initiatorOf(step: Step): Initiator;
   /** Whether a step may be a client's request although no client has sent this input. The verdict names such a match. */
   isDoubtful?(step: Step): boolean;
-  /** Whether only a client may start the action, and none has. It then counts even if it is hidden. */
-  isUnrequested?(action: Action): boolean;
+  /** Whether only a client may ask for this hidden step, and none has. It then counts as visible. */
+  isUnrequested?(step: Step): boolean;
 }
 
 export interface RequestSettings {
@@ -104,6 +104,7 @@ export class RequestRule {
   readonly #applies: RequestSettings["applies"];
   readonly #input: StepInput;
   readonly #sequences: Sequences;
+  readonly #allSequences: Sequences;
   readonly #targets: readonly TargetValue[];
   readonly #isInterrupted: boolean;
 
@@ -113,6 +114,7 @@ export class RequestRule {
     this.#applies = settings.applies;
     this.#input = input;
     this.#sequences = sequencesFor(settings.sequences, input.type);
+    this.#allSequences = settings.sequences;
     this.#targets = targets;
     this.#isInterrupted = isInterrupted;
   }
@@ -310,14 +312,22 @@ export class RequestRule {
     return { kind: "rest", own, effect: "overwritten" };
   }
 
+  /** An earlier input may have asked for an action that `sequences` declares. */
+  #isUnrequested(step: Step): boolean {
+    const isDeclared = (items: readonly string[]) => items.some((item) => isNamedBy(item, step.label.action));
+    return this.#input.isUnrequested?.(step) === true && !this.#allSequences.some(isDeclared);
+  }
+
   /** Whether a step is an action that sends a message, sets a timer, changes a compared variable or is unrequested. */
-  #isVisible({ label: { action }, target, sent }: Step, before: State): boolean {
+  #isVisible(step: Step, before: State): boolean {
+    const { label, target, sent } = step;
+    const { action } = label;
     return (
       (action.kind === "action" || action.kind === "step") &&
       (sent.length > 0 ||
-        this.#input.isUnrequested?.(action) ||
         this.#targets.some(({ variable, owner }) => !equal(before.get(variable, owner), target.get(variable, owner))) ||
-        [...summaryOf(action).writes.keys()].some(({ role }) => role === "timer"))
+        [...summaryOf(action).writes.keys()].some(({ role }) => role === "timer") ||
+        this.#isUnrequested(step))
     );
   }
 }

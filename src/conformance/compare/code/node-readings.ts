@@ -25,8 +25,8 @@ export interface ReadingHistory {
   readonly time: number;
   /** The number of nonces that the node has used. */
   readonly nonces: number;
-  /** The hidden actions for which it has accepted a request, in order of name. It may have deferred them. */
-  readonly requested?: readonly string[];
+  /** The ids of the hidden requests that it has accepted, and may have deferred. Undefined unless they are recorded. */
+  readonly requested?: readonly number[] | undefined;
 }
 
 export const nothingRead: ReadingHistory = { time: 0, nonces: 0 };

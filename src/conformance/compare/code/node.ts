@@ -264,9 +264,13 @@ export class CodeNode {
       return state;
     const plain = this.#plainStates.get(state) ?? state;
     if (time === 0 && nonces === 0 && !requested) return plain;
-    const other = this.#intern(`read ${plain.id} ${time} ${nonces} ${requested ?? ""}`, () => ({ ...plain, history }));
+    const other = this.#intern(`read ${plain.id} ${time} ${nonces} ${requested}`, () => ({ ...plain, history }));
     this.#plainStates.set(other, plain);
     return other;
+  }
+
+  withRequested(state: NodeState, requested: ReadingHistory["requested"]): NodeState {
+    return this.withHeld(this.withHistory(this.withHeld(state, []), { ...state.history, requested }), state.held ?? []);
   }
 
   /** The number of messages that the node may hold, or 0 if its code has no `holds`. */
@@ -395,7 +399,10 @@ export class CodeNode {
     const isSilent =
       sent.length + writes.size === 0 &&
       reached.shown.every((value, at) => value !== undefined && equal(value, before.shown[at]!));
-    const noted = isSilent && reached !== before ? this.requests.historyAfter(history, input) : history;
+    const noted =
+      history.requested && (isSilent || this.maxHeld > 0) && !this.isUnchanged(before, reached)
+        ? this.requests.historyAfter(history, input)
+        : history;
     const after = this.withHistory(reached, noted);
     const call = { node: this, before, input };
     const whole = { after, steps, sent, answers, writes, started, asked, call, isSilent };

@@ -1,6 +1,7 @@
 /** Tells what the input of a node's step requests, and which of the node's actions only a client may start. */
 
 import { actionNamedBy } from "../../../base/log/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { equal, type State, type Step, type Value } from "../../../checker/interpreter/index.ts";
 import type { Action } from "../../../language/ir/index.ts";
 import { ConversionError } from "../../../traces/logs/index.ts";
@@ -22,7 +23,6 @@ import {
   type TypedData,
 } from "../../protocol/runtime/index.ts";
 import type { NamedRequest } from "../model/request-status.ts";
-import type { StrictRules } from "../model/strict-rules.ts";
 import { mayBeHidden } from "./hidden-requests.ts";
 import type { NodeReadings, ReadingHistory } from "./node-readings.ts";
 import type { NodeState } from "./node-state.ts";
@@ -40,9 +40,9 @@ const backgroundLabel = "background";
 interface RequestedNode {
   readonly me: NodeContext;
   readonly readings: NodeReadings;
-  readonly rules: StrictRules;
   readonly uncompared: readonly string[];
   readonly uses: readonly string[];
+  keyOf(input: object): string;
   ownInputs(): readonly object[] | undefined;
   isCalled(name: string): boolean;
   actsOn(before: NodeState, input: Input): boolean;
@@ -69,6 +69,13 @@ export class NodeRequests {
   readonly isExact: boolean;
   /** Whether `inputs` lists one that comes from the node itself. */
   readonly hasOwnInputs: boolean;
+  /** The listed actions that may be hidden, unless matching is exact. */
+  readonly recordedActions: readonly Action[];
+  /** Set once a match has tried one of them as a hidden step of another input. */
+  hasAssumedRequest = false;
+  /** The requests that a history can have, by id, and their ids by key. */
+  readonly #recorded: Input[] = [];
+  readonly #recordedIds = new Map<string, number>();
   /** The type of the failure detector's reports. */
   readonly #report: () => string | undefined;
   readonly #hidden: ReadonlySet<string>;
@@ -96,6 +103,9 @@ export class NodeRequests {
     this.#hidden = new Set(actions.filter((one) => mayBeHidden(one, node)).map(({ name }) => name));
     this.#requests = new Map(types?.map((type) => [type, actionNamedBy(String(type), [...this.#actions.keys()])]));
     this.#listed = types && [...this.#requests.values()].filter((name) => name !== undefined);
+    this.recordedActions = actions.filter(
+      ({ name, urgent }) => !this.isExact && !urgent && this.#hidden.has(name) && this.#listed?.includes(name),
+    );
   }
 
   /** Returns what an input requests, if it comes from a client and is named after an action. */
@@ -118,21 +128,17 @@ export class NodeRequests {
 
   mayBeHidden = (action: string): boolean => this.#hidden.has(action);
 
-  /** Returns the request of an input if the model has to take it now or never, even if the code shows no effect. */
-  immediateOf(input: Input): NamedRequest | undefined {
-    if (!this.isExact && (!this.#listed || this.#hidden.size === 0)) return undefined;
-    const request = this.namedBy(input);
-    return request && (this.isExact || (this.#hidden.has(request.action) && this.#node.rules.applies("own-action")))
-      ? request
-      : undefined;
-  }
-
-  /** Returns the history after an input that has changed only what the code does not show. */
+  /** Returns the history after an input that the code has accepted, and may have deferred. */
   historyAfter(history: ReadingHistory, input: Input): ReadingHistory {
     const { requested = [] } = history;
-    const action = this.isExact ? undefined : this.immediateOf(input)?.action;
-    if (action === undefined || requested.includes(action)) return history;
-    return { ...history, requested: [...requested, action].sort() };
+    if (this.isBoot(input) || !this.recordedActions.some((action) => this.#mayRequest(input, action))) return history;
+    const id = cached(this.#recordedIds, this.#node.keyOf(input), () => this.#recorded.push(input) - 1);
+    return requested.includes(id) ? history : { ...history, requested: [...requested, id].sort((a, b) => a - b) };
+  }
+
+  /** A request that names no action may stand for any. */
+  #mayRequest({ type }: Input, { name }: Action): boolean {
+    return type === name || (this.#requests.has(type) && (this.#requests.get(type) ?? name) === name);
   }
 
   /** `state` is a state of the model before the step. Only its clocks are read. */
@@ -144,7 +150,7 @@ export class NodeRequests {
     if (type === serviceEventType)
       return {
         ...this.#serviceEventOf(before, arrivals),
-        isUnrequested: this.#unrequestedIn(before, input, undefined),
+        isUnrequested: this.#unrequestedIn(before, undefined),
       };
     const request = this.#requestOf(before, input, steps, arrivals);
     if (this.isExact) return { type, request, initiatorOf: () => "node" };
@@ -155,22 +161,24 @@ export class NodeRequests {
       type,
       request,
       initiatorOf: (step) => initiatorOf(step.label.action, request, listed, () => isServed(step)),
-      isUnrequested: this.#unrequestedIn(before, input, request),
+      isUnrequested: this.#unrequestedIn(before, request),
       ...(!request && !listed && { isDoubtful: (step: Step) => isUpdate(step.label.action) && isServed(step) }),
     };
   }
 
-  /** A timer or a message may take a hidden request that the code has deferred. A request for another action may not. */
-  #unrequestedIn(
-    { history, memory }: NodeState,
-    input: Input,
-    request: StepInput["request"],
-  ): StepInput["isUnrequested"] {
-    const listed = this.#listed;
-    if (!listed || this.#hidden.size === 0 || request?.isGuessed) return undefined;
-    const mayResume = !this.namedBy(input) || Object(memory)[heldField]?.length > 0;
-    const made = [request?.action, ...((mayResume && history.requested) || [])];
-    return ({ name, urgent }) => !urgent && this.#hidden.has(name) && listed.includes(name) && !made.includes(name);
+  /** Any later step may take a hidden request that the code has accepted, with the same arguments. */
+  #unrequestedIn({ history: { requested } }: NodeState, request: StepInput["request"]): StepInput["isUnrequested"] {
+    if (this.recordedActions.length === 0 || request?.isGuessed) return undefined;
+    const asksFor = (input: Input, { label: { action, parameters } }: Step): boolean => {
+      const given = this.#mayRequest(input, action) && this.#argumentsOf(input, action);
+      return typeof given === "object" && parameters.every(({ name, value }) => equal(given.get(name) ?? value, value));
+    };
+    return (step) => {
+      const { name } = step.label.action;
+      if (name === request?.action || !this.recordedActions.some((one) => one.name === name)) return false;
+      this.hasAssumedRequest = true;
+      return requested !== undefined && !requested.some((id) => asksFor(this.#recorded[id]!, step));
+    };
   }
 
   /** When a disk call or a timer of an async service ends, the service may act on any input that it has not finished. */

@@ -98,6 +98,10 @@ export class ObservableProjection {
     return this.#ghosts ? this.#textOf(state, ({ storage }) => storage !== "ghost") : this.#machine.key(state);
   }
 
+  keyWithout(state: State, ignored: ReadonlySet<Variable>): string {
+    return this.#textOf(state, (variable) => !ignored.has(variable));
+  }
+
   distinct(list: readonly Explained[]): readonly Explained[] {
     if (list.length < 2) return list;
     const known = new Map<string, Explained>();

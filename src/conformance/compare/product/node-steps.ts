@@ -150,10 +150,9 @@ export class NodeSteps {
     // Avoid spreading: this runs for every message in every product state.
     const event = { effects: whole, kind, node, input, readings, opening, received };
     const isIdle = isSame && opening !== "restart" && !model.clocks.postpones(pair.states, node, whole.started);
-    const request = whole.isSilent && !opening ? node.requests.immediateOf(input) : undefined;
+    const request = whole.isSilent && !opening && node.requests.isExact ? node.requests.namedBy(input) : undefined;
     const status = request && requestStatusOf(this.#sides, pair.states, node, request);
-    if (typeof status === "object" && (node.requests.isExact || !isIdle))
-      return [unfollowedSuccessor(pair, event, status)];
+    if (typeof status === "object") return [unfollowedSuccessor(pair, event, status)];
     if (isIdle && status && status !== "disabled") return this.#idleRequest(pair, at, event);
     if (isIdle && (!received || model.leavesNetworkUnchanged(pair.states[0]!, received)))
       return [{ kind: "nothing", event }];
@@ -183,7 +182,7 @@ export class NodeSteps {
     return this.#successorsFor(pair, at, event, result);
   }
 
-  /** Returns the successors for an enabled request that leaves the code as it is. The model may still take its action. */
+  /** Returns the successors for an enabled request that leaves the code as it is, under exact matching. */
   #idleRequest(
     pair: ProductState,
     at: number,
@@ -191,8 +190,7 @@ export class NodeSteps {
   ): readonly Successor[] {
     const { model } = this.#sides;
     const found = model.follow(pair.states, event.node, undefined, event.effects);
-    if (found.length === 0)
-      return [unfollowedSuccessor(pair, event, event.node.requests.isExact ? "divergence" : "nothing")];
+    if (found.length === 0) return [unfollowedSuccessor(pair, event, "divergence")];
     const keys = new Set(pair.states.map((state) => model.projection.key(state)));
     const isSame = found.length === keys.size && found.every(({ state }) => keys.has(model.projection.key(state)));
     return this.#successorsFor(pair, at, event, isSame ? { found: [], why: "nothing" } : { found });

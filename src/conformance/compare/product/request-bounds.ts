@@ -30,7 +30,7 @@ export function requestStatusOf(
     const targets = attempts.flatMap(({ steps }) => steps.map(({ target }) => target));
     if (!targets.some((target) => model.satisfiesConstraints(target)))
       return model.cutCauses.ofConstraints(targets[0]!)!;
-    const side = node.requests.isExact ? declared?.() : undefined;
+    const side = declared?.();
     if (side && requestStatusOf({ model: side }, [side.adopted(state, model.machine)], node, request) !== "enabled")
       return unknownBound;
     status = "enabled";

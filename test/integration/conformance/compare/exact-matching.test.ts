@@ -2,30 +2,13 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { withReplacedCode } from "../../../../src/conformance/compare/index.ts";
-import { lockstep, type Options, type Process, program, simulate } from "../../../../src/index.ts";
+import { lockstep, type Process, program, simulate } from "../../../../src/index.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
 import { inlineModels } from "./inline-model.ts";
+import { listed, verdictOf } from "./strict-verdict.ts";
 
 const modelOf = inlineModels();
 const exact = (process: Process): Process => ({ ...process, matching: "exact" });
-const listed =
-  (...types: string[]) =>
-  () =>
-    types.map((type) => ({ type, from: "client" }));
-
-/** Returns "passes" or the report of a strict check. Both engines and the replay of a failure must agree. */
-async function verdictOf(model: string, Box: Process, options: Options = {}): Promise<string> {
-  const run = (more: Options) =>
-    lockstep(model, { Box }, { strict: true, ...options, ...more }).then(
-      () => ({ message: "passes", replay: undefined }),
-      (error: Error & { replay?: string[] }) => error,
-    );
-  const titleOf = ({ message }: { message: string }) => message.trim().split(/ {4}|\n/)[0];
-  const first = await run({});
-  expect(titleOf(await run({ engine: "interpreter" }))).toBe(titleOf(first));
-  if (first.replay) expect(titleOf(await run({ replay: first.replay }))).toBe(titleOf(first));
-  return first.message.replace(/\s+/g, " ");
-}
 
 describe("exact matching", () => {
   const model = modelOf(`model Fuse
@@ -152,10 +135,10 @@ process Peer as peer { action poke { send Poke to box } }`);
   });
 
   it("is not invented for another request, unless that is declared", async () => {
-    const stale = vault((state, type) => type === "unbar" && state.signed && { state: { ...state, open: true } });
-    expect(await verdictOf(model, stale)).toMatch(/can't unbar.* box.open True False match sign · unbar/);
-    expect(await verdictOf(model, stale, { sequences: [["unbar:", "sign", "unbar"]] })).toBe("passes");
-    expect(await verdictOf(model, stale, { strict: false })).toBe("passes");
+    const unsigned = vault((state, type) => type === "unbar" && { state: { ...state, signed: false, open: true } });
+    expect(await verdictOf(model, unsigned)).toMatch(/can't unbar.* box.open True False match sign · unbar/);
+    expect(await verdictOf(model, unsigned, { sequences: [["unbar:", "sign", "unbar"]] })).toBe("passes");
+    expect(await verdictOf(model, unsigned, { strict: false })).toBe("passes");
   });
 
   it("is not invented for a message", async () => {
