@@ -1,18 +1,37 @@
 /** In a model without time, finds a node that has to take an urgent action, and has nothing pending that could take it. */
-import type { Model } from "../../../language/ir/index.ts";
+import type { Action, Model } from "../../../language/ir/index.ts";
 import type { CodeNode } from "../code/node.ts";
+import type { NodeState } from "../code/node-state.ts";
+import { actionsOfActor } from "../model/request-status.ts";
 import type { Sides, Successor } from "./outcome.ts";
 import type { Divergence, ProductState } from "./product-state.ts";
 import { outstandingActionOf } from "./urgent-steps.ts";
 
-/** Whether a step serves a client's request for an action that is not urgent. No client has to make such a request. */
-export function isOtherRequest({ event, ways }: Extract<Successor, { readonly kind: "pair" | "cut" }>): boolean {
-  if (event?.kind !== "code" || event.node.isCalled(event.input.from)) return false;
-  const { requests } = event.node;
-  const request = requests.namedBy(event.input);
-  if (request) return !requests.isUrgent(request.action);
-  return ways?.every(({ steps: [first] }) => first !== undefined && !first.label.action.urgent) ?? false;
+/**
+ * Whether a step serves a request that no client has to make. Unless matching is exact, code may take urgent actions
+ * when it is polled: by an input that names no action, or whose action is fair or does nothing.
+ */
+export function isOtherRequest(
+  { event, ways }: Extract<Successor, { readonly kind: "pair" | "cut" }>,
+  { machine }: Sides["model"],
+): boolean {
+  if (event?.kind !== "code") return false;
+  const { node, input } = event;
+  const request = node.requests.namedBy(input);
+  if (!request || node.requests.isUrgent(request.action)) return false;
+  if (node.requests.isExact || !ways?.some(({ steps }) => steps.some(({ label }) => label.action.urgent))) return true;
+  const isPoll = ({ id, name, body }: Action): boolean =>
+    name === request.action &&
+    (body.length === 0 ||
+      machine.model.behaviours.fairness.some(
+        ({ family, ofModel }) => !ofModel && family.steps.some(({ action }) => action.id === id),
+      ));
+  return !node.hasUntrackedTimers && actionsOfActor(machine, node, isPoll).length === 0;
 }
+
+/** The search tries few readings, so code that polls for a later time may seem to wait forever. */
+const mayAwaitReading = (node: CodeNode, { timers }: NodeState): boolean =>
+  node.readings.tried.size > 0 && (timers.length > 0 || node.hasUntrackedTimers || node.requests.hasOwnInputs);
 
 /** Whether something other than its own timers may wake the node later. */
 const mayBeWoken = (node: CodeNode, { actions, variables }: Model): boolean =>
@@ -23,7 +42,7 @@ const mayBeWoken = (node: CodeNode, { actions, variables }: Model): boolean =>
 
 /** `active` has the nodes that can make progress by themselves. `isDeadlock` says that only a crash can happen. */
 export function stalledIn(
-  { nodes, model }: Sides,
+  { nodes, model, declared }: Sides,
   pair: ProductState,
   active: ReadonlySet<CodeNode>,
   isDeadlock: boolean,
@@ -33,9 +52,13 @@ export function stalledIn(
     if (!pair.nodes[at]!.up || active.has(node) || model.isByzantine(pair.states[0]!, node)) continue;
     const { isExact } = node.requests;
     if (!isExact && !isDeadlock && (node.hasUntrackedTimers || mayBeWoken(node, machine.model))) continue;
-    const actions = pair.states.map((state) => outstandingActionOf(machine, state, node));
-    if (!actions.includes(undefined) && (isExact || rules.applies("urgent-action")))
-      return { pair, overdue: { node, action: actions[0]! } };
+    if (!isExact && (mayAwaitReading(node, pair.nodes[at]!) || pair.nodes[at]!.held)) continue;
+    const actions = pair.states.map((state) => outstandingActionOf(model, state, node));
+    if (actions.includes(undefined)) continue;
+    // A walk raises the bounds, but the code may stop at those that it was told.
+    const side = declared?.();
+    if (side && !pair.states.every((state) => outstandingActionOf(side, side.adopted(state, machine), node))) continue;
+    if (isExact || rules.applies("urgent-action")) return { pair, overdue: { node, action: actions[0]! } };
   }
   return undefined;
 }

@@ -232,7 +232,7 @@ export class Successors {
     if (!this.hasUrgent || (successor.kind !== "pair" && successor.kind !== "cut")) return false;
     if (trigger.kind !== "start" && trigger.kind !== "input" && trigger.kind !== "timer") return false;
     const { nodes, model } = this.#sides;
-    const isRequest = trigger.kind === "input" && isOtherRequest(successor);
+    const isRequest = trigger.kind === "input" && isOtherRequest(successor, model);
     if (!this.#isTimed) {
       if (isRequest || successor.kind === "cut" || trigger.kind === "start") return !isRequest;
       return successor.pair.nodes[at] !== pair.nodes[at] || successor.ways.some(({ steps }) => steps.length > 0);
