@@ -680,6 +680,8 @@ export declare function load(model: string | URL | ModelText, options?: LoadOpti
 export interface LockstepResult extends Report, SearchExtent, WithChecks, WithAcceptedWarnings {
   /** The values that the searches tried for each of the code's `readings`. Absent if it has none. */
   readonly readings?: readonly ReadingDomain[];
+  /** What the check of a `system` has covered; with several searches, the first. The result's own `pairs` then counts positions. */
+  readonly system?: SystemCoverage;
   /** The statistics of each named search, if the `search` option selected any. */
   readonly searches?: {
     readonly [name: string]: Report & SearchExtent;
@@ -687,7 +689,8 @@ export interface LockstepResult extends Report, SearchExtent, WithChecks, WithAc
 }
 /**
  * Checks that an implementation conforms to a model, by exploring every state that the two can reach together. The code
- * implements its processes. The model supplies the network, the faults, and every process type that has no code.
+ * implements its processes. The model supplies the network, the faults, and every process type that has no code. A
+ * definition with `system` is tested instead, by tours of the model.
  *
  * The promise rejects if the code takes a step that the model does not allow, or if anything remains undecided. The
  * error's message shows a shortest counterexample, and its `replay` property can be passed back as an option, together
@@ -701,7 +704,7 @@ export interface LockstepResult extends Report, SearchExtent, WithChecks, WithAc
  * @example
  * test("the server conforms to its model", () => lockstep("lock.spec", { Server: server }));
  */
-export declare function lockstep<Kinds = UntypedKinds>(of: string | URL | Model<Kinds> | Protocol<Kinds>, processes?: ProcessesOf<NoInfer<Kinds>>, options?: Options): Promise<LockstepResult>;
+export declare function lockstep<Kinds = UntypedKinds>(of: string | URL | Model<Kinds> | Protocol<Kinds> | SystemDefinition, processes?: ProcessesOf<NoInfer<Kinds>>, options?: Options): Promise<LockstepResult>;
 /** How far a lock-step search got within its bounds. */
 export interface SearchExtent {
   /** The bounds that cut steps, starting with the one that cut the most. Their `steps` add up to `cut`. */
@@ -844,6 +847,8 @@ export interface SimulateResult extends Assumptions, WithAcceptedWarnings {
  * @example
  * test("the lock survives faults", () => simulate(protocol, { seeds: 1000 }));
  */
+export declare function simulate(protocol: Protocol | SystemDefinition, options?: SimulateOptions): Promise<SimulateResult & WithChecks>;
+/** Simulates a protocol. This signature comes last, so that `Parameters<typeof simulate>[0]` is `Protocol`. */
 export declare function simulate(protocol: Protocol, options?: SimulateOptions): Promise<SimulateResult & WithChecks>;
 /** A state of a model as plain data: numbers, strings, arrays and objects, encoded as in logs. */
 export interface ModelState {
@@ -1234,6 +1239,8 @@ export interface Options {
    * Replay this one trace instead of searching, with one string per event, as written by `check compare --test-out`.
    */
   readonly replay?: readonly string[];
+  /** For a definition with `system`: the seed that orders its calls (default 1). */
+  readonly seed?: number;
   /** The format version of `replay`, as written by `--test-out`. */
   readonly replayFormat?: string;
   /**
@@ -1290,6 +1297,11 @@ export type Process<K extends Kind = Untyped, O extends Extensions = object> = W
    */
   readonly assumeValid?: readonly string[];
   /**
+   * With `"exact"`, an enabled request must take its action, once and with its arguments, and a disabled one must change
+   * nothing. Only urgent actions may follow. By default, the code may decline any request, and further actions are inferred.
+   */
+  readonly matching?: "exact";
+  /**
    * Returns the input with which a failure detector reports that the node `failed` is down. The model's action of the
    * same name determines when it may arrive.
    */
@@ -1329,7 +1341,7 @@ export interface Processes {
  * @example
  * export default { model: "lock.spec", processes: { Server: server } } satisfies Protocol;
  */
-export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal" | "search" | "engine" | "maxMemory"> {
+export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal" | "search" | "engine" | "maxMemory" | "seed"> {
   /**
    * The model file, resolved against the definition's folder and the folders above it, or the typed model that
    * `check types` generates.
@@ -1599,6 +1611,81 @@ export interface Step<K extends Kind = Untyped, O extends Extensions = object> {
    * these if they are given.
    */
   readonly action?: OneOrMany<K["actions"]>;
+}
+/**
+ * How to start, call and observe a real system. Every function may be async, and may do I/O. Calls never overlap.
+ *
+ * After a call, the system must show the result of that action, taken once with those arguments. If the action is
+ * disabled, it must show no change.
+ *
+ * @example
+ * const system: System<Account> = {
+ *   start: () => new Account(),
+ *   actions: { login: (account, { correct }) => account.login(correct ? "secret" : "guess") },
+ *   shows: (account) => ({ locked: account.isLocked }),
+ *   uncompared: ["misses"],
+ * };
+ */
+export interface System<Instance = any> {
+  /** Creates a new system in its initial state, for one run. It gets the values of the model's parameters. */
+  start(parameters: NodeContext["parameters"]): Instance | PromiseLike<Instance>;
+  /**
+   * A handler for each action and fault, which gets the action's arguments by name. An `urgent` action without a handler
+   * is one that the system takes by itself. An exception fails the check, so catch those that mean a refusal.
+   */
+  readonly actions: {
+    readonly [action: string]: (instance: Instance, args: any) => unknown;
+  };
+  /** Returns the value of each variable of the model, except for ghosts and those in `uncompared` and `answers`. */
+  shows?(instance: Instance): object | PromiseLike<object>;
+  /** Releases the system at the end of each run, also after a failure or an interrupt. */
+  stop?(instance: Instance): unknown;
+  /** The variables that the system does not show. */
+  readonly uncompared?: readonly string[];
+  /**
+   * The variables that hold answers. The handler of an action that assigns one must return the assigned value, or the
+   * variable's initial value if the action is disabled or skips the assignment.
+   */
+  readonly answers?: readonly string[];
+  /** The actions to call only when they are enabled. */
+  readonly assumeValid?: readonly string[];
+  /** The time limit of each call of these functions, in milliseconds (default 10,000). */
+  readonly timeout?: number;
+  /** How long after a call the system may need to show its effect, in milliseconds (default 0). */
+  readonly settle?: number;
+  /** The number of random calls that `compare` makes after its tours (default 2,000). */
+  readonly randomCalls?: number;
+}
+/** What a check of a real system has covered. */
+export interface SystemCoverage {
+  readonly method: "tours" | "walks" | "replay";
+  /** The seed of the tours, of the failing walk, or else of the first walk. */
+  readonly seed: number;
+  /** How often the system was started, and how often a handler was called. Shrinking does not count. */
+  readonly runs: number;
+  readonly calls: number;
+  /** The actions whose answers were compared. */
+  readonly answered: readonly string[];
+  readonly tours?: {
+    /** The positions that the system reached. A position is the set of model states that explain a run so far. */
+    readonly positions: number;
+    /** The calls that are possible at these positions, by whether the model enables them. */
+    readonly enabled: number;
+    readonly disabled: number;
+    /** The pairs of a call and an action before it that the tours must try, and how many of these are left. */
+    readonly pairs: number;
+    readonly untried: number;
+    /** The outcomes that the model allows, but that the system never chose. */
+    readonly unseenOutcomes: number;
+  };
+}
+/** A definition with a real system in place of `processes`. */
+export interface SystemDefinition<Instance = any> extends Pick<Protocol<any>, (typeof sharedProperties)[number]> {
+  readonly system: System<Instance>;
+  /** Named searches, each of which adjusts these settings. */
+  readonly searches?: {
+    readonly [name: string]: Pick<Search, "config" | "set" | "maxStates" | "unchecked">;
+  };
 }
 /**
  * Records the effects of one handler, in program order. Its functions may be destructured, as in
@@ -2273,6 +2360,7 @@ interface AnyProcess {
   step(state: any, input: any, me: any): OneOrMany<object> | undefined;
   readonly also?: readonly string[];
   readonly inputs?: (me: any) => readonly object[];
+  readonly matching?: string;
   readonly assumeValid?: readonly string[];
   readonly readings?: Readings | ((me: any) => Readings);
   readonly detector?: (failed: any) => Typed;
@@ -2299,6 +2387,8 @@ type SendOf<K extends Kind, O extends Extensions> = K["sends"] | (O extends {
 type TimerOf<I> = I extends Typed ? Omit<I, "from"> & {
   readonly after: number | string | readonly [from: number, to: number] | null;
 } : never;
+/** The properties that mean the same with `system` as with `processes`. */
+declare const sharedProperties: readonly ["model", "config", "set", "runs", "sizes", "values", "unchecked", "maxStates", "maxMatchStates", "strict"];
 interface OutcomeBase {
   /** `bounded` covers the schedules within `delays`, `random` is a sample of the schedules, and `replay` is a single one. */
   readonly mode: "exhaustive" | "bounded" | "random" | "replay";
@@ -2444,6 +2534,8 @@ interface ExampleStep {
   readonly line?: number;
   /** The original line. */
   readonly text?: string;
+  /** The event's time in milliseconds, if its line has events with different times. */
+  readonly time?: number;
 }
 /** An implementation of a process type, which may accept more inputs and have a different state. */
 interface ProcessFor<K extends Kind> {
@@ -2453,6 +2545,7 @@ interface ProcessFor<K extends Kind> {
   readonly inputs?: (me: any) => readonly object[];
   readonly readings?: Readings | ((me: any) => Readings);
   holds?(state: any): readonly object[];
+  readonly matching?: string;
   readonly maxHeld?: number;
   readonly uses?: readonly string[];
   readonly uncompared?: readonly string[];

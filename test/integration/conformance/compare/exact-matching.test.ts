@@ -228,3 +228,13 @@ process Box as box {
     '"declinedRequests":[{"process":"Box","action":"dim","declined":1,"hidden":0}]',
   );
 });
+
+it("does not let a timer repeat a request", async () => {
+  const model = modelOf("model Till\nprocess Box as box {\n volatile n: 0..2 = 0\n action add when n < 2 { n += 1 } }");
+  const till = exact({
+    recover: () => ({ n: 0 }),
+    step: ({ n }, { type }) =>
+      type === "add" && n < 2 ? { state: { n: n + 1 }, later: { type: "add", after: 10 } } : undefined,
+  });
+  expect(await verdictOf(model, till)).toContain("only a request can take");
+});
