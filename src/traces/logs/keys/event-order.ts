@@ -9,7 +9,7 @@
  *
  * A batch is one sequence, in the order of its times, until `withSplitBatches` makes each of its events a line.
  */
-import { cached } from "../../../base/support/index.ts";
+import { cached, groupBy } from "../../../base/support/index.ts";
 import type { KeyEvent } from "./key-event.ts";
 
 /** The slack that allows only the sorted order, even among equal ranks. */
@@ -70,13 +70,14 @@ export class EventOrder {
   #lowestVersions: readonly number[] | undefined;
   readonly #logged: readonly KeyEvent[];
   readonly #allowsRedelivery: boolean;
-  readonly #splitsBatches: boolean;
+  /** The events that count as lines of their own. */
+  readonly #split: ReadonlySet<KeyEvent> | undefined;
 
   /** `logged` is in the order of the files and their lines. `allowsRedelivery` adds to the possible copies. */
-  constructor(logged: readonly KeyEvent[], allowsRedelivery = false, splitsBatches = false) {
+  constructor(logged: readonly KeyEvent[], allowsRedelivery = false, split?: ReadonlySet<KeyEvent>) {
     this.#logged = logged;
     this.#allowsRedelivery = allowsRedelivery;
-    this.#splitsBatches = splitsBatches;
+    this.#split = split;
     const { time, sequence } = logged[0]!;
     const hasVersions = logged.every(({ version }) => version !== undefined);
     this.by = hasVersions ? "version" : time !== undefined ? "time" : "entry";
@@ -105,10 +106,16 @@ export class EventOrder {
 
   /** The orders of the same events if those of a batch count as separate lines. Undefined if that adds no order. */
   withSplitBatches(): EventOrder | undefined {
-    const isLinked = ({ isBatched, sequence }: KeyEvent, index: number) =>
-      isBatched && sequence === undefined && this.#continuesLine(index);
+    // Only this key's own times count, so that no other key changes its verdict.
+    const lines = groupBy(
+      this.#logged.filter(({ isBatched }) => isBatched),
+      ({ file, entry }) => `${entry} ${file.path}`,
+    );
+    const split = new Set([...lines.values()].filter((line) => line.some(({ time }) => time !== line[0]!.time)).flat());
+    const isLinked = (event: KeyEvent, index: number) =>
+      split.has(event) && event.sequence === undefined && this.#continuesLine(index);
     return this.by === "time" && this.events.some(isLinked)
-      ? new EventOrder(this.#logged, this.#allowsRedelivery, true)
+      ? new EventOrder(this.#logged, this.#allowsRedelivery, split)
       : undefined;
   }
 
@@ -258,7 +265,7 @@ export class EventOrder {
 
   #continuesLine(index: number): boolean {
     const [before, event] = [this.events[index - 1], this.events[index]];
-    if (this.#splitsBatches && event?.isBatched) return false;
+    if (event && this.#split?.has(event)) return false;
     return before?.entry === event?.entry && before?.file === event?.file;
   }
 }

@@ -38,3 +38,8 @@ it("shows the time of each event instead of the batch, and the lag that it needs
   expect(report).not.toContain("batch");
   expect(failures[0]!.example.steps.at(-1)).toMatchObject({ time: 10, text: expect.stringContaining("batch") });
 });
+
+it("keeps that order whatever the times of other keys in the line", async () => {
+  const read = () => [...eventsOf("a", "create:5@0 ship@0 pay:5@0"), ...eventsOf("b", "create:5@1")] as never;
+  expect(outcomes(await checkLines([""], { lag: 0, read }))).toMatchObject({ a: "rejected" });
+});
