@@ -136,8 +136,9 @@ export class NodeRequests {
     return requested.includes(id) ? history : { ...history, requested: [...requested, id].sort((a, b) => a - b) };
   }
 
-  /** A request that names no action may stand for any. */
-  #mayRequest({ type }: Input, { name }: Action): boolean {
+  /** A request that names no action may stand for any, and so may a timer, as `autosave` does for `save`. */
+  #mayRequest({ type, from }: Input, { name }: Action): boolean {
+    if (this.#node.isCalled(from) && !this.#actions.has(type)) return true;
     return type === name || (this.#requests.has(type) && (this.#requests.get(type) ?? name) === name);
   }
 

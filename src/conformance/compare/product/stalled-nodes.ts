@@ -1,11 +1,15 @@
 /** In a model without time, finds a node that has to take an urgent action, and has nothing pending that could take it. */
+
+import type { State } from "../../../checker/interpreter/index.ts";
 import type { Action, Model } from "../../../language/ir/index.ts";
+import { summaryOf } from "../../../traces/matching/index.ts";
 import type { CodeNode } from "../code/node.ts";
 import type { NodeState } from "../code/node-state.ts";
 import { actionsOfActor } from "../model/request-status.ts";
+import type { ModelSide } from "./model-side.ts";
 import type { Sides, Successor } from "./outcome.ts";
 import type { Divergence, ProductState } from "./product-state.ts";
-import { outstandingActionOf } from "./urgent-steps.ts";
+import { isVisibleStep, urgentStepsOf } from "./urgent-steps.ts";
 
 /**
  * Whether a step serves a request that no client has to make. Unless matching is exact, code may take urgent actions
@@ -61,4 +65,28 @@ export function stalledIn(
     if (isExact || rules.applies("urgent-action")) return { pair, overdue: { node, action: actions[0]! } };
   }
   return undefined;
+}
+
+/** Widened types can make a chain of hidden steps endless. */
+const maxHiddenStates = 1000;
+
+/** Returns an urgent action that the code has evidently not taken. It may have taken any whose effects are hidden. */
+export function outstandingActionOf(model: ModelSide, start: State, node: CodeNode): Action | undefined {
+  const { machine } = model;
+  const { requests } = node;
+  // By default, the code may decline a request, and need not repeat a send forever.
+  const isRequired = (action: Action): boolean =>
+    requests.isExact || (!requests.isForClients(action) && summaryOf(action).writes.size > 0);
+  const reached = new Map([[machine.key(start), start]]);
+  let outstanding: Action | undefined;
+  for (const state of reached.values()) {
+    const steps = urgentStepsOf(machine, state, node, isRequired).filter(
+      ({ target }) => model.satisfiesConstraints(target) && machine.key(target) !== machine.key(state),
+    );
+    if (steps.length === 0 || reached.size > maxHiddenStates) return undefined;
+    for (const step of steps)
+      if (isVisibleStep(machine, node, state, step)) outstanding ??= step.label.action;
+      else reached.set(machine.key(step.target), step.target);
+  }
+  return outstanding;
 }

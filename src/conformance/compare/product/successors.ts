@@ -25,7 +25,7 @@ import {
 } from "./outcome.ts";
 import type { Divergence, ProductState } from "./product-state.ts";
 import { roundsOf } from "./rounds.ts";
-import { isOtherRequest, stalledIn } from "./stalled-nodes.ts";
+import { isOtherRequest, outstandingActionOf, stalledIn } from "./stalled-nodes.ts";
 
 /** An event that happens to one node. */
 export type Trigger =
@@ -45,6 +45,9 @@ export interface Triggers {
 const crash: Trigger = { kind: "crash" };
 const start: Trigger = { kind: "start" };
 export const restart: Trigger = { kind: "restart" };
+
+/** A timer that counts has no cycle, and its search ends at a limit. */
+const maxOwnStates = 200;
 
 export class Successors {
   /** Whether the model has urgent actions. */
@@ -235,6 +238,7 @@ export class Successors {
     const isRequest = trigger.kind === "input" && isOtherRequest(successor, model);
     if (!this.#isTimed) {
       if (isRequest || successor.kind === "cut" || trigger.kind === "start") return !isRequest;
+      if (nodes[at]!.requests.isExact) return this.#mayCatchUp(successor, at);
       return successor.pair.nodes[at] !== pair.nodes[at] || successor.ways.some(({ steps }) => steps.length > 0);
     }
     const isOfModel =
@@ -247,6 +251,30 @@ export class Successors {
     if (isUrgent || successor.kind === "cut") return isUrgent ?? true;
     const isForced = trigger.kind === "start" || isOfModel;
     return isForced && successor.pair.nodes[at] !== pair.nodes[at];
+  }
+
+  /** Whether a node's own steps, from `first` on, lead to its urgent action. A mere heartbeat only goes round in a cycle. */
+  #mayCatchUp(first: Successor, at: number): boolean {
+    const { nodes, model } = this.#sides;
+    const node = nodes[at]!;
+    const seen = new Set<NodeState>();
+    const queue = [first];
+    for (const successor of queue) {
+      if (successor.kind === "nothing") continue;
+      // The search itself reports a cut or a divergence.
+      if (successor.kind !== "pair" || seen.size > maxOwnStates) return true;
+      const { pair, ways } = successor;
+      const own = pair.nodes[at]!;
+      if (!own.up) continue;
+      if (ways.some(({ steps }) => steps.some(({ label }) => label.action.urgent))) return true;
+      if (pair.states.some((state) => !outstandingActionOf(model, state, node))) return true;
+      if (seen.has(own)) continue;
+      seen.add(own);
+      for (const trigger of this.triggersOf(pair, at).last)
+        if (trigger.kind !== "input" || !node.requests.namedBy(trigger.input))
+          queue.push(...this.after(pair, at, trigger));
+    }
+    return false;
   }
 
   /** Starts a node. This may happen at any time, because what the others do first may matter. */

@@ -238,3 +238,43 @@ it("does not let a timer repeat a request", async () => {
   });
   expect(await verdictOf(model, till)).toContain("only a request can take");
 });
+
+it("lets a chain of timers take an urgent action, but does not wait for a mere heartbeat", async () => {
+  const model = modelOf(`model Bell
+process Box as box {
+  volatile due: Bool = False
+  action press when not due { due := True }
+  urgent action ring when due { due := False }
+}`);
+  const later = { type: "beat", after: 10 };
+  const bell = (ringsAt: number) =>
+    exact({
+      recover: () => ({ due: false, beats: 0 }),
+      step({ due, beats }, { type }) {
+        if (type === "beat") return { state: { due: due && beats !== ringsAt, beats: (beats + 1) % 3 }, later };
+        return type === "start" ? { later } : type === "press" ? { state: { due: true, beats } } : undefined;
+      },
+    });
+  expect(await verdictOf(model, bell(2))).toBe("passes");
+  expect(await verdictOf(model, bell(3))).toContain("ring is enabled here");
+});
+
+it("lets a timer take a hidden request under the default rule", async () => {
+  const model = modelOf(`model Note
+process Box as box {
+  volatile saved: Bool = False
+  volatile closed: Bool = False
+  action save { saved := True }
+  action close when saved { closed := True }
+}`);
+  const note: Process = {
+    uncompared: ["saved"],
+    inputs: listed("save", "close"),
+    recover: () => ({ saved: false, closed: false }),
+    step({ saved, closed }, { type }) {
+      if (type === "start") return { later: { type: "autosave", after: 10 } };
+      return { state: type === "close" ? { saved, closed: saved } : { saved: true, closed } };
+    },
+  };
+  expect(await verdictOf(model, note)).toBe("passes");
+});
