@@ -36,9 +36,14 @@ const watchdog = `
     ${terminateMainThread("parentPort.postMessage(call)")}
   }, ${tickMilliseconds});`;
 
+/** An exit would skip `stop`, and a test runner would take the code 0 for a pass. */
+function refuseExit(code?: unknown): never {
+  throw new Error(`process.exit(${code ?? ""}) was called`);
+}
+let [openGuards, realExit] = [0, process.exit];
+
 export class NodeCallGuard implements CallGuard {
   readonly now = now;
-  onExit: (() => void) | undefined;
   readonly #timeout: number;
   readonly #supervisor: Supervisor;
   readonly #running = new Int32Array(new SharedArrayBuffer(4));
@@ -52,7 +57,8 @@ export class NodeCallGuard implements CallGuard {
   constructor(timeout: number, supervisor: Supervisor) {
     this.#timeout = timeout;
     this.#supervisor = supervisor;
-    process.on("uncaughtException", this.#onUncaught).on("unhandledRejection", this.#onUncaught).on("exit", this.#exit);
+    process.on("uncaughtException", this.#onUncaught).on("unhandledRejection", this.#onUncaught);
+    if (openGuards++ === 0) [realExit, process.exit] = [process.exit, refuseExit];
     if (process.listenerCount("SIGHUP") === 0) process.on("SIGHUP", this.#hangUp);
     // A debugger may pause a call for any time.
     if (!isMainThread || !process.features.inspector || process.getBuiltinModule("node:inspector").url()) return;
@@ -68,8 +74,6 @@ export class NodeCallGuard implements CallGuard {
 
   /** A closed terminal must stop the system too. */
   readonly #hangUp = (): void => void process.kill(process.pid, "SIGTERM");
-
-  readonly #exit = (): void => this.onExit?.();
 
   async call<T>(work: () => T | PromiseLike<T>, options: CallOptions = {}): Promise<CallResult<T>> {
     const result = await this.#race(work, options);
@@ -130,7 +134,8 @@ export class NodeCallGuard implements CallGuard {
 
   close(): void {
     process.off("uncaughtException", this.#onUncaught).off("unhandledRejection", this.#onUncaught);
-    process.off("exit", this.#exit).off("SIGHUP", this.#hangUp);
+    if (--openGuards === 0) process.exit = realExit;
+    process.off("SIGHUP", this.#hangUp);
     // See `terminateMainThread` for why such a thread must stay alive.
     if (this.#hasTerminated) this.#watchdog?.unref();
     else void this.#watchdog?.terminate();

@@ -15,11 +15,12 @@ import type { Output } from "../output/report/index.ts";
 import type { JobQueue } from "../queue/job-queue.ts";
 import { cancellable } from "./cancellable.ts";
 import { commandAsStarted } from "./command-name.ts";
-import { exitAfterVerdict, withDeadline } from "./deadline.ts";
+import { withDeadline } from "./deadline.ts";
 import { freeMemory } from "./free-memory.ts";
 import { type InputFiles, noteInput } from "./input-files.ts";
 import { onInterrupt } from "./interrupts.ts";
 import { addressSpaceLimit, cpuQuota } from "./kernel-limits.ts";
+import { containLeftovers } from "./leftovers.ts";
 import type { Snapshot } from "./spool.ts";
 import { reserveOutput, standardStream } from "./standard-stream.ts";
 import { tuneForConformance } from "./startup/inlining-budget.ts";
@@ -49,8 +50,8 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
   snapshot?(path: string, stop?: () => string | undefined): Promise<Snapshot | ReadFailure>;
   /** Awaits `work`, and abandons it after `milliseconds`, which may be infinite. Absent in hosts with a fake clock. */
   withDeadline?<T>(work: () => Promise<T>, milliseconds: number): Promise<CancellableResult<T>>;
-  /** Ends the process after the verdict, even if the user's code has left sockets or timers open. */
-  exitAfterVerdict?(): void;
+  /** Ends the process after the verdict, even if the user's code has left sockets or timers open, and reports their errors. */
+  containLeftovers?(): void;
   /** Sends what the user's code prints to `errors`, so that `output` has only the command's own text. */
   reserveOutput?(): void;
   /** Makes SIGTERM an interrupt; it otherwise ends the process. Absent in hosts without signals. */
@@ -154,7 +155,7 @@ export function createHost(entry: string): Host {
     yieldToEventLoop: () => new Promise((resolve) => setImmediate(resolve)),
     cancellable,
     withDeadline,
-    exitAfterVerdict,
+    containLeftovers,
     reserveOutput,
     tuneForConformance,
     // Node's options may change how code loads, or attach a debugger.

@@ -72,7 +72,8 @@ export class Driver {
     }
     const { stopError } = this;
     if (cause) return { calls, cause, ...(stopError && { stopError }) };
-    if (stopError) throw new SetupError(stopError, "the system may still be running");
+    if (stopError)
+      throw new SetupError(stopError, "the run had passed until then; check whether the system is still running");
     return undefined;
   }
 
@@ -87,17 +88,13 @@ export class Driver {
     const start = async () => ({ instance: await this.#system.start(parametersOf(this.#positions.machine.model)) });
     let starting: ReturnType<typeof start> | undefined;
     const result = await this.#guard.call(() => (starting = start()), { mustFinish: true });
-    if ("value" in result) {
-      this.#guard.onExit = () => this.#system.stop?.(result.value.instance);
-      return result.value;
-    }
+    if ("value" in result) return result.value;
     // A start that is merely late gets the same time again, so that its system can be stopped.
     await this.#guard.call(() => starting?.then(({ instance }) => this.#system.stop?.(instance)), { mustFinish: true });
     throw new SetupError(callErrorText("`start`", result, this.#system), unstartedHint);
   }
 
   async #stop(instance: unknown): Promise<string | undefined> {
-    this.#guard.onExit = undefined;
     const result = await this.#guard.call(() => this.#system.stop?.(instance), { mustFinish: true });
     return "value" in result ? undefined : callErrorText("`stop`", result, this.#system);
   }

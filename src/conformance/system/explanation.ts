@@ -42,6 +42,9 @@ interface Mismatch extends Slot {
   readonly expected: Value;
 }
 
+const uncaughtNote =
+  "its cause may be an earlier call or run, or other code in this process; with `settle`, each call waits for its own errors";
+
 export function explainFailure(shrunk: ShrunkRun, positions: Positions, system: System): SystemFailure {
   const { run, repeats, failures } = shrunk;
   const { rule, span, title, notes, candidate, differences = [] } = endingOf(run, positions, system);
@@ -92,8 +95,9 @@ function endingOf({ calls, cause }: FailedRun, positions: Positions, system: Sys
     cause.kind === "handler"
       ? callErrorText(`the handler of ${name}`, cause.result, system)
       : `after ${name}, ${callErrorText("`shows`", cause.result, system)}`;
-  if (!last || steps.length > 0 || cause.kind === "shows" || "uncaught" in cause.result)
-    return { rule: "rejected-code", span: last?.call.handled.action.span, title, notes: [], candidate };
+  const notes = "uncaught" in cause.result ? [{ label: "note", text: uncaughtNote }] : [];
+  if (!last || steps.length > 0 || cause.kind === "shows" || !("error" in cause.result))
+    return { rule: "rejected-code", span: last?.call.handled.action.span, title, notes, candidate };
   const { text, span } = refusalOf(last.call, previous.state, positions);
   const hint = `if this is how the system refuses a call, handle that in the handler; if the call must not be made, list \`${last.call.handled.action.name}\` in \`assumeValid\``;
   return { rule: "rejected-code", span, title, notes: [why(text, span), { label: "hint", text: hint }], candidate };
@@ -142,6 +146,7 @@ function differenceEnding(
   ];
   const state: State = {
     get(variable, owner) {
+      if (variable.role !== "field") return nearest.state.get(variable, owner);
       const at = binding.compared.findIndex((one) => one.variable === variable && one.owner === owner);
       const observed = variable === call?.handled.answer ? observation.answer : observation.view?.[at];
       return modelValue(observed) ?? nearest.previous!.state.get(variable, owner);

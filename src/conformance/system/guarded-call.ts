@@ -23,8 +23,6 @@ export interface CallOptions {
 export interface CallGuard {
   call<T>(work: () => T | PromiseLike<T>, options?: CallOptions): Promise<CallResult<T>>;
   now(): number;
-  /** Called if the process exits during the check. */
-  onExit: (() => void) | undefined;
 }
 
 export const defaultTimeout = 10_000;

@@ -90,7 +90,10 @@ export class ObservationReader {
     for (const name of isRecord(holder) ? Object.keys(holder) : []) {
       const variable = variables.find((one) => one.name === name);
       if (!variable && !owners.includes(name)) {
-        const hint = suggestion(name, [...owners, ...variables.map((one) => one.name)]);
+        const hint = suggestion(name, [
+          ...owners,
+          ...variables.flatMap((one) => (one.storage === "ghost" || answers.includes(one) ? [] : one.name)),
+        ]);
         throw new SetupError(`\`shows\` returned the unknown name \`${name}\``, hint);
       }
       if (variable && (answers.includes(variable) || (variable.storage === "ghost" && !uncompared.includes(variable))))

@@ -1,9 +1,12 @@
 /** Counts what the runs of a system have done, for the verdict. */
+
 import { cached } from "../../base/support/index.ts";
 import type { Machine } from "../../checker/interpreter/index.ts";
 import type { Action, Bound, Property } from "../../language/ir/index.ts";
 import type { Call } from "./calls.ts";
 import type { RunListener } from "./driver.ts";
+import { showsView } from "./observation.ts";
+import type { View } from "./positions.ts";
 
 export class Tally {
   runs = 0;
@@ -17,7 +20,7 @@ export class Tally {
   /** Whether an answer was compared, or the system has shown a change. Otherwise, empty handlers would pass too. */
   hasSeenEffect = false;
   readonly #machine: Machine;
-  #firstAppearance = "";
+  #firstView: View = [];
 
   constructor(machine: Machine) {
     this.#machine = machine;
@@ -30,10 +33,10 @@ export class Tally {
     this.cutActions.set(action, bound);
   };
 
-  add(...[{ candidates, appearance }, last]: Parameters<RunListener>): void {
+  add(...[{ candidates, view, answer }, last]: Parameters<RunListener>): void {
     if (last) this.calls++;
-    else this.#firstAppearance = appearance;
-    this.hasSeenEffect ||= appearance !== this.#firstAppearance;
+    else this.#firstView = view;
+    this.hasSeenEffect ||= answer !== undefined || !showsView(this.#firstView, { view });
     const steps = candidates.flatMap((one) => one.steps);
     for (const action of new Set(steps.map(({ label }) => label.action)))
       this.taken.set(action, (this.taken.get(action) ?? 0) + 1);

@@ -95,3 +95,8 @@ it("keeps the system's output out of the JSON", async () => {
   const { stdout, stderr } = (await shelf("() => console.log('hello')")).node(`${cli} compare changed.mjs --json`);
   expect([JSON.parse(stdout).exit, stderr]).toEqual([12, expect.stringContaining("hello")]);
 });
+
+it("fails a test whose system exits the process", async () => {
+  const { status, stderr } = (await shelf("() => process.exit(0)")).node("call.mjs", "1");
+  expect([status, stderr]).toEqual([1, expect.stringMatching(/stopped.*process\.exit\(0\)/s)]);
+});

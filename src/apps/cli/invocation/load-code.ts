@@ -181,7 +181,7 @@ async function codeOf(wanted: string, request: CodeRequest, host: Host): Promise
   const found = await loadDefinition(host, wanted);
   if ("diagnostic" in found) return found;
   if (realSystemOf(found.protocol)) {
-    host.exitAfterVerdict?.();
+    host.containLeftovers?.();
     const given = Object.entries(request).flatMap(([name, value]) => ([value ?? []].flat().length > 0 ? name : []));
     const refused = notForSystems.find(({ option }) => given.includes(option));
     if (refused) return usage(`\`${refused.flag}\` cannot be used on a definition with \`system\``, refused.hint);

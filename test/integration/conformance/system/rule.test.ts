@@ -189,3 +189,9 @@ it("does not take a list with a repeated item for a set", async () => {
     "all [1,1] {1}",
   );
 });
+
+it("does not take a crash for an effect of the handlers", async () => {
+  const model = "process S as s { durable n: 0..1 = 0\n action add { }\n action clear { } }\nfault crash";
+  const { checks } = await failureOf(model, counter({ add: Object, crash: Object, restart: Object }));
+  expect(checks[0].verdict).toBe("undecided");
+});
