@@ -41,13 +41,23 @@ export class ChoiceHints {
   /** Set before a rejection, so that a run that conforms does not pay for it. See `historyKey`. */
   separatesHistories = false;
 
+  /** Whether a range error was reported for every integer that a step so far may have needed beyond an open domain. */
+  reportsAllLimits = true;
+  /**
+   * The actions whose unobserved steps, as in a gap, need no solver. Their domains are small, so it would propose every
+   * value, and it has already shown that they can go beyond them.
+   */
+  readonly enumerable = new Set<Action>();
+
   /** The number of runs before this one. Several runs may share a machine and its initial states. */
   run = 0;
 
   /** Starts another run. */
   clear(): void {
     this.run += 1;
-    this.values.clear();
+    if (this.values.size > 0) this.values.clear();
+    if (this.enumerable.size > 0) this.enumerable.clear();
+    this.reportsAllLimits = true;
     this.enumerates = false;
     this.separatesHistories = false;
   }
@@ -81,8 +91,6 @@ const [maxUndetermined, maxEnumerated] = [16, 2 ** 16];
 const maxHints = 256;
 
 class ObservedChoices {
-  /** Whether a range error was reported for every integer that a step so far may have needed beyond an open domain. */
-  reportsAllLimits = true;
   readonly #machine: Machine;
   readonly #options: ChoiceOptions;
   readonly #hints: ChoiceHints;
@@ -92,11 +100,6 @@ class ObservedChoices {
   /** A caller may also take an altered copy of an action, to explain a rejection. That is not recorded. */
   readonly #actions: ReadonlySet<Action>;
   readonly #binders = new WeakMap<Action, readonly Binder[]>();
-  /**
-   * The actions whose unobserved steps, as in a gap, need no solver. Their domains are small, so it would propose every
-   * value, and it has already shown that they can go beyond them.
-   */
-  readonly #enumerable = new WeakSet<Action>();
   readonly #observer: Observer | undefined;
   #cachedSolver: ChoiceSolver | undefined;
 
@@ -120,6 +123,11 @@ class ObservedChoices {
     for (const [local, domain] of this.#initial?.domains ?? [])
       if (isOpen(domain)) this.#open.set(local, (_, end) => end === "high");
     this.#actions = new Set([...machine.model.actions, ...(this.#initial ? [this.#initial.action] : [])]);
+  }
+
+  /** See `ChoiceHints`. */
+  get reportsAllLimits(): boolean {
+    return this.#hints.reportsAllLimits;
   }
 
   /** Like `Machine.initialStates`, but may omit states that disagree with the targets. */
@@ -153,19 +161,19 @@ class ObservedChoices {
     if (isWidened)
       return isCheaperToEnumerate(step, missing) ? this.#machine.take(state, filter) : this.#takeWidened(step, binders);
     const isIntermediate = step.observation?.extent === "intermediate";
-    this.reportsAllLimits &&= step.observation?.extent === "whole";
+    this.#hints.reportsAllLimits &&= step.observation?.extent === "whole";
     const isEnumerated =
       isIntermediate && !hints?.solvesAll
         ? !missing.some(isLarge) && !this.#isOutgrown(step, missing)
         : plain && !isOutside;
     const isUnobserved = !step.observation && !filter.parameters;
-    const isKnownPartial = isUnobserved && this.#enumerable.has(filter.action);
+    const isKnownPartial = isUnobserved && this.#hints.enumerable.has(filter.action);
     const { attempt, isPartial } =
       isEnumerated || isKnownPartial
         ? { attempt: plain ?? this.#machine.take(state, filter), isPartial: isKnownPartial }
         : this.#takeSolved(step, missing);
     if (isUnobserved && isPartial && missing.every((one) => sizeOf(one) <= maxUndetermined))
-      this.#enumerable.add(filter.action);
+      this.#hints.enumerable.add(filter.action);
     if (hints && this.#actions.has(filter.action)) this.#history.record(step, attempt.steps, isPartial);
     return attempt;
   }
@@ -245,7 +253,7 @@ class ObservedChoices {
     const { state, filter, observation } = step;
     const candidates = this.#candidatesFor(step);
     candidates.isUnsolved ||= candidates.isPartial && !this.#options.hints;
-    this.reportsAllLimits &&= !candidates.isUnsolved;
+    this.#hints.reportsAllLimits &&= !candidates.isUnsolved;
     const combinations = missing.reduce((product, one) => product * sizeOf(one), 1);
     const enumerates = candidates.isUnsolved && combinations <= maxEnumerated;
     const attempt = enumerates ? this.#machine.take(state, filter) : this.#takeWith(step, missing, candidates);

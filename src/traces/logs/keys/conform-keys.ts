@@ -4,11 +4,11 @@
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { assert, type Cancellable, Cancelled } from "../../../base/support/index.ts";
+import { assert, type Cancellable, Cancelled, cached } from "../../../base/support/index.ts";
 import { InputError } from "../../input/index.ts";
 import { fixedLimitText } from "../model/enumerated-limits.ts";
 import { type FittedModel, ModelFitter } from "../model/fitted-model.ts";
-import { NewHints, NoInitialState, OutOfBounds } from "../model/out-of-bounds.ts";
+import { NoInitialState, OutOfBounds } from "../model/out-of-bounds.ts";
 import type { ConformanceOutcome, Stop } from "../outcome.ts";
 import type { ConformanceRequest } from "../prepare-search.ts";
 import { Refitter } from "../refitter.ts";
@@ -23,6 +23,7 @@ import type { KeyMove } from "./key-moves.ts";
 import { type Conforming, KeyResults } from "./key-results.ts";
 import { type KeyVerdict, remediesOf, slackOf, verdictOfKey } from "./key-verdict.ts";
 import { KeyedLog } from "./keyed-log.ts";
+import { withLargestSizes } from "./largest-sizes.ts";
 import type { LogFile } from "./log-lines.ts";
 
 interface KeysRequest extends KeySettings, Pick<ConformanceRequest, "program" | "unit" | "settings" | "cancellable"> {
@@ -77,6 +78,7 @@ class Refused extends Error {
 
 /** The limits of the table of event sequences that are known to conform: entries, and characters in each. */
 const [maxSharedSequences, maxSharedLength] = [100_000, 400];
+const maxModelsPerSize = 16;
 
 const timeSpanOf = (events: readonly KeyEvent[]): number =>
   Math.max(...events.map(({ time }) => time!)) - Math.min(...events.map(({ time }) => time!));
@@ -87,7 +89,11 @@ const isOutgrown = (problem: unknown): problem is OutOfBounds | TooFewMembers =>
 class KeysCheck {
   readonly #request: KeysRequest;
   readonly #fitter: ModelFitter;
-  readonly #refitter: Refitter;
+  #refitter: Refitter;
+  /** By their sizes, and then by the errors that no size avoids. */
+  readonly #models = new WeakMap<FittedModel, Map<string, KeyModel>>();
+  readonly #summarized = new WeakSet<FittedModel>();
+  #summary!: FittedModel;
   readonly #shared = new Map<string, Conforming>();
   #phase: Stop["phase"] = "reading";
   #model!: KeyModel;
@@ -104,6 +110,8 @@ class KeysCheck {
   run(): void {
     const { files, mapping, checkpoint } = this.#request;
     this.#model = this.#build();
+    const [first, sizes] = [this.#model, this.#fitter.bounds.all];
+    this.#summary = first.fitted;
     this.#log = new KeyedLog(this.#model.fitted.whole, mapping);
     for (const file of files) {
       const error = this.#log.add(file, checkpoint);
@@ -113,7 +121,16 @@ class KeysCheck {
     if (error) throw new Refused([error]);
     this.#results = new KeyResults(mapping.lost ?? 0, this.#log.damaged);
     this.#phase = "search";
-    for (const [key, events] of this.#log.keys) this.#checkKey(key, events);
+    for (const [key, events] of this.#log.keys) {
+      // Larger sizes also remove behaviours, such as a quorum of two, so no key inherits those of another.
+      this.#fitter.bounds.restore(sizes);
+      this.#refitter = new Refitter(this.#fitter);
+      this.#model = first;
+      this.#checkKey(key, events);
+      const { fitted } = this.#model;
+      if (!this.#summarized.has(fitted)) this.#summary = withLargestSizes(this.#summary, fitted);
+      this.#summarized.add(fitted);
+    }
     this.#phase = "remedies";
     for (const group of this.#results.failures) {
       try {
@@ -141,7 +158,7 @@ class KeysCheck {
       // A log that was rotated in the meantime costs the examples their text, but not the verdict.
       if (!(problem instanceof InputError)) throw problem;
     }
-    return { kind: "keys", conformance: { fitted: this.#model.fitted, log, results, texts, stop } };
+    return { kind: "keys", conformance: { fitted: this.#summary, log, results, texts, stop } };
   }
 
   #build(): KeyModel {
@@ -149,9 +166,9 @@ class KeysCheck {
       const { value: fitted, diagnostics } = this.#fitter.build();
       if (!fitted) throw new Refused(diagnostics);
       try {
-        return new KeyModel(fitted, this.#request, this.#refitter.genuineErrors);
+        return this.#prepare(fitted);
       } catch (problem) {
-        if (problem instanceof NoInitialState && !(problem.limit && this.#phase === "search"))
+        if (problem instanceof NoInitialState && this.#phase !== "search")
           throw new Refused([{ rule: "usage", message: `${fitted.whole.name} cannot start: ${problem.message}` }]);
         if (!(problem instanceof OutOfBounds)) throw problem;
         this.#refitter.refit(problem);
@@ -159,7 +176,18 @@ class KeysCheck {
     }
   }
 
-  /** Larger bounds only add behaviours, so when a key outgrows the model, the earlier keys keep their verdicts. */
+  #prepare(fitted: FittedModel): KeyModel {
+    const { genuineErrors } = this.#refitter;
+    const { values, enumerates } = this.#fitter.bounds.hints;
+    const create = () => new KeyModel(fitted, this.#request, genuineErrors);
+    // The hints of one key affect which initial values are tried.
+    const hasHints = values.size > 0 || enumerates;
+    if (hasHints && fitted.whole.variables.some(({ initial }) => initial.mode !== "value")) return create();
+    const known = cached(this.#models, fitted, () => new Map<string, KeyModel>());
+    if (known.size > maxModelsPerSize) known.clear();
+    return cached(known, [...genuineErrors].join("\n"), create);
+  }
+
   #checkKey(key: string, events: readonly KeyEvent[]): void {
     const order = new EventOrder(events);
     this.#results.repeated += events.length - order.events.length;
@@ -183,20 +211,16 @@ class KeysCheck {
     }
   }
 
-  /** Enlarges the model. If the evaluator cannot start the larger one, keeps the present one and returns the reason. */
+  /** Enlarges the model. If the larger one is invalid or cannot start, keeps the present one and returns the reason. */
   #refit(problem: OutOfBounds | TooFewMembers): string | undefined {
-    const { bounds } = this.#fitter;
-    const before = bounds.all;
-    const hasFixedStart = this.#model.fitted.whole.variables.every(({ initial }) => initial.mode === "value");
-    if (problem instanceof NewHints && hasFixedStart) return undefined;
     this.#refitter.refit(problem);
     try {
       this.#model = this.#build();
       return undefined;
     } catch (failure) {
+      if (failure instanceof Refused) return `the key needs larger sizes, but then ${failure.diagnostics[0]!.message}`;
       if (!(failure instanceof NoInitialState)) throw failure;
-      for (const { name, to } of before) bounds.set(name, to);
-      return failure.limit;
+      return failure.limit ?? `the key needs larger sizes, but then ${failure.message}`;
     }
   }
 

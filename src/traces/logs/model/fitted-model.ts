@@ -6,6 +6,7 @@
 
 import type { Json } from "../../../base/log/index.ts";
 import { closest, type Diagnostic, type Phase } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import {
   droppedRepliesError,
   lower,
@@ -59,7 +60,7 @@ export class ModelFitter {
   /** The parameters that may be bounds, whether or not a setting gives them. */
   readonly #limiting: ReadonlySet<string>;
   readonly bounds: RaisedBounds;
-  #built: { readonly key: string; readonly result: Phase<FittedModel> } | undefined;
+  readonly #built = new Map<string, Phase<FittedModel>>();
   /** The model before any bound was raised. */
   readonly #original: Model | undefined;
   readonly #declaredFaults: Model["faults"];
@@ -153,11 +154,10 @@ export class ModelFitter {
     }
   }
 
-  /** Returns the same result until a bound changes. */
+  /** Returns the model for the present bounds. */
   build(): Phase<FittedModel> {
-    const key = JSON.stringify([this.bounds.all, this.bounds.widened]);
-    if (this.#built?.key !== key) this.#built = { key, result: this.#lower() };
-    return this.#built.result;
+    if (this.#built.size > maxCachedModels) this.#built.clear();
+    return cached(this.#built, JSON.stringify([this.bounds.all, this.bounds.widened]), () => this.#lower());
   }
 
   #lower(): Phase<FittedModel> {
@@ -204,6 +204,7 @@ export class ModelFitter {
   }
 }
 
+const maxCachedModels = 500;
 /** Restarts are cheap in a shorter log, and fewer explained events say too little about the rest. */
 const [minEventsToExtrapolate, minExplainedToExtrapolate] = [4096, 512];
 const minEventsToAnticipate = 1000;

@@ -66,6 +66,12 @@ export class RaisedBounds {
     this.#bounds.set(name, { name, from: this.#bounds.get(name)?.from ?? to, to });
   }
 
+  /** Returns to these values, without any widened type. */
+  restore(values: readonly RaisedBound[]): void {
+    for (const { name, to } of values) this.set(name, to);
+    this.#widened.clear();
+  }
+
   /** The bounds that occur in a type's size, or in one end of its range. */
   sizing(type: Type, end?: Excess["end"]): readonly RaisedBound[] {
     return this.all.filter(({ name }) => isSizedBy(type, new Set([name]), end));
