@@ -29,6 +29,7 @@ import {
   proofsOf,
   propertyUsesHistory,
   type ReleasedText,
+  type Resizing,
   settingName,
   sourcesOf,
   unclaimedProperties,
@@ -68,6 +69,8 @@ export interface Job {
   readonly withAllProperties?: () => Job | undefined;
   /** Lowers the model with further settings, and with the same properties. */
   readonly modelWith?: (settings: readonly Setting[]) => Phase<Model>;
+  /** The same for a model that follows real runs, whose sets may be of any size. */
+  readonly resized: (settings: readonly Setting[], resizing?: Resizing) => Phase<Model>;
   /** The program that the model is from. It is a function, so that traversals do not enter it. */
   readonly program: () => Pick<Program, "units" | "ignoreComments">;
   /** Lowers the model with Byzantine processes that refuse every handshake. */
@@ -361,6 +364,11 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
         : undefined,
     modelWith: (more: readonly Setting[]) => {
       const phase = lowered([...choice.settings, ...more]);
+      return { ...phase, value: phase.value && restrict(phase.value, wanted) };
+    },
+    resized: (more: readonly Setting[], resizing?: Resizing) => {
+      const all = override(settings, [...choice.settings, ...more]);
+      const phase = lower(program, unit, all, { ...options, largeSets: true, resizing });
       return { ...phase, value: phase.value && restrict(phase.value, wanted) };
     },
     program: () => program,

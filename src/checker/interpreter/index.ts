@@ -20,6 +20,7 @@ export { type Constraints, valuesNearZero } from "./symbolic/constraints.ts";
 export type { MadeChoice } from "./symbolic/execution.ts";
 export { newIntegersOf, type ObservedStep, type SolvedChoices } from "./symbolic/observation.ts";
 export { mapTerms, type Term, Unsupported } from "./symbolic/terms.ts";
+export { maxEnumeratedValues } from "./values/domains.ts";
 export { entrySummer, maxSmallSize } from "./values/sharing.ts";
 export {
   bagValue,

@@ -46,6 +46,7 @@ import type { ProcessKind } from "./model/types.ts";
 import { Context } from "./names/context.ts";
 import { checkHandshakeSends } from "./names/handshake-rules.ts";
 import type { LoweringListener } from "./names/listener.ts";
+import type { Resizing } from "./names/resizing.ts";
 import { propertyScope } from "./names/scope.ts";
 import { checkFamilyNames, configurations, defaultConfiguration } from "./program/configurations.ts";
 import { markAccepted } from "./program/ignore-comments.ts";
@@ -92,6 +93,7 @@ interface Options {
   /** Set by `lowerForProof`. */
   readonly sizes?: SizeRecorder;
   readonly progress?: ProgressRequest;
+  readonly resizing?: Resizing | undefined;
 }
 
 /** Lowers `unit` under `settings`. Returns either a complete model or diagnostics, never a partial model. */
@@ -155,12 +157,14 @@ function lowerUnit(
     refusesHandshakes = false,
     sizes,
     progress: request,
+    resizing,
   }: Options,
   unmonitored: readonly string[],
   recorded: RecordPlan,
 ): Phase<Model> {
   const context = new Context(lowerExpression, largeSets, listener, sizes);
   context.refusesHandshakes = refusesHandshakes;
+  context.resizing = resizing;
   if (refining && given?.values?.size) context.numberAfter(refining);
   for (const warning of program.deprecations) context.deprecate(warning);
   // `unit` may be only a part of a model, whose parameters must keep their names and values.
@@ -206,6 +210,7 @@ function lowerUnit(
         refining: context,
         listener,
         sizes,
+        resizing,
       });
       for (const warning of lowered.value?.deprecations ?? []) context.deprecate(warning);
       context.inferredWholes = context.inferredWholes.concat(lowered.value?.inferredWholes ?? []);
@@ -244,7 +249,7 @@ function lowerUnit(
     exceptions,
     removed: removals(variant?.slots ?? []),
     histories: [...declared.names.histories.values()].flatMap((entry) => entry?.history ?? []),
-    runs: given || sizes ? [] : lowerRuns(context, program, unit, declared, settings),
+    runs: given || sizes || resizing ? [] : lowerRuns(context, program, unit, declared, settings),
     deprecations: context.deprecations,
     ...(context.inferredWholes.length > 0 && { inferredWholes: context.inferredWholes }),
     namesUsedBy: (name) => namesUsedBy(unit, name),

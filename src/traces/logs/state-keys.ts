@@ -34,7 +34,9 @@ export function stateKeys(machine: Machine): (state: State) => string {
     if (large.length === 0) return state;
     const values = slots.map((slot) => {
       const value = state.get(slot.variable, slot.owner);
-      return large.includes(slot) ? `#${sums.map((sumOf) => sumOf(entriesOf(value)))}` : value;
+      if (!large.includes(slot)) return value;
+      const { rest } = slot.variable.type.kind === "map" ? (value as MapValue) : { rest: undefined };
+      return `#${sums.map((sumOf) => sumOf(entriesOf(value)))}${rest ? ` ${machine.show(rest.value)}` : ""}`;
     });
     return machine.assemble(
       values,

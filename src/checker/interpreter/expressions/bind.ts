@@ -13,6 +13,7 @@ import {
   type Expr,
   hasInterchangeable,
   includes,
+  isUniformMap,
   mentions,
   showType,
 } from "../../../language/ir/index.ts";
@@ -221,6 +222,8 @@ function tabulateMap(expr: Extract<Expr, { kind: "mapOf" }>, scope: Scope): Valu
   const { order, model } = scope.universe;
   const { text } = order;
   const keys = expr.type.kind === "map" ? expr.type.key : expr.key.type;
+  if (model.allowsLargeMaps && isUniformMap(expr) && cardinality(keys) > maxEnumeratedValues)
+    return mapValue(ImmutableMap(), { keys, value: evaluate(expr.value, scope) });
   // A widened map may have further keys.
   const checksKeys = !model.widening && !scope.evaluator.symbolic && !includes(keys, expr.key.type);
   const entries: ImmutableMap<Value, Value> = ImmutableMap<Value, Value>().asMutable();

@@ -2,7 +2,7 @@
 import { Set as ImmutableSet, List } from "immutable";
 import { spanText } from "../../../base/source/index.ts";
 import { assert, InternalError, unreachable } from "../../../base/support/index.ts";
-import { bitwise, type Expr } from "../../../language/ir/index.ts";
+import { bitwise, cardinality, type Expr } from "../../../language/ir/index.ts";
 import { fail, failToEnumerate, ModelFailure } from "../states/failure.ts";
 import { membersOf } from "../states/universe.ts";
 import { bagValue, equal, MapOrBag, type Value } from "../values/values.ts";
@@ -120,9 +120,9 @@ function failEmpty(expr: BuiltinCall, scope: Scope): never {
   );
 }
 
-function sizeOfCollection(value: Value): number {
+export function sizeOfCollection(value: Value): number {
   if (!(value instanceof MapOrBag)) return (value as ImmutableSet<Value> | List<Value>).size;
-  if (value.kind === "map") return value.entries.size;
+  if (value.kind === "map") return value.rest ? cardinality(value.rest.keys) : value.entries.size;
   return value.entries.reduce((sum, count) => sum + (count as number), 0);
 }
 

@@ -168,6 +168,8 @@ function item(
       scope.evaluator.symbolic?.entry(collection, index) ??
       newEntry(origin, index, scope);
     if (value !== undefined) return value;
+    const { rest } = collection;
+    if (rest && !findTypeMismatch(rest.keys, index, scope.universe.order)) return rest.value;
     const message = `${spanText(span)} does not exist: ${text(index)} is not a key of the map`;
     const exceeded =
       origin.type.kind === "map" ? findTypeMismatch(origin.type.key, index, scope.universe.order)?.type : undefined;

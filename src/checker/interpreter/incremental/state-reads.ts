@@ -1,15 +1,17 @@
 /** Compiles reads of the state so that each depends on the smallest part that decides it: `s.log[i].term`, `i ≤ len(s.log)`. */
+
 import type { ComparisonOperator, Expr } from "../../../language/ir/index.ts";
+import { sizeOfCollection } from "../expressions/builtins.ts";
 import { fieldOf } from "../expressions/paths.ts";
 import type { CaseValue } from "../values/values.ts";
 import { Cell, has, isAbove, isBelow, itemAt, type Projection } from "./cells.ts";
-import { type Code, type Context, itemCount } from "./context.ts";
+import type { Code, Context } from "./context.ts";
 import { inputsOf } from "./inputs.ts";
 import type { TrackedState } from "./tracked-state.ts";
 
 const field: Projection = (record, name) => fieldOf(record, name as string);
 const optionValue: Projection = (option) => (option as CaseValue).arguments.get(0);
-const length: Projection = (collection) => itemCount(collection);
+const length: Projection = (collection) => sizeOfCollection(collection);
 
 /** The test of the left operand against the right one, and the outcome for which the comparison holds. */
 const orderTests: Partial<Record<ComparisonOperator, readonly [Projection, boolean]>> = {
@@ -36,7 +38,7 @@ export function compileStateRead(context: Context, expr: Expr): Code | undefined
 
 /**
  * Compiles code that finds the cell of a part. A part that is not stored is left to the interpreter, which fails or, for
- * a further key of a widened map, computes its value.
+ * a map with too many keys to list, knows its value.
  */
 function compilePath(context: Context, expr: Expr): Code<Cell> | undefined {
   const { graph, universe, exactKey } = context;

@@ -110,6 +110,7 @@ export class SymbolicExecution implements SymbolicHooks {
   }
 
   items(collection: Value): void {
+    if (collection instanceof MapOrBag && collection.rest && isSymbolic(collection.rest.value)) throw new Unsupported();
     const ordered = collection instanceof MapOrBag ? List(collection.entries.keys()) : collection;
     if (!List.isList(collection) && isSymbolic(ordered)) throw new Unsupported();
   }

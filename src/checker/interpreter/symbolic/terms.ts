@@ -1,7 +1,7 @@
 /** Symbolic values: ordinary values in which some integers are linear terms over unknowns. */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { cached } from "../../../base/support/index.ts";
-import { CaseValue, MapOrBag, type Value } from "../values/values.ts";
+import { CaseValue, MapOrBag, mapValue, type Value } from "../values/values.ts";
 
 /** Thrown if symbolic execution meets an operation that it cannot represent. Nothing is known about that path. */
 export class Unsupported extends Error {}
@@ -63,6 +63,7 @@ export function isSymbolic(value: Value): boolean {
   if (value instanceof Linear) return true;
   return cached(symbolic, value, () => {
     if (value instanceof CaseValue) return value.arguments.some(isSymbolic);
+    if (value instanceof MapOrBag && value.rest && isSymbolic(value.rest.value)) return true;
     if (value instanceof MapOrBag) return value.entries.some((item, key) => isSymbolic(key) || isSymbolic(item));
     return (value as List<Value>).some(isSymbolic);
   });
@@ -73,7 +74,10 @@ export function mapTerms(value: Value, change: (term: Term) => Term): Value {
   if (isTerm(value)) return asValue(change(value));
   const inner = (part: Value): Value => mapTerms(part, change);
   if (value instanceof CaseValue) return new CaseValue(value.tag, value.index, value.arguments.map(inner));
-  if (value instanceof MapOrBag) return value.kind === "bag" ? value : new MapOrBag("map", value.entries.map(inner));
+  if (value instanceof MapOrBag) {
+    const { kind, entries, rest } = value;
+    return kind === "bag" ? value : mapValue(entries.map(inner), rest && { ...rest, value: inner(rest.value) });
+  }
   const isCollection = List.isList(value) || ImmutableSet.isSet(value) || ImmutableMap.isMap(value);
   return isCollection ? (value as List<Value>).map(inner) : value;
 }
@@ -88,6 +92,7 @@ const sparseMaps = new WeakMap<MapOrBag, SparseMap>();
 
 export const sparseOf = (map: MapOrBag): SparseMap =>
   cached(sparseMaps, map, () => {
+    if (map.rest) return { usual: map.rest.value, keys: [...map.entries.keys()] };
     const groups = map.entries.groupBy((item) => item);
     const largest = groups.maxBy(({ size }) => size)!;
     return { usual: largest.first()!, keys: [...map.entries.keys()].filter((key) => !largest.has(key)) };

@@ -4,7 +4,7 @@
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { cached, InternalError, unreachable } from "../../../base/support/index.ts";
-import { cardinality, requiredKeysOf, type Type } from "../../../language/ir/index.ts";
+import { cardinality, haveSameValues, requiredKeysOf, type Type } from "../../../language/ir/index.ts";
 import type { Order } from "./order.ts";
 import { allEntriesPass, allItemsPass, maxSmallSize } from "./sharing.ts";
 import { bagValue, type CaseValue, type MapOrBag, mapValue, none, some, type Value, variant } from "./values.ts";
@@ -42,7 +42,7 @@ export function enumerate(type: Type, order: Order): readonly Value[] {
       let maps = [ImmutableMap<Value, Value>()];
       for (const key of enumerate(type.key, order))
         maps = maps.flatMap((entries) => values.map((value) => entries.set(key, value)));
-      return maps.map(mapValue);
+      return maps.map((entries) => mapValue(entries));
     }
     case "seq":
       return boundedLists(enumerate(type.item, order), type.max, "any").map((items) => List(items));
@@ -175,11 +175,12 @@ export function findTypeMismatch(type: Type, value: Value, order: Order): TypeMi
 function isLargeAndFits(type: Type, value: Value, known: WeakSet<object>, order: Order): boolean {
   const fits = (inner: Type, part: Value) => !findTypeMismatch(inner, part, order);
   if (type.kind === "map") {
-    const { entries } = value as MapOrBag;
+    const { entries, rest } = value as MapOrBag;
     const entryFits = (key: Value, item: Value) => fits(type.key, key) && fits(type.value, item);
     return (
       entries.size > maxSmallSize &&
-      entries.size >= cardinality(requiredKeysOf(type)) &&
+      !findMissingKey(type, value as MapOrBag, order) &&
+      (!rest || fits(type.value, rest.value)) &&
       allEntriesPass(entries, known, entryFits)
     );
   }
@@ -205,7 +206,7 @@ function isMember(type: Type, value: Value, order: Order): boolean {
 function findMissingKey(type: Extract<Type, { kind: "map" }>, value: MapOrBag, order: Order): TypeMismatch | undefined {
   const keys = requiredKeysOf(type);
   const count = cardinality(keys);
-  if (value.entries.size >= count) return undefined;
+  if (value.rest ? haveSameValues(keys, value.rest.keys) : value.entries.size >= count) return undefined;
   const missing =
     count > maxEnumeratedValues ? undefined : enumerate(keys, order).find((key) => !value.entries.has(key));
   const words = `which has no value for ${missing === undefined ? "some keys of its type" : `the key ${order.text(missing)}`}`;
@@ -259,12 +260,14 @@ function computeTypeMismatch(type: Type, value: Value, order: Order): TypeMismat
       return over(items.length, type.max ?? items.length) ?? first(items, (item) => within(type.item, item, "'s item"));
     }
     case "map": {
-      const { entries } = value as MapOrBag;
+      const { entries, rest } = value as MapOrBag;
       return (
         first(
           entries,
           ([key, item]) => within(type.key, key, "'s key") ?? within(type.value, item, `[${order.text(key)}]`),
-        ) ?? findMissingKey(type, value as MapOrBag, order)
+        ) ??
+        (rest && within(type.value, rest.value, "[…]")) ??
+        findMissingKey(type, value as MapOrBag, order)
       );
     }
     case "seq": {

@@ -58,7 +58,8 @@ export class Order {
 
   #flatten(value: Value): readonly Value[] {
     if (value instanceof MapOrBag && value.kind === "map") {
-      return this.items(value).flatMap((key) => [key, value.entries.get(key)!]);
+      const parts = this.items(value).flatMap((key) => [key, value.entries.get(key)!]);
+      return value.rest ? [value.rest.value, ...parts] : parts;
     }
     if (ImmutableMap.isMap(value))
       return fieldNames(value as ImmutableMap<string, Value>).map(
@@ -124,7 +125,9 @@ export class Order {
     }
     if (value instanceof MapOrBag) {
       const keys = value.kind === "map" ? this.items(value) : [...new Set(this.items(value))];
-      return `{${keys.map((key) => `${this.text(key)}: ${this.text(value.entries.get(key)!)}`).join(", ")}}`;
+      const entries = keys.map((key) => `${this.text(key)}: ${this.text(value.entries.get(key)!)}`);
+      if (value.rest) entries.push(`…: ${this.text(value.rest.value)}`);
+      return `{${entries.join(", ")}}`;
     }
     if (List.isList(value)) return `[${list(value.toArray())}]`;
     if (ImmutableSet.isSet(value)) return `{${list(this.items(value))}}`;

@@ -4,6 +4,7 @@
  * structurally. Operations that need the model, such as ordering members, are in `order.ts`.
  */
 import { hash, type Map as ImmutableMap, Set as ImmutableSet, is, List } from "immutable";
+import { haveSameValues, type Type } from "../../../language/ir/index.ts";
 import { maxSmallSize, sharedPrefix, unsharedKeys } from "./sharing.ts";
 
 /** A run-time value. A member of a process type or symmetric type is represented by its name. */
@@ -21,8 +22,16 @@ export type Value =
 export interface MapValue {
   readonly kind: "map" | "bag";
   readonly entries: ImmutableMap<Value, Value>;
+  /** Set if a map has too many keys to list. `entries` then has only the keys with another value. */
+  readonly rest: OtherKeys | undefined;
   equals(other: unknown): boolean;
   hashCode(): number;
+}
+
+/** The type of all keys of a map, and the value of those that have no entry. */
+interface OtherKeys {
+  readonly keys: Type;
+  readonly value: Value;
 }
 
 /** A case with its arguments. Options are the variants `None` and `Some(x)`. */
@@ -67,21 +76,25 @@ export class CaseValue implements Variant {
 export class MapOrBag implements MapValue {
   readonly kind: "map" | "bag";
   readonly entries: ImmutableMap<Value, Value>;
+  readonly rest: OtherKeys | undefined;
 
-  constructor(kind: "map" | "bag", entries: ImmutableMap<Value, Value>) {
+  constructor(kind: "map" | "bag", entries: ImmutableMap<Value, Value>, rest?: OtherKeys) {
+    this.rest = rest;
     this.kind = kind;
     this.entries = entries;
   }
 
   /** Returns a copy with another value at `key`. */
   with(key: Value, value: Value): MapOrBag {
-    return new MapOrBag(this.kind, this.entries.set(key, value));
+    const { kind, entries, rest } = this;
+    return new MapOrBag(kind, rest && equal(rest.value, value) ? entries.delete(key) : entries.set(key, value), rest);
   }
 
   equals(other: unknown): boolean {
     if (this === other) return true;
     if (!(other instanceof MapOrBag) || other.kind !== this.kind) return false;
-    const { entries } = this;
+    const { entries, rest } = this;
+    if (rest !== other.rest && !(rest && other.rest && areAlike(rest, other.rest))) return false;
     if (entries.size <= maxSmallSize || entries.size !== other.entries.size) return other.entries.equals(entries);
     return unsharedKeys(entries, other.entries).every((key) => is(entries.get(key), other.entries.get(key)));
   }
@@ -90,6 +103,9 @@ export class MapOrBag implements MapValue {
     return this.entries.hashCode();
   }
 }
+
+const areAlike = (one: OtherKeys, other: OtherKeys): boolean =>
+  equal(one.value, other.value) && haveSameValues(one.keys, other.keys);
 
 const noItems: List<Value> = List();
 const constants = new Map<string, CaseValue[]>();
@@ -109,7 +125,8 @@ export function variant(tag: string, index: number, items: readonly Value[] = []
 export const none = variant("None", 0);
 export const some = (value: Value): CaseValue => variant("Some", 1, [value]);
 
-export const mapValue = (entries: ImmutableMap<Value, Value>): MapOrBag => new MapOrBag("map", entries);
+export const mapValue = (entries: ImmutableMap<Value, Value>, rest?: OtherKeys): MapOrBag =>
+  new MapOrBag("map", rest ? entries.filter((value) => !equal(rest.value, value)) : entries, rest);
 export const bagValue = (entries: ImmutableMap<Value, Value>): MapOrBag => new MapOrBag("bag", entries);
 
 /** Whether two values of the same type are equal. */

@@ -1,13 +1,15 @@
 /** Lowers set, map and sequence comprehensions, and `count`, `sum`, `min` and `max` over generators. */
+
 import type { Comprehension, Expression } from "../../syntax/tree.ts";
 import type { Binder, Expr } from "../model/model.ts";
 import { compatible } from "../model/relations.ts";
 import { cardinality } from "../model/type-facts.ts";
 import { integer, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
-import type { Scope } from "../names/scope.ts";
+import { declareLocal, type Scope } from "../names/scope.ts";
 import { bindAll } from "./binders.ts";
 import { condition, expression, typed } from "./expected.ts";
+import { binderOver, resizedKeys } from "./resized-keys.ts";
 
 interface BoundComprehension {
   readonly binders: Binder[];
@@ -20,6 +22,23 @@ function bindComprehension(context: Context, scope: Scope, comprehension: Compre
   return { binders, inner, where: comprehension.where && condition(context, inner, comprehension.where) };
 }
 
+/** In `{ k: 0 for k in 1..2 }`, the range follows the type of the keys if that is resized. */
+function bindKeys(
+  context: Context,
+  scope: Scope,
+  { key, comprehension, span }: Extract<Expression, { kind: "mapOf" }>,
+  expected: Type | undefined,
+): BoundComprehension {
+  const bound = bindComprehension(context, scope, comprehension);
+  const [only, other] = bound.binders;
+  const written = key.kind === "sequence" ? key.items[0] : key;
+  if (!only || other || written?.kind !== "name" || written.name !== only.local.name) return bound;
+  const keys = resizedKeys(context, expected?.kind === "map" ? expected.key : only.local.type, span);
+  if (!keys) return bound;
+  const binder = binderOver(context, written.name, keys, only.domain.span);
+  return { binders: [binder], inner: declareLocal(context, scope, comprehension.binders[0]!.name, binder.local) };
+}
+
 export function comprehensionExpression(
   context: Context,
   scope: Scope,
@@ -27,7 +46,10 @@ export function comprehensionExpression(
   expected?: Type,
 ): Expr {
   const { span } = node;
-  const { binders, inner, where } = bindComprehension(context, scope, node.comprehension);
+  const { binders, inner, where } =
+    node.kind === "mapOf"
+      ? bindKeys(context, scope, node, expected)
+      : bindComprehension(context, scope, node.comprehension);
   switch (node.kind) {
     case "setOf": {
       const value = expression(context, inner, node.value, expected?.kind === "set" ? expected.item : undefined);

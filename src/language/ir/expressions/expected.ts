@@ -20,7 +20,7 @@ export function expression(context: Context, scope: Scope, node: Expression, exp
   const result = withExactKeys(context, scope, node, context.lowerExpression(context, scope, node, expected), expected);
   context.listener?.expression(node, result.type, expected);
   if (node.kind === "call" && result.type.kind === "never") typeSkipped(context, scope, node.arguments);
-  return result;
+  return context.resizing?.rewrite?.(result) ?? result;
 }
 
 /**

@@ -3,6 +3,7 @@
  * many entries as the key type has values. A duplicate key then leaves another key missing, which the comprehension
  * detects at run time.
  */
+
 import { type Span, spanText } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import { localOf } from "../model/builders.ts";
@@ -15,6 +16,7 @@ import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
 import { coerce, itemList } from "./expected.ts";
 import { checkedKeys } from "./map-joins.ts";
+import { continuedMap, resizedKeys } from "./resized-keys.ts";
 
 export function mapLiteral(
   context: Context,
@@ -34,6 +36,9 @@ export function mapLiteral(
   const errorsBefore = context.diagnostics.length;
   const [keys, values] = [column("key"), column("value")];
   const key = hint?.key ?? keys.type;
+  const resized = resizedKeys(context, key, span);
+  if (resized)
+    return continuedMap(context, { kind: "map", key: resized, value: values.type }, keys.items, values.items, span);
   context.sizes?.pinType(key, "a map literal lists all its keys", span);
   const pair: Type = { kind: "tuple", items: [key, values.type] };
   const items = keys.items.map((item, at): Expr => {

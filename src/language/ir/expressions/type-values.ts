@@ -25,7 +25,9 @@ export const valuesOfType = (of: Type, { span }: TypeNode): Expr => ({
  */
 export function collectionExpression(context: Context, scope: Scope, node: Expression, expected?: Type): Expr {
   const type = node.kind === "record" || node.kind === "tuple" ? asType(scope, node) : undefined;
-  return type ? typeValues(context, scope, type) : expression(context, scope, node, expected);
+  if (!type) return expression(context, scope, node, expected);
+  const values = typeValues(context, scope, type);
+  return context.resizing?.rewrite?.(values) ?? values;
 }
 
 /** Reads an expression as a type, if it has the form of one. */

@@ -58,6 +58,8 @@ export interface Model {
   readonly sampling?: Sampling;
   /** Whether only the interpreter's stack limits recursion. Set for models that follow real runs. */
   readonly allowsDeepRecursion?: boolean;
+  /** Whether a map may have too many keys to list, if it starts with one value for all. Set like `allowsDeepRecursion`. */
+  readonly allowsLargeMaps?: boolean;
   /** Whether only basic updates (`isBasicUpdate`) are known to commute. Set to resume a search that started that way. */
   readonly hasBasicOrderProofs?: boolean;
   readonly processes: readonly ProcessKind[];

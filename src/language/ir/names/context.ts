@@ -14,6 +14,7 @@ import type { FaultKind, Settings } from "../program/settings.ts";
 import type { SizeRecorder } from "../program/size-recorder.ts";
 import type { LoweringListener } from "./listener.ts";
 import type { Names, OpenDefine } from "./names.ts";
+import type { Resizing } from "./resizing.ts";
 import type { Scope } from "./scope.ts";
 
 /** Lowers an expression of any form. `expected` is a hint for type inference. */
@@ -42,6 +43,8 @@ export class Context extends Reporter {
   theorySettings: TheorySettings = new Map();
   /** Set before any code is lowered. See the option of `lower` with this name. */
   refusesHandshakes = false;
+  /** Set before any unit is declared. */
+  resizing: Resizing | undefined;
   /** The locals that some expression has referred to. */
   readonly readLocals = new Set<Local>();
   /** For a binder with a tuple pattern: the locals that stand for its components. */
@@ -80,6 +83,7 @@ export class Context extends Reporter {
   fits(one: Type, other: Type): boolean {
     if (!compatible(one, other)) return false;
     this.listener?.unified(one, other);
+    this.resizing?.onUnified?.(one, other);
     return true;
   }
 

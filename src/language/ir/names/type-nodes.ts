@@ -1,4 +1,5 @@
 /** Resolves type expressions to types: looks up names, evaluates sizes and reports invalid types. */
+
 import { closest, didYouMean, foreignWordGuidance, type Span } from "../../../base/source/index.ts";
 import type { CaseNode, Expression, TypeArgument, TypedName, TypeNode } from "../../syntax/tree.ts";
 import { recordSize } from "../model/declared-sizes.ts";
@@ -9,6 +10,7 @@ import { evaluateUnpinned } from "../program/constants.ts";
 import { operation } from "../program/size-expressions.ts";
 import type { Context } from "./context.ts";
 import type { Names } from "./names.ts";
+import { resizedLimit } from "./resizing.ts";
 
 /** The limit for capacities and member indices. */
 const maxSize = 2 ** 31 - 1;
@@ -95,7 +97,10 @@ function describedType(context: Context, names: Names, node: TypeNode, hint: str
         });
         return never;
       }
-      const type = integer(low, high);
+      const type = integer(
+        resizedLimit(context.resizing, node.span, "low", low),
+        resizedLimit(context.resizing, node.span, "high", high),
+      );
       context.sizes?.bounds.set(type, context.sizes.range(node.low, node.high, names, node.span));
       return type;
     }
@@ -118,7 +123,7 @@ function describedType(context: Context, names: Names, node: TypeNode, hint: str
         return never;
       }
       const members = Array.from(
-        { length: range.high - range.low + 1 },
+        { length: resizedLimit(context.resizing, node.span, "high", range.high - range.low + 1) },
         (_, i) => `${node.prefix.text}${range.low + i}`,
       );
       const declared = { name: hint, members, ordered: node.ordered, firstIndex: range.low };
@@ -221,7 +226,7 @@ function collection(
     const value = recordedSize(context, names, argumentSize(second), `the maximum size of a ${word}`);
     if (value !== undefined && value < 0)
       context.report("empty-type", node.span, `a ${word} cannot have a maximum size of ${value}`);
-    return value;
+    return value === undefined ? undefined : resizedLimit(context.resizing, node.span, "high", value);
   };
   const limited = (type: Type): Type => {
     if (!context.sizes || !second) return type;
