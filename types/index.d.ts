@@ -234,6 +234,8 @@ export interface WithChecks {
 export interface ConformOptions extends Pick<ModelOptions, "set"> {
   /** How the log relates to the model. Unless it has `read`, the log must be in Lockstep's log format. */
   readonly mapping?: Mapping;
+  /** The parameters that may take larger values to fit the log. It replaces the `grow` of the mapping and the header. */
+  readonly grow?: readonly string[];
   /** With `read`, the number of steps to try for one key (default 50,000); otherwise of search nodes (1,000,000). */
   readonly maxStates?: number;
   /** Time limit in seconds (default: no limit). Failures that were found before it are kept. */
@@ -280,6 +282,10 @@ export interface ConformResult extends WithAcceptedWarnings {
   readonly sharedVersions: readonly string[];
   /** The actions of the model that the log never exercised. */
   readonly neverTaken: readonly string[];
+  /** The arguments that no event supplied, as in `refund(cents)`. Absent if there are none. */
+  readonly omittedArguments?: readonly string[];
+  /** If something grew without `grow`: the value of that option which matches the guess. */
+  readonly guessedGrow?: readonly string[];
   /** The warnings, each of which fails a `strict` check. Absent if there are none. */
   readonly warnings?: readonly LogWarningItem[];
   /** Every requested check, with its verdict. */
@@ -540,6 +546,11 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
    * model per order, job or other entity, return a Map from each id to such an object.
    */
   readonly as?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => object;
+  /**
+   * The model's parameters that may take larger values to fit a run, such as `["MaxTerm", "MaxLog"]`. Every other number
+   * in the model is then a rule. By default, they are guessed.
+   */
+  readonly grow?: readonly string[];
   /**
    * Sequences of the model's actions that one transaction may perform, such as `[["approve", "pay"]]`. `"add+"` stands
    * for one or more steps of `add`.
@@ -807,7 +818,7 @@ export interface SimulatedSize {
   readonly skipped?: string;
 }
 /** Options of {@link simulate}. */
-export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal" | "maxTime" | "strict"> {
+export interface SimulateOptions extends Pick<Options, "config" | "set" | "grow" | "signal" | "maxTime" | "strict"> {
   /** The number of runs at the protocol's own size, one per seed (default 100). Other cluster sizes get fewer. */
   readonly seeds?: number;
   /** The seed of the first run (default 1). Later runs use the following integers. With `seeds: 1`, no other size is run. */
@@ -1190,6 +1201,11 @@ export interface Options {
   readonly set?: {
     readonly [parameter: string]: number | boolean | string;
   };
+  /**
+   * The model's parameters that may take larger values to fit a run, such as `["MaxTerm", "MaxLog"]`. Every other number
+   * in the model is then a rule. By default, they are guessed.
+   */
+  readonly grow?: readonly string[];
   /**
    * Maps the n-th value of an interchangeable type, counting from 1, to its value in the code:
    * `{ Value: (n) => command(n) }`. By default, the code sees the model's names.
@@ -2163,8 +2179,11 @@ export interface Mapping {
   /** Further sequences of actions that one step of code may match. */
   readonly sequences?: readonly (readonly string[])[];
   /**
-   * Initial values for parameters that only bound exploration. By default they are found by growing the model's values.
+   * The parameters that may take larger values to fit the log. Every other number in the model is then a rule. By
+   * default, the log's header says which they are, or else they are guessed.
    */
+  readonly grow?: readonly string[];
+  /** The values at which growing parameters start (default: those of the model). */
   readonly bounds?: Readonly<Record<string, number>>;
 }
 /** A logged event without its sequence number and clocks. An omitted field matches anything. */
@@ -2610,6 +2629,8 @@ interface ExploredModel {
     readonly to: number;
   }[];
   readonly widened: readonly string[];
+  /** If something grew without the option `grow`: the value of that option which matches the guess. */
+  readonly guessedGrow?: readonly string[];
 }
 /** The bounds within which a verdict holds. */
 interface ExploreBounds {

@@ -62,6 +62,8 @@ export type LogSource =
 export interface ConformOptions extends Pick<ModelOptions, "set"> {
   /** How the log relates to the model. Unless it has `read`, the log must be in Lockstep's log format. */
   readonly mapping?: Mapping;
+  /** The parameters that may take larger values to fit the log. It replaces the `grow` of the mapping and the header. */
+  readonly grow?: readonly string[];
   /** With `read`, the number of steps to try for one key (default 50,000); otherwise of search nodes (1,000,000). */
   readonly maxStates?: number;
   /** Time limit in seconds (default: no limit). Failures that were found before it are kept. */
@@ -103,6 +105,10 @@ export interface ConformResult extends WithAcceptedWarnings {
   readonly sharedVersions: readonly string[];
   /** The actions of the model that the log never exercised. */
   readonly neverTaken: readonly string[];
+  /** The arguments that no event supplied, as in `refund(cents)`. Absent if there are none. */
+  readonly omittedArguments?: readonly string[];
+  /** If something grew without `grow`: the value of that option which matches the guess. */
+  readonly guessedGrow?: readonly string[];
   /** The warnings, each of which fails a `strict` check. Absent if there are none. */
   readonly warnings?: readonly LogWarningItem[];
   /** Every requested check, with its verdict. */
@@ -134,6 +140,7 @@ export async function conform(
   const {
     signal,
     set = {},
+    grow,
     mapping: given = {},
     ...limits
   } = readOptions("conform", options, caller, warnings, lenient);
@@ -147,7 +154,7 @@ export async function conform(
   const read = readLogModel(located.path, settings.value, located.files);
   if ("diagnostics" in read) throw diagnosticsError(caller, read.diagnostics);
   const ofModel = reportModelWarnings(warnings.add(read.model.deprecations, lenient));
-  const { mapping, diagnostics } = readMapping(given, read.model);
+  const { mapping, diagnostics } = readMapping(given, read.model, grow);
   if (!mapping) throw diagnosticsError(caller, diagnostics);
   const watch = new Supervisor(libraryEnvironment(signal), limits);
   try {
@@ -191,7 +198,7 @@ function resultOf(summary: LogSummary, judged: JudgedWarnings, ofModel: readonly
   const json = summary.json() as Pick<ConformResult, "model" | "verdict"> & Partial<ConformResult>;
   const { model, verdict, events = 0, keys, failures = [], undecided = [], unchecked = [] } = json;
   const { unfinished = [], assumedCopies = [], sharedVersions = [], neverTaken = [] } = json;
-  const { assumedFaults = [], reorderedKeys = [] } = json;
+  const { assumedFaults = [], reorderedKeys = [], omittedArguments, guessedGrow } = json;
   const warnings = [...(json.warnings ?? []), ...ofModel];
   const notChecked = uncheckedItems(checks);
   return {
@@ -208,6 +215,8 @@ function resultOf(summary: LogSummary, judged: JudgedWarnings, ofModel: readonly
     assumedCopies,
     sharedVersions,
     neverTaken,
+    ...(omittedArguments && { omittedArguments }),
+    ...(guessedGrow && { guessedGrow }),
     ...(warnings.length > 0 && { warnings }),
     checks: checkItems(checks),
     ...(notChecked.length > 0 && { notChecked }),

@@ -235,6 +235,11 @@ export interface ExploreOptions<
    */
   readonly as?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => object;
   /**
+   * The model's parameters that may take larger values to fit a run, such as `["MaxTerm", "MaxLog"]`. Every other number
+   * in the model is then a rule. By default, they are guessed.
+   */
+  readonly grow?: readonly string[];
+  /**
    * Sequences of the model's actions that one transaction may perform, such as `[["approve", "pay"]]`. `"add+"` stands
    * for one or more steps of `add`.
    */

@@ -29,7 +29,7 @@ import { simulateSystem } from "./simulate-system.ts";
 import type { WithAcceptedWarnings } from "./warnings.ts";
 
 /** Options of {@link simulate}. */
-export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal" | "maxTime" | "strict"> {
+export interface SimulateOptions extends Pick<Options, "config" | "set" | "grow" | "signal" | "maxTime" | "strict"> {
   /** The number of runs at the protocol's own size, one per seed (default 100). Other cluster sizes get fewer. */
   readonly seeds?: number;
   /** The seed of the first run (default 1). Later runs use the following integers. With `seeds: 1`, no other size is run. */
@@ -112,7 +112,7 @@ export async function simulate(
   const runner = librarySupervisor(signal, maxTime);
   try {
     const wanted = {
-      ...{ config, set: [], fault: [], validate, strict, pinned: Object.keys(set ?? {}) },
+      ...{ config, grow: given.grow, set: [], fault: [], validate, strict, pinned: Object.keys(set ?? {}) },
       isOneRun: given.seed !== undefined && seeds === 1,
       watch: runner,
     };

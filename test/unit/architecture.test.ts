@@ -321,6 +321,12 @@ describe("the modules of src", () => {
     expect(ofProver.filter(({ to }) => to.startsWith("lemmas/"))).toEqual([]);
   });
 
+  it("keep the replay of a witness independent of the search that it checks", () => {
+    const targets = imports.filter(({ from }) => from.startsWith("traces/logs/witness/")).map(({ to }) => to);
+    expect(targets).toContain("checker/interpreter/index.ts");
+    expect(targets.filter((to) => to.startsWith("traces/") && !to.startsWith("traces/logs/witness/"))).toEqual([]);
+  });
+
   it("import only what the table allows", () => {
     const wrong = imports.filter(({ from, to, external }) => {
       const allowed = ["base/support", ...(allowedImports[moduleOf(from)] ?? [])];

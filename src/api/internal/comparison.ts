@@ -15,11 +15,12 @@ import { realSystemOf, withSearch } from "../../conformance/protocol/definition/
 import { ImplementationError } from "../../conformance/protocol/runtime/index.ts";
 import { configOf } from "../../host/model-path.ts";
 import { comparisonResult } from "../../output/report/conformance/index.ts";
+import { growProblem } from "../../traces/logs/index.ts";
 import type { ComparedFile, ComparisonRequest, NotCompared, PreparedComparison } from "./comparison-outcome.ts";
 import { validateUnchecked, withDesignCheck } from "./design-check.ts";
 import { emptySearchOf, mayModelReach } from "./empty-search.ts";
-import { hasAdaptedDesign, validateSequences, withSuitedSettings } from "./inherited-settings.ts";
-import { enlarged, jobForCode, jobsOf, type ModelChoice, overriddenSettings } from "./jobs.ts";
+import { hasAdaptedDesign, suitedGrow, validateSequences, withSuitedSettings } from "./inherited-settings.ts";
+import { jobForCode, jobsOf, type ModelChoice, overriddenSettings, sourceOf } from "./jobs.ts";
 import { compareRelaxed } from "./relaxed-comparison.ts";
 import { prepareSystemComparison } from "./system-comparison.ts";
 
@@ -60,7 +61,8 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
     validateMessages(model, protocol) ??
     validateUnchecked(job, protocol) ??
     validateMatching(model, protocol) ??
-    validateSequences(model, protocol);
+    validateSequences(model, protocol) ??
+    growProblem(suitedGrow(protocol, path, files), model);
   if (problem !== undefined) return { problem };
   const run = (rules: StrictRules, isOverBudget?: () => boolean) =>
     compare({ ...request, protocol, rules, isOverBudget }, job, selection);
@@ -95,11 +97,10 @@ async function compare(
   const { protocol, path, name, search, replay, runner, legacy } = request;
   const { processes, contract = {}, goal, partial } = protocol;
   const { model } = job;
-  const larger = () => enlarged(job, selection, request.files);
   const outcome = await compareWithModel({
     protocol,
     model,
-    larger,
+    source: sourceOf(job, suitedGrow(protocol, path, request.files)),
     replay,
     runner,
     legacy,

@@ -19,10 +19,10 @@ import { type Files, readSource, withTexts } from "../../host/files.ts";
 import { MemoryGuard } from "../../host/memory-guard.ts";
 import { pathOfModel } from "../../host/model-path.ts";
 import { quorumNotes, roughDuration, type WarningOrigin } from "../../output/report/index.ts";
-import type { FittedMachine } from "../../traces/logs/index.ts";
+import { FittedMachine, growProblem } from "../../traces/logs/index.ts";
 import { sequencesProblem } from "../../traces/matching/index.ts";
 import { codeSupervisor } from "./code-supervisor.ts";
-import { fittedMachineOf, jobsOf } from "./jobs.ts";
+import { jobsOf, sourceOf } from "./jobs.ts";
 
 /** A case of `operations` whose turn has come. */
 export interface DueCase {
@@ -163,7 +163,7 @@ function loadSavedFailure(
 
 function loadModel(
   model: NonNullable<Settings["model"]>,
-  { config: named, set, sequences = [], strict }: Settings,
+  { config: named, set, grow, sequences = [], strict }: Settings,
   { file, files, warn }: ExplorationHost,
 ): FittedMachine | Invalid {
   const { file: given = model, text, config: own } = Object(model);
@@ -177,6 +177,8 @@ function loadModel(
   const [job, ...others] = found.jobs;
   warn?.(job.model.deprecations, { isStrict: strict, failsOnlyIfDoubtful: true });
   const problem =
-    others.length > 0 ? `\`${path}\` has several models; keep one` : sequencesProblem(sequences, job.model);
-  return problem === undefined ? fittedMachineOf(job, { config, set }, sources) : { problem };
+    others.length > 0
+      ? `\`${path}\` has several models; keep one`
+      : (sequencesProblem(sequences, job.model) ?? growProblem(grow, job.model));
+  return problem === undefined ? new FittedMachine(sourceOf(job, grow)) : { problem };
 }

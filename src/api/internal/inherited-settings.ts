@@ -82,12 +82,23 @@ export function validateSequences(model: Model, protocol: Protocol): string | un
   return sequencesProblem(withoutLabels(own), model);
 }
 
+const isBundledModel = (original: Protocol, path: string, files: Files): boolean =>
+  resolve(path) === resolve(files.packageFolder, String(fileOfModel(original.model)));
+
+/** The `grow` of a definition for the model at `path`. That of a bundled protocol applies only to the bundled model. */
+export function suitedGrow(protocol: Protocol, path: string, files: Files): Protocol["grow"] {
+  const original = bundledOriginalOf(protocol);
+  return original && original.grow === protocol.grow && !isBundledModel(original, path, files)
+    ? undefined
+    : protocol.grow;
+}
+
 /** Whether a definition is or spreads a bundled protocol, but is used with a model or settings that no search of it has. */
 export function hasAdaptedDesign(protocol: Protocol, path: string, choice: ModelChoice, files: Files): boolean {
   const original = bundledOriginalOf(protocol);
   if (!original) return false;
   if (choice.settings?.length || choice.faults?.length) return true;
-  if (resolve(path) !== resolve(files.packageFolder, String(fileOfModel(original.model)))) return true;
+  if (!isBundledModel(original, path, files)) return true;
   return ![{}, ...Object.values(original.searches ?? {})]
     .map((search) => withSearch(original, search))
     .some((one) => configOf(one) === choice.config && isDeepStrictEqual(one.set, choice.set));

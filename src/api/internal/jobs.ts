@@ -3,10 +3,9 @@
 import { type Diagnostic, reportableDiagnostics, spanText } from "../../base/source/index.ts";
 import { type Job, parseSettings, type StoredSearches, selectJobs, settingTexts } from "../../checker/driver/index.ts";
 import { createLibrary, type Files } from "../../host/files.ts";
-import { link, settingName } from "../../language/ir/index.ts";
-import { namesIn } from "../../language/syntax/index.ts";
-import { boundingParameters, FittedMachine, fittedParameters } from "../../traces/logs/index.ts";
-import type { OpenModel } from "../../traces/matching/index.ts";
+import { settingName } from "../../language/ir/index.ts";
+import { readSettings } from "../../language/syntax/index.ts";
+import type { ModelSource } from "../../traces/logs/index.ts";
 
 /** Selects a model in a file, and its configuration. */
 export interface ModelOptions {
@@ -105,31 +104,17 @@ export function overriddenSettings({ configuration, settings }: Job, deliberate:
   });
 }
 
-/** Returns the job's model in a form that grows to fit the values that code shows. */
-export function fittedMachineOf({ path, model }: Job, wanted: ModelChoice, from: Files): FittedMachine {
-  const unit = link(path, createLibrary(from)).value?.units.find(({ name }) => name.text === model.name);
-  return new FittedMachine(model, unit!, (more) => {
-    const found = jobsOf(path, { ...wanted, settings: [...(wanted.settings ?? []), ...more], largeSets: true }, from);
-    return "jobs" in found ? found.jobs[0].model : undefined;
-  });
-}
-
-/**
- * Returns the model with larger values for the parameters that only bound its exploration, or the model unchanged if
- * that fails.
- */
-export function enlarged({ path, model }: Job, wanted: ModelChoice, from: Files): OpenModel {
-  const unit = link(path, createLibrary(from)).value?.units.find(({ name }) => name.text === model.name);
-  const bounding = unit ? boundingParameters(unit) : new Set<string>();
-  // A budget of 0 removes a fault and its variables. Keep it at 0, because the larger model must have the same
-  // variables.
-  const budgets = unit?.declarations.filter(({ kind }) => kind === "fault").flatMap(namesIn) ?? [];
-  const isOff = (name: string, shown: string) => shown === "0" && budgets.includes(name);
-  const more = model.parameters.flatMap(({ name, shown }) =>
-    bounding.has(name) && !isOff(name, shown) && Number.isSafeInteger(Number(shown))
-      ? [`${name}=${Math.max(4, 2 * Number(shown))}`]
-      : [],
-  );
-  const found = jobsOf(path, { ...wanted, settings: [...(wanted.settings ?? []), ...more], largeSets: true }, from);
-  return { ...("jobs" in found ? found.jobs[0].model : model), bounding: unit && fittedParameters(unit).raised };
+/** Returns the job's model in a form that can be lowered again, to fit the values that code shows. */
+export function sourceOf(job: Job, grow: ModelSource["grow"]): ModelSource {
+  const { model: written } = job;
+  return {
+    unit: job.program().units.find(({ name }) => name.text === written.name)!,
+    written,
+    grow,
+    lower(raised, resizing) {
+      // A parameter that has not grown may be computed from one that has.
+      const settings = raised.flatMap(({ name, from, to }) => (from === to ? [] : `${name} = ${to}`));
+      return job.resized!(readSettings("the sizes that the code needs", settings), resizing);
+    },
+  };
 }

@@ -4,7 +4,7 @@
  */
 
 import type { Diagnostic } from "../../base/source/index.ts";
-import { parseSettings, settingTexts } from "../../checker/driver/index.ts";
+import { type Job, parseSettings, settingTexts } from "../../checker/driver/index.ts";
 import {
   validateByzantineImplementations,
   validateComparison,
@@ -22,11 +22,11 @@ import {
 import { createLibrary, type Files } from "../../host/files.ts";
 import { configOf } from "../../host/model-path.ts";
 import { link, type Model } from "../../language/ir/index.ts";
-import { boundingParameters } from "../../traces/logs/index.ts";
+import { boundingParameters, growProblem } from "../../traces/logs/index.ts";
 import { describeDefinitionError } from "./comparison.ts";
 import type { Definition } from "./definition.ts";
-import { validateSequences, withSuitedSettings } from "./inherited-settings.ts";
-import { jobForCode, jobsOf, overriddenSettings } from "./jobs.ts";
+import { suitedGrow, validateSequences, withSuitedSettings } from "./inherited-settings.ts";
+import { jobForCode, jobsOf, overriddenSettings, sourceOf } from "./jobs.ts";
 import { resized, type Sizes, sizesIn } from "./node-count.ts";
 import { objectOfProtocol } from "./objects.ts";
 import { validationSettings } from "./validation-settings.ts";
@@ -34,6 +34,8 @@ import { validationSettings } from "./validation-settings.ts";
 export interface RunOptions {
   readonly config?: string;
   readonly set: readonly string[];
+  /** Replaces the definition's `grow`. */
+  readonly grow?: readonly string[] | undefined;
   readonly fault: readonly string[];
   /** The number of nodes, whichever parameter of the model controls it. */
   readonly nodes?: number;
@@ -99,11 +101,12 @@ export function prepareRuns(
 
 export function protocolModels(
   { model: path, protocol: written }: Pick<Definition, "model" | "protocol">,
-  { config = configOf(written), set, fault, nodes, nodesInAll, validation }: RunOptions,
+  { config = configOf(written), set, grow: named, fault, nodes, nodesInAll, validation }: RunOptions,
   files: Files,
 ): ProtocolModels | { readonly diagnostics: readonly Diagnostic[] } {
   const protocol = withSuitedSettings(written, path, files);
   const defined = { ...protocol.set, ...protocol.runs };
+  const jobs = new WeakMap<Model, Job>();
   const lowered = (
     more: readonly string[],
     given = set,
@@ -116,8 +119,9 @@ export function protocolModels(
     const job = jobForCode(found.jobs, Object.keys(protocol.processes));
     // The purpose of `runs` is to replace the small values of a configuration.
     const overridden = config === configOf(written) ? [] : overriddenSettings(job, { ...wanted, set: protocol.runs });
-    if (overridden.length === 0) return job.model;
-    return { ...job.model, deprecations: [...job.model.deprecations, ...overridden] };
+    const model = { ...job.model, deprecations: [...job.model.deprecations, ...overridden] };
+    jobs.set(model, job);
+    return model;
   };
   // A setting may be valid only after resizing: three traitors need more than four generals.
   const first = lowered([], nodes === undefined ? set : []);
@@ -131,7 +135,16 @@ export function protocolModels(
   const { settings: size, model } = wanted;
   // Parameters that the definition sets in `runs` are exact values, not exploration bounds.
   const own = Object.keys(protocol.runs ?? {});
-  const bounding = new Set([...(unit ? boundingParameters(unit) : [])].filter((name) => !own.includes(name)));
+  const grow = named ?? suitedGrow(written, path, files);
+  const problem = growProblem(grow, model);
+  if (problem !== undefined) return { diagnostics: [{ rule: "usage", message: problem }] };
+  // A number that `grow` does not list is a rule, so a trace has to record it.
+  const rules = model.parameters.flatMap(({ name, shown }) =>
+    grow && !grow.includes(name) && Number.isSafeInteger(Number(shown)) ? name : [],
+  );
+  const bounding = new Set(
+    [...(unit ? boundingParameters(unit) : [])].filter((name) => ![...own, ...rules].includes(name)),
+  );
   const validationSetup = (): ValidationSetup | undefined => {
     const selected = jobsOf(
       path,
@@ -146,7 +159,9 @@ export function protocolModels(
   };
   return {
     model,
+    source: sourceOf(jobs.get(model)!, grow),
     bounding,
+    grow,
     sizes,
     validation: validation && validationSetup(),
     withOverrides(overrides) {
@@ -161,14 +176,6 @@ export function protocolModels(
       if (settings.includes(undefined)) return undefined;
       const found = lowered([...size, ...settings.filter((setting) => setting !== undefined)]);
       return "diagnostics" in found ? undefined : found;
-    },
-    larger(minimum) {
-      const small = model.parameters.filter(
-        ({ name, shown }) => bounding.has(name) && Number.isSafeInteger(Number(shown)) && Number(shown) < minimum,
-      );
-      const found = lowered([...size, ...small.map(({ name }) => `${name}=${minimum}`)]);
-      // If the model rejects larger bounds, keep its own.
-      return "diagnostics" in found ? model : found;
     },
   };
 }

@@ -36,6 +36,7 @@ export interface SearchesRequest extends Omit<ComparisonRequest, "search" | "run
 export interface CommandOptions extends LegacyOptions, Pick<ComparisonRequest, "engine" | "seed"> {
   readonly config?: string;
   readonly set: readonly string[];
+  readonly grow?: readonly string[] | undefined;
   readonly fault: readonly string[];
   readonly maxStates?: number;
   readonly strict?: boolean;
@@ -44,7 +45,7 @@ export interface CommandOptions extends LegacyOptions, Pick<ComparisonRequest, "
 /** The part of a request that follows from the protocol and the options of `compare`. */
 export const commandComparison = ({ name, protocol, model }: Definition, options: CommandOptions) => ({
   name,
-  protocol: { ...protocol, strict: options.strict },
+  protocol: { ...protocol, strict: options.strict, grow: options.grow ?? protocol.grow },
   overrides: { maxStates: options.maxStates },
   path: model,
   choice: {

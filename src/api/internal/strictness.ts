@@ -9,7 +9,20 @@ import { fileOfModel } from "../../host/model-path.ts";
 
 /** The parts of a call that can cause a warning in a correct protocol. `warnings` are those about the call's options. */
 const adaptations = [
-  ...["config", "set", "fault", "nodes", "sizes", "values", "run", "uncompared", "sequence", "sequences", "processes"],
+  ...[
+    "config",
+    "set",
+    "grow",
+    "fault",
+    "nodes",
+    "sizes",
+    "values",
+    "run",
+    "uncompared",
+    "sequence",
+    "sequences",
+    "processes",
+  ],
   ...["maxTime", "maxMemory", "partial", "queue", "replay", "warnings"],
 ];
 

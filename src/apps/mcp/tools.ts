@@ -104,7 +104,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
       description:
         "Random testing for systems too large to check exhaustively: random walks of a model (`path` or `text`), or a simulation of a protocol's code with faults (`protocol`), at several cluster sizes and with a sample of runs validated against the model. A real `system` gets random calls. Can find bugs, but proves nothing.",
       runsCode: true,
-      input: toolInput("simulate", ["config", "seed", "validate"], {
+      input: toolInput("simulate", ["config", "grow", "seed", "validate"], {
         ...model,
         protocol: word(protocol),
         runs: count("number of runs (default: 10,000 walks or 100 seeds)"),
@@ -120,7 +120,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
       given.protocol === undefined
         ? {
             ...callOfModel({ ...given, simulate: true, walks: given.runs }),
-            warnings: ignored(given, ["validate"], "without `protocol`"),
+            warnings: ignored(given, ["validate", "grow"], "without `protocol`"),
           }
         : {
             ...callOf("simulate", [given.protocol], { ...given, seeds: given.runs ?? 100 }),
@@ -132,7 +132,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
       description:
         "Checks code against its model in every reachable product state, or tests a real `system` by tours of the model. Returns the first step that the model does not allow, the values that differ, source locations in the model and the code, and verified suggested edits to the code. Executes the code and edited copies of it.",
       runsCode: true,
-      input: toolInput("compare", ["run", "model", "config", "maxStates", "maxMemory"], {
+      input: toolInput("compare", ["run", "model", "config", "grow", "maxStates", "maxMemory"], {
         protocol: z.string().min(1).describe(`${protocol}, or a .spec file if \`run\` is given`),
         search: word(
           "one of the protocol's named `searches` (default: all, unless `config`, `set` or `model` is given)",
@@ -148,7 +148,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
       description:
         "Searches ordinary async JavaScript or TypeScript for bugs by varying the order of its calls, timers, failures and crashes, without a model. Returns a failing trace with source lines, or a verdict that states what the search covered.",
       runsCode: true,
-      input: toolInput("explore", ["only", "delays", "seeds", "maxStates", "maxMemory"], {
+      input: toolInput("explore", ["only", "grow", "delays", "seeds", "maxStates", "maxMemory"], {
         path: z
           .string()
           .min(1)
@@ -162,7 +162,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
       description:
         "Checks the log of a run against a model. Returns the first line that the model cannot explain, and why.",
       runsCode: true,
-      input: toolInput("conform", ["map", "maxStates"], {
+      input: toolInput("conform", ["map", "grow", "maxStates"], {
         model: z.string().min(1).describe("the .spec file"),
         log: z.string().min(1).describe("the log in JSON Lines format (`explain` docs/reference/formats.md)"),
         set,

@@ -64,9 +64,12 @@ export interface EventLine extends LoggedEvent {
 }
 
 export interface HeaderLine {
-  readonly trace: "lockstep/1";
+  /** Version 2 adds `grow`, which an earlier reader would ignore. */
+  readonly trace: "lockstep/1" | "lockstep/2";
   readonly model: string;
   readonly constants: { readonly [name: string]: Json };
+  /** The parameters that may take larger values to fit the log. By default, they are guessed. */
+  readonly grow?: readonly string[];
   readonly nodes: readonly string[];
   /** The Byzantine nodes, which log no events. If absent, any node that the model allows may be Byzantine. */
   readonly byzantine?: readonly string[];

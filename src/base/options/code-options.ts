@@ -51,6 +51,7 @@ export const compare = {
   }),
   config: shared.config,
   set: shared.set,
+  grow: shared.grow,
   fault: shared.fault,
   strict: { ...shared.strict, again: true },
   values: {
@@ -156,6 +157,7 @@ export const simulate = {
   }),
   config: shared.config,
   set: shared.set,
+  grow: shared.grow,
   fault: shared.fault,
   strict: { ...shared.strict, again: true },
   sizes: {

@@ -109,6 +109,7 @@ export const explore = {
   sequences: { library: types.sequences },
   config: { library: types.text },
   set: { library: shared.settings },
+  grow: shared.grow,
   ...group("What to check", {
     only: {
       flag: "--only <export>",

@@ -44,6 +44,7 @@ export const flagsFor = (command: CommandName, values: Readonly<Record<string, u
     const [flag, value] = [longFlagOf(option), values[name]];
     if (flag === `--no-${name}`) return value === false ? [[flag]] : [];
     if (flag === undefined || value === undefined || value === false) return [];
+    if (option.type?.mayBeEmpty && Array.isArray(value) && value.length === 0) return [[flag, ""]];
     const items = isOptionsObject(value) ? Object.entries(value).map((entry) => entry.join("=")) : [value].flat();
     return items.map((item) => (item === true ? [flag] : [flag, String(item)]));
   });

@@ -8,6 +8,7 @@ export const conform = {
     map: { flag: "--map <file.ts>", help: "module that maps the log's lines or names to the model; it is executed" },
     mapping: { library: types.record("a mapping, such as `{ read, lag }`") },
     set: { ...shared.set, help: "set a parameter that is missing from the log's header" },
+    grow: shared.grow,
     fault: { ...shared.fault, help: "allow a fault that may have occurred, e.g. restart.total=2" },
     strict: {
       flag: "--strict",

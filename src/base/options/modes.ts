@@ -103,7 +103,7 @@ const modes: { readonly [Command in CommandName]?: readonly Mode<OptionName<Comm
   compare: [
     {
       input: "on a definition with `system`",
-      ignores: ["engine", "leftOut", "progress", "partial", "sequences"],
+      ignores: ["engine", "leftOut", "progress", "partial", "sequences", "grow"],
       hint: "it applies only to `processes`",
     },
     { input: "without `system`", ignores: ["seed"], hint: "the search of `processes` is exhaustive" },
@@ -118,6 +118,7 @@ const modes: { readonly [Command in CommandName]?: readonly Mode<OptionName<Comm
   ],
   simulate: [
     { input: "on a definition with `system`", ignores: ["validate"], hint: "every walk is checked against the model" },
+    { input: "on a definition with `system`", ignores: ["grow"], hint: "it applies only to `processes`" },
     { input: "without `system`", ignores: ["testOut"], hint: "the seed of a run is enough to repeat it" },
     inQueue,
     { input: "on a single run", ignores: ["workers"], hint: "add `--seeds` for several runs" },

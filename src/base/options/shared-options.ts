@@ -24,6 +24,20 @@ export const { config, set, fault } = group("What to check", {
   },
 });
 
+export const grow: OptionSpec = {
+  flag: "--grow <parameter>",
+  type: {
+    ...types.texts,
+    mayBeEmpty: true,
+    parse: (name, before: readonly string[] = []) => (name === "" ? before : [...before, name]),
+  },
+  library: { ...types.texts, expected: 'a list of parameters, such as `["MaxTerm", "MaxLog"]`' },
+  help: 'let only these parameters grow to fit a run, or with "", none (default: guess)',
+  mcpHelp: "the only parameters that may grow to fit a run; every other number is then a rule (default: guess)",
+  group: "What to check",
+  again: true,
+};
+
 export const strict: OptionSpec = {
   flag: "--strict",
   library: types.boolean,

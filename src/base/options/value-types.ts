@@ -11,6 +11,8 @@ export interface ValueType {
   /** The type as an argument of an MCP tool. */
   readonly json?: "string" | "strings" | "boolean" | { readonly min: number } | { readonly choices: readonly string[] };
   readonly isRepeatable?: boolean;
+  /** Whether an empty list differs from an absent one. Its flag then has an empty argument. */
+  readonly mayBeEmpty?: boolean;
   readonly fallback?: Fallback;
 }
 

@@ -30,12 +30,12 @@ export const logRules = {
   "unevaluated-property": {
     title: "A property that a log could violate was not evaluated",
     explanation:
-      'On a log, `conform` evaluates invariants, step invariants and `always P`. Restate the property in one of these forms, or exclude it in the mapping. The warning also names an invariant whose limit was raised to fit the log, that ranges over a type that the log exceeds, or that depends on a ghost with several initial values.\n\n    properties: { Name: { ignore: "checked on the model" } }',
+      'On a log, `conform` evaluates invariants, step invariants and `always P`. Restate the property in one of these forms, or exclude it in the mapping. The warning also names an invariant that holds only with a guessed size, or that depends on a ghost with several initial values.\n\n    properties: { Name: { ignore: "checked on the model" } }',
   },
   "widened-type": {
-    title: "The model depends on a type that a run exceeds",
+    title: "A pass depends on a guessed size",
     explanation:
-      "`conform` or `simulate` widened the type, so that variables can store the values of a run. A loop or a quantifier over the type still covers only its declared values. The value of a larger key of a map is a guess if the model builds, copies, sends or compares whole maps. Either can hide a violation. Enlarge the type, or size it with a bounding parameter, which Lockstep raises everywhere that it occurs.\n\n    param MaxId = 2\n    type Id = 1..MaxId",
+      'Without `grow`, Lockstep guesses which numbers of the model may grow to fit a run. This run passes with that guess, but not in another instance that you may have meant, or it needs a key that a map literal does not list. List the parameters that only keep the model small. Every other number is then a rule.\n\n    grow: ["MaxTerm", "MaxLog"]',
   },
   "unchecked-log-data": {
     title: "Part of a log was not compared with the model",

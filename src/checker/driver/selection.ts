@@ -70,7 +70,7 @@ export interface Job {
   /** Lowers the model with further settings, and with the same properties. */
   readonly modelWith?: (settings: readonly Setting[]) => Phase<Model>;
   /** The same for a model that follows real runs, whose sets may be of any size. */
-  readonly resized: (settings: readonly Setting[], resizing?: Resizing) => Phase<Model>;
+  readonly resized?: (settings: readonly Setting[], resizing?: Resizing) => Phase<Model>;
   /** The program that the model is from. It is a function, so that traversals do not enter it. */
   readonly program: () => Pick<Program, "units" | "ignoreComments">;
   /** Lowers the model with Byzantine processes that refuse every handshake. */

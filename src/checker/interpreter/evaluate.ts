@@ -136,7 +136,7 @@ function compute(expr: Expr, scope: Scope): Value {
     case "with": {
       let value = evaluate(expr.base, scope);
       for (const { path, value: part } of expr.changes)
-        value = change(value, expr.base, path, evaluate(part, scope), scope);
+        value = change(value, expr.base.type, path, evaluate(part, scope), scope);
       return value;
     }
     case "checked":

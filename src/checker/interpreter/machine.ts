@@ -81,7 +81,7 @@ export interface Machine {
   compare(left: Value, right: Value): number;
   /** Whether a value is within the ranges and capacities of its type. */
   isOfType(type: Type, value: Value): boolean;
-  /** Returns the error that storing the value in `target` would give, if any. Unlike `isOfType`, it allows for widening. */
+  /** Returns the error that storing the value in `target` would give, if any. */
   rangeError(type: Type, value: Value, target: string, span: Span): Failure | undefined;
   /** Whether a state formula holds in `state`, or a step formula of `old` → `state`. */
   evaluate(formula: Expr, state: State, old?: State): Evaluation;

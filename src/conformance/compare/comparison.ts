@@ -7,8 +7,8 @@ import type { Stop } from "../../base/row-search/index.ts";
 import type { Diagnostic } from "../../base/source/index.ts";
 import { createMachine } from "../../checker/interpreter/index.ts";
 import type { Model } from "../../language/ir/index.ts";
-import { withoutBounds, withoutGhosts, withWidenedChoices, withWidenedTypes } from "../../traces/logs/index.ts";
-import type { Sequences } from "../../traces/matching/index.ts";
+import { type ModelSource, RaisedBounds, withoutGhosts } from "../../traces/logs/index.ts";
+import type { OpenModel, Sequences } from "../../traces/matching/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { ReadingDomain } from "../protocol/runtime/index.ts";
 import { uncomparedNames } from "./code/compared-fields.ts";
@@ -33,6 +33,7 @@ import type { StrictRules } from "./model/strict-rules.ts";
 import { unknownNameWarnings } from "./names/declared-names.ts";
 import { NameRecorder } from "./names/name-recorder.ts";
 import { unusedNameWarnings } from "./names/unused-names.ts";
+import { LargerModels } from "./product/larger-models.ts";
 import { ModelSide } from "./product/model-side.ts";
 import { withinOf } from "./product/outcome.ts";
 import { abandonPrograms, startFailuresOf } from "./program/program.ts";
@@ -49,8 +50,8 @@ export interface ComparisonInput
   readonly rules: StrictRules;
   /** If set, only this path is replayed. */
   readonly replay?: readonly string[] | undefined;
-  /** Returns the model with larger values for everything that only bounds exploration. */
-  readonly larger: () => Model;
+  /** Lowers the model at larger sizes. */
+  readonly source: ModelSource;
 }
 
 export interface ComparisonOutcome extends Compared {
@@ -136,7 +137,7 @@ async function compare(
   {
     protocol,
     model,
-    larger,
+    source,
     replay,
     runner,
     legacy,
@@ -150,23 +151,23 @@ async function compare(
   ids: GeneratedIds,
 ): Promise<ComparisonOutcome | Stop> {
   const { processes, within, maxStates } = protocol;
-  const lean = withoutGhosts(model);
+  const bounds = new RaisedBounds(source);
+  const lean: OpenModel = { ...withoutGhosts(model), isRule: bounds.isRule };
   const recorder = new ReadRecorder(lean);
   const isCaching = engine !== "interpreter";
   const values = new Values(protocol.values, protocol.messages, ids);
   const members = nodesOf(model, processes);
   const { maxMatchStates, sequences } = protocol;
-  let largerSide: ModelSide | undefined;
+  let larger: LargerModels<ModelSide> | undefined;
   const unbounded = (nodes: readonly CodeNode[]) => {
     const options = { isOneEnough: true, isCaching, maxMatchStates, sequences, rules };
-    largerSide ??= new ModelSide(
-      recorder.observe(
-        createMachine(withWidenedTypes(withWidenedChoices(withoutGhosts(withoutBounds(larger())), model))),
-      ),
-      nodes,
-      options,
+    larger ??= new LargerModels(
+      model,
+      bounds,
+      bounds.enlarged(),
+      (machine) => new ModelSide(recorder.observe(machine), nodes, options),
     );
-    return largerSide;
+    return larger;
   };
   const prepared = runner.runBriefly(() => {
     const nodes = members.map((one) => new CodeNode(processes[one.code]!, one, model, values, rules, hiddenState));

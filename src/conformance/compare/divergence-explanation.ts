@@ -9,6 +9,7 @@ import type { OutputViolation } from "../protocol/definition/index.ts";
 import { UndecidedError } from "../protocol/runtime/index.ts";
 import { writersOf } from "./blame.ts";
 import type { ContractViolation } from "./code/calls.ts";
+import { brokenRuleOf } from "./code/excess-values.ts";
 import type { CodeNode } from "./code/node.ts";
 import { type FaultFreeTrace, formatFaultFreeRun } from "./fault-free-trace.ts";
 import { inputNotes } from "./input-notes.ts";
@@ -101,10 +102,17 @@ export function explainDivergence(
       ...(collision ? [{ label: "note", text: `${collision.message}; ${collision.hint}` }] : []),
       ...words.notes,
       ...inputNotes(divergence),
+      ...(words.kind === "model" ? ruleNotes(divergence, model) : []),
       ...(words.kind === "call" ? [] : earlierSplitWrite(divergence.pair, nodes)),
     ],
     course: () => ({ divergence, machine: model.machine, lastSteps: lastSteps(divergence, model) }),
   };
+}
+
+function ruleNotes({ event }: Divergence, { machine }: ModelSide): DivergenceExplanation["notes"] {
+  const own = event?.kind === "code" && event.effects ? [{ node: event.node, effects: event.effects }] : [];
+  const text = brokenRuleOf(machine, event?.kind === "round" ? event.shares : own);
+  return text === undefined ? [] : [{ label: "why", text }];
 }
 
 /**

@@ -19,15 +19,15 @@ export function looseMatchOf(
   if (!effects || !model.rules.relevant.has("own-action")) return undefined;
   if (node.requests.isExact && node.requests.namedBy(input)) return undefined;
   const bounded = model.looseMatch(states, node, opening, effects);
-  const larger = bounded || effects.interrupted ? undefined : model.larger?.();
-  if (!larger) return bounded;
-  const adopted = states.map((state) => larger.adopted(state, model.machine));
-  return larger.looseMatch(
-    adopted,
-    node,
-    larger.adoptedOpening(opening),
-    larger.adoptedEffects(node, effects),
-    maxUnboundedStates,
+  if (bounded || effects.interrupted) return bounded;
+  return model.larger?.().find((larger) =>
+    larger.looseMatch(
+      states.map((state) => larger.adopted(state, model.machine)),
+      node,
+      larger.adoptedOpening(opening),
+      larger.adoptedEffects(node, effects),
+      maxUnboundedStates,
+    ),
   );
 }
 

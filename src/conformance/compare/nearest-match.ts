@@ -54,16 +54,23 @@ function findNearest(event: CodeEvent, from: ProductState, model: ModelSide): Ne
   const within = candidatesOf(model, states, node, opening, effects, request);
   const bounded = closest(within);
   const isCut = !within.some(({ explained }) => explained.steps[0]?.label.action.name === input.type);
-  const larger = model.larger?.();
-  const adopted = larger ? states.map((state) => larger.adopted(state, model.machine)) : [];
-  const beyond = larger
-    ? candidatesOf(larger, adopted, node, larger.adoptedOpening(opening), larger.adoptedEffects(node, effects), request)
-    : [];
+  const beyond =
+    model.larger?.().withRoom((larger) => {
+      const adopted = states.map((state) => larger.adopted(state, model.machine));
+      return candidatesOf(
+        larger,
+        adopted,
+        node,
+        larger.adoptedOpening(opening),
+        larger.adoptedEffects(node, effects),
+        request,
+      );
+    }) ?? [];
   const isBetter = (one: Candidate) =>
     !bounded ||
     (hasFewerDifferences(one, bounded) && !writesWrongValue(one, node)) ||
     (isCut && isCutActionOf(input.type, one, bounded));
-  const best = closest(beyond.filter(isBetter)) ?? bounded;
+  const best = closest(beyond.filter((one) => one.differences.length > 0 && isBetter(one))) ?? bounded;
   if (!best) return undefined;
   const { before, explained, differences } = best;
   const changes = changesOfModel(best.model.machine, before, explained.state);

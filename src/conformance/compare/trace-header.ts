@@ -10,11 +10,17 @@ import { comparedVariables, uncomparedOf } from "./code/compared-fields.ts";
 import { constantOf, nodesOf } from "./code/membership.ts";
 import { requestTypesOf } from "./code/requests.ts";
 
-/** `bounding` holds the parameters that only bound exploration. A run has no such bounds, so they are omitted. */
+export interface GrowingParameters {
+  /** The parameters that only bound exploration. A run has no such bounds, so a header omits them. */
+  readonly bounding: ReadonlySet<string>;
+  /** The definition's `grow`, if it applies to the model. */
+  readonly grow?: readonly string[] | undefined;
+}
+
 export function traceHeaderOf(
   model: Model,
   { processes, sequences }: Pick<Protocol, "processes" | "sequences">,
-  bounding: ReadonlySet<string>,
+  { bounding, grow }: GrowingParameters,
   { order, faults, source }: Pick<HeaderLine, "order" | "source"> & Pick<HeaderLine["logged"], "faults">,
 ): HeaderLine {
   // A header holds only integers, booleans and names, and a library's records must not make it invalid.
@@ -30,9 +36,10 @@ export function traceHeaderOf(
     return types ? Object.values<string>(me.names).map((name) => [name, types] as const) : [];
   });
   return {
-    trace: "lockstep/1",
+    trace: grow ? "lockstep/2" : "lockstep/1",
     model: model.name,
     constants: Object.fromEntries(constants.map(({ name, shown }) => [name, constantOf(shown)])),
+    ...(grow && { grow }),
     nodes: variables.map(([member]) => member),
     logged: { variables: Object.fromEntries(variables), args: false, msg: true, pre: false, faults, steps: true },
     order,

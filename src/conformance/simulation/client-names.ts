@@ -11,7 +11,7 @@ import { headerOf, type Models } from "./config.ts";
 /** Returns undefined if the model cannot have that many clients. */
 export function mapClientsToProcesses(
   lines: readonly string[],
-  { model, sized, bounding }: Models,
+  { model, sized, bounding, grow }: Models,
   protocol: Protocol,
 ): readonly string[] | undefined {
   const parsed = lines.map((line) => JSON.parse(line) as TraceLine);
@@ -32,7 +32,7 @@ export function mapClientsToProcesses(
     if (free === undefined) return undefined;
     names.set(name, free);
   }
-  const whole = { ...header, ...headerOf(protocol, large, bounding) };
+  const whole = { ...header, ...headerOf(protocol, large, { bounding, grow }) };
   const none = Object.fromEntries(whole.nodes.map((node) => [node, 0]));
   const rest = parsed.slice(1).map((line) => {
     const renamed = rename(line as unknown as Json, names) as { readonly end?: object };

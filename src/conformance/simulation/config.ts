@@ -4,28 +4,19 @@ import type { HeaderLine } from "../../base/log/index.ts";
 import { createMachine } from "../../checker/interpreter/index.ts";
 import type { Model, ProcessKind } from "../../language/ir/index.ts";
 import type { Specification } from "../../traces/histories/index.ts";
-import {
-  allowOmittingAddedKeys,
-  isSizedBy,
-  withoutBounds,
-  withoutGhosts,
-  withWidenedChoices,
-  withWidenedTypes,
-} from "../../traces/logs/index.ts";
+import type { ModelSource } from "../../traces/logs/index.ts";
 import {
   actionInputs,
   byzantineSetsOf,
-  CodeNode,
   clientTypesOf,
+  type GrowingParameters,
   hasSilentProgram,
   type Membership,
-  ModelSide,
   modelNamesOf,
   nodesOf,
   type ProtocolWarning,
   parametersOf,
   processesOf,
-  type StrictRules,
   sendersOf,
   traceHeaderOf,
   Values,
@@ -40,7 +31,6 @@ import { drawPlan, paceOf, type RunPlan, withMembershipChanges } from "./run-pla
 import type { SimulationConfig } from "./run-types.ts";
 import { actionKeysByInput } from "./taken-actions.ts";
 import type { ValidationSetup } from "./trace-validator.ts";
-import { createWalkSetup, type WalkSetup } from "./walk.ts";
 
 /**
  * The reference timer length (an election timeout) in milliseconds. A protocol with longer timers gets proportionally
@@ -51,24 +41,19 @@ const maxScale = 30;
 const pilotSeed = 1;
 
 /** The model of a simulated protocol, and its resized variants. */
-export interface Models {
+export interface Models extends GrowingParameters {
   readonly model: Model;
   /** The specification of the protocol's `object`. */
   readonly specification?: Specification;
-  /** Returns the model with every bounding parameter raised to at least this value. */
-  larger(least: number): Model;
+  /** Lowers the model at larger sizes. */
+  readonly source: ModelSource;
   /** Returns the model with the given number of processes of each type, or undefined if that is not possible. */
   sized(counts: ReadonlyMap<string, number>): Model | undefined;
-  /** The parameters that only bound exploration. */
-  readonly bounding: ReadonlySet<string>;
   /** Whether traces of the runs were requested, so that they can be checked against the model afterwards. */
   readonly isTraced?: boolean;
   /** Set if runs are to be validated against the model. */
   readonly validation?: ValidationSetup | undefined;
 }
-
-/** Bounds that usually suffice for a walk, and bounds that always do. */
-const [ampleBounds, hugeBounds] = [12, 1000];
 
 /** Whether the definition has any rules that runs must satisfy. */
 export const hasRules = ({ contract, goal, object, output = {}, properties, timing }: Protocol): boolean =>
@@ -91,44 +76,10 @@ export function isModelDriven(protocol: Protocol, { model, isTraced }: Models): 
   );
 }
 
-/** Sets up runs in which the implementation executes alongside its model. */
-export function setUpModelWalk(protocol: Protocol, { model, larger, bounding }: Models, rules: StrictRules): WalkSetup {
-  const values = new Values(protocol.values, protocol.messages);
-  // Messages and actions are compared by identity, so the nodes must use the model that follows their steps.
-  const ample = larger(ampleBounds);
-  allowOmittingAddedKeys(ample, model);
-  const nodes = nodesOf(model, protocol.processes).map(
-    (one) => new CodeNode(protocol.processes[one.code]!, one, ample, values, rules),
-  );
-  for (const node of nodes) node.keepExactStates();
-  let huge: ModelSide | undefined;
-  const { maxMatchStates, sequences } = protocol;
-  const sideOf = (sized: Model, isOneEnough = false) =>
-    new ModelSide(createMachine(withoutGhosts(withoutBounds(sized))), nodes, {
-      isOneEnough,
-      maxMatchStates,
-      sequences,
-      rules,
-    });
-  const unbounded = () => {
-    huge ??= sideOf(withWidenedTypes(withWidenedChoices(larger(hugeBounds), model)), true);
-    return huge;
-  };
-  const widened = withWidenedTypes(ample, (type, end) =>
-    isSizedBy(type, bounding, end) ? 0 : Math.max(ampleBounds, type.kind === "int" ? type.high - type.low : 0),
-  );
-  let bounded: ModelSide | undefined;
-  const declared = (): ModelSide => {
-    bounded ??= new ModelSide(createMachine(withoutGhosts(model)), nodes);
-    return bounded;
-  };
-  return createWalkSetup(protocol, { nodes, model: sideOf(widened), unbounded, declared, values }, bounding);
-}
-
 /** `warn` receives the warnings about what the runs leave out. */
 export function createSimulationConfig(
   protocol: Protocol,
-  { model, bounding, specification }: Models,
+  { model, bounding, grow, specification }: Models,
   warn?: SimulationConfig["warn"],
 ): SimulationConfig {
   for (const kind of clientsOf(protocol, model)) if (onlyReacts(model, kind)) warn?.(unsimulatedWarning(kind));
@@ -141,7 +92,7 @@ export function createSimulationConfig(
   const queues = model.messages.flatMap(({ name, network }) =>
     model.networks[network]?.discipline === "fifo" ? [[name, `queue ${network}`] as const] : [],
   );
-  const header = headerOf(protocol, model, bounding);
+  const header = headerOf(protocol, model, { bounding, grow });
   const clients = clientsOf(protocol, model).flatMap(({ members }) => members);
   const config: SimulationConfig = {
     protocol,
@@ -193,8 +144,8 @@ const unsimulatedWarning = ({ name }: ProcessKind): ProtocolWarning => ({
 });
 
 /** Returns the header for the trace of a run. The variables of clients are not logged. */
-export function headerOf(protocol: Protocol, model: Model, bounding: Models["bounding"]): HeaderLine {
-  const header = traceHeaderOf(model, protocol, bounding, {
+export function headerOf(protocol: Protocol, model: Model, growing: GrowingParameters): HeaderLine {
+  const header = traceHeaderOf(model, protocol, growing, {
     order: ["vc", "ts", "lines"],
     faults: true,
     source: "a simulated run",

@@ -4,6 +4,7 @@
  */
 import type { Pausable } from "../../base/row-search/index.ts";
 import { cached } from "../../base/support/index.ts";
+import { fixedLimitText } from "../../traces/logs/index.ts";
 import {
   distinctWarnings,
   explainDivergence,
@@ -15,11 +16,35 @@ import {
 } from "../compare/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import { ImpureCodeError } from "../protocol/runtime/index.ts";
-import { codeOf, type Models, setUpModelWalk } from "./config.ts";
+import { codeOf, type Models } from "./config.ts";
+import { guessWarning } from "./guess-warning.ts";
 import { longTimerWarning } from "./long-timers.ts";
 import { shrinkPath } from "./shrink.ts";
 import { ModelWalk, type WalkOutcome, type WalkSetup } from "./walk.ts";
-import { widenedTypeWarning } from "./widened-type-warning.ts";
+import { setUpModelWalk } from "./walk-setups.ts";
+
+interface Walked {
+  readonly setup: WalkSetup;
+  readonly outcome: WalkOutcome;
+}
+
+/** Takes a walk, and repeats it with larger types for as long as it needs them. Every walk starts from `first`. */
+function* fitted(first: WalkSetup, take: (walk: ModelWalk) => Pausable<WalkOutcome>): Pausable<Walked> {
+  let setup = first;
+  let outcome = yield* take(new ModelWalk(setup, true));
+  while (outcome.larger) {
+    setup = outcome.larger;
+    outcome = yield* take(new ModelWalk(setup, true));
+  }
+  if (outcome.suspectedType === undefined) return { setup, outcome };
+  // Only the types as they are written can show that the difference is a bug.
+  const asWritten = yield* take(new ModelWalk(first));
+  const isDecided = asWritten.violation || !outcome.isOutgrown;
+  return {
+    setup: first,
+    outcome: isDecided ? asWritten : { ...asWritten, matchLimit: fixedLimitText(outcome.suspectedType) },
+  };
+}
 
 export class RelaxedWalks {
   /** The setup that applies every rule. */
@@ -40,9 +65,10 @@ export class RelaxedWalks {
   }
 
   /** Returns the walk that decides a seed. */
-  *walk(seed: number): Pausable<{ readonly setup: WalkSetup; readonly outcome: WalkOutcome }> {
+  *walk(seed: number): Pausable<Walked> {
     const { protocol, sides } = this.strict;
-    const first = yield* this.#walkRandomly(this.strict, seed);
+    const strictly = yield* this.#walkRandomly(this.strict, seed);
+    const { outcome: first } = strictly;
     const suspects = [...sides.model.rules.relevant].sort();
     const isFinal =
       protocol.strict ||
@@ -50,35 +76,36 @@ export class RelaxedWalks {
       !(first.violation || first.matchLimit) ||
       first.divergence?.implementationError instanceof ImpureCodeError ||
       hasSilentProgram(codeOf(protocol));
-    if (isFinal) return { setup: this.strict, outcome: first };
+    if (isFinal) return strictly;
 
     const setup = this.#setupWith([]);
     if (first.violation) {
-      const replayed = yield* new ModelWalk(setup).replay(first.path, seed);
-      if (replayed.violation) return { setup, outcome: replayed };
-      yield* this.#warn(first, seed, suspects);
+      const replayed = yield* fitted(setup, (walk) => walk.replay(first.path, seed));
+      if (replayed.outcome.violation) return replayed;
+      yield* this.#warn(strictly, seed, suspects);
     }
-    const outcome = yield* this.#walkRandomly(setup, seed);
-    if (first.matchLimit && !outcome.matchLimit) this.#warnings.push(strictRuleWarning(suspects, first.matchLimit));
-    return { setup, outcome };
+    const relaxed = yield* this.#walkRandomly(setup, seed);
+    if (first.matchLimit && !relaxed.outcome.matchLimit)
+      this.#warnings.push(strictRuleWarning(suspects, first.matchLimit));
+    return relaxed;
   }
 
-  *#walkRandomly(setup: WalkSetup, seed: number): Pausable<WalkOutcome> {
-    const outcome = yield* new ModelWalk(setup).walkRandomly(seed);
+  *#walkRandomly(setup: WalkSetup, seed: number): Pausable<Walked> {
+    const walked = yield* fitted(setup, (walk) => walk.walkRandomly(seed));
+    const { outcome } = walked;
     if (outcome.unexpiredTimer !== undefined) this.#warnings.push(longTimerWarning(outcome.unexpiredTimer));
-    const widened = widenedTypeWarning(setup.sides.model.machine.model, outcome.exceededTypes);
-    if (widened) this.#warnings.push(widened);
-    return outcome;
+    if (outcome.guessWarning) this.#warnings.push(guessWarning(outcome.guessWarning));
+    return walked;
   }
 
   /** Warns of a minimal set of rules with which the path of a walk still fails. */
-  *#warn(walk: WalkOutcome, seed: number, suspects: readonly StrictRule[]): Pausable<void> {
-    let [rules, setup, failing] = [suspects, this.strict, walk];
+  *#warn(first: Walked, seed: number, suspects: readonly StrictRule[]): Pausable<void> {
+    let [rules, setup, failing] = [suspects, first.setup, first.outcome];
     for (const rule of suspects) {
       const fewer = rules.filter((one) => one !== rule);
       if (fewer.length === 0) break;
-      const replayed = yield* new ModelWalk(this.#setupWith(fewer)).replay(walk.path, seed);
-      if (replayed.violation) [rules, setup, failing] = [fewer, this.#setupWith(fewer), replayed];
+      const replayed = yield* fitted(this.#setupWith(fewer), (walk) => walk.replay(first.outcome.path, seed));
+      if (replayed.outcome.violation) [rules, setup, failing] = [fewer, replayed.setup, replayed.outcome];
     }
     if (this.#reported.has(rules.join())) return;
     this.#reported.add(rules.join());

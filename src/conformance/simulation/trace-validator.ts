@@ -20,8 +20,8 @@ import {
 } from "../../traces/logs/index.ts";
 import type { ProtocolWarning, Sequences } from "../compare/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
+import { guessWarning } from "./guess-warning.ts";
 import { actionKey } from "./taken-actions.ts";
-import { widenedTypeWarning } from "./widened-type-warning.ts";
 
 /** The model's source, with the settings that a trace's header does not record. */
 export type ValidationSetup = Pick<ConformanceRequest, "program" | "unit" | "settings" | "checkpoint">;
@@ -91,9 +91,8 @@ export class TraceValidator {
     return this.#verdictOf(outcome, lines.length);
   }
 
-  #warnOf({ looseEvent, fitted }: Conformance): void {
-    const widened = widenedTypeWarning(fitted.whole, fitted.widened);
-    if (widened) this.warnings.set(widened.message, widened);
+  #warnOf({ looseEvent, path }: Conformance): void {
+    for (const warning of path.guessWarnings) this.warnings.set(warning.reason, guessWarning(warning));
     if (!looseEvent) return;
     const message = `the code does something other than what was requested: ${looseMatchText(looseEvent)}`;
     const hint = `a strict check shows the run; ${declarationHint(looseEvent, "the definition")}`;

@@ -6,12 +6,24 @@
 
 import type { Pausable } from "../../base/row-search/index.ts";
 import { messageText, valueFormatter } from "../../checker/counterexample/index.ts";
-import type { Action, Type } from "../../language/ir/index.ts";
-import { fixedLimitText, limitText, outgrownLimit, outgrownTypesIn, valuesIn } from "../../traces/logs/index.ts";
+import type { Failure } from "../../checker/interpreter/index.ts";
+import type { Action } from "../../language/ir/index.ts";
+import {
+  dependedOnLimit,
+  factsAfter,
+  fixedLimitText,
+  type GuessTest,
+  type GuessWarning,
+  type RaisedBounds,
+  type Trial,
+  witnessStart,
+  witnessStep,
+} from "../../traces/logs/index.ts";
 import {
   type Bound,
   Calls,
   type CodeNode,
+  comparedFields,
   type DeclinedRequests,
   type Divergence,
   declinedIn,
@@ -36,25 +48,26 @@ import { drawMeanDelays, type MeanDelays, meanDelayOf, withoutFaults } from "./m
 import { createRandom, type Random } from "./random.ts";
 import { actionKey } from "./taken-actions.ts";
 
-export interface WalkSetup {
+interface WalkSizes {
+  readonly bounds: RaisedBounds;
+  readonly guessTest: GuessTest;
+  /** Returns the setup whose types have room for the values that failed, if they may grow. */
+  withRoom(failures: readonly Failure[]): WalkSetup | undefined;
+}
+
+export interface WalkSetup extends WalkSizes {
   readonly protocol: Protocol;
   readonly sides: Omit<Sides, "calls">;
-  /** The parameters that were raised for the walk. */
-  readonly bounding: ReadonlySet<string>;
   readonly successors: Successors;
   /** The initial product states, or a divergence that exists from the start. */
   readonly first: ReturnType<Successors["first"]>;
 }
 
-export function createWalkSetup(
-  protocol: Protocol,
-  sides: Omit<Sides, "calls">,
-  bounding: ReadonlySet<string>,
-): WalkSetup {
+export function createWalkSetup(protocol: Protocol, sides: Omit<Sides, "calls">, sizes: WalkSizes): WalkSetup {
   const successors = new Successors({ ...sides, calls: new Calls(protocol.contract), waits: protocol.waits });
   // Each walk creates its own rules. Create them once here so that a failure surfaces before the first walk.
   new InvariantChecker(protocol, parametersOf(sides.model.machine.model), () => 0);
-  return { protocol, sides, bounding, successors, first: successors.first() };
+  return { protocol, sides, ...sizes, successors, first: successors.first() };
 }
 
 export interface WalkOutcome {
@@ -65,8 +78,13 @@ export interface WalkOutcome {
   readonly matchLimit?: string;
   /** The type of a timer that the walk could not wait for. */
   readonly unexpiredTimer?: string | undefined;
-  /** The declared types that a state of the model has exceeded, as `limitText` names them. */
-  readonly exceededTypes: readonly string[];
+  /** Set if the walk has ended because a type is too small. It is to be repeated with this setup. */
+  readonly larger?: WalkSetup;
+  /** Names a resized type that may be why the model cannot follow. */
+  readonly suspectedType?: string | undefined;
+  /** Whether the walk may have exceeded the types as they are written. */
+  readonly isOutgrown: boolean;
+  readonly guessWarning: GuessWarning | undefined;
   /** The number of implementation steps. */
   readonly steps: number;
   /** Whether a step of the code has matched an action of the model. */
@@ -104,9 +122,11 @@ export class ModelWalk {
   readonly #due = new Map<string, StartedTimer>();
   readonly #path: string[] = [];
   readonly #taken = new Set<Action>();
-  readonly #exceededTypes = new Set<Type>();
   /** By the effects of the step, so that a request counts once in each state of its node. */
   readonly #declined = new Map<object, DeclinedRequests | undefined>();
+  readonly #mayGrow: boolean;
+  /** Undefined once the walk cannot be followed in other instances. */
+  #trial: Trial | undefined;
   #now = 0;
   #steps = 0;
   #isActive = false;
@@ -114,7 +134,8 @@ export class ModelWalk {
   #fixedLimit: string | undefined;
   #unexpiredTimer: string | undefined;
 
-  constructor(setup: WalkSetup) {
+  constructor(setup: WalkSetup, mayGrow = false) {
+    this.#mayGrow = mayGrow;
     const { protocol, sides } = setup;
     this.#setup = setup;
     this.#show = valueFormatter(sides.model.machine);
@@ -165,9 +186,10 @@ export class ModelWalk {
   }
 
   *#go(random: Random, choose: Choice): Pausable<WalkOutcome> {
-    const { first, successors } = this.#setup;
+    const { first, successors, sides, guessTest, withRoom } = this.#setup;
     if ("pair" in first) return this.#ended(first);
-    let pair = startRecording(this.#setup.sides, random.pick(first));
+    let pair = startRecording(sides, random.pick(first));
+    this.#trial = guessTest.start(witnessStart(sides.model.machine.model, pair.states[0]!));
     try {
       for (const [at, node] of this.#setup.sides.nodes.entries())
         this.#checker.recovered(node.me, pair.nodes[at]!.memory, 0);
@@ -183,8 +205,14 @@ export class ModelWalk {
         for (const successor of successors.of(pair)) {
           if (successor.kind === "divergence") return this.#ended(successor.divergence);
           if (successor.kind === "pair") candidates.push(successor);
-          if (successor.kind === "cut") this.#noteCut(successor.bound);
-          else this.#noteDeclined(pair, successor.event);
+          if (successor.kind !== "cut") {
+            this.#noteDeclined(pair, successor.event);
+            continue;
+          }
+          const overflows = this.#mayGrow && sides.model.cutCauses.overflows.get(successor.bound);
+          const larger = overflows && withRoom(overflows);
+          if (larger) return { larger, ...this.#progress() };
+          this.#noteCut(successor.bound);
         }
         const next = choose(candidates);
         if (!next) break;
@@ -197,8 +225,8 @@ export class ModelWalk {
           const { rule, why } = violation;
           return this.#ended({ pair, event: next.event, breach: { rule, why } });
         }
-        pair = stopRecording(this.#setup.sides, next.pair, maxRecordedRequests + 1);
-        this.#noteExceededTypes(pair);
+        this.#testGuess(pair, next);
+        pair = stopRecording(sides, next.pair, maxRecordedRequests + 1);
       }
       const refutation = refutationOf({ pair }, this.#setup.sides);
       if (refutation) return this.#reported(refutation);
@@ -209,24 +237,34 @@ export class ModelWalk {
     return { matchLimit: this.#fixedLimit, unexpiredTimer: this.#unexpiredTimer, ...this.#progress() };
   }
 
-  #progress(): Pick<WalkOutcome, "steps" | "isActive" | "path" | "taken" | "exceededTypes" | "declined"> {
+  #progress(): Pick<WalkOutcome, "steps" | "isActive" | "path" | "taken" | "isOutgrown" | "guessWarning" | "declined"> {
     const { model } = this.#setup.sides.model.machine;
     const taken = [...this.#taken].map((action) => actionKey(model, action));
-    const exceededTypes = [...this.#exceededTypes].map(limitText);
+    const [isOutgrown, guessWarning] = [!this.#trial?.written, this.#trial?.warning];
     return {
       steps: this.#steps,
       isActive: this.#isActive,
       path: this.#path,
       taken,
-      exceededTypes,
+      isOutgrown,
+      guessWarning,
       declined: sumOfDeclined(this.#declined.values()),
     };
   }
 
-  #noteExceededTypes({ states }: ProductState): void {
-    const { machine } = this.#setup.sides.model;
-    for (const [whole, value] of states.flatMap((state) => valuesIn(machine, state)))
-      for (const type of outgrownTypesIn(machine, whole, value)) this.#exceededTypes.add(type);
+  /** Only a step of the code can cast doubt on the guess. The rest of the model is free to use its larger sizes. */
+  #testGuess({ states }: ProductState, { event, ways, pair }: Reached): void {
+    const { guessTest, sides } = this.#setup;
+    if (!this.#trial || this.#trial.warning || guessTest.isIdle) return;
+    const parts = event.kind === "code" ? [event] : event.kind === "round" ? event.shares : [];
+    const values = parts
+      .flatMap(({ node }) => comparedFields(sides.model.machine.model, node))
+      .map(({ variable, owner }) => ({ variable, owner, value: pair.states[0]!.get(variable, owner) }));
+    const isOnePath = states.length === 1 && ways.length === 1;
+    const next = isOnePath
+      ? guessTest.follow(this.#trial, { steps: ways[0]!.steps.map(witnessStep), facts: factsAfter(values) })
+      : undefined;
+    this.#trial = next?.warning && parts.length === 0 ? undefined : next;
   }
 
   #noteDeclined({ states }: ProductState, event: Reached["event"]): void {
@@ -241,21 +279,9 @@ export class ModelWalk {
   }
 
   #noteCut(bound: Bound): void {
-    const { sides, bounding } = this.#setup;
-    if (sides.model.cutCauses.enumerated.has(bound) && !bound.settings.some(({ name }) => bounding.has(name)))
+    const { sides, bounds } = this.#setup;
+    if (sides.model.cutCauses.enumerated.has(bound) && !bound.settings.some(({ name }) => bounds.names.has(name)))
       this.#fixedLimit ??= fixedLimitText(bound.text);
-  }
-
-  /** Describes a limit that the walk has outgrown, if that may be why the model cannot follow. */
-  #outgrownLimit({ pair, breach, implementationError }: Divergence): string | undefined {
-    if (breach || implementationError) return undefined;
-    const { machine } = this.#setup.sides.model;
-    const type = outgrownLimit(
-      machine,
-      pair.states.flatMap((state) => valuesIn(machine, state)),
-      machine.model.actions,
-    );
-    return type && fixedLimitText(type);
   }
 
   #ended(divergence: Divergence): WalkOutcome {
@@ -263,14 +289,15 @@ export class ModelWalk {
   }
 
   #reported(divergence: Divergence): WalkOutcome {
-    const matchLimit =
-      matchLimitOf(divergence, this.#setup.sides.model.matcher.limitReached) ?? this.#outgrownLimit(divergence);
+    const matchLimit = matchLimitOf(divergence, this.#setup.sides.model.matcher.limitReached);
     if (matchLimit !== undefined) return { matchLimit, ...this.#progress() };
     const { breach, implementationError } = divergence;
     if (breach) this.#checker.recordViolation("contract", breach.rule, breach.why, []);
     else if (implementationError) this.#checker.recordError(implementationError, []);
     else this.#checker.recordViolation("model", "model", "the code takes a step that the model does not allow", []);
-    return { violation: this.#checker.violation!, divergence, ...this.#progress() };
+    const { source, sizes } = this.#setup.bounds;
+    const suspectedType = breach || implementationError ? undefined : dependedOnLimit(source, sizes.resized);
+    return { violation: this.#checker.violation!, divergence, suspectedType, ...this.#progress() };
   }
 
   // ----------------------------------------------------------------------------------------------------------- time

@@ -1,9 +1,9 @@
 /** Searches a model, breadth first, for the paths that explain one change of a projection under one rule. */
 
 import type { Pausable } from "../../base/row-search/index.ts";
-import { equal, type State } from "../../checker/interpreter/index.ts";
+import { equal, type State, type Step } from "../../checker/interpreter/index.ts";
 import type { Action, Property } from "../../language/ir/index.ts";
-import type { FittedMachine } from "../../traces/logs/index.ts";
+import type { ExplainingPath, FittedMachine } from "../../traces/logs/index.ts";
 import {
   differingParts,
   historyKey,
@@ -39,7 +39,7 @@ export interface PathNode {
   /** The first property that the path violates. */
   readonly violated: Property | undefined;
   /** The steps that lead here. The first one is on a shortest path, unless this is a start. */
-  readonly edges: { readonly from: PathNode; readonly action: Action; readonly isVisible: boolean }[];
+  readonly edges: { readonly from: PathNode; readonly step: Step; readonly isVisible: boolean }[];
   readonly depth: number;
 }
 
@@ -123,7 +123,8 @@ export class ChangeSearch {
   #take(from: PathNode, action: Action): void {
     const fitted = this.#fitted;
     const { origin } = from;
-    for (const { target: state } of this.#stepsOf(from, action)) {
+    for (const step of this.#stepsOf(from, action)) {
+      const { target: state } = step;
       this.#steps++;
       const isVisible = this.#change.tracked.some(
         ({ variable, owner }) => !equal(state.get(variable, owner), from.state.get(variable, owner)),
@@ -133,7 +134,7 @@ export class ChangeSearch {
       const key = fitted.machine.key(state);
       const violated = from.violated ?? (key === from.key ? undefined : this.#violatedByStep(from, state));
       for (const position of positions) {
-        const edges = [{ from, action, isVisible }];
+        const edges = [{ from, step, isVisible }];
         this.#add({ state, key, origin, position, violated, edges, depth: from.depth + 1 });
       }
     }
@@ -213,11 +214,19 @@ export function violatedProperty(
   });
 }
 
+/** A shortest path to a node. */
+export function pathTo(end: PathNode): ExplainingPath {
+  const steps: Step[] = [];
+  let node = end;
+  for (; node.depth > 0; node = node.edges[0]!.from) steps.push(node.edges[0]!.step);
+  return { from: node.state, steps: steps.reverse() };
+}
+
 /** The visible actions of a shortest path to a node. */
 export function visibleActions(end: PathNode): readonly Action[] {
   const actions: Action[] = [];
   for (let node = end; node.depth > 0; node = node.edges[0]!.from)
-    if (node.edges[0]!.isVisible) actions.push(node.edges[0]!.action);
+    if (node.edges[0]!.isVisible) actions.push(node.edges[0]!.step.label.action);
   return actions.reverse();
 }
 
@@ -226,8 +235,8 @@ export function actionsLeadingTo(ends: readonly PathNode[]): ReadonlySet<Action>
   const actions = new Set<Action>();
   const nodes = new Set(ends);
   for (const { edges, depth } of nodes)
-    for (const { from, action } of edges.filter((edge) => edge.from.depth < depth)) {
-      actions.add(action);
+    for (const { from, step } of edges.filter((edge) => edge.from.depth < depth)) {
+      actions.add(step.label.action);
       nodes.add(from);
     }
   return actions;

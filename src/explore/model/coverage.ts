@@ -39,7 +39,7 @@ export class ModelCoverage {
     this.#sequences.set(declaration.join(), declaration);
   }
 
-  summary({ machine: { model }, lifted, widened }: FittedMachine): ExploredModel {
+  summary({ machine: { model }, lifted, widened, guessed }: FittedMachine): ExploredModel {
     const namesOf = (actions: readonly Action[]) => [...new Set(actions.map(actionName))];
     const own = model.actions.filter(({ kind }) => !faultActionKinds.has(kind));
     const visible = namesOf(
@@ -56,6 +56,7 @@ export class ModelCoverage {
       ...(!this.#keys.has(noKey) && { keys: this.#keys.size, seededKeys: this.#seededKeys.size }),
       lifted: lifted.map(({ name, from, to }) => ({ name, from, to })),
       widened,
+      ...(guessed && { guessedGrow: guessed }),
     };
   }
 }

@@ -10,7 +10,7 @@ import { Interner, type Pausable } from "../../base/row-search/index.ts";
 import type { State } from "../../checker/interpreter/index.ts";
 import { type FittedMachine, ModelLimit } from "../../traces/logs/index.ts";
 import { historyKey, type TargetValue } from "../../traces/matching/index.ts";
-import { type Change, ChangeSearch, violatedProperty } from "./change-search.ts";
+import { type Change, ChangeSearch, pathTo, violatedProperty } from "./change-search.ts";
 import type { ModelCoverage } from "./coverage.ts";
 import { hasValues, type Projection } from "./projections.ts";
 import { changeText, propertyFailure, rejectionOf } from "./rejection.ts";
@@ -56,6 +56,8 @@ export class InstanceFollower {
   *start(projection: Projection, isKeyed: boolean): Pausable<Instance | ModelViolation> {
     const fitted = this.#fitted;
     const { values, text } = projection;
+    const broken = fitted.brokenRule(values);
+    if (broken !== undefined) return { kind: "model", message: broken };
     const initial = fitted.initialStates(values);
     let states = initial.filter((state) => hasValues(state, values));
     const { name, variables, networks } = fitted.machine.model;
@@ -74,6 +76,7 @@ export class InstanceFollower {
           Array.from(networks, () => []),
         ),
       ];
+      fitted.seed(states);
     }
     const valid = states.filter((state) => !violatedProperty(fitted, state));
     if (valid.length === 0) return propertyFailure(fitted, violatedProperty(fitted, states[0]!)!, text);
@@ -83,6 +86,8 @@ export class InstanceFollower {
   /** The instance after a change. Without `before`, the key is new, and the change starts in an initial state. */
   *change(before: Instance | undefined, projection: Projection): Pausable<Instance | ModelViolation> {
     const targets = projection.values;
+    const broken = this.#fitted.brokenRule(targets);
+    if (broken !== undefined) return { kind: "model", message: broken };
     const wasShown = ({ variable, owner }: TargetValue) =>
       !before?.projection || before.values.some((one) => one.variable === variable && one.owner === owner);
     const starts = before?.states ?? this.#fitted.initialStates(targets);
@@ -138,6 +143,7 @@ export class InstanceFollower {
     const limits = { maxStates: maxStatesPerChange, findsAll: this.#findsAll };
     const search = yield* new ChangeSearch(fitted, change, anySteps).run(limits);
     const states = search.states.filter((state) => hasValues(state, values) && !violatedProperty(fitted, state));
+    fitted.seed(states);
     if (states.length > 0) return this.#instanceOf(states, !this.#findsAll || !search.isExhausted, values, projection);
     this.#confirmRejection(undefined, change, [search], `to ${text}`);
     return { kind: "model", message: `${fitted.machine.model.name} has no valid, reachable state with ${text}` };
@@ -166,6 +172,10 @@ export class InstanceFollower {
     const preferred = searches.find(({ ends }) => ends.length > 0);
     if (!preferred) return undefined;
     this.#coverage.addExplanation(preferred);
+    this.#fitted.testGuess(
+      searches.flatMap(({ ends }) => ends.map(pathTo)),
+      targets,
+    );
     const isExhausted = searches.length === this.#rules.length && searches.every((search) => search.isExhausted);
     const isPartial = !this.#isWhole(targets) && (before?.isPartial === true || !isExhausted);
     const states = searches.flatMap(({ ends }) => ends.map(({ state }) => state));

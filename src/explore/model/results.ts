@@ -34,4 +34,6 @@ export interface ExploredModel {
   /** The parameters that were raised, and the types that were widened, to fit the code's values. */
   readonly lifted: readonly { readonly name: string; readonly from: number; readonly to: number }[];
   readonly widened: readonly string[];
+  /** If something grew without the option `grow`: the value of that option which matches the guess. */
+  readonly guessedGrow?: readonly string[];
 }

@@ -62,6 +62,7 @@ export interface Settings {
   readonly signal?: AbortSignal;
   readonly model?: string | URL | { readonly file: string; readonly text?: string };
   readonly config?: string;
+  readonly grow?: readonly string[];
   readonly set?: { readonly [parameter: string]: number | boolean | string };
   readonly replay?: unknown;
   /** The folder `operations` reads the options that go with it. */
@@ -113,7 +114,7 @@ function* problemsOf(options: Record<string, unknown>): Generator<string> {
       );
   if (model !== undefined && as === undefined)
     yield "`model` needs `as`, a function from the stores and nodes to the model's variables";
-  for (const [name] of definedEntriesOf({ as, config, set, sequences: options.sequences }))
+  for (const [name] of definedEntriesOf({ as, config, set, grow: options.grow, sequences: options.sequences }))
     if (model === undefined) yield `\`${name}\` needs \`model\``;
   if (typeof options.delays === "number" && options.seeds !== undefined)
     yield "`delays` and `seeds` select different searches; give only one of them";

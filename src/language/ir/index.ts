@@ -60,7 +60,7 @@ export {
 } from "./model/duplication.ts";
 export { canFail, maxRecursionDepth } from "./model/failing.ts";
 export { type HandshakeReceivers, handshakeReceiversOf, isHandshake } from "./model/handshakes.ts";
-export { haveSameKeys, haveSameValues, requiredKeysOf, withKeysOf, withOptionalKeys } from "./model/map-keys.ts";
+export { haveSameKeys, haveSameValues, pairedKeys, withKeysOf } from "./model/map-keys.ts";
 export {
   inverseOf,
   isTestedByStructure,

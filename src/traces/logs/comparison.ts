@@ -3,13 +3,13 @@
  */
 
 import type { Json } from "../../base/log/index.ts";
-import type { Envelope, Machine, MapValue, State, Step, Value } from "../../checker/interpreter/index.ts";
+import type { Envelope, Failure, Machine, MapValue, State, Step, Value } from "../../checker/interpreter/index.ts";
 import { equal, mapValue } from "../../checker/interpreter/index.ts";
-import type { Type, Variable } from "../../language/ir/index.ts";
+import type { Variable } from "../../language/ir/index.ts";
 import type { TargetValue } from "../matching/index.ts";
 import { type IsRetained, isSameEnvelope } from "./implementation-steps.ts";
 import type { LoggedMessage } from "./message-views.ts";
-import { furtherKeyTypes } from "./model/enumerated-limits.ts";
+
 import { isChange, type ValueReader } from "./values.ts";
 
 export interface Difference {
@@ -18,8 +18,8 @@ export interface Difference {
   readonly when: "before" | "after";
   readonly logged: string;
   readonly model: string;
-  /** Present if the logged value only has further keys in its maps: their types. */
-  readonly keyTypes?: readonly Type[];
+  /** Present if the logged value does not fit the type of its variable. */
+  readonly excess?: Failure;
 }
 
 /** Variables that are excluded from the comparison. */
@@ -31,6 +31,7 @@ const maxEntriesShown = 8;
 
 /** Compares the logged variables of one process with their values in the model. */
 export class Comparison {
+  readonly #machine: Machine;
   readonly #values: ValueReader;
   readonly #self: string;
   readonly #isExplained: boolean;
@@ -47,6 +48,7 @@ export class Comparison {
     explained: boolean,
   ) {
     this.#show = explained ? (value) => machine.show(value) : () => "";
+    this.#machine = machine;
     this.#values = values;
     this.#self = self;
     this.#isExplained = explained;
@@ -65,9 +67,10 @@ export class Comparison {
       const model = state.get(variable, this.#self);
       const logged = this.#values.readChange(variable.type, json, before.get(variable, this.#self));
       if (equal(logged, model)) return [];
-      const keyTypes = this.#isExplained && furtherKeyTypes(variable.type, model, logged);
       const [loggedText, modelText] = this.#showBoth(variable, logged, model);
-      return [{ name: variable.name, when, logged: loggedText, model: modelText, ...(keyTypes && { keyTypes }) }];
+      const { type, name, span } = variable;
+      const excess = this.#isExplained && this.#machine.rangeError(type, logged, name, span);
+      return [{ name, when, logged: loggedText, model: modelText, ...(excess && { excess }) }];
     });
   }
 

@@ -18,12 +18,12 @@ import { isAlwaysLogged } from "./log/logged.ts";
 import { survey as readSurvey, type Survey } from "./log/survey.ts";
 import { countLoggedIds } from "./logged-ids.ts";
 import { LoggedRequests } from "./logged-requests.ts";
-import { fixedLimitText } from "./model/enumerated-limits.ts";
-import { type FittedModel, growthFactor, ModelFitter } from "./model/fitted-model.ts";
+import { type FittedModel, fitterOf, growthFactor } from "./model/fitted-model.ts";
 import type { Guessing } from "./model/guesses.ts";
 import { withRetainedMessages } from "./model/lean-model.ts";
 import { actionNamesOf } from "./model/mapping.ts";
 import { NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
+import type { RejectedSearch } from "./other-sizes.ts";
 import type { ConformanceOutcome } from "./outcome.ts";
 import { type Claim, PathCheck } from "./path-check.ts";
 import { type ConformanceRequest, type LogSearch, prepareSearch } from "./prepare-search.ts";
@@ -31,6 +31,7 @@ import { type FinishedPass, type Pass, Progress } from "./progress.ts";
 import { describeOrRaise, Refitter } from "./refitter.ts";
 import { explainRejection, type Rejection } from "./rejection.ts";
 import { findRemedies } from "./remedies.ts";
+import { fixedLimitText } from "./sizes/sized-types.ts";
 import { TooFewMembers } from "./values.ts";
 import { ViolationFilter } from "./violation-filter.ts";
 
@@ -67,14 +68,13 @@ function check(request: ConformanceRequest, progress: Progress): ConformanceOutc
   progress.survey = survey;
   progress.phase = "fitting";
   const unexpected = checkModelName(request, survey);
-  const fitter = new ModelFitter(request.program, request.unit, request.settings, survey);
+  const { value: fitter, diagnostics } = fitterOf(request, survey);
+  if (!fitter || unexpected.length > 0)
+    return { kind: "refused", diagnostics: [...logErrors.diagnostics, ...unexpected, ...diagnostics] };
   fitter.anticipate(survey, request.mapping, (model, mayGrow) =>
     countLoggedIds(request.open, survey, request.mapping, model, mayGrow),
   );
   fitter.keepLogged(survey, request.mapping);
-  fitter.startWith(request.mapping);
-  const diagnostics = [...unexpected, ...fitter.diagnostics];
-  if (diagnostics.length > 0) return { kind: "refused", diagnostics: [...logErrors.diagnostics, ...diagnostics] };
 
   const refitter = new Refitter(fitter);
   for (;;) {
@@ -149,9 +149,9 @@ function decide(round: Round): ConformanceOutcome {
 /** A repeated search only has to get further than the first. It may take twice as many search nodes, plus these. */
 const extraSearchNodes = 1000;
 
-const withRepeatLimit = (request: ConformanceRequest, { result }: LogSearch): ConformanceRequest => ({
+const withRepeatLimit = (request: ConformanceRequest, { result }: LogSearch, events = 0): ConformanceRequest => ({
   ...request,
-  limits: { ...request.limits, places: 2 * result.places + extraSearchNodes },
+  limits: { ...request.limits, places: 2 * result.places + events + extraSearchNodes },
 });
 
 /**
@@ -195,9 +195,10 @@ function limitBehind(
   const { attempt } = finished;
   // If the check is stopped here, the rejection is not yet certain.
   progress.decided = { ...finished, attempt: { ...attempt, result: { ...attempt.result, verdict: "unknown" } } };
-  const limit = fixedLimitOf(attempt, rejection, fitted.bounding, (lean) =>
-    prepareSearch(withRepeatLimit(request, attempt), survey, { ...fitted, lean }, genuineErrors, {}).run(),
-  );
+  const repeated = withRepeatLimit(request, attempt, survey.events);
+  const searchWith: RejectedSearch["searchWith"] = (other, errors) =>
+    prepareSearch(repeated, survey, other, errors, {}).run().result;
+  const limit = fixedLimitOf({ ...attempt, fitted, searchWith }, rejection, false);
   progress.decided = finished;
   return limit && describeOrRaise(limit, genuineErrors);
 }
@@ -240,6 +241,7 @@ function searchAndCheck(
   const start = first ? (attempt.result.last ?? onlyStart) : undefined;
   if (start) path.start(start.state);
   path.finish();
+  if (conforms({ pass, attempt })) path.testGuess();
   if (!path.limit || attempt.result.verdict !== "accepted") return { pass, attempt };
   return { pass, attempt: { ...attempt, result: { ...attempt.result, verdict: "unknown", limits: [path.limit] } } };
 }

@@ -10,22 +10,30 @@ import {
   type Machine,
   type Observation,
   type State,
+  type Step,
   type Value,
 } from "../../checker/interpreter/index.ts";
 import { type Action, declaredSizeOf, type Model, type Variable } from "../../language/ir/index.ts";
-import type { Unit } from "../../language/syntax/index.ts";
 import { type ObservingMachine, summaryOf, type TargetValue, variablesOf } from "../matching/index.ts";
+import { GuessTest, type GuessWarning, type Trial } from "./legacy/guess-test.ts";
+import { dependedOnLimit } from "./legacy/readings.ts";
 import { limitedMachine } from "./limited-machine.ts";
-import { fittedParameters } from "./model/bounds.ts";
+import { type WeakenedProperty, weakenedProperties } from "./model/chosen-ghosts.ts";
 import { allowOmittingAddedKeys } from "./model/default-entries.ts";
-import { fixedLimitText, outgrownLimit, outgrownTypesIn, valuesIn } from "./model/enumerated-limits.ts";
-import { isBoundsError, NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
-import { type RaisedBound, RaisedBounds } from "./model/raised-bounds.ts";
-import { type WeakenedProperty, weakenedProperties } from "./model/weakened-properties.ts";
-import { firstWidenedUse, type WidenedUse } from "./model/widened-uses.ts";
+import {
+  breaksDeclaredRule,
+  brokenRuleText,
+  isBoundsError,
+  NoInitialState,
+  OutOfBounds,
+} from "./model/out-of-bounds.ts";
+import { RaisedBounds } from "./model/raised-bounds.ts";
 import { ConversionError } from "./model-value.ts";
 import { Refitter } from "./refitter.ts";
+import { fixedLimitText } from "./sizes/sized-types.ts";
 import { TooFewMembers, ValueReader } from "./values.ts";
+import type { ModelSource, RaisedBound } from "./witness/instance.ts";
+import { factsAfter, witnessStart, witnessStep } from "./witness/witness.ts";
 
 /** Thrown after the model has changed. Its earlier states, variables and actions are stale, so the caller starts again. */
 export class Refitted extends Error {}
@@ -36,23 +44,32 @@ export class ModelLimit extends Error {}
 /** How often a bound is doubled for steps that change nothing that the code shows. They could go on forever. */
 const maxHiddenRaises = 6;
 
+const invariantsOf = ({ properties }: Model): Model["properties"] =>
+  properties.filter(({ kind }) => kind.endsWith("invariant"));
+
+/** A path of the model that explains a change. */
+export interface ExplainingPath {
+  readonly from: State;
+  readonly steps: readonly Step[];
+}
+
 export class FittedMachine {
-  readonly #modelWith: (settings: readonly string[]) => Model | undefined;
-  /** The parameters before any was raised. */
-  readonly #parameters: Model["parameters"];
   readonly #bounds: RaisedBounds;
   readonly #refitter: Refitter;
-  readonly #values = new ValueReader(new Map(), "code");
+  readonly #values: ValueReader;
   #machine: ObservingMachine;
   #hiddenRaises = 0;
+  #guessTest: GuessTest | undefined;
+  #guessWarning: GuessWarning | undefined;
+  /** For each state that ends an explaining path, how the first run to it fares in the other instances. */
+  readonly #trials = new WeakMap<State, Trial>();
 
-  /** `modelWith` loads the model with further settings, such as `MaxCents=6144`. It returns undefined if that fails. */
-  constructor(model: Model, unit: Unit, modelWith: (settings: readonly string[]) => Model | undefined) {
-    this.#modelWith = modelWith;
-    this.#parameters = model.parameters;
-    this.#bounds = new RaisedBounds(model, fittedParameters(unit));
+  constructor(source: ModelSource) {
+    this.#bounds = new RaisedBounds(source);
     this.#bounds.hints.solvesAll = true;
     this.#refitter = new Refitter({ bounds: this.#bounds });
+    const model = this.#bounds.lower().value!;
+    this.#values = new ValueReader(new Map(), "code", model.isRule);
     this.#machine = this.#machineOf(model);
   }
 
@@ -68,26 +85,52 @@ export class FittedMachine {
     return this.#bounds.widened;
   }
 
+  /** The `grow` that matches the guess, if something has grown without one. */
+  get guessed(): readonly string[] | undefined {
+    return this.lifted.length + this.widened.length > 0 ? this.#bounds.guessed : undefined;
+  }
+
   /** Why the fitted model may accept a run that the model as written is meant to reject. */
-  get weakenings(): readonly (WeakenedProperty | WidenedUse)[] {
-    const { model: whole } = this.#machine;
-    const model = { ...whole, properties: whole.properties.filter(({ kind }) => kind.endsWith("invariant")) };
-    // These include the parameters that are computed from a raised one.
-    const changed = model.parameters.map(({ name, shown }, at) => ({
-      name,
-      from: Number(this.#parameters[at]?.shown),
-      to: Number(shown),
-    }));
-    const use = firstWidenedUse(model, this.widened);
-    return [
-      ...weakenedProperties(
-        model,
-        changed,
-        this.widened,
-        () => "give it an independent parameter, which sizes no type",
-      ),
-      ...(use ? [use] : []),
-    ];
+  get weakenings(): readonly (WeakenedProperty | GuessWarning)[] {
+    const { model } = this.#machine;
+    const ofGhosts = weakenedProperties({ ...model, properties: invariantsOf(model) });
+    return this.#guessWarning ? [...ofGhosts, this.#guessWarning] : ofGhosts;
+  }
+
+  /** Describes the first of the values that exceeds a type which `grow` does not enlarge. */
+  brokenRule(values: readonly TargetValue[]): string | undefined {
+    const { rangeError, model } = this.#machine;
+    return values.flatMap(
+      ({ variable: { type, name, span }, value }) => brokenRuleText(rangeError(type, value, name, span), model) ?? [],
+    )[0];
+  }
+
+  /** Starts the test of guessed sizes in states that need not be initial ones. */
+  seed(states: readonly State[]): void {
+    for (const state of states) this.#trials.set(state, this.#test.start([], state));
+    this.testGuess(
+      states.map((from) => ({ from, steps: [] })),
+      [],
+    );
+  }
+
+  /** Follows the alternative explanations of one change in the other instances that the model's author may have meant. */
+  testGuess(paths: readonly ExplainingPath[], targets: readonly TargetValue[]): void {
+    const test = this.#test;
+    if (test.isIdle) return;
+    const warnings = paths.map(({ from, steps }) => {
+      const before = this.#trials.get(from) ?? test.start(witnessStart(this.#machine.model, from));
+      const after = test.follow(before, { steps: steps.map(witnessStep), facts: factsAfter(targets) });
+      this.#trials.set(steps.at(-1)?.target ?? from, after);
+      return after.warning;
+    });
+    if (!warnings.includes(undefined)) this.#guessWarning ??= warnings[0];
+  }
+
+  get #test(): GuessTest {
+    const { source, sizes } = this.#bounds;
+    this.#guessTest ??= new GuessTest(source, sizes, this.#machine.model, { propertiesOf: invariantsOf });
+    return this.#guessTest;
   }
 
   /** Converts the code's data to a value of the variable. Throws `ConversionError` if it has another type. */
@@ -131,7 +174,13 @@ export class FittedMachine {
       ({ variable, owner, value }) =>
         variable.initial.mode !== "value" && !states.some((state) => equal(state.get(variable, owner), value)),
     );
-    const [outgrown] = unmatched.flatMap(({ variable, value }) => outgrownTypesIn(this.#machine, variable.type, value));
+    const { written } = this.#bounds.source;
+    // A choice keeps the written values of a resized type.
+    const [outgrown] = unmatched.flatMap(({ variable: { id, type, name, span }, value }) => {
+      const chosen = this.widened.length > 0 ? written.variables.find((one) => one.id === id)!.type : type;
+      const exceeded = this.#machine.rangeError(chosen, value, name, span)?.exceeded;
+      return exceeded && declaredSizeOf(exceeded) ? exceeded : [];
+    });
     if (outgrown) throw new ModelLimit(fixedLimitText(outgrown));
     if (states.length === 0 && failures[0]?.exceeded) throw limitOf(failures[0]);
     return states;
@@ -159,7 +208,7 @@ export class FittedMachine {
     const failures = states.flatMap((state) =>
       actions.flatMap((action) =>
         this.take(state, action, targets).refusals.flatMap(({ failure }) =>
-          failure && (isEvaluatorLimit(failure) || isBoundsError(failure, new Set()))
+          failure && (isEvaluatorLimit(failure) || this.#mayBeLimit(failure, new Set()))
             ? [{ state, action, failure }]
             : [],
         ),
@@ -175,16 +224,13 @@ export class FittedMachine {
     const hidden = failures.find(({ state, action }) => this.#mayEnable(state, action, states, targets));
     if (hidden && this.#hiddenRaises++ < maxHiddenRaises) this.#raiseFor(hidden.failure);
     if (hidden) throw limitOf(hidden.failure);
-    const outgrown = outgrownLimit(
-      machine,
-      states.flatMap((state) => valuesIn(machine, state)),
-      actions,
-    );
+    const outgrown = dependedOnLimit(this.#bounds.source, this.#bounds.sizes.resized);
     if (outgrown) throw new ModelLimit(fixedLimitText(outgrown));
   }
 
   /** Returns only if the failure of a property is an error of the model, and not a limit. */
   checkFailure(failure: Failure): void {
+    if (breaksDeclaredRule(failure, this.#machine.model)) return;
     if (isEvaluatorLimit(failure) || (failure.exceeded && failure.rule !== "missing")) this.#raiseOrStop(failure);
   }
 
@@ -229,15 +275,23 @@ export class FittedMachine {
 
   /** Returns only if no larger model avoids the failure. */
   #raiseFor(failure: Failure): void {
-    if (isBoundsError(failure, this.#refitter.genuineErrors)) this.#refit(new OutOfBounds(failure));
+    if (this.#mayBeLimit(failure, this.#refitter.genuineErrors)) this.#refit(new OutOfBounds(failure));
+  }
+
+  #mayBeLimit(failure: Failure, genuineErrors: ReadonlySet<string>): boolean {
+    return isBoundsError(failure, genuineErrors) && !breaksDeclaredRule(failure, this.#machine.model);
   }
 
   #refit(problem: OutOfBounds | TooFewMembers): never {
     this.#refitter.refit(problem);
-    const settings = this.lifted.map(({ name, to }) => `${name}=${to}`);
-    const model = this.#modelWith(settings);
+    const settings = [
+      ...this.lifted.map(({ name, to }) => `${name}=${to}`),
+      ...this.widened.map((type) => `a larger ${type}`),
+    ];
+    const model = this.#bounds.lower().value;
     if (!model) throw new ModelLimit(`${problem.message}, and the model is not valid with ${settings.join(", ")}`);
     this.#machine = this.#machineOf(model);
+    this.#guessTest = undefined;
     throw new Refitted();
   }
 

@@ -1,61 +1,67 @@
-/** Decides whether a log failed to match only because of a limit that cannot be widened. That is not a rejection. */
+/** Decides whether a log failed to match only because of a limit of the model. That is not a rejection. */
 
-import { declaredSizeOf, type Expr, type Model, type Type } from "../../language/ir/index.ts";
-import type { Doubt, ObservingMachine } from "../matching/index.ts";
-import { outgrownLimit, rebuiltKeyType, valuesIn } from "./model/enumerated-limits.ts";
-import { breaksRule } from "./model/out-of-bounds.ts";
-import { isRule } from "./model/range-rules.ts";
-import { withWidenedChoices } from "./model/widened-choices.ts";
-import { withWidenedTypes } from "./model/widened-types.ts";
+import { allCodeIn, declaredSizeOf, type Expr, type Model, placeKey, type Type } from "../../language/ir/index.ts";
+import type { Doubt, ObservingMachine, OpenModel } from "../matching/index.ts";
+import { withWidenedChoices } from "./model/open-choices.ts";
+import { breaksDeclaredRule, breaksRule } from "./model/out-of-bounds.ts";
+import { doubtAboutSizes, progressOf, type RejectedSearch, repeatWith } from "./other-sizes.ts";
 import type { LogSearch } from "./prepare-search.ts";
-import type { Rejection } from "./rejection.ts";
+import type { BlockedEvent, Rejection } from "./rejection.ts";
+import { typesOfVariables } from "./sizes/sized-types.ts";
+
+type Limit = Type | Expr | Doubt;
 
 /**
- * Returns the type, domain or unobserved choice that stops the log, if any. `searchWith` repeats the search with another
- * model. It is undefined if the log records every choice.
+ * Returns the type, domain or unobserved choice that stops the log, if any. A log `isDetermined` if it records every
+ * choice. Throws `BetterSizes` if other sizes avoid the rejection.
  */
 export function fixedLimitOf(
-  search: LogSearch,
+  search: RejectedSearch & Pick<LogSearch, "machine">,
   { prefixes }: Rejection,
-  bounding: ReadonlySet<string>,
-  searchWith: ((model: Model) => LogSearch) | undefined,
-): Type | Expr | Doubt | undefined {
+  isDetermined: boolean,
+): Limit | undefined {
   const { machine, result } = search;
-  const { model } = machine;
-  for (const { from, blocked } of prefixes) {
-    const before = outgrownLimit(machine, valuesIn(machine, from.state), model.actions);
-    if (before) return before;
-    for (const { refusals, mismatches } of blocked) {
-      const exceeded = refusals.find(
-        ({ failure }) => ["int", "symmetric"].includes(failure?.exceeded?.kind ?? "") && !breaksRule(failure!),
-      )?.failure?.exceeded;
-      if (exceeded && declaredSizeOf(exceeded)) return exceeded;
-      const { steps = [], differences = [] } = mismatches[0] ?? {};
-      const agreeing = valuesIn(
-        machine,
-        steps.at(-1)?.target ?? from.state,
-        differences.map(({ name }) => /^[^.[]*/.exec(name)![0]),
-      );
-      const actions = steps.map(({ label }) => label.action);
-      const keyTypes = differences.map((one) => one.keyTypes);
-      const during = outgrownLimit(machine, agreeing, actions) ?? rebuiltKeyType(keyTypes, actions);
-      if (during) return during;
-    }
-  }
+  const blocked = prefixes.flatMap((prefix) => prefix.blocked);
   const stuck = [...result.stuck, ...prefixes.flatMap(({ from, onward }) => [from, ...onward])];
-  const observed = (machine as ObservingMachine).choices;
-  const doubt = observed.reconsider([...stuck.map(({ state }) => state), ...result.sampled]);
-  if (doubt || !searchWith) return doubt;
+  const limit =
+    blocked.flatMap((one) => exceededBy(one, machine.model) ?? [])[0] ??
+    (machine as ObservingMachine).choices.reconsider([...stuck.map(({ state }) => state), ...result.sampled]) ??
+    (isDetermined ? undefined : exhaustedChoice(search));
+  const reason = limit ? undefined : doubtAboutSizes(search, blocked);
+  return reason === undefined ? limit : { kind: "unknown", reason };
+}
+
+function exceededBy({ refusals, mismatches }: BlockedEvent, model: Model): Limit | undefined {
+  for (const { failure } of refusals) {
+    if (!failure?.exceeded || breaksRule(failure) || breaksDeclaredRule(failure, model)) continue;
+    if (["int", "symmetric"].includes(failure.exceeded.kind) && declaredSizeOf(failure.exceeded))
+      return failure.exceeded;
+  }
+  // An action that builds a whole map does not fail on a further key, but only lacks it.
+  const { steps = [], differences = [] } = mismatches[0] ?? {};
+  const failure = differences[0]?.excess;
+  if (!failure?.exceeded || breaksRule(failure) || breaksDeclaredRule(failure, model)) return undefined;
+  const buildsMap = allCodeIn(steps.map(({ label }) => label.action)).some(({ kind }) => kind === "mapOf");
+  return buildsMap && differences.every(({ excess }) => excess?.isKey)
+    ? { kind: "retry", span: failure.span, failure }
+    : undefined;
+}
+
+/** Returns the domain of a choice with whose further values the search gets further. */
+function exhaustedChoice(search: RejectedSearch & Pick<LogSearch, "machine">): Expr | undefined {
+  const { model, choices: observed } = search.machine as ObservingMachine;
   const choices = new Set<Expr>();
-  withWidenedChoices(model, model, (domain) => choices.add(domain).has(domain), bounding);
-  const getsFurther = (domains: readonly Expr[]) => {
-    const wider = searchWith(
-      withWidenedTypes(
-        withWidenedChoices(model, model, (domain) => domains.includes(domain), bounding),
-        (type, end = "high") => (isRule(type, end) ? 0 : Infinity),
-      ),
-    ).result;
-    return wider.verdict === "accepted" || (wider.furthest?.explained ?? 0) > (result.furthest?.explained ?? 0);
+  withWidenedChoices(model, model, (domain) => choices.add(domain).has(domain));
+  const getsFurther = (domains: readonly Expr[]): boolean => {
+    const places = domains.map(({ span }) => placeKey(span));
+    const extended = (one: Model): OpenModel => ({
+      ...withWidenedChoices(one, one, ({ span }) => places.includes(placeKey(span))),
+      firstTypeOf: typesOfVariables(search.fitted.whole),
+    });
+    const searchWith: RejectedSearch["searchWith"] = (fitted, errors) =>
+      search.searchWith({ ...fitted, whole: extended(fitted.whole), lean: extended(fitted.lean) }, errors);
+    const wider = repeatWith({ ...search, searchWith }, search.fitted.bounds.fork({ isStorageOnly: true }));
+    return progressOf(wider) > progressOf(search.result);
   };
   // The matcher derives some parameters from messages by enumeration, before the solver sees them.
   const isSolved = observed.reportsAllLimits && model.messages.length === 0;

@@ -89,7 +89,7 @@ export class Matcher {
   readonly requests: LoggedRequests | undefined;
   readonly #model: Model;
   readonly #mapping: Mapping;
-  readonly #values: ValueReader;
+  readonly values: ValueReader;
   readonly #guessing: Guessing | undefined;
   readonly #inputs: LoggedInputs | undefined;
   readonly #parser: EventParser;
@@ -111,7 +111,7 @@ export class Matcher {
     this.machine = machine;
     this.#model = machine.model;
     this.#mapping = mapping;
-    this.#values = values;
+    this.values = values;
     this.views = new MessageViews(machine, mapping, values);
     this.#parser = new EventParser(machine.model, header, mapping, values, this.views);
   }
@@ -149,7 +149,7 @@ export class Matcher {
     try {
       const input = item.kind === "event" && this.#inputOf(parsed, item.event.node);
       if (input) {
-        const comparison = new Comparison(this.machine, this.#values, self, ignored, false);
+        const comparison = new Comparison(this.machine, this.values, self, ignored, false);
         const targets = comparison.targets(parsed.set, parsed.unchanged, state);
         const { sequences } = this.#inputs!;
         const event = { line: item.line, input, targets, sequences, state, isCut: parsed.followUps?.isCut === true };
@@ -204,13 +204,13 @@ export class Matcher {
   }
 
   #inputOf(parsed: ParsedEvent, node: string): StepInput | undefined {
-    return this.requests?.isRelaxed === false ? this.#inputs?.inputOf(parsed, node, this.#values) : undefined;
+    return this.requests?.isRelaxed === false ? this.#inputs?.inputOf(parsed, node, this.values) : undefined;
   }
 
   /** The short way for an event with nothing to compare: every step of its action explains it. */
   #matchCall({ sequence, args }: ParsedEvent, self: string, state: State): Matches {
     const action = sequence[0]![0]!;
-    const parameters = loggedParameters(this.#values, action, args);
+    const parameters = loggedParameters(this.values, action, args);
     const { steps, refusals } = this.machine.take(state, {
       action,
       self: action.process ? self : undefined,
@@ -252,7 +252,7 @@ export class Matcher {
   ): Matches {
     const mismatches: Mismatch[] = [];
     const refusals: Refusal[] = [];
-    const comparison = new Comparison(this.machine, this.#values, self, ignored, explained);
+    const comparison = new Comparison(this.machine, this.values, self, ignored, explained);
     const before = comparison.compareLogged(parsed.pre, state, state, "before");
     const isRetained = retainedIn(this.#model, state);
     const isPermanent = ({ message }: Envelope) => this.#model.networks[message.network]?.discipline === "set";
@@ -320,7 +320,7 @@ export class Matcher {
     });
     const { sequence, followUps, args, asked } = parsed;
     const parametersOf = (action: Action) =>
-      !asked ? loggedParameters(this.#values, action, args) : action.name === asked.name ? asked.parameters : new Map();
+      !asked ? loggedParameters(this.values, action, args) : action.name === asked.name ? asked.parameters : new Map();
     if (followUps && parsed.held) {
       const event = {
         ...context(parametersOf),
@@ -379,7 +379,7 @@ export class Matcher {
     const event =
       followUps &&
       Object.assign(
-        context((action) => compatibleParameters(this.#values, action, args)),
+        context((action) => compatibleParameters(this.values, action, args)),
         {
           followUps: {
             ...followUps,

@@ -12,6 +12,7 @@ import {
   ImmutableSet,
   isCollection,
   List,
+  type MapValue,
   mapValue,
   none,
   some,
@@ -89,13 +90,14 @@ export function toModelValue(type: Type, given: unknown, resolver: NameResolver)
 /** Returns the map with these entries changed. `None` for a key beyond the model's range means the same as no entry. */
 export function withEntries(
   type: Extract<Type, { kind: "map" }>,
-  before: ImmutableMap<Value, Value>,
+  before: MapValue,
   changes: readonly [Value, Value][],
 ): Value {
+  if (before.rest) return changes.reduce((map, [key, value]) => map.with(key, value), before);
   const absent = changes.filter(
-    ([key, value]) => value === none && Number.isInteger(key) && !defaultEntries(type).has(key),
+    ([key, value]) => value === none && Number.isInteger(key) && !defaultEntries(type).entries.has(key),
   );
-  return mapValue(before.concat(changes).deleteAll(absent.map(([key]) => key)));
+  return mapValue(before.entries.concat(changes).deleteAll(absent.map(([key]) => key)));
 }
 
 /** Reads exactly these fields. An unknown field is an error, so that no data is dropped silently. */

@@ -22,12 +22,12 @@ import { eventCountOf, firstNumberOf, type Item, isWrittenBefore, type LogItems 
 import type { Matcher, Matches } from "./matcher.ts";
 import type { MessageTracker } from "./message-tracker.ts";
 import type { Guessing } from "./model/guesses.ts";
-import { breaksRule, checkBounds } from "./model/out-of-bounds.ts";
-import { limitText } from "./model/widened-types.ts";
+import { breaksDeclaredRule, breaksRule, checkBounds } from "./model/out-of-bounds.ts";
 import { ObservedResets } from "./observed-resets.ts";
 import { blockingMessage, canDeferLosses } from "./queue-losses.ts";
 import type { Move, SearchNode } from "./search-node.ts";
 import { messagesOf, type SendLookahead } from "./send-lookahead.ts";
+import { limitText } from "./sizes/sized-types.ts";
 import { stateKeys } from "./state-keys.ts";
 import { unhandledWarning, unsentProblem } from "./unhandled-messages.ts";
 
@@ -495,8 +495,9 @@ export class Moves {
       () => this.machine.take(state, { action, ...(self === undefined || !action.process ? {} : { self }) }),
       () => ({ steps: [], refusals: [], cut: 0 }),
     );
-    checkBounds(attempt.refusals, this.context.genuineErrors, false);
-    for (const { failure } of attempt.refusals)
+    const refusals = this.#withoutRules(attempt.refusals);
+    checkBounds(refusals, this.context.genuineErrors, false);
+    for (const { failure } of refusals)
       if (failure?.exceeded && declaredSizeOf(failure.exceeded) && !breaksRule(failure))
         this.limits.add(`steps that the log omits were tried only within ${limitText(failure.exceeded)}`);
     this.#recordEvaluatorLimits(attempt.refusals);
@@ -505,8 +506,13 @@ export class Moves {
 
   /** Throws `OutOfBounds` if a logged step needs a larger model, and records the limits of the evaluator. */
   checkLimits(refusals: Matches["refusals"]): void {
-    checkBounds(refusals, this.context.genuineErrors);
+    if (refusals.length === 0) return;
+    checkBounds(this.#withoutRules(refusals), this.context.genuineErrors);
     this.#recordEvaluatorLimits(refusals);
+  }
+
+  #withoutRules(refusals: Matches["refusals"]): Matches["refusals"] {
+    return refusals.filter(({ failure }) => failure && !breaksDeclaredRule(failure, this.machine.model));
   }
 
   #recordEvaluatorLimits(refusals: Matches["refusals"]): void {

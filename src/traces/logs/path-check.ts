@@ -1,27 +1,27 @@
 /**
- * Replays the path that explains a log in the full model, including the ghosts and assertions that the search omits,
- * and evaluates every invariant and step invariant in every state. If the work is limited, some states are skipped.
+ * Replays the path that explains a log on a freshly lowered model, with the ghosts and assertions that the search
+ * omits, and evaluates every invariant and step invariant in every state. If the work is limited, some states are skipped.
  */
 
-import {
-  type Failure,
-  IncrementalEvaluator,
-  isEvaluatorLimit,
-  type State,
-  type Step,
-} from "../../checker/interpreter/index.ts";
+import { type Failure, IncrementalEvaluator, isEvaluatorLimit, type State } from "../../checker/interpreter/index.ts";
 import type { Property } from "../../language/ir/index.ts";
 import { actionName } from "./action-text.ts";
 import { type AssumedFault, AssumedFaults } from "./assumed-faults.ts";
 import { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
 import { FullReplay } from "./full-replay.ts";
 import { GuessedValues } from "./guessed-values.ts";
+import type { GuessWarning } from "./legacy/guess-test.ts";
+import { GuessedRun } from "./legacy/guessed-run.ts";
 import type { Item } from "./log/items.ts";
+import { guessTestOf, replayerOf, witnessMove } from "./log-witness.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
-import { checkBoundsOfProperty } from "./model/out-of-bounds.ts";
+import { brokenRuleText, checkBoundsOfProperty, isBoundsError, OutOfBounds } from "./model/out-of-bounds.ts";
 import type { Moves } from "./moves.ts";
+import { OmittedArguments } from "./omitted-arguments.ts";
 import type { ConformanceRequest, Limits } from "./prepare-search.ts";
-import type { SearchNode } from "./search-node.ts";
+import type { Move, SearchNode } from "./search-node.ts";
+import { isStop, type Replayer, type ReplayStop, replayFailureText } from "./witness/replayer.ts";
+import { witnessStart } from "./witness/witness.ts";
 
 /** What a path can violate: a property, or any of the model's assertions. */
 export type Claim = Property | "assertions";
@@ -50,7 +50,15 @@ export interface InvariantReport {
   readonly ending?: InvariantEnd;
 }
 
-export interface PathReport {
+/** What the replays of a log's accepted paths have found. */
+export interface ReplayFindings {
+  readonly guessWarnings: readonly GuessWarning[];
+  /** Whether a path was too long for one of the tests of guessed sizes. */
+  readonly isGuessUntested: boolean;
+  readonly omittedArguments: readonly string[];
+}
+
+export interface PathReport extends ReplayFindings {
   readonly states: number;
   /** Whether the replay reached the last committed state of the search. */
   readonly isComplete: boolean;
@@ -79,6 +87,8 @@ export interface PathReport {
 
 interface TrackedInvariant {
   readonly property: Property;
+  /** The same property in the model of the replay. */
+  readonly replayed: Property;
   states: number;
   ending?: InvariantEnd;
   /** The first suspected violation. The evaluation goes on, because a later one may be certain. */
@@ -99,11 +109,17 @@ export class PathCheck {
   states = 0;
   /** The number of states up to and including that of the first violation. */
   violatedIn: number | undefined;
-  /** The limit of the evaluator at which the replay ended, so that later assertions are unchecked. */
+  /** Why the replay ended without a verdict: a limit of the evaluator, or a step that the model does not take. */
   limit: string | undefined;
   /** See `PathReport`. */
   readonly guessLimits = new Set<string>();
-  readonly #replay: FullReplay;
+  readonly #fitted: FittedModel;
+  /** Finds initial values for the variables that the search omits. */
+  readonly #full: FullReplay;
+  readonly #replayer: Replayer;
+  readonly #omitted = new OmittedArguments();
+  #guessedRun: GuessedRun | undefined;
+  #guessWarning: GuessWarning | undefined;
   readonly #guessed: GuessedValues;
   readonly #confirmed: readonly Claim[];
   readonly #evaluator: IncrementalEvaluator;
@@ -135,15 +151,24 @@ export class PathCheck {
     confirmed: readonly Claim[] = [],
   ) {
     const { whole, lean } = fitted;
-    this.#replay = new FullReplay(fitted, checkpoint, genuineErrors);
-    this.#guessed = new GuessedValues(this.#replay.slots, lean);
+    this.#fitted = fitted;
+    this.#replayer = replayerOf(fitted);
+    const { model } = this.#replayer.machine;
+    this.#full = new FullReplay(fitted, checkpoint, genuineErrors);
+    this.#guessed = new GuessedValues(this.#full.slots, lean);
     this.#confirmed = confirmed;
     this.#limits = limits;
     this.#expected = Math.max(1, expected);
     this.#genuineErrors = genuineErrors;
-    this.#evaluator = new IncrementalEvaluator(whole, { checkpoint });
+    this.#evaluator = new IncrementalEvaluator(model, { checkpoint });
     this.#budgets = new FaultBudgets(whole, fitted.declaredFaults);
-    this.#tracked = whole.properties.map((property) => ({ property, states: 0, work: 0, isCurrent: false }));
+    this.#tracked = whole.properties.map((property, at) => ({
+      property,
+      replayed: model.properties[at]!,
+      states: 0,
+      work: 0,
+      isCurrent: false,
+    }));
   }
 
   get hasViolation(): boolean {
@@ -158,19 +183,25 @@ export class PathCheck {
 
   /** Starts the replay in the full-model state that corresponds to `lean`, the search's initial state. */
   start(lean: State): void {
-    const state = this.#replay.start(lean);
-    if (state) this.#enter(state, undefined);
+    const full = this.#full.start(lean);
+    if (!full) return;
+    const chosen = witnessStart(this.#fitted.whole, full);
+    const state = this.#replayer.start(chosen);
+    if (isStop(state)) this.limit = replayFailureText(state);
+    else this.#enter(state, undefined);
+    this.#guessedRun = new GuessedRun(guessTestOf(this.#fitted, this.#limits.work !== 0), chosen);
   }
 
   follow(searchNode: SearchNode, moves: Moves): void {
     if (searchNode.via) this.#guessed.follow(searchNode.via, moves);
     this.#faults.follow(searchNode, searchNode.via?.item);
     if (searchNode.via?.kind === "gap" && searchNode.via.steps.length === 0) this.#gaps += 1;
-    this.#step = -1;
-    for (const step of searchNode.via?.steps ?? []) {
-      this.#step += 1;
-      this.#take(step, searchNode);
-    }
+    if (searchNode.via) this.#take(searchNode.via, searchNode, moves);
+  }
+
+  /** Tests guessed sizes, once the log is known to conform. */
+  testGuess(): void {
+    this.#guessWarning = this.#state && this.#guessedRun?.finish(this.#state);
   }
 
   /** Ends the replay. The last state is checked even if the work budget is exhausted. */
@@ -192,6 +223,9 @@ export class PathCheck {
       states,
       isComplete,
       gaps,
+      guessWarnings: this.#guessWarning ? [this.#guessWarning] : [],
+      isGuessUntested: this.#guessedRun?.isTooLong === true,
+      omittedArguments: this.#omitted.all,
       faults: [...this.#faults.all, ...this.#faults.unnoticedResets],
       invariants: this.#tracked.map(({ property, states, work, suspicion, ending }) => ({
         property,
@@ -210,19 +244,34 @@ export class PathCheck {
     };
   }
 
-  #take(step: Step, searchNode: SearchNode): void {
-    const { action } = step.label;
-    this.#taken.set(action.id, (this.#taken.get(action.id) ?? 0) + 1);
-    if (searchNode.via?.kind === "event" || searchNode.via?.kind === "fault") this.#logged.add(actionName(action));
+  #take(via: Move, searchNode: SearchNode, moves: Moves): void {
+    for (const {
+      label: { action },
+    } of via.steps) {
+      this.#taken.set(action.id, (this.#taken.get(action.id) ?? 0) + 1);
+      if (via.kind === "event" || via.kind === "fault") this.#logged.add(actionName(action));
+    }
+    this.#omitted.follow(via);
     if (!this.#state) return;
-    const taken = this.#replay.take(this.#state, step);
-    if ("target" in taken) {
-      this.#budgets.follow(step);
-      this.#enter(taken.target, searchNode);
+    const move = witnessMove(via, moves.context.matcher);
+    const end = this.#replayer.follow(this.#state, move, (state, _, at) => {
+      this.#step = at;
+      this.#budgets.follow(via.steps[at]!);
+      this.#enter(state, searchNode);
+      return undefined;
+    });
+    if (isStop(end)) this.#stop(end, searchNode);
+    else this.#guessedRun?.follow(move);
+  }
+
+  #stop(stop: ReplayStop, searchNode: SearchNode): void {
+    const { failure } = stop;
+    if (failure && isBoundsError(failure, this.#genuineErrors)) throw new OutOfBounds(failure);
+    this.#state = undefined;
+    if (!failure) {
+      this.limit = replayFailureText(stop, searchNode.via?.item?.line);
       return;
     }
-    const { failure } = taken;
-    this.#state = undefined;
     if (isEvaluatorLimit(failure)) {
       this.limit = failure.message;
       for (const one of this.#tracked) one.ending ??= { kind: "given up", place: searchNode, failure };
@@ -232,7 +281,8 @@ export class PathCheck {
       this.#suspectedFailure = { place: searchNode, failure };
       return;
     }
-    this.#failed = { place: searchNode, failure };
+    const message = brokenRuleText(failure, this.#fitted.lean) ?? failure.message;
+    this.#failed = { place: searchNode, failure: { ...failure, message } };
     this.violatedIn ??= this.states + 1;
   }
 
@@ -267,10 +317,10 @@ export class PathCheck {
   }
 
   #evaluate(one: TrackedInvariant, maxWork: number): void {
-    const { property } = one;
+    const { property, replayed } = one;
     const searchNode = this.#searchNode;
     const began = this.#evaluator.work;
-    const result = maxWork > 0 ? this.#evaluator.evaluate(property, maxWork) : this.#evaluator.cached(property);
+    const result = maxWork > 0 ? this.#evaluator.evaluate(replayed, maxWork) : this.#evaluator.cached(replayed);
     one.work += this.#evaluator.work - began;
     if (!result) return;
     const failure = "failure" in result ? result.failure : undefined;

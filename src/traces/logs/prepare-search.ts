@@ -110,7 +110,7 @@ export function prepareSearch(
   const machine =
     from?.moves.context.matcher.machine ?? limitedMachine(fitted.lean, request.checkpoint, limits.instances);
   const members = new Map(Object.entries(mapping.nodes ?? {}));
-  const values = from?.values ?? new ValueReader(members);
+  const values = from?.values ?? new ValueReader(members, "log", fitted.lean.isRule);
   const matcher =
     from?.moves.context.matcher ??
     new Matcher(machine, header, mapping, values, assumptions.guessing, request.requests, survey);
@@ -164,7 +164,11 @@ export function prepareSearch(
   const byzantine = header.byzantine?.map((node) => matcher.member(node));
   const starts =
     from?.starts ??
-    initialStatesWithByzantine(machine.model, initialStatesInBounds(machine, genuineErrors), byzantine).map(
+    initialStatesWithByzantine(
+      machine.model,
+      initialStatesInBounds(machine, genuineErrors, fitted.widened.length > 0),
+      byzantine,
+    ).map(
       (state): SearchNode => ({
         state,
         positions: none,

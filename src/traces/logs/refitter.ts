@@ -1,11 +1,24 @@
 /** Decides how to enlarge the model after a search has exceeded it, and when to stop trying. */
 
+import type { Span } from "../../base/source/index.ts";
 import { type Expr, recordSize, showType, type Type } from "../../language/ir/index.ts";
 import type { Doubt } from "../matching/index.ts";
-import { fixedLimitText } from "./model/enumerated-limits.ts";
 import { NewHints, OutOfBounds } from "./model/out-of-bounds.ts";
-import type { RaisedBounds } from "./model/raised-bounds.ts";
+import type { FittedSizes, RaisedBounds } from "./model/raised-bounds.ts";
+import { fixedLimitText } from "./sizes/sized-types.ts";
 import { TooFewMembers } from "./values.ts";
+
+/** Thrown if the search is to be repeated with sizes that are known to suit the run better. */
+export class BetterSizes extends NewHints {
+  readonly sizes: FittedSizes;
+
+  constructor(sizes: FittedSizes, span: Span) {
+    super(span);
+    this.sizes = sizes;
+  }
+}
+
+const noErrors: ReadonlySet<string> = new Set();
 
 export class Refitter {
   /** For each source offset in the model, the first error there, before any bound was enlarged. */
@@ -20,6 +33,7 @@ export class Refitter {
 
   /** The messages of model errors that are not caused by a bound. */
   get genuineErrors(): ReadonlySet<string> {
+    if (this.#errors.size === 0) return noErrors;
     return new Set([...this.#errors].filter(([, count]) => count > 2).map(([message]) => message));
   }
 
@@ -33,19 +47,25 @@ export class Refitter {
    * again and repeats its search.
    */
   refit(problem: OutOfBounds | TooFewMembers, factor?: number): void {
-    if (problem instanceof NewHints) return;
     const bounds = this.#bounds;
+    if (problem instanceof BetterSizes) bounds.sizes = problem.sizes;
+    if (problem instanceof NewHints) return;
     const count = this.#errors.get(problem.message) ?? 0;
     if (problem instanceof TooFewMembers) {
       const grown = bounds.grow({ type: problem.type, limit: problem.members }, factor);
       this.#errors.set(problem.message, grown ? count + 1 : 2);
       return;
     }
-    if (bounds.widen(problem)) return;
+    const { type, end, isLogged } = problem;
+    const { isStorageOnly } = bounds.sizes;
+    const mayResize = type !== undefined && (isStorageOnly || (isLogged && type.kind !== "symmetric"));
+    const resize = (): boolean =>
+      mayResize && bounds.resize(problem, factor && factor > 2 ? (factor - 1) * (problem.limit || 1) : undefined);
+    if (type && (isStorageOnly || bounds.sizing(type, end).length === 0) && resize()) return;
     const { start } = problem.failure.span;
     if (!this.firstErrors.has(start)) this.firstErrors.set(start, problem.message);
     const grown = count < 2 && bounds.grow(count === 0 || problem.needed ? problem : { type: problem.type }, factor);
-    if (!grown && bounds.widen(problem, true)) return;
+    if (!grown && resize()) return;
     this.#errors.set(problem.message, grown ? count + 1 : 3);
   }
 }

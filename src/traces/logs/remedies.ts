@@ -2,12 +2,11 @@
  * Finds changes that would make a rejected log pass. It repeats the search with one restriction relaxed at a time, and
  * reports only the relaxations that help.
  */
-import { lower } from "../../language/ir/index.ts";
 import { readSettings } from "../../language/syntax/index.ts";
 import type { IgnoredVariables } from "./comparison.ts";
 import type { Item } from "./log/items.ts";
 import type { Survey } from "./log/survey.ts";
-import { type FittedModel, ModelFitter } from "./model/fitted-model.ts";
+import { type FittedModel, fitterOf } from "./model/fitted-model.ts";
 import { NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
 import { type Assumptions, eventName } from "./moves.ts";
 import { type ConformanceRequest, type LogSearch, prepareSearch } from "./prepare-search.ts";
@@ -162,9 +161,8 @@ function restartSearch(
   silent: readonly string[],
 ): LogSearch | undefined {
   const settings = [...request.settings, ...readSettings("suggested faults", more)];
-  if (!lower(request.program, request.unit, settings, { largeSets: true }).value) return undefined;
-  const fitter = new ModelFitter(request.program, request.unit, settings, survey);
-  fitter.startWith(request.mapping);
+  const fitter = fitterOf({ ...request, settings }, survey).value;
+  if (!fitter) return undefined;
   const limited = { ...request, limits: { ...request.limits, places: maxSearchNodes } };
   for (let rounds = 0; rounds < 20; rounds++) {
     const { value: fitted } = fitter.build();
@@ -176,7 +174,8 @@ function restartSearch(
       if (
         problem instanceof TooFewMembers
           ? fitter.bounds.grow({ type: problem.type, limit: problem.members })
-          : problem instanceof OutOfBounds && (fitter.bounds.widen(problem) || fitter.bounds.grow(problem))
+          : problem instanceof OutOfBounds &&
+            (fitter.bounds.grow(problem) || (problem.isLogged && fitter.bounds.resize(problem)))
       )
         continue;
       if (problem instanceof TooFewMembers || problem instanceof OutOfBounds || problem instanceof NoInitialState)

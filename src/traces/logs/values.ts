@@ -5,9 +5,10 @@
  */
 
 import type { Json } from "../../base/log/index.ts";
-import type { ImmutableMap, ImmutableSet, List, Value } from "../../checker/interpreter/index.ts";
-import type { SymmetricType, Type } from "../../language/ir/index.ts";
+import type { ImmutableSet, List, MapValue, Value } from "../../checker/interpreter/index.ts";
+import { declaredSizeOf, type SymmetricType, type Type } from "../../language/ir/index.ts";
 import { exactInteger, isBigInteger, showJson } from "../input/index.ts";
+import type { OpenModel } from "../matching/index.ts";
 import { canonical } from "./log/canonical-json.ts";
 import { isObject } from "./log/parse-line.ts";
 import { extendedMembers } from "./model/further-members.ts";
@@ -20,6 +21,7 @@ import {
   toModelValue,
   withEntries,
 } from "./model-value.ts";
+import { ruleText } from "./sizes/sized-types.ts";
 
 /** Thrown if the log has more distinct values than the type has members, so the model must be enlarged. */
 export class TooFewMembers extends Error {
@@ -40,12 +42,18 @@ export class ValueReader {
   readonly #resolver: NameResolver;
 
   readonly #source: "log" | "model" | "code";
+  readonly #isRule: OpenModel["isRule"];
 
   /**
    * `nodes` maps the log's node names to model processes. In data from the `model`, members of symmetric types have
    * their model names. Data from `code` may have those names or other values, and may omit fields that are `None`.
    */
-  constructor(nodes: ReadonlyMap<string, string>, source: "log" | "model" | "code" = "log") {
+  constructor(
+    nodes: ReadonlyMap<string, string>,
+    source: "log" | "model" | "code" = "log",
+    isRule?: OpenModel["isRule"],
+  ) {
+    this.#isRule = isRule;
     this.#source = source;
     this.#resolver = {
       process: (name) => nodes.get(name) ?? name,
@@ -76,10 +84,8 @@ export class ValueReader {
       return (before as ImmutableSet<Value>)
         .union(this.#readList(type.item, json["#insert"]))
         .subtract(this.#readList(type.item, json["#remove"]));
-    if (type.kind === "map" && json["#put"] !== undefined) {
-      const { entries } = before as { readonly entries: ImmutableMap<Value, Value> };
-      return withEntries(type, entries, readEntries(type, { "#map": json["#put"] }, this.#resolver));
-    }
+    if (type.kind === "map" && json["#put"] !== undefined)
+      return withEntries(type, before as MapValue, readEntries(type, { "#map": json["#put"] }, this.#resolver));
     return this.read(type, json);
   }
 
@@ -87,10 +93,19 @@ export class ValueReader {
     return readItems(item, json ?? [], this.#resolver);
   }
 
+  /** For an id beyond a type that is a rule, code gets a value outside the type, which its caller reports. */
+  #excess(type: SymmetricType, id: string): string {
+    if (!this.#isRule?.(type, "high")) throw new TooFewMembers(type);
+    if (this.#source === "code") return id;
+    const excess = `the run has more than ${type.members.length} values of ${type.name}`;
+    throw new ConversionError(declaredSizeOf(type) ? `${excess}; ${ruleText(type)}` : excess);
+  }
+
   #memberOf(type: SymmetricType, json: Json): string {
     if (type.ordered || this.#source === "model") {
       if (typeof json === "string" && type.members.includes(json)) return json;
-      if (this.#source !== "model" && extendedMembers(type).includes(json as string)) throw new TooFewMembers(type);
+      if (this.#source !== "model" && extendedMembers(type).includes(json as string))
+        return this.#excess(type, json as string);
       return throwTypeMismatch(json, type.members.join(", "));
     }
     let known = this.members.get(type.name);
@@ -106,7 +121,7 @@ export class ValueReader {
       const used = new Set(isFromCode ? known.values() : []);
       const free = isFromCode ? type.members.filter((one) => !used.has(one)) : [type.members[known.size]];
       member = free.find((one) => one === json) ?? free[0];
-      if (member === undefined) throw new TooFewMembers(type);
+      if (member === undefined) return this.#excess(type, text);
       known.set(text, member);
     }
     return member;

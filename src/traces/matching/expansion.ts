@@ -13,6 +13,7 @@ import {
 import { cardinality, type Message, type Variable } from "../../language/ir/index.ts";
 import { type Send, summaryOf } from "./action-summary.ts";
 import type { NodeAction } from "./node-actions.ts";
+import type { OpenModel } from "./observed-choices.ts";
 import { historyKey } from "./observed-choices.ts";
 import { afterStep, emptyOutbox, hasSameAddress, type Outbox, outboxKey, queuesTooMany, unreceived } from "./outbox.ts";
 import { type Candidate, parameterRows, type Row } from "./parameters.ts";
@@ -286,7 +287,8 @@ export class Expansion<Start extends Path> {
     const hasSent = outbox.done.some((isDone, at) => isDone !== match.outbox.done[at]);
     const isObserved = changed.length > 0 || hasSent;
     const { machine, sequence, maxUnobserved = Infinity } = this.#problem;
-    const isLimited = !machine.model.widening || sequence || hasSent || (!isObserved && maxUnobserved !== Infinity);
+    const isLimited =
+      !(machine.model as OpenModel).firstTypeOf || sequence || hasSent || (!isObserved && maxUnobserved !== Infinity);
     return {
       start: match.start,
       state,
@@ -307,7 +309,10 @@ export class Expansion<Start extends Path> {
     this.#slots ??= this.#writtenSlots();
     const isBeyond = this.#slots.some(([variable, owner]) => {
       const value = state.get(variable, owner);
-      return value !== before.get(variable, owner) && !machine.isOfType(variable.type, value);
+      return (
+        value !== before.get(variable, owner) &&
+        !machine.isOfType((machine.model as OpenModel).firstTypeOf!(variable), value)
+      );
     });
     if (!isBeyond) return beyond;
     const distanceIn = (one: State) =>

@@ -22,7 +22,17 @@ import {
   type StepFilter,
   Unsupported,
 } from "../../checker/interpreter/index.ts";
-import { type Action, type Binder, cardinality, type Expr, type Local, type Model } from "../../language/ir/index.ts";
+import {
+  type Action,
+  type Binder,
+  cardinality,
+  type End,
+  type Expr,
+  type Local,
+  type Model,
+  type Type,
+  type Variable,
+} from "../../language/ir/index.ts";
 import { Candidates, rangeErrorsOf, withinDomains } from "./candidates.ts";
 import { choicesOf, isLarge, isSolvable, maxUnsolved, sizeOf } from "./choice-domains.ts";
 import { ChoiceHistory } from "./choice-history.ts";
@@ -79,6 +89,10 @@ export interface OpenModel extends Model {
   readonly choices?: ChoiceOptions;
   /** The parameters that make a domain open if they set its limit. */
   readonly bounding?: ReadonlySet<string> | undefined;
+  /** Set if the user has said what may grow: whether a limit of a type is the same at every size. */
+  readonly isRule?: ((type: Type, end: End) => boolean) | undefined;
+  /** Set if types grow for as long as a match needs it: the type that a variable had before. */
+  readonly firstTypeOf?: (variable: Variable) => Type;
 }
 
 /** Why a rejection is not certain: the search must be repeated, perhaps with a larger bound, or cannot decide. */

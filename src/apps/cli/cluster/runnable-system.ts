@@ -144,11 +144,11 @@ export async function loadSystem(
  * Strips the parts of a model that nodes do not use, for sending over IPC. Returns undefined if an action uses
  * `enabled`, which is represented as a function and cannot be cloned.
  */
-function sendable({ model, usual: { parameters }, bounding, sizes }: SystemModel): SystemModel | undefined {
+function sendable({ model, usual: { parameters }, bounding, grow, sizes }: SystemModel): SystemModel | undefined {
   const behaviours = { properties: [], atoms: [], events: [], goals: [], fairness: [] };
   const bare = { ...model, properties: [], behaviours, runs: [], query: undefined };
   try {
-    return structuredClone({ model: bare, usual: { parameters }, bounding, sizes });
+    return structuredClone({ model: bare, usual: { parameters }, bounding, grow, sizes });
   } catch {
     return undefined;
   }

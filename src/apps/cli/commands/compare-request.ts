@@ -12,6 +12,7 @@ export interface LockstepRequest extends ReportRequest, CodeRequest, LegacyOptio
   readonly maxMemory?: number;
   readonly config?: string;
   readonly set: readonly string[];
+  readonly grow?: readonly string[] | undefined;
   readonly fault: readonly string[];
   readonly seed?: number | undefined;
   readonly maxStates?: number;

@@ -50,7 +50,7 @@ export function saveTest(
 function testText(
   path: string,
   { wanted, definition, result, replaySteps }: Saved,
-  { run, sequence, uncompared, set, fault, model, config, strict }: LockstepRequest,
+  { run, sequence, uncompared, set, grow, fault, model, config, strict }: LockstepRequest,
   host: Host,
 ): string {
   const hasVitest = /\.[cm]?tsx?$/.test(path) || host.kind("node_modules/vitest") !== undefined;
@@ -80,6 +80,7 @@ function testText(
     system: system && { uncompared: uncompared && system.uncompared },
     options: {
       search: result.search?.name,
+      grow,
       config,
       strict,
       sequences: sequence && definition.protocol.sequences,

@@ -14,6 +14,7 @@ export interface ModelRequest {
   readonly model: string;
   readonly map?: string;
   readonly set: readonly string[];
+  readonly grow?: readonly string[];
   readonly fault: readonly string[];
   readonly maxTime?: number;
 }
@@ -44,7 +45,11 @@ export async function loadModel(
     const { model, ...loaded } = read;
     const { map } = request;
     watch.throwIfStopped();
-    if (map === undefined) return { ...loaded, mapping: {} };
+    const withMapping = (value: unknown): LoadedModel | Failed => {
+      const { mapping, diagnostics } = readMapping(value, model, request.grow);
+      return mapping ? { ...loaded, mapping } : failed(diagnostics);
+    };
+    if (map === undefined) return withMapping({});
     const load = () => loadMapping(host, map, watch.cancellable);
     const done = host.withDeadline
       ? await host.withDeadline(load, (watch.secondsLeft ?? Infinity) * 1000)
@@ -52,8 +57,7 @@ export async function loadModel(
     if ("ended" in done) return done;
     const exported = done.value;
     if ("diagnostic" in exported) return failed([exported.diagnostic]);
-    const { mapping, diagnostics } = readMapping(exported.value, model);
-    return mapping ? { ...loaded, mapping } : failed(diagnostics);
+    return withMapping(exported.value);
   } catch (problem) {
     if (problem instanceof Cancelled) return { ended: problem.limit };
     throw problem;

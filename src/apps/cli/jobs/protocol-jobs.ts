@@ -11,6 +11,7 @@ const whole = z.int().nonnegative();
 const settings = {
   config: z.string().optional(),
   set: z.array(z.string()),
+  grow: z.array(z.string()).readonly().optional(),
   fault: z.array(z.string()),
   strict: z.boolean().optional(),
 };

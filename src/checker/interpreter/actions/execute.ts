@@ -40,7 +40,7 @@ function executeOne(statement: Stmt, scope: Scope, branch: Branch): Flow {
     case "setLocal": {
       const { local, path } = statement;
       const value = storedValue(statement.value, path.length === 0 ? local.name : `a part of ${local.name}`, scope);
-      scope.locals.set(local.id, change(scope.locals.get(local.id)!, local, path, value, scope));
+      scope.locals.set(local.id, change(scope.locals.get(local.id)!, local.type, path, value, scope));
       return "next";
     }
     case "if":
@@ -90,10 +90,7 @@ function executeOne(statement: Stmt, scope: Scope, branch: Branch): Flow {
 function assign({ root, path }: Place, value: Value, scope: Scope, branch: Branch): void {
   const owner = root.owner && (evaluate(root.owner, scope) as string);
   const slot = scope.universe.slot(root.variable, owner);
-  branch.slots[slot] =
-    path.length === 0
-      ? value
-      : change(branch.slots[slot]!, { type: root.variable.type, variable: root.variable }, path, value, scope);
+  branch.slots[slot] = path.length === 0 ? value : change(branch.slots[slot]!, root.variable.type, path, value, scope);
 }
 
 function repeat(statement: Extract<Stmt, { kind: "for" }>, scope: Scope, branch: Branch): Flow {

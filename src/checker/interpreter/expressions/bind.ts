@@ -224,8 +224,7 @@ function tabulateMap(expr: Extract<Expr, { kind: "mapOf" }>, scope: Scope): Valu
   const keys = expr.type.kind === "map" ? expr.type.key : expr.key.type;
   if (model.allowsLargeMaps && isUniformMap(expr) && cardinality(keys) > maxEnumeratedValues)
     return mapValue(ImmutableMap(), { keys, value: evaluate(expr.value, scope) });
-  // A widened map may have further keys.
-  const checksKeys = !model.widening && !scope.evaluator.symbolic && !includes(keys, expr.key.type);
+  const checksKeys = !scope.evaluator.symbolic && !includes(keys, expr.key.type);
   const entries: ImmutableMap<Value, Value> = ImmutableMap<Value, Value>().asMutable();
   someAssignment(expr.binders, expr.where, scope, () => {
     const key = evaluate(expr.key, scope);

@@ -148,7 +148,7 @@ function subsetsOf(set: ImmutableSet<Value>, expr: BuiltinCall, scope: Scope): I
 }
 
 function memberAt(expr: BuiltinCall, number: number, scope: Scope): Value {
-  const type = scope.universe.model.widening?.storedType(expr.type) ?? expr.type;
+  const { type } = expr;
   assert(type.kind === "process" || type.kind === "symmetric", "only members have an index");
   const members = type.kind === "process" ? membersOf(type) : type.members;
   const member = members.find((candidate) => scope.universe.number(candidate) === number);

@@ -30,13 +30,13 @@ export function requireFit(value: Value, expr: Expr, target: string, scope: Scop
 }
 
 export function rangeError(
-  { order, model }: Universe,
+  { order }: Universe,
   type: Type,
   value: Value,
   target: string,
   span: Span,
 ): Failure | undefined {
-  const found = findTypeMismatch(model.widening?.storedType(type) ?? type, value, order);
+  const found = findTypeMismatch(type, value, order);
   if (!found) return undefined;
   const message = `${target}${found.path} becomes ${order.text(found.value)}, ${found.words}`.replace(/\s*\n\s*/g, " ");
   return {
@@ -48,5 +48,6 @@ export function rangeError(
     exceeded: found.rule === "partial-map" ? undefined : found.type,
     excessiveValue: found.type.kind === "int" ? (found.value as number) : undefined,
     limit: found.capacity,
+    ...(found.isKey && { isKey: true }),
   };
 }

@@ -5,9 +5,8 @@ import { spanText } from "../../../base/source/index.ts";
 import { InternalError, unreachable } from "../../../base/support/index.ts";
 import { type ArithmeticOperator, type Expr, euclidean, type SetOperator } from "../../../language/ir/index.ts";
 import { fail } from "../states/failure.ts";
-import { bagValue, MapOrBag, type Value } from "../values/values.ts";
+import { bagValue, equal, MapOrBag, type Value } from "../values/values.ts";
 import { contributingValues } from "./contributing-values.ts";
-import { areEqual } from "./paths.ts";
 import type { Scope } from "./scope.ts";
 
 export function calculate(
@@ -64,9 +63,9 @@ export function compareBy(expr: Extract<Expr, { kind: "compare" }>, left: Value,
   const { compare } = scope.universe.order;
   switch (operator) {
     case "=":
-      return areEqual(left, right, expr.left, expr.right, scope);
+      return equal(left, right);
     case "!=":
-      return !areEqual(left, right, expr.left, expr.right, scope);
+      return !equal(left, right);
     case "<":
       return compare(left, right) < 0;
     case "<=":

@@ -101,6 +101,8 @@ export interface Failure {
   readonly values: readonly { readonly text: string; readonly value: Value; readonly type?: Type }[];
   /** Present if a value does not fit its type: the innermost type whose range or capacity it exceeds. */
   readonly exceeded?: Type;
+  /** Set if the value that does not fit is a key of a stored map. */
+  readonly isKey?: true;
   /** The integer, or the number of the member, that does not fit. */
   readonly excessiveValue?: number;
   /** The capacity that is exceeded, or the upper end of a range that is not given as `exceeded`. */

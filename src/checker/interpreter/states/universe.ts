@@ -40,11 +40,7 @@ export class Universe {
 
   constructor(model: Model) {
     this.model = model;
-    const types = symmetricTypesIn(model).map((type): MemberList => {
-      const { members } = (model.widening?.storedType(type) ?? type) as SymmetricType;
-      return { ...type, members };
-    });
-    const lists = [...model.processes, ...types];
+    const lists = [...model.processes, ...symmetricTypesIn(model)];
     // Only ordered members have an observable index, so they take precedence over others with the same names.
     for (const { members, firstIndex, ordered } of lists)
       for (const [at, member] of members.entries())

@@ -4,7 +4,7 @@
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { cached, InternalError, unreachable } from "../../../base/support/index.ts";
-import { cardinality, haveSameValues, requiredKeysOf, type Type } from "../../../language/ir/index.ts";
+import { cardinality, haveSameValues, type Type } from "../../../language/ir/index.ts";
 import type { Order } from "./order.ts";
 import { allEntriesPass, allItemsPass, maxSmallSize } from "./sharing.ts";
 import { bagValue, type CaseValue, type MapOrBag, mapValue, none, some, type Value, variant } from "./values.ts";
@@ -153,6 +153,7 @@ interface TypeMismatch {
   /** The type of the offending part. */
   readonly type: Type;
   readonly capacity?: number;
+  readonly isKey?: true;
   readonly words: string;
 }
 
@@ -204,7 +205,7 @@ function isMember(type: Type, value: Value, order: Order): boolean {
 
 /** Checks that a map, whose keys all belong to its key type, lacks none. */
 function findMissingKey(type: Extract<Type, { kind: "map" }>, value: MapOrBag, order: Order): TypeMismatch | undefined {
-  const keys = requiredKeysOf(type);
+  const keys = type.key;
   const count = cardinality(keys);
   if (value.rest ? haveSameValues(keys, value.rest.keys) : value.entries.size >= count) return undefined;
   const missing =
@@ -212,6 +213,8 @@ function findMissingKey(type: Extract<Type, { kind: "map" }>, value: MapOrBag, o
   const words = `which has no value for ${missing === undefined ? "some keys of its type" : `the key ${order.text(missing)}`}`;
   return { rule: "partial-map", path: "", value, type, words };
 }
+
+const asKey = (found: TypeMismatch | undefined): TypeMismatch | undefined => found && { ...found, isKey: true };
 
 function computeTypeMismatch(type: Type, value: Value, order: Order): TypeMismatch | undefined {
   const within = (inner: Type, part: Value, step: string): TypeMismatch | undefined => {
@@ -264,7 +267,7 @@ function computeTypeMismatch(type: Type, value: Value, order: Order): TypeMismat
       return (
         first(
           entries,
-          ([key, item]) => within(type.key, key, "'s key") ?? within(type.value, item, `[${order.text(key)}]`),
+          ([key, item]) => asKey(within(type.key, key, "'s key")) ?? within(type.value, item, `[${order.text(key)}]`),
         ) ??
         (rest && within(type.value, rest.value, "[…]")) ??
         findMissingKey(type, value as MapOrBag, order)

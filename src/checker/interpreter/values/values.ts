@@ -24,6 +24,7 @@ export interface MapValue {
   readonly entries: ImmutableMap<Value, Value>;
   /** Set if a map has too many keys to list. `entries` then has only the keys with another value. */
   readonly rest: OtherKeys | undefined;
+  with(key: Value, value: Value): MapValue;
   equals(other: unknown): boolean;
   hashCode(): number;
 }

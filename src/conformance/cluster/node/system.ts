@@ -3,6 +3,7 @@
 import { randomInt } from "node:crypto";
 import type { HeaderLine } from "../../../base/log/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
+import type { GrowingParameters } from "../../compare/index.ts";
 import {
   modelNamesOf,
   nodesOf,
@@ -55,17 +56,15 @@ export interface System {
   nodeCalled(name: string): SystemNode | undefined;
 }
 
-interface SizedModel extends Pick<System, "sizes"> {
+interface SizedModel extends Pick<System, "sizes">, GrowingParameters {
   readonly model: Model;
   readonly specification?: Parameters<typeof clientObjectOf>[1];
-  /** Parameters that only bound the model's exploration. */
-  readonly bounding: ReadonlySet<string>;
 }
 
 /** Builds the system. `byzantineNodes` names the nodes that run the Byzantine implementation. */
 export function systemOf(
   protocol: Protocol,
-  { model, bounding, sizes, specification }: SizedModel,
+  { model, bounding, grow, sizes, specification }: SizedModel,
   byzantineNodes: readonly string[] = [],
 ): System {
   const { processes, waits = {}, encoding } = protocol;
@@ -125,11 +124,16 @@ export function systemOf(
       // Message loss cannot be observed, so it is not listed. Duplication is listed because the network never
       // duplicates, so the log is complete for it.
       const faults = ["crash", "restart", "duplication"] as const;
-      const header = traceHeaderOf(model, protocol, bounding, {
-        order: ["vc"],
-        faults,
-        source: `processes; this file: ${about}`,
-      });
+      const header = traceHeaderOf(
+        model,
+        protocol,
+        { bounding, grow },
+        {
+          order: ["vc"],
+          faults,
+          source: `processes; this file: ${about}`,
+        },
+      );
       // The internal state of clients cannot be observed either.
       const variables = Object.entries(header.logged.variables).filter(([node]) => called.has(node));
       // Crashes must be logged if the model has urgent actions, because time would otherwise wait forever for a node

@@ -11,7 +11,10 @@ function includes(whole: unknown, part: unknown): boolean {
 }
 
 /** These fields say how to match the events, and not which system wrote them. */
-const withoutRequests = ({ requests: _, sequences: __, ...header }: HeaderLine): HeaderLine => header;
+const withoutRequests = ({ requests: _, sequences: __, grow: ___, ...header }: HeaderLine): HeaderLine => ({
+  ...header,
+  trace: header.trace === "lockstep/2" ? "lockstep/1" : header.trace,
+});
 
 /** Whether the first line of a file equals `current`, except that it may have fewer constants and logged variables. */
 export function isSameSystem(first: unknown, current: HeaderLine): boolean {

@@ -41,13 +41,21 @@ export function joinHeaders(all: readonly Part[]): Joined {
         throw new Unmergeable(
           `\`${path}\` and \`${first.path}\` come from different systems: their headers differ in \`${field}\``,
         );
+  const [declaring, ...later] = all.filter(({ header }) => header.grow);
+  const differing = later.find(
+    ({ header }) => !isDeepStrictEqual(header.grow!.toSorted(), declaring!.header.grow!.toSorted()),
+  );
+  if (differing)
+    throw new Unmergeable(`the headers of \`${differing.path}\` and \`${declaring!.path}\` differ in \`grow\``);
+  const growFields = declaring && { trace: "lockstep/2" as const, grow: declaring.header.grow! };
   const withEvents = all.filter(({ node }) => node !== undefined);
   const source = `${first.header.source?.split(";")[0] ?? "processes"}; joined from ${all.length} files`;
   // A Byzantine node may be the only one whose header says so.
   const byzantineNodes = new Set(all.flatMap(({ header }) => header.byzantine ?? []));
   const byzantineField = all.some(({ header }) => header.byzantine) ? { byzantine: [...byzantineNodes] } : {};
   const [only] = withEvents;
-  if (withEvents.length < 2) return { header: { ...(only ?? first).header, ...byzantineField, source }, dropped: [] };
+  if (withEvents.length < 2)
+    return { header: { ...(only ?? first).header, ...growFields, ...byzantineField, source }, dropped: [] };
 
   const dropped: string[] = [];
   /** Whether every file with events makes this guarantee. */
@@ -75,7 +83,10 @@ export function joinHeaders(all: readonly Part[]): Joined {
     faults: joinFaults(withEvents.map(({ header }) => header.logged.faults)),
     ...(withEvents.some(({ header }) => header.logged.steps) ? { steps: true } : {}),
   };
-  return { header: { ...first.header, ...byzantineField, ...joinDeclarations(all), logged, order, source }, dropped };
+  return {
+    header: { ...first.header, ...growFields, ...byzantineField, ...joinDeclarations(all), logged, order, source },
+    dropped,
+  };
 }
 
 /** Collects what any file declares about the nodes. A node's own file has the last word on its requests. */

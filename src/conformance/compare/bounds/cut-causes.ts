@@ -3,9 +3,11 @@
  * cause is whatever stops the same model steps within the real bounds. That depends only on the node's view of the
  * state, and can be cached with the transition.
  */
+import { cached } from "../../../base/support/index.ts";
 import {
   type Attempt,
   equal,
+  type Failure,
   type Label,
   type Machine,
   type State,
@@ -13,6 +15,7 @@ import {
 } from "../../../checker/interpreter/index.ts";
 import {
   type Action,
+  allCodeIn,
   type Bound,
   BoundNames,
   conjunctsOf,
@@ -31,8 +34,10 @@ export interface CutStep {
 }
 
 export class CutCauses implements AttemptCauses {
-  /** The bounds that cut a step because an action enumerates values up to them. Widening a type does not lift these. */
+  /** The bounds that cut a step because an action enumerates values up to them. Room to store more does not lift these. */
   readonly enumerated = new Set<Bound>();
+  /** For each bound that is a type, a failure for each of its limits that a step has exceeded. */
+  readonly overflows = new Map<Bound, Failure[]>();
   readonly #machine: Machine;
   readonly #names: BoundNames;
   readonly #first = new Map<Bound, CutStep>();
@@ -47,14 +52,20 @@ export class CutCauses implements AttemptCauses {
     return this.#first;
   }
 
-  /** Returns the bound that keeps the model from taking `steps`, which the larger model takes from one of `states`. */
-  ofLargerSteps(states: readonly State[], steps: readonly Step[]): Bound {
+  /**
+   * Returns the bound that keeps the model from taking `steps`, which the larger model takes from one of `states`.
+   * Undefined if none does, because a guard is false, or because the model takes them and the result `isWrong`.
+   */
+  ofLargerSteps(
+    states: readonly State[],
+    steps: readonly Step[],
+    isWrong: (state: State) => boolean,
+  ): Bound | undefined {
     const labels = steps.map(({ label }) => label);
+    const ends = states.map((state) => this.#follow({ state, labels }));
+    if (labels.length > 0 && ends.every((end) => ("bound" in end ? end.isGuard : isWrong(end.state)))) return undefined;
     // The steps may not apply to some of the states at all, so prefer an obstacle that is a bound by nature.
-    const stops = states.flatMap((state) => {
-      const end = this.#follow({ state, labels });
-      return "bound" in end ? [{ ...end, state }] : [];
-    });
+    const stops = ends.flatMap((end, at) => ("bound" in end ? [{ ...end, state: states[at]! }] : []));
     const stop = stops.find(({ isDeclared }) => isDeclared) ?? stops[0];
     return stop ? this.#recorded(stop.bound, { state: stop.state, labels }) : unknownBound;
   }
@@ -67,7 +78,7 @@ export class CutCauses implements AttemptCauses {
 
   ofAttempt({ cuts = [], refusals }: Attempt, action: Action): readonly Bound[] {
     const bounds = cuts.map((obstacle) => this.#names.ofObstacle(obstacle, action));
-    for (const { failure } of refusals) if (failure) bounds.push(this.#names.ofFailure(failure));
+    for (const { failure } of refusals) if (failure) bounds.push(this.#ofFailure(failure));
     return bounds;
   }
 
@@ -87,6 +98,15 @@ export class CutCauses implements AttemptCauses {
     return "bound" in end ? end.bound : this.ofConstraints(end.state);
   }
 
+  #ofFailure(failure: Failure): Bound {
+    const bound = this.#names.ofFailure(failure);
+    const known = cached(this.overflows, bound, () => []);
+    const isAlike = (other: Failure): boolean =>
+      other.exceeded === failure.exceeded && (other.excessiveValue ?? 0) < 0 === (failure.excessiveValue ?? 0) < 0;
+    if (failure.exceeded && !known.some(isAlike)) known.push(failure);
+    return bound;
+  }
+
   #recorded(bound: Bound, step: CutStep): Bound {
     if (!this.#first.has(bound)) this.#first.set(bound, step);
     return bound;
@@ -98,7 +118,7 @@ export class CutCauses implements AttemptCauses {
     for (const label of labels) {
       const attempt = retake(this.#machine, state, label);
       const step = attempt.steps.find((one) => hasSamePicks(one, label));
-      if (!step) return this.#stopOf(attempt, state, label);
+      if (!step) return { ...this.#stopOf(attempt, state, label), isGuard: !dropping && hasFalseGuard(attempt, label) };
       state = step.target;
       const dropped = step.sent.find(({ dropped }) => dropped);
       const network = dropped && this.#machine.model.networks[dropped.envelope.message.network];
@@ -137,7 +157,20 @@ export class CutCauses implements AttemptCauses {
 interface Stop {
   readonly bound: Bound;
   readonly isDeclared: boolean;
+  readonly isGuard?: boolean;
 }
+
+/** Whether a `when` or a `require` refuses the step. One that asks what is enabled may be false because of a bound. */
+const hasFalseGuard = ({ refusals }: Attempt, { picks }: Label): boolean =>
+  refusals.length > 0 &&
+  refusals.every(({ span, failure, label: { action } }) => {
+    const required =
+      picks.length > 0 ? [] : allCodeIn(action.body).flatMap((one) => (one.kind === "require" ? one.condition : []));
+    const condition = failure
+      ? undefined
+      : [...conjunctsOf(action.guard), ...required].find((one) => one.span === span);
+    return condition !== undefined && !allCodeIn(condition).some(({ kind }) => kind === "enabled");
+  });
 
 /** The domain of the first `pick` whose value no step of the attempt has. */
 function lackingPick({ body }: Action, { steps }: Attempt, { picks }: Label): Expr | undefined {

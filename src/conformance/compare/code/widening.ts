@@ -1,7 +1,7 @@
 /** Converts states, messages and effects to the same model with larger bounds. */
 
-import type { Machine, State, Value } from "../../../checker/interpreter/index.ts";
-import type { Model, Variable } from "../../../language/ir/index.ts";
+import type { Machine, State } from "../../../checker/interpreter/index.ts";
+import type { Model } from "../../../language/ir/index.ts";
 import type { Actor } from "../model/adversary.ts";
 import { widened, widenedEnvelope } from "../model/widened-values.ts";
 import { comparedFields } from "./compared-fields.ts";
@@ -10,17 +10,10 @@ import type { StepEffects } from "./node.ts";
 export { widenedEnvelope };
 
 /** `model` is the smaller model, to which the state belongs. */
-export function widenedState(
-  larger: Machine,
-  state: State,
-  model: Model,
-  convert = ({ type }: Variable, _owner: string | undefined, value: Value): Value => widened(type, value),
-): State {
+export function widenedState(larger: Machine, state: State, model: Model): State {
   const values = model.variables.map((variable, at) => {
     const wider = larger.model.variables[at] ?? variable;
-    return (variable.process?.members ?? [undefined]).map((member) =>
-      convert(wider, member, state.get(variable, member)),
-    );
+    return (variable.process?.members ?? [undefined]).map((member) => widened(wider.type, state.get(variable, member)));
   });
   const envelopes = model.networks.map(({ id }) =>
     state

@@ -34,6 +34,7 @@ import { ObservableProjection } from "../model/observable-projection.ts";
 import { SharedVariables, type Writes } from "../model/shared-variables.ts";
 import { StrictRules } from "../model/strict-rules.ts";
 import { Synchrony } from "../model/synchrony.ts";
+import type { LargerModels } from "./larger-models.ts";
 import { EvaluatorLimitReached } from "./match-limit.ts";
 import { type CodeStep, StepMatcher } from "./step-matcher.ts";
 
@@ -91,8 +92,8 @@ export interface ModelSideOptions {
   /** The maximum number of model states to visit in matching one step of the code. */
   readonly maxMatchStates?: number | undefined;
   readonly sequences?: Sequences | undefined;
-  /** Returns the model with larger bounds, which helps to explain a divergence. */
-  readonly larger?: () => ModelSide;
+  /** Returns the models with larger bounds, which help to explain a divergence. */
+  readonly larger?: () => LargerModels<ModelSide>;
 }
 
 export class ModelSide {
@@ -328,17 +329,6 @@ export class ModelSide {
   nearMisses(states: readonly State[], actor: Actor, opening: Opening, effects: StepEffects): readonly Explained[] {
     const step = this.#codeStep(states, actor, opening, effects);
     return this.matcher.nearMisses(effects.interrupted ? { ...step, whole: effects } : step);
-  }
-
-  /** Returns those near misses that the rule for requests allows. */
-  requestedNearMisses(
-    states: readonly State[],
-    actor: Actor,
-    opening: Opening,
-    effects: StepEffects,
-  ): readonly Explained[] {
-    const step = this.#codeStep(states, actor, opening, effects);
-    return this.matcher.requested(step, this.matcher.nearMisses(step));
   }
 
   agrees = (explained: Explained, actor: Actor, effects: Pick<StepEffects, "after">): boolean =>

@@ -12,9 +12,8 @@ import { type MatchResult, type Query, TransitionCache } from "../memo/transitio
 import type { Explained } from "../model/adversary.ts";
 import { withinBound } from "../model/bound.ts";
 import { isInjected } from "../model/in-flight-messages.ts";
-import { followWithAddedKeys } from "./added-keys.ts";
+import { cutOrWrong } from "./cut-or-wrong.ts";
 import { type DeclinedRequests, declinedIn } from "./declined-requests.ts";
-import { enumeratedLimitOf, missingKeyLimitOf } from "./enumerated-cut.ts";
 import { envelopeOf, type ModelSide, type Opening } from "./model-side.ts";
 import {
   asImplementationError,
@@ -259,7 +258,7 @@ export class NodeSteps {
           const { found, unsent } = model.followFailure(failure, pair.states, node, opening, part, whole);
           if (found.length > 0) return { found };
           if (unsent) return { found: [], why: "unsent" };
-          const why = this.#withLargerBounds(part, query, pair, { node, opening, effects: whole }, (side, states) => {
+          const why = this.#withLargerBounds(part, query, pair, { node, effects: whole }, (side, states) => {
             const [partly, wholly] = [side.adoptedEffects(node, part), side.adoptedEffects(node, whole)];
             const adopted = side.adoptedOpening(opening);
             const larger = side.followFailure(failure, states, node, adopted, partly, wholly);
@@ -305,26 +304,19 @@ export class NodeSteps {
     about: StepEffects,
     query: Query,
     pair: ProductState,
-    { node, opening, effects }: Pick<CodeEvent, "node" | "opening"> & { readonly effects: StepEffects },
+    { node, effects }: Pick<CodeEvent, "node"> & { readonly effects: StepEffects },
     follow: (side: ModelSide, states: readonly State[]) => Explained["steps"] | undefined,
   ): Unfollowed {
-    const side = this.#sides.unbounded();
-    if (!side) return "divergence";
-    this.#largerBoundsCache ??= this.#cacheFor(side);
-    const { machine, cutCauses } = this.#sides.model;
-    const states = pair.states.map((state) => side.adopted(state, machine));
-    const steps = this.#largerBoundsCache.once(about, query, states, () => follow(side, states));
-    if (steps) return cutCauses.ofLargerSteps(pair.states, steps);
-    const adopted = side.adoptedEffects(node, effects);
-    const type =
-      enumeratedLimitOf(side, [{ node, effects: adopted }], () =>
-        side.requestedNearMisses(states, node, side.adoptedOpening(opening), adopted),
-      ) ?? missingKeyLimitOf(side, states, node, adopted);
-    if (type) return cutCauses.ofEnumeratedType(type);
-    // The whole step says nothing about a crash within it.
-    const completed =
-      about === effects && followWithAddedKeys(side, states, node, side.adoptedOpening(opening), adopted);
-    return completed ? cutCauses.ofLargerSteps(pair.states, completed) : "divergence";
+    return cutOrWrong(this.#sides, {
+      states: pair.states,
+      parts: [{ node, effects }],
+      isWhole: about === effects,
+      follow,
+      reuse: (side, states, find) => {
+        this.#largerBoundsCache ??= this.#cacheFor(side);
+        return this.#largerBoundsCache.once(about, query, states, find);
+      },
+    });
   }
 
   /** Converts a match result to successors. There are several if a full network can drop different messages. */

@@ -1,4 +1,5 @@
 /** The possible outcomes of an event in a product state: a successor, a cut at the model's bounds, or a divergence. */
+
 import type { State } from "../../../checker/interpreter/index.ts";
 import type { Protocol } from "../../protocol/definition/index.ts";
 import { ImplementationError, wrapThrown } from "../../protocol/runtime/index.ts";
@@ -11,14 +12,15 @@ import type { Values } from "../code/values.ts";
 import type { ReadRecorder } from "../memo/read-recorder.ts";
 import type { Explained } from "../model/adversary.ts";
 import type { Bound } from "../model/bound.ts";
+import type { LargerModels } from "./larger-models.ts";
 import type { ModelSide } from "./model-side.ts";
 import type { Divergence, ProductEvent, ProductState } from "./product-state.ts";
 
 export interface Sides {
   readonly nodes: readonly CodeNode[];
   readonly model: ModelSide;
-  /** The model with larger bounds, consulted only when the model cannot follow. */
-  readonly unbounded: () => ModelSide | undefined;
+  /** The models with larger bounds, consulted only when the model cannot follow. */
+  readonly unbounded: () => LargerModels<ModelSide> | undefined;
   /** In a walk, whose `model` has raised bounds: the model with those that the code was told. */
   readonly declared?: () => ModelSide;
   readonly values: Values;

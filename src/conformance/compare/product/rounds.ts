@@ -7,7 +7,7 @@ import { comparedFields } from "../code/compared-fields.ts";
 import type { CodeNode, Input } from "../code/node.ts";
 import { widenedEnvelope } from "../code/widening.ts";
 import type { Explained } from "../model/adversary.ts";
-import { enumeratedLimitOf } from "./enumerated-cut.ts";
+import { cutOrWrong } from "./cut-or-wrong.ts";
 import type { Disagreement, ModelSide } from "./model-side.ts";
 import {
   asImplementationError,
@@ -16,7 +16,6 @@ import {
   type Sides,
   type Successor,
   sharedIn,
-  type Unfollowed,
   unfollowedSuccessor,
 } from "./outcome.ts";
 import type { ProductEvent, ProductState, RoundPart } from "./product-state.ts";
@@ -93,9 +92,7 @@ function* matchRound(
     for (const group of model.projection.grouped(found)) yield reachedBy(model, pair, event, group, after);
     return;
   }
-  const withLargerBounds = (side: ModelSide | undefined): Unfollowed => {
-    if (!side) return "divergence";
-    const states = pair.states.map((state) => side.adopted(state, model.machine));
+  const withLargerBounds = (side: ModelSide, states: readonly State[]): readonly Step[] | undefined => {
     const adopted = shares.map((one) => ({ ...one, effects: side.adoptedEffects(one.node, one.effects) }));
     const targets = adopted.flatMap(({ node, effects: { after } }) =>
       comparedFields(side.machine.model, node).flatMap((field, at) =>
@@ -109,12 +106,15 @@ function* matchRound(
       .outcomes(states, () => ({ extent: "intermediate", targets, messages }))
       .outcomes.filter((outcome) => side.synchrony.isReceived(outcome, received, names));
     const further = follow(side, states[0]!, outcomes, adopted);
-    if (further.found.length > 0 || further.unsent)
-      return model.cutCauses.ofLargerSteps(pair.states, further.found[0]?.steps ?? []);
-    const type = enumeratedLimitOf(side, adopted, () => outcomes);
-    return type ? model.cutCauses.ofEnumeratedType(type) : "divergence";
+    return further.found[0]?.steps ?? (further.unsent ? [] : undefined);
   };
-  yield unfollowedSuccessor(pair, event, unsent ? "unsent" : withLargerBounds(unbounded()));
+  const step = {
+    states: pair.states,
+    parts: shares,
+    isWhole: shares.every(({ failure }) => !failure),
+    follow: withLargerBounds,
+  };
+  yield unfollowedSuccessor(pair, event, unsent ? "unsent" : cutOrWrong({ model, unbounded }, step));
 }
 
 /**

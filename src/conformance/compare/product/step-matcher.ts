@@ -156,13 +156,6 @@ export class StepMatcher {
     return findNearMisses({ ...problem, watched: this.#timers });
   }
 
-  /** Returns the paths that the rule for requests allows for a step. */
-  requested(step: CodeStep, paths: readonly Explained[]): readonly Explained[] {
-    const targets = this.#targetsOf(step).filter((target) => target !== undefined);
-    const rule = this.#ruleOf(step, targets);
-    return paths.filter(({ steps, origin }) => !rule?.rejects(steps, origin ?? step.states[0]!));
-  }
-
   #problemOf(
     { states, actor, starts, effects, whole, held }: CodeStep,
     targets: readonly TargetValue[],

@@ -138,6 +138,11 @@ export interface Options {
   /** Overrides for the model's parameters and fault budgets, such as `{ Clients: 3, "crash.total": 2 }`. */
   readonly set?: { readonly [parameter: string]: number | boolean | string };
   /**
+   * The model's parameters that may take larger values to fit a run, such as `["MaxTerm", "MaxLog"]`. Every other number
+   * in the model is then a rule. By default, they are guessed.
+   */
+  readonly grow?: readonly string[];
+  /**
    * Maps the n-th value of an interchangeable type, counting from 1, to its value in the code:
    * `{ Value: (n) => command(n) }`. By default, the code sees the model's names.
    */

@@ -55,6 +55,10 @@ export const protocolProperties: { readonly [name in Exclude<keyof Protocol, key
   },
   config: { isValid: isText, what: "the name of one of the model's checks" },
   set: { isValid: isRecord, what: "an object of parameters, such as `{ Clients: 3 }`" },
+  grow: {
+    isValid: (value) => Array.isArray(value) && value.every(isText),
+    what: 'a list of parameters, such as `["MaxTerm"]`',
+  },
   runs: { isValid: isRecord, what: "an object of parameters, such as `{ Clients: 3 }`" },
   sizes: {
     isValid: (value) => Array.isArray(value) && value.every(isRecord),

@@ -6,8 +6,6 @@ import { join } from "./relations.ts";
 import { cardinality } from "./type-facts.ts";
 import { fieldNamed, never, type Type } from "./types.ts";
 
-type MapType = Extract<Type, { kind: "map" }>;
-
 /** `type`, in which `choose` replaces each key type, given also the one at the same place in `other`. */
 function replaceKeys(type: Type, other: Type, choose: (own: Type, other: Type) => Type): Type {
   const inner = (own: Type, theirs: Type = never): Type => replaceKeys(own, theirs, choose);
@@ -64,15 +62,3 @@ export function haveSameValues(a: Type, b: Type): boolean {
   const count = cardinality(a);
   return count === cardinality(b) && (count === 0 || (haveSameKeys(a, b) && count === cardinality(join(a, b))));
 }
-
-const declaredKeys = new WeakMap<MapType, Type>();
-
-/** `type` with the wider key type `key`, whose further keys a map may have or lack. Logs are validated with such types. */
-export function withOptionalKeys(type: MapType, key: Type, value: Type): MapType {
-  const wider: MapType = { kind: "map", key, value };
-  declaredKeys.set(wider, requiredKeysOf(type));
-  return wider;
-}
-
-/** The keys that every map of this type has. */
-export const requiredKeysOf = (type: MapType): Type => declaredKeys.get(type) ?? type.key;

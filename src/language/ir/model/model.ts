@@ -13,7 +13,7 @@ import type { Diagnostic, Phase, Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import type { Behaviours, Progress } from "./behaviours.ts";
 import type { Expr } from "./code.ts";
-import type { Action, Binder, Citation, Local, Message, Variable } from "./declarations.ts";
+import type { Action, Binder, Citation, Message, Variable } from "./declarations.ts";
 import type { ModelHistory } from "./histories.ts";
 import type { Sampling } from "./sampling.ts";
 import type { Sizes } from "./sizes.ts";
@@ -24,22 +24,6 @@ export type * from "./code.ts";
 export type * from "./declarations.ts";
 export type * from "./histories.ts";
 export type * from "./sizes.ts";
-
-/** How a model stores values beyond its declared types while code is checked against it. Only the interpreter supports it. */
-interface Widening {
-  /** The type against which a stored value is checked. */
-  storedType(declared: Type): Type;
-  /** What a map of this type holds for a further key until that is assigned. `variable` contains the map. */
-  newEntry(map: Type, variable: Variable | undefined): NewEntry | undefined;
-  /** The expressions whose values a `let`, a `var` or a parameter can get. Undefined for any other local. */
-  sourcesOf(local: Local): readonly Expr[] | undefined;
-}
-
-export interface NewEntry {
-  /** The local by which `value` refers to the key. */
-  readonly key?: Local;
-  readonly value: Expr;
-}
 
 export interface Model {
   readonly name: string;
@@ -53,7 +37,6 @@ export interface Model {
   readonly sizes?: Sizes;
   /** Set for a proof that claims temporal properties or the absence of deadlocks, and for its instances. */
   readonly progress?: Progress;
-  readonly widening?: Widening;
   /** Set for random walks and their traces. The evaluators then find only some of the steps of a state. */
   readonly sampling?: Sampling;
   /** Whether only the interpreter's stack limits recursion. Set for models that follow real runs. */

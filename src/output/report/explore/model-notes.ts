@@ -1,6 +1,8 @@
 /** The notes of a passing exploration about its model: what the code exercised, and what was not checked. */
+
 import type { ExploredModel } from "../../../explore/index.ts";
 import { plural } from "../text/numbers.ts";
+import { guessNote } from "../verdict/guessed-sizes.ts";
 
 export function modelNotes(model: ExploredModel): readonly string[] {
   const { name, exercised, neverExercised, hidden, sequences, keys, seededKeys, lifted, widened } = model;
@@ -23,6 +25,7 @@ export function modelNotes(model: ExploredModel): readonly string[] {
       lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`),
     ),
     ...listed("types widened to fit the code", widened),
+    ...(model.guessedGrow ? [guessNote(model.guessedGrow, widened)] : []),
     ...listed("not checked, because they are temporal", model.temporalProperties ?? []),
     "not checked: that a change is the action that its request asked for",
     ...(keys === undefined ? [] : ["not checked: properties across keys"]),

@@ -5,13 +5,17 @@
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { assert, type Cancellable, Cancelled, cached } from "../../../base/support/index.ts";
+import { placeKey } from "../../../language/ir/index.ts";
 import { InputError } from "../../input/index.ts";
-import { fixedLimitText } from "../model/enumerated-limits.ts";
-import { type FittedModel, ModelFitter } from "../model/fitted-model.ts";
+import type { GuessWarning } from "../legacy/guess-test.ts";
+import { type FittedModel, fitterOf, type ModelFitter } from "../model/fitted-model.ts";
 import { NoInitialState, OutOfBounds } from "../model/out-of-bounds.ts";
+import { OmittedArguments } from "../omitted-arguments.ts";
 import type { ConformanceOutcome, Stop } from "../outcome.ts";
+import type { ReplayFindings } from "../path-check.ts";
 import type { ConformanceRequest } from "../prepare-search.ts";
 import { Refitter } from "../refitter.ts";
+import { fixedLimitText } from "../sizes/sized-types.ts";
 import { TooFewMembers } from "../values.ts";
 import { emptySurvey } from "./empty-survey.ts";
 import { asSorted, EventOrder } from "./event-order.ts";
@@ -30,7 +34,8 @@ interface KeysRequest extends KeySettings, Pick<ConformanceRequest, "program" | 
   readonly files: readonly LogFile[];
 }
 
-export interface KeyedConformance {
+export interface KeyedConformance extends ReplayFindings {
+  /** The model with the largest sizes that any key has needed. */
   readonly fitted: FittedModel;
   readonly log: KeyedLog;
   readonly results: KeyResults;
@@ -54,7 +59,9 @@ export function conformKeys(request: KeysRequest): KeysOutcome {
   const cancellable: Cancellable = request.cancellable ?? ((work) => work());
   // The report uses the machines in the outcome, so their checkpoints must stop throwing once the check is over.
   let active = request.checkpoint;
-  const check = new KeysCheck({ ...request, checkpoint: active && (() => active?.()) });
+  const { value: fitter, diagnostics } = fitterOf(request, emptySurvey());
+  if (!fitter) return { kind: "refused", diagnostics };
+  const check = new KeysCheck(fitter, { ...request, checkpoint: active && (() => active?.()) });
   let limit: Stop["limit"] | undefined;
   try {
     cancellable(() => check.run());
@@ -93,6 +100,10 @@ class KeysCheck {
   /** By their sizes, and then by the errors that no size avoids. */
   readonly #models = new WeakMap<FittedModel, Map<string, KeyModel>>();
   readonly #summarized = new WeakSet<FittedModel>();
+  /** The first warning about each place in the model. */
+  readonly #guessWarnings = new Map<string, GuessWarning>();
+  readonly #omitted = new OmittedArguments(true);
+  #isGuessUntested = false;
   #summary!: FittedModel;
   readonly #shared = new Map<string, Conforming>();
   #phase: Stop["phase"] = "reading";
@@ -100,17 +111,16 @@ class KeysCheck {
   #log!: KeyedLog;
   #results!: KeyResults;
 
-  constructor(request: KeysRequest) {
+  constructor(fitter: ModelFitter, request: KeysRequest) {
     this.#request = request;
-    this.#fitter = new ModelFitter(request.program, request.unit, request.settings, emptySurvey());
-    this.#fitter.startWith(request.mapping);
+    this.#fitter = fitter;
     this.#refitter = new Refitter(this.#fitter);
   }
 
   run(): void {
     const { files, mapping, checkpoint } = this.#request;
     this.#model = this.#build();
-    const [first, sizes] = [this.#model, this.#fitter.bounds.all];
+    const [first, sizes] = [this.#model, this.#fitter.bounds.sizes];
     this.#summary = first.fitted;
     this.#log = new KeyedLog(this.#model.fitted.whole, mapping);
     for (const file of files) {
@@ -123,7 +133,7 @@ class KeysCheck {
     this.#phase = "search";
     for (const [key, events] of this.#log.keys) {
       // Larger sizes also remove behaviours, such as a quorum of two, so no key inherits those of another.
-      this.#fitter.bounds.restore(sizes);
+      this.#fitter.bounds.sizes = sizes;
       this.#refitter = new Refitter(this.#fitter);
       this.#model = first;
       this.#checkKey(key, events);
@@ -158,7 +168,12 @@ class KeysCheck {
       // A log that was rotated in the meantime costs the examples their text, but not the verdict.
       if (!(problem instanceof InputError)) throw problem;
     }
-    return { kind: "keys", conformance: { fitted: this.#summary, log, results, texts, stop } };
+    const findings = {
+      guessWarnings: [...this.#guessWarnings.values()],
+      isGuessUntested: this.#isGuessUntested,
+      omittedArguments: this.#omitted.all,
+    };
+    return { kind: "keys", conformance: { ...findings, fitted: this.#summary, log, results, texts, stop } };
   }
 
   #build(): KeyModel {
@@ -192,6 +207,7 @@ class KeysCheck {
     const order = new EventOrder(events);
     this.#results.repeated += events.length - order.events.length;
     this.#fitter.bounds.hints.clear();
+    this.#anticipate(order.events[0]!);
     for (;;) {
       try {
         const verdict = this.#decide(key, order);
@@ -203,7 +219,8 @@ class KeysCheck {
           this.#results.add(key, { kind: "undecided", reason: fixedLimitText(problem.type) });
           return;
         }
-        const limit = this.#refit(problem);
+        this.#refitter.refit(problem);
+        const limit = this.#rebuild();
         if (limit === undefined) continue;
         this.#results.add(key, { kind: "undecided", reason: limit });
         return;
@@ -211,9 +228,16 @@ class KeysCheck {
     }
   }
 
-  /** Enlarges the model. If the larger one is invalid or cannot start, keeps the present one and returns the reason. */
-  #refit(problem: OutOfBounds | TooFewMembers): string | undefined {
-    this.#refitter.refit(problem);
+  /** Most keys outgrow the model with their first event. Growing in advance saves a search for each. */
+  #anticipate({ content }: KeyEvent): void {
+    const { bounds } = this.#fitter;
+    const { sizes } = bounds;
+    const excess = this.#model.excessOf(content);
+    if (excess && bounds.grow(excess) && this.#rebuild() !== undefined) bounds.sizes = sizes;
+  }
+
+  /** Moves to the model with the new sizes. If that is invalid or cannot start, keeps the present one and returns the reason. */
+  #rebuild(): string | undefined {
     try {
       this.#model = this.#build();
       return undefined;
@@ -248,6 +272,11 @@ class KeysCheck {
       if (verdict.kind !== "conforms") return verdict;
       const assumptions = assumptionsOf(verdict.search, slackOf(this.#model, order), results.neededLag);
       const { search } = assumptions;
+      const replay = search.witness!.finish(this.#omitted);
+      if ("failure" in replay) return { kind: "undecided", reason: replay.failure };
+      const { warning, isTooLong } = replay;
+      if (warning) cached(this.#guessWarnings, placeKey(warning.span), () => warning);
+      this.#isGuessUntested ||= isTooLong;
       results.addAssumptions(key, assumptions);
       const isUnfinished = this.#model.isUnfinished(search.result.last!.state);
       conforming = { actions: search.actions.slice(), isUnfinished };

@@ -2,10 +2,9 @@
 
 import { type Span, spanText } from "../../../base/source/index.ts";
 import { cached } from "../../../base/support/index.ts";
-import type { Model } from "../../../language/ir/index.ts";
 import { readsBeyondVariables, variablesOf } from "../../matching/index.ts";
 import { fixedLimitOf } from "../fixed-limit.ts";
-import type { LogSearch } from "../prepare-search.ts";
+import type { RejectedSearch } from "../other-sizes.ts";
 import { describeOrRaise } from "../refitter.ts";
 import { type BlockedEvent, explainBlocked } from "../rejection.ts";
 import type { SearchNode } from "../search-node.ts";
@@ -160,24 +159,17 @@ export const failsInAnyState = ({ blocked: { problem, refusals }, violation }: K
     refusals.length > 0 &&
     refusals.every(({ formula }) => formula && variablesOf(formula).size === 0 && !readsBeyondVariables(formula)));
 
-const asLogSearch = ({ model: { moves, machine, values }, result }: KeySearch): LogSearch => ({
-  moves,
-  machine,
-  values,
-  result,
-  committed: [],
-  local: false,
-  unchecked: [],
-});
-
 /** Describes the limit of the model that caused a failure, if any. Throws `OutOfBounds` if it may still be raised. */
 export function limitBehind({ search, from, blocked }: KeyFailure): string | undefined {
-  const { model, order, allowance } = search;
-  const { fitted, settings, genuineErrors } = model;
+  const { model, order, allowance, result } = search;
+  const { fitted, machine, settings, genuineErrors } = model;
   const prefixes = [{ from, blocked: [blocked], onward: [], explained: from.explained, reached: [], held: [] }];
   const isDetermined = allowance.partialStart || order.events.every(({ content }) => model.isDetermined(content));
-  const searchWith = (whole: Model) =>
-    asLogSearch(new KeySearch(new KeyModel({ ...fitted, whole }, settings, genuineErrors), order, allowance));
-  const limit = fixedLimitOf(asLogSearch(search), { prefixes }, fitted.bounding, isDetermined ? undefined : searchWith);
+  const searchWith: RejectedSearch["searchWith"] = (other, errors) =>
+    new KeySearch(new KeyModel({ ...other, budgets: fitted.budgets }, settings, errors), order, {
+      ...allowance,
+      isTrial: true,
+    }).result;
+  const limit = fixedLimitOf({ fitted, machine, result, searchWith }, { prefixes }, Boolean(isDetermined));
   return limit ? describeOrRaise(limit, genuineErrors) : search.doubt;
 }

@@ -14,6 +14,7 @@ import type { FittedModel } from "../model/fitted-model.ts";
 import { withoutFaultCounters, withRetainedMessages } from "../model/lean-model.ts";
 import { actionNamesOf, loggedNameOf } from "../model/mapping.ts";
 import { checkBoundsOfProperty, NoInitialState } from "../model/out-of-bounds.ts";
+import type { Excess } from "../model/raised-bounds.ts";
 import type { Moves } from "../moves.ts";
 import { type ConformanceRequest, prepareSearch } from "../prepare-search.ts";
 import type { SearchNode } from "../search-node.ts";
@@ -35,6 +36,8 @@ export interface Violation {
 }
 
 const maxCachedItems = 1000;
+/** The items of an event are the same at every size. */
+const knownItems = new WeakMap<KeySettings, Map<string, readonly EventItem[]>>();
 
 export class KeyModel {
   readonly fitted: FittedModel;
@@ -52,7 +55,7 @@ export class KeyModel {
   readonly hasAdversary: boolean;
   /** The starts with the fewest Byzantine processes: none, unless the model names them. */
   readonly honestStarts: readonly SearchNode[];
-  readonly #items = new Map<string, readonly EventItem[]>();
+  readonly #items: Map<string, readonly EventItem[]>;
   readonly #searchable: ReturnType<typeof asSearchable>;
   #retaining: KeyModel | undefined;
   #faultless: KeyModel | undefined;
@@ -60,6 +63,7 @@ export class KeyModel {
   constructor(fitted: FittedModel, settings: KeySettings, genuineErrors: ReadonlySet<string>) {
     this.fitted = fitted;
     this.settings = settings;
+    this.#items = cached(knownItems, settings, () => new Map());
     this.genuineErrors = genuineErrors;
     const request = { ...settings, open: () => [] };
     const lean = withoutFaultCounters(fitted.whole);
@@ -115,6 +119,24 @@ export class KeyModel {
       });
       return events.map((event) => ({ kind: "event", line: 0, event }));
     });
+  }
+
+  /** Returns an integer argument of an event that is above its type. */
+  excessOf(content: string): Excess | undefined {
+    const { action: logged, args = {} } = this.itemsOf(content)[0]?.event ?? {};
+    const [name] = typeof logged === "string" ? actionNamesOf(this.settings.mapping, logged) : [];
+    const [action, other] = this.machine.model.actions.filter((one) => one.name === name);
+    for (const { local, domain } of action && !other ? action.parameters : []) {
+      const needed = args[local.name] as number;
+      if (
+        domain.kind === "domain" &&
+        domain.of.kind === "int" &&
+        Number.isSafeInteger(needed) &&
+        needed > Math.max(0, domain.of.high)
+      )
+        return { type: domain.of, limit: domain.of.high, needed };
+    }
+    return undefined;
   }
 
   /** Matches an event in an ordinary state, or in one with unknown variables. */

@@ -29,6 +29,8 @@ export interface Allowance extends Freedom {
   readonly lost?: { readonly total: number; readonly before: (index: number) => number };
   /** Whether to ignore the limits on silent steps and faults. A rejection then holds for any number of them. */
   readonly hasUnlimitedSilence?: boolean;
+  /** Whether the model is only tried, to see if a rejection depends on its sizes. */
+  readonly isTrial?: boolean;
   /** Whether to take every possible copy as an event of its own. */
   readonly hasNoCopies?: boolean;
   /**

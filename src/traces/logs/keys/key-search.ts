@@ -8,6 +8,7 @@ import type { EventOrder } from "./event-order.ts";
 import type { KeyEvent } from "./key-event.ts";
 import type { KeyModel } from "./key-model.ts";
 import { type Allowance, type KeyMove, KeyMoves } from "./key-moves.ts";
+import { KeyWitness } from "./key-witness.ts";
 
 /** The number of moves before a failure that are kept for the report. */
 const maxKeptMoves = 100;
@@ -20,6 +21,8 @@ export class KeySearch {
   readonly result: SearchResult;
   readonly doubt: KeyMoves["doubt"];
   readonly isExhausted: boolean;
+  /** Undefined if the search only tests a doubt or an excuse, so that its path cannot make the key conform. */
+  readonly witness: KeyWitness | undefined;
   /** The first event that was taken before one that precedes it in the sorted order. */
   firstMoved: KeyEvent | undefined;
   /** The id of the action of each step, except for guessed ones. */
@@ -39,6 +42,7 @@ export class KeySearch {
     this.model = model;
     this.order = order;
     this.allowance = allowance;
+    if (!allowance.partialStart && !allowance.lost && !allowance.isTrial) this.witness = new KeyWitness(model);
     const moves = new KeyMoves(model, order, allowance);
     this.result = new Search(moves, {
       maxSearchNodes: Infinity,
@@ -82,6 +86,7 @@ export class KeySearch {
   }
 
   #follow(searchNode: SearchNode): void {
+    this.witness?.follow(searchNode);
     const recent = this.#recent;
     if (recent.length === 0) recent.push(searchNode.before!);
     if (recent.push(searchNode) > 3 * maxKeptMoves) recent.splice(0, maxKeptMoves);

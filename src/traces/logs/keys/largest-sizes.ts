@@ -13,7 +13,5 @@ export function withLargestSizes(summary: FittedModel, other: FittedModel): Fitt
     whole: { ...summary.whole, parameters },
     lifted: parameters.flatMap(({ name }) => ascending.findLast((one) => one.name === name) ?? []),
     widened: [...new Set([...summary.widened, ...other.widened])],
-    weakened: [...new Map([...summary.weakened, ...other.weakened].map((one) => [one.name, one])).values()],
-    widenedUse: summary.widenedUse ?? other.widenedUse,
   };
 }

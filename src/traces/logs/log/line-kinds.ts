@@ -67,9 +67,10 @@ const interval = optional(isInterval, "[from, to], with numbers or ISO 8601 time
 /** Each kind is named after the field that only it has. */
 export const kinds: Readonly<Record<Kind, Fields>> = {
   trace: fields({
-    trace: required(oneOf("lockstep/1"), '"lockstep/1"'),
+    trace: required(oneOf("lockstep/1", "lockstep/2"), '"lockstep/1" or "lockstep/2"'),
     model: name,
     constants: required(isObject, "an object"),
+    grow: optional(isNames, "a list of parameters"),
     nodes: required(isNames, "a list of names"),
     byzantine: optional(isNames, "a list of names"),
     logged: required(

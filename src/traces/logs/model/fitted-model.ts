@@ -12,96 +12,130 @@ import {
   lower,
   type Model,
   type Program,
+  type Property,
   parameterNamesOf,
   type SymmetricType,
   settingName,
 } from "../../../language/ir/index.ts";
 import { type Declaration, nodesIn, readSettings, type Setting, type Unit } from "../../../language/syntax/index.ts";
+import type { OpenModel } from "../../matching/index.ts";
 import { allLoggedVariables, isAlwaysLogged, observesResets } from "../log/logged.ts";
 import type { Survey } from "../log/survey.ts";
-import { fittedParameters } from "./bounds.ts";
+import { growProblem } from "../sizes/grow.ts";
+import type { ModelSource, RaisedBound } from "../witness/instance.ts";
+import { type WeakenedProperty, weakenedProperties } from "./chosen-ghosts.ts";
 import { allowOmittingAddedKeys } from "./default-entries.ts";
 import { leanModel } from "./lean-model.ts";
 import { logProperties, type UnevaluatedProperty } from "./log-properties.ts";
 import type { Mapping } from "./mapping.ts";
-import { doubled, largestBound, type RaisedBound, RaisedBounds } from "./raised-bounds.ts";
-import { type WeakenedProperty, weakenedProperties } from "./weakened-properties.ts";
-import { firstWidenedUse, type WidenedUse } from "./widened-uses.ts";
+import { doubled, growingParameters, largestBound, RaisedBounds } from "./raised-bounds.ts";
 
 export interface FittedModel {
   /** The full model. Its properties are those that are evaluated along the path. */
   readonly whole: Model;
-  readonly lean: Model;
+  readonly lean: OpenModel;
   /** The model's other properties. */
   readonly unevaluated: readonly UnevaluatedProperty[];
-  /** The evaluated properties that say less because of `lifted` or `widened`. */
+  /** The evaluated properties that say less on one path. */
   readonly weakened: readonly WeakenedProperty[];
-  /** Where the model may behave otherwise than it would if the types in `widened` were declared larger. */
-  readonly widenedUse: WidenedUse | undefined;
   /** The faults as declared by the model and the command line, before their budgets were adjusted to the log. */
   readonly declaredFaults: Model["faults"];
   /** The declared budget of each fault kind; undefined means unlimited. */
   readonly budgets: ReadonlyMap<string, number | undefined>;
-  /** The parameters that may be raised to fit the log. */
-  readonly bounding: ReadonlySet<string>;
+  /** The sizes of this model. To change them, use a fork. */
+  readonly bounds: RaisedBounds;
+  /** The parameters that the user has set. */
+  readonly given: readonly string[];
   /** The bounds that were raised above the model's values. */
   readonly lifted: readonly RaisedBound[];
-  /** The types whose limits were removed because no parameter raises them, by source text and line. */
+  /** The types that were resized because no parameter raises them, by source text and line. */
   readonly widened: readonly string[];
+  /** Returns the same model with other sizes, unless it is invalid with them. */
+  withBounds(bounds: RaisedBounds): FittedModel | undefined;
+  /** Returns the properties to evaluate in another lowering of the model. */
+  propertiesOf(model: Model): readonly Property[];
 }
 
 /** Returns the number of distinct logged values of the types that `mayGrow`. It may omit types. */
 type IdCounter = (model: Model, mayGrow: (type: SymmetricType) => boolean) => ReadonlyMap<SymmetricType, number>;
 
+interface FitRequest {
+  readonly program: Program;
+  readonly unit: Unit;
+  readonly settings: readonly Setting[];
+  readonly mapping: Mapping;
+}
+
+/** Returns the fitter for a log, or the mismatches between the header, the mapping and the model. */
+export function fitterOf(request: FitRequest, survey: Survey): Phase<ModelFitter> {
+  const { program, unit, settings: given, mapping } = request;
+  const { settings, diagnostics } = constants(unit, survey);
+  if (diagnostics.length > 0) return { diagnostics };
+  const grow = mapping.grow ?? survey.header.grow;
+  const fixed = [...settings, ...faultSettings(unit, given, survey), ...given];
+  const set = new Set(fixed.map(settingName));
+  const { raised, limiting } = growingParameters({ unit, grow });
+  // A setting takes precedence over the mapping's `bounds`, and a parameter that describes the system is never raised.
+  const starts = Object.entries(mapping.bounds ?? {}).filter(([name]) => !set.has(name));
+  fixed.push(...parsed(starts.flatMap(([name, value]) => (limiting.has(name) ? [] : `${name} = ${value}`))));
+  const declaredFaults = lower(program, unit, [...settings, ...given], { largeSets: true }).value?.faults ?? [];
+  const options = {
+    largeSets: true,
+    looksAt: () => false,
+    observesResets: observesResets(survey) && declaredFaults.some(({ kind }) => kind === "disconnect"),
+  };
+  const lowerWith: ModelSource["lower"] = (bounds, resizing) =>
+    lower(program, unit, [...fixed, ...parsed(bounds.map(({ name, to }) => `${name} = ${to}`))], {
+      ...options,
+      resizing,
+    });
+  const { value: written, diagnostics: errors } = lowerWith([]);
+  if (!written) return { diagnostics: errors };
+  const problem = growProblem(grow, written);
+  if (problem !== undefined) {
+    const hint = "the log's header has this list; `--grow` or the mapping's `grow` replaces it";
+    return { diagnostics: [{ rule: "trace-header", message: problem, hint }] };
+  }
+  const bounds = new RaisedBounds(
+    { unit, written, grow, lower: lowerWith },
+    {
+      raised: new Set([...raised].filter((name) => grow || !set.has(name))),
+      limiting: new Set([...limiting].filter((name) => !(name in survey.header.constants))),
+    },
+  );
+  for (const [name, value] of starts) if (limiting.has(name)) bounds.set(name, value);
+  return { value: new ModelFitter(request, bounds, declaredFaults), diagnostics: [] };
+}
+
 export class ModelFitter {
-  readonly #program: Program;
-  readonly #unit: Unit;
-  readonly #fixed: Setting[];
-  /** The parameters that may be bounds, whether or not a setting gives them. */
-  readonly #limiting: ReadonlySet<string>;
   readonly bounds: RaisedBounds;
+  readonly #request: FitRequest;
   readonly #built = new Map<string, Phase<FittedModel>>();
   /** The model before any bound was raised. */
-  readonly #original: Model | undefined;
+  readonly #original: Model;
   readonly #declaredFaults: Model["faults"];
-  readonly #observesResets: boolean;
   /** The names of the variables that the log mentions. */
   readonly #logged = new Set<string>();
   /** For each bound that has been outgrown, how often it may still double along with another. */
   readonly #sharedRaisesLeft = new Map<string, number>();
-  #ignoredProperties: readonly string[] = [];
-  /** Mismatches between the header and the model. */
-  readonly diagnostics: readonly Diagnostic[];
 
-  constructor(program: Program, unit: Unit, given: readonly Setting[], survey: Survey) {
-    this.#program = program;
-    this.#unit = unit;
-    this.#observesResets = observesResets(survey);
-    const { settings, diagnostics } = constants(unit, survey);
-    this.diagnostics = diagnostics;
-    this.#fixed = [...settings, ...faultSettings(unit, given, survey), ...given];
-    const set = new Set(this.#fixed.map(settingName));
-    this.#declaredFaults = lower(program, unit, [...settings, ...given], { largeSets: true }).value?.faults ?? [];
-    const model = lower(program, unit, this.#fixed, { largeSets: true }).value;
-    this.#original = model;
-    const { raised, limiting } = fittedParameters(unit);
-    this.#limiting = limiting;
-    this.bounds = new RaisedBounds(model, {
-      raised: new Set([...raised].filter((name) => !set.has(name))),
-      limiting: new Set([...limiting].filter((name) => !(name in survey.header.constants))),
-    });
+  constructor(request: FitRequest, bounds: RaisedBounds, declaredFaults: Model["faults"]) {
+    this.bounds = bounds;
+    this.#request = request;
+    this.#original = bounds.source.written;
+    this.#declaredFaults = declaredFaults;
   }
 
   /** Raises the bounds that the logged values of a long log exceed, so that the search need not restart for them. */
   anticipate({ events, extents }: Survey, { variables = {}, bounds = {} }: Mapping, countIds: IdCounter): void {
-    if (events < minEventsToAnticipate || !this.#original) return;
+    if (events < minEventsToAnticipate) return;
     for (const [logged, extent] of extents)
       for (const { name, type } of this.#original.variables) {
         // A value above the number of events counts none of them, and may be a mistake.
         if (name !== (variables[logged] ?? logged) || extent > events) continue;
         const limit = type.kind === "int" ? type.high : type.kind === "seq" ? type.max : extent;
         for (const bound of limit < extent ? this.bounds.sizing(type) : [])
-          if (bound.from === limit)
+          if (bound.from === limit && !(bound.name in bounds))
             this.bounds.set(bound.name, Math.max(bound.to, Math.min(Math.ceil(margin * extent), largestBound)));
       }
     const sizing = (type: SymmetricType) =>
@@ -141,33 +175,15 @@ export class ModelFitter {
     }
   }
 
-  /**
-   * Uses the mapping's bounds as the initial values, and leaves out the properties that it ignores. A setting takes
-   * precedence over the mapping, and a parameter that describes the system is never raised.
-   */
-  startWith({ bounds = {}, properties = {} }: Mapping): void {
-    this.#ignoredProperties = Object.keys(properties);
-    for (const [name, bound] of Object.entries(bounds)) {
-      if (this.#fixed.some((setting) => settingName(setting) === name)) continue;
-      if (this.#limiting.has(name)) this.bounds.set(name, bound);
-      else this.#fixed.push(...parsed([`${name} = ${bound}`]));
-    }
-  }
-
-  /** Returns the model for the present bounds. */
-  build(): Phase<FittedModel> {
+  /** Returns the model that has these sizes. */
+  build(bounds: RaisedBounds = this.bounds): Phase<FittedModel> {
     if (this.#built.size > maxCachedModels) this.#built.clear();
-    return cached(this.#built, JSON.stringify([this.bounds.all, this.bounds.widened]), () => this.#lower());
+    return cached(this.#built, bounds.key, () => this.#lower(bounds.fork({ isStorageOnly: false })));
   }
 
-  #lower(): Phase<FittedModel> {
-    const { all, lifted, widened, names: bounding } = this.bounds;
-    const settings = [...this.#fixed, ...parsed(all.map(({ name, to }) => `${name} = ${to}`))];
-    const { value, diagnostics } = lower(this.#program, this.#unit, settings, {
-      largeSets: true,
-      looksAt: () => false,
-      observesResets: this.#observesResets && this.#declaredFaults.some(({ kind }) => kind === "disconnect"),
-    });
+  #lower(bounds: RaisedBounds): Phase<FittedModel> {
+    const { lifted, widened } = bounds;
+    const { value, diagnostics } = bounds.lower();
     if (!value) return { diagnostics };
     const span = value.networks.find(({ handshake }) => handshake)?.span;
     if (span) {
@@ -176,9 +192,10 @@ export class ModelFitter {
     }
     const dropping = droppedRepliesError(value);
     if (dropping) return { diagnostics: [dropping] };
-    if (this.#original) allowOmittingAddedKeys(value, this.#original);
-    const { evaluated, unevaluated } = logProperties(value, this.#ignoredProperties);
-    const whole = this.bounds.applyTo({ ...value, properties: evaluated });
+    allowOmittingAddedKeys(value, this.#original);
+    const ignored = Object.keys(this.#request.mapping.properties ?? {});
+    const { evaluated, unevaluated } = logProperties(value, ignored);
+    const whole = bounds.applyTo({ ...value, properties: evaluated });
     const declaredFaults = this.#declaredFaults;
     const budgets = new Map(declaredFaults.map(({ kind, total }) => [kind, total]));
     return {
@@ -186,18 +203,17 @@ export class ModelFitter {
         whole,
         lean: leanModel(whole, this.#logged),
         unevaluated,
-        weakened: weakenedProperties(
-          whole,
-          lifted,
-          widened,
-          ({ name, from }) => `give its real value, as in \`--set ${name}=${from}\``,
-        ),
-        widenedUse: firstWidenedUse(whole, widened),
+        weakened: weakenedProperties(whole),
         declaredFaults,
         budgets,
-        bounding,
+        bounds,
+        given: this.#request.settings
+          .map(settingName)
+          .filter((name) => value.parameters.some((one) => one.name === name)),
         lifted,
         widened,
+        withBounds: (other) => this.build(other).value,
+        propertiesOf: (model) => logProperties(model, ignored).evaluated,
       },
       diagnostics,
     };

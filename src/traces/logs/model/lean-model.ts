@@ -1,12 +1,10 @@
 /**
- * Simplifies a model for log validation. `withoutBounds` removes everything that only bounds exploration (bounds,
- * capacities, constraints, fault budgets). `leanModel` also removes state that no step depends on (ghosts, and global
- * variables that are read only to update themselves). The enabled steps are otherwise unchanged. Properties are checked
- * afterwards in the full model, along the path that was found.
+ * Simplifies a model for log validation, by removing state that no step depends on: ghosts, and global variables that
+ * are read only to update themselves. The enabled steps are unchanged. Properties are checked afterwards in the full
+ * model, along the path that was found.
  */
 import {
   type Action,
-  type Expr,
   eachStatement,
   expressionsOf,
   type Model,
@@ -16,20 +14,6 @@ import {
   type Variable,
 } from "../../../language/ir/index.ts";
 import { eachRead, readsBeyondVariables, variablesOf } from "../../matching/index.ts";
-
-export function withoutBounds(model: Model): Model {
-  return {
-    ...model,
-    networks: model.networks.map((network) => ({ ...network, capacity: undefined })),
-    actions: model.actions.map((action) => ({
-      ...action,
-      bound: undefined,
-      conditions: action.conditions.filter(({ condition }) => !isBudget(action, condition)),
-    })),
-    constraints: [],
-    allowsDeepRecursion: true,
-  };
-}
 
 /**
  * Removes the variables that no step depends on, except the global ones that are `logged`. `model` must already be
@@ -111,24 +95,6 @@ function dropping(model: Model, dropped: ReadonlySet<Variable>): Model {
     runs: [],
   };
 }
-
-const faults = new Set<Action["kind"]>([
-  "crash",
-  "restart",
-  "pause",
-  "loss",
-  "duplication",
-  "disconnect",
-  "partition",
-  "drift",
-]);
-
-/**
- * Whether a condition limits a fault's total or concurrent count. These are the only comparisons among a fault's
- * conditions.
- */
-const isBudget = ({ kind }: Action, condition: Expr): boolean =>
-  faults.has(kind) && condition.kind === "compare" && condition.operator === "<";
 
 /**
  * Finds the variables that no step depends on: ghosts, budgets, and global variables that are read only by their own

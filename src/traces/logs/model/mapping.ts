@@ -8,6 +8,7 @@ import { closest, type Diagnostic } from "../../../base/source/index.ts";
 import { isRecord } from "../../../base/support/index.ts";
 import type { Expr, Model } from "../../../language/ir/index.ts";
 import { readsBeyondVariables, sequencesProblem, variablesOf, withoutLabels } from "../../matching/index.ts";
+import { growProblem } from "../sizes/grow.ts";
 
 /** Marks an event or variable that has no counterpart in the model. The reason is shown with the verdict. */
 export interface Ignored {
@@ -101,8 +102,11 @@ export interface Mapping {
   /** Further sequences of actions that one step of code may match. */
   readonly sequences?: readonly (readonly string[])[];
   /**
-   * Initial values for parameters that only bound exploration. By default they are found by growing the model's values.
+   * The parameters that may take larger values to fit the log. Every other number in the model is then a rule. By
+   * default, the log's header says which they are, or else they are guessed.
    */
+  readonly grow?: readonly string[];
+  /** The values at which growing parameters start (default: those of the model). */
   readonly bounds?: Readonly<Record<string, number>>;
 }
 
@@ -122,13 +126,15 @@ const parts = [
   "silentAtMost",
   "maxMatchStates",
   "sequences",
+  "grow",
   "bounds",
 ];
 
-/** Validates the export of a loaded module as a mapping for this model. */
+/** Validates the export of a loaded module as a mapping for this model. `grow` replaces the mapping's own. */
 export function readMapping(
   value: unknown,
   model: Model,
+  grow?: readonly string[],
 ): { readonly mapping?: Mapping; readonly diagnostics: readonly Diagnostic[] } {
   const diagnostics: Diagnostic[] = [];
   const report = (message: string, hint?: string) =>
@@ -137,7 +143,7 @@ export function readMapping(
     report("the mapping file does not export `mapping`", "write `export const mapping: Mapping = { … }`");
     return { diagnostics };
   }
-  const mapping = value as Mapping;
+  const mapping: Mapping = grow ? Object.assign(Object.create(Object.getPrototypeOf(value)), value, { grow }) : value;
   for (const name of Object.keys(value))
     if (!parts.includes(name)) report(`unknown mapping key \`${name}\``, suggest(name, parts));
   const check = (what: string, known: ReadonlySet<string>, names: readonly unknown[]) => {
@@ -179,7 +185,19 @@ export function readMapping(
     report("`maxMatchStates` must be a positive integer");
   checkReadingParts(mapping, model, report);
   checkSequences(mapping, model, report);
+  checkGrow(mapping, model, report);
   return diagnostics.length > 0 ? { diagnostics } : { mapping, diagnostics };
+}
+
+function checkGrow({ grow, bounds }: Mapping, model: Model, report: (message: string, hint?: string) => void): void {
+  const problem = growProblem(grow, model);
+  if (problem !== undefined) report(problem);
+  else
+    for (const name of Object.keys(bounds ?? {}).filter((one) => grow && !grow.includes(one)))
+      report(
+        `\`bounds\` has \`${name}\`, which \`grow\` does not list`,
+        "add it to `grow`, or give its real value with `--set`",
+      );
 }
 
 function checkSequences({ sequences, read }: Mapping, model: Model, report: (message: string) => void): void {

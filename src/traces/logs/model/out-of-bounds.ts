@@ -8,8 +8,10 @@ import {
   type Refusal,
   type State,
 } from "../../../checker/interpreter/index.ts";
-import type { Type } from "../../../language/ir/index.ts";
-import { isRule } from "./range-rules.ts";
+import { declaredSizeOf, type Type } from "../../../language/ir/index.ts";
+import type { OpenModel } from "../../matching/index.ts";
+import { isRule } from "../legacy/range-rules.ts";
+import { ruleText } from "../sizes/sized-types.ts";
 
 const exceededEnd = ({ exceeded, excessiveValue }: Failure): "low" | "high" =>
   exceeded?.kind === "int" && excessiveValue !== undefined && excessiveValue < exceeded.low ? "low" : "high";
@@ -18,7 +20,7 @@ export class OutOfBounds extends Error {
   override readonly name = "OutOfBounds";
   readonly failure: Failure;
   /**
-   * Whether a logged event needs the value. Only then is a type widened: an initial value that does not fit is an error,
+   * Whether a logged event needs the value. Only then is a type resized: an initial value that does not fit is an error,
    * and unlogged steps could go on forever.
    */
   readonly isLogged: boolean;
@@ -74,6 +76,12 @@ export function checkBoundsOfProperty(failure: Failure, genuineErrors: ReadonlyS
 export const breaksRule = (failure: Failure): boolean =>
   failure.exceeded?.kind === "int" && isRule(failure.exceeded, exceededEnd(failure));
 
+/** Whether a value exceeds a type that the user's `grow` does not enlarge. */
+export const breaksDeclaredRule = (failure: Failure, model: OpenModel): boolean =>
+  failure.exceeded !== undefined &&
+  declaredSizeOf(failure.exceeded) !== undefined &&
+  model.isRule?.(failure.exceeded, exceededEnd(failure)) === true;
+
 export function isBoundsError(failure: Failure, genuineErrors: ReadonlySet<string>): boolean {
   const { rule, message, exceeded } = failure;
   if (genuineErrors.has(message) || isEvaluatorLimit(failure) || breaksRule(failure)) return false;
@@ -104,14 +112,22 @@ export class NoInitialState extends Error {
   }
 }
 
-/** Returns the model's initial states. Throws if there are none, or if a bound is too small for them. */
+/**
+ * Returns the model's initial states. Throws if there are none, or if a bound is too small for them. Once one type
+ * `isResized`, an initial value may need another to follow.
+ */
 export function initialStatesInBounds(
   machine: Pick<Machine, "initialStates">,
   genuineErrors: ReadonlySet<string>,
+  isResized: boolean,
 ): readonly State[] {
   const { states, failures } = machine.initialStates();
   const outgrown = failures.find((failure) => isBoundsError(failure, genuineErrors));
-  if (outgrown) throw new OutOfBounds(outgrown, false);
+  if (outgrown) throw new OutOfBounds(outgrown, isResized);
   if (states.length === 0) throw new NoInitialState(failures[0]);
   return states;
 }
+
+/** Describes a value that exceeds a type which `grow` does not enlarge. Undefined for any other failure. */
+export const brokenRuleText = (failure: Failure | undefined, model: OpenModel): string | undefined =>
+  failure && breaksDeclaredRule(failure, model) ? `${failure.message}; ${ruleText(failure.exceeded!)}` : undefined;

@@ -1,18 +1,28 @@
-/** The values of a model's bounding parameters, and its widened types, as they grow to fit a run. */
-import { declaredSizeOf, type Model, type Type } from "../../../language/ir/index.ts";
-import { ChoiceHints } from "../../matching/index.ts";
-import type { FittedParameters } from "./bounds.ts";
-import { withoutBounds } from "./lean-model.ts";
-import type { OutOfBounds } from "./out-of-bounds.ts";
-import { isRule, recordBoundedEnds } from "./range-rules.ts";
-import { withOpenChoices } from "./widened-choices.ts";
-import { isSizedBy, limitText, withWidenedTypes } from "./widened-types.ts";
+/** The sizes of a model as they grow to fit a run, and the model that has them. Every command fits its model here. */
 
-export interface RaisedBound {
-  readonly name: string;
-  readonly from: number;
-  readonly to: number;
-}
+import type { Phase } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
+import type { Failure } from "../../../checker/interpreter/index.ts";
+import { declaredSizeOf, type End, type Expr, type Model, type Type } from "../../../language/ir/index.ts";
+import { namesIn } from "../../../language/syntax/index.ts";
+import { ChoiceHints, type OpenModel } from "../../matching/index.ts";
+import { boundingParameters, type FittedParameters, fittedParameters } from "../legacy/guessed-parameters.ts";
+import { recordBoundedEnds } from "../legacy/range-rules.ts";
+import { wideReading } from "../legacy/readings.ts";
+import { withUnlistedKeys, withValue, withWrittenDomains } from "../legacy/resized-types.ts";
+import { type Dimension, dimensionKey, isDeclaredAt, namesOf } from "../sizes/dimensions.ts";
+import { isSizedBy, limitOf, quoted } from "../sizes/sized-types.ts";
+import {
+  limitKey,
+  type ModelSource,
+  type RaisedBound,
+  type ResizedLimit,
+  resizingOf,
+  type Sizes,
+  withoutBounds,
+} from "../witness/instance.ts";
+import { withOpenChoices } from "./open-choices.ts";
+import { OutOfBounds } from "./out-of-bounds.ts";
 
 /** Bounds stop growing at this value, unless an observed integer needs more. */
 export const largestBound: number = 2 ** 20;
@@ -23,81 +33,184 @@ export const doubled = (bound: number): number => Math.max(4, 2 * bound);
 /** What a run has outgrown. */
 export interface Excess {
   readonly type?: Type | undefined;
-  readonly end?: "low" | "high";
+  readonly end?: End;
   /** The end of the range, the capacity or the number of members, as a magnitude. */
   readonly limit?: number | undefined;
   /** The magnitude of the observed integer that has to fit. */
   readonly needed?: number | undefined;
 }
 
-export class RaisedBounds {
-  readonly hints: ChoiceHints = new ChoiceHints();
-  readonly #bounds = new Map<string, RaisedBound>();
-  readonly #limiting: ReadonlySet<string>;
-  readonly #widened = new Set<string>();
+export interface FittedSizes extends Sizes {
+  readonly resized: readonly (ResizedLimit & { readonly isStorageOnly?: boolean | undefined })[];
+  /** The dimensions that grow no further, by `dimensionKey`. */
+  readonly frozen?: readonly string[];
+  /** Whether the ranges of `wideReading` grow with the resized types. */
+  readonly isWide?: boolean;
+  /**
+   * Whether further growth only lets variables store more, so that guards and loops see the sizes so far. That tells a
+   * value that is too large from a wrong one.
+   */
+  readonly isStorageOnly?: boolean;
+}
 
-  /** Starts with the values that the parameters have in `model`. */
-  constructor(model: Model | undefined, { raised, limiting }: FittedParameters) {
+export const growingParameters = ({ grow, unit }: Pick<ModelSource, "grow" | "unit">): FittedParameters =>
+  grow ? { raised: new Set(grow), limiting: new Set(grow) } : fittedParameters(unit);
+
+export class RaisedBounds {
+  readonly source: ModelSource;
+  readonly hints: ChoiceHints;
+  sizes: FittedSizes = { raised: [], resized: [] };
+  readonly #limiting: ReadonlySet<string>;
+  readonly #sizing = { low: new WeakMap<Type, readonly string[]>(), high: new WeakMap<Type, readonly string[]>() };
+
+  /** Starts with the values that the parameters have in the source. */
+  constructor(source: ModelSource, { raised, limiting } = growingParameters(source), hints = new ChoiceHints()) {
+    this.source = source;
+    this.hints = hints;
     this.#limiting = limiting;
     for (const name of raised) {
-      const value = Number(model?.parameters.find((parameter) => parameter.name === name)?.shown);
+      const value = Number(source.written.parameters.find((parameter) => parameter.name === name)?.shown);
       if (Number.isSafeInteger(value)) this.set(name, value);
     }
   }
 
+  /** Returns a copy that grows independently. */
+  fork(changes: Partial<FittedSizes> = {}): RaisedBounds {
+    const copy = new RaisedBounds(this.source, { raised: new Set(), limiting: this.#limiting }, this.hints);
+    copy.sizes = { ...this.sizes, ...changes };
+    return copy;
+  }
+
+  /** A text that is equal for equal sizes. */
+  get key(): string {
+    const { raised, resized, frozen = "", isWide = "" } = this.sizes;
+    return `${raised.map(({ to }) => to)} ${resized.map((one) => `${limitKey(one)} ${one.to} ${one.isStorageOnly}`)} ${frozen} ${isWide}`;
+  }
+
   get all(): readonly RaisedBound[] {
-    return [...this.#bounds.values()];
+    return this.sizes.raised;
   }
 
   get lifted(): readonly RaisedBound[] {
     return this.all.filter(({ from, to }) => from !== to);
   }
 
-  /** The types whose limits were removed because no parameter raises them, by source text and line. */
+  /** The resized types, by source text and line. */
   get widened(): readonly string[] {
-    return [...this.#widened];
+    return [...new Set(this.sizes.resized.map(({ declaration }) => quoted(declaration)))];
   }
 
+  /** The names that stand for a growing parameter in the text of a size. */
   get names(): ReadonlySet<string> {
-    return new Set(this.#bounds.keys());
+    return new Set(this.all.flatMap(({ name }) => [...namesOf(this.source, name)]));
+  }
+
+  /** The `grow` that matches the guess. Undefined if the user has given one. */
+  get guessed(): readonly string[] | undefined {
+    return this.source.grow ? undefined : this.all.map(({ name }) => name);
+  }
+
+  /** See `OpenModel`. */
+  get isRule(): OpenModel["isRule"] {
+    return this.source.grow && ((type, end) => this.sizing(type, end).length === 0);
   }
 
   set(name: string, to: number): void {
-    this.#bounds.set(name, { name, from: this.#bounds.get(name)?.from ?? to, to });
+    const known = this.all.find((one) => one.name === name);
+    if (known) this.change(known, to);
+    else this.sizes = { ...this.sizes, raised: [...this.all, { name, from: to, to }] };
   }
 
-  /** Returns to these values, without any widened type. */
-  restore(values: readonly RaisedBound[]): void {
-    for (const { name, to } of values) this.set(name, to);
-    this.#widened.clear();
+  change(dimension: Dimension, to: number): void {
+    this.sizes = withValue(this.source, this.sizes, dimension, to);
   }
 
   /** The bounds that occur in a type's size, or in one end of its range. */
-  sizing(type: Type, end?: Excess["end"]): readonly RaisedBound[] {
-    return this.all.filter(({ name }) => isSizedBy(type, new Set([name]), end));
+  sizing(type: Type, end: End = "high"): readonly RaisedBound[] {
+    const names = cached(this.#sizing[end], type, () =>
+      this.source.written.parameters.flatMap(({ name }) =>
+        isSizedBy(type, namesOf(this.source, name), end) ? name : [],
+      ),
+    );
+    return this.all.filter(({ name }) => names.includes(name));
   }
 
-  /** Removes the remaining limits from a model that was lowered with these values. */
-  applyTo(raised: Model): Model {
-    const { widened } = this;
+  isResized(type: Type, end: End): boolean {
+    return this.sizes.resized.some((one) => one.end === end && isDeclaredAt(type, one));
+  }
+
+  /** Lowers the model with these sizes. It still has its search limits. */
+  lower(): Phase<OpenModel> {
+    const { source } = this;
+    const { raised, resized, isWide } = this.sizes;
+    const wide = isWide ? wideReading(source, resized) : undefined;
+    const limits = wide?.resized ?? resized;
+    const stored = resized.filter((one) => one.isStorageOnly);
+    const asWritten = limits.length > 0 ? withWrittenDomains(source, limits, stored) : undefined;
+    const rewrite = asWritten && ((expr: Expr) => asWritten(wide?.rewrite(expr) ?? expr));
+    const { value, diagnostics } = source.lower(raised, { ...resizingOf(limits), rewrite });
+
+    return { value: value && { ...value, bounding: this.names, isRule: this.isRule }, diagnostics };
+  }
+
+  /** Removes the search limits from a result of `lower`, and lets a choice beyond its domain raise a bound. */
+  applyTo(raised: OpenModel): Model {
     const model = withOpenChoices(withoutBounds(raised), new Set([...this.names, ...this.#limiting]), this.hints);
     recordBoundedEnds({ ...model, actions: raised.actions });
-    if (widened.length === 0) return model;
-    return withWidenedTypes(model, (type, end = "high") =>
-      widened.includes(limitText(type)) && !isRule(type, end) ? Infinity : 0,
-    );
+    return model;
   }
 
   /**
-   * Removes the limit of the exceeded type, and returns whether that is a change. A limit that a bounding parameter sets
-   * is left to `grow`, unless `isLastResort`.
+   * Moves the limit of the exceeded type itself, by `margin` or else by doubling, and returns whether it could. With
+   * `grow`, only the storage of a type that it enlarges anyway is resized.
    */
-  widen({ failure: { exceeded }, end, isLogged }: OutOfBounds, isLastResort = false): boolean {
-    if (!isLogged || !exceeded || exceeded.kind === "symmetric" || !declaredSizeOf(exceeded)) return false;
-    const text = limitText(exceeded);
-    if (this.#widened.has(text) || (!isLastResort && isSizedBy(exceeded, this.#bounds, end))) return false;
-    this.#widened.add(text);
-    return true;
+  resize({ type, end = "high", needed }: Excess, margin?: number): boolean {
+    const { resized, isStorageOnly } = this.sizes;
+    const [declaration, now] = [type && declaredSizeOf(type)?.declaration, type && limitOf(type, end)];
+    if (!type || !declaration || now === undefined) return false;
+    if (this.source.grow && !(isStorageOnly && this.sizing(type, end).length > 0)) return false;
+    const earlier = resized.find((one) => limitKey(one) === limitKey({ declaration, end }));
+    const limit = earlier ?? { declaration, end, from: now, to: now, isStorageOnly };
+    // A smaller limit than the present one is that of a choice, which does not follow its type.
+    const isChoice = end === "low" ? now > limit.to : now < limit.to;
+    if (isChoice || [limit, ...this.sizing(type, end)].some((one) => this.#isFrozen(one))) return false;
+    let size = margin === undefined ? doubled(Math.abs(now)) : Math.abs(now) + margin;
+    while (size < (needed ?? 0)) size *= 2;
+    if (size > largestBound && (needed === undefined || type.kind !== "int")) return false;
+    size = Math.min(size, Number.MAX_SAFE_INTEGER);
+    if (end === "high" && type.kind === "int") size = withUnlistedKeys(this.source, { ...limit, to: size });
+    this.change(limit, end === "low" ? -size : size);
+    return size > Math.abs(now);
+  }
+
+  /** Enlarges each type that one of the failures exceeds, once. Returns whether any could grow. */
+  makeRoom(failures: readonly Failure[]): boolean {
+    const { key } = this;
+    const problems = failures
+      .map((failure) => new OutOfBounds(failure))
+      .sort((a, b) => (a.needed ?? 0) - (b.needed ?? 0));
+    for (const problem of new Map(problems.map((one) => [one.type, one])).values())
+      if (this.sizes.isStorageOnly || !this.grow(problem)) this.resize(problem);
+    return this.key !== key;
+  }
+
+  /** Returns a fork in which those of the parameters that are in `names` have other values. */
+  withValues(names: ReadonlySet<string>, change: (value: number) => number): RaisedBounds {
+    return this.fork({ raised: this.all.map((one) => (names.has(one.name) ? { ...one, to: change(one.to) } : one)) });
+  }
+
+  /** Returns a fork with the same variables, and twice the value for each parameter that no action names. */
+  enlarged(): RaisedBounds {
+    const { unit } = this.source;
+    // A budget of 0 removes a fault and its variables.
+    const budgets = unit.declarations.filter(({ kind }) => kind === "fault").flatMap(namesIn);
+    const isOff = (name: string): boolean =>
+      budgets.includes(name) && this.all.some((one) => one.name === name && one.to === 0);
+    return this.withValues(new Set([...boundingParameters(unit)].filter((name) => !isOff(name))), doubled);
+  }
+
+  #isFrozen(dimension: Dimension): boolean {
+    return this.sizes.frozen?.includes(dimensionKey(dimension)) === true;
   }
 
   /**
@@ -111,7 +224,7 @@ export class RaisedBounds {
       ? this.sizing(type, end)
       : ([near(0), near(-1), near(1)].find(({ length }) => length > 0) ?? this.all);
     let hasGrown = false;
-    for (const { name, to: bound } of candidates) {
+    for (const { name, to: bound } of candidates.filter((one) => !this.#isFrozen(one))) {
       const scale = Math.max(1, limit / Math.max(1, bound));
       const isExact = isDeclared && needed !== undefined;
       const largest = isExact ? Math.floor(Number.MAX_SAFE_INTEGER / scale) : largestBound;

@@ -42,7 +42,7 @@ interface Names {
   readonly depth: number;
 }
 
-/** `keys` is the key type of a map that is indexed by every `Slot`, so a smaller one needs widening. */
+/** `keys` is the key type of a map that is indexed by every `Slot`. */
 export function modelWithFormulas(dice: Dice, keys = "Slot"): string {
   let names = 0;
   const pick = (...makers: readonly (() => string)[]) => dice.one(makers)();

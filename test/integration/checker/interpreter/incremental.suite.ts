@@ -2,7 +2,6 @@
 import { describe, expect, it } from "vitest";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import type { Model } from "../../../../src/language/ir/index.ts";
-import { withWidenedTypes } from "../../../../src/traces/logs/index.ts";
 import { type Dice, rolled } from "../../../fuzz/soundness/dice.ts";
 import { modelIn } from "../../../fuzz/soundness/examine.ts";
 import { modelOf as randomModel } from "../../../fuzz/soundness/whole-model.ts";
@@ -48,13 +47,13 @@ export function incrementalTests(sample: Sample): void {
       expect(changes).toBeGreaterThan(20 * runs);
     });
 
-    it("on random formulas about the further keys of a widened map", () => {
+    it("on random formulas about the keys of a map that has too many to list", () => {
       const runs = sample.isExtended ? 50 : 2;
       const changes = sum(runs, (run) =>
         rolled(
           (dice) => {
-            const text = modelWithFormulas(dice, "1..2");
-            return compare(withWidenedTypes(modelIn(text)), dice, 40, 3, text);
+            const text = modelWithFormulas(dice, "1..2000000");
+            return compare({ ...modelIn(text), allowsLargeMaps: true }, dice, 40, 3, text);
           },
           seed,
           run,

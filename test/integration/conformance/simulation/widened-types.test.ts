@@ -48,8 +48,12 @@ describe.each([
   it("get a warning if a condition misses the larger values", async () => {
     const fewIds = "count(i in Id where i <= n) <= 3";
     await expect(run("Max", fewIds, false)).rejects.toThrow("does not allow");
-    expect((await run("2", fewIds, false)).warnings).toMatchObject([{ rule: "widened-type" }]);
-    await expect(run("2", fewIds, true)).rejects.toThrow("the run exceeds `0..2`");
+    const literal = fewIds.replace("Id", "0..2");
+    expect((await run("2", literal, false)).warnings).toMatchObject([{ rule: "widened-type" }]);
+    await expect(run("2", literal, true)).rejects.toThrow("the run exceeds `0..2`");
+    await expect(run("2", fewIds, true)).rejects.toThrow(
+      "workload" in driver ? "does not allow" : "the run exceeds `0..2`",
+    );
   });
 
   it("get none if the type only limits what is stored", async () => {

@@ -315,14 +315,21 @@ describe("a model that is weakened to fit the code", () => {
   const fewSeen = "count(i in Id where i in seen) <= 3";
   const [invariant, guard] = [`action add ${step} invariant Few: ${fewSeen}`, `action add when ${fewSeen} ${step}`];
 
-  it.each([
-    ["Capped was evaluated with Max raised", spending("Max"), spending("Limit"), counts(0, 4999)],
-    ["Capped was evaluated with Derived raised", spending("Derived"), spending("Limit"), counts(0, 4999)],
-    ["Few ranges over only the declared values", ids("2", invariant), ids("Max", invariant), counts(0, 1, 2, 3)],
-    ["misses the larger values", ids("2", guard), ids("Max", guard), counts(0, 1, 2, 3, 4)],
-  ])("is no strict pass: %s", async (text, weakened, corrected, shown) => {
-    const reason = expect.stringContaining(text);
-    await fails(corrected, shown);
+  it.each(["2", "Max"])("evaluates an invariant over all values of a type that grows from 0..%s", async (end) => {
+    await fails(ids(end, invariant), counts(0, 1, 2, 3));
+  });
+
+  it("is undecided if a guard is false over a type that grew by a guess", async () => {
+    const shown = counts(0, 1, 2, 3, 4);
+    await fails(ids("Max", guard), shown);
+    await fails(ids("2", guard), shown, { grow: [] });
+    expect((await outcomeOf(showing(ids("2", guard), shown))).reason).toContain("the run exceeds `0..2`");
+  });
+
+  it.each(["Max", "Derived"])("is no strict pass if an invariant needs a larger %s", async (limit) => {
+    const [weakened, shown] = [spending(limit), counts(0, 4999)];
+    const reason = expect.stringContaining("Max grew: with the written size, Capped is violated");
+    await fails(spending("Limit"), shown);
     expect(await outcomeOf(showing(weakened, shown))).toMatchObject({ verdict: "holds", warnings: [reason] });
     expect(await outcomeOf(showing(weakened, shown, { strict: true }))).toMatchObject({
       cause: "weakenedModel",

@@ -125,47 +125,45 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
   });
 
   it.each([
-    ["invariant P: tries <= Max", "jump", "P was evaluated with Max raised"],
-    ["invariant P: n > 0 => Max >= tries", "jump", "P was evaluated with Max raised"],
-    ["invariant P: tries > Max => n = 0", "jump", "P was evaluated with Max raised"],
-    ["invariant P: not (tries > Max)", "jump", "P was evaluated with Max raised"],
-    ["invariant P: (tries > Max) = (last > 0)", "jump", "P was evaluated with Max raised"],
-    ["invariant P: if tries > Max then n = 0 else True", "jump", "P was evaluated with Max raised"],
-    ["invariant P: tries in 0..Max", "jump", "P was evaluated with Max raised"],
-    ["invariant P: -tries >= -Max", "jump", "P was evaluated with Max raised"],
-    ["invariant P: n > Max => tries = 0", "jump", "P was evaluated with Max raised"],
-    ["invariant P: n <= Max", "jump", "P was evaluated with Max raised"],
-    ["invariant P: Max - tries >= 0", "jump", "P was evaluated with Max raised"],
-    ["invariant P: tries <= Max - last", "jump", "P was evaluated with Max raised"],
-    ["invariant P: tries <= (if last = 0 then Max else 1)", "jump", "P was evaluated with Max raised"],
-    ["invariant P: tries <= min(Max, n)", "jump", "P was evaluated with Max raised"],
-    ["invariant P: let most = Max in tries <= most", "jump", "P was evaluated with Max raised"],
-    ["invariant P: forall k in {n}: k < Max", "jump", "P was evaluated with Max raised"],
-    ["step invariant P: tries <= old(tries) + Max", "jump", "P was evaluated with Max raised"],
-    ["type Allowed = 0..Max invariant P: tries in Allowed", "jump", "P was evaluated with Max raised"],
-    ["define fits(a: Int, b: Int) = a <= b invariant P: fits(tries, Max)", "jump", "P was evaluated with Max raised"],
-    ["invariant P: forall i in 0..Max + 1: i in {tries} => i <= Max", "jump", "P was evaluated with Max raised"],
-    ["invariant P: last = 0 => n in 0..Max", "jump", "P was evaluated with Max raised"],
-    ["invariant P: {tries} subset 0..Max", "jump", "P was evaluated with Max raised"],
-    ["invariant P: last > 0 => n = Max", "jump", "P was evaluated with Max raised"],
-    ["type Slot = 1..Max invariant P: n <= len(Slot)", "jump", "P was evaluated with Max raised"],
-    ["param Plan = { limit: Max } invariant P: n <= Plan.limit", "jump", "P was evaluated with Max raised"],
-    ["param Allowed = 0..Max invariant P: tries in Allowed", "jump", "P was evaluated with Max raised"],
-    ["state low: -Max - 1..5 = 0 invariant P: low in -Max..5", "jump", "P was evaluated with Max raised"],
+    ["invariant P: tries <= Max", "jump", "with the written size, P is violated"],
+    ["invariant P: n > 0 => Max >= tries", "jump", "with the written size, P is violated"],
+    ["invariant P: tries > Max => n = 0", "jump", "with the written size, P is violated"],
+    ["invariant P: not (tries > Max)", "jump", "with the written size, P is violated"],
+    ["invariant P: (tries > Max) = (last > 0)", "jump", "with the written size, P is violated"],
+    ["invariant P: if tries > Max then n = 0 else True", "jump", "with the written size, P is violated"],
+    ["invariant P: tries in 0..Max", "jump", "with the written size, P is violated"],
+    ["invariant P: -tries >= -Max", "jump", "with the written size, P is violated"],
+    ["invariant P: n > Max => tries = 0", "jump", "with the written size, P is violated"],
+    ["invariant P: n <= Max", "jump", "with the written size, P is violated"],
+    ["invariant P: Max - tries >= 0", "jump", "with the written size, P is violated"],
+    ["invariant P: tries <= Max - last", "jump", "with the written size, P is violated"],
+    ["invariant P: tries <= (if last = 0 then Max else 1)", "jump", "with the written size, P is violated"],
+    ["invariant P: tries <= min(Max, n)", "jump", "with the written size, P is violated"],
+    ["invariant P: let most = Max in tries <= most", "jump", "with the written size, P is violated"],
+    ["invariant P: forall k in {n}: k < Max", "jump", "with the written size, P is violated"],
+    ["step invariant P: tries <= old(tries) + Max", "jump", "with the written size, P is violated"],
+    ["type Allowed = 0..Max invariant P: tries in Allowed", "jump", "with the written size, P is violated"],
+    [
+      "define fits(a: Int, b: Int) = a <= b invariant P: fits(tries, Max)",
+      "jump",
+      "with the written size, P is violated",
+    ],
+    ["invariant P: forall i in 0..Max + 1: i in {tries} => i <= Max", "jump", "with the written size, P is violated"],
+    ["invariant P: last = 0 => n in 0..Max", "jump", "with the written size, P is violated"],
+    ["invariant P: {tries} subset 0..Max", "jump", "with the written size, P is violated"],
+    ["invariant P: last > 0 => n = Max", "jump", ""],
+    ["type Slot = 1..Max invariant P: n <= len(Slot)", "jump", "with the written size, P is violated"],
+    ["param Plan = { limit: Max } invariant P: n <= Plan.limit", "jump", "with the written size, P is violated"],
+    ["param Allowed = 0..Max invariant P: tries in Allowed", "jump", "with the written size, P is violated"],
+    ["state low: -Max - 1..5 = 0 invariant P: low in -Max..5", "jump", ""],
     ["invariant P: n in 0..Max", "jump", ""],
     ["invariant P: tries + Max <= 100", "jump", ""],
     ["invariant P: forall i in 1..Max: i = Max or n != -i", "jump", ""],
-    ["invariant P: count(i in 1..2 where i <= last) <= 2", "see see see", "P ranges over only the declared values"],
+    ["invariant P: count(i in 1..2 where i <= last) <= 2", "see see see", "grow too, P is violated"],
     ["invariant P: tries <= Max => n >= 0", "jump", ""],
     ["invariant P: tries <= Max", "up up", ""],
-    ["invariant P: forall i in Id: i in seen => i < 3", "see see see", "P ranges over only the declared values"],
-    ["invariant P: forall i in 1..2: i in seen => i < 3", "see see see", "P ranges over only the declared values"],
-    [
-      "property P: forall i in Id: always (i in seen => i < 3)",
-      "see see see",
-      "P ranges over only the declared values",
-    ],
-    ["invariant P: forall i in 0..2: i in seen => i < 3", "see see see", "P ranges over only the declared values"],
+    ["invariant P: forall i in 1..2: i in seen => i < 3", "see see see", "grow too, P is violated"],
+    ["invariant P: forall i in 0..2: i in seen => i < 3", "see see see", "grow too, P is violated"],
     ["invariant P: forall i in seen: i < 9", "see see see", ""],
     ["invariant P: forall i in 1..2: last + i > 0", "see see see", ""],
     ["invariant P: forall i in Id: i in seen => i < 3", "see see", ""],
@@ -180,6 +178,17 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
     const { warnings = [], verdict } = await check(more, actions);
     expect(warnings.map(({ message }) => message)).toEqual(warning ? [expect.stringContaining(warning)] : []);
     expect(verdict).toBe(warning ? "unknown" : "accepted");
+  });
+
+  it.each([
+    "invariant P: forall i in Id: i in seen => i < 3",
+    "property P: forall i in Id: always (i in seen => i < 3)",
+  ])("evaluates `%s` on all values of the resized type", async (claim) => {
+    const more = `type Id = 1..2
+        state seen: Set<Id> = {}
+        action see { insert len(seen) + 1 into seen }
+        ${claim}`;
+    expect((await check(more, "see see see")).verdict).toBe("violated");
   });
 
   it.each([

@@ -46,7 +46,7 @@ it.each([
   ["invariant P: node.rows[True][node.n]", 12, "does not hold"],
   ["define has(flags: Flags) = flags[node.n]\ninvariant P: has(node.paid)", 12, "does not hold"],
   ["define has(flags: Flags) = flags[node.n]\ninvariant P: has(node.valid)", 0, "holds"],
-  ["define has(flags: Flags) = flags[node.n]\ninvariant P: has(node.valid) ∧ has(node.paid)", 12, "3 is not a key"],
+  ["define has(flags: Flags) = flags[node.n]\ninvariant P: has(node.valid) ∧ has(node.paid)", 12, "does not hold"],
 ])("does not take a further key's value from another variable of the type: %s", async (property, exit, phrase) => {
   const maps = `durable paid: Flags = { i: i ≤ 2 for i in Count }
   durable rows: Map<Bool, Flags> = { b: { i: i ≤ 2 for i in Count } for b in Bool }
@@ -115,12 +115,12 @@ invariant P: node.n > 2 → (${formula})`;
   expect(await runConform(source, log)).toMatchObject({ code: 12, text: expect.stringContaining("does not hold") });
 });
 
-it("reports a further key whose initial value needs a process, if an invariant reads it", async () => {
+it("gives a further key an initial value that depends on its process", async () => {
   const map = "durable owner: Map<Count, Node> = { i: self for i in Count }";
   const source = `${model.replace("MORE", map)}\ninvariant P: node.owner[node.n] = node`;
   const { code, text } = await runConform(source, logOf("Ticker", ["node"], [1, 2, 3].map(add), { variables: ["n"] }));
-  expect(text).toContain("cannot be evaluated");
-  expect(code).toBe(12);
+  expect(text).toContain("1 property holds");
+  expect(code).toBe(0);
 });
 
 it.each([

@@ -51,12 +51,13 @@ describe.each([
   it.each([
     ["n < Max", warned],
     ["n >= Max => isDead", warned],
-    ["n = Max => isDead", warned],
-    ["Max != n", warned],
     ["n <= Max", warned],
-    ["isDead => n = Max", warned],
+    // These also hold on this log with the written value.
+    ["n = Max => isDead", "accepted"],
+    ["Max != n", "accepted"],
+    ["isDead => n = Max", "accepted"],
     ["n < Max => not isDead", "accepted"],
-    ["forall k in seen: k < Max", warned],
+    ["forall k in seen: k < Max", "accepted"],
     ["forall k in 0..Max: k < Max or not isDead", "accepted"],
   ])("judges `%s` at the end of a raised type: %s", async (invariant, outcome) => {
     expect(await check(isOwnFormat, invariant)).toBe(outcome);

@@ -143,14 +143,17 @@ it.each<[string, Case]>([
       test: holds("used = 0"),
     },
   ],
-])("warns about %s, which hides a violation", async (_, one) => {
+])("does not let %s hide a violation", async (_, one) => {
   expect((await strictly("Most", one)).code).toBe(14);
   const { code, result } = await strictly("2", one);
-  expect(result).toMatchObject({ warnings: [{ rule: "widened-type", file: "m.spec" }] });
-  expect(code).toBe(15);
+  // These types are not stored, so only the wide reading enlarges them.
+  const isGuess = /Position|Gap/.test(one.test);
+  if (isGuess) expect(result).toMatchObject({ warnings: [{ rule: "widened-type", file: "m.spec" }] });
+  expect(code).toBe(isGuess ? 15 : 14);
 });
 
 it.each<[string, Case]>([
+  ["a map that is passed to a define", { test: holds("get(a, n) = 1") }],
   ["single keys", { test: holds("a[n] = 1 and b[n] = 0") }],
   [
     "a set that gets a remainder, a capped value or an entry of a map",
@@ -192,9 +195,9 @@ it.each<[string, Case]>([
   for (const keys of ["2", "Most"]) expect(await strictly(keys, one)).toMatchObject({ code: 0 });
 });
 
-it("names the type and the map", async () => {
-  const { text } = await strictly("2", { test: holds("get(a, n) = 1") });
-  expect(text).toContain("the run exceeds `1..2` (line 4), and `a` at m.spec:16 builds or uses a whole map");
+it("names the type and the line", async () => {
+  const { text } = await strictly("2", { test: holds("n notin Position") });
+  expect(text).toMatch(/the run exceeds `1..2` \(line 4\).*wrong \(m.spec:16\) at line 5 of the log/);
 });
 
 it("warns about an invariant that ranges over the declared values of a message's field", async () => {
@@ -210,6 +213,6 @@ process P as p {
 }
 invariant NoneSent: forall i in 1..2: not sent(Note { id: i })`;
   const { code, text } = await runConform(model, log, ["--strict"]);
-  expect(text).toContain("NoneSent ranges over only the declared values");
+  expect(text).toContain("grow too, NoneSent is violated");
   expect(code).toBe(15);
 });

@@ -14,6 +14,7 @@ import {
 } from "./keys-examples.ts";
 import { skippedMessages } from "./keys-text.ts";
 import { assumedFaultsOf, keysWarnings } from "./keys-warnings.ts";
+import { sizesJson } from "./sizes.ts";
 import { formatLocation, parametersJson } from "./trace-json.ts";
 import { neverTaken, takenByName } from "./trace-lines.ts";
 import { warningsJson } from "./warnings.ts";
@@ -98,8 +99,7 @@ export function keysJson(report: KeysReport) {
     sharedVersions: results.sharedVersions,
     repeated: results.repeated,
     missingVersions: results.missingVersions,
-    lifted: fitted.lifted,
-    ...(fitted.widened.length > 0 && { widened: fitted.widened }),
+    ...sizesJson(fitted, conformance),
     taken: Object.fromEntries(takenByName({ fitted, path: results })),
     neverTaken: neverTaken({ fitted, path: results }),
   } satisfies JsonResult;

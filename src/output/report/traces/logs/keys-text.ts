@@ -19,7 +19,8 @@ import {
   someKeys,
 } from "./keys-examples.ts";
 import { keysWarnings } from "./keys-warnings.ts";
-import { fittingNotes, mappingNotes, neverTaken } from "./trace-lines.ts";
+import { fittingNotes, openValueNotes } from "./sizes.ts";
+import { mappingNotes, neverTaken } from "./trace-lines.ts";
 import { unevaluatedNotes } from "./unevaluated.ts";
 import { reservationText, warningLines } from "./warnings.ts";
 
@@ -189,6 +190,7 @@ function modelNotes(report: KeysReport): readonly string[] {
   if (never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
   const { length } = fitted.whole.properties;
   if (length > 0) notes.push(`${plural(length, "property holds", "properties hold")} after every checked event`);
+  notes.push(...openValueNotes(fitted, report.conformance));
   notes.push(...unevaluatedNotes(fitted), ...quorumNotes(fitted.whole));
   if (log.hasKeys) notes.push("each key was checked by itself, so properties across keys were not");
   return notes;

@@ -59,8 +59,8 @@ const repeatedFieldWarnings = ({ conformance: { log } }: KeysReport): readonly L
     place,
   }));
 
-const propertyWarnings = ({ conformance: { fitted, results } }: KeysReport): readonly LogWarning[] =>
-  results.conforming === 0 ? [] : unevaluatedWarnings(fitted);
+const propertyWarnings = ({ conformance }: KeysReport): readonly LogWarning[] =>
+  conformance.results.conforming === 0 ? [] : unevaluatedWarnings(conformance.fitted, conformance);
 
 function delayAssumption(report: KeysReport): LogWarning | undefined {
   const { delayed } = report.conformance.results;

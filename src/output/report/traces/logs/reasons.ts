@@ -1,7 +1,7 @@
 /** Formats the reasons why a model cannot take a logged event, without the parts of its state that play no role. */
 
 import type { Machine, Value } from "../../../../checker/interpreter/index.ts";
-import { type BlockedEvent, refusalLines } from "../../../../traces/logs/index.ts";
+import { type BlockedEvent, brokenRules, refusalLines } from "../../../../traces/logs/index.ts";
 import { formatLocation as placeText } from "../../text/diagnostics.ts";
 import { crop, pad, wrap } from "../../text/width.ts";
 
@@ -39,6 +39,7 @@ export function reasonLines(
     const [reason, ...values] = refusalLines(refusal, (value) => shownValue(machine, value));
     for (const line of [`${reason}    ${placeText(refusal.span)}`, ...values]) addLines(line);
   }
+  for (const text of brokenRules({ refusals, mismatches }, machine.model)) addLines(text);
   for (const { differences } of mismatches) {
     addLines(
       mismatches.length > 1

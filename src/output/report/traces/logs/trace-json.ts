@@ -4,6 +4,7 @@ import { positionAt, type Span } from "../../../../base/source/index.ts";
 import { type BlockedEvent, type Conformance, verdictOf } from "../../../../traces/logs/index.ts";
 import { quorumFields } from "../../verdict/inferred-quorums.ts";
 import type { JsonResult } from "../../verdict/json.ts";
+import { sizesJson } from "./sizes.ts";
 import { skippedLinesJson } from "./skipped-lines.ts";
 import { invariantOutcome, logVerdict, searchLimits } from "./trace-checks.ts";
 import { type ConformanceReport, itemName, neverTaken, takenByName, unmapped } from "./trace-lines.ts";
@@ -41,8 +42,7 @@ export function conformanceJson(report: ConformanceReport): JsonResult {
     ...warningsJson(logWarnings(report)),
     places: result.places,
     choices: result.choices,
-    lifted: fitted.lifted,
-    ...(fitted.widened.length > 0 ? { widened: fitted.widened } : {}),
+    ...sizesJson(fitted, conformance.path),
     oneOrderIsEnough: notLocal === undefined,
     taken: Object.fromEntries(takenByName(conformance)),
     neverTaken: neverTaken(conformance),
@@ -98,7 +98,7 @@ function blockedJson(
       source: formatLocation(span),
       values: values.map(({ text, value }) => ({ text, value: machine.show(value) })),
     })),
-    differences: mismatches.map(({ differences }) => differences.map(({ keyTypes: _, ...shown }) => shown)),
+    differences: mismatches.map(({ differences }) => differences.map(({ excess: _, ...shown }) => shown)),
   };
 }
 

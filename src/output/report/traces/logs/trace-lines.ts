@@ -95,17 +95,6 @@ export function unmapped({
     .map(([action, { count, line }]) => ({ action, count, line }));
 }
 
-/** Notes on how the model was enlarged. */
-export function fittingNotes(fitted: Conformance["fitted"]): readonly string[] {
-  const notes: string[] = [];
-  if (fitted.lifted.length > 0)
-    notes.push(
-      `bounds raised to fit this log: ${fitted.lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
-    );
-  if (fitted.widened.length > 0) notes.push(`types widened to fit this log: ${fitted.widened.join(", ")}`);
-  return notes;
-}
-
 /** Notes on what the mapping leaves out of the check. */
 export function mappingNotes(mapping: Mapping): readonly string[] {
   const notes: string[] = [];

@@ -40,9 +40,9 @@ export const logWarnings = (report: ConformanceReport): readonly LogWarning[] =>
 const gapWarnings = ({ strict, conformance: { path } }: ConformanceReport): readonly LogWarning[] =>
   strict && path.gaps > 0 ? [{ name: "no lost line", text: `the log has ${plural(path.gaps, "gap")}` }] : [];
 
-function propertyWarnings({ conformance: { fitted, result } }: ConformanceReport): readonly LogWarning[] {
+function propertyWarnings({ conformance: { fitted, result, path } }: ConformanceReport): readonly LogWarning[] {
   if (result.verdict !== "accepted") return [];
-  return unevaluatedWarnings(fitted);
+  return unevaluatedWarnings(fitted, path);
 }
 
 const uncheckedWarnings = ({ path: file, conformance }: ConformanceReport): readonly LogWarning[] =>

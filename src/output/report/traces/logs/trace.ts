@@ -20,11 +20,11 @@ import { count, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
 import { loggedNameLines, reasonLines } from "./reasons.ts";
+import { fittingNotes } from "./sizes.ts";
 import { skippedLinesText } from "./skipped-lines.ts";
 import { logChecks, searchLimits, vacuityReason } from "./trace-checks.ts";
 import {
   type ConformanceReport,
-  fittingNotes,
   itemName,
   mappingNotes,
   neverTaken,

@@ -1,6 +1,6 @@
 /** Reports what was not evaluated as written on a log of either format: as checks, notes and warnings. */
 
-import type { Conformance, UnevaluatedProperty, WidenedUse } from "../../../../traces/logs/index.ts";
+import type { Conformance, GuessWarning, ReplayFindings, UnevaluatedProperty } from "../../../../traces/logs/index.ts";
 import { type Checked, type CheckSubject, notChecked } from "../../checks/checked.ts";
 import type { LogWarning } from "./warnings.ts";
 
@@ -45,18 +45,22 @@ export function unevaluatedNotes({ unevaluated, whole }: FittedModel): readonly 
   ];
 }
 
-export const unevaluatedWarnings = (fitted: FittedModel): readonly LogWarning[] => [
+export const unevaluatedWarnings = (fitted: FittedModel, { guessWarnings }: ReplayFindings): readonly LogWarning[] => [
   ...unsupportedWarnings(fitted),
   ...fitted.weakened.map(weakenedWarning),
-  ...(fitted.widenedUse ? [widenedUseWarning(fitted.widenedUse)] : []),
+  ...guessWarnings.map(guessWarning),
 ];
 
-const widenedUseWarning = ({ reason, advice, span }: WidenedUse): LogWarning => ({
-  rule: "widened-type",
-  name: "the model does not depend on a widened type",
-  text: `${reason}; ${advice}`,
-  place: span,
-});
+function guessWarning({ reason: refusal, advice, span, line, property }: GuessWarning): LogWarning {
+  const reason = line ? `${refusal} at line ${line} of the log` : refusal;
+  if (property !== undefined) return weakenedWarning({ name: property, reason, advice });
+  return {
+    rule: "widened-type",
+    name: "the model does not depend on a widened type",
+    text: `${reason}; ${advice}`,
+    place: span,
+  };
+}
 
 const weakenedWarning = ({ name, reason, advice }: FittedModel["weakened"][number]): LogWarning => ({
   rule: "unevaluated-property",

@@ -3,13 +3,14 @@
  * without a condition, such as the throw of a die, is behaviour and keeps its values.
  */
 
-import { spanText } from "../../../base/source/index.ts";
+import { spanText, wordsOfText } from "../../../base/source/index.ts";
 import {
   allCodeIn,
   type Binder,
   type Code,
   type CodeHolder,
   declaredSizeOf,
+  type End,
   type Expr,
   eachStatement,
   integer,
@@ -19,18 +20,21 @@ import {
   type Type,
 } from "../../../language/ir/index.ts";
 import { type ChoiceHints, integerTypesIn, type OpenModel, variablesOf } from "../../matching/index.ts";
-import { sizedTypesIn } from "./enumerated-limits.ts";
+import { constantOf, isSizedBy, sizedTypesIn, storedTypesOf } from "../sizes/sized-types.ts";
 import { extendedMembers, extensionOf } from "./further-members.ts";
-import { isSizedBy } from "./widened-types.ts";
 
-type End = "low" | "high";
+/** Whether one of `names` sets the end of a range. A guessed parameter does so only if it is the whole end. */
+function isSetBy({ isRule }: OpenModel, end: Expr, names: ReadonlySet<string>): boolean {
+  const text = spanText(end.span);
+  return (isRule ? wordsOfText(text) : [text.replace(/^-/, "")]).some((name) => names.has(name));
+}
 
 /** Marks the choices that `withWidenedChoices` would extend as open, so that a value beyond one raises a bound. */
-export function withOpenChoices(model: Model, bounding: ReadonlySet<string>, hints: ChoiceHints): OpenModel {
+export function withOpenChoices(model: OpenModel, bounding: ReadonlySet<string>, hints: ChoiceHints): OpenModel {
   const { open } = withWidenedChoices(model, model, undefined, bounding).choices!;
   const isBounded = (domain: Expr): boolean =>
     domain.kind === "range"
-      ? bounding.has(spanText(domain.high.span))
+      ? isSetBy(model, domain.high, bounding)
       : domain.kind === "domain" && isSizedBy(domain.of, bounding);
   return { ...model, bounding, choices: { open, isBounded, hints } };
 }
@@ -49,21 +53,19 @@ export function withWidenedChoices(
   const raised = new Set(
     model.parameters.flatMap(({ name, shown }, at) => (shown === original.parameters[at]?.shown ? [] : name)),
   );
-  const stored = [...model.variables, ...model.messages.flatMap(({ fields }) => fields)].flatMap(({ type }) =>
-    sizedTypesIn(type),
-  );
+  const stored = storedTypesOf(model).flatMap(sizedTypesIn);
   const limits = new Set([...raised, ...bounding, ...(model.bounding ?? [])]);
   const open = new Map<Local, (type: Type, end: End) => boolean>();
   const widen = (binders: readonly Binder[], guard: Expr | undefined, body: readonly Stmt[]) =>
     binders.map((binder) => {
       const { local, domain } = binder;
       const isBounded = (type: Type, end: End): boolean =>
-        domain.kind === "range"
-          ? limits.has(spanText(domain[end].span).replace(/^-/, ""))
-          : isSizedBy(type, limits, end);
+        domain.kind === "range" ? isSetBy(model, domain[end], limits) : isSizedBy(type, limits, end);
       const types = domain.kind === "domain" ? integerTypesIn(domain.of) : domain.kind === "range" ? [local.type] : [];
-      const hasBound = types.some((type) => isBounded(type, "high"));
-      const wider = widerDomain(binder, [guard, requirements(body)], body, stored, raised, hasBound);
+      const hasBound = types.some((type) => isBounded(type, "high") || (model.isRule && isBounded(type, "low")));
+      const mayGrow = (end: End): boolean =>
+        !model.isRule || isBounded(domain.kind === "domain" ? domain.of : local.type, end);
+      const wider = widerDomain(binder, [guard, requirements(body)], body, stored, raised, hasBound, mayGrow);
       if (!(wider || hasBound) || !isWanted(domain)) return binder;
       const [own, more] = [local.type, wider?.type.kind === "set" ? wider.type.item : local.type];
       const isExtended = (end: End): boolean => own.kind === "int" && more.kind === "int" && own[end] !== more[end];
@@ -115,6 +117,7 @@ function widerDomain(
   stored: readonly Type[],
   raised: ReadonlySet<string>,
   isBounded: boolean,
+  mayGrow: (end: End) => boolean,
 ): Expr | undefined {
   if ((domain.kind !== "domain" && domain.kind !== "range") || domain.type.kind !== "set") return undefined;
   const parts = allCodeIn(condition);
@@ -128,8 +131,8 @@ function widerDomain(
   const domainOf = (item: Type): Expr => ({ kind: "domain", of: item, type: { kind: "set", item }, span });
   // A raised type has unused values, and more would only multiply the steps to match. Only an ordered choice may skip some.
   const isRaised = domain.kind === "domain" && isSizedBy(domain.of, raised);
-  if (values.kind === "symmetric" && !isRaised)
-    return declaredSizeOf(values) && domainOf({ ...values, members: extendedMembers(values) });
+  if (domain.kind === "domain" && domain.of.kind === "symmetric" && !isRaised && mayGrow("high"))
+    return declaredSizeOf(values) && domainOf({ ...domain.of, members: extendedMembers(domain.of) });
   if (values.kind !== "int") return undefined;
 
   /** The expressions that limit the choice at one end. */
@@ -142,6 +145,7 @@ function widerDomain(
     }),
   ];
   const runsOutAt = (end: "low" | "high") => {
+    if (!mayGrow(end)) return false;
     const isOrdered = limitsAt(end === "low" ? "high" : "low").length > 0;
     if (domain.kind === "domain") return isOrdered || !isRaised;
     return (
@@ -163,6 +167,3 @@ function widerDomain(
   const type: Type = { kind: "set", item: integer(low, high) };
   return { ...domain, low: below ? literal(low) : domain.low, high: above ? literal(high) : domain.high, type };
 }
-
-const constantOf = ({ type }: Expr): number | undefined =>
-  type.kind === "int" && type.low === type.high ? type.low : undefined;

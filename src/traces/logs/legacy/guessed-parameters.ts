@@ -1,8 +1,7 @@
 /**
- * Finds the model parameters that only bound exploration. Such a parameter occurs in types, bounds, capacities, budgets
- * and properties, but never in process behaviour, so a larger value only adds states. A log is usually longer than the
- * runs that are model checked, so these parameters grow to fit it. All other parameters belong to the system and appear
- * in the log's header.
+ * Guesses which parameters may grow, if `grow` does not say. Such a parameter occurs in types, bounds, capacities,
+ * budgets and properties, but never in process behaviour. All other parameters belong to the system and appear in a
+ * log's header. The guess gains no further cases: the answer to an ambiguous model is `grow`.
  */
 import { importedParameters, usedImports } from "../../../language/ir/index.ts";
 import {

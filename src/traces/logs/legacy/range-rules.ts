@@ -3,15 +3,14 @@ import { type Span, spanText } from "../../../base/source/index.ts";
 import {
   type CodeHolder,
   declaredSizeOf,
+  type End,
   type Expr,
   eachStatement,
   type Type,
   type Variable,
 } from "../../../language/ir/index.ts";
 import { choicesOf, type OpenModel, summaryOf, variablesOf } from "../../matching/index.ts";
-import { sizedTypesIn } from "./enumerated-limits.ts";
-
-type End = "low" | "high";
+import { sizedTypesIn } from "../sizes/sized-types.ts";
 
 /** The ranges, by their source, in which an end is a size although it is a number. */
 const sizes: Readonly<Record<End, WeakSet<Span>>> = { low: new WeakSet(), high: new WeakSet() };

@@ -1,0 +1,88 @@
+/** Sets up the runs in which an implementation executes alongside its model, at the sizes that those runs need. */
+import { cached } from "../../base/support/index.ts";
+import { createMachine, type Failure, type Machine } from "../../checker/interpreter/index.ts";
+import {
+  allowOmittingAddedKeys,
+  GuessTest,
+  type ModelSource,
+  OutOfBounds,
+  RaisedBounds,
+  withoutBounds,
+  withoutGhosts,
+} from "../../traces/logs/index.ts";
+import { CodeNode, LargerModels, ModelSide, nodesOf, type StrictRules, Values } from "../compare/index.ts";
+import type { Protocol } from "../protocol/definition/index.ts";
+import type { Models } from "./config.ts";
+import { createWalkSetup, type WalkSetup } from "./walk.ts";
+
+/** Bounds that usually suffice for a walk, and bounds that always do. */
+const [ampleBounds, hugeBounds] = [12, 1000];
+
+/** Returns the setup with ample values for the parameters that may grow. */
+export function setUpModelWalk(protocol: Protocol, { model, source, bounding }: Models, rules: StrictRules): WalkSetup {
+  const growing = new Set(source.grow ?? bounding);
+  const written = new RaisedBounds(source, { raised: growing, limiting: growing }).fork({ isStorageOnly: true });
+  const atLeast = (bounds: RaisedBounds, least: number) =>
+    bounds.withValues(growing, (value) => Math.max(least, value));
+  const setups = new Map<string, WalkSetup | false>();
+  const setUp = (bounds: RaisedBounds): WalkSetup | false =>
+    cached(setups, bounds.key, () => {
+      const { value: ample } = bounds.lower();
+      if (!ample) return false;
+      allowOmittingAddedKeys(ample, model);
+      const values = new Values(protocol.values, protocol.messages);
+      // Messages and actions are compared by identity, so the nodes must use the model that follows their steps.
+      const nodes = nodesOf(model, protocol.processes).map(
+        (one) => new CodeNode(protocol.processes[one.code]!, one, ample, values, rules),
+      );
+      for (const node of nodes) node.keepExactStates();
+      const { maxMatchStates, sequences } = protocol;
+      const sideOf = (machine: Machine, isOneEnough = true) =>
+        new ModelSide(machine, nodes, { isOneEnough, maxMatchStates, sequences, rules });
+      let huge: LargerModels<ModelSide> | undefined;
+      const unbounded = () => {
+        huge ??= new LargerModels(ample, bounds, atLeast(bounds, hugeBounds), sideOf);
+        return huge;
+      };
+      let bounded: ModelSide | undefined;
+      const declared = (): ModelSide => {
+        bounded ??= new ModelSide(createMachine(withoutGhosts(model)), nodes);
+        return bounded;
+      };
+      const lean = withoutGhosts(withoutBounds(ample));
+      return createWalkSetup(
+        protocol,
+        { nodes, model: sideOf(createMachine(lean), false), unbounded, declared, values },
+        {
+          bounds,
+          guessTest: new GuessTest(withoutGhostsIn(source), bounds.sizes, lean, { isStorageOnly: true }),
+          withRoom(failures) {
+            const larger = withMargins(bounds, failures);
+            return (larger.key !== bounds.key && setUp(larger)) || undefined;
+          },
+        },
+      );
+    });
+  // If the model rejects larger bounds, keep its own.
+  return (setUp(atLeast(written, ampleBounds)) || setUp(written)) as WalkSetup;
+}
+
+/** Without `grow`, a type that no growing parameter sizes gets room for more values, once. */
+function withMargins(bounds: RaisedBounds, failures: readonly Failure[]): RaisedBounds {
+  const larger = bounds.fork();
+  for (const { type, end } of failures.map((failure) => new OutOfBounds(failure))) {
+    if (!type || type.kind === "symmetric" || bounds.sizing(type, end).length > 0 || larger.isResized(type, end))
+      continue;
+    larger.resize({ type, end }, Math.max(ampleBounds, type.kind === "int" ? type.high - type.low : 0));
+  }
+  return larger;
+}
+
+const withoutGhostsIn = (source: ModelSource): ModelSource => ({
+  ...source,
+  written: withoutGhosts(withoutBounds(source.written)),
+  lower(raised, resizing) {
+    const { value, diagnostics } = source.lower(raised, resizing);
+    return { value: value && withoutGhosts(withoutBounds(value)), diagnostics };
+  },
+});

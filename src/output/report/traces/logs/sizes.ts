@@ -1,0 +1,64 @@
+/** Reports the sizes with which a log of either format was checked, and the arguments that it leaves open. */
+import { BoundNames, conjunctsOf } from "../../../../language/ir/index.ts";
+import type { Conformance, ReplayFindings } from "../../../../traces/logs/index.ts";
+import { guessNote } from "../../verdict/guessed-sizes.ts";
+
+type FittedModel = Conformance["fitted"];
+
+const guessOf = ({ bounds, lifted, widened }: FittedModel): readonly string[] | undefined =>
+  lifted.length + widened.length > 0 ? bounds.guessed : undefined;
+
+/** Notes on how the model was enlarged. */
+export function fittingNotes(fitted: FittedModel): readonly string[] {
+  const { lifted, widened } = fitted;
+  const notes: string[] = [];
+  if (lifted.length > 0)
+    notes.push(
+      `bounds raised to fit this log: ${lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
+    );
+  if (widened.length > 0) notes.push(`types widened to fit this log: ${widened.join(", ")}`);
+  const guessed = guessOf(fitted);
+  return guessed ? [...notes, guessNote(guessed, widened)] : notes;
+}
+
+/** The parameters that the user has set, and that limit a `bound`, a constraint or a network. */
+function setSearchLimits({ given, bounds: { source } }: FittedModel): readonly string[] {
+  if (given.length === 0) return [];
+  const { actions, constraints, networks } = source.written;
+  const names = new BoundNames(source.written);
+  const limits = [
+    ...[...actions.map(({ bound }) => bound), ...constraints]
+      .flatMap(conjunctsOf)
+      .map((one) => names.ofExpression(one)),
+    ...networks.map((network) => names.ofNetwork(network)),
+  ].flatMap(({ settings }) => settings.map(({ name }) => name));
+  return given.filter((name) => limits.includes(name) && !source.grow?.includes(name));
+}
+
+/** Notes on what a pass leaves open. */
+export function openValueNotes(
+  fitted: FittedModel,
+  { omittedArguments, isGuessUntested }: ReplayFindings,
+): readonly string[] {
+  const notes: string[] = [];
+  const limits = setSearchLimits(fitted);
+  if (limits.length > 0)
+    notes.push(
+      `not enforced, because search limits are off: ${limits.join(", ")} as a \`bound\`, constraint or capacity`,
+    );
+  if (omittedArguments.length > 0) notes.push(`arguments that no event supplied: ${omittedArguments.join(", ")}`);
+  if (isGuessUntested) notes.push("the log is too long to test whether it also conforms with smaller sizes");
+  return notes;
+}
+
+export function sizesJson(fitted: FittedModel, { omittedArguments }: ReplayFindings) {
+  const { lifted, widened, bounds } = fitted;
+  const [{ grow }, guessedGrow] = [bounds.source, guessOf(fitted)];
+  return {
+    lifted,
+    ...(widened.length > 0 && { widened }),
+    ...(grow && { grow }),
+    ...(guessedGrow && { guessedGrow }),
+    ...(omittedArguments.length > 0 && { omittedArguments }),
+  };
+}

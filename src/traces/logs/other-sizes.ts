@@ -1,0 +1,96 @@
+/** Repeats a rejected search with other sizes, because the rejection may be due to those that the fitter chose. */
+import { type Action, allCodeIn } from "../../language/ir/index.ts";
+import { wideReading } from "./legacy/readings.ts";
+import type { FittedModel } from "./model/fitted-model.ts";
+import { NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
+import { doubled, type RaisedBounds } from "./model/raised-bounds.ts";
+import { BetterSizes, Refitter } from "./refitter.ts";
+import type { BlockedEvent } from "./rejection.ts";
+import type { SearchResult } from "./search.ts";
+import { countedDimensions, dimensionKey, dimensionText, leastValue, variesWith } from "./sizes/dimensions.ts";
+import { fixedLimitText, quoted } from "./sizes/sized-types.ts";
+import { TooFewMembers } from "./values.ts";
+
+/** A rejected search, and the means to repeat it with another model. */
+export interface RejectedSearch {
+  readonly fitted: FittedModel;
+  readonly result: SearchResult;
+  searchWith(fitted: FittedModel, genuineErrors: ReadonlySet<string>): SearchResult;
+}
+
+const maxRefits = 64;
+
+/** The number of events that a search has explained. It is infinite for an accepted one. */
+export const progressOf = (result: SearchResult | undefined): number =>
+  result?.verdict === "accepted" ? Infinity : (result?.furthest?.explained ?? -1);
+
+/** Repeats a search, and lets `bounds` grow as it needs. Undefined if the model cannot be fitted. */
+export function repeatWith({ fitted, searchWith }: RejectedSearch, bounds: RaisedBounds): SearchResult | undefined {
+  const refitter = new Refitter({ bounds });
+  for (let round = 0; round < maxRefits; round++) {
+    const other = fitted.withBounds(bounds);
+    try {
+      return other && searchWith(other, refitter.genuineErrors);
+    } catch (problem) {
+      if (problem instanceof NoInitialState || (problem instanceof TooFewMembers && refitter.isFixed(problem))) break;
+      if (!(problem instanceof OutOfBounds || problem instanceof TooFewMembers)) throw problem;
+      refitter.refit(problem);
+    }
+  }
+  return undefined;
+}
+
+/** Throws `BetterSizes` if allowed sizes avoid the rejection. Returns a reason if only another guess would. */
+export function doubtAboutSizes(search: RejectedSearch, blocked: readonly BlockedEvent[]): string | undefined {
+  const { bounds } = search.fitted;
+  if (bounds.source.grow) tryLargerGuards(search, blocked);
+  const steps = blocked.flatMap(({ refusals, mismatches }) => [...refusals, ...mismatches.flatMap((one) => one.steps)]);
+  const least = tryLeastSizes(
+    search,
+    steps.map(({ label }) => label.action),
+  );
+  const wide = least === undefined && wideReading(bounds.source, bounds.sizes.resized);
+  if (!wide || repeatWith(search, bounds.fork({ isWide: true }))?.verdict !== "accepted") return least;
+  return fixedLimitText(quoted(wide.cause.declaration));
+}
+
+/** A listed parameter may also be too small for a guard, in which case no value overflows. */
+function tryLargerGuards(search: RejectedSearch, blocked: readonly BlockedEvent[]): void {
+  const { bounds } = search.fitted;
+  for (const { formula, values, span } of blocked.flatMap(({ refusals }) => refusals))
+    for (const bound of bounds.sizes.frozen ? [] : bounds.all) {
+      if (!allCodeIn(formula).some((code) => variesWith(bounds.source, code, bound))) continue;
+      const larger = bounds.fork();
+      const numbers = values.flatMap(({ value }) => (typeof value === "number" ? value : []));
+      let to = doubled(bound.to);
+      while (to <= Math.max(...numbers)) to *= 2;
+      larger.change(bound, to);
+      if (progressOf(repeatWith(search, larger)) > progressOf(search.result)) throw new BetterSizes(larger.sizes, span);
+    }
+}
+
+/** Doubling invents values, which a loop or a quantifier in one of the actions sees. */
+function tryLeastSizes(search: RejectedSearch, actions: readonly Action[]): string | undefined {
+  let { bounds } = search.fitted;
+  const { source, sizes } = bounds;
+  if (sizes.frozen) return undefined;
+  const guessed: string[] = [];
+  for (const dimension of countedDimensions(source, sizes, actions)) {
+    const before = bounds;
+    let isAccepted = false;
+    const least = leastValue(dimension.from, dimension.to, (value) => {
+      const smaller = before.fork({ frozen: [...(before.sizes.frozen ?? []), dimensionKey(dimension)] });
+      smaller.change(dimension, value);
+      const progress = progressOf(repeatWith(search, smaller));
+      // A search that ends elsewhere than the first has probably run out of room.
+      if (progress !== Infinity && (isAccepted || progress !== progressOf(search.result))) return false;
+      [bounds, isAccepted] = [smaller, progress === Infinity];
+      return true;
+    });
+    if ("name" in dimension && !source.grow && least < dimension.to) guessed.push(dimensionText(dimension, least));
+    if (!isAccepted) continue;
+    if (guessed.length === 0) throw new BetterSizes(bounds.sizes, actions[0]!.span);
+    return `the log conforms with ${guessed.join(" and ")}, but not with the size that was guessed; set the real value, or list the parameter in \`grow\``;
+  }
+  return undefined;
+}

@@ -1,0 +1,15 @@
+/** Checks that the `grow` in the header of a recorded log still applies. */
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { createSession } from "../e2e/docs/session.ts";
+
+it("reads a log in the format lockstep/2", async () => {
+  const session = createSession(200);
+  const files = ["counter.spec", "2.jsonl"];
+  for (const name of files)
+    session.files.set(name, readFileSync(`test/compat/fixtures/next/log-format/${name}`, "utf8"));
+  const { code, text } = await session.run(["conform", ...files, "--strict"]);
+  expect(code, text).toBe(0);
+  expect(text).toContain("MaxCount");
+  expect(text).not.toContain("guessed");
+});

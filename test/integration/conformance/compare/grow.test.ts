@@ -1,0 +1,76 @@
+/** Tests that `compare`, `simulate` and `explore` apply the same rule to code that exceeds the sizes of its model. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { explore, lockstep, simulate } from "lockstep";
+import { afterAll, describe, expect, it } from "vitest";
+
+const home = mkdtempSync(path.join(tmpdir(), "lockstep-grow-"));
+afterAll(() => rmSync(home, { recursive: true }));
+
+let models = 0;
+function modelWith(limit: string): string {
+  const file = path.join(home, `${++models}.spec`);
+  const text = `model Desk
+param Size = 2
+type Seat = 1..Size
+process Clerk as clerk {
+  volatile n: 0..Size = 0
+  action add ${limit} { n += 1 }
+}
+terminal when True`;
+  writeFileSync(file, text);
+  return file;
+}
+
+/** The code counts to `most`. */
+const protocolOf = (model: string, most: number, grow?: readonly string[]) => ({
+  model,
+  grow,
+  processes: {
+    Clerk: {
+      recover: () => ({ n: 0 }),
+      step: ({ n }, { type }) => (type === "add" && n < most ? { state: { n: n + 1 } } : undefined),
+    },
+  },
+});
+
+const commands: Record<string, (...given: Parameters<typeof protocolOf>) => Promise<unknown>> = {
+  compare: (...given) => lockstep(protocolOf(...given), {}, { strict: true }),
+  simulate: (...given) => simulate(protocolOf(...given), { seeds: 2, strict: true }),
+  explore: (model, most, grow) =>
+    explore({
+      stores: { db: new Map([["n", 0]]) },
+      nodes: {
+        async clerk({ db }) {
+          for (let n = 1; n <= most; n++) await db.set("n", n);
+        },
+      },
+      as: ({ db }) => ({ clerk: { n: db.get("n") } }),
+      ...{ model, grow, strict: true },
+    }),
+};
+
+describe.each(Object.entries(commands))("%s", (name, run) => {
+  it("lets only a listed parameter grow", async () => {
+    const model = modelWith("bound n < Size");
+    await run(model, 3, ["Size"]);
+    await run(model, 2, []);
+    await expect(run(model, 3, [])).rejects.toThrow(/✗.*`0..Size` \(line 5\)\s+is\s+a\s+rule/s);
+    await expect(run(model, 3, ["Sise"])).rejects.toThrow("did you mean");
+  });
+
+  it("does not pass code that ignores a guard on the size of a type", async () => {
+    const model = modelWith("when n < len(Seat)");
+    await run(model, 2);
+    await expect(run(model, 3)).rejects.toThrow(name === "compare" ? "✗" : "passes only because Size grew");
+  });
+});
+
+it("applies a bundled `grow` only to the bundled model", async () => {
+  const bundled = protocolOf("models/raft.spec", 3, ["MaxTerm"]);
+  const adapted = { ...bundled, model: modelWith("bound n < Size"), [Symbol.for("lockstep.bundledProtocol")]: bundled };
+  expect((await lockstep(adapted)).cut).toBeGreaterThan(0);
+  await simulate(adapted, { seeds: 1 });
+  await expect(lockstep({ ...adapted, grow: ["MaxTerm"] })).rejects.toThrow("no such integer parameter");
+});

@@ -1,0 +1,136 @@
+/** Tests `grow` on logs, the guess that stands in for it, and the maps of a resized model. */
+import { describe, expect, it } from "vitest";
+import { type ConformOptions, conform } from "../../../../src/index.ts";
+import { logOf, runConform } from "../../../unit/traces/logs/command-run.ts";
+
+/** `go 5` stands for the action `go` with the argument `v: 5`. */
+const eventsOf = (log: string) =>
+  log.split(", ").map((line) => {
+    const [action, v] = line.split(" ");
+    return { action, ...(v && { args: { v: Number(v) } }) };
+  });
+const check = (text: string, log: string | readonly object[], options: ConformOptions = {}) =>
+  conform(
+    { file: "m.spec", text: `model M\n${text.replaceAll(" | ", "\n")}` },
+    { lines: typeof log === "string" ? eventsOf(log) : log },
+    { ...options, mapping: { read: (line) => line, repeats: false, ...options.mapping } },
+  );
+
+const counter = "param N = 2 | state n: 0..N = 0 | action go bound n < N { n += 1 }";
+const tasks = `param N = 2 | type Task = 1..N | state done: Set<Task> = {} | action go(v in Task) { insert v into done }
+  action end when forall t in Task: t in done { } | action wait when exists t in Task: t notin done { }`;
+
+describe("with `grow`", () => {
+  it.each([
+    ["0..N", counter, "go, go, go"],
+    ["1..N", "param N = 2 | action go(v in 1..N) { }", "go 9"],
+    ["1..N", tasks, "go 9"],
+    ["0..Top", "param N = 2 | param Top = N + 0 | state n: 0..Top = 0 | action go { n += 3 }", "go"],
+    ["Seq<Bool, N>", "param N = 1 | state s: Seq<Bool, N> = [] | action go { append True to s }", "go, go"],
+    ["u[1..N]", "param N = 1 | type U = symmetric u[1..N] | action go(v in U) { }", "go 7, go 8"],
+  ])("`%s` grows if it is listed, and is a rule otherwise", async (type, text, log) => {
+    expect((await check(text, log, { grow: ["N"], strict: true })).report).toBe("");
+    const { verdict, report } = await check(text, log, { mapping: { grow: [] } });
+    expect(report.replace(/\s+/g, " ").replace(/ \(line \d+\)/g, "")).toContain(`${type}\` is a rule`);
+    expect(verdict).toBe("rejected");
+  });
+
+  it.each([
+    ["a literal type", "param N = 2 | state n: 0..100 = 0 | action go { n += 60 }", "go, go", "rejected"],
+    ["a guard that names the parameter", counter.replace("bound", "when"), "go, go, go, go, go", "accepted"],
+    ["an exact size", tasks, "go 1, go 2, go 3, end", "accepted"],
+    ["a log that fits no size", tasks, "go 1, go 3, end", "rejected"],
+  ])("decides %s", async (_, text, log, verdict) => {
+    expect(await check(text, log, { grow: ["N"], strict: true })).toMatchObject({ verdict });
+  });
+
+  it("starts at the set value", async () => {
+    const options = { grow: ["N"], set: { N: 3 }, strict: true };
+    expect((await check(tasks, "go 1, go 2, end", options)).verdict).toBe("rejected");
+    expect((await check(tasks, "go 9", options)).verdict).toBe("accepted");
+  });
+
+  it("refuses an unknown name, a number of processes and a conflict with `bounds`", async () => {
+    await expect(check(counter, "go", { grow: ["Max"] })).rejects.toThrow("no such integer parameter");
+    await expect(check(`${counter} | process P as p[1..N] { }`, "go", { grow: ["N"] })).rejects.toThrow("cannot grow");
+    await expect(check(counter, "go", { mapping: { grow: [], bounds: { N: 9 } } })).rejects.toThrow("does not list");
+  });
+
+  it.each([
+    // No step reads `n`, so only the replay finds the error.
+    ["[]", [], 14],
+    ["[]", ["--grow", "N"], 0],
+    ['["N"]', ["--grow", ""], 14],
+  ])("takes the header's %s unless there is a flag: %j", async (grow, flags, code) => {
+    const events = eventsOf("go, go, go").map((event) => ({ node: "app", ...event }));
+    const log = logOf("M", ["app"], events).replace('"lockstep/1"', `"lockstep/2","grow":${grow}`);
+    expect(await runConform(`model M\n${counter.replaceAll(" | ", "\n")}`, log, flags)).toMatchObject({
+      code,
+      text: expect.stringContaining(code ? "is a rule" : "N 2 → 4"),
+    });
+  });
+});
+
+describe("without `grow`", () => {
+  const pool = "param N = 2 | state idle: Set<C> = C | action go(v in C) when v in idle { remove v from idle }";
+
+  it("gives the declaration that matches the guess", async () => {
+    expect(await check(counter, "go, go, go")).toMatchObject({ guessedGrow: ["N"], report: "" });
+  });
+
+  it.each([
+    ["a pool of numbers", `type C = 1..N | ${pool}`, "go 1, go 2", "go 1, go 2, go 3", {}],
+    ["a pool of ids", `type C = symmetric c[1..N] | ${pool}`, "go 1, go 2", "go 1, go 2, go 3", {}],
+    ["an invented id", tasks, "go 3, go 2, wait", "go 1, go 2, go 3, wait", {}],
+    ["a set value", counter, "go, go, go", "go, go, go, go", { N: 3 }],
+  ])("warns about %s only if the log depends on it", async (_, text, right, wrong, set) => {
+    expect((await check(text, right, { set, strict: true })).report).toBe("");
+    expect(await check(text, wrong, { set })).toMatchObject({
+      verdict: "accepted",
+      warnings: [{ rule: "widened-type" }],
+    });
+  });
+
+  it("is undecided if the log conforms with a smaller size", async () => {
+    expect((await check(tasks, "go 1, go 2, go 3, end")).undecided[0]!.reason).toContain("conforms with N = 3");
+  });
+
+  it("does not enlarge the range of a choice for a counter that ends at the same number", async () => {
+    const text = `type W = 1..2 | state n: 0..2 = 0 | state ready: Set<W> = {} | action tick { n += 1 }
+      action go(v in W) { insert v into ready } | action end when n > 0 and forall w in W: w in ready { }`;
+    expect((await check(text, "tick, tick, tick, go 1, go 2, end", { strict: true })).report).toBe("");
+  });
+
+  describe.each([1, 70_000, 5_000_000_000])("a map whose keys are %i apart", (distance) => {
+    it.each([
+      ["{ k: False for k in 1..2 }", 0],
+      ["blank", 0],
+      ["{ [1]: True, [2]: False }", 1],
+    ])("starts as %s", async (initial, warned) => {
+      const text = `define blank = { k: False for k in 1..2 } | state n: 1..2 = 2
+        state a: Map<1..2, Bool> = ${initial} | state b: Map<1..2, Bool> = ${initial}
+        action next { n += ${distance} } | action mark when not a[n] { a[n] := True }
+        action undo { a[n] := False } | action same when a = b { }`;
+      const { report, warnings = [] } = await check(text, "next, mark, undo, same, next, mark");
+      expect([report, warnings.length]).toEqual(["", warned]);
+      for (const wrong of ["next, mark, mark", "next, mark, same"])
+        expect((await check(text, wrong)).verdict).toBe("rejected");
+    });
+  });
+
+  it("gives the keys that a logged map omits the initial values of its own variable", async () => {
+    const text = `type K = 1..2 | type T = Map<K, 0..9> | state n: K = 2
+      state a: T = { k: 0 for k in K } | state b: T = { k: 1 for k in K } | action go { n += 1; a[n] := 5 }`;
+    const set = { a: { 1: 0, 2: 0, 3: 5 }, b: { 1: 1, 2: 1 } };
+    expect((await check(text, [{ action: "go", set }], { strict: true })).report).toBe("");
+  });
+});
+
+it("names the arguments that no event supplied", async () => {
+  const text = "action go(v in 1..2, w in 1..2) { } | action stop(v in 1..2) { } | action never(v in 1..2) { }";
+  expect((await check(text, "go, go 1, stop 2")).omittedArguments).toEqual(["go(w)"]);
+  const log = logOf("M", ["app"], [{ node: "app", action: "go" }], { args: false });
+  expect((await runConform(`model M\n${text.replaceAll(" | ", "\n")}`, log)).text).toContain(
+    "no event supplied: go(v, w)",
+  );
+});
