@@ -26,6 +26,8 @@ export default {
   model: "lock.spec",
   /** The code for each process type. The model runs the types without code, here the clients. */
   processes: { Server: server },
+  /** The parameters that only keep the model small, and may grow to fit a run. Every other number is a rule. */
+  grow: [],
   /** A warning fails the check. */
   strict: true,
 

@@ -29,6 +29,7 @@ const inputs = ({ name, parameters }: NodeContext) => [
 
 const chainReplication: Protocol = {
   model: { ...ChainReplication, config: "small" },
+  grow: ["Updates", "Epochs", "Incarnations"],
   strict: true,
   partialDesign: true,
   dataVersion: 2,

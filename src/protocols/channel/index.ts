@@ -73,6 +73,7 @@ function twoAtOnce(states: States): boolean {
 
 const channel: Protocol = {
   model: "models/channel.spec",
+  grow: ["Values", "InFlight", "MaxPosts", "MaxNonce"],
   strict: true,
   partialDesign: true,
   dataVersion: 2,

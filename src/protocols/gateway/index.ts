@@ -92,6 +92,7 @@ const balancing = (Policy: string, set: object) => ({
 
 const protocol: Protocol = {
   model: { ...Gateway, config: "small" },
+  grow: ["Users", "Sessions", "MaxSequence", "InFlight", "MaxId"],
   strict: true,
   partialDesign: true,
   dataVersion: 2,

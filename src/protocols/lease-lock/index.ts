@@ -55,6 +55,7 @@ function timing() {
 
 const leaseLock: Protocol = {
   model: LeaseLock,
+  grow: ["Pauses", "InFlight", "MaxAsks"],
   strict: true,
   partialDesign: true,
   set: { Lease: 2, Margin: 1, InFlight: 1, "drift.total": 0, "crash.total": 0 },

@@ -36,6 +36,7 @@ const goal: Goal = {
 
 const multiPaxos: Protocol = {
   model: MultiPaxosService,
+  grow: ["Slots", "Rounds", "Commands", "News"],
   strict: true,
   partialDesign: true,
   dataVersion: 2,

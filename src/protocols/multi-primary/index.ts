@@ -35,6 +35,7 @@ const inputs = ({ name, peers, parameters }: NodeContext) => [
 
 const multiPrimary: Protocol = {
   model: { ...MultiPrimary, config: "small" },
+  grow: ["Writes", "InFlight"],
   strict: true,
   partialDesign: true,
   dataVersion: 2,

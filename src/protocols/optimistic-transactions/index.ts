@@ -68,6 +68,7 @@ const oneTransactionOnly = ["SerialExecution"];
 
 const optimisticTransactions: Protocol = {
   model: { ...ShardedTransactions, config: "small" },
+  grow: ["Attempts", "Conditions"],
   strict: true,
   partialDesign: true,
   sequences: [["transact:", "begin", "read"]],

@@ -54,6 +54,7 @@ const properties = () => {
 
 const paxos: Protocol = {
   model: Paxos,
+  grow: ["Values", "Rounds"],
   strict: true,
   partialDesign: true,
   /**

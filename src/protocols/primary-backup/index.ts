@@ -41,6 +41,7 @@ const failoverAfter =
 
 const primaryBackup: Protocol = {
   model: { ...PrimaryBackup, config: "small" },
+  grow: ["Requests", "Versions"],
   strict: true,
   partialDesign: true,
   dataVersion: 2,

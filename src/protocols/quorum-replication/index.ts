@@ -62,6 +62,7 @@ function confirmationsAreCurrent(states: ReadonlyMap<string, Partial<State>>): s
 
 const quorumReplication: Protocol = {
   model: { ...QuorumReplication, config: "small" },
+  grow: ["Values", "Operations", "InFlight", "Changes"],
   strict: true,
   partialDesign: true,
   dataVersion: 2,

@@ -22,6 +22,7 @@ const inputs = (me: ServerMe) => [...usualInputs(me), { type: "takeSnapshot", fr
 const raftCompaction: Protocol = {
   ...raft,
   model: "models/raft-compaction.spec",
+  grow: ["MaxTerm", "MaxLog", "MaxElections", "InFlight"],
   strict: true,
   partialDesign: true,
   /** Keeps three servers, which is the minimum for one to lag behind the committed entries. */

@@ -17,6 +17,7 @@ import { workload } from "./workload.ts";
 
 const raft: Protocol = {
   model: { ...Raft, config: "small" },
+  grow: ["MaxTerm", "MaxLog", "Values", "MaxElections", "InFlight"],
   strict: true,
   partialDesign: true,
   dataVersion: 2,

@@ -18,6 +18,7 @@ const saga: Protocol = {
     ["retry:", "compensate"],
     ["deadline:", "abortSaga", "endCompensation"],
   ],
+  grow: ["InFlight"],
   strict: true,
   partialDesign: true,
   searches: {

@@ -68,6 +68,7 @@ const whileOpen =
 
 const stream: Protocol = {
   model: Stream,
+  grow: ["Events", "Windows", "WindowSize", "MaxValue", "MaxAttempt", "InFlight", "Merges", "Timeouts"],
   strict: true,
   partialDesign: true,
   dataVersion: 2,

@@ -27,6 +27,7 @@ const threePhaseCommit: Protocol = {
   model: ThreePhase,
   // A site may abort because of a failure before it records that failure.
   sequences: [["notice:", "abort", "notice"]],
+  grow: [],
   strict: true,
   partialDesign: true,
   searches: {

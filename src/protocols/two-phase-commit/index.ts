@@ -10,6 +10,7 @@ import { timing, waits } from "./timing.ts";
 
 const twoPhaseCommit: Protocol = {
   model: TwoPhase,
+  grow: [],
   strict: true,
   partialDesign: true,
   config: "recovers",

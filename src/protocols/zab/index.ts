@@ -25,6 +25,7 @@ const command = (n: number): Command => ({
 
 const zab: Protocol = {
   model: Zab,
+  grow: ["MaxLog", "Values", "InFlight", "MaxElections", "MaxGivingUp"],
   strict: true,
   partialDesign: true,
   dataVersion: 2,
