@@ -8,6 +8,7 @@ import { doubtAboutSizes, progressOf, type RejectedSearch, repeatWith } from "./
 import type { LogSearch } from "./prepare-search.ts";
 import type { BlockedEvent, Rejection } from "./rejection.ts";
 import { typesOfVariables } from "./sizes/sized-types.ts";
+import { TooFewMembers } from "./values.ts";
 
 type Limit = Type | Expr | Doubt;
 
@@ -58,10 +59,18 @@ function exhaustedChoice(search: RejectedSearch & Pick<LogSearch, "machine">): E
       ...withWidenedChoices(one, one, ({ span }) => places.includes(placeKey(span))),
       firstTypeOf: typesOfVariables(search.fitted.whole),
     });
-    const searchWith: RejectedSearch["searchWith"] = (fitted, errors) =>
-      search.searchWith({ ...fitted, whole: extended(fitted.whole), lean: extended(fitted.lean) }, errors);
+    let lacksMembers = false;
+    const searchWith: RejectedSearch["searchWith"] = (fitted, errors) => {
+      try {
+        return search.searchWith({ ...fitted, whole: extended(fitted.whole), lean: extended(fitted.lean) }, errors);
+      } catch (problem) {
+        lacksMembers = problem instanceof TooFewMembers;
+        throw problem;
+      }
+    };
     const wider = repeatWith({ ...search, searchWith }, search.fitted.bounds.fork({ isStorageOnly: true }));
-    return progressOf(wider) > progressOf(search.result);
+    // A search that runs out of members has read an id that the first one did not reach.
+    return wider ? progressOf(wider) > progressOf(search.result) : lacksMembers;
   };
   // The matcher derives some parameters from messages by enumeration, before the solver sees them.
   const isSolved = observed.reportsAllLimits && model.messages.length === 0;

@@ -89,7 +89,7 @@ describe("conform", () => {
   ])("fits %s, and rejects a wrong event after them", { tags: "slow" }, async (_, body, events, wrong) => {
     const [good, bad] = [await conform(modelOf(body), events), await conform(modelOf(body), [...events, wrong])];
     expect(good.code, good.text).toBe(0);
-    expect(good.text).not.toContain("Count");
+    expect(good.text).not.toMatch(/Count \d+ →/);
     expect([bad.code, bad.result.explained], bad.text).toEqual([12, events.length]);
   });
 
