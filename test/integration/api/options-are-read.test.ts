@@ -31,6 +31,7 @@ const ofFlags: Receivers = {
   conform: ["apps/cli/commands/conform.ts"],
   history: ["apps/cli/commands/history.ts", "traces/histories/"],
   merge: ["apps/cli/cluster/merge.ts"],
+  new: ["apps/cli/commands/new.ts"],
   types: ["apps/cli/commands/types.ts"],
   worker: ["apps/cli/commands/worker.ts"],
 };

@@ -281,6 +281,7 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
     unseen: noWarnings,
     modes: { "a check": { lines: [`code examples/vote --model examples/vote/vote.spec ${codeNames}`] } },
   },
+  new: { values: { model: "plain.spec" }, modes: { "a system": { lines: ["new system fresh"] } } },
   types: {
     values: { set: "Missing=1", out: "out.ts" },
     modes: { code: { lines: [`types ${dial}`] }, "--mapping": { lines: [`types ${dial} --mapping`] } },

@@ -47,6 +47,7 @@ const sharedValues: CommandCases["values"] = {
   "max-memory": "64MiB",
   workers: "2",
   seed: "7",
+  grow: "Missing",
   // An invalid address gets an error wherever the queue would be used.
   queue: "invalid://",
 };
