@@ -103,7 +103,7 @@ export {
 export { cardinality, hasInterchangeable, innerTypesOf, maxTicks } from "./model/type-facts.ts";
 export { valuesOf } from "./model/type-values.ts";
 export * from "./model/types.ts";
-export { isUniformMap } from "./model/uniform-maps.ts";
+export { isUniformMap, rangesOverKeys } from "./model/uniform-maps.ts";
 export type { LoweringListener } from "./names/listener.ts";
 export { type End, placeKey, type Resizing } from "./names/resizing.ts";
 export {

@@ -1,5 +1,7 @@
 /** Repeats a rejected search with other sizes, because the rejection may be due to those that the fitter chose. */
+
 import { type Action, allCodeIn } from "../../language/ir/index.ts";
+import { shortenedIn, shortenedText } from "./legacy/huge-types.ts";
 import { wideReading } from "./legacy/readings.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import { NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
@@ -43,6 +45,8 @@ export function repeatWith({ fitted, searchWith }: RejectedSearch, bounds: Raise
 /** Throws `BetterSizes` if allowed sizes avoid the rejection. Returns a reason if only another guess would. */
 export function doubtAboutSizes(search: RejectedSearch, blocked: readonly BlockedEvent[]): string | undefined {
   const { bounds } = search.fitted;
+  const shortened = bounds.sizes.resized.length > 0 && shortenedIn(search.fitted.whole.actions);
+  if (shortened) return shortenedText(shortened);
   if (bounds.source.grow) tryLargerGuards(search, blocked);
   const steps = blocked.flatMap(({ refusals, mismatches }) => [...refusals, ...mismatches.flatMap((one) => one.steps)]);
   const least = tryLeastSizes(

@@ -1,7 +1,7 @@
 /** Symbolic values: ordinary values in which some integers are linear terms over unknowns. */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { cached } from "../../../base/support/index.ts";
-import { CaseValue, MapOrBag, mapValue, type Value } from "../values/values.ts";
+import { CaseValue, equal, MapOrBag, mapValue, type Value } from "../values/values.ts";
 
 /** Thrown if symbolic execution meets an operation that it cannot represent. Nothing is known about that path. */
 export class Unsupported extends Error {}
@@ -76,7 +76,9 @@ export function mapTerms(value: Value, change: (term: Term) => Term): Value {
   if (value instanceof CaseValue) return new CaseValue(value.tag, value.index, value.arguments.map(inner));
   if (value instanceof MapOrBag) {
     const { kind, entries, rest } = value;
-    return kind === "bag" ? value : mapValue(entries.map(inner), rest && { ...rest, value: inner(rest.value) });
+    if (kind === "bag") return value;
+    const [items, other] = [entries.map(inner), rest && inner(rest.value)];
+    return mapValue(items, rest && !equal(other!, rest.value) ? { keys: rest.keys, value: other! } : rest);
   }
   const isCollection = List.isList(value) || ImmutableSet.isSet(value) || ImmutableMap.isMap(value);
   return isCollection ? (value as List<Value>).map(inner) : value;
@@ -92,6 +94,7 @@ const sparseMaps = new WeakMap<MapOrBag, SparseMap>();
 
 export const sparseOf = (map: MapOrBag): SparseMap =>
   cached(sparseMaps, map, () => {
+    if (map.rest?.formula) throw new Unsupported();
     if (map.rest) return { usual: map.rest.value, keys: [...map.entries.keys()] };
     const groups = map.entries.groupBy((item) => item);
     const largest = groups.maxBy(({ size }) => size)!;

@@ -2,6 +2,7 @@
  * Tests the guess of what may grow, by replaying a run in the other instances that the author may have meant. If one of
  * them refuses the run, the pass depends on the guess. This is a test, not a proof, and it never makes a run pass.
  */
+
 import { positionAt, type Span } from "../../../base/source/index.ts";
 import { cached, shorten } from "../../../base/support/index.ts";
 import { isEvaluatorLimit, type State } from "../../../checker/interpreter/index.ts";
@@ -19,6 +20,7 @@ import { isSizedBy, quoted, sizedTypesIn, storedTypesOf } from "../sizes/sized-t
 import { instanceOf, type ModelSource, type ResizedLimit, type Sizes } from "../witness/instance.ts";
 import { isStop, type ReplayStop } from "../witness/replayer.ts";
 import type { WitnessMove, WitnessStart } from "../witness/witness.ts";
+import { shortenedIn, shortenedText } from "./huge-types.ts";
 import { OtherInstance } from "./other-instance.ts";
 import { narrowReading, wideReading } from "./readings.ts";
 import { withValue } from "./resized-types.ts";
@@ -79,7 +81,7 @@ export class GuessTest {
   readonly #readings: Reading[] = [];
   readonly #written: OtherInstance | undefined;
   readonly #smaller = new Map<string, OtherInstance | false>();
-  #listedKeys: GuessWarning | undefined;
+  #whenOutgrown: GuessWarning | undefined;
 
   /** `grown` is the model in which the run was found. */
   constructor(source: ModelSource, sizes: Sizes, grown: Model, options: GuessOptions = {}) {
@@ -124,9 +126,16 @@ export class GuessTest {
     if (isStorageOnly && this.counted.some((one) => !("name" in one))) add(resized, undefined, explainWide);
     const onListedKeys = (span: Span): void => {
       const reason = `the run exceeds the keys of ${quoted(span)}, which does not say what a larger key of the map starts with`;
-      this.#listedKeys ??= { reason, advice: "write the map as a comprehension over the type of its keys", span };
+      this.#whenOutgrown ??= { reason, advice: "write the map as a comprehension over the type of its keys", span };
     };
     instanceOf(source, sizes, { onListedKeys });
+    const span = shortenedIn(grown.actions);
+    if (span)
+      this.#whenOutgrown ??= {
+        reason: `${shortenedText(span)}, so an action saw only the declared ones`,
+        advice: "give ids a symmetric type",
+        span,
+      };
     const written = instanceOf(source, { raised, resized: [] });
     this.#written = written && new OtherInstance(written);
   }
@@ -184,7 +193,7 @@ export class GuessTest {
     line: number | undefined,
   ): Trial {
     const written = ofWritten && !isStop(ofWritten) ? ofWritten : undefined;
-    let warning = written ? undefined : this.#listedKeys;
+    let warning = written ? undefined : this.#whenOutgrown;
     const states = results.map((result, at) => {
       if (!result || !isStop(result)) return result;
       const assumption = this.#readings[at]!.explain(result, !written);

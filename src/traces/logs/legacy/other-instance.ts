@@ -25,7 +25,9 @@ function agree(one: Value, other: Value): boolean {
   const { kind, entries, rest } = other as MapValue;
   return (
     kind === "map" &&
-    (one as MapValue).entries.every((item, key) => agree(item, entries.get(key) ?? rest?.value ?? item))
+    (one as MapValue).entries.every((item, key) =>
+      agree(item, entries.get(key) ?? (rest && !rest.formula ? rest.value : item)),
+    )
   );
 }
 

@@ -19,6 +19,7 @@ import {
 } from "../../../language/ir/index.ts";
 import { type Declaration, nodesIn, readSettings, type Setting, type Unit } from "../../../language/syntax/index.ts";
 import type { OpenModel } from "../../matching/index.ts";
+import { refutableProperties, shortenedProperties, withHugeTypes } from "../legacy/huge-types.ts";
 import { allLoggedVariables, isAlwaysLogged, observesResets } from "../log/logged.ts";
 import type { Survey } from "../log/survey.ts";
 import { growProblem } from "../sizes/grow.ts";
@@ -96,13 +97,10 @@ export function fitterOf(request: FitRequest, survey: Survey): Phase<ModelFitter
     const hint = "the log's header has this list; `--grow` or the mapping's `grow` replaces it";
     return { diagnostics: [{ rule: "trace-header", message: problem, hint }] };
   }
-  const bounds = new RaisedBounds(
-    { unit, written, grow, lower: lowerWith },
-    {
-      raised: new Set([...raised].filter((name) => grow || !set.has(name))),
-      limiting: new Set([...limiting].filter((name) => !(name in survey.header.constants))),
-    },
-  );
+  const bounds = new RaisedBounds(withHugeTypes({ unit, written, grow, lower: lowerWith }), {
+    raised: new Set([...raised].filter((name) => grow || !set.has(name))),
+    limiting: new Set([...limiting].filter((name) => !(name in survey.header.constants))),
+  });
   for (const [name, value] of starts) if (limiting.has(name)) bounds.set(name, value);
   return { value: new ModelFitter(request, bounds, declaredFaults), diagnostics: [] };
 }
@@ -195,7 +193,7 @@ export class ModelFitter {
     allowOmittingAddedKeys(value, this.#original);
     const ignored = Object.keys(this.#request.mapping.properties ?? {});
     const { evaluated, unevaluated } = logProperties(value, ignored);
-    const whole = bounds.applyTo({ ...value, properties: evaluated });
+    const whole = bounds.applyTo({ ...value, properties: refutableProperties(evaluated) });
     const declaredFaults = this.#declaredFaults;
     const budgets = new Map(declaredFaults.map(({ kind, total }) => [kind, total]));
     return {
@@ -203,7 +201,7 @@ export class ModelFitter {
         whole,
         lean: leanModel(whole, this.#logged),
         unevaluated,
-        weakened: weakenedProperties(whole),
+        weakened: [...weakenedProperties(whole), ...shortenedProperties(evaluated)],
         declaredFaults,
         budgets,
         bounds,
@@ -213,7 +211,7 @@ export class ModelFitter {
         lifted,
         widened,
         withBounds: (other) => this.build(other).value,
-        propertiesOf: (model) => logProperties(model, ignored).evaluated,
+        propertiesOf: (model) => refutableProperties(logProperties(model, ignored).evaluated),
       },
       diagnostics,
     };

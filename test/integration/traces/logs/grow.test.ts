@@ -118,6 +118,43 @@ describe("without `grow`", () => {
     });
   });
 
+  describe("a map with too many keys to list", () => {
+    const bank = (initial: string, more: string) => `type A = 1..2 | state c: A = 1 | action next { c += 7000001 }
+      state m: Map<A, -9..9> = { a: ${initial} for a in A } | action add(v in -3..3) { m[c] += v } | ${more}`;
+
+    it("may start with values that depend on the key", async () => {
+      const text = bank("a mod 4", "invariant I: m[c] >= 0 | action same when m = { a: a mod 4 for a in A } { }");
+      expect((await check(text, "next, add -2, add 2, same", { strict: true })).report).toBe("");
+      expect((await check(text, "next, add -3")).verdict).toBe("violated");
+      expect((await check(text, "next, add -1, same")).verdict).not.toBe("accepted");
+    });
+
+    it("is not compared with one that has another formula", async () => {
+      const text = bank(
+        "if a = 2 then 1 else 0",
+        "action differ when m != { a: 0 for a in A } { } | action clear { m[2] := 0 }",
+      );
+      expect((await check(text, "next, clear, differ")).verdict).toBe("unknown");
+    });
+
+    it.each([
+      ["invariant I: forall a in A: m[a] >= 0 | action end { }", "unevaluated-property"],
+      ["invariant I: sum(m[a] for a in A) = m[c] | action end { }", "unevaluated-property"],
+      ["action end when forall a in A: m[a] >= 0 { }", "widened-type"],
+    ])("passes `%s` only with a warning", async (more, rule) => {
+      for (const log of ["next, add 1, end", "next, add -1, end"])
+        expect(await check(bank("0", more), log)).toMatchObject({ verdict: "accepted", warnings: [{ rule }] });
+    });
+
+    it("fails only for certain", async () => {
+      const text = bank("0", "invariant I: forall a in A: m[a] >= 0 | action take { m[1] -= 1 }");
+      expect((await check(text, "next, take")).verdict).toBe("violated");
+      expect((await check(bank("0", "action end when exists a in A: m[a] > 0 { }"), "next, add 1, end")).verdict).toBe(
+        "unknown",
+      );
+    });
+  });
+
   it("gives the keys that a logged map omits the initial values of its own variable", async () => {
     const text = `type K = 1..2 | type T = Map<K, 0..9> | state n: K = 2
       state a: T = { k: 0 for k in K } | state b: T = { k: 1 for k in K } | action go { n += 1; a[n] := 5 }`;
