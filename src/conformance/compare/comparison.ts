@@ -7,7 +7,7 @@ import type { Stop } from "../../base/row-search/index.ts";
 import type { Diagnostic } from "../../base/source/index.ts";
 import { createMachine } from "../../checker/interpreter/index.ts";
 import type { Model } from "../../language/ir/index.ts";
-import { type ModelSource, RaisedBounds, withoutGhosts } from "../../traces/logs/index.ts";
+import { type GrowthGuess, type ModelSource, RaisedBounds, withoutGhosts } from "../../traces/logs/index.ts";
 import type { OpenModel, Sequences } from "../../traces/matching/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { ReadingDomain } from "../protocol/runtime/index.ts";
@@ -59,6 +59,8 @@ export interface ComparisonOutcome extends Compared {
   readonly isNarrowed: boolean;
   /** The undeclared matches that the input's name does not imply, as entries of the option `sequences`. */
   readonly sequences: Sequences;
+  /** Set if a step was cut, and not wrong, only because of the guess of what may grow. */
+  readonly guess?: GrowthGuess | undefined;
   /** The values that were tried for the time and for random choices. */
   readonly readings: readonly ReadingDomain[];
   /** Set if a limit stopped a search that was meant to end, and some fields may be the cause. */
@@ -220,6 +222,7 @@ async function compare(
     ...searched,
     ...(growing && "value" in growing && growing.value.length > 0 && { growing: growing.value }),
     isNarrowed,
+    ...(larger?.guess && { guess: larger.guess }),
     sequences: [...side.matcher.sequences].sort().map(([, items]) => items),
     readings: readingDomainsOf(members, nodes),
     merged: mergedStatesOf(nodes),

@@ -1,7 +1,7 @@
 /** Runs one seed of a protocol, either standalone or alongside its model, and shrinks the run if it violates a rule. */
 
 import { type Pausable, runToEnd } from "../../base/row-search/index.ts";
-import type { Conformance } from "../../traces/logs/index.ts";
+import type { Conformance, GrowthGuess } from "../../traces/logs/index.ts";
 import {
   abandonPrograms,
   type DeclinedRequests,
@@ -86,6 +86,7 @@ export interface Attempt
   /** The enabled requests that the code declined, and the inferred matches so far. Only model-driven runs have them. */
   readonly declined?: readonly DeclinedRequests[] | undefined;
   readonly sequences?: Sequences | undefined;
+  readonly guess?: GrowthGuess | undefined;
   /** Describes the run for choosing a sample to validate. Absent for a model-driven run. */
   readonly summary?: () => Omit<Candidate, "seed">;
   /** Set if there is a violation. */
@@ -403,6 +404,7 @@ function attemptOfWalk(play: WalkSetup, seed: number, first: WalkOutcome): Attem
     isActive,
     taken,
     declined,
+    guess: play.bounds.usedGuess,
     sequences,
     operations: 0,
     matchLimit,

@@ -14,6 +14,7 @@ import {
   conform,
   declarationHint,
   defaultLimits,
+  type GrowthGuess,
   looseMatchText,
   refusalLines,
   verdictOf,
@@ -32,6 +33,7 @@ export type TraceVerdict =
       readonly kind: "accepted";
       readonly events: number;
       readonly taken: readonly string[];
+      readonly guess?: GrowthGuess | undefined;
       readonly sequences?: Sequences | undefined;
     }
   /** The model does not allow the event in `line`, or one of its assertions fails there. */
@@ -127,7 +129,13 @@ export class TraceValidator {
     }
     if (result.verdict === "unknown") return { kind: "undecided", reason: result.limits.join("; ") };
     const taken = whole.actions.filter(({ id }) => path.taken.has(id)).map((action) => actionKey(whole, action));
-    return { kind: "accepted", events: survey.events, taken, sequences: conformance.sequences };
+    return {
+      kind: "accepted",
+      events: survey.events,
+      taken,
+      sequences: conformance.sequences,
+      guess: conformance.fitted.bounds.usedGuess,
+    };
   }
 }
 

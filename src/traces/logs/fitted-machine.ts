@@ -87,7 +87,7 @@ export class FittedMachine {
 
   /** The `grow` that matches the guess, if something has grown without one. */
   get guessed(): readonly string[] | undefined {
-    return this.lifted.length + this.widened.length > 0 ? this.#bounds.guessed : undefined;
+    return this.#bounds.usedGuess?.grow;
   }
 
   /** Why the fitted model may accept a run that the model as written is meant to reject. */

@@ -21,7 +21,7 @@ export { splitTemporalProperty, type UnevaluatedProperty } from "./model/log-pro
 export { isIgnored, type LogEvent, loggedNameOf, type Mapping, readMapping, requiresFinish } from "./model/mapping.ts";
 export { withWidenedChoices } from "./model/open-choices.ts";
 export { brokenRuleText, OutOfBounds } from "./model/out-of-bounds.ts";
-export { RaisedBounds } from "./model/raised-bounds.ts";
+export { type GrowthGuess, RaisedBounds } from "./model/raised-bounds.ts";
 export { mappingTypes } from "./model/type-writer.ts";
 export {
   ConversionError,

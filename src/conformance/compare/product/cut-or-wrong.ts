@@ -36,10 +36,13 @@ export function cutOrWrong({ model, unbounded }: Pick<Sides, "model" | "unbounde
     causeOf(reuse ? reuse(first, adoptedBy(first), () => larger.find(ask)) : larger.find(ask)) ??
     // A larger parameter can also disable the step, as in `when forall i in Id: done[i]`.
     (own.key === enlarged.key ? undefined : causeOf(larger.find(ask, own)));
+  if (cause) larger.excuse([...excesses, ...(cutCauses.overflows.get(cause) ?? [])]);
   if (cause || excesses.length === 0) return cause ?? "divergence";
 
   // The step may enumerate up to the limit that it exceeds, as when it appends to a full log and sends `log[1..Most]`.
   const wide = own.fork({ isStorageOnly: false, isWide: true });
   wide.makeRoom(excesses.filter(({ isKey }) => isKey));
-  return causeOf(larger.find(ask, wide)) ? cutCauses.ofEnumeratedType(excesses[0]!.exceeded!) : "divergence";
+  if (!causeOf(larger.find(ask, wide))) return "divergence";
+  larger.excuse(excesses);
+  return cutCauses.ofEnumeratedType(excesses[0]!.exceeded!);
 }

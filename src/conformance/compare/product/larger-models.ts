@@ -4,9 +4,11 @@
  */
 import { cached } from "../../../base/support/index.ts";
 import { createMachine, type Failure, type Machine } from "../../../checker/interpreter/index.ts";
-import type { Model } from "../../../language/ir/index.ts";
+import { type Model, showType, type Type } from "../../../language/ir/index.ts";
 import {
   allowOmittingAddedKeys,
+  type GrowthGuess,
+  OutOfBounds,
   type RaisedBounds,
   typesOfVariables,
   withoutBounds,
@@ -23,6 +25,8 @@ export class LargerModels<Side> {
   readonly own: RaisedBounds;
   /** Larger sizes, which suffice for most steps. */
   readonly enlarged: RaisedBounds;
+  /** For each type that a cut step has exceeded, one such failure. */
+  readonly #excused = new Map<Type, Failure>();
   readonly #model: Model;
   readonly #create: (machine: Machine) => Side;
   readonly #sides = new Map<string, Side | false>();
@@ -44,6 +48,21 @@ export class LargerModels<Side> {
   /** The model with the `enlarged` sizes. */
   get first(): Side {
     return this.#sideOf(this.enlarged) as Side;
+  }
+
+  /** The guess of what may grow, if it has excused a step. */
+  get guess(): GrowthGuess | undefined {
+    const { guessed: grow } = this.own;
+    if (!grow || this.#excused.size === 0) return undefined;
+    const unsized = [...this.#excused].filter(
+      ([type, one]) => this.own.sizing(type, new OutOfBounds(one).end).length === 0,
+    );
+    return { grow, widened: unsized.map(([type]) => showType(type)) };
+  }
+
+  /** Records the values beyond their types in a step that counts as cut. */
+  excuse(failures: readonly Failure[]): void {
+    for (const failure of failures) if (failure.exceeded) this.#excused.set(failure.exceeded, failure);
   }
 
   /** Asks a model with the sizes `start`, and then larger ones for as long as there is no answer and a value overflows. */

@@ -53,6 +53,12 @@ export interface FittedSizes extends Sizes {
   readonly isStorageOnly?: boolean;
 }
 
+/** The `grow` that matches a guess, and the types that grew although no parameter sizes them. */
+export interface GrowthGuess {
+  readonly grow: readonly string[];
+  readonly widened: readonly string[];
+}
+
 export const growingParameters = ({ grow, unit }: Pick<ModelSource, "grow" | "unit">): FittedParameters =>
   grow ? { raised: new Set(grow), limiting: new Set(grow) } : fittedParameters(unit);
 
@@ -108,6 +114,12 @@ export class RaisedBounds {
   /** The `grow` that matches the guess. Undefined if the user has given one. */
   get guessed(): readonly string[] | undefined {
     return this.source.grow ? undefined : this.all.map(({ name }) => name);
+  }
+
+  /** Undefined unless something has grown without `grow`. */
+  get usedGuess(): GrowthGuess | undefined {
+    const { guessed: grow, lifted, widened } = this;
+    return grow && lifted.length + widened.length > 0 ? { grow, widened } : undefined;
   }
 
   /** See `OpenModel`. */

@@ -1,9 +1,13 @@
 /** Tests that `compare`, `simulate` and `explore` apply the same rule to code that exceeds the sizes of its model. */
+
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { explore, lockstep, simulate } from "lockstep";
 import { afterAll, describe, expect, it } from "vitest";
+import { main } from "../../../../src/apps/cli/main.ts";
+import { disk } from "../../../../src/host/host.ts";
+import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-grow-"));
 afterAll(() => rmSync(home, { recursive: true }));
@@ -74,3 +78,23 @@ it("applies a bundled `grow` only to the bundled model", async () => {
   await simulate(adapted, { seeds: 1 });
   await expect(lockstep({ ...adapted, grow: ["MaxTerm"] })).rejects.toThrow("no such integer parameter");
 });
+
+it.each([["compare"], ["simulate", "--seeds", "2"]])(
+  "%s prints the `grow` that matches its guess",
+  async (...command) => {
+    const file = path.join(home, `${command[0]}.mjs`);
+    const clerk =
+      "{ recover: () => ({ n: 0 }), step: ({ n }, { type }) => type === 'add' && n < 3 ? { state: { n: n + 1 } } : undefined }";
+    writeFileSync(
+      file,
+      `export default { model: ${JSON.stringify(modelWith("bound n < Size"))}, processes: { Clerk: ${clerk} } };`,
+    );
+    const printed = async (...flags: string[]) => {
+      const host = Object.assign(createFakeHost(new Map()), disk, { packageFolder: "." });
+      expect(await main([...command, file, "--strict", ...flags], host)).toBe(0);
+      return host.written.map(({ text }) => text).join("");
+    };
+    expect(await printed()).toContain('write `grow: ["Size"]`');
+    expect(await printed("--grow", "Size")).not.toContain("guessed");
+  },
+);

@@ -15,6 +15,7 @@ import { printable } from "../../text/escape.ts";
 import { duration, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
+import { guessNotes } from "../../verdict/guessed-sizes.ts";
 import { quorumFields, quorumNotes } from "../../verdict/inferred-quorums.ts";
 import { compactBoundsText } from "../../verdict/verdict-line.ts";
 import { assumptionFields } from "../code/assumptions.ts";
@@ -170,6 +171,7 @@ function notesOf(result: ComparisonResult): readonly string[] {
     ...growthNotes(statistics),
     ...readingNotes(statistics.readings),
     ...cutNotes(extent),
+    ...guessNotes(statistics.guess && [statistics.guess]),
     ...matchingNotes(statistics),
     ...(statistics.isNarrowed ? ["not compared: states excluded by the definition's `within`"] : []),
     ...(unsent === 0 ? [] : [`not compared: ${crashes}`]),

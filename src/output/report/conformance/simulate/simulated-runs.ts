@@ -6,6 +6,7 @@ import { type Conclusion, conclusionOf, undecidedCheckLines, verdictMark } from 
 import { count, duration, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
+import { guessNotes } from "../../verdict/guessed-sizes.ts";
 import { quorumFields, quorumNotes } from "../../verdict/inferred-quorums.ts";
 import { jsonDocument } from "../../verdict/json.ts";
 import { assumptionFields } from "../code/assumptions.ts";
@@ -75,7 +76,7 @@ export function simulatedRunsContent(runs: SimulatedRuns) {
           `requests were matched exactly only in one further run per seed, which the model drove${result.scope.hasWorkload ? "; the workload's requests were not" : ""}`,
         ]
       : []),
-    ...(failure ? [] : matchingNotes(result)),
+    ...(failure ? [] : [...guessNotes(result.guesses), ...matchingNotes(result)]),
     ...outputNotes(checks),
     ...quorumNotes(model),
     ...(failure && stop ? [`the failing run was not minimized: ${stopText(stop)}`] : []),
