@@ -22,7 +22,7 @@ import { type FittedModel, fitterOf, growthFactor } from "./model/fitted-model.t
 import type { Guessing } from "./model/guesses.ts";
 import { withRetainedMessages } from "./model/lean-model.ts";
 import { actionNamesOf } from "./model/mapping.ts";
-import { NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
+import { breaksDeclaredRule, NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
 import type { RejectedSearch } from "./other-sizes.ts";
 import type { ConformanceOutcome } from "./outcome.ts";
 import { type Claim, PathCheck } from "./path-check.ts";
@@ -86,7 +86,11 @@ function check(request: ConformanceRequest, progress: Progress): ConformanceOutc
     if (nodes.length > 0) return { kind: "refused", diagnostics: [...logErrors.diagnostics, ...nodes] };
     const { genuineErrors } = refitter;
     try {
-      return decide({ request, survey, fitted, genuineErrors, progress });
+      const outcome = decide({ request, survey, fitted, genuineErrors, progress });
+      const failed = outcome.kind === "held" && outcome.conformance.path.failed;
+      // A type that is a rule restricts the steps, so the search needs its variable after all.
+      if (!failed || !breaksDeclaredRule(failed.failure, fitted.lean) || !fitter.keepAll(fitted)) return outcome;
+      progress.retract();
     } catch (problem) {
       // A remedy may read further than the search did, which does not affect the rejection.
       if (problem instanceof TooFewMembers && (progress as Progress).phase === "remedies" && refitter.isFixed(problem))

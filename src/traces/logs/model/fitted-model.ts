@@ -112,7 +112,7 @@ export class ModelFitter {
   /** The model before any bound was raised. */
   readonly #original: Model;
   readonly #declaredFaults: Model["faults"];
-  /** The names of the variables that the log mentions. */
+  /** The names of the variables that the search keeps, even if no step depends on them. */
   readonly #logged = new Set<string>();
   /** For each bound that has been outgrown, how often it may still double along with another. */
   readonly #sharedRaisesLeft = new Map<string, number>();
@@ -171,6 +171,15 @@ export class ModelFitter {
       const name = variables[logged] ?? logged;
       if (typeof name === "string") this.#logged.add(name);
     }
+  }
+
+  /** Keeps all variables but ghosts in the searched model. Returns whether `lean` lacked any. */
+  keepAll({ whole, lean }: FittedModel): boolean {
+    const { size } = this.#logged;
+    for (const one of whole.variables)
+      if (one.role === "field" && one.storage !== "ghost" && !lean.variables.includes(one)) this.#logged.add(one.name);
+    this.#built.clear();
+    return this.#logged.size > size;
   }
 
   /** Returns the model that has these sizes. */

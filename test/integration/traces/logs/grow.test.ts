@@ -57,10 +57,10 @@ describe("with `grow`", () => {
   });
 
   it.each([
-    // No step reads `n`, so only the replay finds the error.
-    ["[]", [], 14],
+    // No step reads `n`, so the first search omits it.
+    ["[]", [], 12],
     ["[]", ["--grow", "N"], 0],
-    ['["N"]', ["--grow", ""], 14],
+    ['["N"]', ["--grow", ""], 12],
   ])("takes the header's %s unless there is a flag: %j", async (grow, flags, code) => {
     const events = eventsOf("go, go, go").map((event) => ({ node: "app", ...event }));
     const log = logOf("M", ["app"], events).replace('"lockstep/1"', `"lockstep/2","grow":${grow}`);
