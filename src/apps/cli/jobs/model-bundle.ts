@@ -46,7 +46,7 @@ export function bundleModels(paths: readonly string[], library: Library): ModelB
 }
 
 /** Returns a file system that has only the bundle's models. Each is parsed on first use. */
-export function filesOfBundle(bundle: ModelBundle): Files & { readonly library: Library } {
+export function filesOfBundle(bundle: ModelBundle, packageFolder = ""): Files & { readonly library: Library } {
   const byName = new Map(bundle.flatMap((entry) => entry.names.map((name) => [name, entry] as const)));
   const loaded = new Map<ModelBundle[number], ReturnType<Library["load"]>>();
   const library: Library = {
@@ -62,7 +62,7 @@ export function filesOfBundle(bundle: ModelBundle): Files & { readonly library: 
   };
   return {
     library,
-    packageFolder: "",
+    packageFolder,
     kind: (path) => (byName.has(path) ? "file" : undefined),
     read: () => ({ failure: "a worker reads no files for a job" }),
   };

@@ -4,7 +4,7 @@
  * the same inputs on the worker as it would here.
  */
 import { existsSync, realpathSync } from "node:fs";
-import { basename, dirname, join, relative, resolve, sep } from "node:path";
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import * as z from "zod/v4";
 import { type Definition, importProtocol, protocolName, usesPrograms } from "../../../api/internal/definition.ts";
 import { pathOfObject } from "../../../api/internal/objects.ts";
@@ -40,6 +40,8 @@ export const protocolReferenceSchema = z.strictObject({
   /** The model, and the sequential specification if it is needed. */
   bundle: modelBundleSchema,
   model: z.string(),
+  /** The client's package, as an absolute path only if `model` is one. It tells whether the model is a bundled one. */
+  packageFolder: z.string().optional(),
   objectFile: z.string().optional(),
 });
 export type ProtocolReference = z.infer<typeof protocolReferenceSchema>;
@@ -96,7 +98,8 @@ export function referToModels(
   const { name, model } = definition;
   const objectFile = pathOfObject(definition, files);
   const bundle = bundleModels([model, objectFile ?? []].flat(), createLibrary(files));
-  return { name, uncompared: [...uncompared], bundle, model, objectFile };
+  const packageFolder = isAbsolute(model) ? resolve(files.packageFolder) : relative(".", files.packageFolder);
+  return { name, uncompared: [...uncompared], bundle, model, packageFolder, objectFile };
 }
 
 /** Describes a protocol on the client. */
@@ -162,7 +165,7 @@ export async function resolveProtocol(
   if (usesPrograms(loaded.protocol)) return { refused: `\`${name}\` starts external programs` };
   const definition = withUncompared({ name, file, model, objectFile, protocol: loaded.protocol }, reference.uncompared);
   if ("diagnostic" in definition) return { refused: definition.diagnostic.message };
-  const files = filesOfBundle(reference.bundle);
+  const files = filesOfBundle(reference.bundle, reference.packageFolder);
   if (protocolFile !== undefined) return { definition, files, answer: answerUnlessPrinting };
   if (!code) return { definition, files, answer: async (job) => ({ result: await job() }) };
   recorder.finishLoading(file);

@@ -5,6 +5,9 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { explore, lockstep, simulate } from "lockstep";
 import { afterAll, describe, expect, it } from "vitest";
+import { suitedGrow } from "../../../../src/api/internal/inherited-settings.ts";
+import { filesOfBundle } from "../../../../src/apps/cli/jobs/model-bundle.ts";
+import { referToModels } from "../../../../src/apps/cli/jobs/protocol-reference.ts";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { disk } from "../../../../src/host/host.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
@@ -98,3 +101,17 @@ it.each([["compare"], ["simulate", "--seeds", "2"]])(
     expect(await printed("--grow", "Size")).not.toContain("guessed");
   },
 );
+
+it("lets a worker recognize the bundled model in the client's package", () => {
+  const file = modelWith("");
+  const bundled = protocolOf(path.basename(file), 3, ["Size"]);
+  const protocol = { ...bundled, [Symbol.for("lockstep.bundledProtocol")]: bundled };
+  const grown = [file, path.relative(".", file), modelWith("")].map((model) => {
+    const { bundle, packageFolder } = referToModels({ name: "desk", file, model, protocol }, [], {
+      ...disk,
+      packageFolder: home,
+    });
+    return suitedGrow(protocol, model, filesOfBundle(bundle, packageFolder));
+  });
+  expect(grown).toEqual([["Size"], ["Size"], undefined]);
+});
