@@ -37,6 +37,7 @@ export const mapping = {
   ordered: "file",
   lag: 50,
   loggedFaults: true,
+  grow: ["MaxTerm"],
   // Every election logs these, so a log without one has a format that the patterns miss.
   required: actions.map(([action]) => action),
 };

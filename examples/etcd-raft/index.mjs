@@ -22,6 +22,7 @@ export default {
   model: import.meta.resolve("lockstep/models/raft-permissive.spec"),
   // The library does not expose the votes that a candidate has received.
   processes: { Server: { ...program("./etcd-node"), inputs, uncompared: ["votesGranted"] } },
+  grow: mapping.grow,
   sequences: mapping.sequences,
   strict: true,
   partialDesign: true,

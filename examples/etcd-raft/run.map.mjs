@@ -2,6 +2,7 @@
 
 /** @type {import("lockstep").Mapping} */
 export const mapping = {
+  grow: ["MaxTerm", "MaxLog", "Values", "MaxElections", "InFlight"],
   sequences: [
     // A new leader appends an empty entry, which no client has requested.
     ["RequestVoteResponse:", "clientRequest", "appendEntries+"],

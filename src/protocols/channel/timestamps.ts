@@ -50,6 +50,7 @@ const server: Process = {
 
 export const timestamps: Protocol = {
   model: "models/channel-timestamps.spec",
+  grow: ["MaxTime", "MaxRequests"],
   processes: { Client: client, Server: server },
   values: { Nonce: (number) => `client#${number}` },
   messages: { Request: ({ server, stamp }) => ({ stamp, tag: { Mac: ["key1", server, stamp] } }) },
