@@ -1,7 +1,9 @@
 /** Finds the arguments that no event of a log supplies. The search gives them any value that fits. */
+
 import { cached } from "../../base/support/index.ts";
 import type { Action } from "../../language/ir/index.ts";
 import { actionName } from "./action-text.ts";
+import type { Item } from "./log/items.ts";
 import type { Move } from "./search-node.ts";
 
 export class OmittedArguments {
@@ -25,17 +27,18 @@ export class OmittedArguments {
   }
 
   follow({ item, steps }: Move): void {
+    for (const { label } of steps) this.supply(label.action, item);
+  }
+
+  /** Records the arguments that a line has for an action. */
+  supply(action: Action, item: Item | undefined): void {
     if (item?.kind !== "event") return;
     const { args, msg } = item.event;
-    for (const {
-      label: { action },
-    } of steps) {
-      const entry = cached(this.#omitted, action.id, () => ({ action, names: this.#argumentsOf(action) }));
-      if (entry.names.length > 0)
-        entry.names = entry.names.filter(
-          (name) => (action.receives ? msg?.received?.fields : args)?.[name] === undefined,
-        );
-    }
+    const entry = cached(this.#omitted, action.id, () => ({ action, names: this.#argumentsOf(action) }));
+    if (entry.names.length > 0)
+      entry.names = entry.names.filter(
+        (name) => (action.receives ? msg?.received?.fields : args)?.[name] === undefined,
+      );
   }
 
   /** Adds the events that another has followed. */

@@ -9,6 +9,7 @@ import { placeKey } from "../../../language/ir/index.ts";
 import { InputError } from "../../input/index.ts";
 import type { GuessWarning } from "../legacy/guess-test.ts";
 import { type FittedModel, fitterOf, type ModelFitter } from "../model/fitted-model.ts";
+import { actionNamesOf } from "../model/mapping.ts";
 import { NoInitialState, OutOfBounds } from "../model/out-of-bounds.ts";
 import { OmittedArguments } from "../omitted-arguments.ts";
 import type { ConformanceOutcome, Stop } from "../outcome.ts";
@@ -211,20 +212,33 @@ class KeysCheck {
     for (;;) {
       try {
         const verdict = this.#decide(key, order);
-        if (verdict && !this.#acceptsRedelivered(key, events, verdict)) this.#results.add(key, verdict);
+        if (verdict && !this.#acceptsRedelivered(key, events, verdict)) this.#record(key, events, verdict);
         return;
       } catch (problem) {
         if (!isOutgrown(problem)) throw problem;
         if (problem instanceof TooFewMembers && this.#refitter.isFixed(problem)) {
-          this.#results.add(key, { kind: "undecided", reason: fixedLimitText(problem.type) });
+          this.#record(key, events, { kind: "undecided", reason: fixedLimitText(problem.type) });
           return;
         }
         this.#refitter.refit(problem);
         const limit = this.#rebuild();
         if (limit === undefined) continue;
-        this.#results.add(key, { kind: "undecided", reason: limit });
+        this.#record(key, events, { kind: "undecided", reason: limit });
         return;
       }
+    }
+  }
+
+  /** Records a key that does not conform. It has no path, so its events supply arguments by the names of their actions. */
+  #record(key: string, events: readonly KeyEvent[], verdict: Exclude<KeyVerdict, { kind: "conforms" }>): void {
+    this.#results.add(key, verdict);
+    if (verdict.kind !== "fails" && verdict.kind !== "undecided") return;
+    for (const { content } of events) {
+      const [item] = this.#model.itemsOf(content);
+      const names =
+        typeof item?.event.action === "string" ? actionNamesOf(this.#request.mapping, item.event.action) : [];
+      for (const action of this.#model.machine.model.actions)
+        if (names.includes(action.name)) this.#omitted.supply(action, item);
     }
   }
 

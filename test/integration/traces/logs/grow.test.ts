@@ -171,3 +171,14 @@ it("names the arguments that no event supplied", async () => {
     "no event supplied: go(v, w)",
   );
 });
+
+it.each([
+  ["violated", "go 1, go 2"],
+  ["unknown", "go 1, go 9"],
+])("names those arguments if the verdict is %s", async (verdict, log) => {
+  const text = "type V = 1..2 | state n: V = 1 | action go(v in V, w in Bool) { n := v } | invariant I: n != 2";
+  expect(await check(text, log)).toMatchObject({ verdict, report: expect.stringContaining("supplied: go(w)") });
+  const events = eventsOf(log).map((event) => ({ node: "app", ...event }));
+  const result = await runConform(`model M\n${text.replaceAll(" | ", "\n")}`, logOf("M", ["app"], events));
+  expect(result.text).toContain("supplied: go(w)");
+});

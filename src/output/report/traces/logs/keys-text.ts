@@ -19,7 +19,7 @@ import {
   someKeys,
 } from "./keys-examples.ts";
 import { keysWarnings } from "./keys-warnings.ts";
-import { fittingNotes, openValueNotes } from "./sizes.ts";
+import { fittingNotes, omittedArgumentNotes, openValueNotes } from "./sizes.ts";
 import { mappingNotes, neverTaken } from "./trace-lines.ts";
 import { unevaluatedNotes } from "./unevaluated.ts";
 import { reservationText, warningLines } from "./warnings.ts";
@@ -185,7 +185,8 @@ function modelNotes(report: KeysReport): readonly string[] {
       : "the `deadline` has not passed";
   if (results.unfinished.length > 0)
     notes.push(`not yet in a terminal state${inKeys(report, results.unfinished)}; ${allowed}`);
-  if (results.failures.length > 0 || results.conforming === 0) return notes;
+  if (results.failures.length > 0 || results.conforming === 0)
+    return [...notes, ...omittedArgumentNotes(report.conformance.omittedArguments)];
   const never = neverTaken({ fitted, path: results });
   if (never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
   const { length } = fitted.whole.properties;

@@ -35,6 +35,9 @@ function setSearchLimits({ given, bounds: { source } }: FittedModel): readonly s
   return given.filter((name) => limits.includes(name) && !source.grow?.includes(name));
 }
 
+export const omittedArgumentNotes = (omitted: readonly string[], events = "event"): readonly string[] =>
+  omitted.length > 0 ? [`arguments that no ${events} supplied: ${omitted.join(", ")}`] : [];
+
 /** Notes on what a pass leaves open. */
 export function openValueNotes(
   fitted: FittedModel,
@@ -46,7 +49,7 @@ export function openValueNotes(
     notes.push(
       `not enforced, because search limits are off: ${limits.join(", ")} as a \`bound\`, constraint or capacity`,
     );
-  if (omittedArguments.length > 0) notes.push(`arguments that no event supplied: ${omittedArguments.join(", ")}`);
+  notes.push(...omittedArgumentNotes(omittedArguments));
   if (isGuessUntested) notes.push("the log is too long to test whether it also conforms with smaller sizes");
   return notes;
 }

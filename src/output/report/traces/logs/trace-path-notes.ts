@@ -7,7 +7,7 @@ import { sequenceNotes } from "../../conformance/code/assumptions.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { quorumNotes } from "../../verdict/inferred-quorums.ts";
 import { requiredName } from "./required-actions.ts";
-import { openValueNotes } from "./sizes.ts";
+import { omittedArgumentNotes, openValueNotes } from "./sizes.ts";
 import { assertionsName, invariantOutcome, logChecks, missingActionsOf } from "./trace-checks.ts";
 import { type ConformanceReport, positionName, stopText } from "./trace-lines.ts";
 import { unevaluatedNotes } from "./unevaluated.ts";
@@ -38,7 +38,8 @@ export function pathNotes(report: ConformanceReport): readonly string[] {
       notes.push(
         `${property.name} is an assumption about faults that no longer holds after ${positionName(ending.place)}, so properties that rely on it may not hold from there on`,
       );
-  if (result.verdict !== "accepted") return notes;
+  if (result.verdict === "rejected" && !path.broken && !path.failed) return notes;
+  if (result.verdict !== "accepted") return [...notes, ...omittedArgumentNotes(path.omittedArguments, "matched event")];
   notes.push(...openValueNotes(fitted, path), ...sequenceNotes(report.conformance.sequences));
   notes.push(...unevaluatedNotes(fitted), ...quorumNotes(fitted.whole));
   if (path.failsWithEveryGuess)
