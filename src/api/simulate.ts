@@ -1,6 +1,6 @@
 /** The `simulate` function: seeded simulation of a protocol as a test. */
 
-import { againValues, isOptionsObject, valueText } from "../base/options/index.ts";
+import { againValues, ignoredOptions, isOptionsObject, valueText } from "../base/options/index.ts";
 import {
   asProtocol,
   type Options,
@@ -108,7 +108,15 @@ export async function simulate(
   signal?.throwIfAborted();
   const definition = { model: path, protocol: { ...sized, runs: { ...protocol.runs, ...set } }, file: caller.file };
   const strict = given.strict ?? isStrict(protocol, path, { ...given, warnings: warnings.all }, files);
-  if (realSystemOf(protocol)) return simulateSystem(sized, path, { ...given, seeds, strict }, caller, warnings);
+  if (realSystemOf(protocol)) {
+    const ignored = ignoredOptions(
+      "simulate",
+      { grow: given.grow },
+      { input: "on a definition with `system`", syntax: "options" },
+    );
+    warnings.add(ignored.map(({ message }) => emitUsageWarning(message)));
+    return simulateSystem(sized, path, { ...given, seeds, strict }, caller, warnings);
+  }
   const runner = librarySupervisor(signal, maxTime);
   try {
     const wanted = {

@@ -195,3 +195,9 @@ it("does not take a crash for an effect of the handlers", async () => {
   const { checks } = await failureOf(model, counter({ add: Object, crash: Object, restart: Object }));
   expect(checks[0].verdict).toBe("undecided");
 });
+
+it("warns that `grow` has no effect", async () => {
+  const [definition, options] = [definitionOf(counterModel, counter()), { grow: ["Max"], strict: true }];
+  await expect(lockstep(definition, {}, options)).rejects.toThrow("`grow`");
+  await expect(simulate(definition, { ...options, seeds: 1 })).rejects.toThrow("`grow`");
+});
