@@ -30,10 +30,13 @@ export function createMachine(model: Model, observer?: Observer): Machine {
   // Locals are always bound before they are read, so all non-nested evaluations can share one table.
   const locals = new Map<number, Value>();
   // Memo tables for the two most recently used states, which are usually the two ends of a step.
-  let cached: readonly { readonly state: StoredState; readonly memo: Memo }[] = [];
+  let latest: { readonly state: StoredState; readonly memo: Memo } | undefined;
+  let previous: typeof latest;
   const memoOf = (state: StoredState): Memo => {
-    const found = cached.find((entry) => entry.state === state) ?? { state, memo: new Map() };
-    if (cached[0] !== found) cached = [found, ...cached.filter((entry) => entry !== found).slice(0, 1)];
+    if (latest?.state === state) return latest.memo;
+    const found = previous?.state === state ? previous : { state, memo: new Map() };
+    previous = latest;
+    latest = found;
     return found.memo;
   };
   const evaluateIn = (formula: Expr, state: State, old?: State): Evaluation => {

@@ -57,6 +57,7 @@ export class KeyModel {
   readonly honestStarts: readonly SearchNode[];
   readonly #items: Map<string, readonly EventItem[]>;
   readonly #searchable: ReturnType<typeof asSearchable>;
+  readonly #performers = new Map<string, readonly string[]>();
   #retaining: KeyModel | undefined;
   #faultless: KeyModel | undefined;
 
@@ -108,15 +109,16 @@ export class KeyModel {
     if (this.#items.size > maxCachedItems) this.#items.clear();
     return cached(this.#items, content, () => {
       const { action, args, set, node, received } = JSON.parse(content) as EventContent;
-      const nodes = node === undefined ? this.#performersOf(action) : [node];
-      const events = nodes.flatMap((node): readonly EventItem["event"][] => {
+      const nodes = node === undefined ? cached(this.#performers, action, () => this.#performersOf(action)) : [node];
+      const eventsOf = (node: string): readonly EventItem["event"][] => {
         const event = { node, i: 1, action, args, set };
         // A killed process cannot log its crash, but its restart shows that there was one.
         if (this.#impliesCrash(action)) return [event, { ...event, action: ["crash", "restart"] }];
         if (!received) return [event];
         const views = viewsOf(this.machine.model, this.settings.mapping, received, node);
         return views.map((view) => ({ ...event, msg: { received: view } }));
-      });
+      };
+      const events = nodes.length === 1 ? eventsOf(nodes[0]!) : nodes.flatMap(eventsOf);
       return events.map((event) => ({ kind: "event", line: 0, event }));
     });
   }
