@@ -4,6 +4,7 @@
  */
 
 import { Interner, type Pausable } from "../../base/row-search/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { type FittedMachine, ModelLimit, Refitted } from "../../traces/logs/index.ts";
 import { NodeError, Restart } from "../runtime/index.ts";
 import { ModelCoverage } from "./coverage.ts";
@@ -21,7 +22,7 @@ interface Position {
 /** Everything that refers to the states and variables of the current machine. */
 interface Tables {
   readonly reader: ProjectionReader;
-  readonly instances: InstanceFollower;
+  readonly followers: Map<FittedMachine, InstanceFollower>;
   readonly positions: Interner<Position>;
   /** By instance and projection. */
   readonly changes: Map<string, Instance | "ended" | ModelViolation>;
@@ -47,6 +48,8 @@ export class SlowModelSearch extends Restart {
 
 export class ModelFollower {
   readonly #fitted: FittedMachine;
+  /** The keys that have their own sizes, because they failed with those that all keys share at first. */
+  readonly #byKey = new Map<string, FittedMachine>();
   readonly #rules: readonly Rule[];
   readonly #now: () => number;
   readonly #coverage = new ModelCoverage();
@@ -68,7 +71,11 @@ export class ModelFollower {
   }
 
   get summary(): ExploredModel {
-    return this.#coverage.summary(this.#fitted);
+    const summary = this.#coverage.summary(this.#fitted);
+    const lifted = new Map(summary.lifted.map((one) => [one.name, one]));
+    for (const { name, from, to } of [...this.#byKey.values()].flatMap((own) => own.lifted))
+      if (to > (lifted.get(name)?.to ?? from)) lifted.set(name, { name, from, to });
+    return { ...summary, lifted: [...lifted.values()] };
   }
 
   get hasInvariants(): boolean {
@@ -117,7 +124,9 @@ export class ModelFollower {
    * Earlier positions and observations must not be used afterwards.
    */
   forgetIds(): void {
-    if (!this.#hasPaused && this.#fitted.forgetMembers()) this.#tables = this.#newTables();
+    if (this.#hasPaused) return;
+    const hadIds = [this.#fitted, ...this.#byKey.values()].map((fitted) => fitted.forgetMembers());
+    if (hadIds.includes(true)) this.#tables = this.#newTables();
   }
 
   observationOf(data: unknown): Observation {
@@ -160,7 +169,13 @@ export class ModelFollower {
       const after = yield* this.#followKey(key, isFirst ? "start" : before, projection);
       if (after === "ended") instances.delete(key);
       else if ("states" in after) instances.set(key, after);
-      else return key === noKey ? after : { ...after, key, message: `key ${key}: ${after.message}` };
+      else if (key === noKey) return after;
+      else {
+        const own = this.#byKey.has(key) ? undefined : this.#fitted.restarted();
+        if (!own) return { ...after, key, message: `key ${key}: ${after.message}` };
+        this.#byKey.set(key, own);
+        throw new Refitted();
+      }
     }
     const lines = Array.from(instances, ([key, { id }]) => `${id} ${key}`);
     return this.#tables.positions.idOf(lines.sort().join("\n"), () => ({ instances, next: new Map() }));
@@ -171,8 +186,14 @@ export class ModelFollower {
     before: Instance | "start" | undefined,
     projection: Projection | undefined,
   ): Pausable<Instance | "ended" | ModelViolation> {
-    const { instances, changes, limits } = this.#tables;
-    const change = `${before === "start" ? before : before?.id} ${projection?.id}`;
+    const { followers, changes, limits } = this.#tables;
+    const fitted = this.#byKey.get(key) ?? this.#fitted;
+    const instances = cached(
+      followers,
+      fitted,
+      () => new InstanceFollower(fitted, this.#rules, this.#coverage, this.#findsAll),
+    );
+    const change = `${before === "start" ? before : before?.id} ${projection?.id} ${this.#byKey.has(key) ? key : ""}`;
     let after = changes.get(change);
     if (after) return after;
     if (limits.has(change)) throw limits.get(change);
@@ -214,8 +235,8 @@ export class ModelFollower {
     const positions = new Interner<Position>();
     positions.idOf("start", () => ({ instances: new Map(), next: new Map() }));
     return {
-      reader: new ProjectionReader(this.#fitted),
-      instances: new InstanceFollower(this.#fitted, this.#rules, this.#coverage, this.#findsAll),
+      reader: new ProjectionReader(this.#fitted, this.#byKey),
+      followers: new Map(),
       positions,
       changes: new Map(),
       limits: new Map(),

@@ -36,11 +36,14 @@ const keyedExample = "`new Map(db.orders.map((order) => [order.id, { status: ord
 
 export class ProjectionReader {
   readonly #fitted: FittedMachine;
+  readonly #byKey: ReadonlyMap<string, FittedMachine>;
   readonly #projections = new Interner<Projection>();
   readonly #observations = new Interner<Observation>();
   #isKeyed: boolean | undefined;
 
-  constructor(fitted: FittedMachine) {
+  /** `byKey` has the keys that do not share `fitted`. */
+  constructor(fitted: FittedMachine, byKey: ReadonlyMap<string, FittedMachine>) {
+    this.#byKey = byKey;
     this.#fitted = fitted;
   }
 
@@ -49,7 +52,7 @@ export class ProjectionReader {
     const isKeyed = hasTag(data, "Map");
     const entries: (readonly [string, Projection])[] = isKeyed
       ? this.#keyedProjections(data as Map<unknown, unknown>)
-      : [[noKey, this.#projectionOf(data, "")]];
+      : [[noKey, this.#projectionOf(data, noKey)]];
     this.#isKeyed ??= isKeyed;
     if (this.#isKeyed !== isKeyed)
       throw new UnexplorableError("`as` returns a Map only in some states; return an empty Map if there are no keys");
@@ -62,30 +65,37 @@ export class ProjectionReader {
       const text = describeValue(encode(key));
       if (!["string", "number", "bigint"].includes(typeof key))
         throw new UnexplorableError(`\`as\` returns a Map with the key ${text}; a key must be a string or a number`);
-      return [text, this.#projectionOf(data, `for the key ${text}, `)] as const;
+      return [text, this.#projectionOf(data, text)] as const;
     }).sort(([one], [other]) => (one < other ? -1 : 1));
   }
 
   /** `data` has a field for each global variable that it shows, and an object of variables for each process. */
-  #projectionOf(data: unknown, errorPrefix: string): Projection {
+  #projectionOf(data: unknown, key: string): Projection {
+    const errorPrefix = key === noKey ? "" : `for the key ${key}, `;
     if (!hasTag(data, "Object") || Object.keys(data as object).length === 0)
       throw new UnexplorableError(
         `${errorPrefix}\`as\` must return an object with some of the model's variables, such as \`({ paid: true })\`` +
           (errorPrefix ? "" : `, or a Map with one for each key, such as ${keyedExample}`),
       );
     const text = describeValue(encode(data));
-    return this.#projections.intern(text, (id) => ({ id, text, values: this.#read(data as object, errorPrefix) }));
+    const own = this.#byKey.get(key);
+    return this.#projections.intern(own ? `${key} ${text}` : text, (id) => ({
+      id,
+      text,
+      values: this.#read(own ?? this.#fitted, data as object, errorPrefix),
+    }));
   }
 
-  #read(data: object, errorPrefix: string, owner?: string): readonly TargetValue[] {
-    const { variables, processes, name: model } = this.#fitted.machine.model;
+  #read(fitted: FittedMachine, data: object, errorPrefix: string, owner?: string): readonly TargetValue[] {
+    const { variables, processes, name: model } = fitted.machine.model;
     const kind = processes.find(({ members }) => owner !== undefined && members.includes(owner));
     const known = variables.filter(({ process, role }) => process === kind && role === "field");
     const members = owner === undefined ? processes.flatMap((one) => one.members) : [];
     return Object.entries(data).flatMap(([name, given]) => {
       const path = owner === undefined ? name : `${owner}.${name}`;
       const variable = known.find((one) => one.name === name);
-      if (!variable && members.includes(name) && Object(given) === given) return this.#read(given, errorPrefix, name);
+      if (!variable && members.includes(name) && Object(given) === given)
+        return this.#read(fitted, given, errorPrefix, name);
       if (!variable) {
         const hint = unknownVariableHint(name, given, [...known.map((one) => one.name), ...members]);
         throw new UnexplorableError(
@@ -93,7 +103,7 @@ export class ProjectionReader {
         );
       }
       try {
-        return { variable, owner, value: this.#fitted.read(variable, given) };
+        return { variable, owner, value: fitted.read(variable, given) };
       } catch (problem) {
         if (!(problem instanceof ConversionError)) throw problem;
         throw new UnexplorableError(

@@ -73,6 +73,12 @@ export class FittedMachine {
     this.#machine = this.#machineOf(model);
   }
 
+  /** Returns a machine that starts again from the set values, if a parameter in `grow` has left its own. */
+  restarted(): FittedMachine | undefined {
+    const { source } = this.#bounds;
+    return source.grow && this.lifted.length > 0 ? new FittedMachine(source) : undefined;
+  }
+
   get machine(): Machine {
     return this.#machine;
   }
