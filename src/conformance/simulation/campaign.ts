@@ -66,6 +66,8 @@ export interface CampaignResult extends Readonly<RunTotals> {
   readonly hasFailedLate: boolean;
   readonly warnings: readonly ProtocolWarning[];
   readonly merged: readonly MergedStates[];
+  /** The limits of the model that have cut a run, at any size. */
+  readonly cutBy?: readonly string[];
   /** The inferred matches and the declined requests, at all sizes. */
   readonly sequences: Sequences;
   readonly declined: readonly DeclinedRequests[];
@@ -131,6 +133,7 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
     })),
     neverTaken: isMatched ? simulator.neverTaken(new Set(started().flatMap(({ taken }) => [...taken]))) : undefined,
     warnings: distinctWarnings(warnings),
+    cutBy: [...new Set(started().flatMap(({ cutBy }) => [...cutBy]))],
     merged: sumOfMergedStates(simulators.flatMap((one) => one.merged?.() ?? [])),
     sequences: [...new Map(started().flatMap(({ sequences }) => [...sequences]))].sort().map(([, items]) => items),
     declined: sumOfDeclined(started().flatMap(({ declined }) => declined)),

@@ -22,18 +22,38 @@ import { longTimerWarning } from "./long-timers.ts";
 import { shrinkPath } from "./shrink.ts";
 import { ModelWalk, type WalkOutcome, type WalkSetup } from "./walk.ts";
 import { setUpModelWalk } from "./walk-setups.ts";
+import { alternativesTo } from "./walk-sizes.ts";
 
 interface Walked {
   readonly setup: WalkSetup;
   readonly outcome: WalkOutcome;
 }
 
-/** Takes a walk, and repeats it with larger types for as long as it needs them. Every walk starts from `first`. */
-function* fitted(first: WalkSetup, take: (walk: ModelWalk) => Pausable<WalkOutcome>): Pausable<Walked> {
+/** Returns an untried setup in which other values of the parameters in `grow` allow a walk that has failed. */
+function* allowing(
+  { setup, outcome }: Walked,
+  seed: number,
+  tried: ReadonlySet<WalkSetup>,
+): Pausable<WalkSetup | undefined> {
+  const { divergence } = outcome;
+  if (!setup.bounds.source.grow || !divergence || divergence.implementationError) return undefined;
+  for (const bounds of alternativesTo(setup.bounds)) {
+    const other = setup.withSizes(bounds);
+    if (other && !tried.has(other) && (yield* new ModelWalk(other).allows(outcome, seed))) return other;
+  }
+  return undefined;
+}
+
+/** Takes a walk, and repeats it with other sizes for as long as it needs them. Every walk starts from `first`. */
+function* fitted(first: WalkSetup, seed: number, take: (walk: ModelWalk) => Pausable<WalkOutcome>): Pausable<Walked> {
   let setup = first;
   let outcome = yield* take(new ModelWalk(setup, true));
-  while (outcome.larger) {
-    setup = outcome.larger;
+  const tried = new Set<WalkSetup>();
+  for (;;) {
+    tried.add(setup);
+    const next: WalkSetup | undefined = outcome.larger ?? (yield* allowing({ setup, outcome }, seed, tried));
+    if (!next) break;
+    setup = next;
     outcome = yield* take(new ModelWalk(setup, true));
   }
   if (outcome.suspectedType === undefined) return { setup, outcome };
@@ -80,7 +100,7 @@ export class RelaxedWalks {
 
     const setup = this.#setupWith([]);
     if (first.violation) {
-      const replayed = yield* fitted(setup, (walk) => walk.replay(first.path, seed));
+      const replayed = yield* fitted(setup, seed, (walk) => walk.replay(first.path, seed));
       if (replayed.outcome.violation) return replayed;
       yield* this.#warn(strictly, seed, suspects);
     }
@@ -91,7 +111,7 @@ export class RelaxedWalks {
   }
 
   *#walkRandomly(setup: WalkSetup, seed: number): Pausable<Walked> {
-    const walked = yield* fitted(setup, (walk) => walk.walkRandomly(seed));
+    const walked = yield* fitted(setup, seed, (walk) => walk.walkRandomly(seed));
     const { outcome } = walked;
     if (outcome.unexpiredTimer !== undefined) this.#warnings.push(longTimerWarning(outcome.unexpiredTimer));
     if (outcome.guessWarning) this.#warnings.push(guessWarning(outcome.guessWarning));
@@ -104,7 +124,7 @@ export class RelaxedWalks {
     for (const rule of suspects) {
       const fewer = rules.filter((one) => one !== rule);
       if (fewer.length === 0) break;
-      const replayed = yield* fitted(this.#setupWith(fewer), (walk) => walk.replay(first.outcome.path, seed));
+      const replayed = yield* fitted(this.#setupWith(fewer), seed, (walk) => walk.replay(first.outcome.path, seed));
       if (replayed.outcome.violation) [rules, setup, failing] = [fewer, replayed.setup, replayed.outcome];
     }
     if (this.#reported.has(rules.join())) return;

@@ -81,6 +81,7 @@ export interface Attempt
     > {
   /** Describes the limit on matching, or the limit of the model, that left a model-driven run undecided. */
   readonly matchLimit?: string | undefined;
+  readonly cutBy?: WalkOutcome["cutBy"];
   /** The names that the definition has used up to the end of this run. See `NameRecorder`. */
   readonly nameUses?: readonly string[] | undefined;
   /** The enabled requests that the code declined, and the inferred matches so far. Only model-driven runs have them. */
@@ -408,6 +409,7 @@ function attemptOfWalk(play: WalkSetup, seed: number, first: WalkOutcome): Attem
     sequences,
     operations: 0,
     matchLimit,
+    cutBy: first.cutBy,
     isCutShort: matchLimit !== undefined,
   };
   if (!violation) return attempt;

@@ -80,6 +80,8 @@ export class SizeRuns {
   readonly guesses = new Map<string, GrowthGuess>();
   /** The run in progress, for the report of a campaign that had to be terminated. */
   current: { readonly seed: number; readonly isValidation: boolean } | undefined;
+  /** The limits of the model that have cut a run. */
+  readonly cutBy: Set<string> = new Set();
   readonly #from: number;
   readonly #mode: ValidationMode;
   readonly #validatesAtOnce: boolean;
@@ -128,6 +130,7 @@ export class SizeRuns {
       if (attempt.isStalled) totals.isStalled = true;
       totals.matchLimit ??= attempt.matchLimit;
       this.#addActivity(attempt);
+      for (const limit of attempt.cutBy ?? []) this.cutBy.add(limit);
       for (const key of attempt.taken) this.taken.add(key);
       for (const use of attempt.nameUses ?? []) this.nameUses.add(use);
       for (const items of attempt.sequences ?? []) this.sequences.set(items.join(), items);

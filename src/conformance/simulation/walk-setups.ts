@@ -14,9 +14,7 @@ import { CodeNode, LargerModels, ModelSide, nodesOf, type StrictRules, Values } 
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { Models } from "./config.ts";
 import { createWalkSetup, type WalkSetup } from "./walk.ts";
-
-/** Bounds that usually suffice for a walk, and bounds that always do. */
-const [ampleBounds, hugeBounds] = [12, 1000];
+import { ampleBounds, hugeBounds, raisedFor } from "./walk-sizes.ts";
 
 /** Returns the setup with ample values for the parameters that may grow. */
 export function setUpModelWalk(protocol: Protocol, { model, source, bounding }: Models, rules: StrictRules): WalkSetup {
@@ -50,14 +48,20 @@ export function setUpModelWalk(protocol: Protocol, { model, source, bounding }: 
         return bounded;
       };
       const lean = withoutGhosts(withoutBounds(ample));
+      const side = sideOf(createMachine(lean), false);
       return createWalkSetup(
         protocol,
-        { nodes, model: sideOf(createMachine(lean), false), unbounded, declared, values },
+        { nodes, model: side, unbounded, declared, values },
         {
           bounds,
           guessTest: new GuessTest(withoutGhostsIn(source), bounds.sizes, lean, { isStorageOnly: true }),
-          withRoom(failures) {
-            const larger = withMargins(bounds, failures);
+          withSizes: (other) => setUp(other) || undefined,
+          withRoom(bound, isOfCode) {
+            const { overflows, enumerated } = side.cutCauses;
+            const larger =
+              source.grow && isOfCode
+                ? raisedFor(bounds, bound, enumerated.has(bound))
+                : withMargins(bounds, overflows.get(bound) ?? []);
             return (larger.key !== bounds.key && setUp(larger)) || undefined;
           },
         },

@@ -6,7 +6,6 @@
 
 import type { Pausable } from "../../base/row-search/index.ts";
 import { messageText, valueFormatter } from "../../checker/counterexample/index.ts";
-import type { Failure } from "../../checker/interpreter/index.ts";
 import type { Action } from "../../language/ir/index.ts";
 import {
   dependedOnLimit,
@@ -51,8 +50,10 @@ import { actionKey } from "./taken-actions.ts";
 interface WalkSizes {
   readonly bounds: RaisedBounds;
   readonly guessTest: GuessTest;
-  /** Returns the setup whose types have room for the values that failed, if they may grow. */
-  withRoom(failures: readonly Failure[]): WalkSetup | undefined;
+  /** Returns the setup with room for a step that `bound` has cut, if it may grow. */
+  withRoom(bound: Bound, isOfCode: boolean): WalkSetup | undefined;
+  /** Returns undefined if the model is not valid with these sizes. */
+  withSizes(bounds: RaisedBounds): WalkSetup | undefined;
 }
 
 export interface WalkSetup extends WalkSizes {
@@ -76,6 +77,8 @@ export interface WalkOutcome {
   readonly divergence?: Divergence;
   /** Describes the limit on matching, or the limit of the model, that left the walk undecided. */
   readonly matchLimit?: string;
+  /** The limits that cut a step of the code, or that left the walk without a step. */
+  readonly cutBy?: readonly string[];
   /** The type of a timer that the walk could not wait for. */
   readonly unexpiredTimer?: string | undefined;
   /** Set if the walk has ended because a type is too small. It is to be repeated with this setup. */
@@ -127,6 +130,9 @@ export class ModelWalk {
   readonly #mayGrow: boolean;
   /** Undefined once the walk cannot be followed in other instances. */
   #trial: Trial | undefined;
+  readonly #cutBy = new Set<string>();
+  /** The events that the model allows in the current state. */
+  #allowed: Reached["event"][] = [];
   #now = 0;
   #steps = 0;
   #isActive = false;
@@ -185,6 +191,16 @@ export class ModelWalk {
     });
   }
 
+  /** Whether the model allows the whole of a walk that failed with other sizes, including the step that failed. */
+  *allows({ path, divergence }: WalkOutcome, seed: number): Pausable<boolean> {
+    const replayed = yield* this.replay(path, seed);
+    if (replayed.violation || replayed.path.length < path.length) return false;
+    const failed = divergence?.event;
+    if (!failed || failed.kind === "model") return replayed.cutBy?.length === 0;
+    const text = this.#textOf({ event: failed, ways: [] });
+    return this.#allowed.some((event) => event.kind === failed.kind && this.#textOf({ event, ways: [] }) === text);
+  }
+
   *#go(random: Random, choose: Choice): Pausable<WalkOutcome> {
     const { first, successors, sides, guessTest, withRoom } = this.#setup;
     if ("pair" in first) return this.#ended(first);
@@ -202,18 +218,24 @@ export class ModelWalk {
       for (;;) {
         yield;
         const candidates: Reached[] = [];
+        const cuts: Bound[] = [];
+        this.#allowed = [];
         for (const successor of successors.of(pair)) {
           if (successor.kind === "divergence") return this.#ended(successor.divergence);
           if (successor.kind === "pair") candidates.push(successor);
           if (successor.kind !== "cut") {
+            this.#allowed.push(successor.event);
             this.#noteDeclined(pair, successor.event);
             continue;
           }
-          const overflows = this.#mayGrow && sides.model.cutCauses.overflows.get(successor.bound);
-          const larger = overflows && withRoom(overflows);
+          const isOfCode = successor.event?.kind === "code" || successor.event?.kind === "round";
+          const larger = this.#mayGrow && withRoom(successor.bound, isOfCode);
           if (larger) return { larger, ...this.#progress() };
           this.#noteCut(successor.bound);
+          cuts.push(successor.bound);
+          if (isOfCode) this.#cutBy.add(successor.bound.text);
         }
+        if (candidates.length === 0) for (const { text } of cuts) this.#cutBy.add(text);
         const next = choose(candidates);
         if (!next) break;
         this.#path.push(this.#textOf(next));
@@ -234,7 +256,12 @@ export class ModelWalk {
       if (implementationError instanceof ImplementationError) return this.#ended({ pair, implementationError });
       throw implementationError;
     }
-    return { matchLimit: this.#fixedLimit, unexpiredTimer: this.#unexpiredTimer, ...this.#progress() };
+    return {
+      matchLimit: this.#fixedLimit,
+      cutBy: [...this.#cutBy],
+      unexpiredTimer: this.#unexpiredTimer,
+      ...this.#progress(),
+    };
   }
 
   #progress(): Pick<WalkOutcome, "steps" | "isActive" | "path" | "taken" | "isOutgrown" | "guessWarning" | "declined"> {
@@ -395,7 +422,7 @@ export class ModelWalk {
     return this.#textOf(candidate);
   }
 
-  #textOf({ event, ways }: Reached): string {
+  #textOf({ event, ways }: Pick<Reached, "event" | "ways">): string {
     if (event.kind === "crash") return `${event.node.name} crashes`;
     const shareText = ({ node, input, readings, effects }: Pick<RoundPart, "node" | "input"> & Partial<RoundPart>) =>
       `${node.name} ${canonicalText({ ...input, ...readings }, "an input")} ${effects?.interrupted?.performed ?? ""}`;

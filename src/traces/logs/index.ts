@@ -39,6 +39,7 @@ export type { Remedy } from "./remedies.ts";
 export { mismatchedParameters, type RequestedAction } from "./requested-action.ts";
 export { missingActions } from "./required-actions.ts";
 export type { SearchNode } from "./search-node.ts";
+export { choiceDomainsOf, countedDimensions, namesOf, variesWith } from "./sizes/dimensions.ts";
 export { growProblem } from "./sizes/grow.ts";
 export { fixedLimitText, typesIn, typesOfVariables } from "./sizes/sized-types.ts";
 export { type ModelSource, withoutBounds } from "./witness/instance.ts";

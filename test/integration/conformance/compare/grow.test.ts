@@ -115,3 +115,58 @@ it("lets a worker recognize the bundled model in the client's package", () => {
   });
   expect(grown).toEqual([["Size"], ["Size"], undefined]);
 });
+
+function counterWith(actions: string): string {
+  const file = path.join(home, `${++models}.spec`);
+  writeFileSync(
+    file,
+    `model Counter\nparam Size = 2\nprocess Clerk as clerk {\nvolatile n: 0..Size = 0\n${actions}\n}\nterminal when True`,
+  );
+  return file;
+}
+
+describe("a run that the model drives", () => {
+  const run = (action: string, next: (n: number) => number) => {
+    const step = ({ n }, { type }) => (type === "add" && n < 20 ? { state: { n: next(n) } } : undefined);
+    const processes = { Clerk: { recover: () => ({ n: 0 }), step } };
+    return simulate({ model: counterWith(action), grow: ["Size"], processes }, { seeds: 2, strict: true });
+  };
+
+  it.each([
+    "action add { n += 1 }",
+    "action add when n < Size { n += 1 }",
+    "action add { pick up in Bool where not up or n < Size\nif up { n += 1 } else { n := 0 } }",
+  ])("goes as far as the code with %j", async (action) => {
+    expect((await run(action, (n) => n + 1)).steps).toBe(40);
+    await expect(run(action, (n) => (n === 15 ? 3 : n + 1))).rejects.toThrow("✗");
+  });
+
+  it("may depend on the set value, but not on a smaller one", async () => {
+    const action = "action add { if n = Size { n := 0 } else { n += 1 } }";
+    await run(action, (n) => (n + 1) % 3);
+    await expect(run(action, (n) => (n + 1) % 2)).rejects.toThrow("✗");
+  });
+});
+
+it("explores each key with a size that suits it", async () => {
+  const model = counterWith("action add { n += 1 }\naction wrap when n = Size { n := 0 }");
+  const run = (counts: Record<string, readonly number[]>) =>
+    explore({
+      stores: {
+        db: new Map([
+          ["a", 0],
+          ["b", 0],
+        ]),
+      },
+      nodes: {
+        async clerk({ db }) {
+          for (const [key, values] of Object.entries(counts)) for (const n of values) await db.set(key, n);
+        },
+      },
+      as: ({ db }) => new Map(["a", "b"].map((key) => [key, { clerk: { n: db.get(key) } }])),
+      ...{ model, grow: ["Size"], strict: true },
+    });
+  await run({ a: [1, 2, 0], b: [1, 2, 3] });
+  await run({ b: [1, 2, 3], a: [1, 2, 0] });
+  await expect(run({ b: [1, 2, 3], a: [1, 2, 0, 1, 2, 3] })).rejects.toThrow('key "a"');
+});

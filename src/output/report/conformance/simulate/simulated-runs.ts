@@ -79,6 +79,7 @@ export function simulatedRunsContent(runs: SimulatedRuns) {
     ...(failure ? [] : [...guessNotes(result.guesses), ...matchingNotes(result)]),
     ...outputNotes(checks),
     ...quorumNotes(model),
+    ...(!failure && result.cutBy?.length ? [`not simulated: steps beyond ${result.cutBy.join(", ")}`] : []),
     ...(failure && stop ? [`the failing run was not minimized: ${stopText(stop)}`] : []),
   ];
   return { verdict, notes };
