@@ -11,6 +11,7 @@ import { referToModels } from "../../../../src/apps/cli/jobs/protocol-reference.
 import { main } from "../../../../src/apps/cli/main.ts";
 import { disk } from "../../../../src/host/host.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
+import { runLine } from "../../apps/cli/option-effects.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-grow-"));
 afterAll(() => rmSync(home, { recursive: true }));
@@ -169,4 +170,13 @@ it("explores each key with a size that suits it", async () => {
   await run({ a: [1, 2, 0], b: [1, 2, 3] });
   await run({ b: [1, 2, 3], a: [1, 2, 0] });
   await expect(run({ b: [1, 2, 3], a: [1, 2, 0, 1, 2, 3] })).rejects.toThrow('key "a"');
+});
+
+it("names the limit that cuts a simulated run", async () => {
+  const model = JSON.stringify(counterWith("action add(by in 1..Size) { n += by }"));
+  const definition = `const step = ({ n }, { type, by }) => (type === "add" ? { state: { n: n + by } } : undefined);
+export default { model: ${model}, grow: ["Size"], processes: { Clerk: { recover: () => ({ n: 0 }), step } } };`;
+  const file = path.join(home, "amounts.mjs");
+  writeFileSync(file, definition);
+  expect(JSON.stringify(await runLine(`simulate ${file} --seed 1`, {}))).toContain("steps beyond Size = 12");
 });
