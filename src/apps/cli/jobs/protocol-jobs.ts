@@ -99,6 +99,7 @@ const seedRunSchema = z.object({
       expectsAnswer: z.boolean().optional(),
       isAnswered: z.boolean().optional(),
       matchLimit: z.string().optional(),
+      cutBy: z.array(z.string()).readonly().optional(),
     })
     .optional(),
   summary: z.object({ events: whole, kinds: z.map(z.string(), whole) }).optional(),

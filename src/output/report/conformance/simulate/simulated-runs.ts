@@ -152,6 +152,7 @@ export function simulatedRunsJson(
         missing,
         sizes: sizeStatistics(result),
         ...(result.neverTaken && !failure ? { neverTaken: result.neverTaken } : {}),
+        ...(result.cutBy?.length ? { cutBy: result.cutBy.map((bound) => ({ bound })) } : {}),
         ...(result.scope.changesMembership && { membershipChanges: sumOverSizes(result, ({ changes }) => changes) }),
         warnings: result.warnings,
         ...quorumFields(model),
