@@ -3,7 +3,7 @@
 import type { Span } from "../../base/source/index.ts";
 import { type Expr, recordSize, showType, type Type } from "../../language/ir/index.ts";
 import type { Doubt } from "../matching/index.ts";
-import { NewHints, OutOfBounds } from "./model/out-of-bounds.ts";
+import { errorKey, NewHints, OutOfBounds } from "./model/out-of-bounds.ts";
 import type { FittedSizes, RaisedBounds } from "./model/raised-bounds.ts";
 import { fixedLimitText } from "./sizes/sized-types.ts";
 import { TooFewMembers } from "./values.ts";
@@ -24,17 +24,17 @@ export class Refitter {
   /** For each source offset in the model, the first error there, before any bound was enlarged. */
   readonly firstErrors = new Map<number, string>();
   readonly #bounds: RaisedBounds;
-  /** For each model error message, how often the bounds were enlarged because of it. */
+  /** For each `errorKey`, how often the bounds were enlarged because of it. */
   readonly #errors = new Map<string, number>();
 
   constructor({ bounds }: { readonly bounds: RaisedBounds }) {
     this.#bounds = bounds;
   }
 
-  /** The messages of model errors that are not caused by a bound. */
+  /** The keys of model errors that are not caused by a bound. */
   get genuineErrors(): ReadonlySet<string> {
     if (this.#errors.size === 0) return noErrors;
-    return new Set([...this.#errors].filter(([, count]) => count > 2).map(([message]) => message));
+    return new Set([...this.#errors].filter(([, count]) => count > 2).map(([key]) => key));
   }
 
   /** Whether no parameter gives the type more members. */
@@ -50,10 +50,11 @@ export class Refitter {
     const bounds = this.#bounds;
     if (problem instanceof BetterSizes) bounds.sizes = problem.sizes;
     if (problem instanceof NewHints) return;
-    const count = this.#errors.get(problem.message) ?? 0;
+    const key = problem instanceof TooFewMembers ? problem.message : errorKey(problem.failure);
+    const count = this.#errors.get(key) ?? 0;
     if (problem instanceof TooFewMembers) {
       const grown = bounds.grow({ type: problem.type, limit: problem.members }, factor);
-      this.#errors.set(problem.message, grown ? count + 1 : 2);
+      this.#errors.set(key, grown ? count + 1 : 2);
       return;
     }
     const { type, end, isLogged } = problem;
@@ -66,7 +67,7 @@ export class Refitter {
     if (!this.firstErrors.has(start)) this.firstErrors.set(start, problem.message);
     const grown = count < 2 && bounds.grow(count === 0 || problem.needed ? problem : { type: problem.type }, factor);
     if (!grown && resize()) return;
-    this.#errors.set(problem.message, grown ? count + 1 : 3);
+    this.#errors.set(key, grown ? count + 1 : 3);
   }
 }
 
@@ -76,7 +77,7 @@ export function describeOrRaise(limit: Type | Expr | Doubt, genuineErrors: Reado
   if (limit.kind === "retry") {
     const { failure } = limit;
     if (!failure) throw new NewHints(limit.span);
-    if (!genuineErrors.has(failure.message)) throw new OutOfBounds(failure);
+    if (!genuineErrors.has(errorKey(failure))) throw new OutOfBounds(failure);
     return fixedLimitText(failure.exceeded!);
   }
   if ((limit.kind === "domain" || limit.kind === "range") && limit.type.kind === "set") {
@@ -84,7 +85,7 @@ export function describeOrRaise(limit: Type | Expr | Doubt, genuineErrors: Reado
     const exceeded = limit.kind === "domain" ? limit.of : { ...limit.type.item };
     if (limit.kind === "range") recordSize(exceeded, { declaration: span, size: span });
     const message = `a choice is outside ${showType(exceeded)}`;
-    if (!genuineErrors.has(message))
+    if (!genuineErrors.has(errorKey({ message, exceeded })))
       throw new OutOfBounds({ kind: "error", rule: "range", message, span, values: [], exceeded }, false);
   }
   return fixedLimitText(limit);

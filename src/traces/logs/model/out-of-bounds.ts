@@ -8,13 +8,19 @@ import {
   type Refusal,
   type State,
 } from "../../../checker/interpreter/index.ts";
-import { declaredSizeOf, type Type } from "../../../language/ir/index.ts";
+import { declaredSizeOf, placeKey, type Type } from "../../../language/ir/index.ts";
 import type { OpenModel } from "../../matching/index.ts";
 import { isRule } from "../legacy/range-rules.ts";
 import { ruleText } from "../sizes/sized-types.ts";
 
 const exceededEnd = ({ exceeded, excessiveValue }: Failure): "low" | "high" =>
   exceeded?.kind === "int" && excessiveValue !== undefined && excessiveValue < exceeded.low ? "low" : "high";
+
+/** Identifies an error across sizes. Different types with equal limits have the same message. */
+export function errorKey({ message, exceeded }: Pick<Failure, "message" | "exceeded">): string {
+  const declared = exceeded && declaredSizeOf(exceeded);
+  return declared ? `${placeKey(declared.declaration)} ${message}` : message;
+}
 
 export class OutOfBounds extends Error {
   override readonly name = "OutOfBounds";
@@ -55,7 +61,7 @@ export class OutOfBounds extends Error {
 }
 
 /**
- * Throws `OutOfBounds` if a step failed on a range or capacity. `genuineErrors` holds the messages of errors that are
+ * Throws `OutOfBounds` if a step failed on a range or capacity. `genuineErrors` holds the keys of errors that are
  * known not to be caused by a bound.
  */
 export function checkBounds(refusals: readonly Refusal[], genuineErrors: ReadonlySet<string>, isLogged = true): void {
@@ -83,8 +89,13 @@ export const breaksDeclaredRule = (failure: Failure, model: OpenModel): boolean 
   model.isRule?.(failure.exceeded, exceededEnd(failure)) === true;
 
 export function isBoundsError(failure: Failure, genuineErrors: ReadonlySet<string>): boolean {
-  const { rule, message, exceeded } = failure;
-  if (genuineErrors.has(message) || isEvaluatorLimit(failure) || breaksRule(failure)) return false;
+  const { rule, exceeded } = failure;
+  if (
+    (genuineErrors.size > 0 && genuineErrors.has(errorKey(failure))) ||
+    isEvaluatorLimit(failure) ||
+    breaksRule(failure)
+  )
+    return false;
   return rule === "range" || rule === "capacity" || exceeded !== undefined;
 }
 

@@ -44,6 +44,11 @@ describe("with `grow`", () => {
     expect(await check(text, log, { grow: ["N"], strict: true })).toMatchObject({ verdict });
   });
 
+  it("raises three parameters that have the same value", async () => {
+    const text = [..."ABC"].map((p) => `param ${p} = 2 | action go${p}(v in 0..${p}) { }`).join(" | ");
+    expect((await check(text, "goA 3, goB 3, goC 3", { grow: [..."ABC"], strict: true })).report).toBe("");
+  });
+
   it("starts at the set value", async () => {
     const options = { grow: ["N"], set: { N: 3 }, strict: true };
     expect((await check(tasks, "go 1, go 2, end", options)).verdict).toBe("rejected");
