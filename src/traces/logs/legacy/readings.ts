@@ -20,7 +20,15 @@ import { variablesOf } from "../../matching/index.ts";
 import { countedDimensions, isDeclaredAt } from "../sizes/dimensions.ts";
 import { constantOf, endText, limitOf, quoted, sizedTypesIn, storedTypesOf } from "../sizes/sized-types.ts";
 import { limitKey, type ModelSource, type ResizedLimit } from "../witness/instance.ts";
-import { allChoiceDomainsOf, codeOfRuns, hasKeys, keyDomainsIn, restricted, withLinkedKeys } from "./resized-types.ts";
+import {
+  allChoiceDomainsOf,
+  codeOfRuns,
+  hasKeys,
+  keyDomainsIn,
+  requiredSetsOf,
+  restricted,
+  withLinkedKeys,
+} from "./resized-types.ts";
 
 const literal = (value: number, { span }: Expr): Expr => ({
   kind: "literal",
@@ -107,7 +115,8 @@ export interface WideReading {
 
 /**
  * The wide reading: in the actions and properties that use a resized type, each range whose end is written like that of
- * the type grows with it, unless a choice ranges over it. Undefined if there is no such range.
+ * the type grows with it, unless a choice ranges over it or a property requires a value to be in it.
+ * Undefined if there is no such range.
  */
 export function wideReading(source: ModelSource, resized: readonly ResizedLimit[]): WideReading | undefined {
   if (resized.length === 0) return undefined;
@@ -128,8 +137,8 @@ export function wideReading(source: ModelSource, resized: readonly ResizedLimit[
         .find((one) => isDeclaredAt(one, limit));
       if (!type) continue;
       const isAlike = (text: string): boolean => withoutOffset(text) === withoutOffset(endText(type));
-      const [gain, keys] = [limit.to - limit.from, new Set<Code>(keyDomainsIn(code))];
-      for (const one of code.filter((part) => !keys.has(part) && !chosen.has(spanText(part.span)))) {
+      const [gain, kept] = [limit.to - limit.from, new Set<Code>([...keyDomainsIn(code), ...requiredSetsOf(written)])];
+      for (const one of code.filter((part) => !kept.has(part) && !chosen.has(spanText(part.span)))) {
         if ((one.kind === "range" || one.kind === "slice") && isAlike(spanText(one.high.span)))
           ends.set(placeKey(one.high.span), (constantOf(one.high) ?? limit.from) + gain);
         if (one.kind !== "domain" || one.of.kind !== "int" || !isAlike(endText(one.of))) continue;

@@ -34,6 +34,18 @@ export const allChoiceDomainsOf = ({ actions, variables }: Model): readonly Expr
   ...variables.flatMap(({ initial }) => (initial.mode === "value" ? [] : initial.value)),
 ];
 
+/** The sets in which a formula requires values to be. A larger set would make it say less. */
+function requiredSetsIn(expr: Expr): readonly Expr[] {
+  if (expr.kind === "quantifier") return requiredSetsIn(expr.body);
+  if (expr.kind === "setOperation") return ["in", "subset"].includes(expr.operator) ? [expr.right] : [];
+  if (expr.kind !== "logic") return [];
+  if (expr.operator === "implies") return requiredSetsIn(expr.operands.at(-1)!);
+  return ["and", "or"].includes(expr.operator) ? expr.operands.flatMap(requiredSetsIn) : [];
+}
+
+export const requiredSetsOf = ({ properties }: Model): readonly Expr[] =>
+  properties.flatMap(({ formula }) => requiredSetsIn(formula));
+
 export const keyDomainsIn = (code: readonly Code[]): readonly Expr[] =>
   code.flatMap((one) => (one.kind === "mapOf" ? one.binders.map(({ domain }) => domain) : []));
 
@@ -140,7 +152,8 @@ export const restricted = (domain: Extract<Expr, { kind: "domain" }>, of: Type):
 
 /**
  * Returns a `Resizing.rewrite` with which a choice from a resized type keeps its written values, as the throw of a die
- * must. For the limits in `stored`, so does every other use of the type as a set.
+ * must, and so does `Id` in the invariant `n in Id`.
+ * For the limits in `stored`, so does every other use of the type as a set.
  */
 export function withWrittenDomains(
   { written }: ModelSource,
@@ -152,7 +165,8 @@ export function withWrittenDomains(
   const limits = new Map(
     code.flatMap((one) => (one.kind === "domain" && !keys.has(one) ? [[placeKey(one.span), stored]] : [])),
   );
-  for (const { span } of allChoiceDomainsOf(written)) limits.set(placeKey(span), resized);
+  for (const { span } of [...allChoiceDomainsOf(written), ...requiredSetsOf(written)])
+    limits.set(placeKey(span), resized);
   return (expr) =>
     expr.kind === "domain" ? restricted(expr, beforeResizing(expr.of, limits.get(placeKey(expr.span)) ?? [])) : expr;
 }

@@ -20,6 +20,11 @@ const counter = "param N = 2 | state n: 0..N = 0 | action go bound n < N { n += 
 const tasks = `param N = 2 | type Task = 1..N | state done: Set<Task> = {} | action go(v in Task) { insert v into done }
   action end when forall t in Task: t in done { } | action wait when exists t in Task: t notin done { }`;
 
+it.each(["n in Id", "n in 0..3", "n > 0 => n + 1 in Id"])("a widened type does not weaken `%s`", async (formula) => {
+  const text = `type Id = 0..3 | state n: Id = 0 | action go { n += 2 } | invariant I: ${formula}`;
+  expect((await check(text, "go, go")).verdict).toBe("violated");
+});
+
 describe("with `grow`", () => {
   it.each([
     ["0..N", counter, "go, go, go"],
