@@ -17,6 +17,7 @@ import type { ConformanceRequest } from "../prepare-search.ts";
 import { Refitter } from "../refitter.ts";
 import { fixedLimitText } from "../sizes/sized-types.ts";
 import { TooFewMembers } from "../values.ts";
+import { growInAdvance } from "./anticipated-sizes.ts";
 import { emptySurvey } from "./empty-survey.ts";
 import { asSorted, EventOrder } from "./event-order.ts";
 import { assumptionsOf } from "./key-assumptions.ts";
@@ -207,7 +208,7 @@ class KeysCheck {
     const order = new EventOrder(events);
     this.#results.repeated += events.length - order.events.length;
     this.#fitter.bounds.hints.clear();
-    this.#anticipate(order.events[0]!);
+    this.#anticipate(order.events);
     for (;;) {
       try {
         const verdict = this.#decide(key, order);
@@ -228,12 +229,13 @@ class KeysCheck {
     }
   }
 
-  /** Most keys outgrow the model with their first event. Growing in advance saves a search for each. */
-  #anticipate({ content }: KeyEvent): void {
+  /** Most keys outgrow the model with their arguments. Growing in advance saves a search for each. */
+  #anticipate(events: readonly KeyEvent[]): void {
     const { bounds } = this.#fitter;
     const { sizes } = bounds;
-    const excess = this.#model.excessOf(content);
-    if (excess && bounds.grow(excess) && this.#rebuild() !== undefined) bounds.sizes = sizes;
+    const read = bounds.all.length > 1 ? events : events.slice(0, 1);
+    const excesses = read.flatMap(({ content }) => this.#model.excessesOf(content));
+    if (growInAdvance(bounds, excesses) && this.#rebuild() !== undefined) bounds.sizes = sizes;
   }
 
   /** Moves to the model with the new sizes. If that is invalid or cannot start, keeps the present one and returns the reason. */

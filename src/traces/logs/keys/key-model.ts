@@ -121,8 +121,9 @@ export class KeyModel {
     });
   }
 
-  /** Returns an integer argument of an event that is above its type. */
-  excessOf(content: string): Excess | undefined {
+  /** Returns the integer arguments of an event that are above their types. */
+  excessesOf(content: string): readonly Excess[] {
+    const excesses: Excess[] = [];
     const { action: logged, args = {} } = this.itemsOf(content)[0]?.event ?? {};
     const [name] = typeof logged === "string" ? actionNamesOf(this.settings.mapping, logged) : [];
     const [action, other] = this.machine.model.actions.filter((one) => one.name === name);
@@ -134,9 +135,9 @@ export class KeyModel {
         Number.isSafeInteger(needed) &&
         needed > Math.max(0, domain.of.high)
       )
-        return { type: domain.of, limit: domain.of.high, needed };
+        excesses.push({ type: domain.of, limit: domain.of.high, needed });
     }
-    return undefined;
+    return excesses;
   }
 
   /** Matches an event in an ordinary state, or in one with unknown variables. */

@@ -54,6 +54,14 @@ describe("with `grow`", () => {
     expect((await check(text, "goA 3, goB 3, goC 3", { grow: [..."ABC"], strict: true })).report).toBe("");
   });
 
+  it("takes coarse steps for several parameters that no formula reads", async () => {
+    const text = [..."AB"]
+      .map((p) => `param ${p} = 2 | type T${p} = 0..${p} | action go${p}(v in T${p}) { }`)
+      .join(" | ");
+    const { report } = await check(`${text} | action no when False { }`, "goA 20, goB 90, no", { grow: ["A", "B"] });
+    expect(report).toContain("A 2 → 256, B 2 → 256");
+  });
+
   it("starts at the set value", async () => {
     const options = { grow: ["N"], set: { N: 3 }, strict: true };
     expect((await check(tasks, "go 1, go 2, end", options)).verdict).toBe("rejected");
