@@ -103,7 +103,10 @@ export function fitterOf(request: FitRequest, survey: Survey): Phase<ModelFitter
       limiting: new Set([...limiting].filter((name) => !(name in survey.header.constants))),
     },
   );
-  for (const [name, value] of starts) if (limiting.has(name)) bounds.set(name, value);
+  for (const [name, value] of starts) {
+    const least = grow && bounds.all.find((one) => one.name === name)?.from;
+    if (limiting.has(name)) bounds.set(name, Math.max(value, least ?? value));
+  }
   return { value: new ModelFitter(request, bounds, declaredFaults), diagnostics: [] };
 }
 

@@ -62,6 +62,11 @@ describe("with `grow`", () => {
     expect(report).toContain("A 2 → 256, B 2 → 256");
   });
 
+  it("does not start below the written value", async () => {
+    const options = { grow: ["N"], mapping: { bounds: { N: 1 } } };
+    expect((await check(tasks, "go 1, end", options)).verdict).toBe("rejected");
+  });
+
   it("starts at the set value", async () => {
     const options = { grow: ["N"], set: { N: 3 }, strict: true };
     expect((await check(tasks, "go 1, go 2, end", options)).verdict).toBe("rejected");
