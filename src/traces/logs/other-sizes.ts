@@ -1,5 +1,5 @@
 /** Repeats a rejected search with other sizes, because the rejection may be due to those that the fitter chose. */
-import { type Action, allCodeIn } from "../../language/ir/index.ts";
+import { type Action, allCodeIn, type CodeHolder } from "../../language/ir/index.ts";
 import { wideReading } from "./legacy/readings.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import { NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
@@ -43,7 +43,7 @@ export function repeatWith({ fitted, searchWith }: RejectedSearch, bounds: Raise
 /** Throws `BetterSizes` if allowed sizes avoid the rejection. Returns a reason if only another guess would. */
 export function doubtAboutSizes(search: RejectedSearch, blocked: readonly BlockedEvent[]): string | undefined {
   const { bounds } = search.fitted;
-  if (bounds.source.grow) tryLargerGuards(search, blocked);
+  if (bounds.source.grow) tryLargerValues(search, blocked);
   const steps = blocked.flatMap(({ refusals, mismatches }) => [...refusals, ...mismatches.flatMap((one) => one.steps)]);
   const least = tryLeastSizes(
     search,
@@ -54,19 +54,31 @@ export function doubtAboutSizes(search: RejectedSearch, blocked: readonly Blocke
   return fixedLimitText(quoted(wide.cause.declaration));
 }
 
-/** A listed parameter may also be too small for a guard, in which case no value overflows. */
-function tryLargerGuards(search: RejectedSearch, blocked: readonly BlockedEvent[]): void {
+/** A listed parameter that an action or an initial value reads may be too small, although no value overflows. */
+function tryLargerValues(search: RejectedSearch, blocked: readonly BlockedEvent[]): void {
   const { bounds } = search.fitted;
-  for (const { formula, values, span } of blocked.flatMap(({ refusals }) => refusals))
-    for (const bound of bounds.sizes.frozen ? [] : bounds.all) {
-      if (!allCodeIn(formula).some((code) => variesWith(bounds.source, code, bound))) continue;
-      const larger = bounds.fork();
-      const numbers = values.flatMap(({ value }) => (typeof value === "number" ? value : []));
+  const { source } = bounds;
+  const { actions, variables } = source.written;
+  const refusals = blocked.flatMap((one) => one.refusals);
+  const initial = variables.flatMap(({ initial: { value } }) => (value.kind === "mapOf" ? value.value : value));
+  for (const bound of bounds.sizes.frozen || blocked.length === 0 ? [] : bounds.all) {
+    const varies = (holder: CodeHolder): boolean => allCodeIn(holder).some((code) => variesWith(source, code, bound));
+    const guards = refusals.filter(({ formula }) => varies(formula));
+    const raised = [{ ...bound, to: doubled(bound.to) }];
+    const isRead = varies(initial) || countedDimensions(source, { raised, resized: [] }, actions).length > 0;
+    const candidates = guards.map(({ values }) => {
       let to = doubled(bound.to);
-      while (to <= Math.max(...numbers)) to *= 2;
+      for (const { value } of values) while (typeof value === "number" && to <= value) to *= 2;
+      return to;
+    });
+    for (const to of new Set(isRead ? [...candidates, doubled(bound.to)] : candidates)) {
+      const larger = bounds.fork();
       larger.change(bound, to);
-      if (progressOf(repeatWith(search, larger)) > progressOf(search.result)) throw new BetterSizes(larger.sizes, span);
+      if (progressOf(repeatWith(search, larger)) > progressOf(search.result))
+        throw new BetterSizes(larger.sizes, actions[0]!.span);
+      bounds.triedInVain.set(bound.name, Math.max(to, bounds.triedInVain.get(bound.name) ?? to));
     }
+  }
 }
 
 /** Doubling invents values, which a loop or a quantifier in one of the actions sees. */

@@ -60,6 +60,8 @@ export class RaisedBounds {
   readonly source: ModelSource;
   readonly hints: ChoiceHints;
   sizes: FittedSizes = { raised: [], resized: [] };
+  /** For each parameter, the largest value with which a rejected search got no further. Forks share it. */
+  triedInVain = new Map<string, number>();
   readonly #limiting: ReadonlySet<string>;
   readonly #sizing = { low: new WeakMap<Type, readonly string[]>(), high: new WeakMap<Type, readonly string[]>() };
 
@@ -78,6 +80,7 @@ export class RaisedBounds {
   fork(changes: Partial<FittedSizes> = {}): RaisedBounds {
     const copy = new RaisedBounds(this.source, { raised: new Set(), limiting: this.#limiting }, this.hints);
     copy.sizes = { ...this.sizes, ...changes };
+    copy.triedInVain = this.triedInVain;
     return copy;
   }
 

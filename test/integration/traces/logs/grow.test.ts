@@ -67,6 +67,12 @@ describe("with `grow`", () => {
     expect((await check(tasks, "go 1, end", options)).verdict).toBe("rejected");
   });
 
+  it("raises a parameter of an initial value, and names a value that did not help", async () => {
+    const stock = "param N = 2 | state n: 0..N = N | action go when n > 0 { n -= 1 } | action end when n = 0 { }";
+    expect((await check(stock, "go, go, go, go, go", { grow: ["N"], strict: true })).report).toBe("");
+    expect((await check(stock, "end", { grow: ["N"] })).report).toContain("also tried N = 4");
+  });
+
   it("starts at the set value", async () => {
     const options = { grow: ["N"], set: { N: 3 }, strict: true };
     expect((await check(tasks, "go 1, go 2, end", options)).verdict).toBe("rejected");

@@ -12,6 +12,8 @@ const guessOf = ({ bounds, lifted, widened }: FittedModel): readonly string[] | 
 export function fittingNotes(fitted: FittedModel): readonly string[] {
   const { lifted, widened } = fitted;
   const notes: string[] = [];
+  const tried = [...fitted.bounds.triedInVain].map(([name, to]) => `${name} = ${to}`);
+  if (tried.length > 0) notes.push(`also tried ${tried.join(", ")}; if the exact value matters, set it`);
   if (lifted.length > 0)
     notes.push(
       `bounds raised to fit this log: ${lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
