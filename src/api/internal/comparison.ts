@@ -62,7 +62,7 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
     validateUnchecked(job, protocol) ??
     validateMatching(model, protocol) ??
     validateSequences(model, protocol) ??
-    growProblem(suitedGrow(protocol, path, files), model);
+    growProblem(suitedGrow(protocol, path, files), model, sourceOf(job, undefined));
   if (problem !== undefined) return { problem };
   const run = (rules: StrictRules, isOverBudget?: () => boolean) =>
     compare({ ...request, protocol, rules, isOverBudget }, job, selection);

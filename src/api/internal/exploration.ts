@@ -179,6 +179,6 @@ function loadModel(
   const problem =
     others.length > 0
       ? `\`${path}\` has several models; keep one`
-      : (sequencesProblem(sequences, job.model) ?? growProblem(grow, job.model));
+      : (sequencesProblem(sequences, job.model) ?? growProblem(grow, job.model, sourceOf(job, grow)));
   return problem === undefined ? new FittedMachine(sourceOf(job, grow)) : { problem };
 }

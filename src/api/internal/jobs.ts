@@ -109,6 +109,7 @@ export function sourceOf(job: Job, grow: ModelSource["grow"]): ModelSource {
   const { model: written } = job;
   return {
     unit: job.program().units.find(({ name }) => name.text === written.name)!,
+    settings: job.allSettings?.(),
     written,
     grow,
     lower(raised, resizing) {

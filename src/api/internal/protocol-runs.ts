@@ -136,7 +136,7 @@ export function protocolModels(
   // Parameters that the definition sets in `runs` are exact values, not exploration bounds.
   const own = Object.keys(protocol.runs ?? {});
   const grow = named ?? suitedGrow(written, path, files);
-  const problem = growProblem(grow, model);
+  const problem = growProblem(grow, model, sourceOf(jobs.get(model)!, grow));
   if (problem !== undefined) return { diagnostics: [{ rule: "usage", message: problem }] };
   // A number that `grow` does not list is a rule, so a trace has to record it.
   const rules = model.parameters.flatMap(({ name, shown }) =>

@@ -71,6 +71,8 @@ export interface Job {
   readonly modelWith?: (settings: readonly Setting[]) => Phase<Model>;
   /** The same for a model that follows real runs, whose sets may be of any size. */
   readonly resized?: (settings: readonly Setting[], resizing?: Resizing) => Phase<Model>;
+  /** The settings of the configuration, as overridden by the user. */
+  readonly allSettings?: () => readonly Setting[];
   /** The program that the model is from. It is a function, so that traversals do not enter it. */
   readonly program: () => Pick<Program, "units" | "ignoreComments">;
   /** Lowers the model with Byzantine processes that refuse every handshake. */
@@ -366,6 +368,7 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
       const phase = lowered([...choice.settings, ...more]);
       return { ...phase, value: phase.value && restrict(phase.value, wanted) };
     },
+    allSettings: () => override(settings, choice.settings),
     resized: (more: readonly Setting[], resizing?: Resizing) => {
       const all = override(settings, [...choice.settings, ...more]);
       const phase = lower(program, unit, all, { ...options, largeSets: true, resizing });

@@ -95,7 +95,7 @@ export class GuessTest {
     const asChecked = (model: Model): Model => ({ ...model, properties: propertiesOf(model), terminal: [] });
     this.counted = countedDimensions(source, sizes, source.written.actions);
     for (const name of given) {
-      const names = namesDerivedFrom(source.unit, name);
+      const names = namesDerivedFrom(source, name);
       const types = storedTypesOf(source.written).flatMap(sizedTypesIn);
       const own = resized.filter((one) =>
         types.some((type) => isDeclaredAt(type, one) && isSizedBy(type, names, one.end)),

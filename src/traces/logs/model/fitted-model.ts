@@ -91,13 +91,14 @@ export function fitterOf(request: FitRequest, survey: Survey): Phase<ModelFitter
     });
   const { value: written, diagnostics: errors } = lowerWith([]);
   if (!written) return { diagnostics: errors };
-  const problem = growProblem(grow, written);
+  const problem = growProblem(grow, written, { unit, settings: fixed });
   if (problem !== undefined) {
+    if (mapping.grow) return { diagnostics: [{ rule: "usage", message: problem }] };
     const hint = "the log's header has this list; `--grow` or the mapping's `grow` replaces it";
     return { diagnostics: [{ rule: "trace-header", message: problem, hint }] };
   }
   const bounds = new RaisedBounds(
-    { unit, written, grow, lower: lowerWith },
+    { unit, settings: fixed, written, grow, lower: lowerWith },
     {
       raised: new Set([...raised].filter((name) => grow || !set.has(name))),
       limiting: new Set([...limiting].filter((name) => !(name in survey.header.constants))),

@@ -34,7 +34,7 @@ export const namesOf = (source: ModelSource, parameter: string): ReadonlySet<str
   cached(
     cached(derivedNames, source, () => new Map()),
     parameter,
-    () => (source.grow ? namesDerivedFrom(source.unit, parameter) : new Set([parameter])),
+    () => (source.grow ? namesDerivedFrom(source, parameter) : new Set([parameter])),
   );
 
 /** Whether a number or a type that is used as a value changes along a dimension. */

@@ -1,25 +1,31 @@
 /** Interprets `grow`, the list of the parameters that may take larger values to fit a run. */
 import { closest, spanText, wordsOfText } from "../../../base/source/index.ts";
-import { declaredSizeOf, type Model, usedImports } from "../../../language/ir/index.ts";
-import { namesIn, type Unit } from "../../../language/syntax/index.ts";
+import { declaredSizeOf, type Model, settingName, usedImports } from "../../../language/ir/index.ts";
+import { namesIn } from "../../../language/syntax/index.ts";
+import type { ModelSource } from "../witness/instance.ts";
+
+type Definitions = Pick<ModelSource, "unit" | "settings">;
 
 /** Returns an error message unless `grow` is absent, or lists integer parameters of the model. */
-export function growProblem(grow: unknown, model: Model): string | undefined {
+export function growProblem(grow: unknown, model: Model, source?: Definitions): string | undefined {
   if (grow === undefined) return undefined;
   if (!Array.isArray(grow) || grow.some((name) => typeof name !== "string"))
     return '`grow` must be a list of parameters, such as `["MaxTerm", "MaxLog"]`';
   const known = model.parameters.filter(({ shown }) => Number.isSafeInteger(Number(shown))).map(({ name }) => name);
   const unknown = grow.find((name) => !known.includes(name));
-  if (unknown === undefined) return processProblem(grow, model);
+  if (unknown === undefined) return processProblem(grow, model, source);
   const near = closest(unknown, known);
   const hint = near ? `did you mean \`${near}\`?` : `it has ${known.join(", ") || "none"}`;
   return `\`grow\` lists \`${unknown}\`, but ${model.name} has no such integer parameter; ${hint}`;
 }
 
-function processProblem(grow: readonly string[], { processes }: Model): string | undefined {
+function processProblem(grow: readonly string[], { processes }: Model, source?: Definitions): string | undefined {
   for (const kind of processes) {
     const size = declaredSizeOf(kind)?.size;
-    const name = size && wordsOfText(spanText(size)).find((word) => grow.includes(word));
+    const words = size ? wordsOfText(spanText(size)) : [];
+    const name = grow.find((one) =>
+      words.some((word) => (source ? namesDerivedFrom(source, one).has(word) : word === one)),
+    );
     if (name)
       return `\`grow\` lists \`${name}\`, but the number of ${kind.name} processes cannot grow; set its real value`;
   }
@@ -27,11 +33,12 @@ function processProblem(grow: readonly string[], { processes }: Model): string |
 }
 
 /** The unqualified name of a parameter, and those of the parameters, defines and types that are computed from it. */
-export function namesDerivedFrom(unit: Unit, parameter: string): ReadonlySet<string> {
+export function namesDerivedFrom({ unit, settings = [] }: Definitions, parameter: string): ReadonlySet<string> {
   const names = new Set([parameter.split(".").at(-1)!]);
+  const values = new Map(settings.map((one) => [settingName(one), one.value]));
   const declarations = [...unit.declarations, ...usedImports(unit).keys()].flatMap((node) =>
     node.kind === "param" || node.kind === "define" || node.kind === "type"
-      ? [{ name: node.name.text, used: namesIn(node) }]
+      ? [{ name: node.name.text, used: namesIn(values.get(node.name.text) ?? node) }]
       : [],
   );
   // The iteration also visits the names that it adds.

@@ -1,11 +1,13 @@
 /** Says which instance of a model a run is checked against, and lowers that instance for a replay. */
 import type { Phase, Span } from "../../../base/source/index.ts";
 import { type Action, type End, type Expr, type Model, placeKey, type Resizing } from "../../../language/ir/index.ts";
-import type { Unit } from "../../../language/syntax/index.ts";
+import type { Setting, Unit } from "../../../language/syntax/index.ts";
 
 /** A model with the user's settings, which can be lowered again at other sizes. */
 export interface ModelSource {
   readonly unit: Unit;
+  /** What replaces the defaults of the unit. */
+  readonly settings?: readonly Setting[] | undefined;
   /** The model before anything has grown. */
   readonly written: Model;
   /** The parameters that may grow. If undefined, they are guessed. */

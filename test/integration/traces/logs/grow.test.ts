@@ -73,6 +73,12 @@ describe("with `grow`", () => {
     expect((await check(stock, "end", { grow: ["N"] })).report).toContain("also tried N = 4");
   });
 
+  it("follows a derived parameter unless it is set", async () => {
+    const text = `${counter} | param K = N | process P as p[1..K] { } | state k: 0..K = 0 | action up { k += 3 }`;
+    await expect(check(text, "go", { grow: ["N"] })).rejects.toThrow("cannot grow");
+    expect((await check(text, "up", { grow: ["N"], set: { K: 2 } })).verdict).toBe("rejected");
+  });
+
   it("starts at the set value", async () => {
     const options = { grow: ["N"], set: { N: 3 }, strict: true };
     expect((await check(tasks, "go 1, go 2, end", options)).verdict).toBe("rejected");
