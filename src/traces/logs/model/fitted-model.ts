@@ -92,16 +92,20 @@ export function fitterOf(request: FitRequest, survey: Survey): Phase<ModelFitter
     });
   const { value: written, diagnostics: errors } = lowerWith([]);
   if (!written) return { diagnostics: errors };
-  const problem = growProblem(grow, written);
+  const problem = growProblem(grow, written, { unit, settings: fixed });
   if (problem !== undefined) {
+    if (mapping.grow) return { diagnostics: [{ rule: "usage", message: problem }] };
     const hint = "the log's header has this list; `--grow` or the mapping's `grow` replaces it";
     return { diagnostics: [{ rule: "trace-header", message: problem, hint }] };
   }
-  const bounds = new RaisedBounds(withHugeTypes({ unit, written, grow, lower: lowerWith }), {
+  const bounds = new RaisedBounds(withHugeTypes({ unit, settings: fixed, written, grow, lower: lowerWith }), {
     raised: new Set([...raised].filter((name) => grow || !set.has(name))),
     limiting: new Set([...limiting].filter((name) => !(name in survey.header.constants))),
   });
-  for (const [name, value] of starts) if (limiting.has(name)) bounds.set(name, value);
+  for (const [name, value] of starts) {
+    const least = grow && bounds.all.find((one) => one.name === name)?.from;
+    if (limiting.has(name)) bounds.set(name, Math.max(value, least ?? value));
+  }
   return { value: new ModelFitter(request, bounds, declaredFaults), diagnostics: [] };
 }
 

@@ -20,6 +20,11 @@ const counter = "param N = 2 | state n: 0..N = 0 | action go bound n < N { n += 
 const tasks = `param N = 2 | type Task = 1..N | state done: Set<Task> = {} | action go(v in Task) { insert v into done }
   action end when forall t in Task: t in done { } | action wait when exists t in Task: t notin done { }`;
 
+it.each(["n in Id", "n in 0..3", "n > 0 => n + 1 in Id"])("a widened type does not weaken `%s`", async (formula) => {
+  const text = `type Id = 0..3 | state n: Id = 0 | action go { n += 2 } | invariant I: ${formula}`;
+  expect((await check(text, "go, go")).verdict).toBe("violated");
+});
+
 describe("with `grow`", () => {
   it.each([
     ["0..N", counter, "go, go, go"],
@@ -42,6 +47,36 @@ describe("with `grow`", () => {
     ["a log that fits no size", tasks, "go 1, go 3, end", "rejected"],
   ])("decides %s", async (_, text, log, verdict) => {
     expect(await check(text, log, { grow: ["N"], strict: true })).toMatchObject({ verdict });
+  });
+
+  it("raises three parameters that have the same value", async () => {
+    const text = [..."ABC"].map((p) => `param ${p} = 2 | action go${p}(v in 0..${p}) { }`).join(" | ");
+    expect((await check(text, "goA 3, goB 3, goC 3", { grow: [..."ABC"], strict: true })).report).toBe("");
+  });
+
+  it("takes coarse steps for several parameters that no formula reads", async () => {
+    const text = [..."AB"]
+      .map((p) => `param ${p} = 2 | type T${p} = 0..${p} | action go${p}(v in T${p}) { }`)
+      .join(" | ");
+    const { report } = await check(`${text} | action no when False { }`, "goA 20, goB 90, no", { grow: ["A", "B"] });
+    expect(report).toContain("A 2 → 256, B 2 → 256");
+  });
+
+  it("does not start below the written value", async () => {
+    const options = { grow: ["N"], mapping: { bounds: { N: 1 } } };
+    expect((await check(tasks, "go 1, end", options)).verdict).toBe("rejected");
+  });
+
+  it("raises a parameter of an initial value, and names a value that did not help", async () => {
+    const stock = "param N = 2 | state n: 0..N = N | action go when n > 0 { n -= 1 } | action end when n = 0 { }";
+    expect((await check(stock, "go, go, go, go, go", { grow: ["N"], strict: true })).report).toBe("");
+    expect((await check(stock, "end", { grow: ["N"] })).report).toContain("also tried N = 4");
+  });
+
+  it("follows a derived parameter unless it is set", async () => {
+    const text = `${counter} | param K = N | process P as p[1..K] { } | state k: 0..K = 0 | action up { k += 3 }`;
+    await expect(check(text, "go", { grow: ["N"] })).rejects.toThrow("cannot grow");
+    expect((await check(text, "up", { grow: ["N"], set: { K: 2 } })).verdict).toBe("rejected");
   });
 
   it("starts at the set value", async () => {
