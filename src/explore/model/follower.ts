@@ -48,7 +48,7 @@ export class SlowModelSearch extends Restart {
 
 export class ModelFollower {
   readonly #fitted: FittedMachine;
-  /** The keys that have their own sizes, because they failed with those that all keys share at first. */
+  /** The keys that have their own sizes, because those that all keys share at first could decide their verdict. */
   readonly #byKey = new Map<string, FittedMachine>();
   readonly #rules: readonly Rule[];
   readonly #now: () => number;
@@ -166,6 +166,8 @@ export class ModelFollower {
       const [before, projection] = [instances.get(key), observation.instances.get(key)];
       if (before?.projection === projection) continue;
       this.#hasChanged ||= !isFirst;
+      if (!before && key !== noKey && !this.#byKey.has(key) && this.#fitted.dependsOnGrowth)
+        this.#byKey.set(key, this.#fitted.restarted()!);
       const after = yield* this.#followKey(key, isFirst ? "start" : before, projection);
       if (after === "ended") instances.delete(key);
       else if ("states" in after) instances.set(key, after);

@@ -2,6 +2,7 @@
  * A model that grows to fit the states that code shows, for callers that have no log. It raises bounds, maps ids and
  * takes choices from observed values in the same way as the search through a log.
  */
+
 import {
   type Attempt,
   equal,
@@ -13,7 +14,7 @@ import {
   type Step,
   type Value,
 } from "../../checker/interpreter/index.ts";
-import { type Action, declaredSizeOf, type Model, type Variable } from "../../language/ir/index.ts";
+import { type Action, allCodeIn, declaredSizeOf, type Model, type Variable } from "../../language/ir/index.ts";
 import { type ObservingMachine, summaryOf, type TargetValue, variablesOf } from "../matching/index.ts";
 import { GuessTest, type GuessWarning, type Trial } from "./legacy/guess-test.ts";
 import { dependedOnLimit } from "./legacy/readings.ts";
@@ -30,6 +31,7 @@ import {
 import { RaisedBounds } from "./model/raised-bounds.ts";
 import { ConversionError } from "./model-value.ts";
 import { Refitter } from "./refitter.ts";
+import { countedDimensions, variesWith } from "./sizes/dimensions.ts";
 import { fixedLimitText } from "./sizes/sized-types.ts";
 import { TooFewMembers, ValueReader } from "./values.ts";
 import type { ModelSource, RaisedBound } from "./witness/instance.ts";
@@ -73,10 +75,19 @@ export class FittedMachine {
     this.#machine = this.#machineOf(model);
   }
 
-  /** Returns a machine that starts again from the set values, if a parameter in `grow` has left its own. */
+  /** Returns a machine that starts again from the set values, if a parameter in `grow` has left its own, or ids are taken. */
   restarted(): FittedMachine | undefined {
     const { source } = this.#bounds;
-    return source.grow && this.lifted.length > 0 ? new FittedMachine(source) : undefined;
+    return source.grow && this.lifted.length + this.#values.members.size > 0 ? new FittedMachine(source) : undefined;
+  }
+
+  /** Whether an action or an invariant depends on the exact value of a parameter in `grow` that has grown. */
+  get dependsOnGrowth(): boolean {
+    const { source, sizes } = this.#bounds;
+    if (!source.grow || this.lifted.length === 0) return false;
+    const code = allCodeIn(invariantsOf(source.written).map(({ formula }) => formula));
+    const isInInvariant = this.lifted.some((bound) => code.some((one) => variesWith(source, one, bound)));
+    return isInInvariant || countedDimensions(source, sizes, source.written.actions).length > 0;
   }
 
   get machine(): Machine {

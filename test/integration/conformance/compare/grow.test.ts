@@ -1,6 +1,6 @@
 /** Tests that `compare`, `simulate` and `explore` apply the same rule to code that exceeds the sizes of its model. */
 
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { explore, lockstep, simulate } from "lockstep";
@@ -179,4 +179,25 @@ export default { model: ${model}, grow: ["Size"], processes: { Clerk: { recover:
   const file = path.join(home, "amounts.mjs");
   writeFileSync(file, definition);
   expect(JSON.stringify(await runLine(`simulate ${file} --seed 1`, {}))).toContain("steps beyond Size = 12");
+});
+
+it("does not let one key's size hide the violation of another", async () => {
+  const model = counterWith("action add { n += 1 }\naction jump when n = 0 { n := 3 }");
+  appendFileSync(model, "\ninvariant HasRoom: clerk.n < Size");
+  const run = explore({
+    stores: { db: new Map() },
+    nodes: {
+      async clerk({ db }) {
+        for (const [key, n] of [
+          ["b", 3],
+          ["a", 1],
+          ["a", 2],
+        ])
+          await db.set(key, n);
+      },
+    },
+    as: ({ db }) => new Map(["a", "b"].map((key) => [key, { clerk: { n: db.get(key) ?? 0 } }])),
+    ...{ model, grow: ["Size"], strict: true },
+  });
+  await expect(run).rejects.toThrow('key "a"');
 });
