@@ -842,6 +842,10 @@ export interface SimulateResult extends Assumptions, WithAcceptedWarnings {
    * The property is not enumerable.
    */
   readonly neverTaken?: readonly string[];
+  /** The limits of the model that have cut a run short. The property is not enumerable. */
+  readonly cutBy?: readonly {
+    readonly bound: string;
+  }[];
   /** @deprecated Never set: if a history is undecided, the promise rejects. */
   readonly undecided?: number;
   /** The warnings, any of which would fail a strict check. Absent if there were none. */

@@ -67,6 +67,8 @@ export interface SimulateResult extends Assumptions, WithAcceptedWarnings {
    * The property is not enumerable.
    */
   readonly neverTaken?: readonly string[];
+  /** The limits of the model that have cut a run short. The property is not enumerable. */
+  readonly cutBy?: readonly { readonly bound: string }[];
   /** @deprecated Never set: if a history is undecided, the promise rejects. */
   readonly undecided?: number;
   /** The warnings, any of which would fail a strict check. Absent if there were none. */
@@ -153,7 +155,11 @@ export async function simulate(
         ...concludePass(caller, checks, warnings, { ofCode: result.warnings, ofModel: model.deprecations, strict }),
         ...assumptionFields({ ...result.scope, merged: result.merged }),
       };
-      const hidden = { sizes: { value: sizeStatistics(result) }, neverTaken: { value: result.neverTaken } };
+      const hidden = {
+        sizes: { value: sizeStatistics(result) },
+        neverTaken: { value: result.neverTaken },
+        cutBy: { value: result.cutBy?.map((bound) => ({ bound })) },
+      };
       return withChecks(Object.defineProperties(statistics, hidden), checks);
     }
     if (!failure) signal?.throwIfAborted();
