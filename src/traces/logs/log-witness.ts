@@ -1,10 +1,12 @@
 /** Connects the searches of a log to the replay of their witness, and to the test of guessed sizes. */
+
 import type { Json } from "../../base/log/index.ts";
 import { assert, cached } from "../../base/support/index.ts";
 import type { Value } from "../../checker/interpreter/index.ts";
 import type { Model, Variable } from "../../language/ir/index.ts";
 import { isAboutFaultsOnly } from "./fault-assumptions.ts";
 import { GuessTest } from "./legacy/guess-test.ts";
+import { withWrittenRequirements } from "./legacy/resized-types.ts";
 import type { Matcher } from "./matcher.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import { ConversionError } from "./model-value.ts";
@@ -19,7 +21,9 @@ const guessTests = new WeakMap<object, GuessTest>();
 /** The checker for a freshly lowered model with the fitted sizes. Its properties correspond to those of `whole`. */
 export const replayerOf = ({ bounds, propertiesOf }: FittedModel): Replayer =>
   cached(replayers, bounds, () => {
-    const model = instanceOf(bounds.source, bounds.sizes);
+    const { source, sizes } = bounds;
+    const more = sizes.resized.length > 0 ? { rewrite: withWrittenRequirements(source, sizes.resized) } : {};
+    const model = instanceOf(source, sizes, more);
     assert(model, "the fitter uses only sizes that the model and `grow` allow");
     return new Replayer({ ...model, properties: propertiesOf(model) });
   });

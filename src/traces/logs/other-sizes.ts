@@ -64,6 +64,8 @@ function tryLargerValues(search: RejectedSearch, blocked: readonly BlockedEvent[
   const { actions, variables } = source.written;
   const refusals = blocked.flatMap((one) => one.refusals);
   const initial = variables.flatMap(({ initial: { value } }) => (value.kind === "mapOf" ? value.value : value));
+  const together = bounds.fork();
+  let triedCount = 0;
   for (const bound of bounds.sizes.frozen || blocked.length === 0 ? [] : bounds.all) {
     const varies = (holder: CodeHolder): boolean => allCodeIn(holder).some((code) => variesWith(source, code, bound));
     const guards = refusals.filter(({ formula }) => varies(formula));
@@ -81,7 +83,13 @@ function tryLargerValues(search: RejectedSearch, blocked: readonly BlockedEvent[
         throw new BetterSizes(larger.sizes, actions[0]!.span);
       bounds.triedInVain.set(bound.name, Math.max(to, bounds.triedInVain.get(bound.name) ?? to));
     }
+    if (!isRead && candidates.length === 0) continue;
+    together.change(bound, Math.max(doubled(bound.to), ...candidates));
+    triedCount++;
   }
+  // For a guard such as `n < A and n < B`.
+  if (triedCount > 1 && progressOf(repeatWith(search, together)) > progressOf(search.result))
+    throw new BetterSizes(together.sizes, actions[0]!.span);
 }
 
 /** Doubling invents values, which a loop or a quantifier in one of the actions sees. */

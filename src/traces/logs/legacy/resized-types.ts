@@ -170,3 +170,15 @@ export function withWrittenDomains(
   return (expr) =>
     expr.kind === "domain" ? restricted(expr, beforeResizing(expr.of, limits.get(placeKey(expr.span)) ?? [])) : expr;
 }
+
+/** Like `withWrittenDomains`, but only for the sets that properties require. */
+export function withWrittenRequirements(
+  { written }: ModelSource,
+  resized: readonly ResizedLimit[],
+): (expr: Expr) => Expr {
+  const places = new Set(requiredSetsOf(written).map(({ span }) => placeKey(span)));
+  return (expr) =>
+    expr.kind === "domain" && places.has(placeKey(expr.span))
+      ? restricted(expr, beforeResizing(expr.of, resized))
+      : expr;
+}

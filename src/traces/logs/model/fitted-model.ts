@@ -98,7 +98,11 @@ export function fitterOf(request: FitRequest, survey: Survey): Phase<ModelFitter
     const hint = "the log's header has this list; `--grow` or the mapping's `grow` replaces it";
     return { diagnostics: [{ rule: "trace-header", message: problem, hint }] };
   }
-  const bounds = new RaisedBounds(withHugeTypes({ unit, settings: fixed, written, grow, lower: lowerWith }), {
+  // A listed parameter that has not grown may be computed from one that has.
+  const isSet = ({ name, to }: RaisedBound): boolean =>
+    !grow || !written.parameters.some((one) => one.name === name && Number(one.shown) === to);
+  const lowerGrown: ModelSource["lower"] = (all, resizing) => lowerWith(all.filter(isSet), resizing);
+  const bounds = new RaisedBounds(withHugeTypes({ unit, settings: fixed, written, grow, lower: lowerGrown }), {
     raised: new Set([...raised].filter((name) => grow || !set.has(name))),
     limiting: new Set([...limiting].filter((name) => !(name in survey.header.constants))),
   });

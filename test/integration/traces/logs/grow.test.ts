@@ -217,3 +217,22 @@ it.each([
   const result = await runConform(`model M\n${text.replaceAll(" | ", "\n")}`, logOf("M", ["app"], events));
   expect(result.text).toContain("supplied: go(w)");
 });
+
+it.each([
+  "param B = 2 | state n: 0..99 = 0 | action go when n < A and n < B { n += 1 }",
+  "param B = A + 1 | assume B > A | state n: 0..A = 0 | state m: 0..B = 0 | action go { n += 1 }",
+])("two parameters grow together in `%s`", async (text) => {
+  expect((await check(`param A = 2 | ${text}`, "go, go, go", { grow: ["A", "B"] })).verdict).toBe("accepted");
+});
+
+it("a widened type does not weaken an invariant in the replay of a log of nodes", async () => {
+  const text =
+    "model M\ntype T = 0..2\nstate n: T = 0\nstate m: 0..9 = 0\naction up { n += 3 }\naction jump { m := 3 }\ninvariant I: m in T";
+  const logged = { variables: [], args: false, msg: false, pre: false, faults: true };
+  const lines = [
+    { trace: "lockstep/1", model: "M", constants: {}, nodes: ["a"], logged, order: ["lines"] },
+    ...["jump", "up"].map((action, at) => ({ node: "a", i: at + 1, action })),
+    { end: { a: 2 } },
+  ];
+  expect((await conform({ file: "m.spec", text }, { lines })).verdict).toBe("violated");
+});
