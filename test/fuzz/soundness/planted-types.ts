@@ -29,7 +29,7 @@ export const plantedInTypes: readonly Planted[] = [
   ),
   bug("the interpreter accepts a map with missing keys", [
     "src/checker/interpreter/values/domains.ts",
-    "if (value.entries.size >= count) return undefined;",
+    "if (value.rest ? haveSameValues(keys, value.rest.keys) : value.entries.size >= count) return undefined;",
     "return undefined;",
   ]),
   bug(
