@@ -49,7 +49,7 @@ export { lower } from "./lower.ts";
 export { lowerForProof, type ProofLoweringOptions } from "./lower-for-proof.ts";
 export { type BitFunction, bitwise, bitwiseBounds } from "./model/bits.ts";
 export { noticeName, notifiedOfResets, resettableConnections } from "./model/connections.ts";
-export { endsFault } from "./model/declarations.ts";
+export { canBeFair, endsFault } from "./model/declarations.ts";
 export { declaredSizeOf, recordSize } from "./model/declared-sizes.ts";
 export {
   canOverflowWithCopies,
@@ -137,6 +137,5 @@ export { unclaimedProperties } from "./program/unclaimed-properties.ts";
 export { unusedSettings } from "./program/unused-settings.ts";
 export { collectImports, usedImports } from "./program/used-imports.ts";
 export type { DeclarationSlot, Derivation, ModelPart } from "./program/variant-parts.ts";
-export { canBeFair } from "./properties/fairness.ts";
 export { isAboutAllBehaviours } from "./properties/progress.ts";
 export { citations } from "./properties/properties.ts";

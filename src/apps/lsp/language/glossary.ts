@@ -81,9 +81,12 @@ export const builtIn = {
     "ways = N # The maximum number of candidate linearizations of the history that a state can store.",
   ),
   ends: table("local", "from # The sender.\nto # The receiver."),
-  model: table(
+  fairTargets: table(
     "action",
-    "model # All steps except faults. As a fairness target: some step is taken as long as any is enabled.",
+    `
+    model # All steps except faults. As a fairness target: some step is taken as long as any is enabled.
+    deliver # As a fairness target: the delivery of each message type, for each sender and receiver.
+    `,
   ),
   steps: table(
     "action",
@@ -202,7 +205,7 @@ const keywords = `
   states transitions # expect states N, transitions M # The exact number of states or transitions that the search must find.
   run # run name { … } # A scenario: these steps must be possible, in this order.
   disabled # expect disabled step # The step must be disabled at this point.
-  deliver # deliver M # Delivers a message that is in flight.
+  deliver # deliver M # Delivers a message that is in flight. \`fair weak deliver\` alone covers every message type.
   lose duplicate # lose M · duplicate M # Loses or duplicates a message that is in flight.
   forge # forge M { … } from p to q # A Byzantine process or the attacker forges a message.
   replace # replace declaration # In a variant, replaces the base's declaration of the same name.

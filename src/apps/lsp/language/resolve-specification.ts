@@ -79,7 +79,7 @@ export class SpecificationResolver extends StatementResolver {
         if (atom.kind !== "name") return this.referToAll(atom.message, this.messages);
         // A process takes precedence over an action of the same name.
         const actions = all.filter(({ name }) => !symbolNamed(processes, name, "process"));
-        const own = process ? actionsAmong(process.parts) : [...processes, ...actions, ...builtIn.model];
+        const own = process ? actionsAmong(process.parts) : [...processes, ...actions, ...builtIn.fairTargets];
         return this.referToAll(atom.name, [...own, ...builtIn.steps]).flatMap((one) =>
           one.parts ? actionsAmong(one.parts) : one,
         );

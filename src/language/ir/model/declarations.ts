@@ -201,3 +201,21 @@ export interface Citation {
 }
 
 export const endsFault = ({ kind, repairs }: Action): boolean => repairs || kind === "heal" || kind === "resume";
+
+/** Fault actions, which are never required to happen. */
+export const faultActionKinds: ReadonlySet<Action["kind"]> = new Set<Action["kind"]>([
+  "crash",
+  "loss",
+  "duplication",
+  "disconnect",
+  "partition",
+  "pause",
+  "drift",
+]);
+
+/**
+ * Whether an action can be fair. A restart after a crash can. The `restart` fault cannot, since it includes the crash;
+ * naming it is not an error, because the crash fault may be disabled in this configuration.
+ */
+export const canBeFair = ({ kind, repairs }: Action): boolean =>
+  !faultActionKinds.has(kind) && (kind !== "restart" || repairs === true);

@@ -7,6 +7,8 @@ import { closest, didYouMean, type Span, spanText } from "../../../base/source/i
 import type { FairAtom, FairDeclaration, FairTarget, Name } from "../../syntax/tree.ts";
 import { userActionKinds } from "../environment/step-names.ts";
 import type { Fairness, FairnessFamily, StepPattern } from "../model/behaviours.ts";
+import { canBeFair, faultActionKinds } from "../model/declarations.ts";
+import { isHandshake } from "../model/handshakes.ts";
 import type { Action, Expr, Local } from "../model/model.ts";
 import { compatible, join } from "../model/relations.ts";
 import { showConstant, valuesOf } from "../model/type-values.ts";
@@ -23,22 +25,6 @@ const environmentKinds: Readonly<Record<string, Action["kind"]>> = {
   resume: "resume",
   round: "round",
 };
-/** Fault actions, which are never required to happen. */
-const faultActionKinds = new Set<Action["kind"]>([
-  "crash",
-  "loss",
-  "duplication",
-  "disconnect",
-  "partition",
-  "pause",
-  "drift",
-]);
-/**
- * Whether an action can be fair. A restart after a crash can. The `restart` fault cannot, since it includes the crash;
- * naming it is not an error, because the crash fault may be disabled in this configuration.
- */
-export const canBeFair = ({ kind, repairs }: Action): boolean =>
-  !faultActionKinds.has(kind) && (kind !== "restart" || repairs === true);
 
 export function lowerFairness(context: Context, names: Names, node: FairDeclaration): readonly Fairness[] {
   const conditions = node.targets.flatMap((target) => conditionsOf(context, names, node, target));
@@ -80,19 +66,41 @@ export function implicitTickFairness(names: Names, declared: readonly Fairness[]
   return [{ name: "tick", strength: "weak", family, patterns, span: first.span }];
 }
 
-/** Whether `atom` is the keyword `model`. A process or action with that name takes precedence, which is deprecated. */
-const isModel = (names: Names, atom: FairAtom): boolean =>
+/** Whether `atom` is this keyword alone. A process or action with that name takes precedence. */
+const isKeyword = (names: Names, atom: FairAtom, word: "model" | "deliver"): boolean =>
   atom.kind === "name" &&
   !atom.process &&
-  atom.name.text === "model" &&
-  !names.kinds.has("model") &&
-  names.actionsNamed("model").length === 0;
+  atom.name.text === word &&
+  !names.kinds.has(word) &&
+  names.actionsNamed(word).length === 0;
+
+const isModel = (names: Names, atom: FairAtom): boolean => isKeyword(names, atom, "model");
+
+/** A bare `deliver` stands for `deliver M for each from, to`, for each message type M that has a handler. */
+function everyDelivery(
+  context: Context,
+  node: FairDeclaration,
+  { span, as }: FairTarget,
+  handlers: readonly Action[],
+): readonly Fairness[] {
+  const ends = ["from", "to"];
+  const forEach = [...ends.map((text) => ({ text, span })), ...node.forEach.filter(({ text }) => !ends.includes(text))];
+  return [...new Set(handlers.map(({ receives }) => receives!.message))].flatMap((message) => {
+    const own = handlers.filter(({ receives }) => receives!.message === message);
+    const name = `${as?.text ?? "deliver"} ${message.name}`;
+    const conditions = instancesOf(context, { ...node, forEach }, span, own, undefined, name);
+    const family = conditions[0] && { ...conditions[0].family, name: `${name} for each from, to` };
+    return conditions.map((one) => ({ ...one, family: family! }));
+  });
+}
 
 function conditionsOf(context: Context, names: Names, node: FairDeclaration, target: FairTarget): readonly Fairness[] {
   const atoms = target.atoms.map((atom) => ({ atom, actions: actionsOf(context, names, atom) }));
   const actions = atoms.flatMap((item) => item.actions);
   if (actions.length === 0) return [];
-  const isDelivery = atoms.some(({ atom }) => atom.kind === "deliver");
+  const isBare = target.atoms.some((atom) => isKeyword(names, atom, "deliver"));
+  if (isBare && atoms.length === 1) return everyDelivery(context, node, target, actions);
+  const isDelivery = isBare || atoms.some(({ atom }) => atom.kind === "deliver");
   const name = target.as?.text ?? spanText(target.span).replace(/\s+/g, " ");
   if (target.atoms.some((atom) => isModel(names, atom)))
     return instancesOf(context, node, target.span, actions, undefined, name).map((one) => ({ ...one, ofModel: true }));
@@ -234,6 +242,8 @@ function actionsOf(context: Context, names: Names, atom: FairAtom): readonly Act
   const wanted = atom.kind === "on" ? `on ${name.text}` : name.text;
   if (atom.kind === "deliver" && names.messages.has(name.text))
     return names.actions.filter(({ receives }) => receives?.message.name === name.text);
+  if (isKeyword(names, atom, "deliver") && names.messages.size > 0)
+    return names.actions.filter(({ receives }) => receives && !isHandshake(names, receives.message));
   if (atom.kind === "name" && !atom.process) {
     const kind = names.kinds.get(name.text);
     const action = names.actionsNamed(name.text).find((candidate) => userActionKinds.has(candidate.kind));

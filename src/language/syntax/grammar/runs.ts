@@ -32,6 +32,7 @@ import type {
   RunTarget,
   Setting,
 } from "../tree/index.ts";
+import { isBareDeliver } from "./bare-deliver.ts";
 import { CodeGrammar } from "./code.ts";
 
 type MessageVerb = Extract<RunTarget, { kind: "message" }>["verb"];
@@ -114,7 +115,8 @@ export abstract class RunGrammar extends CodeGrammar {
             },
           },
           {
-            GATE: () => this.sees(2, NameToken),
+            GATE: () =>
+              this.sees(2, NameToken) && !isBareDeliver(this.input, this.currIdx + 1, (at) => this.startsLine(at + 1)),
             ALT: () => {
               this.CONSUME(keywords.deliver);
               return { kind: "deliver", message: this.SUBRULE2(this.name) };

@@ -1,0 +1,24 @@
+/**
+ * Tells `fair weak deliver` from `fair weak deliver M`. M may be on the next line, and most keywords are valid names, so
+ * the word after `deliver` may be either a message type or the start of what follows.
+ */
+import type { IToken } from "chevrotain";
+import { mayStartDeclaration } from "../lexer/balance.ts";
+
+const clauseWords: readonly string[] = ["when", "for", "as"];
+const startsEntry = (word: string): boolean => mayStartDeclaration(word) || ["remove", "liveness"].includes(word);
+const followsTarget = (word: string): boolean => [...clauseWords, ",", "|", ")"].includes(word) || startsEntry(word);
+
+/** Whether the `deliver` at index `at` has no message type. `startsLine` takes a distance from that token. */
+export function isBareDeliver(
+  tokens: readonly IToken[],
+  at: number,
+  startsLine: (distance: number) => boolean,
+): boolean {
+  const [word, next] = [tokens[at + 1]?.image ?? "", tokens[at + 2]?.image ?? ""];
+  if (!followsTarget(word) || next === "") return false;
+  if (tokens.some(({ image }, index) => image === word && tokens[index - 1]?.image === "message")) return false;
+  if (!followsTarget(next)) return true;
+  // Both readings remain, as with `step invariant`. A variant may inherit such a message, so the layout decides.
+  return startsLine(1) && !startsLine(2) && (startsEntry(next) || (word === "terminal" && next === "when"));
+}
