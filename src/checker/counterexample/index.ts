@@ -51,6 +51,7 @@ export {
   countsRepresentatives,
   type Finding,
   findingKind,
+  mayHaveShorterTraces,
   type PropertyResult,
   type Statistics,
   type SymmetryUse,

@@ -70,6 +70,10 @@ export type Finding =
       readonly kind: "liveness";
       readonly property: TemporalProperty;
       readonly trace: Trace;
+      /** Set if a lasso with more faults has a shorter prefix. */
+      readonly hasShorterPrefix?: true;
+      /** The bounds that cut steps in the search. Absent if that is not known, as in a replay. */
+      readonly cutBy?: readonly string[];
       /** For a refinement: the fairness condition of the abstract model that is violated. */
       readonly unmetFairness?: { readonly refinement: Property; readonly condition: Fairness };
     }
@@ -96,6 +100,8 @@ export interface PropertyResult {
   readonly verdict: "holds" | "violated" | "unreached" | "unknown" | "skipped";
   /** Fairness conditions whose steps a bound cut. The property holds only because of these cuts. */
   readonly heldUp?: readonly string[];
+  /** With `heldUp`: a lasso that violates the property, and is unfair only to steps that are cut. */
+  readonly stuckRun?: Trace;
   /** Set if the property is violated when `canReach` takes no step that needs a message of a Byzantine process. */
   readonly needsByzantineHelp?: boolean;
   /** Set if the property is violated when a partition that never heals delays the steps that wait for `sent`. */
@@ -165,6 +171,10 @@ export function verdictKind(verdict: Verdict): VerdictKind {
   if (first) return findingKind(first);
   return verdict.limit === undefined ? "holds" : "inconclusive";
 }
+
+/** Whether an exhaustive check may have passed over a shorter trace for one of its findings. */
+export const mayHaveShorterTraces = ({ mayHaveShorterTrace, findings }: Verdict): boolean =>
+  mayHaveShorterTrace || findings.some((one) => one.kind === "liveness" && one.hasShorterPrefix);
 
 /** Whether the search merged equivalent states, by symmetry or by removing dead data. */
 export const countsRepresentatives = ({ symmetry, reduced }: Verdict): boolean =>

@@ -18,6 +18,7 @@ import {
   type Finding,
   type Numbering,
   type PropertyResult,
+  type Trace,
   traceOfLasso,
   validateFairnessViolation,
 } from "../counterexample/index.ts";
@@ -27,11 +28,13 @@ import {
   type FairCore,
   findBehaviour,
   holdsByCore,
+  type Lasso,
   type ParallelCaseSearch,
   planSearches,
   refinedGraph,
   type StateGraph,
 } from "../search/index.ts";
+import { clearestCounterexample, findStuckRun } from "./shown-lassos.ts";
 
 /** Returns the refinements whose abstract model has fairness conditions. */
 export const fairRefinements = ({ properties }: Model): readonly Property[] =>
@@ -74,28 +77,35 @@ export async function decideAbstractFairness(
     open.map(({ formula }) => [formula, true]),
     shared,
   );
+  const traceOf = (lasso: Lasso): Trace => traceOfLasso(refined.original(lasso), machine, numbering);
+  let stuckRun: Trace | undefined;
   for (const { condition, formula } of open) {
     const { fairness } = machine.model.behaviours;
     const found = await findBehaviour(refined.graph, formula, true, fairness, watch, shared);
     if (found.kind === "large") return { verdict: { name, verdict: "unknown" }, open: "formula" };
     if (found.kind === "stopped") return { verdict: { name, verdict: "unknown" } };
+    const search = { graph: refined.graph, formula, conditions: fairness, watch, shared };
     if (found.kind === "none") {
       for (const one of found.heldUp) heldUp.add(one);
+      if (found.heldUp.length > 0) stuckRun ??= await findStuckRun(search, traceOf);
       continue;
     }
-    const trace = watch.cancellable(() => traceOfLasso(refined.original(found.lasso), machine, numbering));
-    const problem = watch.cancellable(() => validateFairnessViolation(trace, refinement, condition, machine));
-    if (problem !== undefined)
-      throw new InternalError(`a behaviour was reported to violate the fairness of ${name}, but ${problem}`);
+    const shown = await clearestCounterexample(found.lasso, search, (lasso) => {
+      const trace = traceOf(lasso);
+      const problem = validateFairnessViolation(trace, refinement, condition, machine);
+      if (problem !== undefined)
+        throw new InternalError(`a behaviour was reported to violate the fairness of ${name}, but ${problem}`);
+      return trace;
+    });
     const finding: Finding = {
       kind: "liveness",
       property: asTemporal(refinement),
       unmetFairness: { refinement, condition },
-      trace,
+      ...shown,
     };
     return { verdict: { name, verdict: "violated" }, finding };
   }
-  return { verdict: { name, verdict: "holds", ...(heldUp.size === 0 ? {} : { heldUp: [...heldUp] }) } };
+  return { verdict: { name, verdict: "holds", ...(heldUp.size === 0 ? {} : { heldUp: [...heldUp], stuckRun }) } };
 }
 
 type Formula = Parameters<typeof findBehaviour>[1];

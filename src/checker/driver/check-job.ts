@@ -6,7 +6,7 @@
 import type { Diagnostic } from "../../base/source/index.ts";
 import { Cancelled } from "../../base/support/index.ts";
 import { defaultSampleAbove, markAccepted } from "../../language/ir/index.ts";
-import { type Finding, runScenario, verdictKind } from "../counterexample/index.ts";
+import { type Finding, mayHaveShorterTraces, runScenario, verdictKind } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
@@ -39,7 +39,7 @@ import { type SearchWithWalks, withWalksAtLimit } from "./walks-at-limit.ts";
 
 /** Whether no shorter traces lead to the findings. */
 export const hasShortestTraces = ({ verdict, simulation }: Pick<JobResult, "verdict" | "simulation">): boolean =>
-  !verdict.isRetraced && !verdict.mayHaveShorterTrace && (simulation?.found?.shortest ?? true);
+  !verdict.isRetraced && !mayHaveShorterTraces(verdict) && (simulation?.found?.shortest ?? true);
 
 /** Returns the witness behaviours of the `possible` properties. */
 export const witnessesOf = ({ job, verdict }: JobResult): readonly Finding[] =>

@@ -211,10 +211,12 @@ class LivenessChecker {
 
   #ended(limit: Verdict["limit"] = this.#watch.limit): Verdict {
     const { statistics } = this.#verdict;
+    const cutBy = statistics.cutBy?.map(({ bound }) => bound);
+    const findings = this.#findings.map((one) => (one.kind === "liveness" ? { ...one, cutBy } : one));
     const verdicts = this.#machine.model.behaviours.properties.map((one, at) => this.#results[at] ?? unknown(one));
     return {
       ...this.#verdict,
-      findings: [...this.#verdict.findings, ...this.#findings],
+      findings: [...this.#verdict.findings, ...findings],
       ...(limit === undefined ? {} : { limit }),
       properties: [...this.#verdict.properties.map((item) => this.#withFairness(item)), ...verdicts],
       statistics: {

@@ -5,6 +5,8 @@
 
 import { assert } from "../../base/support/index.ts";
 import {
+  asAided,
+  faultOf,
   labelKey,
   type Model,
   type StepClasses,
@@ -41,8 +43,12 @@ export function stepLabelOf(machine: Machine, label: Label, images?: StepLabel):
       .map((at) => images?.[of][at] ?? at)
       .sort((one, other) => one - other);
   const fair = fairness.map(({ patterns }) => patterns);
-  const matched = { fair: positions(fair, "fair"), events: positions(events, "events") };
-  return label.isAided && matched.fair.length > 0 ? { ...matched, isAided: true } : matched;
+  const matched = {
+    fair: positions(fair, "fair"),
+    events: positions(events, "events"),
+    fault: faultOf(label.action, label.forged),
+  };
+  return label.isAided ? asAided(matched) : matched;
 }
 
 /** Returns a function that gives the number of `stepLabelOf`. */

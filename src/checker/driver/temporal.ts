@@ -32,6 +32,7 @@ import {
   type GraphStep,
   isSatisfiedByStates,
   type Lasso,
+  type LassoSearch,
   outside,
   type ParallelCaseSearch,
   planSearches,
@@ -42,6 +43,7 @@ import {
 } from "../search/index.ts";
 import { fairRefinements } from "./abstract-fairness.ts";
 import { atomsOf } from "./graph.ts";
+import { clearestCounterexample, findStuckRun } from "./shown-lassos.ts";
 
 type Formula = TemporalProperty["formula"];
 
@@ -164,7 +166,12 @@ export class TemporalChecker {
     const found = await this.#find(property, true, true);
     if (found.kind === "stopped") return { verdict: unknown(property) };
     if (found.kind === "large") return { verdict: unknown(property), open: "formula" };
-    if (found.kind !== "none") {
+    if (found.kind === "violated") {
+      const traceOf = (lasso: Lasso): Trace => this.#lassoTrace(lasso, property);
+      const shown = await clearestCounterexample(found.lasso, this.#lassoSearch(property, true), traceOf);
+      return { verdict: { name, verdict: "violated" }, finding: { kind: "liveness", property, ...shown } };
+    }
+    if (found.kind === "begun") {
       const trace = this.#watch.cancellable(() => this.#traceOf(found, property));
       if (!trace) return { verdict: unknown(property), open: "bounds" };
       return { verdict: { name, verdict: "violated" }, finding: { kind: "liveness", property, trace } };
@@ -180,7 +187,20 @@ export class TemporalChecker {
       if (doubtful.kind !== "none") return { verdict: unknown(property), open: "bounds" };
       heldUp = [...new Set([...heldUp, ...doubtful.heldUp])];
     }
-    return { verdict: { name, verdict: "holds", ...(heldUp.length > 0 && { heldUp }) } };
+    if (heldUp.length === 0) return { verdict: { name, verdict: "holds" } };
+    const search = this.#lassoSearch(property, found.heldUp.length > 0);
+    const stuckRun = await findStuckRun(search, (lasso) => traceOfLasso(lasso, this.#machine, this.#numbering));
+    return { verdict: { name, verdict: "holds", heldUp, stuckRun } };
+  }
+
+  #lassoSearch({ formula }: TemporalProperty, doubt: boolean): LassoSearch {
+    return {
+      graph: this.reach.graph,
+      formula: this.reach.formula(formula, doubt),
+      conditions: this.#machine.model.behaviours.fairness,
+      watch: this.#watch,
+      shared: this.#shared,
+    };
   }
 
   async #decidePossible(property: TemporalProperty): Promise<Decided> {
@@ -314,16 +334,18 @@ export class TemporalChecker {
    * property.
    */
   #traceOf(evidence: Evidence, property: TemporalProperty): Trace | undefined {
-    if (evidence.kind === "violated") {
-      const trace = traceOfLasso(evidence.lasso, this.#machine, this.#numbering);
-      this.#validate(trace, property);
-      return trace;
-    }
+    if (evidence.kind === "violated") return this.#lassoTrace(evidence.lasso, property);
     const { initial, steps } = evidence.beginning;
     const trace = this.#finite({ initial, prefix: steps });
     const { behaviours } = this.#machine.model;
     if (valueOfPrefix(trace, property.formula, behaviours, this.#machine, this.#reaching) === undefined)
       return undefined;
+    this.#validate(trace, property);
+    return trace;
+  }
+
+  #lassoTrace(lasso: Lasso, property: TemporalProperty): Trace {
+    const trace = traceOfLasso(lasso, this.#machine, this.#numbering);
     this.#validate(trace, property);
     return trace;
   }

@@ -34,6 +34,7 @@ export {
   type Formula,
   findBehaviour,
   findDecidingPrefix,
+  findStuckLasso,
   firstPermanentState,
   GraphDraft,
   type GraphSize,
@@ -43,6 +44,7 @@ export {
   isSatisfiedByStates,
   isTriviallyTrue,
   type Lasso,
+  type LassoSearch,
   outside,
   ParallelCaseSearch,
   type Permutation,
@@ -53,6 +55,7 @@ export {
   shiftFor,
   stateWhere,
   subgraphWhere,
+  withFewestFaults,
 } from "./liveness/index.ts";
 export { type PartProfile, type Profile, profileStates } from "./profile/profile.ts";
 export { createTaskHandler, type StartWorker, type Task } from "./task.ts";

@@ -34,7 +34,7 @@ export {
 export { renamableParts } from "./analysis/renamable.ts";
 export { canEnumerate, defaultSampleAbove, withSampling } from "./analysis/samplers.ts";
 export { sizeParametersOf } from "./analysis/size-parameters.ts";
-export { labelKey, type StepClasses, type StepLabel, stepClasses } from "./analysis/step-classes.ts";
+export { asAided, faultOf, labelKey, type StepClasses, type StepLabel, stepClasses } from "./analysis/step-classes.ts";
 export { interchangeableMembers, symmetricSwaps } from "./analysis/swaps.ts";
 export { type Asymmetry, isSortOf, namedOrders, type Sort, symmetryOf } from "./analysis/symmetry.ts";
 export { TrackedMembers } from "./analysis/tracked-members.ts";

@@ -152,11 +152,12 @@ export class GraphAudit {
     });
   }
 
-  #labelText({ fair, events, isAided }: StepLabel): string {
+  #labelText({ fair, events, isAided, fault }: StepLabel): string {
     const { fairness } = this.#machine.model.behaviours;
     const names = [
       ...fair.map((at) => `the fairness of \`${fairness[at]!.name}\``),
       ...events.map((at) => `\`taken\` number ${at + 1}`),
+      ...(fault && !isAided ? [`a fault (${fault})`] : []),
     ];
     return `counts for ${names.join(", ") || "no fairness condition"}${isAided ? ", but needs a forged message" : ""}`;
   }

@@ -98,5 +98,9 @@ export function planSearches(
   );
 }
 
-const casesToSearch = (graph: StateGraph, formula: Formula, negated: boolean, { exchanges = [] }: DecisionContext) =>
-  representatives(casesOf(normalForm(formula, negated, constantsIn(graph))), exchanges);
+export const casesToSearch = (
+  graph: StateGraph,
+  formula: Formula,
+  negated: boolean,
+  { exchanges = [] }: DecisionContext,
+) => representatives(casesOf(normalForm(formula, negated, constantsIn(graph))), exchanges);

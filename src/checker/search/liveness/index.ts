@@ -4,6 +4,7 @@ export { AbstractEngine } from "./abstract-engine.ts";
 export { findBehaviour, holdsByCore, planSearches } from "./decide.ts";
 export { FairCore } from "./fairness/fair-core.ts";
 export type { Lasso } from "./fairness/lasso.ts";
+export { findStuckLasso, type LassoSearch, withFewestFaults } from "./fewest-faults.ts";
 export { type FinitePrefix, findDecidingPrefix } from "./finite-prefix.ts";
 export { isSatisfiedByStates } from "./formulas/ever-true.ts";
 export { type Formula, isTriviallyTrue } from "./formulas/formula.ts";

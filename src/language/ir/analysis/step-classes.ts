@@ -4,7 +4,8 @@
  * slot in the action's table, so generated code can find it by index arithmetic.
  */
 import type { StepPattern } from "../model/behaviours.ts";
-import type { Expr, Local, Model } from "../model/model.ts";
+import { canBeFair } from "../model/declarations.ts";
+import type { Action, Expr, Local, Model } from "../model/model.ts";
 import { constantText } from "../model/type-values.ts";
 
 /** The indices of the fairness conditions and events that a step matches. */
@@ -13,6 +14,14 @@ export interface StepLabel {
   readonly events: readonly number[];
   /** Set if the step satisfies its fairness conditions when it is taken, but does not enable them. */
   readonly isAided?: true;
+  /** The kind of fault that the step is, if any. */
+  readonly fault?: string;
+}
+
+/** The kind of fault that a step of `action` is, if any. `isForged` says whether it receives a forged message. */
+export function faultOf(action: Action, isForged: boolean): string | undefined {
+  if (isForged || action.isForgery) return "forgery";
+  return canBeFair(action) ? undefined : action.kind;
 }
 
 interface ActionClasses {
@@ -71,18 +80,23 @@ export function stepClasses({ actions, behaviours }: Pick<Model, "actions" | "be
       (all, { values }) => all.flatMap((row) => [...values, undefined].map((value) => [...row, value])),
       [[]],
     );
-    const tableOf = (counted: readonly Named[]) =>
+    const tableOf = (counted: readonly Named[], isForged = false) =>
       members.flatMap((self) =>
         rows.map((row) => {
           const fitting = counted.filter(({ pattern }) => fits(pattern, self, dimensions, row));
           const positions = (of: Named["of"]) => [
             ...new Set(fitting.filter((item) => item.of === of).map(({ position }) => position)),
           ];
-          return numberOf({ fair: positions("fair"), events: positions("events") });
+          return numberOf({ fair: positions("fair"), events: positions("events"), fault: faultOf(action, isForged) });
         }),
       );
     const table = tableOf(own.filter(({ pattern }) => !pattern.needsForgery));
-    const forged = action.receives ? tableOf(own.filter(({ pattern }) => !pattern.honest)) : table;
+    const forged = action.receives
+      ? tableOf(
+          own.filter(({ pattern }) => !pattern.honest),
+          true,
+        )
+      : table;
     const aided = action.unaided ? tableOf(own).map((number) => numberOf(asAided(labels[number]!))) : table;
     return { bySelf, dimensions, table, forged, aided };
   });
@@ -90,11 +104,12 @@ export function stepClasses({ actions, behaviours }: Pick<Model, "actions" | "be
 }
 
 /** The label of an aided step that otherwise has this label. */
-const asAided = (label: StepLabel): StepLabel => (label.fair.length > 0 ? { ...label, isAided: true } : label);
+export const asAided = (label: StepLabel): StepLabel =>
+  label.fair.length > 0 ? { ...label, isAided: true, fault: label.fault ?? "forgery" } : label;
 
 /** A string that uniquely identifies a label. */
-export const labelKey = ({ fair, events, isAided }: StepLabel): string =>
-  `${fair.join()}|${events.join()}${isAided ? "|aided" : ""}`;
+export const labelKey = ({ fair, events, isAided, fault = "" }: StepLabel): string =>
+  `${fair.join()}|${events.join()}|${fault}${isAided ? "|aided" : ""}`;
 
 function dimensionsOf(named: readonly Named[]): ActionClasses["dimensions"] {
   const found = new Map<Local, Map<string, Expr>>();

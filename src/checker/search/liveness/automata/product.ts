@@ -64,8 +64,9 @@ export class Product {
     automaton: Automaton,
     recurring: readonly NormalFormula[],
     pairs: readonly StreettPair[],
+    graph: StateGraph = letters.graph,
   ) {
-    this.graph = letters.graph;
+    this.graph = graph;
     this.automaton = automaton;
     this.pairs = pairs;
     this.width = automaton.moves.length;
@@ -73,6 +74,11 @@ export class Product {
     this.eventsOf = letters.eventsOf;
     this.#letters = letters;
     this.#recurring = recurring;
+  }
+
+  /** Returns the product with a graph that has the same states and labels, but fewer steps. */
+  withStepsOf(graph: StateGraph): Product {
+    return new Product(this.#letters, this.automaton, this.#recurring, this.pairs, graph);
   }
 
   get eventCount(): number {

@@ -34,6 +34,9 @@ export interface FairnessResult {
   readonly heldUp: readonly number[];
 }
 
+/** Whether steps that a bound cut off count as enabled ("strictly") or not ("loosely"). */
+export type Strictness = "strictly" | "loosely";
+
 const rejected: Acceptance = { kind: "rejected" };
 const plainlyRejected: FairnessResult = { strictly: rejected, heldUp: [] };
 
@@ -90,8 +93,11 @@ export class FairnessChecker {
   readonly #cut: ConditionSet;
   /** For each acceptance set, 1 if it contains a transition inside the component. */
   readonly #sets: Uint8Array;
+  /** The definition that `isEnabled` uses. */
+  readonly #strictness: Strictness;
 
-  constructor(product: Product, conditions: readonly FairCondition[]) {
+  constructor(product: Product, conditions: readonly FairCondition[], strictness: Strictness = "strictly") {
+    this.#strictness = strictness;
     const { labels } = product.graph;
     this.#product = product;
     this.#pairsFrom = conditions.length;
@@ -254,7 +260,7 @@ export class FairnessChecker {
 
   /** Whether the condition has an enabled non-stuttering step in the state last passed to `loadState`. */
   isEnabled(condition: number): boolean {
-    return has(this.#strictly.here, condition);
+    return has((this.#strictness === "strictly" ? this.#strictly : this.#loosely).here, condition);
   }
 
   get product(): Product {

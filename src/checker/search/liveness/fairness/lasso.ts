@@ -2,11 +2,14 @@
  * Extracts a lasso from a product. The prefix is a shortest path into the accepting region. The loop greedily visits
  * the nearest outstanding acceptance set or fairness condition until all are satisfied. Stuttering steps have no cost
  * and are omitted, so a behaviour that ends by stuttering forever has an empty loop.
+ *
+ * If `banned` is given, even empty, paths have no faults of those kinds, and few other faults matter more than length.
  */
 
 import type { Product } from "../automata/product.ts";
 import { BitSet } from "../graph/bit-set.ts";
 import type { GraphStep } from "../graph/graph.ts";
+import { grown } from "./components.ts";
 import type { FairnessChecker } from "./fairness-checker.ts";
 import type { Region } from "./region.ts";
 
@@ -20,43 +23,66 @@ export interface Lasso {
   readonly loop: readonly GraphStep[];
 }
 
-/** How a node was reached: its predecessor and the graph step (−1 for stuttering). */
-interface Arrival {
-  readonly from: number;
-  readonly step: number;
-}
-
 interface Edge {
   readonly from: number;
   readonly to: number;
+  /** The graph step, or −1 for stuttering. */
   readonly step: number;
   readonly sets: readonly number[];
 }
 
 export function lassoIn(product: Product, region: Region, fairness: FairnessChecker): Lasso {
+  const path = prefixInto(product, region);
+  if (!path) throw new Error("a non-empty region must be reachable");
+  return { initial: path.initial, prefix: path.prefix, loop: loopIn(product, region, fairness, path.entry) };
+}
+
+/** Finds a path from an initial node to a node of the region, its `entry`. */
+export function prefixInto(
+  product: Product,
+  { good }: Region,
+  banned?: readonly string[],
+): (Omit<Lasso, "loop"> & { readonly entry: number }) | undefined {
   const { graph, width, automaton } = product;
   const starts = graph.initial.map((state) => state * width + automaton.initial);
-  const seen = new BitSet((graph.size + 1) * width);
-  const arrivals = new Map<number, Arrival>();
-  let entry: number | undefined = starts.find((node) => region.good.has(node));
-  if (entry === undefined) {
-    for (const node of starts) seen.add(node);
-    entry = explore(product, starts, (edge) => {
-      if (!seen.addIfAbsent(edge.to)) return "known";
-      arrivals.set(edge.to, edge);
-      return region.good.has(edge.to) ? "found" : "new";
+  const seen = new BitSet(nodeCountOf(product));
+  for (const node of starts) seen.add(node);
+  // Three words for each node, in the order of the search: the node, its predecessor, and the step plus 1.
+  let arrivals = new Uint32Array(3 * 256);
+  let length = 0;
+  const entry =
+    starts.find((node) => good.has(node)) ??
+    explore(product, starts, banned, ({ from, to, step }) => {
+      if (!seen.addIfAbsent(to)) return "known";
+      if (length === arrivals.length) arrivals = grown(arrivals);
+      arrivals[length++] = to;
+      arrivals[length++] = from;
+      arrivals[length++] = step + 1;
+      return good.has(to) ? "found" : "new";
     })?.to;
+  if (entry === undefined) return undefined;
+  const prefix: GraphStep[] = [];
+  let node = entry;
+  for (let at = length - 3; at >= 0; at -= 3) {
+    if (arrivals[at] !== node) continue;
+    node = arrivals[at + 1]!;
+    if (arrivals[at + 2] !== 0) prefix.push(graph.stepAt(arrivals[at + 2]! - 1));
   }
-  if (entry === undefined) throw new Error("a non-empty region must be reachable");
-  const prefix = pathTo(entry, arrivals);
-  const group = region.groups.find((members) => members.includes(entry)) ?? Uint32Array.of(entry);
-  const inside = new BitSet((graph.size + 1) * width);
-  for (const node of group) inside.add(node);
-  const loop = new LoopBuilder(product, fairness, inside, entry).find();
-  const first = prefix[0]?.from ?? entry;
-  const toSteps = (edges: readonly Arrival[]) =>
-    edges.filter(({ step }) => step >= 0).map(({ step }) => graph.stepAt(step));
-  return { initial: Math.floor(first / width), prefix: toSteps(prefix), loop: toSteps(loop) };
+  return { initial: Math.floor(node / width), prefix: prefix.reverse(), entry };
+}
+
+/** Finds a fair, accepted loop through `entry`. The region must have been computed without the banned faults. */
+export function loopIn(
+  product: Product,
+  { groups }: Region,
+  fairness: FairnessChecker,
+  entry: number,
+  banned?: readonly string[],
+): readonly GraphStep[] {
+  const inside = new BitSet(nodeCountOf(product));
+  for (const node of groups.find((members) => members.includes(entry)) ?? [entry]) inside.add(node);
+  const edges = new LoopBuilder(product, fairness, inside, entry, banned).find();
+  return edges.filter(({ step }) => step >= 0).map(({ step }) => product.graph.stepAt(step));
 }
 
 const nodeCountOf = ({ graph, width }: Product): number => (graph.size + 1) * width;
@@ -69,12 +95,14 @@ const nodeCountOf = ({ graph, width }: Product): number => (graph.size + 1) * wi
 function explore(
   product: Product,
   starts: readonly number[],
+  banned: readonly string[] | undefined,
   visit: (edge: Edge) => "known" | "new" | "found",
 ): Edge | undefined {
   const { graph, width, eventsOf } = product;
   const nodes = nodeCountOf(product);
-  for (let level = [...starts]; level.length > 0; ) {
-    const next: number[] = [];
+  const isPlain = graph.labels.map(({ fault }) => !banned || fault === undefined);
+  const isAllowedFault = graph.labels.map(({ fault }, label) => !isPlain[label] && !banned!.includes(fault!));
+  const stutter = (level: number[]): Edge | undefined => {
     for (let at = 0; at < level.length; at++) {
       const from = level[at] as number;
       const state = Math.floor((from % nodes) / width);
@@ -87,6 +115,9 @@ function explore(
         if (result === "new") level.push(edge.to);
       }
     }
+    return undefined;
+  };
+  const advance = (level: readonly number[], isFollowed: readonly boolean[], next: number[]): Edge | undefined => {
     for (const from of level) {
       const state = Math.floor((from % nodes) / width);
       const automatonState = from % width;
@@ -94,7 +125,7 @@ function explore(
       const end = graph.offsets[state + 1] as number;
       for (let step = graph.offsets[state] as number; step < end; step++) {
         const to = graph.target(step);
-        if (to === 0) continue;
+        if (to === 0 || !isFollowed[graph.label(step)]) continue;
         const carried = Math.floor(from / nodes) - 1;
         const after = carried < 0 ? carried : (graph.conditionsAfter(step)?.[carried] ?? carried);
         for (const { target, sets } of product.moves(
@@ -109,15 +140,25 @@ function explore(
         }
       }
     }
-    level = next;
-  }
+    return undefined;
+  };
+  // Each pass allows one more fault, which it takes from the levels of the pass before at the same depth.
+  const hasFaults = isAllowedFault.includes(true);
+  let earlier: (readonly number[])[] = [];
+  let level = [...starts];
+  do {
+    const levels: (readonly number[])[] = [];
+    for (let depth = 0; level.length > 0 || depth < earlier.length; depth++) {
+      const next: number[] = [];
+      const found =
+        stutter(level) ?? advance(level, isPlain, next) ?? advance(earlier[depth] ?? [], isAllowedFault, next);
+      if (found) return found;
+      if (hasFaults && level.length > 0) levels[depth] = level;
+      level = next;
+    }
+    earlier = levels;
+  } while (earlier.length > 0);
   return undefined;
-}
-
-function pathTo(node: number, arrivals: ReadonlyMap<number, Arrival>): readonly Arrival[] {
-  const path: Arrival[] = [];
-  for (let arrival = arrivals.get(node); arrival; arrival = arrivals.get(arrival.from)) path.push(arrival);
-  return path.reverse();
 }
 
 class LoopBuilder {
@@ -125,6 +166,7 @@ class LoopBuilder {
   readonly #fairness: FairnessChecker;
   readonly #inside: BitSet;
   readonly #start: number;
+  readonly #banned: readonly string[] | undefined;
   readonly #edges: Edge[] = [];
   #outstandingSets = new Set<number>();
   /** The conditions that are outstanding, taken and enabled, by their indices at the start of the loop. */
@@ -134,11 +176,12 @@ class LoopBuilder {
   /** Maps a condition's index at the start of the loop to its index at the current node. */
   #current: readonly number[] = [];
 
-  constructor(product: Product, fairness: FairnessChecker, inside: BitSet, start: number) {
+  constructor(product: Product, fairness: FairnessChecker, inside: BitSet, start: number, banned?: readonly string[]) {
     this.#product = product;
     this.#fairness = fairness;
     this.#inside = inside;
     this.#start = start;
+    this.#banned = banned;
   }
 
   find(): readonly Edge[] {
@@ -184,7 +227,7 @@ class LoopBuilder {
   #append(starts: readonly number[], isGoal: (edge: Edge) => boolean): number {
     const nodes = nodeCountOf(this.#product);
     const arrivals = new Map<number, Edge | undefined>(starts.map((start) => [start, undefined]));
-    const goal = explore(this.#product, starts, (edge) => {
+    const goal = explore(this.#product, starts, this.#banned, (edge) => {
       if (!this.#inside.has(edge.to % nodes)) return "known";
       if (isGoal(edge)) return "found";
       if (arrivals.has(edge.to)) return "known";

@@ -9,7 +9,7 @@ import type { Product } from "../automata/product.ts";
 import { BitSet } from "../graph/bit-set.ts";
 import { enablingLabels } from "../graph/graph.ts";
 import { ComponentFinder, type Traversal } from "./components.ts";
-import { type Acceptance, type FairCondition, FairnessChecker } from "./fairness-checker.ts";
+import { type Acceptance, type FairCondition, FairnessChecker, type Strictness } from "./fairness-checker.ts";
 
 export interface Region {
   readonly good: BitSet;
@@ -22,17 +22,27 @@ export interface Region {
 
 const sliceSize = 1 << 18;
 
-/** Whether steps that a bound cut off count as enabled ("strictly") or not ("loosely"). */
-type Strictness = "strictly" | "loosely";
-
 /** Computes the region. Returns undefined if stopped. */
 export async function findRegion(
   product: Product,
   conditions: readonly FairCondition[],
   watch: Supervisor,
+  strictness: Strictness = "strictly",
 ): Promise<Region | undefined> {
-  const finder = new RegionFinder(product, conditions, watch, "strictly");
+  const finder = new RegionFinder(product, conditions, watch, strictness);
   return (await finder.run()) ? finder.region : undefined;
+}
+
+/** Computes the region among `nodes`, which are the region of a product with more steps. Returns undefined if stopped. */
+export async function findRegionAmong(
+  nodes: BitSet,
+  product: Product,
+  conditions: readonly FairCondition[],
+  watch: Supervisor,
+  strictness: Strictness,
+): Promise<Region | undefined> {
+  const finder = new RegionFinder(product, conditions, watch, strictness);
+  return (await finder.runAmong(() => nodes)) ? finder.region : undefined;
 }
 
 /** Computes the region under loose fairness within `states`, reachable or not. Returns undefined if stopped. */
@@ -122,16 +132,25 @@ class RegionFinder {
   }
 
   /** Examines all nodes over these states whose automaton component is accepting, as if they were reachable. */
-  async runWithin(within: BitSet): Promise<boolean> {
-    const { graph, width, automaton } = this.#product;
-    for (const { states, accepts } of automaton.components) {
-      if (!accepts) continue;
-      const region = new Uint8Array(width);
-      for (const state of states) region[state] = 1;
+  runWithin(within: BitSet): Promise<boolean> {
+    const { graph, width } = this.#product;
+    return this.runAmong((states) => {
       const allowed = new BitSet((graph.size + 1) * width);
       within.each((state) => {
         for (const automatonState of states) allowed.add(state * width + automatonState);
       });
+      return allowed;
+    });
+  }
+
+  /** Examines the nodes that `nodesOf` gives for each accepting automaton component, as if they were reachable. */
+  async runAmong(nodesOf: (automatonStates: readonly number[]) => BitSet): Promise<boolean> {
+    const { width, automaton } = this.#product;
+    for (const { states, accepts } of automaton.components) {
+      if (!accepts) continue;
+      const region = new Uint8Array(width);
+      for (const state of states) region[state] = 1;
+      const allowed = nodesOf(states);
       if (!(await this.#evaluateComponents({ region, allowed }, allowed))) return false;
     }
     return true;

@@ -34,6 +34,8 @@ export interface StepLabel {
   readonly events: readonly number[];
   /** Set if the step satisfies its fairness conditions when it is taken, but does not enable them. */
   readonly isAided?: true;
+  /** The kind of fault that the step is, if any. It affects which lasso is shown, but no verdict. */
+  readonly fault?: string;
 }
 
 /** For each label, 1 if its steps enable some fairness condition. */
