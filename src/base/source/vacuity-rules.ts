@@ -48,7 +48,7 @@ export const vacuityRules = {
   "held-up": {
     title: "A property holds only because a bound cuts off fair steps",
     explanation:
-      "The behaviours that would violate the property stay in states where a fair step is enabled but is cut off by a bound or constraint, so none of them counts as fair. With different bounds they might. Raise the bound, or make sure that another fair step is possible in those states.\n\nA timelock gets the same warning if only a cut step of an action that is not urgent could end it. No timer expires there, so properties about timers may hold vacuously.",
+      "The behaviours that would violate the property stay in states where a fair step is enabled but is cut off by a bound or constraint, so none of them counts as fair. The warning shows one such run and names the cut action. A larger bound usually just moves the place where the run is stuck.\n\nIf the system must make progress without that action, as with a new request, leave it out of the fairness. The run then becomes a counterexample. For a process, list its other steps:\n\n    fair weak (Server.sync | Server.on Ask)\n\nIf progress does rely on the action, as with a new election, replace its bound with a guard, and claim progress only below that limit:\n\n    property Elects: eventually (hasLeader or term = MaxTerm)\n\nA timelock gets the same warning if only a cut step of an action that is not urgent could end it. No timer expires there, so properties about timers may hold vacuously.",
   },
   unchanged: {
     title: "A variant's replacement is identical to the base declaration",

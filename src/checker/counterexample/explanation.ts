@@ -18,7 +18,7 @@ import { type FormattedTrace, failedRow, formatTrace, type Row, type Snapshot, s
 import { type FullNetwork, fullNetworkOf } from "./full-network.ts";
 import { explainRefinementViolation, type RefinementExplanation } from "./image.ts";
 import { explainLinearizability, type LinearizabilityViolation, withoutMonitor } from "./linearizability.ts";
-import { type MissingFairness, missingFairness } from "./missing-fairness.ts";
+import { cutTargets, type MissingFairness, missingFairness } from "./missing-fairness.ts";
 import { type TimedReason, whyViolated } from "./temporal-reason.ts";
 import { inside, oneLine } from "./text/expressions.ts";
 import { valueFormatter } from "./text/show.ts";
@@ -130,7 +130,7 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
           : {
               timedReasons: whyViolated(finding.property, finding.trace, machine),
               missingFairness: needsLoop(finding.trace, finding.property, machine)
-                ? missingFairness(finding.trace, machine)
+                ? missingFairness(finding.trace, machine, finding.cutBy)
                 : undefined,
             }),
         blocked: [],
@@ -267,7 +267,10 @@ function deadlockAdvice(trace: Trace, machine: Machine): string | undefined {
     .steps.map(({ label }) => label.action)
     .find(endsFault);
   const hints = [
-    end && !end.fair && `without \`fair weak ${end.kind}\`, the fault may last forever`,
+    end &&
+      !end.fair &&
+      !cutTargets(machine).has(end.kind) &&
+      `without \`fair weak ${end.kind}\`, the fault may last forever`,
     machine.model.terminal.length === 0 && "if the model may stop here, declare `terminal when …`",
   ];
   return hints.filter(Boolean).join("; ") || undefined;

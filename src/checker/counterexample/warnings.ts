@@ -17,6 +17,7 @@ import {
 import type { Machine, State } from "../interpreter/index.ts";
 import { mildFaultWarnings } from "./fault-warnings.ts";
 import { impossibleActions } from "./impossible-actions.ts";
+import { explainStuckRun } from "./stuck-run.ts";
 import type { Verdict } from "./verdict.ts";
 
 /** A part of a model that a search should exercise. It has no `warning` if the model leaves it unused on purpose. */
@@ -49,7 +50,7 @@ export function vacuityOf(machine: Machine, verdict: Verdict): Vacuity {
     ...parts.flatMap(({ span, isUsed, warning }) =>
       isUsed || !warning ? [] : { ...warning, span, message: prefix + warning.message },
     ),
-    ...heldUp(model, verdict),
+    ...heldUp(machine, verdict),
     ...hiddenTimelock(verdict),
     ...mildFaultWarnings(model, verdict),
   ];
@@ -244,8 +245,9 @@ function vacuityText({ kind, isAtStart, isTemporal }: TemporalProperty["antecede
   return { message: messages[kind], hint: likely + otherwise };
 }
 
-function heldUp(model: Model, { properties }: Verdict): readonly Diagnostic[] {
-  return properties.flatMap(({ name, heldUp: conditions }): readonly Diagnostic[] => {
+function heldUp(machine: Machine, { properties }: Verdict): readonly Diagnostic[] {
+  const { model } = machine;
+  return properties.flatMap(({ name, heldUp: conditions, stuckRun }): readonly Diagnostic[] => {
     const property = [...model.behaviours.properties, ...model.properties].find((item) => item.name === name);
     if (!conditions || !property) return [];
     return [
@@ -253,6 +255,7 @@ function heldUp(model: Model, { properties }: Verdict): readonly Diagnostic[] {
         rule: "held-up",
         span: property.span,
         message: `${name} holds only within the bounds, because a bound cut steps that are declared fair (${grouped([...conditions].sort()).join("; ")})`,
+        ...(stuckRun && explainStuckRun(stuckRun, machine)),
       },
     ];
   });
