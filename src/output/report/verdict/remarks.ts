@@ -122,6 +122,7 @@ function missingFairnessRemarks({
       `fairness may be missing. ${lines.length > 1 ? "Each of these lines" : "This line"} rules the trace out:`,
     ]),
     ...lines.flatMap((line) => faint("", [line])),
+    ...faint("", ["unless the real system guarantees that, the failure is real"]),
   ];
 }
 
