@@ -1,6 +1,6 @@
 /**
- * Assertions, memoization, lists, cutting text, tests of unknown values and the supervisor. Any other module may import
- * this one.
+ * Assertions, memoization, lists, cutting text, the label of omissions, tests of unknown values and the supervisor. Any
+ * other module may import this one.
  */
 
 export { assert, InternalError, isOutOfMemoryError, unreachable } from "./assert.ts";
@@ -14,6 +14,7 @@ export {
   type ProgressStatistics,
   type StopReason,
 } from "./environment.ts";
+export { notCheckedText } from "./not-checked.ts";
 export { shorten, truncate } from "./shorten.ts";
 export {
   type Cancellable,

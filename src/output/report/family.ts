@@ -4,6 +4,7 @@
  */
 
 import { type Diagnostic, isAboutUnusedPart, positionAt, vacuityRules } from "../../base/source/index.ts";
+import { notCheckedText } from "../../base/support/index.ts";
 import { countsRepresentatives, verdictKind } from "../../checker/counterexample/index.ts";
 import type { Expectation, Family, JobResult } from "../../checker/driver/index.ts";
 import type { Checked } from "./checks/checked.ts";
@@ -189,7 +190,10 @@ export class FamilySummary {
           ...proofNotes(job),
         ]
       : [];
-    const left = this.#left > 0 ? this.#leftText : undefined;
+    const left =
+      this.#left > 0
+        ? notCheckedText(plural(this.#left, "member"), this.limit ? limitTexts[this.limit] : "the run ended early")
+        : undefined;
     return { family: this.#family, met: this.#met, headline: this.#headline(), rows: this.#rows, left, size, notes };
   }
 

@@ -8,6 +8,7 @@ export {
   checkItems,
   conclusionOf,
   isProblem,
+  outcomeCell,
   strictFailureLine,
   type UncheckedItem,
   uncheckedItems,
@@ -38,6 +39,7 @@ export {
   footnotesOf,
   type NoteOptions,
   partialOrderNotes,
+  selectionReason,
 } from "./notes.ts";
 export { profileJson, profileText, qualifiedName } from "./profile.ts";
 export { createProgressLine, statesSoFar } from "./progress.ts";

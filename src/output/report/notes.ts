@@ -3,6 +3,7 @@
  * appears to prove more than it does.
  */
 
+import { notCheckedText } from "../../base/support/index.ts";
 import { countsRepresentatives, type Verdict, verdictKind } from "../../checker/counterexample/index.ts";
 import { fairRefinements, fewDuplicates, isResumable, type Job, type JobResult } from "../../checker/driver/index.ts";
 import { type Formula, type Model, namedOrders } from "../../language/ir/index.ts";
@@ -18,6 +19,7 @@ import { firstItems } from "./text/lists.ts";
 import { plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { wrap } from "./text/width.ts";
+import { exemptionNotes } from "./verdict/exemptions.ts";
 import { quorumNotes } from "./verdict/inferred-quorums.ts";
 import { lineName } from "./verdict/remarks.ts";
 import { limitTexts } from "./verdict/verdict-line.ts";
@@ -61,7 +63,14 @@ export function footnotesOf(result: JobResult, options: NoteOptions, isUnderPass
         )),
     ...livelockNotes(job.model, verdict),
     ...(job.duplicates === "bounded" && verdictKind(verdict) === "holds"
-      ? [warning(`not checked: runs with more than ${fewDuplicates} duplicates that exceed the network's capacity`)]
+      ? [
+          warning(
+            notCheckedText(
+              `runs with more than ${fewDuplicates} duplicates beyond the network's capacity`,
+              "the search needs a bound",
+            ),
+          ),
+        ]
       : []),
     ...(simulation ? undecidedByWalks(job.model, verdict).map(warning) : []),
     ...fallbackNotes(result).map(warning),
@@ -97,10 +106,20 @@ export function auditNotes({ audit, findings, properties }: Verdict): readonly s
 export const listNote = (title: string, items: readonly string[] = []): readonly Footnote[] =>
   items.length === 0 ? [] : [faint([title, ...firstItems(items, 5)].join(" "))];
 
-export const selectedPropertiesNotes = ({ wanted }: Job): readonly Footnote[] =>
-  wanted
-    ? [faint(`checked only: ${wanted.join(", ")}${wanted.includes("deadlock") ? "" : " (no deadlock check)"}`)]
-    : [];
+/** Says why a job checks only some properties. */
+export function selectionReason({ isNarrowedByUser, configuration }: Job): string {
+  if (isNarrowedByUser) return "excluded by `--only`";
+  return configuration.checks ? "not in the configuration's `checks`" : "the configuration expects a violation";
+}
+
+export function selectedPropertiesNotes(job: Job): readonly Footnote[] {
+  if (!job.wanted) return [];
+  const names = job.wanted.filter((name) => name !== "deadlock");
+  const others = names.length === 0 ? "properties" : `properties other than ${names.join(", ")}`;
+  return [
+    faint(notCheckedText(job.wanted.includes("deadlock") ? others : `deadlock, and ${others}`, selectionReason(job))),
+  ];
+}
 
 /** Keeps a search of a model that has a `proof` from being mistaken for that proof. */
 export function proofNotes({ proofsNotRun }: Job): readonly Footnote[] {
@@ -109,8 +128,8 @@ export function proofNotes({ proofsNotRun }: Job): readonly Footnote[] {
   return [
     warning(
       length === 1
-        ? "the model's proof was not run; use the command `prove`"
-        : `the model's ${length} proofs were not run; use the command \`prove --all\``,
+        ? notCheckedText("the model's proof", "it needs the command `prove`")
+        : notCheckedText(`the model's ${length} proofs`, "they need the command `prove --all`"),
     ),
   ];
 }
@@ -140,7 +159,9 @@ function livelockNotes(model: Model, verdict: Verdict): readonly Footnote[] {
     .filter((one) => one.verdict === "holds" && !one.heldUp && claims.some(({ name }) => name === one.name))
     .map(({ name }) => name);
   if (names.length === 0) return [];
-  return [warning(["not checked for livelocks that exceed the bounds:", ...firstItems(names, 5)].join(" "))];
+  return [
+    warning(notCheckedText(`${firstItems(names, 5).join(" ")} beyond the bounds`, "a livelock may exceed any bound")),
+  ];
 }
 
 /** Whether the formula, or else its negation, requires something to happen eventually. */
@@ -182,7 +203,7 @@ function memoryNotes(result: JobResult, options: EngineOptions): readonly Footno
  */
 export const modelNotes = (model: Model): readonly Footnote[] => [
   ...orderNotes(model),
-  ...exemptionTexts(model).map(warning),
+  ...exemptionNotes(model).map(warning),
 ];
 
 function orderNotes(model: Model): readonly Footnote[] {
@@ -194,11 +215,6 @@ function orderNotes(model: Model): readonly Footnote[] {
         faint("for loops that need no comparison, see the table of updates in docs/reference/language.md#statements"),
       ];
 }
-
-export const exemptionTexts = ({ exceptions, removed }: Model): readonly string[] => [
-  ...exceptions.map((item) => `except ${item.axiom} of ${item.theory}: ${item.because}`),
-  ...removed.map((item) => `without ${item.name} of ${item.model}: ${item.because}`),
-];
 
 /** Explains what "holds" means for a model that declares no properties. */
 function noPropertiesNotes(model: Model, verdict: Verdict): readonly Footnote[] {
@@ -212,5 +228,7 @@ function scenarioNotes({ job, runs }: JobResult, isUnderPass: boolean): readonly
   if (failed > 0) return [{ text: `${failed} of ${plural(runs.length, "scenario")} failed`, style: "bad" }];
   if (runs.length > 0) return isUnderPass ? [] : [faint(`${plural(runs.length, "scenario")} passed`)];
   if (job.skippedRuns === 0) return [];
-  return [faint(`${plural(job.skippedRuns, "scenario")} skipped: scenarios run only with the file's default settings`)];
+  return [
+    faint(notCheckedText(plural(job.skippedRuns, "scenario"), "scenarios run only with the file's default settings")),
+  ];
 }

@@ -3,6 +3,7 @@
  * taken.
  */
 
+import { notCheckedText } from "../../base/support/index.ts";
 import type { Verdict } from "../../checker/counterexample/index.ts";
 import type { JobResult, Simulation } from "../../checker/driver/index.ts";
 import type { Model } from "../../language/ir/index.ts";
@@ -45,14 +46,14 @@ export function smallerViolationText({ property, set }: NonNullable<Simulation["
 export function undecidedByWalks(model: Model, { properties, findings }: Verdict): readonly string[] {
   if (findings.length > 0) return [];
   const decided = new Set(properties.filter(({ verdict }) => verdict !== "unknown").map(({ name }) => name));
-  const note = (title: string, list: readonly { readonly name: string }[]) => {
+  const note = (text: (names: string) => string, list: readonly { readonly name: string }[]) => {
     const names = list.map(({ name }) => name).filter((name) => !decided.has(name));
-    return names.length === 0 ? [] : [`${title}: ${names.join(", ")}`];
+    return names.length === 0 ? [] : [text(names.join(", "))];
   };
   return [
-    ...note("not checked, because walks cannot decide temporal properties", model.behaviours.properties),
+    ...note((names) => notCheckedText(names, "walks cannot decide temporal properties"), model.behaviours.properties),
     ...note(
-      "not reached in any walk",
+      (names) => `not reached in any walk: ${names}`,
       model.properties.filter(({ kind }) => kind === "reachable"),
     ),
   ];

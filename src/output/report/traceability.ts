@@ -3,6 +3,8 @@
  * verdict in each model that claims to satisfy the theory. This file defines the data and formats it for the terminal;
  * `traceability-formats.ts` has Markdown, HTML and JSON.
  */
+
+import { notCheckedText } from "../../base/support/index.ts";
 import type { AxiomVerdict } from "../../checker/driver/index.ts";
 import type { Citation } from "../../language/ir/index.ts";
 import { plural } from "./text/numbers.ts";
@@ -55,9 +57,9 @@ const nameOf = ({ model, config }: Pick<Claim, "model" | "config">): string =>
 export function exampleLines({ satisfiedBy, violatedBy, skipped, unchecked }: TracedTheory): readonly string[] {
   const text = (example: Example | undefined) =>
     !example ? "no model yet" : "because" in example ? `no model: ${example.because}` : nameOf(example);
-  const others = skipped.length > 0 ? [`checked only with --all: ${skipped.join(", ")}`] : [];
+  const others = skipped.length > 0 ? [notCheckedText(skipped.join(", "), "needs --all")] : [];
   const left = unchecked?.map(({ model, configs }) => `${model} (${configs.join(", ")})`);
-  if (left) others.push(`not checked here (use --all on the models): ${left.join(", ")}`);
+  if (left) others.push(notCheckedText(left.join(", "), "needs --all on the models"));
   return [`satisfied by ${text(satisfiedBy)}`, `violated by ${text(violatedBy)}`, ...others];
 }
 
@@ -87,7 +89,7 @@ export function claimText({ verdict }: Claim, count = 1): string {
     case "stale":
       return "holds, but is expected to be violated";
     case "unchecked":
-      return "not checked, because `checks` leaves it out";
+      return notCheckedText(undefined, "`checks` leaves it out");
     case "violated": {
       const steps = verdict.steps === undefined ? "" : ` in ${plural(verdict.steps, "step")}`;
       if (verdict.alongWith) return `violated${steps}, where ${verdict.alongWith.join(" or ")} is expected to fail`;

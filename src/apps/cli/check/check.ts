@@ -6,7 +6,7 @@
 
 import { ignoredOptions } from "../../../base/options/index.ts";
 import { type Diagnostic, reportableDiagnostics } from "../../../base/source/index.ts";
-import { Supervisor } from "../../../base/support/index.ts";
+import { notCheckedText, Supervisor } from "../../../base/support/index.ts";
 import {
   type CheckerEnvironment,
   type CheckerSupervisor,
@@ -278,5 +278,6 @@ function printSummary(
   const runs = wrong === 0 ? "" : `; ${plural(wrong, "scenario")} failed`;
   const text = `${plural(verdicts.length, "configuration")} checked, ${outcome}${runs}${others}`;
   print(`\n${failed + wrong + faulty === 0 ? paint.good(text) : paint.bad(text)}`);
-  if (deep > 0) print(paint.faint(`skipped ${plural(deep, "configuration")} named deep; use \`--config deep\``));
+  if (deep > 0)
+    print(paint.faint(notCheckedText(`${plural(deep, "configuration")} named deep`, "needs `--config deep`")));
 }

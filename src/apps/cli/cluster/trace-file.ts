@@ -60,7 +60,8 @@ export class TraceFile implements TraceSource {
       throw error instanceof InputError ? new UnreadableTrace(error.diagnostic(this.path)) : error;
     }
     const cut = torn && `skipped line ${torn.line}, which is truncated`;
-    this.#remarks = [skippedLinesText(ledger.summary()), cut].filter((remark) => remark !== undefined);
+    const skipped = skippedLinesText(ledger.summary(), (total, reasons) => `skipped ${total}: ${reasons}`);
+    this.#remarks = [skipped, cut].filter((remark) => remark !== undefined);
   }
 
   #toError({ line, text, problem, hint }: Problem): UnreadableTrace {

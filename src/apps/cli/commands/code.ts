@@ -5,7 +5,7 @@
 
 import { optionNamer } from "../../../base/options/index.ts";
 import { type Diagnostic, positionAt, type Span } from "../../../base/source/index.ts";
-import { groupBy } from "../../../base/support/index.ts";
+import { groupBy, notCheckedText } from "../../../base/support/index.ts";
 import { parseSettings, selectJobs } from "../../../checker/driver/index.ts";
 import type { CodeReport } from "../../../conformance/static/check-code.ts";
 import type { CodeFile } from "../../../conformance/static/code.ts";
@@ -198,7 +198,7 @@ function notes({ actions, points, durability }: CodeReport, files: number): read
     ...Array.from(groupBy(unfollowed, ({ variable, reason }) => `${variable} ${reason}`).values(), (places) => {
       const { variable, span, reason } = places[0]!;
       const more = places.length > 1 ? ` and ${plural(places.length - 1, "more place")}` : "";
-      return `not followed: ${variable} at ${lineOf(span)}${more}: ${reason}`;
+      return notCheckedText(`${variable} at ${lineOf(span)}${more}`, reason);
     }),
   ];
 }

@@ -3,7 +3,7 @@
 import { findLemmas, queryWriter, solverFor } from "../../../api/internal/proofs.ts";
 import { againLine } from "../../../base/options/index.ts";
 import { type Diagnostic, EnvironmentError, reportableDiagnostics } from "../../../base/source/index.ts";
-import { Supervisor, type TimeLimit } from "../../../base/support/index.ts";
+import { notCheckedText, Supervisor, type TimeLimit } from "../../../base/support/index.ts";
 import { encodeTrace, type Finding, findingKind } from "../../../checker/counterexample/index.ts";
 import {
   type CheckerSupervisor,
@@ -128,12 +128,11 @@ async function proveAndReport(
   if (!request.json && jobs.length === 0 && errors.length === 0)
     context.print(`${paint.warning("?")} nothing to prove: the input has no model`);
   if (!request.json && !request.quiet && solver && jobs.length + skippedModels > 1) {
-    const others = [
-      ...(skippedModels > 0 ? [`; ${plural(skippedModels, "model")} skipped`] : []),
-      ...(errors.length > 0 ? [`; ${plural(errors.length, "error")}`] : []),
-    ];
+    const others = errors.length > 0 ? `; ${plural(errors.length, "error")}` : "";
     const style = results.proved === jobs.length && errors.length === 0 ? paint.good : paint.bad;
-    context.print(`\n${style(`${results.proved} of ${plural(jobs.length, "proof")} succeeded${others.join("")}`)}`);
+    context.print(`\n${style(`${results.proved} of ${plural(jobs.length, "proof")} succeeded${others}`)}`);
+    if (skippedModels > 0)
+      context.print(paint.faint(notCheckedText(plural(skippedModels, "model"), "see the warnings above")));
   }
   const notRequested = skipped.map(
     ({ model, diagnostic, isPartial }): Checked => ({

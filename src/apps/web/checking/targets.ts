@@ -1,4 +1,6 @@
 /** Lists the targets of a file: the configurations, families and scenarios of its models. */
+
+import { notCheckedText } from "../../../base/support/index.ts";
 import { configurations, defaultConfiguration, link } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
 import type { ResultData, TextLibrary } from "../../../output/view/index.ts";
@@ -22,7 +24,7 @@ function targetsOf(unit: Unit): readonly Target[] {
  */
 export function notesOnOthers({ targets, chosen }: FileSurvey): ResultData["notes"] {
   const others = [...new Set(targets.map(({ model }) => model))].filter((model) => model !== chosen?.model);
-  const text = `not checked: ${others.join(", ")} (also in this file; select from the menu of checks)`;
+  const text = notCheckedText(others.join(", "), "also in this file; select from the menu of checks");
   return others.length > 0 ? [{ text, tone: "open" }] : [];
 }
 

@@ -1,5 +1,6 @@
 /** The shell command `verify`, which evaluates a definition's `output` checks on the states of the running nodes. */
 import { setTimeout as sleep } from "node:timers/promises";
+import { notCheckedText } from "../../../base/support/index.ts";
 import { clientMessageOf, outputViolationOf, type Protocol } from "../../protocol/definition/index.ts";
 import { type Outgoing, stateOfText, wrapThrown } from "../../protocol/runtime/index.ts";
 import type { System } from "../node/system.ts";
@@ -82,7 +83,7 @@ export class OutputVerifier {
       why === undefined ? `✓ final output: ${name}` : `✗ final output: ${name}: ${why}`,
     );
     if (down.length > 0)
-      lines.push(`not checked: the state of ${down.map(({ me }) => me.name).join(", ")} (not running)`);
+      lines.push(notCheckedText(`the state of ${down.map(({ me }) => me.name).join(", ")}`, "not running"));
     return {
       lines,
       isWrongOutput: results.some(({ why }) => why !== undefined),

@@ -3,6 +3,7 @@
  * UI, MCP and the library) takes them from here, so that none of them can report success while an item is undecided.
  */
 
+import { notCheckedText } from "../../../base/support/index.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
@@ -62,12 +63,28 @@ export function strictFailureLine(checks: readonly Checked[], paint: Paint): str
 export const verdictTone = (checks: readonly Checked[]): "good" | "bad" | "open" =>
   (({ holds: "good", violated: "bad", undecided: "open", error: "open" }) as const)[conclusionOf(checks).verdict];
 
+/** One note for each item that the user or the command left out. */
+export const omissionNotes = (checks: readonly Checked[]): readonly string[] =>
+  checks.filter(isOmitted).map(({ name, reason }) => notCheckedText(name, reason));
+
+/** The verdict of an item in a table of checks. A violation has its reason in the counterexample. */
+export function outcomeCell(check: Checked): string {
+  if (isOmitted(check)) return notCheckedText(undefined, check.reason);
+  return check.verdict === "holds" || check.verdict === "violated"
+    ? check.verdict
+    : `${check.verdict}: ${check.reason}`;
+}
+
 /** One indented note for each item that is undecided or omitted, to print under a verdict line. */
 export function undecidedCheckLines(checks: readonly Checked[], paint: Paint, width: number): readonly string[] {
   return checks.flatMap((check) => {
     if (!isOmitted(check) && (check.verdict !== "undecided" || check.cause === "violation")) return [];
     const style = check.verdict === "undecided" ? paint.warning : paint.faint;
-    return wrap(`${check.verdict}: ${check.name}: ${check.reason}`, width - 4, "  ").map((line) => `  ${style(line)}`);
+    const text =
+      check.verdict === "undecided"
+        ? `undecided: ${check.name}: ${check.reason}`
+        : notCheckedText(check.name, check.reason);
+    return wrap(text, width - 4, "  ").map((line) => `  ${style(line)}`);
   });
 }
 

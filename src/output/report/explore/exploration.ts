@@ -1,7 +1,9 @@
 /** Formats the result of exploring async code as text and JSON. */
+
+import { notCheckedText } from "../../../base/support/index.ts";
 import type { ExploreBounds, ExploreOutcome } from "../../../explore/index.ts";
-import type { OperationCase, OperationsOutcome, SystemOutcome } from "../../../explore/operations/index.ts";
-import { verdictMark } from "../checks/conclusion.ts";
+import type { OperationCase, OperationsOutcome } from "../../../explore/operations/index.ts";
+import { omissionNotes, verdictMark } from "../checks/conclusion.ts";
 import { formatDivergence } from "../conformance/code/divergence.ts";
 import { count, duration, plural } from "../text/numbers.ts";
 import { createPaint, type Paint } from "../text/paint.ts";
@@ -52,15 +54,17 @@ export function explorationContent(exploration: Exploration) {
   const bounds = boundsOf(outcome.bounds);
   const { operations } = outcome;
   const isFailure = outcome.verdict === "violated" || outcome.verdict === "error";
-  const bodies = operations?.bodies === false ? " (bodies not compared)" : "";
   const notes = [
     statisticsOf(outcome),
-    ...(outcome.statuses ? [`response statuses: ${outcome.statuses.join(", ")}${bodies}`] : []),
+    ...(outcome.statuses ? [`response statuses: ${outcome.statuses.join(", ")}`] : []),
     ...(outcome.unusedServers ? [`servers never used: ${outcome.unusedServers.join(", ")}`] : []),
     ...(outcome.verdict === "inconclusive" ? [outcome.advice] : []),
     ...(outcome.verdict === "holds" && outcome.model ? modelNotes(outcome.model) : []),
     ...(operations && outcome.verdict !== "error" ? comparisonNotes(operations) : []),
-    ...(isFailure ? [] : limitNotes(outcome)),
+    ...(operations?.bodies === false && (outcome.statuses || !isFailure)
+      ? [notCheckedText("response bodies", "needs `bodies: true`")]
+      : []),
+    ...(isFailure ? [] : limitNotes(exploration)),
   ];
   const { delays } = outcome.bounds;
   const verdict = (operations && casesVerdictOf(outcome, operations, bounds)) ?? verdictOf(outcome, bounds);
@@ -139,17 +143,24 @@ const statisticsOf = ({
     duration(seconds),
   ].join(" · ");
 
-/** What the search has assumed and left out. One line stands for all that does not depend on the code. */
-function limitNotes(outcome: SystemOutcome): readonly string[] {
-  const { assumptions, standardAssumptions = [], mode, operations } = outcome;
-  const { cut } = outcome.statistics;
+/** What the search has assumed and left out. One note stands for the assumptions that do not depend on the code. */
+function limitNotes(exploration: Exploration): readonly string[] {
+  const {
+    assumptions,
+    standardAssumptions = [],
+    statistics: { cut },
+  } = exploration.outcome;
   const notes = assumptions.filter((text) => !standardAssumptions.includes(text)).map((text) => `assumption: ${text}`);
   const standard = assumptions.length - notes.length;
-  const counted = standard > 0 ? ` (${plural(standard, "assumption")})` : "";
-  if (cut > 0) notes.push(`not checked: what follows ${plural(cut, "state")} in which a timer is due after \`until\``);
-  if (standard > 0 || mode !== "exhaustive" || operations?.bodies === false)
-    notes.push(`standard notes${counted}: docs/code/explore-limits.md#standard-notes`);
-  return notes;
+  if (standard > 0)
+    notes.push(
+      notCheckedText(
+        plural(standard, "standard assumption"),
+        "part of every such search; see `lockstep explain standard assumptions`",
+      ),
+    );
+  if (cut > 0) notes.push(notCheckedText(`what follows ${plural(cut, "state")}`, "a timer is due after `until`"));
+  return [...notes, ...omissionNotes(explorationChecks(exploration))];
 }
 
 /** The remarks below the steps, by label. */

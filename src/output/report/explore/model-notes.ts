@@ -1,5 +1,6 @@
 /** The notes of a passing exploration about its model: what the code exercised, and what was not checked. */
 
+import { notCheckedText } from "../../../base/support/index.ts";
 import type { ExploredModel } from "../../../explore/index.ts";
 import { plural } from "../text/numbers.ts";
 import { guessNote } from "../verdict/guessed-sizes.ts";
@@ -26,9 +27,13 @@ export function modelNotes(model: ExploredModel): readonly string[] {
     ),
     ...listed("types widened to fit the code", widened),
     ...(model.guessedGrow ? [guessNote(model.guessedGrow, widened)] : []),
-    ...listed("not checked, because they are temporal", model.temporalProperties ?? []),
-    "not checked: that a change is the action that its request asked for",
-    ...(keys === undefined ? [] : ["not checked: properties across keys"]),
-    ...(seededKeys ? [`not checked: the earlier steps of ${plural(seededKeys, "key")} in the initial data`] : []),
+    ...(model.temporalProperties?.length
+      ? [notCheckedText(model.temporalProperties.join(", "), "temporal, so check the model itself")]
+      : []),
+    notCheckedText("that a change is the action that its request asked for", "only changes of the data are matched"),
+    ...(keys === undefined ? [] : [notCheckedText("properties across keys", "each key was checked by itself")]),
+    ...(seededKeys
+      ? [notCheckedText(`the earlier steps of ${plural(seededKeys, "key")}`, "already in the initial data")]
+      : []),
   ];
 }

@@ -13,9 +13,9 @@ import {
   symmetricTypesIn,
 } from "../../../language/ir/index.ts";
 import type { ProofJob } from "../../../prover/index.ts";
-import { exemptionTexts } from "../notes.ts";
 import { faultNouns } from "../text/fault-names.ts";
 import { plural } from "../text/numbers.ts";
+import { exemptionTexts } from "../verdict/exemptions.ts";
 import { type InferredQuorum, quorumFields } from "../verdict/inferred-quorums.ts";
 
 /** What a proof covers. */

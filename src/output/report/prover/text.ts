@@ -1,4 +1,6 @@
 /** Formats the result of a proof as text: the failures, and then a verdict that says exactly what is proved. */
+
+import { groupBy, notCheckedText } from "../../../base/support/index.ts";
 import { allCodeIn, isAboutAllBehaviours, type Model } from "../../../language/ir/index.ts";
 import { isProgress, type ProofResult, type Search } from "../../../prover/index.ts";
 import type { Checked } from "../checks/checked.ts";
@@ -8,6 +10,7 @@ import { duration, plural } from "../text/numbers.ts";
 import { statesText } from "../text/statistics.ts";
 import { labelled } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
+import { exemptionNotes } from "../verdict/exemptions.ts";
 import { quorumNotes } from "../verdict/inferred-quorums.ts";
 import { limitTexts } from "../verdict/verdict-line.ts";
 import { failureText } from "./failures.ts";
@@ -43,7 +46,7 @@ export function proofText(
   const { caveat } = summary.scope;
   const notes = [
     ...(hasProgress && caveat && summary.verdict !== "proved" ? [{ text: caveat, style: "warning" as const }] : []),
-    ...(proved.length > 0 ? summary.scope.exemptions : []).map((text) => ({ text, style: "warning" as const })),
+    ...(proved.length > 0 ? exemptionNotes(job.model) : []).map((text) => ({ text, style: "warning" as const })),
     ...quorumNotes(job.model).map((text) => ({ text, style: "warning" as const })),
     ...noteTexts(result, summary).map((text) => ({ text, style: "faint" as const })),
   ];
@@ -177,7 +180,22 @@ const testedTexts = ({ otherSizes }: ProofResult): readonly string[] =>
 const searchText = ({ values, states, areRepresentatives, limit }: Search): string =>
   `${sizeText(values)} (${limit ? statesText(states, areRepresentatives) : "all states"})`;
 
-function noteTexts({ searches, violation, limit, induction }: ProofResult, summary: ProofSummary): readonly string[] {
+/** The properties that the proof leaves out, grouped by the reason. */
+const unclaimedNotes = ({ job }: ProofResult, { notRequested }: ProofSummary): readonly string[] =>
+  Array.from(
+    groupBy(
+      job.notRequested.filter(({ name }) => notRequested.includes(name)),
+      ({ unprovable }) => unprovable,
+    ),
+    ([unprovable, items]) =>
+      notCheckedText(
+        items.map(({ name }) => name).join(", "),
+        unprovable ? `induction cannot prove ${unprovable}` : "not claimed by the proof",
+      ),
+  );
+
+function noteTexts(result: ProofResult, summary: ProofSummary): readonly string[] {
+  const { searches, violation, limit, induction } = result;
   if (violation) return [];
   // A later search of the same size replaces the quick one.
   const searched = [...new Map(searches.map((one) => [sizeText(one.values), one])).values()];
@@ -191,6 +209,6 @@ function noteTexts({ searches, violation, limit, induction }: ProofResult, summa
     ...(searches[0]?.fillsNetwork
       ? ["a network overflows at the default size, which `check` may report as an error"]
       : []),
-    ...(summary.notRequested.length > 0 ? [`not requested: ${summary.notRequested.join(", ")}`] : []),
+    ...unclaimedNotes(result, summary),
   ];
 }

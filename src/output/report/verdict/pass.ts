@@ -3,14 +3,17 @@
  * shortened so that it takes about ten lines.
  */
 
+import { notCheckedText } from "../../../base/support/index.ts";
 import { checksProperty, type Job, type JobResult } from "../../../checker/driver/index.ts";
 import type { Checked } from "../checks/checked.ts";
 import { verdictMark } from "../checks/conclusion.ts";
+import { footnoteLines } from "../notes.ts";
 import { factLines, firstItems, fittingLines, packLines, separated } from "../text/lists.ts";
 import { duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { collisionRiskTexts, cutText } from "../text/statistics.ts";
 import { crop, pad } from "../text/width.ts";
+import { exemptionNotes } from "./exemptions.ts";
 import { cutBoundTexts, environmentTexts, heldProperties, mainParameters } from "./pass-scope.ts";
 import { otherChecksSuffix, statisticsText, visitedText } from "./verdict-line.ts";
 
@@ -26,6 +29,10 @@ const margin = 11;
 /** The width to which a name or a value is cropped in a shortened list. */
 const maxItemWidth = 48;
 const verboseHint = "(see --verbose)";
+const maxReasons = { brief: 0, normal: 2, full: Number.POSITIVE_INFINITY } as const;
+
+const omissionLines = (text: string, { paint, width }: PassOptions): readonly string[] =>
+  footnoteLines([{ text, style: "warning" }], paint, width);
 
 function row(label: string, lines: readonly string[], style = (text: string) => text): readonly string[] {
   return lines.map((line, at) => `  ${style(pad(at === 0 ? label : "", margin - 2) + line)}`);
@@ -38,6 +45,7 @@ export function passLines(result: JobResult, checks: readonly Checked[], options
     `${verdictMark(checks, paint)} ${first}`,
     ...rest.map((line) => `  ${line}`),
     ...(detail === "brief" ? briefLines(result, options) : rows(result, options)),
+    ...exemptionNotes(result.job.model, maxReasons[detail]).flatMap((text) => omissionLines(text, options)),
   ];
 }
 
@@ -69,16 +77,7 @@ function rows(result: JobResult, { paint, width, detail }: PassOptions): readonl
     const piecesOf = (shown: number) => [...before, ...firstItems(cropped, shown), ...hint(shown), ...after];
     return fittingLines(items.length, piecesOf, room, maxLines);
   };
-  /** Lists what the model leaves out, with the reasons if there is room. */
-  const omissions = (items: readonly (readonly [name: string, reason: string])[]) => {
-    const texts = items.map(([name, reason]) => `${name}: ${reason}`);
-    if (isFull) return texts.flatMap((text) => packLines([text], room));
-    const names = items.map(([name]) => name);
-    return items.length <= 2 ? texts.map((text) => crop(text, room)) : list(names, 2);
-  };
   const { properties, claims } = heldProperties(result);
-  const exceptions = model.exceptions.map(({ axiom, theory, because }) => [`${axiom} of ${theory}`, because] as const);
-  const removed = model.removed.map(({ name, model: base, because }) => [`${name} of ${base}`, because] as const);
   const counted = isFull ? cutBy?.map(({ bound, steps }) => `${bound} (${plural(steps, "step")})`) : undefined;
   const total = counted ? [] : [`· ${cutText(cut)}`];
   return [
@@ -86,8 +85,6 @@ function rows(result: JobResult, { paint, width, detail }: PassOptions): readonl
     ...row("holds", list(properties, 2, [`${plural(properties.length, "property", "properties")}:`])),
     ...row(properties.length > 0 ? "also" : "holds", factLines(otherResults(result), room)),
     ...row("reached", isFull ? list(claims, 1) : []),
-    ...row("skipped", omissions(exceptions), paint.warning),
-    ...row("without", omissions(removed), paint.warning),
     ...row("cut by", list(counted ?? cutBoundTexts(model, verdict.statistics), 2, [], total)),
     ...row("visited", factLines(searchTexts(result, isFull), room), paint.faint),
   ];
@@ -100,12 +97,9 @@ function briefLines(result: JobResult, { paint, width }: PassOptions): readonly 
     const cropped = items.map((item) => crop(item, maxItemWidth));
     return items.length === 0 ? [] : [[title, ...firstItems(cropped, 3)].join(" ")];
   };
-  const [skipped, removed] = [model.exceptions.map(({ axiom }) => axiom), model.removed.map(({ name }) => name)];
   const facts = [
     ...(properties.length === 0 ? [] : [plural(properties.length, "property holds", "properties hold")]),
     ...otherResults(result),
-    ...named("skipped", skipped),
-    ...named("without", removed),
     ...named("cut by", cutBoundTexts(model, result.verdict.statistics)),
   ];
   const search = factLines(searchTexts(result, false), width - 2).map(paint.faint);
@@ -135,32 +129,25 @@ function searchTexts({ verdict }: JobResult, isFull: boolean): readonly string[]
 }
 
 /**
- * Formats the row about the configurations that a run has left out, or nothing if there are none. `command` is the
+ * Formats the note about the configurations that a run has left out, or nothing if there are none. `command` is the
  * command that checks the model, without an option that selects configurations.
  */
 export function otherConfigurationLines(
   others: Job["otherConfigurations"],
   command: string,
-  { paint, width, detail }: PassOptions,
+  options: PassOptions,
 ): readonly string[] {
   if (others.length === 0) return [];
-  const room = width - margin;
-  const names = others.map(({ name }) => name);
+  const names = others.map(({ name }) => name).join(", ");
   const quick = others.filter(({ isDeep }) => !isDeep).length;
   const which = quick > 0 && quick < others.length ? "all but `deep`" : others.length === 1 ? "it" : "them";
-  const text = (listed: readonly string[]) =>
-    packLines(
-      [
-        `${plural(others.length, "other configuration")}${listed.length === 0 ? "." : ":"}`,
-        ...listed,
-        `To check ${which}:`,
-      ],
-      room,
-    );
-  const named = text(separated(names.with(-1, `${names.at(-1)}.`)));
+  const subject =
+    options.detail === "full" || names.length <= options.width / 3
+      ? `${others.length === 1 ? "configuration" : "configurations"} ${names}`
+      : plural(others.length, "other configuration");
   return [
-    ...row("not run", detail === "full" || named.length === 1 ? named : text([]), paint.warning),
+    ...omissionLines(notCheckedText(subject, `not selected. To check ${which}:`), options),
     // The command is never wrapped, so that it can be pasted.
-    ...row("", [`${command} ${quick > 0 ? "--all" : "--config deep"}`]),
+    `    ${command} ${quick > 0 ? "--all" : "--config deep"}`,
   ];
 }

@@ -24,6 +24,29 @@ export const verdictTerms: Readonly<Record<string, Term>> = {
     explanation:
       "The solver reached its limit and no small counterexample was found, or a claim of progress lacks a lemma or a rank. The run is inconclusive. See docs/models/prove.md.",
   },
+  "not checked": {
+    aliases: ["not requested", "not run", "not compared", "skipped", "checked only"],
+    title: "Something that the verdict says nothing about",
+    explanation:
+      "The line names what was left out, and then why: you excluded it, or it is outside the scope of the command. A pass does not include it.",
+  },
+  "standard assumptions": {
+    aliases: ["standard notes"],
+    title: "What `explore` assumes for a kind of search or store, whatever the code does",
+    explanation:
+      "For example, a request to PostgreSQL is interrupted only at a lock and before its commit. `--verbose` lists those that apply, and so does `standardAssumptions` in JSON and in the library's result. See docs/code/explore-limits.md.",
+  },
+  configurations: {
+    title: "The settings with which a model is checked, or the size of the search of `history`",
+    explanation:
+      "Each `check NAME { … }` of a model declares a configuration: values for its parameters and faults, and the expected result. A verdict covers only the configuration that it names.\n\n    check FILE --config NAME\n    check FILE --all      // all but `deep`\n\nIn `history --verbose`, a configuration is a set of linearized operations with the state of the object after them. `--max-states` limits their number.",
+  },
+  obligations: {
+    aliases: ["proof obligation", "proof obligations"],
+    title: "The number of formulas into which `prove` splits a proof",
+    explanation:
+      "A typical obligation says that a claim holds in the initial states, or that one action preserves it. A claim is proved if all of its obligations are valid. Their number measures the size of the proof, not its strength. See docs/models/prove.md.",
+  },
   limit: {
     aliases: ["limits", "state limit", "depth limit", "time limit", "memory limit"],
     title: "A setting that ends a search early",

@@ -24,7 +24,7 @@ import {
   searchesContent,
   systemOrigin,
 } from "../../report/conformance/index.ts";
-import { type Checked, verdictTone } from "../../report/index.ts";
+import { type Checked, outcomeCell, verdictTone } from "../../report/index.ts";
 import { emptyResult, emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
 import type { MessageData, ResultData, RunData, StepData } from "../run/data.ts";
@@ -66,7 +66,7 @@ export const codeVerdict = (
   asked: checks.map((check) => ({
     name: check.name,
     tone: verdictTone([check]),
-    answer: "reason" in check && check.verdict !== "violated" ? `${check.verdict}: ${check.reason}` : check.verdict,
+    answer: outcomeCell(check),
   })),
   figures: size.split(" · "),
   notes: notes.map((text) => ({ text })),

@@ -9,7 +9,7 @@ import type { Property } from "../../../language/ir/index.ts";
 import { showJson } from "../../../traces/input/index.ts";
 import type { BlockedEvent, Conformance, Prefix, SearchNode } from "../../../traces/logs/index.ts";
 import { variablesOf } from "../../../traces/matching/index.ts";
-import { type Checked, count, plural, verdictTone } from "../../report/index.ts";
+import { type Checked, count, outcomeCell, plural, verdictTone } from "../../report/index.ts";
 import {
   type ConformanceReport,
   conformanceContent,
@@ -84,8 +84,8 @@ export function logData(report: ConformanceReport): ResultData {
 }
 
 export function checkData(check: Checked): CheckData {
-  const { name, verdict, place } = check;
-  const answer = verdict === "undecided" || verdict === "not requested" ? `${verdict}: ${check.reason}` : verdict;
+  const { name, place } = check;
+  const answer = outcomeCell(check);
   return { name, tone: verdictTone([check]), answer, ...(place && "source" in place && { place: lineRange(place) }) };
 }
 

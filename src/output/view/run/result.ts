@@ -4,6 +4,7 @@
  */
 
 import { type Span, spanText } from "../../../base/source/index.ts";
+import { notCheckedText } from "../../../base/support/index.ts";
 import { countsRepresentatives, type Finding, formulaText, oneLine } from "../../../checker/counterexample/index.ts";
 import { checksProperty, hasShortestTraces, type JobResult, witnessesOf } from "../../../checker/driver/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
@@ -20,6 +21,7 @@ import {
   footnotesOf,
   type NoteOptions,
   qualifiedName,
+  selectionReason,
   verdictParts,
   verdictTone,
 } from "../../report/index.ts";
@@ -150,7 +152,11 @@ function checksDataOf(result: JobResult, options: Options): readonly CheckData[]
     return { ...about, tone: "bad", answer: check.rule === "unreached" ? "not reached" : "violated" };
   });
   if (checksProperty("deadlock", job)) return asked;
-  return asked.toSpliced(-1, 0, { name: "no deadlock", tone: "open", answer: "not checked" });
+  return asked.toSpliced(-1, 0, {
+    name: "no deadlock",
+    tone: "open",
+    answer: notCheckedText(undefined, selectionReason(job)),
+  });
 }
 
 /** The maximum number of members listed per tone. A family may have thousands. */

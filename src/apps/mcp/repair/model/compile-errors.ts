@@ -13,6 +13,7 @@ import {
   spanText,
   wordsOfText,
 } from "../../../../base/source/index.ts";
+import { notCheckedText } from "../../../../base/support/index.ts";
 import type { Job } from "../../../../checker/driver/index.ts";
 import { allHold, checksOfResult } from "../../../../output/report/index.ts";
 import { type CandidateFix, candidateFix, searchFixes, type Validation } from "../search/search.ts";
@@ -47,7 +48,7 @@ async function passOf(jobs: readonly Job[], context: RepairContext): Promise<Val
     const others = job.otherConfigurations.map(({ name }) => name);
     notes.push(holdsText(result));
     if (job.wanted) notes.push(`only ${job.wanted.join(", ")}`);
-    if (others.length > 0) notes.push(`not checked: ${others.join(", ")}`);
+    if (others.length > 0) notes.push(notCheckedText(others.join(", "), "other configurations"));
     penalty += result.warnings.length * 3;
   }
   return notes.length > 0 ? { checked: notes.join("; "), penalty } : undefined;

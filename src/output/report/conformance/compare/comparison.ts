@@ -5,6 +5,7 @@
 
 import { localShell, type OptionSyntax, optionNamer } from "../../../../base/options/index.ts";
 import type { Stop } from "../../../../base/row-search/index.ts";
+import { notCheckedText } from "../../../../base/support/index.ts";
 import type { DivergenceExplanation } from "../../../../conformance/compare/index.ts";
 import type { Report } from "../../../../conformance/protocol/definition/index.ts";
 import type { ReadingDomain } from "../../../../conformance/protocol/runtime/index.ts";
@@ -164,7 +165,7 @@ function notesOf(result: ComparisonResult): readonly string[] {
   if (kind === "violated" || kind === "error") return [compared];
   const isLossy = model.faults.some((fault) => fault.kind === "loss" && fault.total !== 0);
   const why = isLossy ? "the model's budget for lost messages is used up" : "the model has no `fault loss`";
-  const crashes = `${plural(unsent, "crash", "crashes")} between a write and a send, because ${why}`;
+  const crashes = `${plural(unsent, "crash", "crashes")} between a write and a send`;
   const extent = extentOf([statistics]);
   return [
     compared,
@@ -173,8 +174,8 @@ function notesOf(result: ComparisonResult): readonly string[] {
     ...cutNotes(extent),
     ...guessNotes(statistics.guess && [statistics.guess]),
     ...matchingNotes(statistics),
-    ...(statistics.isNarrowed ? ["not compared: states excluded by the definition's `within`"] : []),
-    ...(unsent === 0 ? [] : [`not compared: ${crashes}`]),
+    ...(statistics.isNarrowed ? [notCheckedText("some states", "excluded by the definition's `within`")] : []),
+    ...(unsent === 0 ? [] : [notCheckedText(crashes, why)]),
     ...(statistics.isSearched && !search?.isOneOfSeveral ? neverTakenNotes(never) : []),
     ...(search?.isOneOfSeveral ? [] : claimNotes(extent, statistics.isComplete)),
     ...(stop?.limit === "memory" ? [memoryAdvice(stop, asked.syntax)] : []),

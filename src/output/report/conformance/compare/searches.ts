@@ -1,6 +1,7 @@
 /** Combines the results of a protocol's named lock-step searches into one verdict, as text and JSON. */
 
 import type { Stop } from "../../../../base/row-search/index.ts";
+import { notCheckedText } from "../../../../base/support/index.ts";
 import { distinctWarnings, type ProtocolWarning, sumOfMergedStates } from "../../../../conformance/compare/index.ts";
 import type { Report } from "../../../../conformance/protocol/definition/index.ts";
 import type { Checked, CheckOutcome } from "../../checks/checked.ts";
@@ -141,8 +142,6 @@ export function searchesContent(total: SearchesResult) {
   const { results, skipped, kind, totals, extent, seconds } = total;
   const isComplete = results.every(({ statistics }) => statistics.isComplete);
   const isSearched = skipped.length === 0 && results.every(({ statistics }) => statistics.isSearched);
-  const failure = kind === "error" ? "the code cannot be checked" : "a violation was found";
-  const why = skipped[0]?.cause === "violation" ? failure : skipped[0] && stopText({ limit: skipped[0].cause });
   return {
     verdict: verdictOf(total),
     warnings: total.inapplicable.map(inapplicableWarning),
@@ -154,12 +153,20 @@ export function searchesContent(total: SearchesResult) {
           )
         : sizeText(totals, seconds),
       ...(totals.warnings.length > 0 ? [`${plural(totals.warnings.length, "warning")} in these searches`] : []),
-      ...(why ? [`not run (${why}): ${skipped.map(({ name }) => name).join(", ")}`] : []),
+      ...skippedNotes(total),
       ...(kind !== "violated" && kind !== "error" && isSearched
         ? [...neverTakenNotes(totals.never), ...claimNotes(extent, isComplete)]
         : []),
     ],
   };
+}
+
+function skippedNotes({ skipped, kind }: SearchesResult): readonly string[] {
+  const cause = skipped[0]?.cause;
+  if (!cause) return [];
+  const failure = kind === "error" ? "the code cannot be checked" : "a violation was found";
+  const subject = `${skipped.length === 1 ? "search" : "searches"} ${skipped.map(({ name }) => name).join(", ")}`;
+  return [notCheckedText(subject, cause === "violation" ? failure : stopText({ limit: cause }))];
 }
 
 function verdictOf({ results, skipped, decisive, kind }: SearchesResult): string {

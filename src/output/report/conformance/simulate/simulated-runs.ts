@@ -2,6 +2,7 @@
 
 import { optionNamer } from "../../../../base/options/index.ts";
 import type { Diagnostic } from "../../../../base/source/index.ts";
+import { notCheckedText } from "../../../../base/support/index.ts";
 import { type Conclusion, conclusionOf, undecidedCheckLines, verdictMark } from "../../checks/conclusion.ts";
 import { count, duration, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
@@ -79,7 +80,9 @@ export function simulatedRunsContent(runs: SimulatedRuns) {
     ...(failure ? [] : [...guessNotes(result.guesses), ...matchingNotes(result)]),
     ...outputNotes(checks),
     ...quorumNotes(model),
-    ...(!failure && result.cutBy?.length ? [`not simulated: steps beyond ${result.cutBy.join(", ")}`] : []),
+    ...(!failure && result.cutBy?.length
+      ? [notCheckedText(`steps beyond ${result.cutBy.join(", ")}`, "the model's bounds cut them")]
+      : []),
     ...(failure && stop ? [`the failing run was not minimized: ${stopText(stop)}`] : []),
   ];
   return { verdict, notes };

@@ -1,7 +1,7 @@
 /** Formats the result of checking logs key by key as text that fits on a screen, however many keys fail. */
 
-import { shorten } from "../../../../base/support/index.ts";
-import { verdictMark } from "../../checks/conclusion.ts";
+import { notCheckedText, shorten } from "../../../../base/support/index.ts";
+import { omissionNotes, verdictMark } from "../../checks/conclusion.ts";
 import { printable } from "../../text/escape.ts";
 import { count, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
@@ -82,19 +82,14 @@ function furthestFailureLines(report: KeysReport, paint: Paint, width: number): 
 export function keysContent(report: KeysReport) {
   const { log } = report.conformance;
   const gaps = coverageChecks(report);
-  const gapTexts = (wanted: string, label: string) =>
-    gaps.filter(({ verdict }) => verdict === wanted).map(({ name, reason }) => `${label}: ${name}: ${reason}`);
-  const undecided = gapTexts("undecided", "undecided");
+  const undecided = gaps
+    .filter(({ verdict }) => verdict === "undecided")
+    .map(({ name, reason }) => `undecided: ${name}: ${reason}`);
   const more = undecided.splice(maxUndecidedShown).length;
   return {
     verdict: verdictText(report),
     figures: [plural(log.events, "event"), plural(log.lines, "line")],
-    notes: [
-      ...gapTexts("not requested", "not checked"),
-      ...inputNotes(report),
-      ...modelNotes(report),
-      ...skippedNotes(report),
-    ],
+    notes: [...omissionNotes(gaps), ...inputNotes(report), ...modelNotes(report), ...skippedNotes(report)],
     warnings: keysWarnings(report).flatMap(warningLines),
     undecided:
       more === 0 ? undecided : [...undecided, `undecided for ${plural(more, "more reason")}, listed by --json`],
@@ -137,7 +132,7 @@ function skippedNotes(report: KeysReport): readonly string[] {
   const total = skipped.reduce((sum, { lines }) => sum + lines, 0);
   const extent = skipped.length > maxMessagesShown ? ` with ${count(skipped.length)} messages (--json lists all)` : "";
   return [
-    `skipped ${plural(total, "line")}${extent}:`,
+    notCheckedText(plural(total, "line") + extent, "`read` returned no event for:"),
     ...skipped
       .slice(0, maxMessagesShown)
       .map(({ lines, message }) => `  ${count(lines).padStart(count(total).length)}  ${shortened(message)}`),
@@ -154,13 +149,12 @@ function inputNotes(report: KeysReport): readonly string[] {
     notes.push(`different lines have the same version, as after a lost update: ${someKeys(report, sharedVersions)}`);
   if (emptyFiles.length > 0) notes.push(`empty: ${emptyFiles.join(", ")}`);
   if (unusedFaults > 0)
-    notes.push(
-      `skipped ${plural(unusedFaults, "crash or restart", "crashes or restarts")} during which no key was active`,
-    );
+    notes.push(notCheckedText(plural(unusedFaults, "crash or restart", "crashes or restarts"), "no key was active"));
   if (timeUnits.length > 0)
     notes.push(`read times as ${timeUnits.join(" and ")} since 1970; \`lag\` is in milliseconds`);
   if (repeated > 0) notes.push(`ignored ${plural(repeated, "repeated event")}`);
-  if (missingVersions > 0) notes.push(`not checked: ${plural(missingVersions, "missing version")} of conforming keys`);
+  if (missingVersions > 0)
+    notes.push(notCheckedText(`${plural(missingVersions, "missing version")} of conforming keys`, "not in the log"));
   if (lost > 0 && neededLines > lost)
     notes.push(`\`lost: ${lost}\` excuses no key, because ${count(neededLines)} lines would have to be lost`);
   if (sortedByTime.length > 0)
@@ -193,6 +187,6 @@ function modelNotes(report: KeysReport): readonly string[] {
   if (length > 0) notes.push(`${plural(length, "property holds", "properties hold")} after every checked event`);
   notes.push(...openValueNotes(fitted, report.conformance));
   notes.push(...unevaluatedNotes(fitted), ...quorumNotes(fitted.whole));
-  if (log.hasKeys) notes.push("each key was checked by itself, so properties across keys were not");
+  if (log.hasKeys) notes.push(notCheckedText("properties across keys", "each key was checked by itself"));
   return notes;
 }

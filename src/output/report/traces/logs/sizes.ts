@@ -1,4 +1,6 @@
 /** Reports the sizes with which a log of either format was checked, and the arguments that it leaves open. */
+
+import { notCheckedText } from "../../../../base/support/index.ts";
 import { BoundNames, conjunctsOf } from "../../../../language/ir/index.ts";
 import type { Conformance, ReplayFindings } from "../../../../traces/logs/index.ts";
 import { guessNote } from "../../verdict/guessed-sizes.ts";
@@ -48,9 +50,7 @@ export function openValueNotes(
   const notes: string[] = [];
   const limits = setSearchLimits(fitted);
   if (limits.length > 0)
-    notes.push(
-      `not enforced, because search limits are off: ${limits.join(", ")} as a \`bound\`, constraint or capacity`,
-    );
+    notes.push(notCheckedText(`${limits.join(", ")} as a \`bound\`, constraint or capacity`, "search limits are off"));
   notes.push(...omittedArgumentNotes(omittedArguments));
   if (isGuessUntested) notes.push("the log is too long to test whether it also conforms with smaller sizes");
   return notes;

@@ -2,6 +2,7 @@
  * Helpers shared by the text and JSON reports of a log: names for log entries, and the actions that were never taken.
  */
 
+import { notCheckedText } from "../../../../base/support/index.ts";
 import {
   actionName,
   type Conformance,
@@ -99,7 +100,7 @@ export function unmapped({
 export function mappingNotes(mapping: Mapping): readonly string[] {
   const notes: string[] = [];
   for (const [name, meaning] of Object.entries({ ...mapping.events, ...mapping.variables, ...mapping.properties }))
-    if (isIgnored(meaning)) notes.push(`\`${name}\` is ignored: ${meaning.ignore}`);
+    if (isIgnored(meaning)) notes.push(notCheckedText(`\`${name}\``, meaning.ignore));
   for (const [name, reason] of Object.entries(mapping.silent ?? {}))
     notes.push(`\`${name}\` may happen silently: ${reason}`);
   return notes;

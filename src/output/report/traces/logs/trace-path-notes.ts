@@ -3,6 +3,7 @@
  * evaluated.
  */
 
+import { notCheckedText } from "../../../../base/support/index.ts";
 import { sequenceNotes } from "../../conformance/code/assumptions.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { quorumNotes } from "../../verdict/inferred-quorums.ts";
@@ -15,7 +16,7 @@ import { unevaluatedNotes } from "./unevaluated.ts";
 /** A number of evaluations that takes several seconds. Above it, a note suggests `--work`. */
 const expensiveEvaluationCount = 50_000_000;
 
-/** Notes on what holds along the path, and on what was not requested. */
+/** Notes on what holds along the path, and on what was not checked. */
 export function pathNotes(report: ConformanceReport): readonly string[] {
   const { path, fitted, result } = report.conformance;
   const notes: string[] = [];
@@ -27,8 +28,8 @@ export function pathNotes(report: ConformanceReport): readonly string[] {
     );
   const partly = running.filter(({ states }) => states < path.states);
   if (partly.length > 0 && path.isComplete) {
-    const counts = partly.map(({ property, states }) => `${property.name} (${count(path.states - states)})`);
-    notes.push(`not requested: states skipped by --work, out of ${count(path.states)}: ${counts.join(", ")}`);
+    const counts = partly.map(({ property, states }) => `${property.name} in ${count(path.states - states)}`);
+    notes.push(notCheckedText(`${counts.join(", ")} of ${plural(path.states, "state")}`, "excluded by --work"));
   } else if (path.cost > expensiveEvaluationCount)
     notes.push(
       `the invariants took ${count(path.cost)} evaluations; use --work N to check only a sample of the states`,
@@ -47,7 +48,9 @@ export function pathNotes(report: ConformanceReport): readonly string[] {
       `the path uses a guess for ${plural(path.gaps, "gap")} of the log, and no other guess avoids a violation`,
     );
   else if (path.gaps > 0)
-    notes.push(`not checked: the events in ${plural(path.gaps, "gap")} of the log; the path uses a guess for them`);
+    notes.push(
+      notCheckedText(`the events in ${plural(path.gaps, "gap")} of the log`, "the path uses a guess for them"),
+    );
   return notes;
 }
 

@@ -4,6 +4,7 @@
  * changes that would help.
  */
 
+import { notCheckedText } from "../../../../base/support/index.ts";
 import { showJson } from "../../../../traces/input/index.ts";
 import {
   allLoggedVariables,
@@ -217,7 +218,7 @@ function noteLines(report: ConformanceReport): readonly string[] {
     notes.push(
       `messages are not logged, so ${plural(survey.losses.length, "logged loss", "logged losses")} served only to guess which ones arrived`,
     );
-  if (held.length > 0) notes.push(`not checked, and treated only as delays: ${held.join(" and ")}`);
+  if (held.length > 0) notes.push(notCheckedText(held.join(" and "), "treated only as delays"));
   return notes;
 }
 

@@ -1,5 +1,6 @@
 /** Reports what was not evaluated as written on a log of either format: as checks, notes and warnings. */
 
+import { notCheckedText } from "../../../../base/support/index.ts";
 import type { Conformance, GuessWarning, ReplayFindings, UnevaluatedProperty } from "../../../../traces/logs/index.ts";
 import { type Checked, type CheckSubject, notChecked } from "../../checks/checked.ts";
 import type { LogWarning } from "./warnings.ts";
@@ -29,19 +30,19 @@ export const unevaluatedChecks = (
   }));
 
 export function unevaluatedNotes({ unevaluated, whole }: FittedModel): readonly string[] {
-  const note = (wanted: UnevaluatedProperty["cause"], label: string) => {
+  const note = (wanted: UnevaluatedProperty["cause"], reason: string) => {
     const names = unevaluated
       .filter(({ cause }) => cause === wanted)
       .map(({ property: { name } }) =>
         whole.properties.some((one) => one.name === name) ? `the rest of ${name}` : name,
       );
     const more = names.length > maxNamed ? ` and ${names.splice(maxNamed - 1).length} more` : "";
-    return names.length === 0 ? [] : [`${label}: ${names.join(", ")}${more}`];
+    return names.length === 0 ? [] : [notCheckedText(names.join(", ") + more, reason)];
   };
   return [
-    ...note("refinement", "not checked, because refinements are checked only on the model"),
-    ...note("irrefutable", "not checked, because no finite log can violate them"),
-    ...note("history", "not checked, but the command `history` decides them"),
+    ...note("refinement", reasons.refinement),
+    ...note("irrefutable", "no finite log can violate them"),
+    ...note("history", "the command `history` decides them"),
   ];
 }
 
