@@ -25,8 +25,8 @@ import {
   hasSeveralSearches,
   raiseFieldOf,
   type SearchExtent,
+  searchesLines,
   searchesResult,
-  searchesText,
 } from "../output/report/conformance/index.ts";
 import { printableLines, WarningCollector } from "../output/report/index.ts";
 import { type Caller, callerOf, errorAt } from "./caller.ts";
@@ -151,7 +151,7 @@ async function compare(
   if (total.kind === "inconclusive") signal?.throwIfAborted();
   if (total.kind !== "holds") {
     const texts = results.filter(({ kind }) => kind !== "holds").map((result) => comparisonText(result, paint, width));
-    if (hasSeveralSearches(total)) texts.push(searchesText(total, paint, width));
+    if (hasSeveralSearches(total)) texts.push(...searchesLines(total, paint, width));
     // These are not enumerable: test runners would print them, and the message already shows the trace.
     const error = Object.defineProperties(fail(texts.join("\n")), {
       replay: { value: searched.compared.at(-1)!.replaySteps },

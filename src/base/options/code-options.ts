@@ -95,6 +95,7 @@ export const compare = {
   }),
   ...shared.pictures,
   ...shared.reports,
+  verbose: shared.verbose("print the total of several searches even after a failure"),
   coverage: shared.coverage("branches of the code that no explored step took"),
   ...group("Deprecated", {
     leftOut: { flag: "--left-out", help: "count the model steps that the code never takes", again: true },

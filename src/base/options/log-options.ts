@@ -98,6 +98,7 @@ export const history = {
   maxTime: shared.maxTime,
   ...shared.pictures,
   ...shared.reports,
+  verbose: shared.verbose("also print the number of configurations searched"),
   ...group("Output", {
     svg: { flag: "--svg <file>", help: "write an SVG timeline that shows the linearization or the violation" },
   }),

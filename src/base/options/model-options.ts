@@ -183,11 +183,7 @@ export const check = {
   ...shared.pictures,
   ...shared.reports,
   ...group("Output", {
-    verbose: {
-      flag: "--verbose",
-      help: "in a pass, list all parameters, properties, bounds, statistics and other configurations",
-      conflicts: ["quiet"],
-    },
+    verbose: shared.verbose("in a pass, list all parameters, properties, bounds, statistics and other configurations"),
     profile: {
       flag: "--profile",
       help: "report how often each action is enabled and fires, the sizes of variables, and where time is spent",
@@ -269,6 +265,7 @@ export const prove = {
     smt2: { flag: "--smt2 <folder>", library: types.text, help: "write each obligation to this folder as SMT-LIB" },
   }),
   ...shared.reports,
+  verbose: shared.verbose("also print the sizes at which searches tested the proof, and counterexamples in full"),
   signal: shared.signal,
 };
 

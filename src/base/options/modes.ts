@@ -29,6 +29,7 @@ const ofEveryCheck = [...reports, "strict", "watch", "maxTime"] as const;
 const ofTheories = [...ofEveryCheck, "all", "format"] as const;
 const reductions = ["symmetry", "reduce"] as const;
 const inQueue = { option: "queue", ignores: ["workers"], hint: "give each `worker` a `--concurrency`" } as const;
+const asJson = { option: "json", ignores: ["verbose"], hint: "choose one form of output" } as const;
 
 const modes: { readonly [Command in CommandName]?: readonly Mode<OptionName<Command>>[] } = {
   check: [
@@ -77,15 +78,17 @@ const modes: { readonly [Command in CommandName]?: readonly Mode<OptionName<Comm
     { option: "coverage", ignores: reductions, hint: "coverage measures all states" },
     { option: "dot", ignores: ["workers"], hint: "one thread builds the graph" },
     { option: "asRun", ignores: ["trace"], hint: "a scenario has all steps and no states" },
-    { option: "json", ignores: ["asRun", "verbose"], hint: "choose one form of output" },
+    { ...asJson, ignores: ["asRun", "verbose"] },
   ],
-  prove: [{ option: "config", ignores: ["all"], hint: "repeat `--config` to select several proofs" }],
+  prove: [{ option: "config", ignores: ["all"], hint: "repeat `--config` to select several proofs" }, asJson],
+  history: [asJson],
   view: [
     { option: "out", ignores: ["port"], hint: "an exported site is not served" },
     { input: "without a model", ignores: ["config"], hint: "pass the model's file" },
   ],
   fmt: [{ option: "check", ignores: ["write"], hint: "`--check` changes no file; give only one of them" }],
   explore: [
+    asJson,
     { input: "on a script that calls `explore`", ignores: ["only"], hint: "export the options of each system instead" },
     { input: "on a system without `operations`", ignores: ["workers"], hint: "one process runs each search" },
     { option: "coverage", ignores: ["workers"], hint: "coverage is measured in one process" },
@@ -101,6 +104,7 @@ const modes: { readonly [Command in CommandName]?: readonly Mode<OptionName<Comm
     },
   ],
   compare: [
+    asJson,
     {
       input: "on a definition with `system`",
       ignores: ["engine", "leftOut", "progress", "partial", "sequences", "grow"],

@@ -96,6 +96,13 @@ export const coverage = (what: string): OptionSpec => ({
   group: "Output",
 });
 
+export const verbose = (help: string): OptionSpec => ({
+  flag: "--verbose",
+  help,
+  conflicts: ["quiet"],
+  group: "Output",
+});
+
 export const pictures = group("Counterexamples", {
   html: { flag: "--html <file>", help: "save the result as a standalone HTML page with interactive traces" },
   mermaid: {

@@ -1,6 +1,6 @@
 /**
  * The assumptions that follow from the kind of search or store, whatever the code does. An outcome lists them like any
- * other, but a report only counts them, and points to the manual.
+ * other, but a report only counts them, unless it is verbose.
  */
 
 /** The end of each sentence. The names of the stores precede it. */

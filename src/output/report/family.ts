@@ -162,7 +162,7 @@ export class FamilySummary {
         lines.push(...named.flatMap(({ member }) => indented(member, "      ")));
       }
     }
-    const { left, size, notes } = this.content();
+    const { left, size, notes } = this.content(isVerbose);
     if (left) lines.push(`  ${mark("unchecked")} ${left}`);
     const { audited } = this.#total;
     const audit = isVerbose && audited > 0 ? ` · ${plural(audited, "state")} audited` : "";
@@ -171,7 +171,7 @@ export class FamilySummary {
   }
 
   /** The wording of the summary without layout, shared by the terminal and the web UI. */
-  content() {
+  content(isVerbose = false) {
     const { states, cut, seconds, retraced } = this.#total;
     const cuts = cut > 0 ? ` (within bounds: ${cutText(cut)})` : "";
     const allViolated = this.#rows.every(({ found }) => found.startsWith("violates"));
@@ -179,7 +179,7 @@ export class FamilySummary {
       `${statesText(states, this.#hasRepresentatives)} in total${cuts}`,
       ...(retraced > 0 ? [`${count(retraced)} refuted by another member's counterexample`] : []),
       duration(seconds),
-      ...(allViolated ? [] : collisionRiskTexts(this.#total)),
+      ...(allViolated ? [] : collisionRiskTexts(this.#total, isVerbose)),
     ].join(" · ");
     const job = this.#first?.job;
     const notes: readonly Footnote[] = job

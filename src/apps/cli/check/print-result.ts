@@ -120,7 +120,7 @@ export function printResult(
         `${verdictMark(checks, paint)} ${job.name} ${comparison?.found}, as expected  ${paint.faint(statisticsText(verdict.statistics, verdict))}`,
       );
     else if (isPass) for (const line of passLines(result, checks, passOptions(request, context))) print(line);
-    else print(verdictLine(job.name, job.model, verdict, checks, paint, width));
+    else print(verdictLine(job.name, job.model, verdict, checks, paint, width, request.verbose));
     for (const line of footnoteLines(footnotesOf(result, request, isPass), paint, width)) print(line);
     if (smallerViolationOf(result))
       for (const line of againLines(smallerCommand(result, request, context.host.command), paint)) print(line);

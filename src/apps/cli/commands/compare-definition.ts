@@ -19,8 +19,8 @@ import {
   comparisonText,
   hasSeveralSearches,
   searchesJson,
+  searchesLines,
   searchesResult,
-  searchesText,
 } from "../../../output/report/conformance/index.ts";
 import { type Checked, createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
@@ -124,7 +124,8 @@ async function compare(
   const total = searchesResult(results, searched.skipped, inapplicable);
   if (hasSeveralSearches(total)) {
     context.listener?.({ kind: "searches", total });
-    show(total.kind !== "holds" || inapplicable.length > 0, () => searchesText(total, paint, width));
+    const lines = searchesLines(total, paint, width, request.verbose);
+    if (lines.length > 0) show(total.kind !== "holds" || inapplicable.length > 0, () => lines.join("\n"));
   }
   context.warnings.add(collectedCodeWarnings(total.totals.warnings, { suite: `lockstep ${name}`, file: found.file }));
   const { decisive: result } = total;

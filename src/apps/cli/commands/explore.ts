@@ -289,10 +289,9 @@ class ExploreRun {
     );
     listener?.({ kind: "exploration", exploration });
     if (this.#request.json || (this.#request.quiet && verdict === "holds" && warnings.length === 0)) return;
+    const shown = { ...exploration, isVerbose: this.#request.verbose };
     this.#print(
-      operations
-        ? verdictText(exploration, paint, width)
-        : explorationText(exploration, paint, width, host.output.isTerminal),
+      operations ? verdictText(shown, paint, width) : explorationText(shown, paint, width, host.output.isTerminal),
     );
   }
 

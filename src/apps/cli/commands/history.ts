@@ -64,7 +64,8 @@ async function checkFile(path: string, request: HistoryRequest, context: Command
     const warnings = [...objectWarnings(request.object, host), ...(explanation.warnings ?? [])];
     context.warn(warnings, !request.json && !request.quiet);
     context.listener?.({ kind: "history", explanation });
-    if (!request.json && !(request.quiet && allHold(checks))) print(historyText(explanation, paint, width));
+    if (!request.json && !(request.quiet && allHold(checks)))
+      print(historyText(explanation, paint, width, request.verbose));
     if (request.svg !== undefined) {
       const failure = saveText(historyTimeline(explanation), request.svg, host);
       if (failure) {

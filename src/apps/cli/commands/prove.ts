@@ -237,7 +237,15 @@ async function proveEach(
       results.json.push({ file: job.path, ...summary, warnings, saved: saving?.path, ...tracesOf(result) });
     } else {
       if (!request.quiet || summary.verdict !== "proved")
-        context.print(proofText(result, summary, checks, { width, paint, saves: request.save, ...commands }));
+        context.print(
+          proofText(result, summary, checks, {
+            width,
+            paint,
+            saves: request.save,
+            isVerbose: request.verbose,
+            ...commands,
+          }),
+        );
       if (saving?.note) context.printLine(saving.note);
     }
   }

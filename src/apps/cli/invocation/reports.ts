@@ -32,10 +32,11 @@ type FormatName = keyof typeof reportFormats;
 
 export const reportFormatNames = Object.keys(reportFormats) as readonly FormatName[];
 
-/** An output path per format, `--json` and `--quiet`. */
+/** An output path per format, `--json`, `--quiet` and `--verbose`. */
 export interface ReportRequest extends Readonly<Partial<Record<FormatName, string>>> {
   readonly json?: boolean;
   readonly quiet?: boolean;
+  readonly verbose?: boolean;
 }
 
 /** Writes the reports that `request` asks for. Returns a diagnostic for each file that could not be written. */

@@ -32,8 +32,8 @@ export {
   type SkippedSearch,
   searchesContent,
   searchesJson,
+  searchesLines,
   searchesResult,
-  searchesText,
 } from "./compare/searches.ts";
 export { systemOrigin } from "./compare/system-verdict.ts";
 export { simulatedChecks } from "./simulate/simulated-checks.ts";

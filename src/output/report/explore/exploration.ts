@@ -19,6 +19,8 @@ export interface Exploration extends ExploredSystem {
   readonly again?: string;
   /** The same for a case of `operations`. */
   readonly againOf?: (found: OperationCase) => string;
+  /** Whether to list the standard assumptions instead of counting them. */
+  readonly isVerbose?: boolean;
 }
 
 const caseExploration = (system: Omit<Exploration, "outcome">, found: OperationCase): Exploration => ({
@@ -150,7 +152,9 @@ function limitNotes(exploration: Exploration): readonly string[] {
     standardAssumptions = [],
     statistics: { cut },
   } = exploration.outcome;
-  const notes = assumptions.filter((text) => !standardAssumptions.includes(text)).map((text) => `assumption: ${text}`);
+  const notes = assumptions
+    .filter((text) => exploration.isVerbose || !standardAssumptions.includes(text))
+    .map((text) => `assumption: ${text}`);
   const standard = assumptions.length - notes.length;
   if (standard > 0)
     notes.push(

@@ -11,6 +11,7 @@ import { exampleLines, exclusionHint, gapText } from "./progress.ts";
 import { placeText, sizeText } from "./summary.ts";
 
 export interface FailureOptions {
+  readonly isVerbose?: boolean;
   readonly width: number;
   readonly paint: Paint;
   /** Returns the command line that repeats this proof with these options. Absent in the library. */
@@ -42,7 +43,7 @@ function violationLines(violation: Violation, { job }: ProofResult, options: Fai
       {
         width,
         paint,
-        trace: { full: false },
+        trace: { full: options.isVerbose === true },
         shortest: isShortest,
         path: job.path,
         again: options.checkCommand?.(violation),
@@ -103,7 +104,14 @@ function outcomeLines(claim: ClaimResult, { job }: ProofResult, options: Failure
   const sizes =
     claim.counterexample.values.size > 0 ? sizeText(claim.counterexample.values) : boundTexts(trace.model).join(", ");
   return [
-    formatCounterexample(explanation, { width, paint, trace: { full: false }, shortest: false, path: job.path, from }),
+    formatCounterexample(explanation, {
+      width,
+      paint,
+      trace: { full: options.isVerbose === true },
+      shortest: false,
+      path: job.path,
+      from,
+    }),
     ...(sizes === "" ? [] : line("sizes", sizes)),
     ...line("hint", exclusionHint(omitted)),
     ...again(claim.step),

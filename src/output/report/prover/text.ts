@@ -65,7 +65,7 @@ export function proofText(
           ...section("with", environmentTexts(summary.scope)),
           ...section("fair", hasProgress ? [summary.scope.fairness!.join("; ") || "no fairness is assumed"] : []),
           ...section("within", summary.scope.bounds),
-          ...section("tested", violation ? [] : testedTexts(result)),
+          ...section("tested", violation || !options.isVerbose ? [] : testedTexts(result)),
         ]),
     ...section("note", result.isWithdrawn ? [withdrawal] : []),
     ...footnoteLines(notes, paint, width),

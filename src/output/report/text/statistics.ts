@@ -8,13 +8,20 @@ export const statesText = (states: number, areRepresentatives = false): string =
 
 export const cutText = (steps: number): string => `${plural(steps, "step")} cut`;
 
+/** A smaller risk is below that of a hardware fault. */
+const negligibleRisk = 1e-9;
+
 /**
  * Formats the probability of a fingerprint collision, rounded up: `hash collision risk ≤ 2.9e-6`. Empty if whole states
- * were compared.
+ * were compared. A negligible risk needs `isVerbose`.
  */
-export function collisionRiskTexts({ collision = 0 }: { readonly collision?: number }): readonly string[] {
-  if (collision === 0) return [];
+export function collisionRiskTexts(
+  { collision = 0 }: { readonly collision?: number },
+  isVerbose: boolean,
+): readonly string[] {
+  if (collision === 0 || (collision < negligibleRisk && !isVerbose)) return [];
   const unit = 10 ** Math.floor(Math.log10(collision) - 1);
-  const bound = collision < 1e-9 ? "< 1e-9" : `≤ ${(Math.ceil(collision / unit) * unit).toExponential(1)}`;
+  const bound =
+    collision < negligibleRisk ? `< ${negligibleRisk}` : `≤ ${(Math.ceil(collision / unit) * unit).toExponential(1)}`;
   return [`hash collision risk ${bound}`];
 }

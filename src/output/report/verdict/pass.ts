@@ -123,7 +123,7 @@ function searchTexts({ verdict }: JobResult, isFull: boolean): readonly string[]
     ...(isFull
       ? statisticsText(statistics, verdict).split(" · ")
       : [visitedText(verdict), duration(statistics.seconds)]),
-    ...collisionRiskTexts(statistics),
+    ...collisionRiskTexts(statistics, isFull),
     ...(isFull && audit?.states ? [`${plural(audit.states, "state")} audited`] : []),
   ];
 }

@@ -117,11 +117,12 @@ export function verdictParts(
   model: Model,
   verdict: Verdict,
   checks: readonly Checked[],
+  isVerbose = false,
 ): { text: string; size: string } {
   const { statistics, findings, limit } = verdict;
   const where = boundsPhrase(model, statistics);
   if (findings.length > 0) return { text: `${name} fails${where}`, size: statisticsText(statistics, verdict) };
-  const size = [statisticsText(statistics, verdict), ...collisionRiskTexts(statistics)].join(" · ");
+  const size = [statisticsText(statistics, verdict), ...collisionRiskTexts(statistics, isVerbose)].join(" · ");
   if (limit === undefined) return { text: `${name} holds${where}${otherChecksSuffix(checks)}`, size };
   if (limit === "walks") return { text: `${name}: no violation found in random walks${where}`, size };
   return { text: `${name} is inconclusive: ${limitTexts[limit]}; ${foundSoFar(verdict)}${where}`, size };
@@ -138,8 +139,9 @@ export function verdictLine(
   checks: readonly Checked[],
   paint: Paint,
   width: number,
+  isVerbose = false,
 ): string {
-  const { text, size } = verdictParts(name, model, verdict, checks);
+  const { text, size } = verdictParts(name, model, verdict, checks, isVerbose);
   const mark = verdictMark(checks, paint);
   const line = `${text}  ${size}`;
   if (displayWidth(line) + 2 <= width) return `${mark} ${text}  ${paint.faint(size)}`;

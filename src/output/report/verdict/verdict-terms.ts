@@ -88,7 +88,7 @@ export const verdictTerms: Readonly<Record<string, Term>> = {
     aliases: ["collision", "collision risk", "p(missed)", "missed"],
     title: "An upper bound on the probability that a state was missed",
     explanation:
-      "Visited states are stored as fingerprints. If two states have the same fingerprint, the second is mistaken for the first, and states reachable only through it are never explored. Below 1e-9, this is less likely than a hardware fault. A different seed gives independent fingerprints. Storing whole states removes the risk, but takes more memory.\n\n    check FILE --seed 7\n    check FILE --exact",
+      "Visited states are stored as fingerprints. If two states have the same fingerprint, the second is mistaken for the first, and states reachable only through it are never explored. Below 1e-9, this is less likely than a hardware fault, and only `--verbose` prints it. A different seed gives independent fingerprints. Storing whole states removes the risk, but takes more memory.\n\n    check FILE --seed 7\n    check FILE --exact",
   },
   "steps cut": {
     aliases: ["cut", "cut by", "step cut", "within bounds"],

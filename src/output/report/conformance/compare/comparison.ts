@@ -108,8 +108,11 @@ export const verdictLines = (
   width: number,
 ): readonly string[] => [
   ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? verdictMark(checks, paint) : " "} ${line}`),
-  ...notes.flatMap((note) => wrap(note, width - 4, "  ").map((line) => `  ${paint.faint(line)}`)),
+  ...noteLines(notes, paint, width),
 ];
+
+export const noteLines = (notes: readonly string[], paint: Paint, width: number): readonly string[] =>
+  notes.flatMap((note) => wrap(note, width - 4, "  ").map((line) => `  ${paint.faint(line)}`));
 
 const failurePhrases: Readonly<Record<DivergenceExplanation["kind"], string>> = {
   model: "does not conform to",

@@ -19,6 +19,7 @@ import {
   comparisonFields,
   failurePhrase,
   neverTakenNotes,
+  noteLines,
   roundedSeconds,
   sizeText,
   verdictLines,
@@ -182,12 +183,26 @@ function verdictOf({ results, skipped, decisive, kind }: SearchesResult): string
   return `${subject} conforms to ${model.name} in ${all}${partial.length > 0 ? ` (partial check: ${partial.join(", ")})` : ""}`;
 }
 
-/** The total, which follows the text of each search. */
-export const searchesText = (total: SearchesResult, paint: Paint, width: number): string =>
-  [
-    ...verdictLines(searchesContent(total), total.checks, paint, width),
-    ...codeWarningLines(searchesContent(total).warnings, paint, width),
-  ].join("\n");
+/**
+ * The total, which follows the text of each search. If the last search has failed, its verdict is repeated only with
+ * `isVerbose`, so there may be no lines.
+ */
+export function searchesLines(
+  total: SearchesResult,
+  paint: Paint,
+  width: number,
+  isVerbose = false,
+): readonly string[] {
+  const { decisive, results, checks } = total;
+  const content = searchesContent(total);
+  const isRepeated = decisive.explanation !== undefined && decisive === results.at(-1);
+  return [
+    ...(isRepeated && !isVerbose
+      ? noteLines(skippedNotes(total), paint, width)
+      : verdictLines(content, checks, paint, width)),
+    ...codeWarningLines(content.warnings, paint, width),
+  ];
+}
 
 /**
  * Builds the JSON document, `{schema, exit, results, diagnostics}`, which has the same shape for every checking

@@ -41,14 +41,14 @@ export const objectTitle = (object: string): string => titles.get(object) ?? obj
 /**
  * The wording of the result without layout, shared by the terminal and the web UI. `remarks` are about the input file.
  */
-export function historyContent(report: HistoryReport) {
+export function historyContent(report: HistoryReport, isVerbose = false) {
   const { path, cutAt, result, limit, input, isolation, method, notes = [] } = report;
   const level = isolation && isolationTitles[isolation];
   const claim = `linearizable as a ${objectTitle(report.object)}`;
   const outcome = historyOutcome(report);
   const skipped = input && skippedLinesText(input);
   const common = {
-    size: statisticsText(report),
+    size: statisticsText(report, isVerbose),
     remarks: [...(skipped ? [skipped] : []), ...notes],
     hint: hintOf(report),
   };
@@ -83,8 +83,8 @@ export function historyContent(report: HistoryReport) {
   };
 }
 
-export function historyText(report: HistoryReport, paint: Paint, width: number): string {
-  const { verdict, size, notes, remarks, hint } = historyContent(report);
+export function historyText(report: HistoryReport, paint: Paint, width: number, isVerbose = false): string {
+  const { verdict, size, notes, remarks, hint } = historyContent(report, isVerbose);
   const [mark, color] = {
     linearizable: ["✓", paint.good] as const,
     violated: ["✗", paint.bad] as const,
@@ -145,7 +145,7 @@ function titleLines(
   ];
 }
 
-function statisticsText({ events, result, seconds, method }: HistoryReport): string {
+function statisticsText({ events, result, seconds, method }: HistoryReport, isVerbose: boolean): string {
   const operations = result.partitions.reduce((sum, item) => sum + item.operations, 0);
   const pending = result.partitions.reduce((sum, item) => sum + item.pending, 0);
   const keys = result.partitions.filter((item) => item.key !== undefined).length;
@@ -154,7 +154,9 @@ function statisticsText({ events, result, seconds, method }: HistoryReport): str
     `${plural(operations, "operation")}${pending > 0 ? `, ${count(pending)} pending` : ""}`,
     ...(keys > 0 ? [plural(keys, "key")] : []),
     ...(method === "graph" ? ["dependency graph"] : []),
-    ...(method === "graph" && result.configurations === 0 ? [] : [plural(result.configurations, "configuration")]),
+    ...(!isVerbose || (method === "graph" && result.configurations === 0)
+      ? []
+      : [plural(result.configurations, "configuration")]),
     duration(seconds),
   ].join(" · ");
 }
