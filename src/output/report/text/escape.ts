@@ -12,8 +12,18 @@ const unprintableButLines = new RegExp(String.raw`(?![\n\t])[${controlCharacters
 /** Escapes text for one terminal line: a tab becomes a space, and any other unprintable character becomes `·`. */
 export const printable = (text: string): string => text.replace(/\t/g, " ").replace(unprintable, "·");
 
-/** Like `printable`, but keeps newlines and tabs. */
-export const printableLines = (text: string): string => text.replace(unprintableButLines, "·");
+/** The first word of a line that GitHub Actions, Azure Pipelines or TeamCity would take for a command. */
+const ciCommand = /^([^\S\n]*)((?=::.*::|##\w*\[)\S+)/gm;
+
+/**
+ * Quotes a word such as `::error::c2` at the start of a line. The bracket of `##[error]` is also escaped, because that
+ * form is recognized after a quote too.
+ */
+export const quoteCiCommands = (text: string): string =>
+  text.replace(ciCommand, (_, indent: string, word: string) => `${indent}"${word.replace(/(##\w*)\[/g, "$1\\[")}"`);
+
+/** Like `printable`, but keeps newlines and tabs, and lets no line begin with a CI command. */
+export const printableLines = (text: string): string => quoteCiCommands(text.replace(unprintableButLines, "·"));
 
 const entities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
 

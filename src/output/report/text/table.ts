@@ -2,6 +2,8 @@
  * Lays out tables whose cells are lists of short pieces. Pieces share a line while they fit, and a piece that is too
  * long is wrapped. Column widths follow the content, and the widest columns shrink first if the terminal is too narrow.
  */
+
+import { quoteCiCommands } from "./escape.ts";
 import type { Paint } from "./paint.ts";
 import { displayWidth, pad, wrap } from "./width.ts";
 
@@ -99,7 +101,9 @@ export function fill(cell: Cell, width: number): readonly string[] {
 }
 
 /** Renders a table, with `indent` before each line. */
-export function table(lines: readonly Line[], available: number, indent: string): readonly string[] {
+export function table(given: readonly Line[], available: number, indent: string): readonly string[] {
+  // Quotes that were added only on output would shift the columns.
+  const lines = given.map((line) => line.map((cell) => ({ ...cell, pieces: cell.pieces.map(quoteCiCommands) })));
   const widths = columnWidths(lines, available - displayWidth(indent));
   return lines.flatMap((line) => rowLines(line, widths).map((text) => (text === "" ? "" : indent + text)));
 }
