@@ -46,10 +46,13 @@ const subcommands =
 
 /**
  * Messages call the program `check`, in backticks or at the start of an indented example. Replaces that name with
- * `command`.
+ * `command`. References to the manual say `lockstep explain`, because the library prints them unchanged.
  */
 export const withCommand = (text: string, command: string): string =>
   text.replace(
-    new RegExp(`(?<=\`|^ {4})check(?= (?:(?:${subcommands})\\b(?! *\\{)|FILE|--|models\\b))`, "gm"),
+    new RegExp(
+      `(?<=\`|^ {4})check(?= (?:(?:${subcommands})\\b(?! *\\{)|FILE|--|models\\b))|(?<=\`)lockstep(?= explain )`,
+      "gm",
+    ),
     () => command,
   );

@@ -1,6 +1,6 @@
 /**
- * Messages and help refer to docs, models and examples by their path in the package, such as
- * `docs/reference/formats.md`. In a project that has installed the package, a note says where to find them.
+ * Messages and help refer to models and examples by their path in the package, such as `models/raft.spec`. In a project
+ * that has installed the package, a note says where to find them.
  */
 import { join, relative } from "node:path";
 import type { Host } from "./host.ts";

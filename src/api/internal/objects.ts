@@ -45,7 +45,7 @@ export function loadObject(wanted: string, files: Files, path = fileOfObject(wan
     const transactionsOn = own === "lists" || own === "registers" ? own : undefined;
     return { ...found, value: found.value && { ...found.value, transactionsOn } };
   }
-  const hint = "declare the operations with `object Stack { state … op … }`; see docs/code/history.md";
+  const hint = "declare the operations with `object Stack { state … op … }`; see `lockstep explain code/history`";
   return { diagnostics: [{ rule: "usage", message: `\`${path}\` declares no object`, hint }] };
 }
 

@@ -98,7 +98,7 @@ export function explanationOf(topic: string, host: Host): Explanation | undefine
   const pages = pagesOf(host);
   const moved =
     legacyPages.get(/^docs\/(?:internals\/)?(.+)\.md$/.exec(wanted)?.[1] ?? "") ?? legacySections.get(wanted);
-  let page = pages.find((one) => isNamed(one.name) || one.name === moved);
+  let page = pages.find((one) => isNamed(one.name) || one.name === moved || one.name === `docs/${wanted}.md`);
   if (!page && !rule) page = word ? sectionAbout(word, host) : pageForWord(wanted, pages);
   return rule || word || page ? { rule, meanings: word ? meaningsOf(word) : [], page } : undefined;
 }

@@ -80,7 +80,7 @@ export async function serveMcp(host: Host): Promise<ExitCode> {
     return { contents: [{ uri, mimeType: skill.mimeType, text: skillText(host) }] };
   });
   if (process.stdin.isTTY)
-    host.errors.write("Waiting for an MCP client on stdin (see docs/tools/mcp.md). Press Ctrl-D to exit.\n");
+    host.errors.write("Waiting for an MCP client on stdin (see `lockstep explain tools/mcp`). Press Ctrl-D to exit.\n");
   const closed = new Promise<void>((resolve) => {
     // Give the SDK one tick to dispatch the last request, and one to send the last answer.
     process.stdin.once("end", () => setImmediate(() => calls.drained().then(() => setImmediate(resolve))));
@@ -98,7 +98,7 @@ function registerTools(server: Server, calls: CallQueue, host: Host): void {
   const explain = agentTool(
     {
       description:
-        'Explains a topic: "language" (a two-page summary), a section of the reference ("networks", "faults", "fairness"), a keyword, the rule id of a diagnostic, a term in a verdict ("representative states"), or a documentation page ("docs/tutorials/pure-functions.md").',
+        'Explains a topic: "language" (a two-page summary), a section of the reference ("networks", "faults", "fairness"), a keyword, the rule id of a diagnostic, a term in a verdict ("representative states"), or a documentation page ("tutorials/pure-functions").',
       input: z.strictObject({ topic: z.string().default("language") }),
     },
     ({ topic }) => explainTopic(topic, host),

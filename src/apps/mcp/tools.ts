@@ -91,7 +91,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
   prove: agentTool(
     {
       description:
-        "Proves a model's invariants for all sizes, and temporal properties or `deadlock` if `only` names them. Call `check` first. Searches for lemmas. Returns what is proved, or a state that needs a `lemma` or a rank (`explain` docs/models/prove.md).",
+        "Proves a model's invariants for all sizes, and temporal properties or `deadlock` if `only` names them. Call `check` first. Searches for lemmas. Returns what is proved, or a state that needs a `lemma` or a rank (`explain` models/prove).",
       input: toolInput("prove", ["config", "only", "action", "effort", "search"], { ...model, set }).refine(
         ({ path, text }) => (path ?? text) !== undefined,
         "pass `path` or `text`",
@@ -152,7 +152,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
         path: z
           .string()
           .min(1)
-          .describe("a module that exports { stores, nodes, faults, always } (`explain` docs/code/explore.md)"),
+          .describe("a module that exports { stores, nodes, faults, always } (`explain` code/explore)"),
       }),
     },
     (given) => callOf("explore", [given.path], given),
@@ -164,7 +164,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
       runsCode: true,
       input: toolInput("conform", ["map", "grow", "maxStates"], {
         model: z.string().min(1).describe("the .spec file"),
-        log: z.string().min(1).describe("the log in JSON Lines format (`explain` docs/reference/formats.md)"),
+        log: z.string().min(1).describe("the log in JSON Lines format (`explain` reference/formats)"),
         set,
       }),
     },

@@ -5,7 +5,7 @@ export const codeRules = {
   protocol: {
     title: "Invalid protocol definition",
     explanation:
-      "A protocol is the default export of `index.ts` or `index.js` in its folder. It needs a model file next to it, and implementations of the model's processes.\n\n    export default { model: \"lock.spec\", processes: { Server: server } };\n\n`check new protocol NAME` creates a starting point.\n\nFor a class, a library or a server, write `system` instead of `processes`. It needs a handler for each action that is not `urgent`, and each variable that is not a ghost must be in `shows`, `uncompared` or `answers`. `check new system MODEL.spec` lists them; see docs/code/system.md.\n\nA definition is a program that runs with your privileges, so never use one that you don't trust.",
+      "A protocol is the default export of `index.ts` or `index.js` in its folder. It needs a model file next to it, and implementations of the model's processes.\n\n    export default { model: \"lock.spec\", processes: { Server: server } };\n\n`check new protocol NAME` creates a starting point.\n\nFor a class, a library or a server, write `system` instead of `processes`. It needs a handler for each action that is not `urgent`, and each variable that is not a ghost must be in `shows`, `uncompared` or `answers`. `check new system MODEL.spec` lists them; see `lockstep explain code/system`.\n\nA definition is a program that runs with your privileges, so never use one that you don't trust.",
   },
   "side-effect": {
     title: "The code has a side effect",
@@ -85,7 +85,7 @@ export const codeRules = {
   "explore-module": {
     title: "A module has no valid options for `explore`",
     explanation:
-      "`check explore` needs a module that can be loaded, and that exports options or calls `explore` itself.\n\n    export default { stores: { db: new Map() }, nodes: { app: ({ db }) => run(db) } };\n\ndocs/code/explore.md lists the options.",
+      "`check explore` needs a module that can be loaded, and that exports options or calls `explore` itself.\n\n    export default { stores: { db: new Map() }, nodes: { app: ({ db }) => run(db) } };\n\n`lockstep explain code/explore` lists the options.",
   },
   "explore-warning": {
     title: "`explore` noticed something about the system or its search",

@@ -10,7 +10,7 @@ export const logRules = {
   "trace-line": {
     title: "Invalid line in a trace log",
     explanation:
-      "Each line must be one UTF-8 JSON object of a kind listed in docs/reference/formats.md. An invalid line is skipped and treated as a gap in the log.",
+      "Each line must be one UTF-8 JSON object of a kind listed in `lockstep explain reference/formats`. An invalid line is skipped and treated as a gap in the log.",
   },
   "trace-order": {
     title: "A log is incomplete or inconsistent",
@@ -45,7 +45,7 @@ export const logRules = {
   "input-limit": {
     title: "A log or history exceeds an input limit",
     explanation:
-      "A line is limited to 256 MB, and a record to 32 MB and 500 levels of nesting. Input from a pipe or a gzip file is limited to 4,096 MB, and gzip data larger than 64 MB may expand by a factor of at most 200. Uncompressed files may be any size. docs/reference/formats.md lists the limits.",
+      "A line is limited to 256 MB, and a record to 32 MB and 500 levels of nesting. Input from a pipe or a gzip file is limited to 4,096 MB, and gzip data larger than 64 MB may expand by a factor of at most 200. Uncompressed files may be any size. `lockstep explain reference/formats` lists the limits.",
   },
   mapping: {
     title: "A mapping does not match the model",

@@ -29,12 +29,12 @@ export const rules = {
   deprecated: {
     title: "Deprecated syntax",
     explanation:
-      "This syntax is from an earlier release and still has the same meaning. The warning affects the exit code only under `--strict`. `fmt --write` converts it to the current syntax. docs/migration/upgrading.md lists all deprecated forms.\n\n    liveness axiom Done: ◇ done     // deprecated\n    axiom Done: ◇ done",
+      "This syntax is from an earlier release and still has the same meaning. The warning affects the exit code only under `--strict`. `fmt --write` converts it to the current syntax. `lockstep explain migration/upgrading` lists all deprecated forms.\n\n    liveness axiom Done: ◇ done     // deprecated\n    axiom Done: ◇ done",
   },
   "released-text": {
     title: "A model depends on an earlier text of a bundled model",
     explanation:
-      'A bundled model has changed since this file was written or this search was started, and the text of an earlier release fits. If the warning says that this text is used, the verdict is about that text, and properties that the bundled model has gained since are not checked. The warning affects the exit code only under `--strict`. Adapt the file to the current text, or select a release in the `use`. See docs/models/released-texts.md.\n\n    use "node_modules/lockstep/released/RELEASE/models/gateway.spec"',
+      'A bundled model has changed since this file was written or this search was started, and the text of an earlier release fits. If the warning says that this text is used, the verdict is about that text, and properties that the bundled model has gained since are not checked. The warning affects the exit code only under `--strict`. Adapt the file to the current text, or select a release in the `use`. See `lockstep explain models/released-texts`.\n\n    use "node_modules/lockstep/released/RELEASE/models/gateway.spec"',
   },
   "operator-order": {
     title: "An operator needs parentheses here",
@@ -164,7 +164,7 @@ export const rules = {
   queue: {
     title: "The job queue cannot be used",
     explanation:
-      "With `--queue URL`, a command submits jobs to a Redis server, and processes started with `check worker URL` run them. The server could not be reached, no worker could run the jobs, or a job ended without a result. Nothing is known about the checks that were left. Omit `--queue` to run them on this machine.\n\ndocs/tools/worker.md describes workers, passwords and time limits.",
+      "With `--queue URL`, a command submits jobs to a Redis server, and processes started with `check worker URL` run them. The server could not be reached, no worker could run the jobs, or a job ended without a result. Nothing is known about the checks that were left. Omit `--queue` to run them on this machine.\n\n`lockstep explain tools/worker` describes workers, passwords and time limits.",
   },
   "not-text": {
     title: "The file is not text",
@@ -229,12 +229,12 @@ export const rules = {
   "history-operation": {
     title: "An operation does not match the object",
     explanation:
-      "`check history --object` selects the specification that the operations are checked against: an `object` in a .spec file, or a built-in one (docs/code/history.md). Each operation in the log must be one of the object's `op`s, with a value for each parameter. An unused argument or a result with an unexpected shape is also rejected; the hint names the option that resolves it.",
+      "`check history --object` selects the specification that the operations are checked against: an `object` in a .spec file, or a built-in one (`lockstep explain code/history`). Each operation in the log must be one of the object's `op`s, with a value for each parameter. An unused argument or a result with an unexpected shape is also rejected; the hint names the option that resolves it.",
   },
   "history-unchecked": {
     title: "A part of a history is not checked",
     explanation:
-      "A field or a result has no clear meaning, or a key is written in two types, so a violation could go unnoticed. Log each argument in the call and each result in the form that the object returns, or say what to ignore with `--ignore-field` or `--ignore-result` (docs/code/history.md).",
+      "A field or a result has no clear meaning, or a key is written in two types, so a violation could go unnoticed. Log each argument in the call and each result in the form that the object returns, or say what to ignore with `--ignore-field` or `--ignore-result` (`lockstep explain code/history`).",
   },
   "no-operations": {
     title: "A log has no operations",

@@ -35,7 +35,7 @@ const greeting = {
 };
 
 const controlAdvice =
-  "`asyncProcess` cannot control that. To check this code unchanged, use a definition with `system` (docs/code/system.md).";
+  "`asyncProcess` cannot control that. To check this code unchanged, use a definition with `system` (`lockstep explain code/system`).";
 
 /** The answer for a service that the runtime cannot control. A service has no `load`, stores or stand-ins to recommend. */
 export const refusalAnswer = ({ reason, finding, message }: NodeError): object => ({

@@ -86,7 +86,7 @@ function withoutDetectors(real: Exports): Exports {
 
 const requestScopeAdvice =
   'It needs the server of Next.js. Add to the options:\n\n  standIns: { "next/headers": "./next-request.mjs" },\n\n' +
-  "That file is in docs/code/applications.md.";
+  "That file is in `lockstep explain code/applications`.";
 
 /** Outside its server, these functions of Next.js throw, which a route handler would turn into an ordinary status 500. */
 function withRequestScopeAdvice(real: Exports): Exports {

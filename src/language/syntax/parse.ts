@@ -53,7 +53,7 @@ function precheck(source: Source): Diagnostic | undefined {
     if (!found || (found.index > 0 && /^[ \t]*(?:model|theory)\b/m.test(text))) continue;
     const end = found.index + found[0].trimEnd().length;
     const span = { source, start: found.index + found[0].length - found[0].trimStart().length, end };
-    const hint = `see docs/migration/${page}.md for how to translate each construct`;
+    const hint = `see \`lockstep explain migration/${page}\` for how to translate each construct`;
     return { rule: "syntax", span, message: `this is ${what}`, expected: "`theory Name` or `model Name`", hint };
   }
   const zero = text.indexOf("\0");

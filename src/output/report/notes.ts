@@ -212,7 +212,7 @@ function orderNotes(model: Model): readonly Footnote[] {
     ? []
     : [
         warning(`run in name order only (too many orders to compare): ${loops.join(", ")}`),
-        faint("for loops that need no comparison, see the table of updates in docs/reference/language.md#statements"),
+        faint("for loops that need no comparison, see the table of updates in `lockstep explain statements`"),
       ];
 }
 

@@ -57,7 +57,8 @@ export function prepareHistory(
   let input: HistoryInput = { ...file, alternatives: [], hasInvalidOperations: false, notes };
   const refused = (...more: readonly Diagnostic[]) => ({ ...input, diagnostics: [...input.diagnostics, ...more] });
   if (file.history.operations.length === 0 && file.diagnostics.length === 0) {
-    const hint = "a history lists invocations and completions as JSON, EDN or Jepsen's text log (docs/code/history.md)";
+    const hint =
+      "a history lists invocations and completions as JSON, EDN or Jepsen's text log (`lockstep explain code/history`)";
     return refused({ rule: "no-operations", message: `\`${path}\` has no operations`, hint });
   }
   if (hasIntervals && options.order === "lines") {

@@ -21,6 +21,6 @@ export function unsupportedWorkload(path: string, operations: readonly Operation
   return {
     rule: "history-operation",
     message: `\`${path}\` looks like ${found.name} workload, for which there is no object: ${found.why}`,
-    hint: "`--object FILE.spec` checks it against an object of your own (docs/code/history.md)",
+    hint: "`--object FILE.spec` checks it against an object of your own (`lockstep explain code/history`)",
   };
 }

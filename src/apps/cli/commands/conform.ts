@@ -28,11 +28,11 @@ interface ConformRequest extends ModelRequest, ReportRequest, PictureRequest, Lo
 export const conformCommand: Subcommand = {
   declare(command, call) {
     command
-      .description("Check the log of a running system against a model (docs/reference/formats.md)")
+      .description("Check the log of a running system against a model (`lockstep explain reference/formats`)")
       .argument("<model>", "the model, a .spec file")
       .argument(
         "<log...>",
-        "a file (plain or gzip), a pipe, or - for stdin; several need a mapping with `read` (docs/code/service-logs.md)",
+        "a file (plain or gzip), a pipe, or - for stdin; several need a mapping with `read` (`lockstep explain code/service-logs`)",
       )
       .action((model: string, logs: readonly string[], options: Omit<ConformRequest, "model" | "logs">) =>
         call(withPictures(options, (context) => conformLog({ ...options, model, logs }, context))),

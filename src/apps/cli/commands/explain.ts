@@ -54,7 +54,7 @@ function explainWord(word: string, { host, print, paint, printDiagnostics }: Com
     print(page.text().trimEnd());
     return exitCodes.holds;
   }
-  if (meanings.length > 0) paragraphs.push("See docs/reference/language.md for details and examples.");
+  if (meanings.length > 0) paragraphs.push("See `lockstep explain reference/language` for details and examples.");
   const text = withCommand(paragraphs.join("\n\n"), host.command);
   print(text);
   host.output.write(packagePathsNote(text, host).replace(/^./, "\n$&"));

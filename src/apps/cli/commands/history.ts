@@ -33,7 +33,7 @@ export const history: Subcommand = {
       .description("Check whether a history of operations is linearizable, or satisfies an isolation level")
       .argument(
         "<file>",
-        "the history: JSON (docs/reference/formats.md), or Jepsen's EDN, JSON or log format; - for stdin",
+        "the history: JSON (`lockstep explain reference/formats`), or Jepsen's EDN, JSON or log format; - for stdin",
       )
       .action((file: string, request: HistoryRequest) =>
         call(withPictures(request, (context) => checkFile(file, request, context))),

@@ -5,7 +5,7 @@ import type { Subcommand } from "../invocation/subcommand.ts";
 export const lsp: Subcommand = {
   declare(command, call) {
     command
-      .description("Run the language server for editors (docs/tools/lsp.md)")
+      .description("Run the language server for editors (`lockstep explain tools/lsp`)")
       .action(() => call(async ({ host }) => (await import("../../lsp/server.ts")).serveLsp(host)));
   },
 };

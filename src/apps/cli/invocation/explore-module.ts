@@ -53,7 +53,7 @@ const serversByFile = new Map<string, ScenarioSource["servers"]>();
 
 const testRunnerImport = /\b(?:from|require\(|import\()\s*["'](vitest|node:test|@jest\/globals|mocha|ava|bun:test)["']/;
 const protocolHint = "to check a protocol, use the command `compare` or `simulate`";
-const exampleExport = "`export default { stores, nodes, always }`; see docs/code/explore.md";
+const exampleExport = "`export default { stores, nodes, always }`; see `lockstep explain code/explore`";
 
 /**
  * Returns the exported systems. Calls of `explore` during loading are passed to `run`, one at a time. The script goes on

@@ -115,7 +115,7 @@ function notSynchronous(rule: string, deferred: object): TypeError {
   (deferred as Partial<PromiseLike<unknown>>).then?.(undefined, () => {});
   const what = /Generator/.test(tagOf(deferred)) ? "a generator" : "a promise";
   const error = new TypeError(
-    `the rule \`${rule}\` returns ${what}, but rules must be synchronous: send a message or start a timer, and continue in the rule for that input; or run async code unchanged with \`explore\` (docs/tutorials/async-code.md) or \`asyncProcess\` (docs/code/async-process.md)`,
+    `the rule \`${rule}\` returns ${what}, but rules must be synchronous: send a message or start a timer, and continue in the rule for that input; or run async code unchanged with \`explore\` (\`lockstep explain tutorials/async-code\`) or \`asyncProcess\` (\`lockstep explain code/async-process\`)`,
   );
   return Object.assign(error, { isUncheckable: true });
 }

@@ -88,8 +88,8 @@ export function assertSynchronous(result: unknown, what: string): void {
   // The error below reports the cause; a later rejection must not end the process.
   if (isPromise) then.call(result, undefined, () => {});
   throw new UncheckableError(`${what} is a ${isPromise ? "promise" : "generator"}: the function must be synchronous`, [
-    "instead  run async code unchanged with `explore` (docs/tutorials/async-code.md),",
-    "         or check it against the model with `system` (docs/code/system.md) or `asyncProcess` (docs/code/async-process.md)",
+    "instead  run async code unchanged with `explore` (`lockstep explain tutorials/async-code`),",
+    "         or check it against the model with `system` (`lockstep explain code/system`) or `asyncProcess` (`lockstep explain code/async-process`)",
   ]);
 }
 
@@ -175,7 +175,7 @@ function instanceText(data: object, location: DataPath, depth: number): string {
   if (typeof toJSON === "function") return `${name} ${textOf(toJSON.call(data), location, depth)}`;
   throw new UncheckableError(`${formatPath(location)} is an instance of ${name}, which is not plain data`, [
     `instead  use a plain object, or give ${name} a \`toJSON\` that returns all of its state`,
-    "or       run classes unchanged with `explore` (docs/tutorials/async-code.md) or `asyncProcess` (docs/code/async-process.md),",
-    "         or in a definition with `system` (docs/code/system.md)",
+    "or       run classes unchanged with `explore` (`lockstep explain tutorials/async-code`) or `asyncProcess` (`lockstep explain code/async-process`),",
+    "         or in a definition with `system` (`lockstep explain code/system`)",
   ]);
 }

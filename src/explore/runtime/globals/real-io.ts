@@ -31,7 +31,7 @@ const importAdvice =
 
 const prismaAdvice =
   "Prisma's native engine opens its own connections. Set `engineType = \"client\"` in the schema's generator, run `prisma generate`, " +
-  "and pass `adapter: new PrismaPg({ connectionString })` from @prisma/adapter-pg to `PrismaClient` (docs/code/applications.md).";
+  "and pass `adapter: new PrismaPg({ connectionString })` from @prisma/adapter-pg to `PrismaClient` (`lockstep explain code/applications`).";
 
 /** Advice for database clients, by a file in the stack. */
 const storeAdvice: readonly (readonly [RegExp, string])[] = [

@@ -33,11 +33,11 @@ export function standInAdvice(
   const named = imported ?? builtin;
   const name = named ?? outsideActivity(() => callingModuleOf(frames, node.process.baseFile));
   if (name === undefined)
-    return "Put it behind a store, or move it to a module, which the option `standIns` can replace (docs/code/applications.md).";
+    return "Put it behind a store, or move it to a module, which the option `standIns` can replace (`lockstep explain code/applications`).";
   const entry = `${JSON.stringify(name)}: ${named ? '"noop"' : '"./its-stand-in.js"'}`;
   return (
     `${origin}To replace ${name}, ` +
     `${modules ? "" : "get the code with the node's `load`, and "}add to the options:\n\n  standIns: { ${entry} },\n\n` +
-    "If the code needs its results, give a function that returns its exports (docs/code/applications.md)."
+    "If the code needs its results, give a function that returns its exports (`lockstep explain code/applications`)."
   );
 }

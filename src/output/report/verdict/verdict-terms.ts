@@ -22,7 +22,7 @@ export const verdictTerms: Readonly<Record<string, Term>> = {
   unknown: {
     title: "A claim of `prove` is neither proved nor violated",
     explanation:
-      "The solver reached its limit and no small counterexample was found, or a claim of progress lacks a lemma or a rank. The run is inconclusive. See docs/models/prove.md.",
+      "The solver reached its limit and no small counterexample was found, or a claim of progress lacks a lemma or a rank. The run is inconclusive. See `lockstep explain models/prove`.",
   },
   "not checked": {
     aliases: ["not requested", "not run", "not compared", "skipped", "checked only"],
@@ -34,7 +34,7 @@ export const verdictTerms: Readonly<Record<string, Term>> = {
     aliases: ["standard notes"],
     title: "What `explore` assumes for a kind of search or store, whatever the code does",
     explanation:
-      "For example, a request to PostgreSQL is interrupted only at a lock and before its commit. `--verbose` lists those that apply, and so does `standardAssumptions` in JSON and in the library's result. See docs/code/explore-limits.md.",
+      "For example, a request to PostgreSQL is interrupted only at a lock and before its commit. `--verbose` lists those that apply, and so does `standardAssumptions` in JSON and in the library's result. See `lockstep explain code/explore-limits`.",
   },
   configurations: {
     title: "The settings with which a model is checked, or the size of the search of `history`",
@@ -45,7 +45,7 @@ export const verdictTerms: Readonly<Record<string, Term>> = {
     aliases: ["proof obligation", "proof obligations"],
     title: "The number of formulas into which `prove` splits a proof",
     explanation:
-      "A typical obligation says that a claim holds in the initial states, or that one action preserves it. A claim is proved if all of its obligations are valid. Their number measures the size of the proof, not its strength. See docs/models/prove.md.",
+      "A typical obligation says that a claim holds in the initial states, or that one action preserves it. A claim is proved if all of its obligations are valid. Their number measures the size of the proof, not its strength. See `lockstep explain models/prove`.",
   },
   limit: {
     aliases: ["limits", "state limit", "depth limit", "time limit", "memory limit"],
@@ -63,17 +63,17 @@ export const verdictTerms: Readonly<Record<string, Term>> = {
     aliases: ["representative", "representatives", "orbit", "orbits", "reduced"],
     title: "The number of states that were explored on behalf of equivalent states",
     explanation:
-      "States are equivalent if they differ only by a renaming of members: a state in which s1 leads and s2 follows behaves like the state in which s2 leads and s1 follows. The literature calls such a set of states an orbit. States are also equivalent if they differ only in dead data: a variable that is overwritten before it is read again, or a message that can never have an effect again.\n\nThe verdict covers all equivalent states. Checkers without these reductions report more states for the same model. See docs/models/symmetry.md and docs/models/dead-data.md.\n\n    check FILE --symmetry off --reduce off      // count every state",
+      "States are equivalent if they differ only by a renaming of members: a state in which s1 leads and s2 follows behaves like the state in which s2 leads and s1 follows. The literature calls such a set of states an orbit. States are also equivalent if they differ only in dead data: a variable that is overwritten before it is read again, or a message that can never have an effect again.\n\nThe verdict covers all equivalent states. Checkers without these reductions report more states for the same model. See `lockstep explain models/symmetry` and `lockstep explain models/dead-data`.\n\n    check FILE --symmetry off --reduce off      // count every state",
   },
   "product states": {
     title: "The number of states of the code, each with the model states that match it",
-    explanation: "`compare` searches these, and `--max-states` limits them. See docs/code/compare.md.",
+    explanation: "`compare` searches these, and `--max-states` limits them. See `lockstep explain code/compare`.",
   },
   "partial-order reduction": {
     aliases: ["partial-order"],
     title: "The search left out equivalent orders of independent steps",
     explanation:
-      "If two steps of different processes cannot affect each other or a property, one of their two orders is enough. The verdict covers all orders, but the counts are of the states that were visited, and a counterexample need not be a shortest one. See docs/models/partial-order-reduction.md.\n\n    check FILE --reduce off      // explore every order",
+      "If two steps of different processes cannot affect each other or a property, one of their two orders is enough. The verdict covers all orders, but the counts are of the states that were visited, and a counterexample need not be a shortest one. See `lockstep explain models/partial-order-reduction`.\n\n    check FILE --reduce off      // explore every order",
   },
   transitions: {
     title: "The number of steps computed, including initial states",
@@ -100,13 +100,13 @@ export const verdictTerms: Readonly<Record<string, Term>> = {
     aliases: ["audit", "audited"],
     title: "The number of states on which the compiled engine was compared with the interpreter",
     explanation:
-      "After a pass, both evaluate a sample of the states, and their results must agree. See docs/models/check.md.\n\n    check FILE --audit off      // skip the comparison",
+      "After a pass, both evaluate a sample of the states, and their results must agree. See `lockstep explain models/check`.\n\n    check FILE --audit off      // skip the comparison",
   },
   "random walks": {
     aliases: ["walk", "walks", "guided walk", "guided walks"],
     title: "Runs of the model that follow one randomly chosen step from each state",
     explanation:
-      "Walks can find a violation in a model that is too large to search, but cannot show that it holds. See docs/models/large-models.md.\n\n    check FILE --simulate --guided",
+      "Walks can find a violation in a model that is too large to search, but cannot show that it holds. See `lockstep explain models/large-models`.\n\n    check FILE --simulate --guided",
   },
 };
 

@@ -71,7 +71,7 @@ export function growthNotes({ growing = [] }: ComparisonOutcome): readonly strin
   );
   return [
     `still growing: ${printable(fields.join(", "))}`,
-    "a field without a limit keeps the search from ending; bound it, leave it out of the state, or use a definition with `system` (docs/code/system.md)",
+    "a field without a limit keeps the search from ending; bound it, leave it out of the state, or use a definition with `system` (`lockstep explain code/system`)",
   ];
 }
 
