@@ -170,7 +170,7 @@ export const check = {
       flag: "--trace <what>",
       type: traceView,
       default: { full: false },
-      help: "how to print counterexamples: `changes` (default), `full` states, or a range of steps N-M",
+      help: "how to print counterexamples: `changes` (default), `full` states and details, or a range of steps N-M",
     },
     traceOut: { flag: "--trace-out <file>", help: "save the counterexample in ITF format (.itf.json)" },
     replay: {

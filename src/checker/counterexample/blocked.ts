@@ -4,6 +4,7 @@
  */
 
 import type { Span } from "../../base/source/index.ts";
+import type { Action } from "../../language/ir/index.ts";
 import { type Blocked, ImmutableMap, type Machine, type State, type Value } from "../interpreter/index.ts";
 import { explain, type Reason } from "./explain.ts";
 import type { Frame } from "./text/expressions.ts";
@@ -18,7 +19,11 @@ export interface BlockedAction {
   /** The values that make the guard false: `holder[p1.left] = Some(p2)`. */
   readonly values: readonly string[];
   readonly span: Span;
+  /** Whether the action begins or ends a fault. */
+  readonly isFault: boolean;
 }
+
+const ordinaryKinds: readonly Action["kind"][] = ["action", "step", "handler", "round", "tick"];
 
 const maxBlocked = 400;
 /** The maximum number of values per entry. Without a limit there could be one for each process. */
@@ -38,7 +43,7 @@ export function blockedActions(state: State, machine: Machine): readonly Blocked
       (other) => other.action === action && other.reason === reason && other.span.start === span.start,
     );
     if (!group) {
-      group = { processes: [], action, reason, values: [], span };
+      group = { processes: [], action, reason, values: [], span, isFault: !ordinaryKinds.includes(item.action.kind) };
       groups.push(group);
     }
     if (self !== undefined && !group.processes.includes(self)) group.processes.push(self);

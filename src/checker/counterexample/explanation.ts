@@ -5,7 +5,14 @@
 
 import { type Span, spanText } from "../../base/source/index.ts";
 import { unreachable } from "../../base/support/index.ts";
-import { allCodeIn, type Citation, endsFault, type Property, type TemporalProperty } from "../../language/ir/index.ts";
+import {
+  allCodeIn,
+  type Citation,
+  type Expr,
+  endsFault,
+  type Property,
+  type TemporalProperty,
+} from "../../language/ir/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 import { explainFairnessViolation, type FairnessViolation } from "./abstract-fairness.ts";
 import { type FairnessOnLoop, fairnessOn, loopStart } from "./behaviours/behaviour.ts";
@@ -14,7 +21,15 @@ import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
 import { type BlockedAction, blockedActions } from "./blocked.ts";
 import { explain, type Reason } from "./explain.ts";
 import { failingProperties } from "./failing-property.ts";
-import { type FormattedTrace, failedRow, formatTrace, type Row, type Snapshot, snapshot } from "./formatted-trace.ts";
+import {
+  type FormattedTrace,
+  failedRow,
+  formatTrace,
+  inFlightTexts,
+  type Row,
+  type Snapshot,
+  snapshot,
+} from "./formatted-trace.ts";
 import { type FullNetwork, fullNetworkOf } from "./full-network.ts";
 import { explainRefinementViolation, type RefinementExplanation } from "./image.ts";
 import { explainLinearizability, type LinearizabilityViolation, withoutMonitor } from "./linearizability.ts";
@@ -37,6 +52,8 @@ export interface Explanation {
   readonly formattedTrace?: FormattedTrace;
   /** The last state without the variables that the violated formula does not read. Absent if it reads all or none. */
   readonly relevantState?: Snapshot;
+  /** The messages of the last state, without those of `set` networks that the formula does not read. */
+  readonly relevantMessages?: readonly string[];
   readonly reason?: Reason;
   /** Why a temporal property is false on the trace. Empty if the trace alone does not show it. */
   readonly timedReasons?: readonly TimedReason[];
@@ -82,6 +99,7 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
         ...(finding.property.kind === "refinement"
           ? { image: explainRefinementViolation(finding.property, finding.trace, machine) }
           : {
+              relevantMessages: relevantMessages(finding.property.formula, finding.trace, machine),
               relevantState: relevantState(finding.property, finding.trace, machine),
               reason: explain(
                 machine,
@@ -110,6 +128,8 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
           finding.property.kind === "possible" ? "is satisfied by this behaviour" : "violated",
         ),
         ...(finding.property.kind === "possible" ? { isWitness: true } : {}),
+        relevantMessages:
+          finding.property.written && relevantMessages(finding.property.written(), finding.trace, machine),
         ...traceFields(finding.trace, machine),
         unexplained: explainLinearizability(finding.property, finding.trace, machine),
         ...(finding.trace.loop === undefined
@@ -199,6 +219,15 @@ function relevantState({ formula }: Property, trace: Trace, machine: Machine): S
   const fields = machine.model.variables.filter(({ role }) => role === "field");
   const unread = new Set(fields.filter((variable) => !read.has(variable)));
   return unread.size > 0 && unread.size < fields.length ? snapshot(lastState(trace), machine, unread) : undefined;
+}
+
+/** A `set` network keeps what was sent, so its contents only repeat the steps. */
+function relevantMessages(formula: Expr, trace: Trace, machine: Machine): readonly string[] | undefined {
+  const code = allCodeIn(formula);
+  if (code.some(({ kind }) => kind === "enabled")) return undefined;
+  const read = new Set(code.flatMap((part) => (part.kind === "sent" ? part.message.network : [])));
+  const networks = machine.model.networks.filter(({ id, discipline }) => discipline !== "set" || read.has(id));
+  return inFlightTexts(lastState(trace), machine, networks);
 }
 
 function callerOf(failing: Span, trace: Trace, machine: Machine): Explanation["caller"] {

@@ -196,10 +196,10 @@ function shownValue(variable: Variable, value: Value, machine: Machine): ShownVa
 }
 
 /** Formats the in-flight messages. Receivers of the same message share one arrow. */
-export function inFlightTexts(state: State, machine: Machine): readonly string[] {
+export function inFlightTexts(state: State, machine: Machine, networks = machine.model.networks): readonly string[] {
   const show = valueFormatter(machine);
   const groups: { content: string; envelope: Envelope; count: number; receivers: string[] }[] = [];
-  for (const network of machine.model.networks) {
+  for (const network of networks) {
     for (const { envelope, count } of state.envelopes(network.id)) {
       const content = `${network.id} ${envelope.from} ${messageText(envelope, show)} ${count}`;
       const group = groups.findLast((one) => one.content === content);

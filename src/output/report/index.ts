@@ -54,6 +54,7 @@ export { againLines } from "./text/table.ts";
 export { displayWidth, pad, wrap } from "./text/width.ts";
 export { type Claim, type Example, type TracedTheory, traceabilityText } from "./traceability.ts";
 export { traceabilityHtml, traceabilityJson, traceabilityMarkdown } from "./traceability-formats.ts";
+export { briefExplanation } from "./verdict/brief.ts";
 export {
   type CheckListOptions,
   checkOfScenario,

@@ -19,6 +19,8 @@ interface Position {
 /** How a fairness condition is met in the loop, if it is. */
 export interface FairnessOnLoop {
   readonly name: string;
+  /** The name in the declaration, which all of its instances share. */
+  readonly declared: string;
   readonly strength: Fairness["strength"];
   /**
    * `taken`: by step `at` (1-based). `disabled`: in the state after step `at`. `never`: it is never enabled. `unmet`:
@@ -150,19 +152,20 @@ export function loopChoices(trace: Trace, machine: Machine): readonly LoopChoice
 export function fairnessOn(trace: Trace, behaviours: Behaviours, machine: Machine): readonly FairnessOnLoop[] {
   const start = loopStart(trace);
   const choices = loopChoices(trace, machine);
-  return behaviours.fairness.map(({ name, strength, patterns }): FairnessOnLoop => {
+  return behaviours.fairness.map(({ name, strength, patterns, family }): FairnessOnLoop => {
+    const subject = { name, declared: family.name, strength };
     const isOf = (label: Label) => patterns.some((pattern) => machine.fits(pattern, label));
     const taken = choices.findIndex((one) => one.taken !== undefined && isOf(one.taken));
-    if (taken >= 0) return { name, strength, how: "taken", at: start + taken + 1 };
+    if (taken >= 0) return { ...subject, how: "taken", at: start + taken + 1 };
     const enabled = choices.map((one) => one.enabled.some(isOf));
     const reasonIn = (some: readonly LoopChoice[]) =>
       some.some(({ aided }) => aided.some(isOf))
         ? { needsForgery: true as const }
         : some.some(({ stuttering }) => stuttering.some(isOf)) && { changesNothing: true as const };
-    if (!enabled.includes(true)) return { name, strength, how: "never", ...reasonIn(choices) };
+    if (!enabled.includes(true)) return { ...subject, how: "never", ...reasonIn(choices) };
     const off = enabled.indexOf(false);
     if (strength === "weak" && off >= 0)
-      return { name, strength, how: "disabled", at: start + off, ...reasonIn([choices[off]!]) };
-    return { name, strength, how: "unmet" };
+      return { ...subject, how: "disabled", at: start + off, ...reasonIn([choices[off]!]) };
+    return { ...subject, how: "unmet" };
   });
 }

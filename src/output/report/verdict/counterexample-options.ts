@@ -5,7 +5,7 @@ import type { Paint } from "../text/paint.ts";
 export interface CounterexampleOptions {
   readonly width: number;
   readonly paint: Paint;
-  /** `full` prints the whole state after each step. `first` and `last` select the steps to show. */
+  /** `full` prints every detail, and the state after each step. `first` and `last` select the steps to show. */
   readonly trace: { readonly full: boolean; readonly first?: number; readonly last?: number };
   /** Whether the trace is known to be a shortest one, as with breadth-first search. */
   readonly shortest: boolean;

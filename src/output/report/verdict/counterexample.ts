@@ -11,12 +11,14 @@ import type { Paint } from "../text/paint.ts";
 import { screenLines } from "../text/step-table.ts";
 import { againLines, type Line, labelled, table } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
+import { briefExplanation } from "./brief.ts";
 import type { CounterexampleOptions } from "./counterexample-options.ts";
 import { modelSteps } from "./model-steps.ts";
 import { extentText, lineName, type Remark, remarksOf } from "./remarks.ts";
 
-export function formatCounterexample(explanation: Explanation, options: CounterexampleOptions): string {
-  const { paint, width } = options;
+export function formatCounterexample(whole: Explanation, options: CounterexampleOptions): string {
+  const { paint, width, trace } = options;
+  const explanation = trace.full ? whole : briefExplanation(whole);
   const lines: string[] = [...heading(explanation, options)];
   for (const citation of explanation.cites)
     lines.push(...labelled("cites", citation.texts.join(" · "), width, paint.faint));
@@ -28,7 +30,7 @@ export function formatCounterexample(explanation: Explanation, options: Countere
   }
   if (explanation.blocked.length > 0)
     lines.push(...blockedLines(explanation.blocked, "no action is enabled:", options));
-  lines.push(...remarksOf(explanation, options.path).flatMap((remark) => remarkLines(remark, options)));
+  lines.push(...remarksOf(explanation, options.path, trace.full).flatMap((remark) => remarkLines(remark, options)));
   lines.push(...againLines(options.again, paint));
   return lines.join("\n");
 }

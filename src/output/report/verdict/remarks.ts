@@ -1,5 +1,6 @@
 /** The remarks below the steps of a counterexample, without layout, shared by the terminal and the web UI. */
 import { positionAt, type Span } from "../../../base/source/index.ts";
+import { groupBy } from "../../../base/support/index.ts";
 import type {
   Explanation,
   FairnessViolation,
@@ -48,10 +49,11 @@ export function extentText({ lasso, steps = 0 }: Explanation, shortest: boolean)
   return `${plural(lasso.prefix, "step")}${shortest ? " (shortest)" : ""}, then ${then}`;
 }
 
-export function remarksOf(explanation: Explanation, path: string): readonly Remark[] {
+/** With `isFull`, each instance of a fairness declaration has its own remark. */
+export function remarksOf(explanation: Explanation, path: string, isFull = false): readonly Remark[] {
   const { lasso, image, owed, failure, unexplained, reason, unreached, advice, caller } = explanation;
   const remarks: Remark[] = [];
-  if (lasso) remarks.push(...loopRemarks(lasso));
+  if (lasso) remarks.push(...loopRemarks(lasso, isFull));
   if (image) remarks.push(...refinementRemarks(image, path));
   if (owed) remarks.push(...abstractFairnessRemarks(owed, path));
   if (failure)
@@ -94,16 +96,43 @@ function reasonRemark(label: string, when: string, reason: NonNullable<Explanati
 }
 
 /** Remarks on the loop of a lasso: which steps repeat, and how each fairness condition is met. */
-function loopRemarks({ prefix, length, changing, fairness }: NonNullable<Explanation["lasso"]>): readonly Remark[] {
+function loopRemarks(
+  { prefix, length, changing, fairness }: NonNullable<Explanation["lasso"]>,
+  isFull: boolean,
+): readonly Remark[] {
   const repeated = length === 1 ? `step ${prefix + 1}` : `steps ${prefix + 1} to ${prefix + length}`;
   const text =
     length === 0 ? "no further steps: the system may stay in this state forever" : `${repeated}, repeated forever`;
+  const groups = isFull
+    ? fairness.map((item) => [item])
+    : [...groupBy(fairness, ({ strength, declared }) => `${strength} ${declared}`).values()];
   return [
     { label: "loop", style: "warning", text, values: changing },
-    ...fairness.flatMap((item, at) =>
-      faint(at === 0 ? "fair" : "", [`${item.strength} ${item.name}: ${fairnessStatusText(item, length)}`]),
-    ),
+    ...groups.flatMap((instances, at) => faint(at === 0 ? "fair" : "", [fairnessText(instances, length)])),
   ];
+}
+
+/**
+ * Says how the instances of one declaration are met. Of those that are disabled only at times, the first is named, since
+ * that is how a process starves under weak fairness.
+ */
+function fairnessText(instances: NonNullable<Explanation["lasso"]>["fairness"], length: number): string {
+  const first = instances[0]!;
+  if (instances.length === 1) return `${first.strength} ${first.name}: ${fairnessStatusText(first, length)}`;
+  const groups = groupBy(
+    instances,
+    ({ how, changesNothing, needsForgery }) => `${how} ${changesNothing} ${needsForgery}`,
+  );
+  const texts = Array.from(groups.values(), (alike) => {
+    const one = alike[0]!;
+    const status = one.how === "taken" ? "taken" : fairnessStatusText(one, length);
+    if (one.how !== "disabled")
+      return groups.size === 1
+        ? `${status} (all ${alike.length})`
+        : `${status} (${alike.length} of ${instances.length})`;
+    return `${status} (${one.name}${alike.length > 1 ? `; ${alike.length - 1} more at some step` : ""})`;
+  });
+  return `${first.strength} ${first.declared}: ${texts.join(" · ")}`;
 }
 
 const maxListed = 6;
@@ -154,7 +183,9 @@ function refinementRemarks(
 ): readonly Remark[] {
   const seen = before ? `no step of ${model} matches the last step` : `this is not an initial state of ${model}`;
   const remarks = [
-    strong("image", `under this mapping, ${seen}`, { states: sideBySide(before, after, "start") }),
+    strong("image", `under this mapping, ${seen}`, {
+      states: after.groups.length > 0 ? sideBySide(before, after, "start") : [],
+    }),
     ...faint("change", changes),
   ];
   if (!before) return remarks;
@@ -181,8 +212,8 @@ function abstractFairnessRemarks(
 /** Builds a before/after table. If there is no `before`, the only column is headed `alone`. */
 const sideBySide = (before: Snapshot | undefined, after: Snapshot, alone: string): Remark["states"] => [
   before ? [[""], ["before"], ["after"]] : [[""], [alone]],
-  ...after.groups.map(({ owner, values }, at) => {
-    const old = before?.groups[at]?.values;
+  ...after.groups.map(({ owner, values }) => {
+    const old = before && (before.groups.find((group) => group.owner === owner)?.values ?? []);
     return [[owner === "" ? "model" : owner], ...(old ? [old] : []), values];
   }),
 ];

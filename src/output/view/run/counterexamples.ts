@@ -3,7 +3,7 @@
 import { spanText } from "../../../base/source/index.ts";
 import { explainFinding, type Finding, type RunResult } from "../../../checker/counterexample/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
-import { extentText, type Remark, remarksOf } from "../../report/index.ts";
+import { briefExplanation, extentText, type Remark, remarksOf } from "../../report/index.ts";
 import { emptyRun } from "./blank.ts";
 import type { LiveRun, RemarkData, RunData } from "./data.ts";
 import { withFormula } from "./formula.ts";
@@ -14,6 +14,7 @@ import { liveTrace } from "./trace-run.ts";
 /** Converts a finding. `again` is the command that reproduces it. */
 export function liveFinding(finding: Finding, machine: Machine, shortest: boolean, again?: string): LiveRun {
   const explanation = explainFinding(finding, machine);
+  const brief = briefExplanation(explanation);
   const trace = "trace" in finding ? finding.trace : undefined;
   const failing = finding.kind === "error" ? finding.label : undefined;
   const run = trace
@@ -27,10 +28,10 @@ export function liveFinding(finding: Finding, machine: Machine, shortest: boolea
     extent: trace && extentText(explanation, shortest),
     place: explanation.span && lineRange(explanation.span),
     remarks: [
-      ...remarksData(remarksOf(explanation, machine.model.path)),
+      ...remarksData(remarksOf(brief, machine.model.path)),
       ...labelledLines({ cites: explanation.cites.map(({ texts }) => texts.join(" · ")), again }),
     ],
-    blocked: explanation.blocked.map(blockedData),
+    blocked: brief.blocked.map(blockedData),
   };
   return { ...run, data };
 }

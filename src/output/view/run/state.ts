@@ -36,7 +36,7 @@ export function stepText(label: Label, machine: Machine): string {
   return `${actor(label)} ${actionText({ ...label, action: { ...action, name } }, show)}`.replace(/^– /, "");
 }
 
-export const blockedData = ({ span, ...blocked }: BlockedAction): BlockedData => ({
+export const blockedData = ({ span, isFault: _, ...blocked }: BlockedAction): BlockedData => ({
   ...blocked,
   place: lineRange(span),
 });
