@@ -305,7 +305,7 @@ it("`explore` names the temporal properties of its model, which it does not chec
     argsOf("explore", projectOf({ model: "property Dark: always not lamp.lit" })),
     hostOf(),
   );
-  expect(output).toContain("not checked, because they are temporal: Dark");
+  expect(output).toContain("not checked: Dark: temporal");
 });
 
 it("the axiom table has the warnings that need a second search", async () => {

@@ -232,11 +232,9 @@ describe("the text", () => {
         for    any N, Step
                where N ≥ 1
         with   no faults
-        tested by short searches for N=1, Step=0; N=3, Step=2; N=3, Step=4; N=4,
-               Step=3; N=8, Step=8
         searches found no violation for the default size (all states); N=1 (all
           states)
-        not requested: Four, deadlock"
+        not checked: Four, deadlock: not claimed by the proof"
     `);
   });
 
@@ -276,8 +274,7 @@ proof default { loss.total = any } proves Small`;
                networks of any capacity
         within bound pings < Max
                constraint ∀ p ∈ Node: p.pings < 2
-        tested by short searches for F=1, Max=0; F=2, Max=2; F=2, Max=4; F=3, Max=3
-        not requested: noModelError, deadlock"
+        not checked: noModelError, deadlock: not claimed by the proof"
     `);
   });
 

@@ -28,9 +28,7 @@ describe("lemmas", () => {
         for    any Clients, Max
                where Clients ≥ 1, Max ≥ 0
         with   at most 1 crash
-        tested by short searches for Clients=1, Max=0; Clients=3, Max=3; Clients=3,
-               Max=5; Clients=4, Max=4
-        not requested: deadlock
+        not checked: deadlock: not claimed by the proof
         hint   \`--save\` writes this proof to a file, which needs no search"
     `);
     expect(queries.filter(({ isProved }) => !isProved)).toEqual([]);
@@ -100,11 +98,9 @@ describe("lemmas", () => {
         for    any Clients, Max
                where Clients ≥ 1, Max ≥ 0
         with   at most 1 crash
-        tested by short searches for Clients=1, Max=0; Clients=3, Max=3; Clients=3,
-               Max=5; Clients=4, Max=4
         searches found no violation for the default size (all states); Clients=2,
           Max=1 (all states)
-        not requested: deadlock
+        not checked: deadlock: not claimed by the proof
         hint   try \`effort: 4\` or another \`seed\`, or write a lemma, which the search
                then builds on"
     `);

@@ -1,6 +1,7 @@
 /** Short searches at other sizes withdraw a false proof. The induction is faked, and proves every claim. */
 import { expect, it } from "vitest";
-import { checksOfProof, summaryOf } from "../../../src/output/report/prover/index.ts";
+import { createPaint } from "../../../src/output/report/index.ts";
+import { checksOfProof, proofText, summaryOf } from "../../../src/output/report/prover/index.ts";
 import { type Induction, type InductionRequest, provableClaimsOf } from "../../../src/prover/induction/index.ts";
 import { proveModel } from "./support.ts";
 
@@ -64,7 +65,12 @@ it.each([
 it("names the sizes, and gives no pass if a limit ends their searches", async () => {
   const { otherSizes, text, result } = await prove(`${counter}invariant Claim: x ≤ N`);
   expect(otherSizes).toEqual([0, 3, 4].map((N) => ({ values: { N }, states: N + 1, isComplete: true })));
-  expect(text).toContain("tested by short searches for N=0; N=3; N=4");
+  expect(text).not.toContain("tested");
+  const summary = summaryOf(result);
+  const options = { width: 80, paint: createPaint(false), isVerbose: true };
+  expect(proofText(result, summary, checksOfProof(result, summary), options)).toContain(
+    "tested by short searches for N=0; N=3; N=4",
+  );
   const stopped = { ...result, limit: "time" } as const;
   expect(checksOfProof(stopped, summaryOf(stopped)).map(({ verdict }) => verdict)).toContain("undecided");
 });

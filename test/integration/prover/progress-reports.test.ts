@@ -52,7 +52,7 @@ async function run(input: string | ReadonlyMap<string, unknown>, command: string
 describe("a proof", () => {
   it("claims progress only by name", async () => {
     const { exit, text } = await run(turns(), "prove a.spec");
-    expect([exit, text]).toEqual([3, expect.stringMatching(/not requested: Live, deadlock .* proves Live`/)]);
+    expect([exit, text]).toEqual([3, expect.stringMatching(/not checked: Live, deadlock: .* proves Live`/)]);
   });
 
   it.each([

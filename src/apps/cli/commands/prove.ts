@@ -132,7 +132,7 @@ async function proveAndReport(
     const style = results.proved === jobs.length && errors.length === 0 ? paint.good : paint.bad;
     context.print(`\n${style(`${results.proved} of ${plural(jobs.length, "proof")} succeeded${others}`)}`);
     if (skippedModels > 0)
-      context.print(paint.faint(notCheckedText(plural(skippedModels, "model"), "see the warnings above")));
+      context.print(paint.faint(notCheckedText(plural(skippedModels, "model"), "a requested name is missing")));
   }
   const notRequested = skipped.map(
     ({ model, diagnostic, isPartial }): Checked => ({

@@ -39,7 +39,7 @@ it("reports how much was compared, and what was not", async () => {
     0,
     `✓ right conforms to Lock for Clients=1, crash ≤ 1, network ≤ 4
   30 product states · 22 steps of the code · 0.0 s
-  not compared: 2 crashes between a write and a send, because the model has no
+  not checked: 2 crashes between a write and a send: the model has no
     \`fault loss\`
   the design satisfies OneHolder
 `,

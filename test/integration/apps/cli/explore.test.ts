@@ -109,7 +109,7 @@ it("says that random runs leave schedules unchecked", async () => {
   const { exit, text } = await run([both, "--only", "one", "--seeds", "3"]);
   expect(exit).toBe(0);
   expect(text).toContain("✓ one: found no failure in 3 random schedules without faults");
-  expect(text).toContain("standard notes: docs/code/explore-limits.md#standard-notes");
+  expect(text).toContain("not checked: other schedules: random runs are a sample");
 });
 
 it("states the bound of --delays, which replaces the search that the file selects", async () => {

@@ -131,8 +131,9 @@ export default { ...base, [Symbol.for("lockstep.bundledProtocol")]: base, ${more
     const { exit, text, events } = await run([wrong, "--test-out", test, "--junit", junit]);
     expect(exit).toBe(12);
     expect(text).toContain(`compare ${wrong} --search long\n`);
-    expect(text).toContain("✗ wrong does not conform to Dial in the search long");
-    expect(text).toContain("not run (a violation was found): reset");
+    expect(text.match(/wrong does not conform/g)).toHaveLength(1);
+    expect((await run([wrong, "--verbose"])).text).toContain("✗ wrong does not conform to Dial in the search long");
+    expect(text).toContain("not checked: search reset: a violation was found");
     expect(readFileSync(test, "utf8")).toContain('search: "long"');
     expect(readFileSync(junit, "utf8")).toMatch(/wrong, search small.*wrong, search long.*<failure/s);
     expect(events.flatMap((event) => answerPartOf(event).results ?? [])).toMatchObject([
@@ -174,7 +175,7 @@ export default { ...base, [Symbol.for("lockstep.bundledProtocol")]: base, ${more
     });
     expect([limited, kinds]).toEqual([3, ["holds", "holds", "inconclusive"]]);
     const { exit, text } = await run([right], { interruptAfter: 1 });
-    expect([exit, text]).toEqual([130, expect.stringContaining("not run (interrupted): long, reset")]);
+    expect([exit, text]).toEqual([130, expect.stringContaining("not checked: searches long, reset: interrupted")]);
   });
 
   it("shows the name of the search in the progress line", async () => {

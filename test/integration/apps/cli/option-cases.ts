@@ -189,7 +189,7 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
       seeds: "3",
       replay: join(home, "failure.json"),
     },
-    unseen: { ...clock, ...memory },
+    unseen: { ...clock, ...memory, "these systems have no standard assumptions": "verbose" },
     modes: {
       "a search": { lines: each("explore", systems) },
       "random runs": { lines: each("explore", systems, "--seeds 20") },
@@ -201,7 +201,12 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
   },
   compare: {
     values: { ...ofCode, search: "missing", engine: "interpreter", "test-out": "out.test.mjs", progress: "0" },
-    unseen: { ...clock, ...resources, "both engines give the same report": "engine" },
+    unseen: {
+      ...clock,
+      ...resources,
+      "both engines give the same report": "engine",
+      "these definitions have one search": "verbose",
+    },
     modes: { "a search": { lines: each("compare", knobs) } },
   },
   simulate: {

@@ -1,4 +1,4 @@
-/** Tests that a pass of `check` says what was checked, what cut the search, and what was not run. */
+/** Tests that a pass of `check` says what was checked, what cut the search, and what was not checked. */
 import { describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
@@ -41,7 +41,7 @@ describe("properties", () => {
     expect(lines.join(" ").replace(/ +/g, " ")).toMatch(
       /202 properties: Small.* more \(see --verbose\).*29 other conf/,
     );
-    expect(await outputOf(text, "--verbose")).toMatch(/Rule199\n.*configuration29\./s);
+    expect(await outputOf(text, "--verbose")).toMatch(/Rule199\n.*configuration29:/s);
   });
 
   it("says nothing of the kind after random walks or with --quiet", async () => {
@@ -121,7 +121,7 @@ describe("`--all --only`", () => {
     "does not judge `%s` unchecked",
     async (outcome) => {
       const { exit, output } = await run(expecting(outcome), "--all", "--only", "Small");
-      expect(output).toContain(`not requested: expect ${outcome}: excluded by`);
+      expect(output).toContain(`not checked: expect ${outcome}: excluded by`);
       expect(output).not.toContain("found holds");
       expect(exit).toBe(0);
     },
@@ -185,19 +185,17 @@ describe("other configurations", () => {
   const checks = (...names: string[]) => counter + names.map((name) => `check ${name} { } expect holds\n`).join("");
 
   it.each([
-    [["default", "wider"], [], "1 other configuration: wider. To check it:", "--all"],
-    [["default", "wider"], ["--config", "wider"], "1 other configuration: default. To check it:", "--all"],
-    [["default", "deep"], ["--set", "Max=0"], "1 other configuration: deep. To check it:", "--config deep"],
-    [["default", "a", "deep"], ["--model", "M"], "a, deep. To check all but `deep`:", "--model M --all"],
+    [["default", "wider"], [], "configuration wider: not selected. To check it:", "--all"],
+    [["default", "wider"], ["--config", "wider"], "configuration default: not selected. To check it:", "--all"],
+    [["default", "deep"], ["--set", "Max=0"], "configuration deep: not selected. To check it:", "--config deep"],
+    [["default", "a", "deep"], ["--model", "M"], "a, deep: not selected. To check all but `deep`:", "--model M --all"],
   ])("of %j are named with %j", async (names, args, text, options) => {
-    expect(await outputOf(checks(...names), ...args)).toContain(
-      `${text}\n           check 'my models/m.spec' ${options}\n`,
-    );
+    expect(await outputOf(checks(...names), ...args)).toContain(`${text}\n    check 'my models/m.spec' ${options}\n`);
   });
 
   it("are not advertised if the run has checked them", async () => {
-    expect(await outputOf(checks("default"))).not.toContain("not run");
-    expect(await outputOf(checks("default", "wider"), "--all")).not.toContain("not run");
+    expect(await outputOf(checks("default"))).not.toContain("not checked");
+    expect(await outputOf(checks("default", "wider"), "--all")).not.toContain("not checked");
     expect((await jsonOf(checks("default", "wider", "deep"), "--all")).otherConfigurations).toEqual(["deep"]);
   });
 });

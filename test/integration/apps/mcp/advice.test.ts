@@ -118,7 +118,7 @@ it("names the configurations that were not checked after an edit for a compile e
   const checks = "param N = 2\ncheck default { } checks Small expect holds\ncheck big { N = 3 } expect holds\n";
   const text = counter("A", "N").replace("down when", "down") + checks;
   const { suggestions } = await agent.ask("check", { text, config: "big", ...patient });
-  expect(suggestions?.[0]?.checked).toBe("A holds (3 states; N=2); only Small; not checked: big");
+  expect(suggestions?.[0]?.checked).toBe("A holds (3 states; N=2); only Small; not checked: big: other configurations");
 });
 
 it.each([

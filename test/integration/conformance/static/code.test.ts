@@ -187,7 +187,7 @@ describe("a user's project", () => {
     const [place, reason] = [`${project}/reset.js:1`, "its object is replaced"];
     expect(await check(files, ...projectArguments, "--strict")).toMatchObject({
       code: 0,
-      output: expect.stringContaining(`not followed: votedFor at ${place}: ${reason}`),
+      output: expect.stringContaining(`not checked: votedFor at ${place}: ${reason}`),
     });
     const { output } = await check(files, ...projectArguments, "--json");
     expect(JSON.parse(output).results[0].notFollowed).toEqual([{ variable: "votedFor", place, reason }]);

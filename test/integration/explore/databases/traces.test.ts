@@ -66,6 +66,9 @@ it("prints the assumptions that the code has caused, and one line for the standa
   expect(verdict).toContain("with at most 1 delay, without faults, under 3 assumptions");
   expect(notes.slice(1)).toEqual([
     "assumption: random values in db follow one fixed sequence; `seeds` tries others",
-    "standard notes (2 assumptions): docs/code/explore-limits.md#standard-notes",
+    expect.stringMatching(/^not checked: 2 standard assumptions: /),
+    expect.stringMatching(/^not checked: other schedules: /),
   ]);
+  const verbose = explorationContent({ name: "draw", file: "", outcome, showPath: String, isVerbose: true });
+  expect(verbose.notes.slice(1, -1)).toEqual(outcome.assumptions.map((text) => `assumption: ${text}`));
 });

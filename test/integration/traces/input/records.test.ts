@@ -88,13 +88,15 @@ describe("the ledger", () => {
     const { summary } = read(`> start\n\n${first}\n{\n "a": 1\n}\n[INFO] up\n${second}\n  \n`);
     expect(summary).toMatchObject({ lines: 9, used: 2, skipped: 7, damaged: 0 });
     expect(skippedLinesText(summary)).toBe(
-      "skipped 7 of 9 lines: 2 plain text (first at line 1), 2 blank (first at line 2), 3 unrelated JSON (line 4)",
+      "not checked: 7 of 9 lines: 2 plain text (first at line 1), 2 blank (first at line 2), 3 unrelated JSON (line 4)",
     );
     expect(skippedLinesText(read(plain).summary)).toBeUndefined();
   });
 
   it("reports a skipped record that shares its line with used ones", () => {
-    expect(skippedLinesText(read(`[${first},{"a":1}]`).summary)).toBe("skipped 1 record: 1 unrelated JSON (line 1)");
+    expect(skippedLinesText(read(`[${first},{"a":1}]`).summary)).toBe(
+      "not checked: 1 record: 1 unrelated JSON (line 1)",
+    );
   });
 });
 

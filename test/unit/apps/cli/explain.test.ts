@@ -60,6 +60,9 @@ it.each([
   ["partial-order reduction", ["partial-order"]],
   ["inconclusive", ["undecided"]],
   ["violated", ["fails"]],
+  ["not checked", ["not requested", "skipped"]],
+  ["configurations", ["configuration"]],
+  ["obligations", ["obligation", "proof obligations"]],
   ["limit", ["state limit", "memory limit"]],
 ])("explains `%s` under each of its names", async (term, aliases) => {
   const entry = await explain(term);
@@ -77,7 +80,7 @@ it("prints a section of the reference, and suggests a keyword for a misspelt one
 it.each([
   ["docs/tools/view.md", ["view", "web-ui", "docs/web-ui.md", "page", "docs/page.md"]],
   ["CONTRIBUTING.md", ["contributing", "CONTRIBUTING.md", "changing-lockstep", "docs/changing-lockstep.md"]],
-  ["docs/code/compare.md", ["lockstep", "compare", "docs/lockstep.md", "code-coverage"]],
+  ["docs/code/compare.md", ["lockstep", "compare", "code/compare", "docs/lockstep.md", "code-coverage"]],
   ["docs/models/large-models.md", ["simulation", "docs/simulation.md"]],
 ])("finds %s under each of its names", async (path, names) => {
   for (const name of names) {

@@ -47,8 +47,8 @@ describe.each([
       await printed(modelWith(6, "check sizes for Most in 6..7 { } expect holds"), ...flags, "-c", "sizes"),
       await summary(model),
     ];
-    for (const text of texts)
-      for (const term of [/ holds /, states, /cut by|steps cut/, risk]) expect(text).toMatch(term);
+    for (const text of texts) for (const term of [/ holds /, states, /cut by|steps cut/]) expect(text).toMatch(term);
+    expect(texts.filter((text) => risk.test(text))).toEqual([texts[2]]);
     for (const text of [texts[0], texts.at(-1)]) expect(text).toMatch(cut);
   });
 
@@ -56,7 +56,7 @@ describe.each([
     const model = modelWith(5);
     for (const text of [await printed(model, ...flags), await summary(model)])
       for (const term of [/Workers fails/, states, cut]) expect(text).toMatch(term);
-    const stopped = await printed(modelWith(6), ...flags, "--max-states", "4");
+    const stopped = await printed(modelWith(6), ...flags, "--max-states", "4", "--verbose");
     for (const term of [/is inconclusive/, states, risk]) expect(stopped).toMatch(term);
   });
 });

@@ -75,7 +75,7 @@ describe("skipped lines", () => {
 
   it("are counted, with their reasons, in the text and in JSON", async () => {
     expect((await runHistory(text)).text).toContain(
-      "skipped 4 of 6 lines: 1 comment (line 1), 2 nemesis (line 2), 1 blank (line 6)",
+      "not checked: 4 of 6 lines: 1 comment (line 1), 2 nemesis (line 2), 1 blank (line 6)",
     );
     const { input } = JSON.parse((await runHistory(text, ["--json"])).output).results[0];
     expect(input).toMatchObject({ lines: 6, used: 2, skipped: 4, damaged: 0 });
