@@ -15,10 +15,9 @@ import {
   smallerViolationText,
   undecidedByWalks,
 } from "./simulation.ts";
-import { firstItems } from "./text/lists.ts";
+import { firstItems, noteLines } from "./text/lists.ts";
 import { plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
-import { wrap } from "./text/width.ts";
 import { exemptionNotes } from "./verdict/exemptions.ts";
 import { quorumNotes } from "./verdict/inferred-quorums.ts";
 import { lineName } from "./verdict/remarks.ts";
@@ -39,7 +38,7 @@ const faint = (text: string): Footnote => ({ text, style: "faint" });
 const warning = (text: string): Footnote => ({ text, style: "warning" });
 
 export const footnoteLines = (notes: readonly Footnote[], paint: Paint, width: number): readonly string[] =>
-  notes.flatMap(({ text, style }) => wrap(text, width - 4, "  ").map((line) => `  ${paint[style](line)}`));
+  notes.flatMap(({ text, style }) => noteLines(text, paint[style], width));
 
 /** With `isUnderPass`, it omits what `passLines` has already said. */
 export function footnotesOf(result: JobResult, options: NoteOptions, isUnderPass = false): readonly Footnote[] {

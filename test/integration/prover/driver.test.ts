@@ -234,7 +234,8 @@ describe("the text", () => {
         with   no faults
         searches found no violation for the default size (all states); N=1 (all
           states)
-        not checked: Four, deadlock: not claimed by the proof"
+        not checked: Four: induction cannot prove a \`reachable\` property
+        not checked: deadlock: not claimed by the proof"
     `);
   });
 

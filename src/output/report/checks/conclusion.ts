@@ -4,9 +4,9 @@
  */
 
 import { notCheckedText } from "../../../base/support/index.ts";
+import { noteLines } from "../text/lists.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
-import { wrap } from "../text/width.ts";
 import { type Checked, type CheckRule, exitCodeOf, fileOf, lineOf } from "./checked.ts";
 import { type ExitCode, exitCodes, worstExitCode } from "./exit-codes.ts";
 import type { JudgedWarnings } from "./warnings.ts";
@@ -84,7 +84,7 @@ export function undecidedCheckLines(checks: readonly Checked[], paint: Paint, wi
       check.verdict === "undecided"
         ? `undecided: ${check.name}: ${check.reason}`
         : notCheckedText(check.name, check.reason);
-    return wrap(text, width - 4, "  ").map((line) => `  ${style(line)}`);
+    return noteLines(text, style, width);
   });
 }
 

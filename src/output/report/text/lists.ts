@@ -43,3 +43,7 @@ export function fittingLines(
 /** Fills lines with facts that are separated by dots. */
 export const factLines = (facts: readonly string[], width: number): readonly string[] =>
   packLines(separated(facts, " ·"), width).map((line) => line.replace(/ ·$/, ""));
+
+/** Lays out a note below a verdict, with a hanging indent. */
+export const noteLines = (text: string, style: (line: string) => string, width: number): readonly string[] =>
+  wrap(text, width - 4, "  ").map((line) => `  ${style(line)}`);

@@ -7,8 +7,7 @@ import { notCheckedText } from "../../../base/support/index.ts";
 import { checksProperty, type Job, type JobResult } from "../../../checker/driver/index.ts";
 import type { Checked } from "../checks/checked.ts";
 import { verdictMark } from "../checks/conclusion.ts";
-import { footnoteLines } from "../notes.ts";
-import { factLines, firstItems, fittingLines, packLines, separated } from "../text/lists.ts";
+import { factLines, firstItems, fittingLines, noteLines, packLines, separated } from "../text/lists.ts";
 import { duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { collisionRiskTexts, cutText } from "../text/statistics.ts";
@@ -32,7 +31,7 @@ const verboseHint = "(see --verbose)";
 const maxReasons = { brief: 0, normal: 2, full: Number.POSITIVE_INFINITY } as const;
 
 const omissionLines = (text: string, { paint, width }: PassOptions): readonly string[] =>
-  footnoteLines([{ text, style: "warning" }], paint, width);
+  noteLines(text, paint.warning, width);
 
 function row(label: string, lines: readonly string[], style = (text: string) => text): readonly string[] {
   return lines.map((line, at) => `  ${style(pad(at === 0 ? label : "", margin - 2) + line)}`);

@@ -13,6 +13,7 @@ import type { Model } from "../../../../language/ir/index.ts";
 import type { Checked } from "../../checks/checked.ts";
 import { conclusionOf, undecidedCheckLines, verdictMark } from "../../checks/conclusion.ts";
 import { printable } from "../../text/escape.ts";
+import { noteLines } from "../../text/lists.ts";
 import { duration, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
@@ -108,11 +109,8 @@ export const verdictLines = (
   width: number,
 ): readonly string[] => [
   ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? verdictMark(checks, paint) : " "} ${line}`),
-  ...noteLines(notes, paint, width),
+  ...notes.flatMap((note) => noteLines(note, paint.faint, width)),
 ];
-
-export const noteLines = (notes: readonly string[], paint: Paint, width: number): readonly string[] =>
-  notes.flatMap((note) => wrap(note, width - 4, "  ").map((line) => `  ${paint.faint(line)}`));
 
 const failurePhrases: Readonly<Record<DivergenceExplanation["kind"], string>> = {
   model: "does not conform to",

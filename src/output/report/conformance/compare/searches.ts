@@ -6,6 +6,7 @@ import { distinctWarnings, type ProtocolWarning, sumOfMergedStates } from "../..
 import type { Report } from "../../../../conformance/protocol/definition/index.ts";
 import type { Checked, CheckOutcome } from "../../checks/checked.ts";
 import { type Conclusion, conclusionOf } from "../../checks/conclusion.ts";
+import { noteLines } from "../../text/lists.ts";
 import { plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { jsonDocument } from "../../verdict/json.ts";
@@ -19,7 +20,6 @@ import {
   comparisonFields,
   failurePhrase,
   neverTakenNotes,
-  noteLines,
   roundedSeconds,
   sizeText,
   verdictLines,
@@ -198,7 +198,7 @@ export function searchesLines(
   const isRepeated = decisive.explanation !== undefined && decisive === results.at(-1);
   return [
     ...(isRepeated && !isVerbose
-      ? noteLines(skippedNotes(total), paint, width)
+      ? skippedNotes(total).flatMap((note) => noteLines(note, paint.faint, width))
       : verdictLines(content, checks, paint, width)),
     ...codeWarningLines(content.warnings, paint, width),
   ];
