@@ -5,11 +5,13 @@ import { commandLinePath, positionAt } from "./text.ts";
 /**
  * Merges a file's syntax and semantic diagnostics. If there are syntax errors, it drops the semantic diagnostics that
  * may only be a consequence: those with no location in a file, and type mismatches on the line of a syntax error.
+ * An unfinished line drops all of them, because its missing part may declare anything.
  */
 export function reportableDiagnostics(
   syntax: readonly Diagnostic[],
   semantic: readonly Diagnostic[],
 ): readonly Diagnostic[] {
+  if (syntax.some(({ isUnfinishedLine }) => isUnfinishedLine)) return sortByPosition(syntax);
   const reported = semantic.filter(
     (item) =>
       syntax.length === 0 ||

@@ -37,7 +37,7 @@ import {
   withBasicOrderProofs,
   withFallbackWarning,
 } from "../../language/ir/index.ts";
-import type { Setting, Unit } from "../../language/syntax/tree.ts";
+import { blameUnfinishedLine, type Setting, type Unit } from "../../language/syntax/index.ts";
 import { featuresOf } from "../engine/index.ts";
 import { type FamilyMember, inMember, locatedInFile, membersOfFamily, settingsOfMember } from "./families/members.ts";
 import { listOfNames, type NameMatches, NameSelector, type RequestedNames } from "./requested-names.ts";
@@ -181,7 +181,7 @@ export function selectJobs(path: string, library: Library, choice: SelectionOpti
   }
   // An error in a theory is found again in each model that imports it.
   const value = { checks, jobs: checks.filter(isJob), scenarioJobs, skipped, matched, theories, deep };
-  return { value, diagnostics: uniqueDiagnostics(diagnostics) };
+  return { value, diagnostics: blameUnfinishedLine(uniqueDiagnostics(diagnostics)) };
 }
 
 /**

@@ -4,7 +4,7 @@ export { format } from "./format.ts";
 export { fragmentAt } from "./fragment.ts";
 export { type Lexeme, lexemesOf } from "./lexemes.ts";
 export { operatorForSpelling } from "./lexer/operators.ts";
-export { parse } from "./parse.ts";
+export { blameUnfinishedLine, parse } from "./parse.ts";
 export { parseExpression } from "./parse-expression.ts";
 export { print } from "./print.ts";
 export { readSettings } from "./read-settings.ts";

@@ -5,14 +5,15 @@
  */
 import { type Diagnostic, type Phase, type Source, spanText } from "../../base/source/index.ts";
 import { NestingError } from "./grammar/cursor.ts";
-import { Grammar } from "./grammar/grammar.ts";
+import { getGrammar } from "./grammar/grammar.ts";
 import { toDiagnostic } from "./grammar/syntax-error.ts";
 import { modernize } from "./legacy/modernize.ts";
 import { foreignSymbols } from "./lexer/foreign-symbols.ts";
 import { hiddenCharacters } from "./lexer/hidden.ts";
-import { type Tokens, tokenize } from "./lexer/tokenize.ts";
+import { type Insertion, type Tokens, tokenize } from "./lexer/tokenize.ts";
 import { tokenSpan } from "./lexer/tokens.ts";
 import type { File } from "./tree/index.ts";
+import { type ParseAttempt, UnfinishedLines } from "./unfinished-lines.ts";
 import { layoutWarningsOf } from "./warnings/layout.ts";
 
 /** In UTF-16 code units. The largest real models are about a hundredth of this size. */
@@ -31,13 +32,6 @@ const foreignFiles = [
     page: "from-promela-and-pluscal",
   },
 ] as const;
-
-let built: Grammar | undefined;
-
-export function getGrammar(): Grammar {
-  built ??= new Grammar();
-  return built;
-}
 
 /** The error for a source that is rejected before parsing: too large, binary, or in another language. */
 function precheck(source: Source): Diagnostic | undefined {
@@ -126,8 +120,36 @@ function unmatchedClosers(tokens: Tokens, diagnostics: readonly Diagnostic[]): D
 export function parse(source: Source): Phase<File> {
   const rejection = precheck(source);
   if (rejection) return { diagnostics: [rejection] };
+  const parsed = parseWith(source, []);
+  const { diagnostics } = parsed;
+  if (diagnostics.length === 0 || !source.text.includes("\n") || diagnostics.some(({ rule }) => rule === "too-deep"))
+    return parsed;
+  const errors = unfinishedLinesOf(source).syntaxErrors(attemptOf(parsed));
+  return { ...parsed, diagnostics: errors.toSorted(byPosition) };
+}
+
+/**
+ * Replaces the errors of later phases by one error, if their cause is an unfinished line that parses together with the
+ * next, as `x :=` does with a call of a procedure.
+ */
+export function blameUnfinishedLine(errors: readonly Diagnostic[]): readonly Diagnostic[] {
+  const spans = errors.flatMap(({ span }) => span ?? []);
+  for (const source of new Set(spans.map((span) => span.source))) {
+    const cause = unfinishedLinesOf(source).causeOf(spans.filter((span) => span.source === source));
+    if (cause) return [cause];
+  }
+  return errors;
+}
+
+/** Adds the items that the parser recorded in its latest run. */
+const attemptOf = ({ diagnostics }: Phase<File>): ParseAttempt => ({ diagnostics, items: getGrammar().items });
+
+const unfinishedLinesOf = (source: Source): UnfinishedLines =>
+  new UnfinishedLines(source, (insertions) => attemptOf(parseWith(source, insertions)));
+
+function parseWith(source: Source, insertions: readonly Insertion[]): Phase<File> {
   const hidden = hiddenCharacters(source, maxDiagnostics);
-  const tokens = tokenize(source);
+  const tokens = tokenize(source, insertions);
   if (tokens.tooDeep) return { diagnostics: tokens.diagnostics.slice(-1) };
   const isHidden = ({ span }: Diagnostic) =>
     span !== undefined &&
@@ -151,6 +173,8 @@ export function parse(source: Source): Phase<File> {
     ...withoutErrorsAfterDroppedSymbol(tokens, [...withoutFollowOnErrors(tokens, errors), ...ruleErrors]),
   );
   diagnostics.push(...unmatchedClosers(tokens, diagnostics));
+  // A tree with inserted tokens does not match the text.
+  if (insertions.length > 0) return { diagnostics: diagnostics.sort(byPosition).slice(0, maxDiagnostics) };
   const layoutWarnings =
     file && diagnostics.length === 0 ? layoutWarningsOf(source, file.units, grammar.legacyForms) : [];
   const { units, deprecations } = modernize(file?.units ?? [], grammar.legacyForms, layoutWarnings);

@@ -17,9 +17,9 @@ import {
 } from "chevrotain";
 import { cached } from "../../base/support/index.ts";
 import { leadingNames } from "./grammar/expressions.ts";
+import { getGrammar } from "./grammar/grammar.ts";
 import { isToken, type Lexeme } from "./lexemes.ts";
 import { allKeywords, Integer, NameToken, TextToken, Word } from "./lexer/tokens.ts";
-import { getGrammar } from "./parse.ts";
 
 type Sequence = readonly IProduction[];
 

@@ -29,6 +29,7 @@ import {
   unclaimedProperties,
   unusedSettings,
 } from "../../language/ir/index.ts";
+import { blameUnfinishedLine } from "../../language/syntax/index.ts";
 import type { Setting, Unit } from "../../language/syntax/tree.ts";
 import { actionName } from "../induction/index.ts";
 import { claimsOf, isAuxiliary, onlyLemmasWarning } from "./claims.ts";
@@ -65,7 +66,7 @@ export function selectProofs(path: string, library: Library, options: SelectionO
       };
     });
   }
-  return { value: { jobs, skipped, matched }, diagnostics: uniqueDiagnostics(diagnostics) };
+  return { value: { jobs, skipped, matched }, diagnostics: blameUnfinishedLine(uniqueDiagnostics(diagnostics)) };
 }
 
 function declarationsOf(unit: Unit, config: string | undefined, all = false): Phase<readonly Declared[]> {

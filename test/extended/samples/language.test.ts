@@ -9,12 +9,14 @@ import { monitorTests } from "../../integration/language/ir/histories/monitor.su
 import { listLayoutTests } from "../../integration/language/syntax/lists.suite.ts";
 import { randomTextTests } from "../../integration/language/syntax/robustness.suite.ts";
 import { roundTripTests } from "../../integration/language/syntax/round-trip.suite.ts";
+import { cutLineTests } from "../../integration/language/syntax/unfinished-lines.suite.ts";
 import { extendedSample } from "../../sample.ts";
 import { patternTests } from "../../unit/language/ir/patterns.suite.ts";
 
 describe("syntax/lists", () => listLayoutTests(extendedSample));
 describe("syntax/robustness", () => randomTextTests(extendedSample));
 describe("syntax/round-trip", () => roundTripTests(extendedSample));
+describe("syntax/unfinished-lines", () => cutLineTests(extendedSample));
 describe("ir/patterns", () => patternTests(extendedSample));
 describe("faults/stronger", () => strongerFaultTests(extendedSample));
 describe("lowering/transformations", () => transformationTests(extendedSample));

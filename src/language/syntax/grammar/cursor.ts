@@ -62,6 +62,8 @@ export class Cursor extends EmbeddedActionsParser {
   readonly #layoutErrorOffsets = new Set<number>();
   /** Names in skipped text. Later phases must not report them as undeclared. */
   readonly skipped: Name[] = [];
+  /** The declarations and statements read so far, including those with errors. Inner ones come first. */
+  items: Span[] = [];
   /** The current nesting depth of expressions and statements. */
   #nesting = 0;
   /** The innermost bulleted list whose item is being parsed. */
@@ -103,6 +105,7 @@ export class Cursor extends EmbeddedActionsParser {
     this.warnings.length = 0;
     this.#layoutErrorOffsets.clear();
     this.skipped.length = 0;
+    this.items = [];
     this.#nesting = 0;
     this.list = undefined;
     let depth = 0;
@@ -294,6 +297,8 @@ export class Cursor extends EmbeddedActionsParser {
       this.list = undefined;
       this.#skip(first, depth, resumes);
       return undefined;
+    } finally {
+      if (!this.RECORDING_PHASE && this.currIdx > first) this.items.push(this.spanFrom(this.input[first + 1]!));
     }
   }
 

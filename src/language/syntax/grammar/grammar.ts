@@ -361,6 +361,13 @@ export class Grammar extends VariantGrammar {
   }
 }
 
+let built: Grammar | undefined;
+
+export function getGrammar(): Grammar {
+  built ??= new Grammar();
+  return built;
+}
+
 function replacedClause(span: Span, keyword: string): Diagnostic {
   return {
     rule: "no-effect",

@@ -135,6 +135,8 @@ function commonErrorHint({ image, tokenType }: IToken, expected: string, rules: 
   if (within("loopInvariant") && /^(?:`(?:invariant|in|for|:)`|a name)$/.test(expected))
     return "declare a loop invariant with `loop invariant Name in target for i: formula`";
   if (expected === "`{`" && within("proof")) return "declare a proof with `proof name { } proves A, B`";
+  if (expected === "`,`" && rules.at(-1) === "demand")
+    return 'an assertion needs a message: `assert x > 0, "x is positive"`';
   if (expected === "`:`" && within("field")) return "a variable needs a type: `x: 0..3 = 0`";
   return undefined;
 }
@@ -196,10 +198,6 @@ function guidanceFor(
   if (ofParameter) return ofParameter;
   if (image === ":=" && expected !== "a statement")
     return { hint: "`:=` is for assignment statements; write `=` here", fix: replace(span, "=") };
-  if (/^(?:[-+:]=)$/.test(image))
-    return { hint: `\`${previous.image}\` was parsed as part of the previous statement; check that it is complete` };
-  if (expected === "`,`" && rules.at(-1) === "demand")
-    return { hint: 'an assertion needs a message: `assert x > 0, "x is positive"`' };
   if (image === ";") return { hint: "declarations are not separated by `;`", fix: replace(span, "") };
   if (rules.at(-2) === "matchStatement" && expected === "`{`" && (image === "=>" || image === "→" || image === ":")) {
     return { hint: "the arms of a `match` statement are blocks: `Some(v) { … }`" };
@@ -219,6 +217,17 @@ function guidanceFor(
 
 /** Chevrotain's exceptions carry the previous token, but their common type does not declare it. */
 type ParserException = IRecognitionException & { readonly previousToken?: IToken };
+
+/** The error for an unfinished line whose last token is `span`. `exceptions` are those of an input that ends there. */
+export function endOfLineError(span: Span, exceptions: readonly ParserException[]): Diagnostic {
+  const error: Diagnostic = { rule: "syntax", span, message: "this line is unfinished", isUnfinishedLine: true };
+  const exception = exceptions.find(({ token }) => token.tokenType === EOF);
+  if (!exception) return error;
+  const { token, previousToken = token, message: expected, context } = exception;
+  const hint = commonErrorHint(token, expected, context.ruleStack);
+  const advice = foreignWord(span.source, token, previousToken, expected) ?? (hint && { hint });
+  return { ...error, expected, found: "the end of the line", ...advice };
+}
 
 /** Converts a parser exception to a diagnostic. */
 export function toDiagnostic(source: Source, exception: ParserException): Diagnostic {

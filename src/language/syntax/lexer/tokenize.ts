@@ -32,6 +32,12 @@ export interface Tokens extends Balanced {
   readonly comments: readonly Comment[];
 }
 
+/** Tokens to read as if they followed the token that ends at `offset`. They have no width. */
+export interface Insertion {
+  readonly offset: number;
+  readonly text: string;
+}
+
 /** Prepares `text` for a message: truncates it, and shows invisible characters and lone surrogates as code points. */
 export function showText(text: string): string {
   return truncate(text, 40).replace(/[\p{C}\p{Default_Ignorable_Code_Point}\u2028\u2029]/gu, codePoint);
@@ -86,6 +92,14 @@ class Tokenizer {
       return;
     } else if (token.tokenType !== TextToken && !this.#acceptSymbol(token)) return;
     this.#keep(token);
+  }
+
+  insert({ offset, text }: Insertion): void {
+    for (const token of scan(text).tokens) {
+      token.startOffset = offset;
+      this.accept(token);
+      token.endOffset = offset - 1;
+    }
   }
 
   #acceptSymbol(token: IToken): boolean {
@@ -208,10 +222,13 @@ function makeComment(source: Source, token: IToken): Comment {
 }
 
 /** Returns the tokens and comments of `source`, with all lexical errors reported and repaired. */
-export function tokenize(source: Source): Tokens {
+export function tokenize(source: Source, insertions: readonly Insertion[] = []): Tokens {
   const lexed = scan(source.text);
   const tokenizer = new Tokenizer(source);
-  for (const token of lexed.tokens) tokenizer.accept(token);
+  for (const token of lexed.tokens) {
+    tokenizer.accept(token);
+    for (const insertion of insertions) if (insertion.offset - 1 === token.endOffset) tokenizer.insert(insertion);
+  }
   for (const token of lexed.blockComments) tokenizer.accept(token);
   for (const { offset, length } of lexed.strays) tokenizer.reportStray(offset, length);
   const comments = lexed.lineComments.map((token) => makeComment(source, token));

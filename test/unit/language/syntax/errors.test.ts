@@ -25,7 +25,7 @@ invariant I: ∀ p ∈ P: p.x < 2
       "3:24 syntax: unexpected `|` | expected a type | found `|`",
       "6:12 syntax: unexpected `whn` | expected `{` | found `whn` | hint: did you mean `when`?",
       "8:7 assignment: cannot assign with `=` | expected `:=` | found `=` | hint: `=` is equality; use `:=` for assignment",
-      "10:3 syntax: unexpected `}` | expected an expression | found `}`",
+      "9:12 syntax: this line is unfinished | expected an expression | found the end of the line",
     ]);
   });
 

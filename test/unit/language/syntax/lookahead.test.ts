@@ -1,11 +1,11 @@
 /** Compares the parser's lookahead with Chevrotain's built-in strategy, and checks the order of the scanner's patterns. */
 import { EOF, type IProduction, LLkLookaheadStrategy, NonTerminal, type OptionalProductionType } from "chevrotain";
 import { expect, it } from "vitest";
+import { getGrammar } from "../../../../src/language/syntax/grammar/grammar.ts";
 import { LazyLookahead } from "../../../../src/language/syntax/grammar/lookahead.ts";
 import { foreignSymbols } from "../../../../src/language/syntax/lexer/foreign-symbols.ts";
 import { scan } from "../../../../src/language/syntax/lexer/scan.ts";
 import { symbolSpellings, vocabulary } from "../../../../src/language/syntax/lexer/tokens.ts";
-import { getGrammar } from "../../../../src/language/syntax/parse.ts";
 
 type Production = IProduction & { idx: number; definition?: Production[]; hasPredicates: boolean };
 
