@@ -1,6 +1,7 @@
 /** Resolves the names in statements. */
+import { cover } from "../../../base/source/index.ts";
 import { unreachable } from "../../../base/support/index.ts";
-import type { Block, Statement } from "../../../language/syntax/index.ts";
+import type { Block, Expression, Name, Statement } from "../../../language/syntax/index.ts";
 import { builtIn } from "./glossary.ts";
 import { asName, ExpressionResolver, type LexicalScope } from "./resolve-expressions.ts";
 import { type SpecSymbol, type SpecSymbols, withRole } from "./symbols.ts";
@@ -17,6 +18,12 @@ export class StatementResolver extends ExpressionResolver {
 
   protected procedures(process: SpecSymbol | undefined): SpecSymbols {
     return [...withRole(process?.parts, "procedure"), ...withRole(this.symbols, "procedure")];
+  }
+
+  #timer(scope: LexicalScope, object: Expression | undefined, field: Name): void {
+    if (object)
+      this.expressions(scope, { kind: "field", object, field, on: false, span: cover(object.span, field.span) });
+    else this.refer(field, withRole(scope.values, "timer"));
   }
 
   /** Resolves a statement, and returns the scope for the next one. */
@@ -83,11 +90,11 @@ export class StatementResolver extends ExpressionResolver {
         this.expressions(scope, node.value, node.by);
         break;
       case "start":
-        this.refer(node.timer, withRole(scope.values, "timer"));
+        this.#timer(scope, node.owner, node.timer);
         this.expressions(scope, node.at);
         break;
       case "stop":
-        this.refer(node.name, withRole(scope.values, "timer"));
+        this.#timer(scope, node.owner, node.name);
         break;
       case "goto":
         this.refer(node.name, [...(scope.steps ?? []), ...builtIn.done]);

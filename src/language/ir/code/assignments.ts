@@ -1,7 +1,7 @@
 /** Lowers statements that modify a variable: assignments, `insert`, `remove`, `append`, and timer statements. */
 
-import { type Span, spanText } from "../../../base/source/index.ts";
-import type { Expression, Statement } from "../../syntax/tree.ts";
+import { cover, type Span, spanText } from "../../../base/source/index.ts";
+import type { Expression, Name, Statement } from "../../syntax/tree.ts";
 import { stepInto } from "../expressions/access.ts";
 import { coerce, expression, mismatchKind, typed } from "../expressions/expected.ts";
 import { assignedValue, type LocalPlace } from "../expressions/locals.ts";
@@ -104,7 +104,7 @@ function rootOf(context: Context, scope: Scope, node: Expression): Root | undefi
     context.report("not-assignable", node.span, `cannot assign to \`${variable.name}\``, {
       hint:
         variable.role === "timer"
-          ? "set a timer with `start t at e` or `stop t`"
+          ? `set a timer with \`start ${spanText(node.span)} at e\` or \`stop ${spanText(node.span)}\``
           : "it is changed only by faults and scheduling",
     });
     return undefined;
@@ -253,27 +253,43 @@ function changedType(
   return { ...type, item: joined, max: type.max + 1 };
 }
 
+function ownTimer(context: Context, { names, self }: Scope, { text, span }: Name): Place["root"] | undefined {
+  const variable = names.fieldOf(self, text);
+  if (self && variable?.role === "timer")
+    return { variable, owner: { kind: "self", type: { kind: "process", kinds: [self] }, span } };
+  context.report("unknown-name", span, `\`${text}\` is not a timer of this process`, {
+    expected: "a field declared `timer`, or `p.t` for a `shared timer` of the process p",
+  });
+  return undefined;
+}
+
+/** Resolves `p.t`, which must be shared unless `p` is `self`. */
+function timerOf(context: Context, scope: Scope, object: Expression, field: Name): Place["root"] | undefined {
+  const span = cover(object.span, field.span);
+  // A timer can be set wherever it can be read, so the read checks the access.
+  const target = expression(context, scope, { kind: "field", object, field, on: false, span });
+  if (target.kind !== "read" || target.variable.role !== "timer") {
+    if (target.type.kind !== "never") context.report("type-mismatch", span, `\`${spanText(span)}\` is not a timer`);
+    return undefined;
+  }
+  const { variable, owner } = target;
+  if (owner?.kind !== "self") scope.names.timersSetByOthers.add(variable);
+  return { variable, owner };
+}
+
 /** `start t at e` starts a countdown from e, or from the timer's maximum if there is no `at`. `stop t` clears it. */
 export function resetTimer(
   context: Context,
   scope: Scope,
-  node: Extract<Statement, { kind: "start" }> | Extract<Statement, { kind: "stop" | "goto" }>,
+  node: Extract<Statement, { kind: "start" | "stop" }>,
 ): Stmt[] {
   const name = node.kind === "start" ? node.timer : node.name;
-  const variable = scope.names.fieldOf(scope.self, name.text);
-  if (
-    !scope.self ||
-    variable?.role !== "timer" ||
-    variable.type.kind !== "option" ||
-    variable.type.item.kind !== "int"
-  ) {
-    context.report("unknown-name", name.span, `\`${name.text}\` is not a timer of this process`, {
-      expected: "a field declared `durable timer` or `volatile timer`",
-    });
-    return [];
-  }
-  const owner: Expr = { kind: "self", type: { kind: "process", kinds: [scope.self] }, span: name.span };
-  const place: Place = { root: { variable, owner }, path: [], type: variable.type, span: name.span };
+  const root = node.owner ? timerOf(context, scope, node.owner, name) : ownTimer(context, scope, name);
+  if (!root) return [];
+  const { variable } = root;
+  // Any other type is an error at the timer's declaration.
+  if (variable.type.kind !== "option" || variable.type.item.kind !== "int") return [];
+  const place: Place = { root, path: [], type: variable.type, span: name.span };
   if (node.kind !== "start") {
     const none: Expr = { kind: "construct", caseIndex: 0, arguments: [], type: variable.type, span: node.span };
     return [{ kind: "assign", place, value: none, span: node.span }];

@@ -401,12 +401,7 @@ function withReceiverCheck(reply: Extract<Stmt, { kind: "send" }>, { names, send
   return { kind: "if", condition: conjunctionOf(conditions, span), then: [checked], otherwise: [], span };
 }
 
-function goto(
-  context: Context,
-  code: BlockContext,
-  scope: Scope,
-  node: Extract<Statement, { kind: "stop" | "goto" }>,
-): Stmt[] {
+function goto(context: Context, code: BlockContext, scope: Scope, node: Extract<Statement, { kind: "goto" }>): Stmt[] {
   const { control } = code;
   if (control?.type.kind !== "variant") {
     context.report("goto-outside-task", node.span, "`goto` is allowed only in a step of a task");

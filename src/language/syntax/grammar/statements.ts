@@ -18,10 +18,11 @@ import {
   NameToken,
   PlusAssign,
   RightBrace,
+  RightBracket,
   Semicolon,
   tokenSpan,
 } from "../lexer/tokens.ts";
-import type { Block, Expression, Pattern, Statement } from "../tree/index.ts";
+import type { Block, Expression, Name, Pattern, Statement } from "../tree/index.ts";
 import { TypeGrammar } from "./types.ts";
 
 export class StatementGrammar extends TypeGrammar {
@@ -117,20 +118,20 @@ export class StatementGrammar extends TypeGrammar {
           GATE: isKeywordBeforeName,
           ALT: () => {
             this.CONSUME(keywords.start);
-            const timer = this.SUBRULE(this.name);
+            const timer = this.SUBRULE(this.#timer);
             let at: Expression | undefined;
             this.OPTION2(() => {
               this.CONSUME(keywords.at);
               at = this.SUBRULE3(this.expression);
             });
-            return { kind: "start", timer, at, span: span() };
+            return { kind: "start", ...(timer.owner && { owner: timer.owner }), timer: timer.name, at, span: span() };
           },
         },
         {
           GATE: isKeywordBeforeName,
           ALT: () => {
             this.CONSUME(keywords.stop);
-            return { kind: "stop", name: this.SUBRULE2(this.name), span: span() };
+            return { kind: "stop", ...this.SUBRULE2(this.#timer), span: span() };
           },
         },
         {
@@ -144,6 +145,24 @@ export class StatementGrammar extends TypeGrammar {
         { GATE: () => this.sees(1, NameToken), ALT: () => this.SUBRULE(this.#assignment) },
       ],
     });
+  });
+
+  /** `t`, `p.t` or `Kind[i].t`. */
+  readonly #timer = this.RULE("timerName", (): { owner?: Expression; name: Name } => {
+    const first = this.LA(1);
+    const name = this.SUBRULE(this.name);
+    const qualified = this.OPTION(() => {
+      let owner: Expression = { kind: "name", name: name.text, span: name.span };
+      this.OPTION2(() => {
+        this.CONSUME(LeftBracket);
+        const index = this.SUBRULE(this.expression);
+        this.CONSUME(RightBracket);
+        owner = { kind: "index", object: owner, index, span: this.spanFrom(first) };
+      });
+      this.CONSUME(Dot);
+      return { owner, name: this.SUBRULE2(this.name) };
+    });
+    return qualified ?? { name };
   });
 
   readonly #conditionalStatement = this.RULE("conditionalStatement", (): Statement => {

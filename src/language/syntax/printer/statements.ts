@@ -153,8 +153,9 @@ export class StatementPrinter extends TypePrinter {
       case "respond":
         return ["respond ", s.history.text, this.part(" with ", s.value), this.part(" by ", s.by)];
       case "start":
-        return ["start ", s.timer.text, this.part(" at ", s.at)];
+        return ["start ", s.owner ? [this.expression(s.owner), "."] : "", s.timer.text, this.part(" at ", s.at)];
       case "stop":
+        return ["stop ", s.owner ? [this.expression(s.owner), "."] : "", s.name.text];
       case "goto":
         return [s.kind, " ", s.name.text];
       case "require":

@@ -80,8 +80,15 @@ export type Statement =
       readonly by?: Expression;
       readonly span: Span;
     }
-  | { readonly kind: "start"; readonly timer: Name; readonly at?: Expression; readonly span: Span }
-  | { readonly kind: "stop" | "goto"; readonly name: Name; readonly span: Span }
+  | {
+      readonly kind: "start";
+      readonly owner?: Expression;
+      readonly timer: Name;
+      readonly at?: Expression;
+      readonly span: Span;
+    }
+  | { readonly kind: "stop"; readonly owner?: Expression; readonly name: Name; readonly span: Span }
+  | { readonly kind: "goto"; readonly name: Name; readonly span: Span }
   | { readonly kind: "require"; readonly condition: Expression; readonly span: Span }
   | { readonly kind: "assert"; readonly condition: Expression; readonly why: Text; readonly span: Span }
   | { readonly kind: "return"; readonly value?: Expression; readonly span: Span };
