@@ -332,7 +332,10 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
     const released = withReleasedText(text, diagnostics[0]!.message);
     if (released) return { value: released, diagnostics: [] };
   }
-  if (!model) return { diagnostics: blame(diagnostics, choice.settings, (some) => lowered(some).value !== undefined) };
+  if (!model) {
+    const errors = blame(diagnostics, choice.settings, (some) => lowered(some).value !== undefined);
+    return { diagnostics: errors.map((error) => inConfiguration(error, configuration)) };
+  }
   const unknown = choice.only.flatMap((name) => unknownProperty(name, model));
   if (unknown.length > 0) return { diagnostics: unknown };
   const isAsWritten = choice.settings.length === 0;
@@ -388,6 +391,12 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
     skippedRuns: isStandard && !isAsWritten ? unit.declarations.filter((node) => node.kind === "run").length : 0,
   };
   return { value: job, diagnostics: [] };
+}
+
+/** Adds to a false assumption the configuration that sets the parameters. */
+function inConfiguration(error: Diagnostic, { name, settings, family, span }: Configuration): Diagnostic {
+  if (error.rule !== "assumption" || (settings.length === 0 && !family)) return error;
+  return { ...error, related: [...(error.related ?? []), { span, message: `in the configuration \`${name}\`` }] };
 }
 
 /**

@@ -3,12 +3,12 @@
  * Unreasonable input (binary data, more than a few megabytes, thousands of nested brackets) is rejected with a single
  * diagnostic. For other input, errors are reported and the tree contains every declaration and statement that parsed.
  */
-import { type Diagnostic, type Phase, type Source, spanText } from "../../base/source/index.ts";
+import type { Diagnostic, Phase, Source } from "../../base/source/index.ts";
 import { NestingError } from "./grammar/cursor.ts";
 import { getGrammar } from "./grammar/grammar.ts";
 import { toDiagnostic } from "./grammar/syntax-error.ts";
 import { modernize } from "./legacy/modernize.ts";
-import { foreignSymbols } from "./lexer/foreign-symbols.ts";
+import { foreignSymbolAt } from "./lexer/foreign-symbols.ts";
 import { hiddenCharacters } from "./lexer/hidden.ts";
 import { type Insertion, type Tokens, tokenize } from "./lexer/tokenize.ts";
 import { tokenSpan } from "./lexer/tokens.ts";
@@ -95,7 +95,7 @@ function withoutFollowOnErrors(tokens: Tokens, errors: readonly Diagnostic[]): D
 /** Drops errors that directly follow a symbol the lexer discarded, so that `x' = 1` and `x++;` give one error each. */
 function withoutErrorsAfterDroppedSymbol(tokens: Tokens, errors: readonly Diagnostic[]): Diagnostic[] {
   const dropped = tokens.diagnostics.flatMap(({ rule, span }) =>
-    rule === "foreign-sign" && span && foreignSymbols.get(spanText(span))?.means === undefined ? [span.end] : [],
+    rule === "foreign-sign" && span && foreignSymbolAt(span)?.means === undefined ? [span.end] : [],
   );
   return errors.filter(
     ({ span }) =>

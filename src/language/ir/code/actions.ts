@@ -112,9 +112,9 @@ function lowerTask(
     return [];
   }
   const { type } = control;
-  const scope = codeScope(names, kind);
   const seen = new Set<string>();
   return node.steps.map((step, at) => {
+    const scope: Scope = { ...codeScope(names, kind), otherSteps: node.steps.filter((other) => other !== step) };
     if (seen.has(step.name.text) || step.name.text === "done")
       context.report(
         "duplicate-name",

@@ -3,7 +3,7 @@
  * Names bound by `let`, or by a `pick` without a body, stay in scope until the end of the block.
  */
 
-import { cover, foreignWordHint } from "../../../base/source/index.ts";
+import { cover, foreignWordHint, spanText } from "../../../base/source/index.ts";
 import { unreachable } from "../../../base/support/index.ts";
 import type { Block, Expression, Statement } from "../../syntax/tree.ts";
 import { freshPick } from "../environment/fresh.ts";
@@ -239,9 +239,7 @@ function call(context: Context, code: BlockContext, scope: Scope, node: Extract<
   if (target.kind !== "call" || target.callee.kind !== "name") {
     context.report("statement-expected", span, "expected a statement, found an expression", {
       expected: "`x := e`, `send`, a procedure call, …",
-      ...(target.kind === "call" && {
-        hint: "the language has no methods; write `insert x into s`, `remove x from s` or `append x to q`",
-      }),
+      ...(target.kind === "call" && { hint: methodHint(context, scope, target) }),
     });
     return [];
   }
@@ -267,6 +265,25 @@ function call(context: Context, code: BlockContext, scope: Scope, node: Extract<
   }
   const values = target.arguments.map((value, i) => argument(context, scope, value, procedure.parameters[i]));
   return [{ kind: "call", procedure, arguments: values, span }];
+}
+
+/** Says what to write for the statement `a.f(…)`. */
+function methodHint(context: Context, scope: Scope, node: Extract<Expression, { kind: "call" }>): string {
+  const { callee } = node;
+  const owner = callee.kind === "field" ? expression(context, scope, callee.object) : undefined;
+  if (callee.kind !== "field" || owner?.type.kind !== "process")
+    return "the language has no methods; write `insert x into s`, `remove x from s` or `append x to q`";
+  const name = callee.field.text;
+  const listed = (parts: readonly Expression[]): string => parts.map(({ span }) => spanText(span)).join(", ");
+  if (owner.kind === "self")
+    return `call a procedure of this process without \`self\`: \`${name}(${listed(node.arguments)})\``;
+  const [kind] = owner.type.kinds;
+  const declared = scope.names.procedures.get(kind)?.get(name)?.node.parameters;
+  const parameters = [
+    `owner: ${kind?.name}`,
+    ...(declared?.map((one) => `${one.name.text}: ${spanText(one.type.span)}`) ?? ["…"]),
+  ];
+  return `only a process itself can call its procedures; send it a message, or change its \`shared\` fields in a top-level \`procedure ${name}(${parameters.join(", ")})\`, and call \`${name}(${listed([callee.object, ...node.arguments])})\``;
 }
 
 type Sending = Extract<Statement, { kind: "send" | "broadcast" | "reply" }>;
@@ -404,7 +421,9 @@ function withReceiverCheck(reply: Extract<Stmt, { kind: "send" }>, { names, send
 function goto(context: Context, code: BlockContext, scope: Scope, node: Extract<Statement, { kind: "goto" }>): Stmt[] {
   const { control } = code;
   if (control?.type.kind !== "variant") {
-    context.report("goto-outside-task", node.span, "`goto` is allowed only in a step of a task");
+    context.report("goto-outside-task", node.span, "`goto` is allowed only in a step of a task", {
+      hint: `set a \`volatile flag: Bool\` here, and test it in the step that should jump: \`if flag { flag := False; goto ${node.name.text} }\``,
+    });
     return [];
   }
   const steps = control.type.cases.map((one) => one.name);

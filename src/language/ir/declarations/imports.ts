@@ -62,7 +62,11 @@ export function importsOf(context: Context, unit: Unit, declare: DeclareUnit): I
         declarations.some((node) => !(node.kind === "define" && node.parameters) && declares([node], name)),
       ),
     advice: (name, from) => {
-      const hint = whyNotImported(unit.visibleUnits?.().filter((one) => !from || one.name.text === from) ?? [], name);
+      const hint = whyNotImported(
+        unit,
+        unit.visibleUnits?.().filter((one) => !from || one.name.text === from) ?? [],
+        name,
+      );
       return hint === undefined ? undefined : { hint };
     },
   };

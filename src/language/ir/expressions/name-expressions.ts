@@ -11,7 +11,7 @@ import {
   replace,
   type Span,
 } from "../../../base/source/index.ts";
-import type { Expression } from "../../syntax/tree.ts";
+import { type Expression, nodesIn, type Statement } from "../../syntax/tree.ts";
 import { literalOf, localOf } from "../model/builders.ts";
 import type { Expr, Variable } from "../model/model.ts";
 import { bool, never, type ProcessKind, type Type, type VariantType } from "../model/types.ts";
@@ -109,13 +109,28 @@ function reportUnknownName(context: Context, scope: Scope, name: string, span: S
     "self",
   ]);
   const elsewhere = [...scope.names.fields].find(([, fields]) => fields.has(name))?.[0];
-  const advice = elsewhere
-    ? { hint: `\`${name}\` is a field of ${elsewhere.name}; write \`p.${name}\`, where p is a process of that type` }
-    : (numberedMember(scope, name, span) ??
-      scope.names.imports.advice(name) ??
-      didYouMean(near, span) ??
-      foreignWordGuidance(span, "value"));
+  const advice =
+    localOfOtherStep(scope, name) ??
+    (elsewhere
+      ? { hint: `\`${name}\` is a field of ${elsewhere.name}; write \`p.${name}\`, where p is a process of that type` }
+      : (numberedMember(scope, name, span) ??
+        scope.names.imports.advice(name) ??
+        didYouMean(near, span) ??
+        foreignWordGuidance(span, "value")));
   context.report("unknown-name", span, `\`${name}\` is not declared`, advice);
+}
+
+/** A hint for a name that another step of the same task binds. */
+function localOfOtherStep({ otherSteps }: Scope, name: string): Guidance | undefined {
+  const binds = (node: Statement): boolean =>
+    node.kind === "let"
+      ? node.name.text === name
+      : node.kind === "pick" && node.binders.some((one) => one.name.text === name);
+  const step = otherSteps?.find(({ body }) => (nodesIn(body) as readonly Statement[]).some(binds));
+  if (!step) return undefined;
+  return {
+    hint: `\`${name}\` is local to the step \`${step.name.text}\`; to keep a value between steps, assign it to a field: \`volatile ${name}: T = …\``,
+  };
 }
 
 /** A hint for `n[i]`, which the declaration `as n[1..3]` makes look valid. */

@@ -1,7 +1,7 @@
 /** Defines `Scope`: the names that are visible to an expression, and what it may read. Scopes are immutable. */
 
 import { Map as ImmutableMap } from "immutable";
-import type { Expression, Name } from "../../syntax/tree.ts";
+import type { Expression, Name, TaskDeclaration } from "../../syntax/tree.ts";
 import type { Local, Message, Stmt } from "../model/model.ts";
 import type { ProcessKind } from "../model/types.ts";
 import { collidingName } from "../program/legacy.ts";
@@ -37,6 +37,8 @@ export interface Scope {
   readonly inference?: Inference;
   /** An upper bound on how often the enclosing loops and folds run this code. The default is 1. */
   readonly repeats?: number;
+  /** In a step of a task: the other steps, for the hint about their locals. */
+  readonly otherSteps?: TaskDeclaration["steps"];
   /** In a round handler: collects the messages whose inbox is read. */
   readonly inbox?: Set<Message>;
   /** In a handler: the sender, for `reply`. */

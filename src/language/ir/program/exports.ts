@@ -70,7 +70,13 @@ export function exportersOf(unit: Unit, name: string): readonly Unit[] {
 }
 
 /** Says why `name` cannot be imported from the one of `units` that defines it. Undefined if none does. */
-export function whyNotImported(units: readonly Unit[], name: string): string | undefined {
+export function whyNotImported(importer: Unit, units: readonly Unit[], name: string): string | undefined {
+  const isStateful = ({ kind }: Declaration): boolean => kind === "process" || kind === "field";
+  const base = units.find(
+    ({ kind, declarations }) => kind === "model" && declares(declarations.filter(isStateful), name),
+  );
+  if (base && importer.kind === "model" && !declares(importer.declarations, name))
+    return `\`${name}\` belongs to the model ${base.name.text}, and \`use\` imports no processes or state; a model can inherit those of one other: \`model ${importer.name.text} from ${base.name.text}\``;
   const owner = units.find(({ declarations }) =>
     declarations.some((node) => (node.kind === "define" || node.kind === "type") && node.name.text === name),
   );

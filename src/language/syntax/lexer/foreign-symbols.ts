@@ -90,16 +90,29 @@ const contextLength = 200;
 
 const restOfLine = ({ source, end }: Span): string => source.text.slice(end, end + contextLength).split("\n")[0]!;
 
+const concatenation: ForeignSymbol = { means: "+", hint: "write `a + b` to concatenate sequences" };
+
+/** The meaning of the symbol at `span`. A `++` concatenates unless it starts or ends a statement. */
+export function foreignSymbolAt(span: Span): ForeignSymbol | undefined {
+  const symbol = spanText(span);
+  if (symbol !== "++") return foreignSymbols.get(symbol);
+  const left = span.source.text.slice(Math.max(0, span.start - contextLength), span.start);
+  const right = restOfLine(span);
+  const isPrefix = /[\n{;]\s*$/.test(left) && /^\S/.test(right);
+  const isSuffix = /^\s*[;})]/.test(right) || (/\S$/.test(left) && /^\s*(?:$|\/)/.test(right));
+  return isPrefix || isSuffix ? foreignSymbols.get(symbol) : concatenation;
+}
+
 export function fixForSymbol(span: Span): Fix | undefined {
   const symbol = spanText(span);
   const left = span.source.text.slice(Math.max(0, span.start - contextLength), span.start);
   const right = restOfLine(span);
   if (symbol === "#" && /(?:^|\n)\s*$| {2}$/.test(left)) return replace(span, "//");
   if (symbol === "<>" && /[\w)] $/.test(left) && !/\b(?:always|and|or|not) $/.test(left)) return replace(span, "!=");
-  if (symbol === "++") return /^\s*(?:$|[;}/])/.test(right) ? replace(span, " += 1") : undefined;
+  const means = foreignSymbolAt(span)?.means;
+  if (symbol === "++" && !means) return /^\s*(?:$|[;}/])/.test(right) ? replace(span, " += 1") : undefined;
   const equals = symbol === "'" && /^ *:?=/.exec(right)?.[0];
   if (equals) return replace({ ...span, end: span.end + equals.length }, " :=");
-  const means = foreignSymbols.get(symbol)?.means;
   return means === undefined || withoutEquivalent.has(symbol) ? undefined : replace(span, means);
 }
 

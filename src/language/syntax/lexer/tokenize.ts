@@ -9,7 +9,7 @@ import { codePoint, type Diagnostic, replace, type Source, spanText } from "../.
 import { truncate } from "../../../base/support/index.ts";
 import type { Comment } from "../tree/index.ts";
 import { type Balanced, balanceBrackets } from "./balance.ts";
-import { fixForBlockComment, fixForSymbol, foreignSymbols } from "./foreign-symbols.ts";
+import { fixForBlockComment, fixForSymbol, foreignSymbolAt } from "./foreign-symbols.ts";
 import { questionMarks, repairQuestionMarks } from "./question-marks.ts";
 import { scan } from "./scan.ts";
 import {
@@ -110,7 +110,7 @@ class Tokenizer {
     }
     // Their meaning depends on the tokens that follow.
     if (questionMarks.includes(token.image)) return true;
-    const foreign = foreignSymbols.get(token.image);
+    const foreign = foreignSymbolAt(tokenSpan(this.#source, token));
     this.#report(token, "foreign-sign", `unsupported symbol \`${token.image}\``, {
       found: `\`${token.image}\``,
       hint: this.#contextualHint(token) ?? foreign?.hint,
