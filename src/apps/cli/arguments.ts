@@ -48,6 +48,9 @@ export async function parseArguments(
   // A file or folder named `help` is checked, as in the releases that had no such command.
   if (args[0] === "help" && !files.kind("help"))
     return parseArguments(helpArguments(args.slice(1)), command, version, columns, files);
+  // The main command needs no name, but may be given one. An existing path of that name is checked.
+  if (args[0] === "check" && !files.kind("check"))
+    return parseArguments(args.slice(1), command, version, columns, files);
   const parse = async (names: readonly string[]) => {
     const declared = names.map(async (name) => [name, await subcommands.get(name)?.load()] as const);
     return parseWith(await Promise.all(declared), args, command, version, columns, files);
