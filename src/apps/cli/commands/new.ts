@@ -132,6 +132,8 @@ function copyExample(kind: keyof typeof examples, wanted: string, context: Comma
           ? file
           : shellQuote(test ? `${folder}/${file}.test.mjs` : isAbsolute(folder) ? folder : `./${folder}`),
       )
+      // The released example is frozen with room for its default size only.
+      .replace("network unordered capacity 4", "network unordered capacity 2 * Clients")
       .replace(new RegExp(`^(model|#) ${nameFor(example)}$`, "gm"), `$1 ${name}`);
     texts.set(
       join(
@@ -210,7 +212,7 @@ param Clients = 2
 message Request from Client to Server
 message Grant from Server to Client
 message Release from Client to Server
-network unordered capacity 4
+network unordered capacity 2 * Clients
 
 // A process has fields, message handlers, and actions that fire spontaneously. Each handler or action is atomic.
 process Server as server {
