@@ -121,8 +121,9 @@ export class UnfinishedLines {
       if (!line || !next || next.start >= end || next.column > line.column) continue;
       original ??= this.#parse([]);
       if (original.diagnostics.length > 0 || startsItem(original, next)) continue;
-      for (const completed of this.#completions(original, at))
-        if (completed.diagnostics.length === 0 && startsItem(completed, next)) return this.#errorFor(completed);
+      for (const optional of optionalTokens)
+        for (const completed of this.#completions(original, at, optional))
+          if (completed.diagnostics.length === 0 && startsItem(completed, next)) return this.#errorFor(completed);
     }
     return undefined;
   }
@@ -149,10 +150,13 @@ export class UnfinishedLines {
   }
 
   /** Parses the file with each start of the shortest text that could end it after line `at`, followed by `optional`. */
-  *#completions(current: ParseAttempt, at: number, optional = ""): Generator<Completed> {
+  *#completions(current: ParseAttempt, at: number, optional: string): Generator<Completed> {
     const [line, next] = [this.#lines[at]!, this.#lines[at + 1]];
     const prefix = this.#parsedCharacters < maxParsedCharacters && this.#prefixThrough(current, at);
     if (!prefix) return;
+    // An indented list is the operand that the line lacks. A placeholder would only turn its bullets into operators.
+    const first = next && next.column > line.column ? next.lexemes[0] : undefined;
+    if (first && operatorForSpelling(first.text)?.list && prefix.after(first)) return;
     const ending = lexemesOf(prefix.ending()).slice(0, maxCompletionTokens);
     for (let length = optional ? 0 : 1; length <= ending.length; length++) {
       const added = [...ending.slice(0, length), ...lexemesOf(optional)];

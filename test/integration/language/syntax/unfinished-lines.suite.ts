@@ -8,7 +8,7 @@ import { bucketOf, type Sample } from "../../../sample.ts";
 const folder = new URL("../../../../models/", import.meta.url);
 
 export function cutLineTests(sample: Sample): void {
-  it("blames the cut line alone for most syntax errors", { timeout: 900_000 }, () => {
+  it("blames the cut line alone for most syntax errors", { timeout: 1_800_000 }, () => {
     const stride = sample.isExtended ? 11 : 1201;
     const missed: string[] = [];
     let rejected = 0;

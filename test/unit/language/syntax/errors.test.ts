@@ -231,7 +231,9 @@ param N = 3
   it("that are missing at the start of a block are reported once", () => {
     const text =
       "model M\nprocess P as p {\n  action a when x\n    y := 1\n  }\n  action b { y := 2 }\n}\nparam N = 1\n";
-    expect(syntaxErrorsOf(text)).toEqual(["4:5 syntax: unexpected `y` | expected `{` | found `y`"]);
+    expect(syntaxErrorsOf(text)).toEqual([
+      "3:17 syntax: this line is unfinished | expected `{` | found the end of the line",
+    ]);
   });
 });
 
