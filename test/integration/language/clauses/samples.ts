@@ -159,7 +159,8 @@ const data = `${common} state s: Set<0..3> = {} state q: Seq<0..3, 3> = [] state
 
 const statements: Group = {
   places: {
-    handler: `model M ${data} ${messages} network set process P as p[1..2] { durable timer t: 0..3 on W {\nHERE\n} }`,
+    handler: `model M ${data} ${messages} network set process P as p[1..2] { durable timer t: 0..3 on W {\nHERE\n} }
+      process Clock as clock[1..2] ordered { shared timer ttl: 0..3 }`,
   },
   samples: [
     "if x = 0 { x := 1 } else if x = 1 { x += 2 } else { x -= 3 }",
@@ -171,6 +172,7 @@ const statements: Group = {
     "send V { n: 1 } to self broadcast W to {self} reply W",
     "insert 1 into s remove 2 from s append 3 to q",
     "start t at 1 stop t",
+    "start clock1.ttl stop Clock[2].ttl",
     'require x = 1 assert x = 1, "a"',
     "if x = 1 { return } x := 2",
   ],
