@@ -100,6 +100,8 @@ interface Opener {
   readonly closer: string;
   /** The indentation of the line that contains the bracket. */
   readonly indentation: number;
+  /** The same, counting bullets as indentation. The formatter aligns a closing bracket with it. */
+  readonly itemIndentation: number;
 }
 
 class Balancer {
@@ -111,6 +113,7 @@ class Balancer {
   readonly #starts: readonly number[];
   #line = -1;
   #indentation = 0;
+  #itemIndentation = 0;
   readonly #source: Source;
   readonly #tokens: readonly IToken[];
 
@@ -125,7 +128,8 @@ class Balancer {
       const first = this.#startsLine(token);
       if (first && declarationWords.has(token.image) && isWord(this.#tokens[index + 1])) this.#closeBefore(index);
       const closer = closers.get(token.image);
-      if (closer !== undefined) this.#open.push({ token, closer, indentation: this.#indentation });
+      if (closer !== undefined)
+        this.#open.push({ token, closer, indentation: this.#indentation, itemIndentation: this.#itemIndentation });
       if (this.#open.length > maxBracketDepth) return tooDeepResult(this.#source, token, this.#tokens);
       if (isCloser(token.image)) this.#close(token, first);
       else this.#result.push(token);
@@ -145,6 +149,9 @@ class Balancer {
     if (line === this.#line) return false;
     this.#line = line;
     this.#indentation = token.startOffset - (this.#starts[line - 1] ?? 0);
+    const bullets = /(?:(?:∧|∨|and|or) +)*/y;
+    bullets.lastIndex = token.startOffset;
+    this.#itemIndentation = this.#indentation + bullets.exec(this.#source.text)![0].length;
     return true;
   }
 
@@ -164,7 +171,7 @@ class Balancer {
       : -1;
     const wanted = aligned >= 0 ? aligned : this.#open.findLastIndex(fits);
     const opener = this.#open[wanted];
-    const deeper = first && token.image === "}" && opener !== undefined && this.#indentation > opener.indentation;
+    const deeper = first && token.image === "}" && opener !== undefined && this.#indentation > opener.itemIndentation;
     const acrossBrace = token.image !== "}" && this.#open.at(-1)?.closer === "}";
     if (!opener || deeper || acrossBrace) {
       const span = tokenSpan(this.#source, token);

@@ -27,6 +27,7 @@ it.each([
   "action a {\n  x := //!\n}",
   "action a {\n  x := //!\n  reset()\n}",
   "action a {\n  pick v in 0..1\n  x //!\n  x := v\n}",
+  "invariant A:\n  and x < 2\n  and x in {\n        0, 1\n      }\naction a //!\n  x := 1\n}",
   "action a { x := min(1, //!\naction b { }",
   "invariant A:\n  and x = //!\n  and x < 2",
   "invariant A: x = //!\ninvariant B: x < 2\nparam N = //!\ninvariant C: x < N",
