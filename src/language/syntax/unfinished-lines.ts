@@ -187,7 +187,12 @@ export class UnfinishedLines {
     }
     // Formulas are wrapped before a logical operator. Before any other, the continuation itself lacks an operand.
     const operator = operatorForSpelling(next.lexemes[0]?.text ?? "");
-    return next.column <= line.column || insertion.text !== "_" || !operator || operator.level < level.relation;
+    return (
+      next.column <= line.column ||
+      insertion.text !== "_" ||
+      !operator ||
+      (operator.level ?? level.relation) < level.relation
+    );
   }
 
   /** The text through line `at`, without the declarations and statements that end before that line. */
