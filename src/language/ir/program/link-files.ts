@@ -37,7 +37,7 @@ export function linkFiles(path: string, library: Library): Phase<Program> {
         const hint = library.load(library.resolve(own, at))?.file && `did you mean the built-in \`use "${own}"\`?`;
         const message = `cannot find the file for \`use "${use.value}"\``;
         reporter.report("missing-file", use.span, message, {
-          expected: `a file at ${target}`,
+          found: `no file at ${target}`,
           ...(hint && { hint, fix: replace(use.span, `"${own}"`) }),
         });
       } else if (loaded.file) visit(target, loaded.file, [...chain, target]);

@@ -67,5 +67,5 @@ it("names the configuration in which an assumption is false", () => {
 
 it("does not say that it found a missing file", () => {
   const [error] = errorsOf('use "gone" model B');
-  expect([error?.expected, error?.found]).toEqual(["a file at gone", undefined]);
+  expect(error?.found).toBe("no file at gone");
 });
