@@ -1,7 +1,8 @@
 /**
  * Finds the action that comes closest to leading from one state to another, to explain a refinement violation. Disabled
  * actions are run too, to see where they would lead. The closest action matches the wanted state in the most variables.
- * In a tie, a disabled action wins, because its guard is the better explanation.
+ * In a tie, the action that changes the same variables wins, and then a disabled one, because its guard is the better
+ * explanation.
  */
 import { is } from "immutable";
 import { contributingValues } from "../expressions/contributing-values.ts";
@@ -15,7 +16,7 @@ import { endings } from "./run.ts";
 
 export function nearest(evaluator: Evaluator, before: StoredState, after: StoredState): ClosestAction | undefined {
   const { universe } = evaluator;
-  let best: (ClosestAction & { readonly distance: number }) | undefined;
+  let best: (ClosestAction & { readonly rank: readonly number[] }) | undefined;
   const maxDistance = distanceOf(before, after);
   const locals = new Map<number, Value>();
   for (const action of universe.model.actions) {
@@ -29,10 +30,9 @@ export function nearest(evaluator: Evaluator, before: StoredState, after: Stored
           if (distanceOf(target, before) === 0) return;
           const distance = distanceOf(target, after);
           const refusal = refusalOf(status, kind === "blocked" ? branch.blocked : undefined, scope);
-          const isBetter =
-            best === undefined || distance < best.distance || (distance === best.distance && refusal && !best.refusal);
-          if (distance <= maxDistance && isBetter)
-            best = { label: labelOf(instance, branch), target, refusal, distance };
+          const rank = [distance, changedByOnlyOne(before, target, after), refusal ? 0 : 1];
+          const isBetter = best === undefined || isLower(rank, best.rank);
+          if (distance <= maxDistance && isBetter) best = { label: labelOf(instance, branch), target, refusal, rank };
         });
       };
       eachInstance(action, self, scope, visit, { unguarded: true });
@@ -44,6 +44,16 @@ export function nearest(evaluator: Evaluator, before: StoredState, after: Stored
 /** Counts the slots in which two states differ. */
 function distanceOf(left: StoredState, right: StoredState): number {
   return left.slots.reduce<number>((sum, value, at) => sum + (is(value, right.slots[at]) ? 0 : 1), 0);
+}
+
+/** Counts the slots that exactly one of two successors of `before` changes. */
+function changedByOnlyOne(before: StoredState, left: StoredState, right: StoredState): number {
+  return before.slots.filter((value, at) => is(value, left.slots[at]) !== is(value, right.slots[at])).length;
+}
+
+function isLower(rank: readonly number[], other: readonly number[]): boolean {
+  const at = rank.findIndex((value, index) => value !== other[index]);
+  return at >= 0 && rank[at]! < other[at]!;
 }
 
 function refusalOf(
