@@ -61,7 +61,7 @@ function rowOf(number: number, { before: { node, memory }, input, readings, call
   };
   return {
     number,
-    who: node.name,
+    who: node.parts.find(({ name }) => name === input.to)?.name ?? node.name,
     what: (what[input.from] ?? `receives ${input.type} from ${input.from}`) + readingsText(readings),
     actions: [],
     changes: [
@@ -69,7 +69,7 @@ function rowOf(number: number, { before: { node, memory }, input, readings, call
       ...timers.map(({ input: { type }, after: wait }) => `${wait === null ? "stops" : "starts"} ${type}`),
     ],
     sent: [
-      ...sent.map(({ input: message, receiver }) => `${node.name} ─${message.type}→ ${receiver}`),
+      ...sent.map(({ input: message, receiver }) => `${message.from} ─${message.type}→ ${receiver}`),
       ...answers.map((answer) => answerText(node.name, answer)),
     ],
   };

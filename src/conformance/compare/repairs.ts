@@ -108,7 +108,7 @@ export function repairsOf(context: HintContext, model: Model): Repairs {
       model: forgotten,
     };
   if (isInterrupted) return recovered;
-  const becomes = action ? `set ${what} to ${difference.model}` : `leave ${what} unchanged`;
+  const becomes = action && !difference.isUnchanged ? `set ${what} to ${difference.model}` : `leave ${what} unchanged`;
   return {
     code: `${step} must ${becomes} on ${input}`,
     model: forbids ?? statementHint(context, variable.name, difference.code, model),

@@ -15,7 +15,7 @@ import type { ProductEvent, ProductState, RoundPart } from "./product/product-st
 export interface StepRow {
   /** The step number, starting at 1. */
   readonly number: number;
-  /** The node, or the network. */
+  /** The process or node, or the network. */
   readonly who: string;
   /** For example `receives Request from c1` or `crashes`. */
   readonly what: string;
@@ -61,10 +61,10 @@ export function rowOf(
   }
   if (event.kind === "crash") return { ...row, who: event.node.name, what: "crashes", sent: [] };
   if (event.kind === "code") {
-    const { node, effects } = event;
+    const { effects } = event;
     return {
       ...row,
-      who: node.name,
+      who: actorOf(event, steps),
       what: codeText(event, steps, machine),
       sent: effects ? sentByCode(effects, machine) : [],
     };
@@ -83,6 +83,12 @@ export function rowOf(
     what: isNetwork ? `${action.name}s ${message} to ${envelope.to}` : what,
     sent: sentByModel(steps, machine),
   };
+}
+
+/** Returns the process that takes a step, among those that share its node. */
+function actorOf({ node, received, opening }: CodeEvent, steps: readonly Step[]): string {
+  const actor = opening === "restart" ? undefined : (received?.to ?? steps[0]?.label.self);
+  return node.parts.find(({ name }) => name === actor)?.name ?? node.name;
 }
 
 /** Formats the steps' actions. A run of more than three equal ones becomes one entry, such as `apply ×28`. */

@@ -19,6 +19,7 @@ interface Difference {
   readonly variable: Variable;
   readonly code: Value;
   readonly model: Value;
+  readonly isUnchanged: boolean;
 }
 
 export class SharedVariables {
@@ -63,7 +64,8 @@ export class SharedVariables {
     for (const { name, variable, owner } of this.locations) {
       const code = writes.get(name) ?? before.get(variable, owner);
       const value = after.get(variable, owner);
-      if (!equal(code, value)) yield { name, variable, code, model: value };
+      if (!equal(code, value))
+        yield { name, variable, code, model: value, isUnchanged: equal(before.get(variable, owner), value) };
     }
   }
 }

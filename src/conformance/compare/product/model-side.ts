@@ -61,6 +61,8 @@ export interface Disagreement {
   /** Undefined if the difference is in the in-flight messages. */
   readonly variable?: Variable;
   readonly isOnDisk?: boolean;
+  /** True if the model leaves the value as it was before the step. */
+  readonly isUnchanged?: boolean;
   /** True if the code has no value of the variable's type. `code` then says why. */
   readonly isMissing?: boolean;
   /** True if the difference is between a requested parameter and the value that the model needed. */
@@ -339,6 +341,7 @@ export class ModelSide {
     actor: Actor,
     { after }: Pick<StepEffects, "after">,
     expected?: Expected,
+    before: State | undefined = expected?.before,
   ): Generator<Disagreement> {
     const { state, steps } = explained;
     const show = (value: Parameters<Machine["show"]>[0] | undefined) =>
@@ -354,6 +357,7 @@ export class ModelSide {
           model: show(value),
           variable,
           isMissing: shown === undefined,
+          isUnchanged: before && equal(before.get(variable, owner), value),
         };
       else if (variable.storage === "durable" && (kept === undefined || !equal(kept, value)))
         yield {
@@ -365,8 +369,12 @@ export class ModelSide {
         };
     }
     if (!expected) return;
-    for (const { name, variable, ...values } of this.memory.differences(expected.before, expected.writes, state))
-      yield { what: name, code: show(values.code), model: show(values.model), variable };
+    for (const { name, variable, isUnchanged, ...values } of this.memory.differences(
+      expected.before,
+      expected.writes,
+      state,
+    ))
+      yield { what: name, code: show(values.code), model: show(values.model), variable, isUnchanged };
     const found = this.inFlightMessages.inFlight(state);
     const wanted = this.#wanted(expected, explained, actor);
     if (found.length !== wanted.length || found.some((text, at) => text !== wanted[at]))

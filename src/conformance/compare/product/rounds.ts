@@ -195,7 +195,7 @@ export function nearestRound(
           .join(", ") || "none";
       const differences = shares.flatMap(({ node, effects, failure }): readonly Disagreement[] => {
         const ends = failure ? model.fail(failure, outcome, node) : [outcome];
-        const own = ends.slice(0, 1).flatMap((end) => [...model.differences(end, node, effects)]);
+        const own = ends.slice(0, 1).flatMap((end) => [...model.differences(end, node, effects, undefined, state)]);
         const [code, other] = [textOf(node, effects.sent), textOf(node, sent)];
         return failure || code === other ? own : [...own, { what: `messages of ${node.name}`, code, model: other }];
       });

@@ -69,6 +69,19 @@ it("finds an unwritten vote when the processes of a node crash together", async 
   expect(await failureOf(electionModel, { Candidate: forgetful }, { set })).toMatch(/v1.vote on disk +None +Some/);
 });
 
+it("names the role that receives a message, and the variable that it must leave alone", async () => {
+  const fickle: Process = {
+    ...machine,
+    step: (state, input, me) =>
+      input.type === "Ask" && state.vote !== null
+        ? { state: { ...state, vote: input.from }, store: { vote: input.from } }
+        : machine.step(state, input, me),
+  };
+  const report = await failureOf(electionModel, { Candidate: fickle }, { set: { Voters: 2 } });
+  expect(report).toMatch(/v1 +receives Ask from c1 +on Ask/);
+  expect(report).toContain("must leave v1.vote unchanged on Ask");
+});
+
 it("explains why an `also` list is invalid", async () => {
   const fail = (also: readonly string[], set = {}) =>
     failureOf(electionModel, { Candidate: { ...machine, also } }, { set });
