@@ -22,11 +22,14 @@ import {
 } from "../interpreter/index.ts";
 import type { Trace } from "./behaviours/trace.ts";
 import { eventsOf, type Invocation, type TracedEvent } from "./client-events.ts";
+import { sameValue } from "./match.ts";
 import { valueFormatter } from "./text/show.ts";
 
 export interface LinearizabilityViolation {
   readonly why: string;
   readonly before: string;
+  /** For a read of an earlier state: the operations that wrote and overwrote its result. */
+  readonly stale?: string;
   /** Indices into the trace's events: of the failing response, and of the invocations in the last valid order. */
   readonly answer: number;
   readonly order: readonly number[];
@@ -72,6 +75,7 @@ export function explainLinearizability(
         : `this order was valid: ${order.map(operationText).join(", ")}`;
     return {
       why: blame(events.slice(0, last + 1), linearize),
+      stale: staleText(events.slice(0, last + 1), order, machine, trace.initial),
       before: `${worked} · then ${history.object.name} has ${fields.join(", ")}`,
       answer: all.indexOf(events[last]!),
       order: order.map(({ begin }) => all.indexOf(events[begin]!)),
@@ -91,6 +95,31 @@ function intervals(events: readonly TracedEvent[]): readonly Interval[] {
 const operationText = ({ text, answer, client }: Interval): string =>
   `${text}${answer ? ` → ${answer.text}` : ""} by ${client}`;
 
+function withSteps(one: Interval, events: readonly TracedEvent[]): string {
+  const first = events[one.begin]!.step;
+  const last = events[one.end]?.step ?? first;
+  return `${operationText(one)} (${first === last ? `step ${first}` : `steps ${first}–${last}`})`;
+}
+
+/** Names the write that the last event returns, if it is a read that fits an earlier point of `order`. */
+function staleText(
+  events: readonly TracedEvent[],
+  order: readonly Interval[],
+  machine: Machine,
+  state: State,
+): string | undefined {
+  const read = intervals(events).find(({ end }) => end === events.length - 1)!;
+  const after = performer(read.history, machine, state);
+  const states = [machine.value(read.history.initial, state)!];
+  for (const one of order) states.push(after(states.at(-1)!, one)!);
+  const fits = states.map((holds) => sameValue(after(holds, read), holds));
+  const last = fits.lastIndexOf(true);
+  const [write, overwrite] = [order[fits.lastIndexOf(false, last)], order[last]];
+  if (!overwrite) return undefined;
+  const source = write ? `the value of ${withSteps(write, events)}` : "the initial value";
+  return `it returned ${source}, which ${withSteps(overwrite, events)} replaced`;
+}
+
 /**
  * Describes why the last event cannot be linearized. It finds the conflicting operation by testing which change to the
  * history would make it linearizable.
@@ -100,10 +129,6 @@ function blame(events: readonly TracedEvent[], linearize: Linearize): string {
   const failing = all.find(({ end }) => end === events.length - 1)!;
   const others = all.filter((one) => one !== failing);
   const answered = others.filter(({ end }) => Number.isFinite(end)).sort((a, b) => b.end - a.end);
-  const withSteps = (one: Interval) => {
-    const [first, last] = [events[one.begin]!.step, events[one.end]!.step];
-    return `${operationText(one)} (${first === last ? `step ${first}` : `steps ${first}–${last}`})`;
-  };
   const reason = (): string => {
     if (!linearize([...others, { ...failing, answer: undefined }]))
       return `${failing.history.object.name} cannot perform it in any order, because a \`require\` is false or a range or capacity is too small`;
@@ -118,14 +143,19 @@ function blame(events: readonly TracedEvent[], linearize: Linearize): string {
         linearize([...others.filter((other) => other.end < end || !answered.includes(other)), failing]),
       );
     return rival
-      ? `it can come neither before nor after ${withSteps(rival)}`
+      ? `it can come neither before nor after ${withSteps(rival, events)}`
       : "no sequence of the invoked operations produces this result";
   };
-  return `no order explains ${withSteps(failing)}: ${reason()}`;
+  return `no order explains ${withSteps(failing, events)}: ${reason()}`;
 }
 
-function linearizer({ perform, initial }: ModelHistory, machine: Machine, state: State): Linearize {
-  const after = (holds: Value, { call, answer }: Interval): Value | undefined => {
+/** Returns a function that gives the object's state after an operation, or undefined if it cannot have its result. */
+function performer(
+  { perform }: ModelHistory,
+  machine: Machine,
+  state: State,
+): (holds: Value, operation: Interval) => Value | undefined {
+  return (holds, { call, answer }) => {
     const bindings = new Map(perform.parameters.map(({ id }, at) => [id, at === 0 ? holds : call]));
     const option = machine.value(perform.body, state, undefined, bindings) as Variant | undefined;
     const outcome = option?.arguments.get(0) as ImmutableMap<string, Value> | undefined;
@@ -133,6 +163,10 @@ function linearizer({ perform, initial }: ModelHistory, machine: Machine, state:
     const isRight = !answer || equal(answer.value, (outcome.get("effect") as Variant).arguments.get(0)!);
     return isRight ? outcome.get("holds") : undefined;
   };
+}
+
+function linearizer(history: ModelHistory, machine: Machine, state: State): Linearize {
+  const after = performer(history, machine, state);
   return (operations) => {
     const tried = new Set<string>();
     const search = (holds: Value, left: readonly Interval[]): Linearization | undefined => {
@@ -154,7 +188,7 @@ function linearizer({ perform, initial }: ModelHistory, machine: Machine, state:
       return undefined;
     };
     return search(
-      machine.value(initial, state)!,
+      machine.value(history.initial, state)!,
       operations.toSorted((a, b) => a.end - b.end || 0),
     );
   };

@@ -1,5 +1,7 @@
 /** Formats the explanation of a violation in a simulated run: the last events on which it causally depends. */
+
 import { shorten } from "../../base/support/index.ts";
+import { staleReadText } from "../../traces/histories/index.ts";
 import {
   canonicalText,
   isRecord,
@@ -46,12 +48,13 @@ export function explainRun(
   const rows = eventLog.causalPast(violation!.about, maxRows);
   const anomaly = history?.result.partitions.find((partition) => partition.violation)?.violation;
   const failing = anomaly?.unplaced.find(({ operation }) => operation === anomaly.operation);
+  const stale = anomaly && staleReadText(anomaly, ({ text, operation }) => `${text} by ${operation.client}`);
   return {
     violation: violation!,
     rows: rows.map(runRow),
     earlier: (rows[0]?.number ?? 1) - 1,
     needed: neededFor(plan),
-    reasons: failing?.reasons ?? [],
+    reasons: [...(failing?.reasons ?? []), ...(stale ? [stale] : [])],
     details: () => ({ eventLog, config }),
   };
 }

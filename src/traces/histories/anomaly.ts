@@ -45,6 +45,11 @@ export interface Anomaly {
   readonly states: readonly string[];
   /** The operations that are open at the end of the prefix, starting with the failing one. */
   readonly unplaced: readonly OpenOperation[];
+  /**
+   * For a read of an earlier state: the indices in `order` of the operations that wrote and overwrote its result. `write`
+   * is absent for the initial value.
+   */
+  readonly stale?: { readonly write?: number; readonly overwrite: number };
 }
 
 export function anomalyOf(
@@ -64,10 +69,13 @@ export function anomalyOf(
   const limit = endOf[table.rank[failing] ?? 0] ?? 0;
   const { deadEnds } = progress;
   let state: Datum = object.initial;
+  const read = effectOf(failing)?.isReadOnly ? effectOf(failing) : undefined;
+  const readFits = [read?.apply(state) !== undefined];
   const order = (deadEnds[0]?.order ?? []).map((number): LinearizedOperation => {
     const after = effectOf(number)?.apply(state);
     // `null` is a state: a free lock, or a key without a value.
     if (after !== undefined) state = after;
+    readFits.push(read?.apply(state) !== undefined);
     return { operation: operation(number), text: text(number), state: object.describe(state) };
   });
   const first = new Set(deadEnds[0]?.order);
@@ -92,5 +100,26 @@ export function anomalyOf(
     order,
     states: deadEnds.map((end) => object.describe(states.state(end.state))),
     unplaced,
+    ...staleField(order, readFits),
   };
+}
+
+/** `readFits[n]` says whether the failing read is valid after the first n operations of `order`. */
+function staleField(order: Anomaly["order"], readFits: readonly boolean[]): Pick<Anomaly, "stale"> {
+  const overwrite = readFits.lastIndexOf(true);
+  if (overwrite < 0 || overwrite === order.length) return {};
+  const first = order[readFits.lastIndexOf(false, overwrite)];
+  if (!first) return { stale: { overwrite } };
+  // The same value may have been written again.
+  return { stale: { write: order.findLastIndex(({ text }, at) => at < overwrite && text === first.text), overwrite } };
+}
+
+/** Says which write a stale read returned. `describe` names an operation. */
+export function staleReadText(
+  { stale, order }: Pick<Anomaly, "stale" | "order">,
+  describe: (operation: LinearizedOperation) => string,
+): string | undefined {
+  if (!stale) return undefined;
+  const source = stale.write === undefined ? "the initial value" : `the value of ${describe(order[stale.write]!)}`;
+  return `it returned ${source}, which ${describe(order[stale.overwrite]!)} replaced`;
 }

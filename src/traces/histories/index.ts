@@ -1,6 +1,6 @@
 /** Reads operation histories and checks them for linearizability. */
 
-export type { Anomaly } from "./anomaly.ts";
+export { type Anomaly, staleReadText } from "./anomaly.ts";
 export {
   checkHistory,
   HistoryCheck,

@@ -106,9 +106,9 @@ function remarksOn(partition: PartitionResult, hint: string | undefined): readon
     return labelledLines({ [anomaly.reason ? "why" : "cycle"]: anomalyReasons(anomaly), where, hint });
   }
   if (!partition.violation) return [];
-  const { fails, note, or, open, hindered } = anomalyContent(partition, partition.violation);
+  const { fails, stale, note, or, open, hindered } = anomalyContent(partition, partition.violation);
   const reasons = hindered.map(
     ({ operation, text, reasons }) => `${text} by ${operation.client}: ${reasons.join("; ")}`,
   );
-  return labelledLines({ fails, note, or, open: [open, ...reasons], hint });
+  return labelledLines({ fails, stale, note, or, open: [open, ...reasons], hint });
 }

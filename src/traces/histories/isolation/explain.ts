@@ -31,7 +31,12 @@ export function explainCycle(
   const cycle = steps.map((edge) => {
     const [from, to] = [nameAt(edge.from), nameAt(edge.to)];
     const inferred = edge.isInferred ? " (the opposite order of the two writes also leads to a cycle)" : "";
-    return { from, to, kind: edge.kind as DependencyKind, reason: reasonFor(edge, from, to, workload) + inferred };
+    return {
+      from,
+      to,
+      kind: edge.kind as DependencyKind,
+      reason: reasonFor(edge, from, to, workload) + inferred + writerText(edge, transactions),
+    };
   });
   const order = steps.map(({ kind }) => orderNames.get(kind)).find(Boolean);
   const description = anomalyDescriptions[name] + (order ? `, through ${order}` : "");
@@ -84,6 +89,13 @@ function shortened(edges: readonly Edge[], graph: Graph): readonly Edge[] {
     if (orderNames.has(one.kind)) return next.kind === one.kind;
     return next.kind === "ww" && one.later === next.earlier;
   });
+}
+
+/** Names the write that a stale read returned, unless the cycle shows it. */
+function writerText({ kind, earlier }: Edge, shown: readonly Transaction[]): string {
+  if (kind !== "rw" || !earlier?.writer || shown.includes(earlier.writer)) return "";
+  const { client, firstLine } = earlier.writer.operation;
+  return `; client ${client} wrote ${valueText(earlier.value)} at line ${firstLine}`;
 }
 
 function reasonFor({ kind, key, earlier, later }: Edge, from: string, to: string, workload: Workload): string {

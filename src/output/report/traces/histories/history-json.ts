@@ -82,6 +82,7 @@ function partitionOf(partition: PartitionResult, report: HistoryReport) {
               ...operationOf(item.operation, item.text),
               afterwards: item.state,
             })),
+            ...(violation.stale && { stale: violation.stale }),
             states: violation.states,
             open: violation.unplaced.map((item) => ({
               ...operationOf(item.operation, item.text),

@@ -12,7 +12,7 @@ import {
   type PartitionResult,
 } from "../../../../traces/histories/index.ts";
 import { escapeXml } from "../../text/escape.ts";
-import { historyContent, linesText, objectTitle } from "./history.ts";
+import { historyContent, linesText, objectTitle, shownPlaces } from "./history.ts";
 import { type HistoryReport, historyVerdict } from "./history-outcome.ts";
 import { anomalyReasons, anomalyTitle } from "./isolation-anomaly.ts";
 
@@ -123,7 +123,7 @@ export function sectionOf(partition: PartitionResult): Section {
     ({ operation, text }): Bar => ({ operation, text, role: operation === violation.operation ? "failed" : "open" }),
   );
   const shownOpen = open.slice(0, maxDrawn / 2);
-  const shownPlaced = placed.slice(-(maxDrawn - shownOpen.length));
+  const shownPlaced = shownPlaces(violation, maxDrawn - shownOpen.length).map((place) => placed[place]!);
   const left = placed.length - shownPlaced.length;
   const note = left > 0 ? `${left} earlier operations are not drawn` : "";
   return { title: name, bars: [...shownPlaced, ...shownOpen], note };

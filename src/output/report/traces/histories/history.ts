@@ -15,6 +15,7 @@ import {
   isWeakIsolation,
   type Operation,
   type PartitionResult,
+  staleReadText,
 } from "../../../../traces/histories/index.ts";
 import { count, duration, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
@@ -170,7 +171,7 @@ const shortenOperation = (text: string): string => shorten(text, 44, 15);
 
 export function anomalyContent(
   partition: PartitionResult,
-  { operation, text, order, states, unplaced, exact }: Anomaly,
+  { operation, text, order, states, unplaced, exact, stale }: Anomaly,
 ) {
   const key = partition.key === undefined ? "" : ` on key ${formatDatum(partition.key)}`;
   const before =
@@ -179,6 +180,10 @@ export function anomalyContent(
       : `, ${plural(order.length, "operation")} can be linearized, in this order:`;
   return {
     fails: `${shortenOperation(text)} by client ${operation.client}${key}, lines ${linesText(operation)}, cannot be linearized`,
+    stale: staleReadText(
+      { stale, order },
+      (one) => `${shortenOperation(one.text)} by client ${one.operation.client} (lines ${linesText(one.operation)})`,
+    ),
     prefix: `before its response at line ${operation.lastLine}${before}`,
     note: exact
       ? undefined
@@ -227,6 +232,10 @@ function anomalyLines(
   ];
 }
 
+/** Selects indices of the linearized operations: the last `count`, and those that wrote and overwrote a stale value. */
+export const shownPlaces = ({ order, stale }: Anomaly, count: number): readonly number[] =>
+  [...order.keys()].filter((at) => at >= order.length - count || at === stale?.write || at === stale?.overwrite);
+
 function violationLines(
   partition: PartitionResult,
   violation: Anomaly,
@@ -235,15 +244,18 @@ function violationLines(
 ): readonly string[] {
   const { operation, order, unplaced } = violation;
   const label = (name: string, words?: string) => (words ? labelled(name, words, width, paint.strong) : []);
-  const { fails, prefix, note, or, open, hindered } = anomalyContent(partition, violation);
-  const lines = [...label("fails", fails), ...label("prefix", prefix)];
+  const { fails, stale, prefix, note, or, open, hindered } = anomalyContent(partition, violation);
+  const lines = [...label("fails", fails), ...label("stale", stale), ...label("prefix", prefix)];
   const faint = (cell: string) => ({ pieces: [cell], paint: paint.faint });
   if (order.length > 0) {
-    const hidden = Math.max(0, order.length - maxRowsShown);
+    const shown = shownPlaces(violation, maxRowsShown);
+    const hidden = order.length - shown.length;
     const rows: Line[] = [[faint("#"), faint("client"), faint("operation"), faint("lines"), faint("afterwards")]];
-    for (const [at, placed] of order.slice(hidden).entries()) {
+    for (const [at, place] of shown.entries()) {
+      const placed = order[place]!;
+      if (at > 0 && place > shown[at - 1]! + 1) rows.push(["…", "", "", "", ""].map(faint));
       rows.push([
-        faint(String(hidden + at + 1)),
+        faint(String(place + 1)),
         { pieces: [placed.operation.client] },
         { pieces: [shortenOperation(placed.text)], paint: paint.strong },
         faint(linesText(placed.operation)),
