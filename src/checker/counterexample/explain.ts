@@ -17,7 +17,7 @@ import {
   type SetOperator,
   type Type,
 } from "../../language/ir/index.ts";
-import type { Machine, State, Value } from "../interpreter/index.ts";
+import type { Machine, Question, State, Value } from "../interpreter/index.ts";
 import { OperandValues } from "./operand-values.ts";
 import { type Closure, frameOfCall, isStateless } from "./reads.ts";
 import { isVariant } from "./text/changes.ts";
@@ -86,10 +86,23 @@ export function explainValue(
 /** Returns the subexpressions that `explain` would build its facts from, and the domains of their bound variables. */
 export function culprits(machine: Machine, formula: Expr, state: State, old?: State): readonly Closure[] {
   const descent = new Descent(machine, state, old);
-  const facts = descent.blame(formula, false, { bindings: new Map() });
-  const parts = facts.flatMap(({ subject, expression = subject, scope }) => (expression ? { expression, scope } : []));
-  return [...parts, ...descent.domains];
+  return [...expressionsOf(descent.blame(formula, false, { bindings: new Map() })), ...descent.domains];
 }
+
+/** Returns all that the values in the reason for `truth` are computed from: its facts, and what their names are bound to. */
+export function evidenceOf(
+  machine: Machine,
+  { expression, scope }: Closure,
+  truth: boolean,
+  state: State,
+  old?: State,
+): readonly Question[] {
+  const descent = new Descent(machine, state, old);
+  return [...expressionsOf(descent.blame(expression, truth, scope)), ...descent.domains, ...descent.passed];
+}
+
+const expressionsOf = (facts: readonly Fact[]): readonly Closure[] =>
+  facts.flatMap(({ subject, expression = subject, scope }) => (expression ? { expression, scope } : []));
 
 interface Fact {
   readonly text: string;
@@ -123,7 +136,9 @@ const negatedOperators: Readonly<Record<ComparisonOperator | SetOperator, string
 
 class Descent {
   /** The domains of the quantifiers passed during the descent. */
-  readonly domains: Closure[] = [];
+  readonly domains: Question[] = [];
+  /** The arguments of the definitions entered during the descent. */
+  readonly passed: Closure[] = [];
   readonly #bound = new Map<string, { readonly value: Value; readonly type: Type }>();
   readonly #quantifierOf = new Map<string, Span>();
   readonly #show: Show;
@@ -177,6 +192,7 @@ class Descent {
         const inner = frameOfCall(expression, (part) => this.#value(part, scope));
         if (!inner) return leaf();
         const given = expression.arguments.map((argument) => ({ expression: argument, scope }));
+        this.passed.push(...given);
         return this.blame(expression.define.body, truth, inner).map((fact) =>
           fact.expression && isStateless(fact.expression)
             ? { ...fact, sources: [...given, ...(fact.sources ?? [])] }
@@ -266,7 +282,7 @@ class Descent {
       });
       if (!found) continue;
       this.#remember(binder.local, item);
-      this.domains.unshift({ expression: binder.domain, scope });
+      this.domains.unshift({ expression: binder.domain, scope, member: item });
       return found;
     }
     return undefined;

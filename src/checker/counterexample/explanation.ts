@@ -19,7 +19,8 @@ import { type FairnessOnLoop, fairnessOn, loopStart } from "./behaviours/behavio
 import { valueOfPrefix } from "./behaviours/finite-prefix.ts";
 import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
 import { type BlockedAction, blockedActions } from "./blocked.ts";
-import { explain, type Reason } from "./explain.ts";
+import { forgeriesOf } from "./counted-forgeries.ts";
+import { evidenceOf, explain, type Reason } from "./explain.ts";
 import { failingProperties } from "./failing-property.ts";
 import {
   type FormattedTrace,
@@ -34,6 +35,7 @@ import { type FullNetwork, fullNetworkOf } from "./full-network.ts";
 import { explainRefinementViolation, type RefinementExplanation } from "./image.ts";
 import { explainLinearizability, type LinearizabilityViolation, withoutMonitor } from "./linearizability.ts";
 import { cutTargets, type MissingFairness, missingFairness } from "./missing-fairness.ts";
+import { type Origins, originsOf, originsOfFailure } from "./origins.ts";
 import { type TimedReason, whyViolated } from "./temporal-reason.ts";
 import { inside, oneLine } from "./text/expressions.ts";
 import { valueFormatter } from "./text/show.ts";
@@ -55,6 +57,8 @@ export interface Explanation {
   /** The messages of the last state, without those of `set` networks that the formula does not read. */
   readonly relevantMessages?: readonly string[];
   readonly reason?: Reason;
+  /** Where the values of `reason`, `failure` or `image` come from. */
+  readonly origins?: Origins;
   /** Why a temporal property is false on the trace. Empty if the trace alone does not show it. */
   readonly timedReasons?: readonly TimedReason[];
   /** Why the history that the property refers to is not linearizable. */
@@ -96,6 +100,7 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
         ...headingFields(finding.property, "violated"),
         ...traceFields(finding.trace, machine),
         unexplained: explainLinearizability(finding.property, finding.trace, machine),
+        origins: originsOfViolation(finding.property, finding.trace, machine),
         ...(finding.property.kind === "refinement"
           ? { image: explainRefinementViolation(finding.property, finding.trace, machine) }
           : {
@@ -198,6 +203,11 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
             .filter(({ text, shown }) => text !== shown)
             .map(({ text, value, shown }) => `${text} ${typeof value === "boolean" ? "is" : "="} ${shown}`),
         },
+        origins:
+          trace &&
+          (finding.label
+            ? originsOfFailure(finding.label, trace, machine)
+            : originsInProperty(failure.span, trace, machine)),
         caller: trace && !finding.label ? callerOf(failure.span, trace, machine) : undefined,
         fullNetwork: fullNetworkOf(failure, machine.model),
         ...(failure.kind === "error" &&
@@ -209,6 +219,24 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
     default:
       return unreachable(finding);
   }
+}
+
+function originsOfViolation({ kind, formula }: Property, trace: Trace, machine: Machine): Origins {
+  const whole = { expression: formula, scope: { bindings: new Map() } };
+  if (kind === "refinement") return { writes: [], forged: forgeriesOf([whole], lastState(trace), undefined, machine) };
+  const isOfStep = kind === "step invariant";
+  const evidence = evidenceOf(machine, whole, false, lastState(trace), isOfStep ? stateBeforeLast(trace) : undefined);
+  return originsOf(evidence, trace, trace.steps.length, isOfStep, machine);
+}
+
+/** Returns the origins of the values of a model error in a property. */
+function originsInProperty(failing: Span, trace: Trace, machine: Machine): Origins | undefined {
+  for (const { property, formula, failure } of failingProperties(trace, machine)) {
+    if (!inside(failure.span, failing)) continue;
+    const whole = { expression: formula, scope: { bindings: new Map() } };
+    return originsOf([whole], trace, trace.steps.length, property.kind === "step invariant", machine);
+  }
+  return undefined;
 }
 
 function relevantState({ formula }: Property, trace: Trace, machine: Machine): Snapshot | undefined {
@@ -238,9 +266,9 @@ function callerOf(failing: Span, trace: Trace, machine: Machine): Explanation["c
   return undefined;
 }
 
-/** Returns the source text of a property's formula, without its name and citations. */
-export const formulaText = ({ span }: Property | TemporalProperty): string =>
-  oneLine(spanText(span).replace(/^(?:"[^"]*"|[^":])*:\s*/, ""));
+/** Returns the source text of a property's formula, without its name and citations. A refinement has only its declaration. */
+export const formulaText = ({ kind, span }: Property | TemporalProperty): string =>
+  oneLine(kind === "refinement" ? spanText(span) : spanText(span).replace(/^(?:"[^"]*"|[^":])*:\s*/, ""));
 
 /** Whether the violation depends on what happens forever. Fairness cannot repair one that the steps themselves show. */
 function needsLoop(trace: Trace, { formula }: TemporalProperty, machine: Machine): boolean {

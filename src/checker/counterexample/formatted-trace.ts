@@ -17,6 +17,7 @@ import {
 } from "../interpreter/index.ts";
 import { stateAt, type Trace } from "./behaviours/trace.ts";
 import { eventsOf } from "./client-events.ts";
+import { type CountedForgery, forgeriesOfStep, forgeryText } from "./counted-forgeries.ts";
 import { sendingSteps } from "./sending-steps.ts";
 import { isVariant, stateChanges, timerText } from "./text/changes.ts";
 import { actionText, actor, arrow, type Dispatch, dispatches, messageText } from "./text/label.ts";
@@ -29,6 +30,8 @@ export interface Row {
   readonly action: string;
   readonly changes: readonly string[];
   readonly messages: readonly Dispatch[];
+  /** The forged messages that the step relied on through `sent`. They are also among `messages`. */
+  readonly counted?: readonly CountedForgery[];
   /** The client invocations and responses in this step. */
   readonly history?: readonly string[];
   /** The state after the step. */
@@ -72,7 +75,10 @@ export function formatTrace(trace: Trace, machine: Machine): FormattedTrace {
       process: actor(step.label),
       action: actionText(step.label, show),
       changes: stateChanges(trace.model, before, step.target, step.label.self, show),
-      messages: dispatches(step, show, (envelope) => sentIn(envelope, index + 1)),
+      ...messageFields(
+        dispatches(step, show, (envelope) => sentIn(envelope, index + 1)),
+        forgeriesOfStep(step.label, before, machine),
+      ),
       history: events.filter((event) => event.step === index + 1).map(({ text }) => text),
       state: snapshot(step.target, machine),
     });
@@ -88,8 +94,21 @@ export function failedRow(number: number, label: Label, state: State, machine: M
     process: actor(label),
     action: actionText(label, show),
     changes: [],
-    messages: dispatches({ label, sent: [] }, show),
+    ...messageFields(dispatches({ label, sent: [] }, show), forgeriesOfStep(label, state, machine)),
     state: snapshot(state, machine),
+  };
+}
+
+/** Puts the counted forgeries after the message that a step received, and before those that it sent. */
+function messageFields(
+  messages: readonly Dispatch[],
+  counted: readonly CountedForgery[],
+): Pick<Row, "messages" | "counted"> {
+  if (counted.length === 0) return { messages };
+  const added = counted.map((one): Dispatch => ({ kind: "counted", text: `counts forged ${forgeryText(one)}` }));
+  return {
+    messages: messages.toSpliced(messages.findIndex(({ kind }) => kind === "received") + 1, 0, ...added),
+    counted,
   };
 }
 

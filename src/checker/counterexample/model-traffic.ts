@@ -14,6 +14,7 @@ import {
   type Variant,
 } from "../interpreter/index.ts";
 import type { Trace } from "./behaviours/trace.ts";
+import { forgeriesOfStep } from "./counted-forgeries.ts";
 import { sameEnvelope } from "./match.ts";
 import { messageText } from "./text/label.ts";
 import { valueFormatter } from "./text/show.ts";
@@ -52,6 +53,8 @@ export class ModelTraffic extends Traffic {
       if (action.kind === "loss") this.#remove(envelope, step, "lost", skipped);
       else if (!this.#holdsOnce(envelope)) this.double(this.#addressed(envelope), step, skipped);
     }
+    for (const forged of forgeriesOfStep(label, before, this.#machine))
+      this.pass({ ...forged, to: forged.to ?? label.self ?? forged.from }, step, "received", "forged");
     for (const lost of discarded) this.#remove(lost, step, "lost");
     for (const { envelope, dropped } of sent) this.post(envelope, step, dropped);
   }

@@ -3,17 +3,22 @@
  * and says when they hold: in one state, on every pass of the loop, or from some step on.
  */
 
-import type { Expr, TemporalProperty } from "../../language/ir/index.ts";
+import { allCodeIn, type Expr, type TemporalProperty } from "../../language/ir/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 import { endsInStuttering } from "./behaviours/behaviour.ts";
 import { LassoValues, type Term } from "./behaviours/lasso-values.ts";
 import type { Trace } from "./behaviours/trace.ts";
-import { explainValue, type Reason } from "./explain.ts";
+import { evidenceOf, explainValue, type Reason } from "./explain.ts";
+import { type Origins, originsOf } from "./origins.ts";
+import { isStateless } from "./reads.ts";
 import { substitutedText } from "./text/expressions.ts";
 
 /** Facts about a behaviour, and when they hold: `after step 3`, `from step 3 on, forever`. */
 export interface TimedReason extends Reason {
   readonly when: string;
+  readonly origins?: Origins;
+  /** Whether the facts hold in every behaviour, as `¬(False)` does. */
+  readonly isConstant?: boolean;
 }
 
 const maxReasons = 4;
@@ -55,7 +60,12 @@ class TemporalDescent {
     const { expression, scope, negated } = term;
     if (negated) return this.blame({ expression, scope }, !truth, at, recurs);
     if (!this.#lasso.isTemporal(expression))
-      return this.#timed(this.#reason(term, truth, at), this.#whenText(at, recurs), at);
+      return this.#timed(
+        this.#reason(term, truth, at),
+        this.#whenText(at, recurs),
+        at,
+        this.#originFields(term, truth, at),
+      );
     if (expression.kind === "temporal")
       return this.#blameOperation(this.#lasso.expanded(expression), term, truth, at, recurs);
     if (expression.kind === "taken") {
@@ -124,8 +134,11 @@ class TemporalDescent {
     const [first] = reasons;
     const isConstant = (part: "facts" | "values"): boolean =>
       reasons.every((one) => `${one?.[part]}` === `${first?.[part]}`);
-    if (first && isConstant("facts"))
-      return this.#timed({ ...first, values: isConstant("values") ? first.values : [] }, `${since}, forever`, at);
+    if (first && isConstant("facts")) {
+      const fields = this.#originFields(term, truth, at);
+      const varying = !isConstant("values") && { values: [], origins: { ...fields.origins, writes: [] } };
+      return this.#timed(first, `${since}, forever`, at, { ...fields, ...varying });
+    }
     const example = isState
       ? this.blame(term, truth, endsInStuttering(this.#trace) ? length - 1 : Math.max(at, loop), true)
       : [];
@@ -135,6 +148,15 @@ class TemporalDescent {
   #reason({ expression, scope }: Term, truth: boolean, at: number): Reason | undefined {
     const reason = explainValue(this.#machine, expression, truth, this.#lasso.state(at), undefined, scope);
     return reason && { ...reason, bindings: [...scope.names, ...reason.bindings] };
+  }
+
+  #originFields(term: Term, truth: boolean, at: number): { origins: Origins; isConstant: boolean } {
+    const evidence = evidenceOf(this.#machine, term, truth, this.#lasso.state(at));
+    // A bound name may stand for a value of the state.
+    const isConstant = evidence.every(
+      ({ expression }) => isStateless(expression) && allCodeIn(expression).every(({ kind }) => kind !== "local"),
+    );
+    return { origins: originsOf(evidence, this.#trace, at, false, this.#machine), isConstant };
   }
 
   /** Uses the formula's source text as the only fact. */
@@ -149,8 +171,8 @@ class TemporalDescent {
     return `${at === 0 ? "at the start" : `after step ${at}`}${recurs ? onEveryPass : ""}`;
   }
 
-  #timed(reason: Reason | undefined, when: string, from: number): readonly Found[] {
-    return reason ? [{ ...reason, when, from }] : [];
+  #timed(reason: Reason | undefined, when: string, from: number, more?: Partial<TimedReason>): readonly Found[] {
+    return reason ? [{ ...reason, ...more, when, from }] : [];
   }
 }
 

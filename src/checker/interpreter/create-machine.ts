@@ -139,7 +139,7 @@ export function createMachine(model: Model, observer?: Observer): Machine {
   };
 }
 
-function stored(state: State): StoredState {
+export function stored(state: State): StoredState {
   assert(state instanceof StoredState, "the state must come from the interpreter");
   return state;
 }

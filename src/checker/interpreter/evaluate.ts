@@ -18,6 +18,7 @@ import { evaluateMemoized } from "./expressions/memoize.ts";
 import type { Observer } from "./expressions/observer.ts";
 import { calculate, combine, compareBy } from "./expressions/operators.ts";
 import { at, caseFieldOf, change, fieldOf, slice } from "./expressions/paths.ts";
+import { patternOf } from "./expressions/pattern.ts";
 import { recurse } from "./expressions/recursion.ts";
 import { sampleOf } from "./expressions/samples.ts";
 import { type Evaluator, evaluate, evaluateNumber, holds, type Scope } from "./expressions/scope.ts";
@@ -150,12 +151,7 @@ function compute(expr: Expr, scope: Scope): Value {
         scope,
       ); // prettier-ignore
     case "sent": {
-      const pattern = {
-        message: expr.message,
-        fields: expr.fields.map((field) => field && evaluate(field, scope)),
-        from: expr.from && (evaluate(expr.from, scope) as string),
-        to: expr.to && (evaluate(expr.to, scope) as string),
-      };
+      const pattern = patternOf(expr, scope);
       if (expr.copies) return copiesInFlight(scope.view, pattern);
       if (expr.before) {
         const fields = expr.before.fields.map((field) => field && evaluate(field, scope));

@@ -9,6 +9,8 @@ export { createMachine } from "./create-machine.ts";
 export { readsPast } from "./expressions/memoize.ts";
 export type { Observer } from "./expressions/observer.ts";
 export { IncrementalEvaluator } from "./incremental-evaluator.ts";
+export type { Forged } from "./inspection/forgeries.ts";
+export { type Assignment, Inspector, type Question, type Source } from "./inspector.ts";
 export type * from "./machine.ts";
 export { createObjectRunner } from "./object-runner.ts";
 export { asSearchable } from "./searchable.ts";

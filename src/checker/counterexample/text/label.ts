@@ -4,7 +4,7 @@
  */
 
 import { unreachable } from "../../../base/support/index.ts";
-import type { Envelope, Label, Step } from "../../interpreter/index.ts";
+import type { Envelope, Forged, Label, Step } from "../../interpreter/index.ts";
 import type { Show } from "./show.ts";
 
 /** Returns the actor of a step: a process, or a part of the environment such as `network`. */
@@ -56,6 +56,14 @@ export function messageText(envelope: Envelope, show: Show): string {
   return fields.length === 0 ? envelope.message.name : `${envelope.message.name}{${fields.join(", ")}}`;
 }
 
+/** Formats the message of a `sent` query, without the fields that it leaves open. */
+export function patternText({ message, fields }: Pick<Forged, "message" | "fields">, show: Show): string {
+  const given = message.fields.flatMap(({ name, type }, at) =>
+    fields[at] === undefined ? [] : `${name}: ${show(fields[at], type)}`,
+  );
+  return given.length === 0 ? message.name : `${message.name}{${given.join(", ")}}`;
+}
+
 /** Formats a message as `r2 ─Refuse→ coordinator`. Several receivers of the same message share one arrow. */
 export function arrow(envelope: Envelope, receivers: readonly string[], show: Show): string {
   const counted = [...new Set(receivers)].map((name) => {
@@ -67,7 +75,7 @@ export function arrow(envelope: Envelope, receivers: readonly string[], show: Sh
 
 /** What a step did with one message. */
 export interface Dispatch {
-  readonly kind: "sent" | "dropped" | "received" | "lost" | "duplicated";
+  readonly kind: "sent" | "dropped" | "received" | "lost" | "duplicated" | "counted";
   readonly text: string;
   /** For a message of an earlier step: that step, and `text` with a reference to it instead of the fields. */
   readonly brief?: { readonly sentIn: number; readonly text: string };

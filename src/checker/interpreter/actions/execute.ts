@@ -32,6 +32,7 @@ function executeOne(statement: Stmt, scope: Scope, branch: Branch): Flow {
   scope.evaluator.observer?.executed(statement);
   switch (statement.kind) {
     case "assign":
+      scope.evaluator.onAssign?.(statement, scope);
       assign(statement.place, storedValue(statement.value, spanText(statement.place.span), scope), scope, branch);
       return "next";
     case "let":

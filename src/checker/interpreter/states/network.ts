@@ -290,7 +290,7 @@ export function duplicate(network: Network, branch: Branch, position: number): b
   return true;
 }
 
-interface Pattern {
+export interface Pattern {
   readonly message: Message;
   readonly fields: readonly (Value | undefined)[];
   readonly from?: string;

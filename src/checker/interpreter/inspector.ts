@@ -1,0 +1,171 @@
+/** Repeats steps and evaluations to find what states do not record: what was read and assigned, and which forgeries counted. */
+import { cached } from "../../base/support/index.ts";
+import type { Expr, Model } from "../../language/ir/index.ts";
+import { labelOf } from "./actions/expand.ts";
+import { eachInstance } from "./actions/instances.ts";
+import { endings } from "./actions/run.ts";
+import { stored } from "./create-machine.ts";
+import { evaluatorOf } from "./evaluate.ts";
+import { contains } from "./expressions/membership.ts";
+import { type Evaluator, evaluate, Scope } from "./expressions/scope.ts";
+import { type Forged, neededForgeries } from "./inspection/forgeries.ts";
+import { type Location, partAt, type Read, recordingReads } from "./inspection/reads.ts";
+import type { Bindings } from "./machine.ts";
+import { attempt } from "./states/failure.ts";
+import { copiesInFlight, type Pattern } from "./states/network.ts";
+import { type Branch, keyOf, StoredState, type View } from "./states/state.ts";
+import type { Failure, Label, State } from "./states/steps.ts";
+import { Universe } from "./states/universe.ts";
+import type { Value } from "./values/values.ts";
+
+/** An expression with the values of its free variables. With `member`, all that matters is that it contains this value. */
+export interface Question {
+  readonly expression: Expr;
+  readonly scope: { readonly bindings: Bindings; readonly self?: string };
+  readonly member?: Value;
+}
+
+/** A part of a state that was read. `isOld` means the state before the step. */
+export interface Source {
+  readonly of: Location | Pattern;
+  readonly isOld: boolean;
+}
+
+export interface Assignment extends Location {
+  /** Whether the new value is computed from the old one, as by `append`, so that its other parts are only copied. */
+  readonly isUpdate: boolean;
+}
+
+interface Ending {
+  readonly branch?: Branch;
+  readonly failure?: Failure;
+}
+
+export class Inspector {
+  readonly #plain: Evaluator;
+  readonly #isSame: (one: Label, other: Label) => boolean;
+
+  constructor(model: Model, isSame: (one: Label, other: Label) => boolean) {
+    this.#plain = evaluatorOf(new Universe(model));
+    this.#isSame = isSame;
+  }
+
+  /** Returns the value at a location, or the number of matching messages. */
+  valueIn(state: State, of: Source["of"]): Value | undefined {
+    return "variable" in of ? partAt(state.get(of.variable, of.owner), of.path) : copiesInFlight(stored(state), of);
+  }
+
+  /** Returns what decides the answer, or if its evaluation fails, what is behind the values of the failure. */
+  sourcesOf(question: Question, state: State, old?: State): readonly Source[] {
+    const reads: Read[] = [];
+    if ("failure" in ask(recordingReads(this.#plain, reads), question, state, old))
+      ask(this.#recordingFailures(reads), question, state, old);
+    return reads.map(({ of, view }) => ({ of, isOld: view !== stored(state) }));
+  }
+
+  /** Returns what is behind the values of the failure that ends a step. */
+  sourcesOfFailure(label: Label, before: State): readonly Source[] {
+    const reads: Read[] = [];
+    let own: readonly Read[] = [];
+    this.#repeat(this.#recordingFailures(reads), label, before, (isWanted) => {
+      const latest = reads.splice(0);
+      if (isWanted) own = latest;
+    });
+    return own.map(({ of, view }) => ({ of, isOld: view === stored(before) }));
+  }
+
+  /** Returns the assignments of a step and the state that they lead to, up to its failure if it has one. */
+  assignmentsOf(label: Label, before: State): { readonly assignments: readonly Assignment[]; readonly after: State } {
+    const byBranch = new Map<View, Assignment[]>();
+    const onAssign: Evaluator["onAssign"] = ({ place: { root, path: steps }, value }, scope) => {
+      const { variable } = root;
+      const owner = root.owner && (evaluate(root.owner, scope) as string);
+      const path = steps.map((step) => ({ key: step.kind === "field" ? step.name : evaluate(step.index, scope) }));
+      const reads: Read[] = [];
+      evaluate(value, new Scope(recordingReads(this.#plain, reads), scope.view, scope));
+      const isUpdate = reads.some(({ of }) => "variable" in of && of.variable === variable && of.owner === owner);
+      cached(byBranch, scope.view, () => []).push({ variable, owner, path, isUpdate });
+    };
+    const branch = this.#repeat({ ...this.#plain, onAssign }, label, before)?.branch;
+    if (!branch) return { assignments: [], after: before };
+    return {
+      assignments: byBranch.get(branch) ?? [],
+      after: new StoredState(this.#plain.universe, branch.slots, branch.networks),
+    };
+  }
+
+  /** Returns the forgeries without which the step would be disabled or have another effect. */
+  forgeriesOfStep(label: Label, before: State): readonly Forged[] {
+    return neededForgeries(this.#plain, (evaluator) => {
+      const { branch, failure } = this.#repeat(evaluator, label, before) ?? {};
+      return failure ? failureKey(failure) : branch && keyOf(evaluator.universe, branch);
+    });
+  }
+
+  /** Returns the forgeries without which some question would have another answer. */
+  forgeriesOf(questions: readonly Question[], state: State, old?: State): readonly Forged[] {
+    return neededForgeries(this.#plain, (evaluator) =>
+      questions
+        .map((question) => ask(evaluator, question, state, old))
+        .map((result) => ("value" in result ? evaluator.universe.order.text(result.value) : failureKey(result.failure)))
+        .join("\n"),
+    );
+  }
+
+  /** Returns an evaluator that records reads only while it collects the values of a failure. */
+  #recordingFailures(reads: Read[]): Evaluator {
+    const recording = recordingReads(this.#plain, reads);
+    return {
+      ...this.#plain,
+      compute: (expr, scope) => (scope.evaluator.isExplaining ? recording : this.#plain).compute(expr, scope),
+    };
+  }
+
+  /** Takes a step again. `onEnding` is called after each branch, with whether it is that of the step. */
+  #repeat(
+    evaluator: Evaluator,
+    label: Label,
+    before: State,
+    onEnding?: (isWanted: boolean) => void,
+  ): Ending | undefined {
+    const { action, self, envelope } = label;
+    const scope = new Scope(evaluator, stored(before), { self, memo: onEnding ? undefined : new Map() });
+    let found: Ending | undefined;
+    const end = (ended: Label, ending: Ending): void => {
+      const isWanted = !found && this.#isSame(ended, label);
+      if (isWanted) found = ending;
+      onEnding?.(isWanted);
+    };
+    eachInstance(
+      action,
+      self,
+      scope,
+      (instance, status) => {
+        if (status.kind === "failed") end(labelOf(instance), status);
+        else if (status.kind === "ready" && !found)
+          endings(instance, scope, (ending) => {
+            if (ending.kind === "completed" || ending.kind === "failed") end(labelOf(instance, ending.branch), ending);
+          });
+      },
+      {
+        parameters: new Map(label.parameters.map(({ name, value }) => [name, value])),
+        envelope: (other) => this.#isSame({ ...label, envelope: other }, label),
+        forgeries: envelope && [envelope],
+      },
+    );
+    return found;
+  }
+}
+
+const failureKey = ({ span, message }: Failure): string => `${span.start} ${message}`;
+
+function ask(
+  evaluator: Evaluator,
+  { expression, scope: { bindings, self }, member }: Question,
+  state: State,
+  old?: State,
+): { readonly value: Value } | { readonly failure: Failure } {
+  const scope = new Scope(evaluator, stored(state), { before: old && stored(old), self, locals: new Map(bindings) });
+  const isSet = member !== undefined && expression.type.kind === "set";
+  return attempt(() => (isSet ? contains(expression, member, scope) : evaluate(expression, scope)));
+}
