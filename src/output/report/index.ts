@@ -78,6 +78,7 @@ export {
   runWarningFields,
   warningsField,
 } from "./verdict/json.ts";
+export { causeJson } from "./verdict/origins.ts";
 export { otherConfigurationLines, type PassOptions, passLines } from "./verdict/pass.ts";
 export { extentText, type Remark, remarksOf } from "./verdict/remarks.ts";
 export {

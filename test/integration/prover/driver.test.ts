@@ -215,6 +215,7 @@ describe("the text", () => {
         1  n1       add     count: 5 → 7
         why    n1.count ≥ 7   (line 8: p = n1)
                n1.count = 7
+               step 1 wrote n1.count
         sizes  N=1
         hint   this state may be unreachable; if so, add a lemma that excludes it
 

@@ -16,6 +16,7 @@ import {
   againLines,
   allHold,
   type Checked,
+  causeJson,
   checksAfterSearch,
   coverageJson,
   coverageText,
@@ -54,6 +55,7 @@ export function jsonOfResult(result: JobResult, request: CheckRequest, command: 
   const documents = (findings: readonly Finding[]) =>
     isBrief ? [] : findings.flatMap((finding) => traceDocument(finding, job, request));
   const traces = documents(verdict.findings);
+  const explanation = first && (isRefinement || !isBrief) ? explainFinding(first, machine) : undefined;
   const smaller = smallerCommand(result, request, command);
   return jsonResult(job.model, verdict, {
     file: job.path,
@@ -71,7 +73,8 @@ export function jsonOfResult(result: JobResult, request: CheckRequest, command: 
     guidedWalks: result.guidedWalks && simulationJson(job.model, result.guidedWalks, smaller),
     disk: result.disk && diskJson(result.disk),
     hint: verdict.limit === "memory" ? memoryAdvice(result, request) : undefined,
-    image: isRefinement ? imageJson(explainFinding(first, machine)) : undefined,
+    image: explanation && imageJson(explanation),
+    cause: explanation && causeJson(explanation),
     runs: runs.map((item) => ({
       name: item.run.name,
       passed: item.failure === undefined,

@@ -14,6 +14,7 @@ import { createMachine, type Machine } from "../../../checker/interpreter/index.
 import { createLibrary, readSource } from "../../../host/files.ts";
 import {
   type Checked,
+  causeJson,
   type ExitCode,
   exitCodeOfLimit,
   exitCodes,
@@ -114,7 +115,10 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
       checks: [check],
       strict: request.strict,
       isOutputData: request.asRun,
-      json: (conclusion) => jsonDocument([], [], conclusion, { replay: replayed }),
+      json: (conclusion) =>
+        jsonDocument([], [], conclusion, {
+          replay: { ...replayed, ...(result.kind !== "stale" && causeJson(explainFinding(result.finding, machine))) },
+        }),
     });
   if (request.json) return end();
   if (result.kind === "stale") {

@@ -78,6 +78,8 @@ interface JsonExtras {
    * met.
    */
   readonly image?: Readonly<Record<string, unknown>>;
+  /** The fields that explain `trace`. */
+  readonly cause?: Readonly<Record<string, unknown>>;
   readonly runs: readonly { readonly name: string; readonly passed: boolean }[];
 }
 
@@ -153,6 +155,7 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     ...(extras.coverage === undefined ? {} : { coverage: extras.coverage }),
     ...(extras.simulation === undefined ? {} : { simulation: extras.simulation }),
     ...(extras.guidedWalks && { guidedWalks: extras.guidedWalks }),
+    ...extras.cause,
     ...(extras.trace === undefined ? {} : { trace: extras.trace }),
     ...(extras.witnesses === undefined || extras.witnesses.length === 0 ? {} : { witnesses: extras.witnesses }),
     ...(extras.again === undefined || extras.again.length === 0 ? {} : { furtherTraces: extras.again }),

@@ -10,6 +10,7 @@ import type {
 } from "../../../checker/counterexample/index.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
+import { originRemarks } from "./origins.ts";
 
 export interface Remark {
   /** An empty label continues the previous remark. */
@@ -19,6 +20,8 @@ export interface Remark {
   /** A parenthetical, such as `(line 38: p = r1)`. */
   readonly aside?: string;
   readonly span?: Span;
+  /** The start of `text` that refers to a step. */
+  readonly link?: { readonly text: string; readonly step: number };
   /** Source text to quote under the remark. */
   readonly quoted?: Span;
   readonly values?: readonly string[];
@@ -49,28 +52,39 @@ export function extentText({ lasso, steps = 0 }: Explanation, shortest: boolean)
   return `${plural(lasso.prefix, "step")}${shortest ? " (shortest)" : ""}, then ${then}`;
 }
 
-/** With `isFull`, each instance of a fairness declaration has its own remark. */
+/** `isFull` adds the details of `--trace full`. */
 export function remarksOf(explanation: Explanation, path: string, isFull = false): readonly Remark[] {
   const { lasso, image, owed, failure, unexplained, reason, unreached, advice, caller } = explanation;
   const remarks: Remark[] = [];
+  const hasSteps = explanation.formattedTrace?.rows.some(({ number }) => number > 0);
+  const originLines = ({ origins }: Pick<Explanation, "origins">) =>
+    originRemarks(hasSteps ? origins : origins && { ...origins, writes: [] }, isFull);
   if (lasso) remarks.push(...loopRemarks(lasso, isFull));
   if (image) remarks.push(...refinementRemarks(image, path));
   if (owed) remarks.push(...abstractFairnessRemarks(owed, path));
   if (failure)
     remarks.push(strong("why", failure.message, { quoted: failure.span }), ...faint("values", failure.values));
+  if (failure || image) remarks.push(...originLines(explanation));
   if (caller) remarks.push(strong("in", caller.name, { aside: `(${lineName(caller.span, path)})`, span: caller.span }));
   if (explanation.fullNetwork) remarks.push(...fullNetworkRemarks(explanation.fullNetwork));
-  if (unexplained) remarks.push(strong("why", unexplained.why), ...faint("before", [unexplained.before]));
-  else if (reason) remarks.push(reasonRemark("why", "", reason, path));
+  if (unexplained)
+    remarks.push(
+      strong("why", unexplained.why),
+      ...(unexplained.stale ? [strong("stale", unexplained.stale)] : []),
+      ...faint("before", [unexplained.before]),
+    );
+  else if (reason) remarks.push(reasonRemark("why", "", reason, path), ...originLines(explanation));
   if (unreached) remarks.push(strong("wanted", unreached));
-  const timed = (unexplained ? [] : (explanation.timedReasons ?? [])).map((one, at) =>
+  const timedReasons = explanation.timedReasons?.filter(({ isConstant }) => isFull || !isConstant);
+  const timed = (unexplained ? [] : (timedReasons ?? [])).flatMap((one, at) => [
     reasonRemark(at === 0 ? "why" : "", `${one.when}: `, one, path),
-  );
+    ...originLines(one),
+  ]);
   remarks.push(...timed);
   if (explanation.isFinitePrefix) {
     const text = `the formula is ${explanation.isWitness ? "true" : "false"} for every continuation of these steps`;
     remarks.push(strong(timed.length > 0 ? "" : "why", text));
-  } else if (explanation.timedReasons?.length === 0 && !unexplained)
+  } else if (timedReasons?.length === 0 && !unexplained)
     remarks.push(
       strong(
         "why",

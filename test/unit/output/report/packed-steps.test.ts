@@ -73,7 +73,8 @@ test("refers to the sending step of reordered, duplicated and lost messages, unl
              … and variables that the formula does not read (see --trace
              full)
       why    b.latest ≠ 9   (line 19)
-             b.latest = 0"
+             b.latest = 0
+             step 10 wrote b.latest"
   `);
 });
 
