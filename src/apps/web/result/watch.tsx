@@ -34,7 +34,7 @@ async function valuesOf(expression: string, { run, oracle }: Reader): Promise<Wa
   return {
     error: {
       message: `this report has no values for \`${expression}\``,
-      hint: "choose a name from the list, or use `check view` to evaluate any expression",
+      hint: "a saved report cannot evaluate expressions; choose a name from the list",
     },
   };
 }
@@ -63,6 +63,7 @@ export function WatchField({ reader }: { readonly reader: Reader }) {
     }
   }
   if (names.length === 0) return null;
+  const subject = reader.oracle.value ? "an expression" : "a variable";
   return (
     <form
       class="watch wide-only"
@@ -71,7 +72,7 @@ export function WatchField({ reader }: { readonly reader: Reader }) {
         add(event.currentTarget.querySelector("input")!);
       }}
     >
-      <ExpressionField label="Watch an expression" placeholder="watch an expression" names={names} error={error} />
+      <ExpressionField label={`Watch ${subject}`} placeholder={`watch ${subject}`} names={names} error={error} />
     </form>
   );
 }
