@@ -119,6 +119,15 @@ describe("the standalone report", () => {
     }
   });
 
+  it("links a value to the step that wrote it", { tags: "slow" }, async () => {
+    await open(checked("--replay", "counterexamples/raft-figure-8.LeaderCompleteness.itf.json"));
+    for (const number of [27, 15]) {
+      await press(`step ${number}`);
+      await page.locator(`#step-${number}[aria-selected=true]`).waitFor();
+    }
+    expect(await accessibilityViolations(page)).toEqual([]);
+  });
+
   it("watches variables, explains why other steps are disabled, and shows a summary", { tags: "slow" }, async () => {
     await open(weather, "6");
     await page.press("summary", "Enter");

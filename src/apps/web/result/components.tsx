@@ -1,7 +1,13 @@
 /** Small components shared by the panels. */
 import { type ComponentChildren, createContext } from "preact";
 import { useContext } from "preact/hooks";
-import { type BlockedData, type LineRange, type Tone, toneMarks } from "../../../output/view/run/index.ts";
+import {
+  type BlockedData,
+  type LineRange,
+  type RemarkData,
+  type Tone,
+  toneMarks,
+} from "../../../output/view/run/index.ts";
 
 export const VerdictSymbol = ({ tone }: { readonly tone: Tone }) => (
   <span class={tone === "open" ? "by-fault" : tone}>{toneMarks[tone]} </span>
@@ -37,6 +43,21 @@ interface Entry {
   readonly name: string;
   readonly lines: readonly string[];
   readonly place?: LineRange;
+  readonly links?: RemarkData["links"];
+  readonly onStep?: (step: number) => void;
+}
+
+function LinkedLine({ text, links, onStep }: { readonly text: string } & Pick<Entry, "links" | "onStep">) {
+  const link = links?.find(({ line }) => line === text);
+  if (!link || !onStep) return text;
+  return (
+    <>
+      <button type="button" class="link" onClick={() => onStep(link.step)}>
+        {link.text}
+      </button>
+      {text.slice(link.text.length)}
+    </>
+  );
 }
 
 /**
@@ -46,7 +67,7 @@ interface Entry {
 export const splitAnnotation = (line: string): string[] => line.split(/ {3}(?=\()/);
 
 /** An entry of a `<dl>`. It renders nothing if there are no lines. */
-export const Listed = ({ name, lines, place }: Entry) =>
+export const Listed = ({ name, lines, place, links, onStep }: Entry) =>
   lines.length > 0 && (
     <>
       <dt>
@@ -55,7 +76,8 @@ export const Listed = ({ name, lines, place }: Entry) =>
       <dd>
         {lines.map(splitAnnotation).map(([text, ...aside]) => (
           <p class="hanging">
-            {text} {aside.length > 0 && <span class="aside soft">{aside}</span>}
+            <LinkedLine text={text!} links={links} onStep={onStep} />{" "}
+            {aside.length > 0 && <span class="aside soft">{aside}</span>}
           </p>
         ))}
       </dd>

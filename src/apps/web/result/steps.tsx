@@ -7,7 +7,7 @@ import { Marked } from "./components.tsx";
 import { Diagram } from "./diagram/diagram.tsx";
 import { maxLength } from "./diagram/lists.ts";
 import { marks } from "./diagram/marks.ts";
-import { headHeight, laneOf, measure, type Sheet } from "./diagram/sheet.ts";
+import { fitted, headHeight, laneOf, measure, type Sheet } from "./diagram/sheet.ts";
 import { firstLoopStep, lastStep, type Reader, stepAfter } from "./reader.ts";
 import { useWatchedColumns, type WatchedColumn } from "./watch.tsx";
 
@@ -17,6 +17,11 @@ import { useWatchedColumns, type WatchedColumn } from "./watch.tsx";
  */
 const virtualizationThreshold = 400;
 const stride = 400;
+
+const maxWatchedCharacters = 24;
+
+const watchedText = (value: string | undefined): string | undefined =>
+  value && fitted(value, maxWatchedCharacters).join("\n");
 
 function stepByKey(key: string, run: RunData, step: number): number | undefined {
   if (["ArrowDown", "ArrowRight", "j"].includes(key)) return stepAfter(run, step);
@@ -99,7 +104,7 @@ function Row({ index, data, sheet, watched, step, isPhone, isOnLoop }: RowProps)
       {watched?.map(({ expression, values }) => (
         <span key={expression} class="watched" title={values[index]}>
           <span class="hidden">{expression} = </span>
-          <Marked now={values[index] ?? "–"} old={values[index - 1]} />
+          <Marked now={watchedText(values[index]) ?? "–"} old={watchedText(values[index - 1])} />
         </span>
       ))}
     </div>
@@ -109,8 +114,9 @@ function Row({ index, data, sheet, watched, step, isPhone, isOnLoop }: RowProps)
 function Head({
   sheet,
   watched,
+  byzantine,
   onUnwatch,
-}: Pick<RowProps, "sheet" | "watched"> & { onUnwatch(expression: string): void }) {
+}: Pick<RowProps, "sheet" | "watched"> & Pick<RunData, "byzantine"> & { onUnwatch(expression: string): void }) {
   return (
     <div class="row head">
       {sheet.columns.map(({ name }) => (
@@ -120,7 +126,7 @@ function Head({
       ))}
       <span aria-hidden="true" style={lanesCell(sheet)}>
         {[...sheet.lanes].map(([name, x]) => (
-          <code key={name} style={{ left: `${x}px` }}>
+          <code key={name} class={byzantine?.includes(name) ? "by-fault" : undefined} style={{ left: `${x}px` }}>
             {name}
           </code>
         ))}
@@ -150,9 +156,14 @@ export function Steps({ reader, run }: { readonly reader: Reader; readonly run: 
   const watched = isPhone ? undefined : columns;
   const sheet = useMemo(() => {
     const characters = watched?.map(
-      ({ expression, values }) => Math.min(24, maxLength([expression.slice(0, 14), ...values])) + 1,
+      ({ expression, values }) => Math.min(maxWatchedCharacters, maxLength([expression.slice(0, 14), ...values])) + 1,
     );
-    return measure(run, { width, ch: characterWidth(), isPhone, watched: characters });
+    const watchedLines =
+      watched &&
+      run.steps.map((_, at) =>
+        Math.max(...watched.map(({ values }) => fitted(values[at] ?? "", maxWatchedCharacters).length)),
+      );
+    return measure(run, { width, ch: characterWidth(), isPhone, watched: characters, watchedLines });
   }, [run, width, isPhone, watched]);
   const diagram = useMemo(() => marks(run, sheet), [run, sheet]);
   const step = reader.step.value;
@@ -193,7 +204,7 @@ export function Steps({ reader, run }: { readonly reader: Reader; readonly run: 
           class="sheet"
           style={{ "--columns": `${sheet.widths.join("px ")}px`, width: `${sheet.width}px`, height: `${height}px` }}
         >
-          <Head sheet={sheet} watched={watched} onUnwatch={unwatch} />
+          <Head sheet={sheet} byzantine={run.byzantine} watched={watched} onUnwatch={unwatch} />
           <div
             ref={list}
             role="listbox"

@@ -76,6 +76,10 @@ export function furtherRemarks(run: RunData): RunData["remarks"] {
   );
 }
 
+/** The lines that link to steps. They stay when a link is followed, so that the next one is at hand. */
+const stepLinks = ({ remarks }: RunData): RunData["remarks"] =>
+  remarks.flatMap(({ links }) => (links ? { label: "end", lines: links.map(({ line }) => line), links } : []));
+
 export function Why({ reader, run }: Props) {
   const step = reader.step.value;
   const isOpen = useSignal(false);
@@ -84,7 +88,8 @@ export function Why({ reader, run }: Props) {
   const canAsk = run.steps.some(({ alternatives }) => alternatives ?? reader.oracle.value);
   const isStuck = isEnd && blocked.length > 0;
   // Hide remarks about the last state at earlier steps, where they would seem to describe the selected one.
-  const remarks = isEnd || run.loop !== undefined || (!formula && blocked.length === 0) ? furtherRemarks(run) : [];
+  const remarks =
+    isEnd || run.loop !== undefined || (!formula && blocked.length === 0) ? furtherRemarks(run) : stepLinks(run);
   const onlyAsks = canAsk && !formula && !isStuck && remarks.length === 0;
   const title = isStuck ? "blocked" : onlyAsks ? "why not another step?" : (formula?.name ?? run.title);
 
@@ -99,7 +104,11 @@ export function Why({ reader, run }: Props) {
       <dl>
         <Reads run={run} step={step} />
         {remarks.map(({ label, ...remark }) =>
-          label === "again" ? <Command text={remark.lines.join(" ")} /> : <Listed name={label} {...remark} />,
+          label === "again" ? (
+            <Command text={remark.lines.join(" ")} />
+          ) : (
+            <Listed name={label} {...remark} onStep={(linked) => (reader.step.value = linked)} />
+          ),
         )}
       </dl>
       {onlyAsks && <Alternatives reader={reader} run={run} />}

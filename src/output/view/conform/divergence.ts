@@ -31,7 +31,7 @@ import type { MessageData, ResultData, RunData, StepData } from "../run/data.ts"
 import { lineRange } from "../run/line-ranges.ts";
 import { stateData } from "../run/state.ts";
 import { linesOfSteps } from "../run/step-lines.ts";
-import { laneMark, lanesOf } from "../run/trace-run.ts";
+import { byzantineLanes, laneMark, lanesOf } from "../run/trace-run.ts";
 import { affordableAlternatives, stepsWithAlternatives } from "./work-budget.ts";
 
 export function comparisonData(result: ComparisonResult): ResultData {
@@ -101,6 +101,7 @@ export function divergenceRun(explanation: DivergenceExplanation, again?: string
     return {
       ...stepOf(row),
       ...markOf(move, machine),
+      ...colocatedField(move.event),
       fails: !move.after || undefined,
       places: linesOfSteps({ model, initial: move.before, steps: move.steps }, model).flat(),
       state: stateData(move.after ?? stateOfCode(move, machine), machine),
@@ -113,6 +114,7 @@ export function divergenceRun(explanation: DivergenceExplanation, again?: string
     extent: divergenceExtent(explanation, origin),
     place: steps.find(({ fails }) => fails)?.places[0],
     lanes: lanesOf(model),
+    ...byzantineLanes(model, last),
     steps: [
       { ...startStep, state: stateData(moves[0]?.before ?? last, machine), alternatives: alternativesAfter(0) },
       ...steps,
@@ -171,6 +173,11 @@ export const stepOf = ({ who, what, actions, changes, sent }: DivergenceExplanat
   changes: [...(actions.length > 0 ? [`model: ${actions.join(", ")}`] : []), ...changes],
   messages: sent,
 });
+
+function colocatedField(event: ProductEvent): Pick<StepData, "colocated"> {
+  const parts = event.kind === "code" || event.kind === "crash" ? event.node.parts : [];
+  return parts.length > 1 ? { colocated: parts.map(({ name }) => name) } : {};
+}
 
 function markOf({ event, steps }: Move, { model }: Machine): Pick<StepData, "kind" | "sides"> {
   const marks = steps.map(({ label, target }) => laneMark(label, target, model));
@@ -249,7 +256,13 @@ function withLivelock(run: RunData, livelock: NonNullable<Divergence["livelock"]
     if (row) {
       const groups = [...memories].map(([owner, memory]) => ({ owner, values: memoryValues(memory) }));
       const kind = input.type === "restart" && input.from === node ? "restart" : "step";
-      steps.push({ ...stepOf(row), kind, label: String(row.number), state: { groups, inFlight: [] } });
+      steps.push({
+        ...stepOf(row),
+        colocated: before.node.parts.map(({ name }) => name),
+        kind,
+        label: String(row.number),
+        state: { groups, inFlight: [] },
+      });
     }
     const step = steps.length - 1;
     const taken = messages.findIndex(

@@ -65,19 +65,28 @@ export const labelledLines = (
     .filter(({ lines }) => lines.length > 0);
 
 function remarksData(remarks: readonly Remark[]): readonly RemarkData[] {
-  const all: (RemarkData & { lines: string[] })[] = [];
-  for (const { label, text, aside, quoted, span = quoted, values = [], states: [head, ...rows] = [] } of remarks) {
+  const all: (RemarkData & { lines: string[]; links?: RemarkData["links"] })[] = [];
+  for (const {
+    label,
+    text,
+    link,
+    aside,
+    quoted,
+    span = quoted,
+    values = [],
+    states: [head, ...rows] = [],
+  } of remarks) {
     if (label !== "" || all.length === 0) all.push({ label, lines: [], place: span && lineRange(span) });
-    all
-      .at(-1)!
-      .lines.push(
-        aside ? `${text}   ${aside}` : text,
-        ...(quoted ? spanText(quoted).split("\n", 1) : []),
-        ...values,
-        ...rows.flatMap(([owner, ...cells]) =>
-          cells.map((cell, at) => `${owner} ${head?.[at + 1]}: ${cell.join(" · ")}`),
-        ),
-      );
+    const last = all.at(-1)!;
+    if (link) last.links = [...(last.links ?? []), { ...link, line: text }];
+    last.lines.push(
+      aside ? `${text}   ${aside}` : text,
+      ...(quoted ? spanText(quoted).split("\n", 1) : []),
+      ...values,
+      ...rows.flatMap(([owner, ...cells]) =>
+        cells.map((cell, at) => `${owner} ${head?.[at + 1]}: ${cell.join(" · ")}`),
+      ),
+    );
   }
   return all;
 }

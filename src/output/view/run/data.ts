@@ -94,8 +94,10 @@ export interface RunData {
   readonly place?: LineRange;
   /** Processes grouped by type, in lane order. Empty if the model has no processes. */
   readonly lanes: readonly { readonly kind: string; readonly members: readonly string[] }[];
+  /** The lanes of Byzantine processes. */
+  readonly byzantine?: readonly string[];
   /**
-   * Set for a run of code, whose texts wrap instead of being cut off. With `statements`, the lanes are narrow and precede
+   * Set for a run of code, whose texts get more of the width. With `statements`, the lanes are narrow and precede
    * the texts.
    */
   readonly layout?: "calls" | "statements";
@@ -122,6 +124,8 @@ export interface RunData {
 export interface RemarkData {
   readonly label: string;
   readonly lines: readonly string[];
+  /** The lines that refer to a step, and their first words, which link to it. */
+  readonly links?: readonly { readonly line: string; readonly text: string; readonly step: number }[];
   readonly place?: LineRange;
 }
 
@@ -132,6 +136,8 @@ export interface StepData {
   readonly process: string;
   /** The lane on which it is drawn, if that is not `process`. */
   readonly lane?: string;
+  /** The processes that crash or restart in it, if `process` shares its node with others. */
+  readonly colocated?: readonly string[];
   readonly action: string;
   /** The whole text of the SQL statement or Redis command that `action` abbreviates. */
   readonly statement?: string;

@@ -32,7 +32,8 @@ export function mermaid(run: RunData | undefined, result: Pick<ResultData, "tone
   // A note that spans several lanes does not grow to fit its text.
   const note = (texts: readonly string[], over = allLanes) =>
     `  Note over ${over}: ${lines(texts, over === "p1,p2" ? limits.line / 2 : limits.line)}`;
-  const head = ["sequenceDiagram", ...lanes.map((name) => `  participant ${id(name)} as ${lines([name])}`)];
+  const laneTitle = (name: string) => (run?.byzantine?.includes(name) ? `${name} (Byzantine)` : name);
+  const head = ["sequenceDiagram", ...lanes.map((name) => `  participant ${id(name)} as ${lines([laneTitle(name)])}`)];
   const caveats = result.tone === "bad" ? [] : result.notes.map(({ text }) => note([text]));
   if (!run) return `${[...head, note([`${toneMarks[result.tone]} ${result.verdict}`]), ...caveats].join("\n")}\n`;
 

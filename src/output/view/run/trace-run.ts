@@ -53,6 +53,7 @@ export function liveTrace(trace: Trace, machine: Machine, title: string, details
     title,
     extent: plural(steps.length, "step"),
     lanes: lanesOf(model),
+    ...byzantineLanes(model, trace.initial),
     steps: [{ ...startStep, changes: rows.get(0)?.changes ?? [], state: stateData(trace.initial, machine) }, ...steps],
     loop: trace.loop,
     messages: messagesOn(whole, machine),
@@ -73,6 +74,9 @@ export function liveTrace(trace: Trace, machine: Machine, title: string, details
 
 export const lanesOf = ({ processes }: Model): RunData["lanes"] =>
   processes.map(({ name, members }) => ({ kind: name, members }));
+
+export const byzantineLanes = ({ byzantine }: Model, state: State): Pick<RunData, "byzantine"> =>
+  byzantine ? { byzantine: [...(state.get(byzantine.variable) as ImmutableSet<string>)] } : {};
 
 export function laneMark(
   { action: { kind, repairs } }: Label,

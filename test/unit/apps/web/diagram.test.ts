@@ -43,7 +43,7 @@ describe("the layout", () => {
   it("breaks lines between changes, at 72 characters", () => {
     const [short, long] = ["x".repeat(30), "y".repeat(100)];
     const { rows, columns } = measure(run(abc, [step("a", { changes: [short, short, short, `${long} → 1`] })]), pane);
-    expect(rows[1]?.cells.at(-1)).toEqual([`${short} · ${short}`, short, long, "  → 1"]);
+    expect(rows[1]?.cells.at(-1)).toEqual([`${short} · ${short}`, short, long.slice(0, 72), `  ${long.slice(72)} → 1`]);
     expect(rows.map(({ height }) => height)).toEqual([28, 82]);
     expect(columns.at(-1)?.characters).toBe(72);
   });
@@ -58,6 +58,24 @@ describe("the layout", () => {
 });
 
 describe("a message", () => {
+  it("that is forged comes from a marked lane, and does not hide another", () => {
+    const messages = ["One", "Two"].map(
+      (text): MessageData => ({
+        from: "a",
+        to: "b",
+        name: text,
+        text,
+        origin: "forged",
+        begin: 1,
+        end: 1,
+        fate: "received",
+      }),
+    );
+    const { texts, spans } = drawn(run(abc, ["b"], { messages, byzantine: ["a"] }));
+    expect(texts).toEqual(expect.arrayContaining(["Byzantine", "One", "Two"]));
+    expect(spans("lane byzantine")).toHaveLength(1);
+  });
+
   it("shows its fields, its name or nothing, depending on the available width", () => {
     const data = run(abc, ["a", "b"], { messages: [message("a", "b", 1, 2)] });
     expect([900, 400, 200].map((width) => drawn(data, width).texts)).toEqual([["Ping{round: 1}"], ["Ping"], []]);
@@ -124,6 +142,15 @@ describe("a message", () => {
 });
 
 describe("lanes", () => {
+  it("go down and come up together if their processes share a node", () => {
+    const colocated = ["a", "b"];
+    const steps = [step("b", { kind: "crash", colocated }), step("a", { kind: "restart", colocated })];
+    expect(drawn(run(abc, steps)).spans("lane down")).toEqual([
+      [1, 2],
+      [1, 2],
+    ]);
+  });
+
   it("are dotted while a process is down or paused", () => {
     const steps = (["crash", "restart", "reboot", "pause", "resume"] as const).map((kind) => step("a", { kind }));
     expect(drawn(run(abc, steps)).spans("lane down")).toEqual([

@@ -96,6 +96,12 @@ function operationOf({ client, text, begin, end, order, fails }: OperationData, 
   }));
 }
 
+/** Labels a Byzantine lane at both ends, since a long run opens at its last step. */
+const byzantineLabels = (lane: string, sheet: Sheet): Caption[][] =>
+  [sheet.rows[0]!.y, sheet.bottom - 10].map((y) =>
+    [0, 1, -1].map((side) => caption("by-fault", "Byzantine", [sheet.lanes.get(lane)! - side * 12, y], side, sheet)),
+  );
+
 function sidesOf(run: RunData, sheet: Sheet): Caption[][] {
   const xs = [...sheet.lanes.values()];
   return run.steps.map(({ kind, sides = [] }, step) => {
@@ -114,6 +120,7 @@ export function captionsOf(run: RunData, bundles: readonly (readonly Route[])[],
   );
   const isOwnCopy = ({ message: { from, to, begin, name } }: Route) => from === to && toOthers.has(`${begin} ${name}`);
   const candidateLists = [
+    ...(run.byzantine ?? []).flatMap((name) => byzantineLabels(name, sheet)),
     ...sidesOf(run, sheet),
     ...bundles.flatMap((bundle) => faultsOf(bundle, sheet)),
     ...run.operations.filter(({ kind }) => !kind).map((operation) => operationOf(operation, sheet)),

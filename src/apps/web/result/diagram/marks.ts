@@ -65,10 +65,11 @@ function lane(run: RunData, name: string, x: number, { rows, bottom }: Sheet): S
   const first = run.steps[0]?.state.groups.find(({ owner }) => owner === name);
   let isInactive = first?.values.some((flag) => flag.value === undefined && ["down", "paused"].includes(flag.name));
   let top = headHeight;
-  const until = (y: number) => line(isInactive ? "lane down" : "lane", [x, top], [x, y]);
+  const active = run.byzantine?.includes(name) ? "lane byzantine" : "lane";
+  const until = (y: number) => line(isInactive ? "lane down" : active, [x, top], [x, y]);
   const pieces: Stroke[] = [];
-  for (const [step, { process, kind }] of run.steps.entries()) {
-    if (process !== name || kind === "step") continue;
+  for (const [step, { process, colocated = [process], kind }] of run.steps.entries()) {
+    if (!colocated.includes(name) || kind === "step") continue;
     pieces.push(until(rows[step]!.y));
     top = rows[step]!.y;
     isInactive = kind === "crash" || kind === "pause";

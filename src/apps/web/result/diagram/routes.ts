@@ -5,7 +5,7 @@
 
 import { groupBy } from "../../../../base/support/index.ts";
 import type { MessageData } from "../../../../output/view/run/index.ts";
-import type { Sheet } from "./sheet.ts";
+import { forgeryLines, lineHeight, type Sheet } from "./sheet.ts";
 
 export type Pixel = readonly [x: number, y: number];
 
@@ -86,6 +86,8 @@ export function routesOf(messages: readonly MessageData[], sheet: Sheet): Route[
   }
   const tracks = tracksOf(waits, sheet);
 
+  const lineOf = forgeryLines(messages);
+
   function pointsOf(message: MessageData, bundle: readonly MessageData[]): Pixel[] {
     const { from, to, begin, end, fate, origin } = message;
     const direction = directionOf(message, sheet);
@@ -94,6 +96,9 @@ export function routesOf(messages: readonly MessageData[], sheet: Sheet): Route[
     const tip: Pixel = [x(to) - direction * 6, y(end)];
     if (neverLeaves(message)) return [start, [x(from) + outwards * Math.min(26, sheet.gap * 0.6), y(begin) - 6]];
     const track = tracks.get(sentAs.get(message)!);
+    const drop = lineHeight * (lineOf.get(message) ?? 0);
+    if (track === undefined && drop > 0)
+      return [[start[0], start[1] + drop], [tip[0] - direction * 10, tip[1] + drop], tip];
     if (track === undefined) return [start, tip];
     const rest: Pixel[] = [[track, y(end)], ...(fate === "received" ? [tip] : [])];
     const original = messages[message.original ?? -1];

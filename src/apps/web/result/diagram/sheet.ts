@@ -1,7 +1,8 @@
 /** Lays out the columns, lanes and rows of a run, in pixels. */
 
 import { groupBy } from "../../../../base/support/index.ts";
-import type { RunData, StepData } from "../../../../output/view/run/index.ts";
+import { wrap } from "../../../../output/report/index.ts";
+import type { MessageData, RunData, StepData } from "../../../../output/view/run/index.ts";
 import { maxLength, sum } from "./lists.ts";
 import { type Column, proseColumns, wrappedColumn } from "./prose-columns.ts";
 
@@ -12,6 +13,8 @@ interface LayoutOptions {
   readonly isPhone?: boolean;
   /** The width of each watched column, in characters. */
   readonly watched?: readonly number[];
+  /** For each step, the number of lines of its longest watched value. */
+  readonly watchedLines?: readonly number[];
 }
 
 interface Row {
@@ -69,6 +72,14 @@ export function wrapParts(parts: readonly string[], maxCharacters: number, separ
   return lines;
 }
 
+/** Wraps a line that is too long, and keeps its indentation. */
+export function fitted(line: string, maxCharacters: number): readonly string[] {
+  if (line.length <= maxCharacters) return [line];
+  const text = line.trimStart();
+  const indent = " ".repeat(line.length - text.length);
+  return wrap(text, maxCharacters - indent.length, "  ").map((part) => indent + part);
+}
+
 /** Returns a column, or an empty list if all its cells would be empty. */
 function column(
   run: RunData,
@@ -76,7 +87,7 @@ function column(
   maxCharacters: number,
   lines: (step: StepData, index: number) => string[],
 ): Column[] {
-  const cells = run.steps.map(lines);
+  const cells = run.steps.map((step, index) => lines(step, index).flatMap((line) => fitted(line, maxCharacters)));
   const texts = cells.flat().filter((text) => text && text !== "–");
   return texts.length > 0 ? [{ name, cells, characters: Math.min(maxCharacters, maxLength([name, ...texts])) }] : [];
 }
@@ -85,13 +96,31 @@ function column(
 const actionLines = (action: string, maxCharacters: number): string[] =>
   action.split(/ (?=\S+ = )/).flatMap((part) => wrapParts(part.split(/(?<=,) /), maxCharacters, " "));
 
-/** A change that is too long breaks before its arrow, so that the new value stays readable. */
+/** A change that is too long breaks before its arrow, unless that takes more lines. */
 const changeLines = (changes: readonly string[], maxCharacters: number): string[] =>
-  wrapParts(changes, maxCharacters, " · ").flatMap((line) =>
-    line.length > maxCharacters ? line.replace(" → ", "\n  → ").split("\n") : line,
-  );
+  wrapParts(changes, maxCharacters, " · ").flatMap((line) => {
+    const filled = fitted(line, maxCharacters);
+    const atArrow = line
+      .replace(" → ", "\n  → ")
+      .split("\n")
+      .flatMap((part) => fitted(part, maxCharacters));
+    return atArrow.length <= filled.length ? atArrow : filled;
+  });
 
-function rowsOf(run: RunData, columns: readonly Column[]): Pick<Sheet, "rows" | "forever" | "bottom"> {
+/** Assigns a line of its row to each forged message, so that those to one receiver do not hide each other. */
+export function forgeryLines(messages: readonly MessageData[]): ReadonlyMap<MessageData, number> {
+  const groups = groupBy(
+    messages.filter(({ origin }) => origin === "forged"),
+    ({ begin, to }) => `${begin} ${to}`,
+  );
+  return new Map([...groups.values()].flatMap((group) => group.map((message, line) => [message, line] as const)));
+}
+
+function rowsOf(
+  run: RunData,
+  columns: readonly Column[],
+  watchedLines: readonly number[],
+): Pick<Sheet, "rows" | "forever" | "bottom"> {
   const leaving = groupBy(
     run.messages.filter(({ original }) => original === undefined),
     ({ begin }) => begin,
@@ -101,7 +130,10 @@ function rowsOf(run: RunData, columns: readonly Column[]): Pick<Sheet, "rows" | 
   const rows = run.steps.map((_, step) => {
     const cells = columns.map((column) => column.cells[step]!);
     const arrows = groupBy(leaving.get(step) ?? [], ({ name, end }) => `${name} ${end === step}`).size;
-    const height = 10 + lineHeight * Math.max(1, Math.min(4, arrows), ...cells.map(({ length }) => length));
+    const forged = 1 + Math.max(0, ...forgeryLines(leaving.get(step) ?? []).values());
+    const height =
+      10 +
+      lineHeight * Math.max(forged, Math.min(4, arrows), watchedLines[step] ?? 0, ...cells.map(({ length }) => length));
     const row = { top, height, y: top + 14, cells };
     top += height;
     if (step === run.loop) {
@@ -117,7 +149,7 @@ function rowsOf(run: RunData, columns: readonly Column[]): Pick<Sheet, "rows" | 
  * Computes the layout. The lanes get their minimum width first, then the column of changes gets up to 72 characters,
  * and the lanes get the rest. In a run with statements, the text gets the rest.
  */
-export function measure(run: RunData, { width, ch, isPhone, watched = [] }: LayoutOptions): Sheet {
+export function measure(run: RunData, { width, ch, isPhone, watched = [], watchedLines = [] }: LayoutOptions): Sheet {
   const names = run.lanes.flatMap(({ members }) => members);
   const hasStatements = run.layout === "statements";
   const needs = names.map((name) => Math.max(hasStatements ? 36 : 30, name.length * ch + 10));
@@ -151,7 +183,10 @@ export function measure(run: RunData, { width, ch, isPhone, watched = [] }: Layo
     const minCharacters = Math.min(24, Math.max(12, charactersLeft(sum(needs)) - 26));
     const forAction = Math.max(minCharacters, Math.floor(charactersLeft(wanted) * 0.45));
     columns.push(...column(run, "action", forAction, ({ action }) => actionLines(action, forAction)));
-    const maxCharacters = Math.min(names.length > 0 ? 72 : Infinity, Math.max(24, charactersLeft(wanted)));
+    // Labels of messages give way to a long name of a variable.
+    const longestWord = maxLength(run.steps.flatMap(({ changes }) => changes.flatMap((change) => change.split(" "))));
+    const forWords = Math.min(32, longestWord, charactersLeft(sum(needs)));
+    const maxCharacters = Math.min(names.length > 0 ? 72 : Infinity, Math.max(24, forWords, charactersLeft(wanted)));
     columns.push(...column(run, "what changed", maxCharacters, ({ changes }) => changeLines(changes, maxCharacters)));
   }
 
@@ -175,7 +210,7 @@ export function measure(run: RunData, { width, ch, isPhone, watched = [] }: Layo
     left,
     right: left + all,
     gap: Math.min(all, ...xs.slice(1).map((x, lane) => x - xs[lane]!)),
-    ...rowsOf(run, columns),
+    ...rowsOf(run, columns, watchedLines),
     width: Math.max(hasStatements ? width : 0, Math.ceil(24 + sum(widths) + all + sum(watchedWidths))),
   };
 }
