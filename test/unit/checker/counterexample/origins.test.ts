@@ -64,9 +64,9 @@ ${claim}`;
     ["invariant I: p1.v = 1", "p1.set p1.crash push", "step 2 (crash) wrote p1.v"],
     ["step invariant I: len(log) = len(old(log))", "push a(1) push", "step 3 wrote log; step 1 wrote old(log)"],
     [
-      'action fail { m[2].a := 3; assert p1.v = 0 or m[2].a = 0, "no" }',
-      "p1.set push",
-      "step 3 wrote m[2].a, m[2], m; step 1 wrote p1.v",
+      'action fail { m[2].a := 3; assert log = [] or m[2].a = 0, "no" }',
+      "push p1.set",
+      "step 3 wrote m[2].a, m[2], m; step 1 wrote log",
     ],
     ["action fail when log[2] = 0 { log := [] }", "push a(1)", "step 1 wrote log"],
     ["invariant I: log[2] = 0", "push a(1)", "step 1 wrote log"],
