@@ -30,7 +30,11 @@ export function formatCounterexample(whole: Explanation, options: Counterexample
   }
   if (explanation.blocked.length > 0)
     lines.push(...blockedLines(explanation.blocked, "no action is enabled:", options));
-  lines.push(...remarksOf(explanation, options.path, trace.full).flatMap((remark) => remarkLines(remark, options)));
+  lines.push(
+    ...remarksOf(explanation, options.path, trace.full).flatMap((remark, at, all) =>
+      remark.link ? writeLines(all, at, options) : remarkLines(remark, options),
+    ),
+  );
   lines.push(...againLines(options.again, paint));
   return lines.join("\n");
 }
@@ -116,6 +120,14 @@ function stateLines(state: Snapshot, { width, paint }: CounterexampleOptions, in
   const flight: Line[] =
     state.inFlight.length === 0 ? [] : [[{ pieces: ["in flight"] }, { pieces: state.inFlight, paint: paint.message }]];
   return table([...groups, ...flight], width, " ".repeat(indent));
+}
+
+/** Fills lines with adjacent remarks about the steps that wrote values. All are rendered with the first. */
+function writeLines(all: readonly Remark[], at: number, { width }: CounterexampleOptions): readonly string[] {
+  if (all[at - 1]?.link) return [];
+  const end = all.findIndex(({ link }, index) => index > at && !link);
+  const pieces = all.slice(at, end < 0 ? undefined : end).map(({ text }) => text);
+  return table([[{ pieces }]], width, " ".repeat(9));
 }
 
 function remarkLines(remark: Remark, { width, paint }: CounterexampleOptions): readonly string[] {
