@@ -4,9 +4,31 @@
  * such a property proves nothing.
  */
 
-import type { Model, Formula as Said } from "../../language/ir/index.ts";
-import { valuesInAnyState } from "../interpreter/index.ts";
+import type { Model, Property, Formula as Said } from "../../language/ir/index.ts";
+import { trueInEveryState, valuesInAnyState } from "../interpreter/index.ts";
 import { type Formula, isTriviallyTrue } from "../search/index.ts";
+
+/** The work that every check can afford, in evaluated expressions. */
+const defaultWork = 20_000;
+
+/**
+ * Returns the invariants and step invariants that no well-typed state violates, as far as `maxWork` decides it. A million
+ * units take about half a second. Lemmas and axioms are left out: the former serve a proof for all sizes, and the latter
+ * are judged across configurations by `checkAxioms`.
+ */
+export function invariantsThatCannotFail(model: Model, maxWork: number = defaultWork): readonly Property[] {
+  const invariants = model.properties.filter(
+    ({ kind, isLemma, theory }) =>
+      (kind === "invariant" || kind === "step invariant") && !isLemma && theory === undefined,
+  );
+  if (invariants.length === 0) return [];
+  const trivial = trueInEveryState(
+    model,
+    invariants.map(({ formula }) => formula),
+    maxWork,
+  );
+  return invariants.filter(({ formula }) => trivial.includes(formula));
+}
 
 /**
  * Whether any state would make the named property false. For an axiom, pass its `theory`. Undefined if no such state

@@ -5,12 +5,14 @@
  * read, so variables that the formula ignores cost nothing.
  */
 import { List } from "immutable";
+import { cached } from "../../base/support/index.ts";
 import { allCodeIn, cardinality, type Expr, type Message, type Model, type Variable } from "../../language/ir/index.ts";
 import { evaluatorOf } from "./evaluate.ts";
-import { type Evaluator, holds, Scope } from "./expressions/scope.ts";
+import { itemsOf } from "./expressions/bind.ts";
+import { type Evaluator, evaluate, holds, Scope } from "./expressions/scope.ts";
 import { initialStates } from "./initial.ts";
 import { Choices } from "./states/choices.ts";
-import { attempt } from "./states/failure.ts";
+import { attempt, isEvaluatorLimit, ModelFailure } from "./states/failure.ts";
 import { parcel, type View } from "./states/state.ts";
 import type { Parcel, State } from "./states/steps.ts";
 import { membersOf, Universe } from "./states/universe.ts";
@@ -22,6 +24,14 @@ const maxRandomStates = 300;
 const maxStates = 5_000;
 /** Types with more values than this are not enumerated. */
 const maxValues = 4_096;
+/** The number of random states that `trueInEveryState` tries before it starts to enumerate. */
+const firstRandomStates = 16;
+/** Amounts of work, in evaluated expressions. */
+const workPerTurn = 200;
+const workPerState = 5;
+const workPerRandomChoice = 3;
+const workPerParcel = 20;
+const workOfManyInitialStates = 20_000;
 
 export interface ValuesInAnyState {
   readonly found: ReadonlySet<boolean>;
@@ -40,14 +50,15 @@ export function valuesInAnyState(
 ): ValuesInAnyState {
   const universe = new Universe(model);
   const evaluator = evaluatorOf(universe);
+  const arbitrary = new ArbitraryStates(evaluator);
   const found = new Set<boolean>();
   const sample = (chooser: Chooser, maxTries: number, next: () => boolean): boolean => {
-    const arbitrary = new ArbitraryStates(evaluator, chooser);
     try {
       for (let tried = 0; tried < maxTries; tried++) {
         // Skip states in which the formula cannot be evaluated: it is not meant to apply there.
-        const result = attempt(() => holds(formula, arbitrary.scope()));
+        const result = attempt(() => holds(formula, arbitrary.scope(chooser)));
         if ("value" in result) found.add(result.value);
+        else if (isEvaluatorLimit(result.failure)) return false;
         if (enough(found)) return false;
         if (!next()) return true;
       }
@@ -56,11 +67,76 @@ export function valuesInAnyState(
     }
     return false;
   };
-  sample(randomChooser(universe), maxRandomStates, () => true);
+  sample(randomChooser(evaluator), maxRandomStates, () => true);
   if (enough(found)) return { found, complete: false };
   const choices = new Choices();
-  const complete = sample(exhaustiveChooser(choices, universe), maxStates, () => choices.advance());
+  const complete = sample(exhaustiveChooser(choices, evaluator), maxStates, () => choices.advance());
   return { found, complete };
+}
+
+/**
+ * Returns the formulas that are true in every state, and have an error in none. They share `maxWork`, which is counted
+ * in evaluated expressions. Those that it does not decide are left out.
+ */
+export function trueInEveryState(model: Model, formulas: readonly Expr[], maxWork: number): readonly Expr[] {
+  let spent = 0;
+  let limit = 0;
+  const working = (amount: number): void => {
+    if (spent + amount > limit) throw new TooLargeError();
+    spent += amount;
+  };
+  const evaluator = evaluatorOf(new Universe(model), { evaluated: () => working(1), executed: () => {}, working });
+  const arbitrary = new ArbitraryStates(evaluator);
+  const random = randomChooser(evaluator);
+  const open = new Set(formulas.map((formula) => ({ formula, choices: new Choices(), tried: 0 })));
+  const decided = new Set<Expr>();
+  // The formulas take turns, so that a hard one leaves work for the others.
+  while (open.size > 0)
+    for (const one of open) {
+      const { formula, choices } = one;
+      const exhaustive = exhaustiveChooser(choices, evaluator);
+      const endOfTurn = spent + workPerTurn;
+      limit = spent + (maxWork - spent) / Math.min(open.size, 2);
+      try {
+        while (open.has(one) && spent < endOfTurn) {
+          // Most formulas are false in one of the first random states.
+          const chooser = ++one.tried <= firstRandomStates || one.tried % 8 === 0 ? random : exhaustive;
+          working(workPerState);
+          if (!chosenPartHolds(formula, arbitrary.scope(chooser), chooser)) open.delete(one);
+          else if (chooser === exhaustive && !choices.advance()) {
+            decided.add(formula);
+            open.delete(one);
+          }
+        }
+      } catch (problem) {
+        if (!(problem instanceof TooLargeError || problem instanceof ModelFailure)) throw problem;
+        open.delete(one);
+      }
+    }
+  return formulas.filter((formula) => decided.has(formula));
+}
+
+/**
+ * Evaluates one chosen conjunct or instance of a formula, which holds if all of them do. Their numbers of states then
+ * add up, and do not multiply.
+ */
+function chosenPartHolds(expr: Expr, scope: Scope, chooser: Chooser): boolean {
+  if (expr.kind === "logic" && expr.operator === "and" && expr.operands.length > 0)
+    return chosenPartHolds(expr.operands[chooser.choose(expr.operands.length)]!, scope, chooser);
+  if (expr.kind === "logic" && expr.operator === "implies")
+    return !holds(expr.operands[0]!, scope) || chosenPartHolds(expr.operands[1]!, scope, chooser);
+  if (expr.kind === "apply" && !expr.self) {
+    const values = expr.arguments.map((argument) => evaluate(argument, scope));
+    for (const [at, { id }] of expr.define.parameters.entries()) scope.locals.set(id, values[at]!);
+    return chosenPartHolds(expr.define.body, scope, chooser);
+  }
+  if (expr.kind !== "quantifier" || expr.quantifier !== "forall") return holds(expr, scope);
+  for (const { local, domain } of expr.binders) {
+    const items = itemsOf(domain, scope);
+    if (items.length === 0) return true;
+    scope.locals.set(local.id, items[chooser.choose(items.length)]!);
+  }
+  return chosenPartHolds(expr.body, scope, chooser);
 }
 
 /** Thrown if the formula needs more than can be enumerated. */
@@ -73,19 +149,20 @@ interface Chooser {
   valueOf(variable: Variable): Value;
 }
 
-const exhaustiveChooser = (choices: Choices, universe: Universe): Chooser => ({
+const exhaustiveChooser = (choices: Choices, { universe, observer }: Evaluator): Chooser => ({
   choose: (of) => choices.choose(of),
   among: (list) => choices.among(list),
   valueOf: ({ type, span }) => {
     if (cardinality(type) > maxValues) throw new TooLargeError();
-    return choices.among(() => universe.domain(type, span).items)!;
+    return choices.among(() => universe.domain(type, span, observer?.working).items)!;
   },
 });
 
 /** Chooses pseudo-randomly with a fixed seed, so that results are reproducible. */
-function randomChooser({ order }: Universe): Chooser {
+function randomChooser({ universe: { order }, observer }: Evaluator): Chooser {
   let seed = 1;
   const choose = (of: number) => {
+    observer?.working?.(workPerRandomChoice);
     seed = (Math.imul(seed, 1_664_525) + 1_013_904_223) >>> 0;
     return Math.floor((seed / 2 ** 32) * of);
   };
@@ -98,22 +175,17 @@ function randomChooser({ order }: Universe): Chooser {
 
 class ArbitraryStates {
   readonly #evaluator: Evaluator;
-  readonly #universe: Universe;
-  readonly #chooser: Chooser;
   /** Indexed by slot. */
   readonly #variables: readonly Variable[];
   readonly #changed: ReadonlySet<Variable>;
-  readonly #possible = new Map<number, readonly Parcel[]>();
+  readonly #possible = new Map<Message, readonly Parcel[]>();
   #initial: readonly State[] | undefined;
   /** The initial state that unassigned variables are read from, chosen on first use. */
   #start: State | undefined;
 
-  constructor(evaluator: Evaluator, chooser: Chooser) {
-    const { universe } = evaluator;
-    const { model } = universe;
+  constructor(evaluator: Evaluator) {
+    const { model } = evaluator.universe;
     this.#evaluator = evaluator;
-    this.#universe = universe;
-    this.#chooser = chooser;
     this.#variables = model.variables.flatMap((variable) =>
       variable.process ? variable.process.members.map(() => variable) : [variable],
     );
@@ -121,28 +193,29 @@ class ArbitraryStates {
   }
 
   /** Returns a scope for a step between two arbitrary states. */
-  scope(): Scope {
+  scope(chooser: Chooser): Scope {
     this.#start = undefined;
-    return new Scope(this.#evaluator, this.#view(), { before: this.#view() });
+    return new Scope(this.#evaluator, this.#view(chooser), { before: this.#view(chooser) });
   }
 
-  #view(): View {
+  #view(chooser: Chooser): View {
     const slots = new Map<number, Value>();
     const inFlight = new Map<string, boolean>();
     return {
       slots: lazyArray((slot) => {
-        const value = slots.get(slot) ?? this.#valueOf(slot);
+        const value = slots.get(slot) ?? this.#valueOf(slot, chooser);
         slots.set(slot, value);
         return value;
       }),
       networks: lazyArray(() => {
         throw new TooLargeError();
       }),
-      parcelsOf: ({ network }) =>
+      parcelsOf: (message) =>
         onlySome((matches) =>
-          this.#parcels(network).some((item) => {
+          cached(this.#possible, message, () => parcelsOf(message, this.#evaluator)).some((item) => {
+            this.#evaluator.observer?.working?.(1);
             if (!matches(item)) return false;
-            const isPresent = inFlight.get(item.text) ?? this.#chooser.choose(2) === 1;
+            const isPresent = inFlight.get(item.text) ?? chooser.choose(2) === 1;
             inFlight.set(item.text, isPresent);
             return isPresent;
           }),
@@ -150,32 +223,26 @@ class ArbitraryStates {
     };
   }
 
-  #valueOf(slot: number): Value {
+  #valueOf(slot: number, chooser: Chooser): Value {
     const variable = this.#variables[slot]!;
-    if (this.#changed.has(variable)) return this.#chooser.valueOf(variable);
-    this.#initial ??= initialStates(this.#evaluator).states;
-    this.#start ??= this.#chooser.among(() => this.#initial!);
+    if (this.#changed.has(variable)) return chooser.valueOf(variable);
+    this.#initial ??= initialStates(this.#evaluator, () =>
+      this.#evaluator.observer?.working?.(workOfManyInitialStates),
+    ).states;
+    this.#start ??= chooser.among(() => this.#initial!);
     if (!this.#start) throw new TooLargeError();
     return this.#start.get(variable, variable.process?.members[slot - this.#variables.indexOf(variable)]);
   }
-
-  /** Returns every message that a network could carry. */
-  #parcels(network: number): readonly Parcel[] {
-    let parcels = this.#possible.get(network);
-    if (!parcels) {
-      const messages = this.#universe.model.messages.filter((message) => message.network === network);
-      parcels = messages.flatMap((message) => parcelsOf(message, this.#universe));
-      this.#possible.set(network, parcels);
-    }
-    return parcels;
-  }
 }
 
-function parcelsOf(message: Message, universe: Universe): readonly Parcel[] {
+/** Returns every message of this type that a network could carry. */
+function parcelsOf(message: Message, { universe, observer }: Evaluator): readonly Parcel[] {
   const senders = membersOf(message.from);
   const receivers = membersOf(message.to);
   const contents = message.fields.reduce((count, { type }) => count * cardinality(type), 1);
-  if (senders.length * receivers.length * contents > maxValues) throw new TooLargeError();
+  const count = senders.length * receivers.length * contents;
+  if (count > maxValues) throw new TooLargeError();
+  observer?.working?.(count * workPerParcel);
   const fields = combinations(message.fields.map(({ type }) => enumerate(type, universe.order)));
   return senders.flatMap((from) =>
     receivers.flatMap((to) => fields.map((values) => parcel(universe, message, from, to, List(values)))),

@@ -3,7 +3,7 @@
 /** The immutable collections that values are built from. */
 export { is, isCollection, List, Map as ImmutableMap, Set as ImmutableSet } from "immutable";
 export { requirementsOf } from "./actions/instances.ts";
-export { valuesInAnyState } from "./any-state.ts";
+export { trueInEveryState, valuesInAnyState } from "./any-state.ts";
 export { ChoiceSolver, type Solution } from "./choice-solver.ts";
 export { createMachine } from "./create-machine.ts";
 export { readsPast } from "./expressions/memoize.ts";

@@ -1,6 +1,6 @@
 /** Tests the detection of trivially true properties, which evaluates them in both reachable and unreachable states. */
 import { describe, expect, it } from "vitest";
-import { couldFail } from "../../../../../src/checker/counterexample/index.ts";
+import { couldFail, invariantsThatCannotFail } from "../../../../../src/checker/counterexample/index.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 
 const model = (property: string) =>
@@ -49,4 +49,32 @@ describe("a property that is false in some state could fail", () => {
 
 it("the answer is unknown if there are too many states to enumerate", () => {
   expect(could("invariant P: ∀ n ∈ Node: len(n.log) ≤ 6")).toBeUndefined();
+});
+
+describe("the invariants that cannot fail", () => {
+  const named = (text: string, work?: number) => invariantsThatCannotFail(model(text), work).map(({ name }) => name);
+  const union = "invariant P: n1.seen ⊆ n1.seen ∪ n2.seen";
+
+  it.each([
+    union,
+    "invariant P: ∀ a, b, c ∈ Node: a ≠ b ∧ b ≠ c ∧ a ≠ c → a.log = c.log",
+    "define fits(n: Node) = len(n.seen) ≤ 3 ∧ n.seen ⊆ all  invariant P: ∀ n ∈ Node: fits(n)",
+    "step invariant P: ∀ n ∈ Node: len(n.seen) ≤ old(len(n.seen)) + 3",
+  ])("include %s", (text) => expect(named(text)).toEqual(["P"]));
+
+  it.each([
+    ["one that a single state violates", "invariant P: ∀ n ∈ Node: True ∧ (n = n2 ∧ n.seen = all → n1.seen ≠ {l2})"],
+    ["one with too many states", "invariant P: n1.log ≠ [9, 8, 7, 6, 5, 4]"],
+    ["one that can have an error", "invariant P: 6 div (3 - len(n1.seen)) > 0"],
+    ["one that runs actions", "invariant P: enabled(Node.write)"],
+    ["a lemma", "lemma P: n1.seen ⊆ Link"],
+    ["a claim", "reachable P: n1.seen ⊆ Link"],
+  ])("exclude %s", (_kind, text) => expect(named(text)).toEqual([]));
+
+  it("are named only if the work is enough to decide", () => expect(named(union, 300)).toEqual([]));
+
+  it("are found behind one that takes too much work", () => {
+    const hard = "invariant Hard: ¬∃ i, j ∈ 1..1000: i + j + len(n1.seen) = 0";
+    expect(named(`${hard}\n${union}`)).toEqual(["P"]);
+  });
 });
