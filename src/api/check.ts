@@ -152,6 +152,8 @@ export interface CheckResult extends WithAcceptedWarnings {
   readonly otherConfigurations?: readonly string[];
   /** The names of the model's proofs, which only `prove` runs. Absent if there are none. */
   readonly proofsNotRun?: readonly string[];
+  /** The invariants that no state can violate at this size, so that the pass does not test them. Absent if none is known. */
+  readonly cannotFail?: readonly string[];
   /** The wholes that `isQuorum(S)` has inferred for computed sets of integers. Absent if there are none. */
   readonly inferredQuorums?: readonly InferredQuorum[];
   readonly states: number;
@@ -314,6 +316,7 @@ function resultData(result: JobResult, checks: readonly Checked[], options: Chec
     within: compactBoundsText(model, statistics),
     ...(statistics.cutBy?.length ? { cutBy: statistics.cutBy } : {}),
     ...(job.proofsNotRun && { proofsNotRun: job.proofsNotRun }),
+    ...(result.cannotFail && { cannotFail: result.cannotFail }),
     ...quorumFields(model),
     ...(job.otherConfigurations.length > 0 && { otherConfigurations: job.otherConfigurations.map(({ name }) => name) }),
     states,

@@ -114,6 +114,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
             : statistics.cutBy.map(({ bound, steps }) => ({ bound, steps })),
         otherConfigurations: finding || others.length === 0 ? undefined : others,
         proofsNotRun: job.proofsNotRun,
+        cannotFail: event.result.cannotFail,
         ...quorumFields(job.model),
         asExpected: expectation?.met,
         states: statistics.states,

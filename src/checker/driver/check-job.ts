@@ -6,7 +6,13 @@
 import type { Diagnostic } from "../../base/source/index.ts";
 import { Cancelled } from "../../base/support/index.ts";
 import { defaultSampleAbove, markAccepted } from "../../language/ir/index.ts";
-import { type Finding, mayHaveShorterTraces, runScenario, verdictKind } from "../counterexample/index.ts";
+import {
+  type Finding,
+  invariantsThatCannotFail,
+  mayHaveShorterTraces,
+  runScenario,
+  verdictKind,
+} from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
@@ -155,6 +161,8 @@ async function runOnce(job: Job, request: JobRequest, watch: CheckerSupervisor):
       : [];
   const warned = await runWithinLimit("warnings", () => warningsAfterSearch(job, machine, verdict, request, watch));
   const warnings = [...(warned ?? job).warnings, ...(runs ?? []).flatMap((run) => run.warnings ?? [])];
+  const cannotFail =
+    verdictKind(verdict) === "holds" ? invariantsThatCannotFail(job.model).map(({ name }) => name) : [];
   const unsought = request.compares && job.isNarrowedByUser ? unsoughtOutcomes(outcomes, verdict, asked.deadlock) : [];
   const others = requestedBesideExpected(job);
   const comparable =
@@ -179,6 +187,7 @@ async function runOnce(job: Job, request: JobRequest, watch: CheckerSupervisor):
     coverage: measured,
     warnings: markAccepted(warnings, job.program().ignoreComments),
     usedParts: warned?.usedParts,
+    ...(cannotFail.length > 0 && { cannotFail }),
     unfinished,
     expectation:
       request.compares && comparable.length > 0 ? checkExpectationBeside(others, comparable, verdict) : undefined,

@@ -6,7 +6,15 @@
  */
 import { List } from "immutable";
 import { cached } from "../../base/support/index.ts";
-import { allCodeIn, cardinality, type Expr, type Message, type Model, type Variable } from "../../language/ir/index.ts";
+import {
+  allCodeIn,
+  cardinality,
+  type Expr,
+  type Message,
+  type Model,
+  readsState,
+  type Variable,
+} from "../../language/ir/index.ts";
 import { evaluatorOf } from "./evaluate.ts";
 import { itemsOf } from "./expressions/bind.ts";
 import { type Evaluator, evaluate, holds, Scope } from "./expressions/scope.ts";
@@ -86,7 +94,7 @@ export function trueInEveryState(model: Model, formulas: readonly Expr[], maxWor
     spent += amount;
   };
   const evaluator = evaluatorOf(new Universe(model), { evaluated: () => working(1), executed: () => {}, working });
-  const arbitrary = new ArbitraryStates(evaluator);
+  const arbitrary = new ArbitraryStates(evaluator, chosenIn(model));
   const random = randomChooser(evaluator);
   const open = new Set(formulas.map((formula) => ({ formula, choices: new Choices(), tried: 0 })));
   const decided = new Set<Expr>();
@@ -183,13 +191,14 @@ class ArbitraryStates {
   /** The initial state that unassigned variables are read from, chosen on first use. */
   #start: State | undefined;
 
-  constructor(evaluator: Evaluator) {
+  /** The `free` variables take any value, even if no action assigns them. */
+  constructor(evaluator: Evaluator, free: readonly Variable[] = []) {
     const { model } = evaluator.universe;
     this.#evaluator = evaluator;
     this.#variables = model.variables.flatMap((variable) =>
       variable.process ? variable.process.members.map(() => variable) : [variable],
     );
-    this.#changed = changedIn(model);
+    this.#changed = new Set([...changedIn(model), ...free]);
   }
 
   /** Returns a scope for a step between two arbitrary states. */
@@ -269,6 +278,10 @@ function onlySome<T>(some: (matches: (item: T) => boolean) => boolean): readonly
     },
   });
 }
+
+/** The variables whose initial values may depend on a choice. An invariant about them tests the initial states. */
+const chosenIn = ({ variables }: Model): readonly Variable[] =>
+  variables.filter(({ initial }) => initial.mode !== "value" || readsState(initial.value));
 
 /** The variables that some action assigns. */
 function changedIn({ actions }: Model): ReadonlySet<Variable> {

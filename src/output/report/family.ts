@@ -19,6 +19,7 @@ import {
   partialOrderNotes,
   proofNotes,
   selectedPropertiesNotes,
+  untestedNotes,
 } from "./notes.ts";
 import { count, duration, plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
@@ -69,6 +70,8 @@ export class FamilySummary {
   #first: JobResult | undefined;
   /** The bounds common to all members. */
   #bounds: readonly string[] = [];
+  /** The invariants that cannot fail in any member so far. */
+  #cannotFail: readonly string[] = [];
 
   constructor(family: Family) {
     this.#family = family;
@@ -91,6 +94,7 @@ export class FamilySummary {
       this.#cutBy.add(parameters.join(" and ") || bound);
     const held = kind === "holds" ? heldProperties(result).properties : [];
     this.#held = this.#first ? this.#held.filter((name) => held.includes(name)) : held;
+    this.#cannotFail = (result.cannotFail ?? []).filter((name) => !this.#first || this.#cannotFail.includes(name));
     this.#total.audited += verdict.audit?.states ?? 0;
     if (verdict.isRetraced) this.#total.retraced += 1;
     for (const note of [...fallbackNotes(result), ...auditNotes(verdict), ...partialOrderNotes(verdict)])
@@ -211,10 +215,11 @@ export class FamilySummary {
 
   get #searchNotes(): readonly Footnote[] {
     const started = `${plural(this.#withoutCheckpoint, "member")} had no checkpoint to resume, and started from the beginning`;
-    return [...this.#notes, ...(this.#withoutCheckpoint > 0 ? [started] : [])].map((text) => ({
-      text,
-      style: "warning",
-    }));
+    const texts = [...this.#notes, ...(this.#withoutCheckpoint > 0 ? [started] : [])];
+    return [
+      ...texts.map((text): Footnote => ({ text, style: "warning" })),
+      ...untestedNotes(this.#left === 0 ? this.#cannotFail : []),
+    ];
   }
 
   #headline(): string {

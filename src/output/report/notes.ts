@@ -60,6 +60,7 @@ export function footnotesOf(result: JobResult, options: NoteOptions, isUnderPass
           "cut by",
           verdict.statistics.cutBy?.map(({ bound }) => bound),
         )),
+    ...untestedNotes(result.cannotFail),
     ...livelockNotes(job.model, verdict),
     ...(job.duplicates === "bounded" && verdictKind(verdict) === "holds"
       ? [
@@ -119,6 +120,10 @@ export function selectedPropertiesNotes(job: Job): readonly Footnote[] {
     faint(notCheckedText(job.wanted.includes("deadlock") ? others : `deadlock, and ${others}`, selectionReason(job))),
   ];
 }
+
+/** Names the invariants that hold whatever the actions do. */
+export const untestedNotes = (names: readonly string[] = []): readonly Footnote[] =>
+  names.length === 0 ? [] : [warning(`untested: ${names.join(", ")} cannot be false at this size`)];
 
 /** Keeps a search of a model that has a `proof` from being mistaken for that proof. */
 export function proofNotes({ proofsNotRun }: Job): readonly Footnote[] {

@@ -63,6 +63,7 @@ export function jsonOfResult(result: JobResult, request: CheckRequest, command: 
     member: job.member,
     otherConfigurations: job.otherConfigurations.map(({ name }) => name),
     proofsNotRun: job.proofsNotRun,
+    cannotFail: result.cannotFail,
     trace: traces[0],
     again: traces.slice(1),
     witnesses: documents(witnessesOf(result)),

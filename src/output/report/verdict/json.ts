@@ -55,6 +55,7 @@ interface JsonExtras {
   readonly member?: readonly string[];
   /** The names of the configurations that the command did not check. */
   readonly otherConfigurations?: readonly string[];
+  readonly cannotFail?: readonly string[] | undefined;
   readonly proofsNotRun?: readonly string[] | undefined;
   readonly trace?: ItfDocument;
   readonly again?: readonly ItfDocument[];
@@ -134,6 +135,7 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     ...legacyResultFields,
     ...(extras.otherConfigurations?.length ? { otherConfigurations: extras.otherConfigurations } : {}),
     ...(extras.proofsNotRun && { proofsNotRun: extras.proofsNotRun }),
+    ...(extras.cannotFail && { cannotFail: extras.cannotFail }),
     ...quorumFields(model),
     ...(model.exceptions.length === 0
       ? {}

@@ -67,6 +67,7 @@ describe("the invariants that cannot fail", () => {
     ["one with too many states", "invariant P: n1.log ≠ [9, 8, 7, 6, 5, 4]"],
     ["one that can have an error", "invariant P: 6 div (3 - len(n1.seen)) > 0"],
     ["one that runs actions", "invariant P: enabled(Node.write)"],
+    ["one about the initial states", "state k: 0..3 in {1, 2}  invariant P: k * k < 5"],
     ["a lemma", "lemma P: n1.seen ⊆ Link"],
     ["a claim", "reachable P: n1.seen ⊆ Link"],
   ])("exclude %s", (_kind, text) => expect(named(text)).toEqual([]));
