@@ -39,7 +39,7 @@ export function recordMarks(machine: Machine, evaluated: () => void = () => {}):
     }
   };
   const markImplications = (property: number, state: State, old: State | undefined): void => {
-    for (const { mark, formulas, property: own } of marks.implications) {
+    for (const { mark, formulas, property: own } of marks.conditions) {
       if (own !== property || seen[mark] === 1) continue;
       const isSeen = formulas.some((formula) => {
         const result = machine.evaluate(formula, state, old);

@@ -4,7 +4,7 @@
  * such a property proves nothing.
  */
 
-import type { Model, Property, Formula as Said } from "../../language/ir/index.ts";
+import { type Expr, isOwnInvariant, type Model, type Property, type Formula as Said } from "../../language/ir/index.ts";
 import { trueInEveryState, valuesInAnyState } from "../interpreter/index.ts";
 import { type Formula, isTriviallyTrue } from "../search/index.ts";
 
@@ -13,14 +13,10 @@ const defaultWork = 20_000;
 
 /**
  * Returns the invariants and step invariants that no well-typed state violates, as far as `maxWork` decides it. A million
- * units take about half a second. Lemmas and axioms are left out: the former serve a proof for all sizes, and the latter
- * are judged across configurations by `checkAxioms`.
+ * units take about half a second. Lemmas and axioms are left out.
  */
 export function invariantsThatCannotFail(model: Model, maxWork: number = defaultWork): readonly Property[] {
-  const invariants = model.properties.filter(
-    ({ kind, isLemma, theory }) =>
-      (kind === "invariant" || kind === "step invariant") && !isLemma && theory === undefined,
-  );
+  const invariants = model.properties.filter(isOwnInvariant);
   if (invariants.length === 0) return [];
   const trivial = trueInEveryState(
     model,
@@ -28,6 +24,17 @@ export function invariantsThatCannotFail(model: Model, maxWork: number = default
     maxWork,
   );
   return invariants.filter(({ formula }) => trivial.includes(formula));
+}
+
+/** Whether an invariant is known to be another way to write `condition => False`, for a condition that some state has. */
+export function isDenialOf(model: Model, invariant: Expr, condition: Expr): boolean {
+  const { type, span } = invariant;
+  const not = (operand: Expr): Expr => ({ kind: "not", operand, type, span });
+  const isValid = (formula: Expr) => trueInEveryState(model, [formula], defaultWork).length > 0;
+  return (
+    isValid({ kind: "logic", operator: "implies", operands: [condition, not(invariant)], type, span }) &&
+    !isValid(not(condition))
+  );
 }
 
 /**

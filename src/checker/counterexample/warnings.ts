@@ -15,9 +15,11 @@ import {
   type TemporalProperty,
 } from "../../language/ir/index.ts";
 import type { Machine, State } from "../interpreter/index.ts";
+import { dependsOnDisabledCode } from "./disabled-code.ts";
 import { mildFaultWarnings } from "./fault-warnings.ts";
 import { impossibleActions } from "./impossible-actions.ts";
 import { explainStuckRun } from "./stuck-run.ts";
+import { isDenialOf } from "./trivial.ts";
 import type { Verdict } from "./verdict.ts";
 
 /** A part of a model that a search should exercise. It has no `warning` if the model leaves it unused on purpose. */
@@ -30,7 +32,7 @@ interface Part {
 export interface Vacuity {
   /** In source order. None of them is necessarily a bug. */
   readonly warnings: readonly Diagnostic[];
-  /** The messages, actions, faults, choices and premises that were exercised. Absent unless the search was complete. */
+  /** The messages, actions, faults, choices, premises and invariants that were exercised, after a complete search. */
   readonly usedParts?: readonly Span[] | undefined;
 }
 
@@ -38,12 +40,14 @@ export function vacuityOf(machine: Machine, verdict: Verdict): Vacuity {
   if (!verdict.marks || verdict.findings.length > 0) return { warnings: [] };
   const { model } = machine;
   const seen = new SeenMarks(machine, verdict.marks);
+  const premises = premiseParts(model, verdict, seen);
   const parts = [
     ...messageParts(model, seen),
     ...actionParts(model, seen),
     ...faultParts(model, seen),
     ...choiceParts(model, seen),
-    ...premiseParts(model, verdict, seen),
+    ...premises,
+    ...conclusionParts(model, verdict, seen, premises),
   ];
   const prefix = verdict.statistics.cut > 0 ? "within the bounds, " : "";
   const all = [
@@ -95,6 +99,11 @@ class SeenMarks {
 
   mark(number: number | undefined): boolean {
     return number !== undefined && this.#marks[number] === 1;
+  }
+
+  /** Whether the search has looked for a mark in vain. One that resumes an old checkpoint does not have all marks. */
+  missed(number: number): boolean {
+    return this.#marks[number] === 0;
   }
 
   action(action: Action): boolean {
@@ -203,6 +212,32 @@ function premiseParts(model: Model, { properties }: Verdict, seen: SeenMarks): r
     }
   }
   return [...parts.values()];
+}
+
+/** The invariants that hold, as wholes. One that has a warning about a premise gets no second warning. */
+function conclusionParts(
+  model: Model,
+  { properties }: Verdict,
+  seen: SeenMarks,
+  premises: readonly Part[],
+): readonly Part[] {
+  const { implications, conclusions } = coverageMarksOf(model);
+  const reported = new Set(premises.flatMap(({ span, isUsed, warning }) => (warning && !isUsed ? spanKey(span) : [])));
+  return conclusions.flatMap(({ property, mark, formula, fixed }): readonly Part[] => {
+    const { name, span, formula: invariant } = model.properties[property]!;
+    if (!properties.some((one) => one.name === name && one.verdict === "holds")) return [];
+    if (!seen.missed(mark)) return [{ span, isUsed: seen.mark(mark) }];
+    const isExplained =
+      implications.some((one) => one.property === property && reported.has(spanKey(one.span))) ||
+      fixed.some((condition) => seen.rulesOut(condition)) ||
+      dependsOnDisabledCode(model, formula, seen) ||
+      isDenialOf(model, invariant, formula);
+    if (isExplained) return [];
+    const message = `${name} never needs its conclusion, so it holds vacuously`;
+    const hint =
+      "look for a premise that is never true, a `forall` over an empty collection, or `=>` in place of `and` under `exists`; if it needs a larger size, guard it: `N > 1 => (…)`";
+    return [{ span, isUsed: false, warning: { rule: "empty-implication", message, hint } }];
+  });
 }
 
 type Text = Pick<Diagnostic, "message" | "hint">;

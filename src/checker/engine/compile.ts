@@ -3,7 +3,13 @@
  * The interpreter defines their semantics. This file only determines which functions exist.
  */
 
-import { type Action, coverageMarksOf, cuttingBoundsOf, type Expr } from "../../language/ir/index.ts";
+import {
+  type Action,
+  coverageMarksOf,
+  cuttingBoundsOf,
+  type Expr,
+  withoutConclusionMarks,
+} from "../../language/ir/index.ts";
 import { setMark } from "./actions/coverage-marks.ts";
 import { countCause, recordFalseConjunct } from "./actions/cut-counters.ts";
 import { callActions } from "./actions/dispatch.ts";
@@ -122,7 +128,9 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
 
 function makeUnit(layout: Layout, module: ModuleBuilder, runtime: Runtime, options: CompileOptions): Compilation {
   const area = new Area();
-  const marks = options.marks ? coverageMarksOf(layout.model) : undefined;
+  const { features = featuresOf() } = options;
+  const allMarks = options.marks ? coverageMarksOf(layout.model) : undefined;
+  const marks = allMarks && !features.conclusionMarks ? withoutConclusionMarks(allMarks) : allMarks;
   const cutting = options.countsCuts ? cuttingBoundsOf(layout.model) : undefined;
   return {
     model: layout.model,
@@ -133,7 +141,7 @@ function makeUnit(layout: Layout, module: ModuleBuilder, runtime: Runtime, optio
     area,
     marks: marks && { marks, offset: area.take(marks.count) },
     deadData: options.deadData,
-    features: options.features ?? featuresOf(),
+    features,
     sites: new Sites(),
     maxMemoEntries: options.maxMemoEntries,
     evaluate: evaluateForm,

@@ -91,7 +91,7 @@ export function compileProperties(
 }
 
 const implicationsOf = ({ marks }: Compilation, properties: readonly Numbered[]) =>
-  (marks?.marks.implications ?? []).filter(({ property }) => properties.some(([position]) => position === property));
+  (marks?.marks.conditions ?? []).filter(({ property }) => properties.some(([position]) => position === property));
 
 /**
  * Generates a function of a state's cells that checks an invariant or a `reachable` property. For a step invariant, it

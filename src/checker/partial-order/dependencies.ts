@@ -173,7 +173,7 @@ function goalsOf(analysis: Analysis): readonly Goal[] {
     return partsOfFormula(analysis, formula, true).map((part) => ({ ...part, claim }));
   });
   const ofAntecedents = coverageMarksOf(model)
-    .implications.filter(({ property }) => model.properties[property]!.kind === "invariant")
+    .conditions.filter(({ property }) => model.properties[property]!.kind === "invariant")
     .flatMap(({ formulas, mark }) =>
       formulas.flatMap((formula) => partsOfFormula(analysis, formula, true)).map((part) => ({ ...part, mark })),
     );

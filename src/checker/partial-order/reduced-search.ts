@@ -177,7 +177,7 @@ class ReducedSearch {
     for (const [position, { kind, formula }] of this.#searchable.properties.entries()) {
       if (kind === "step invariant") {
         const stutters = (part: Expr) => isTrue(this.#machine.evaluate(part, state, state));
-        for (const { property, formulas, mark } of coverageMarksOf(this.#machine.model).implications)
+        for (const { property, formulas, mark } of coverageMarksOf(this.#machine.model).conditions)
           if (property === position && !this.#marks[mark] && formulas.some(stutters)) this.#possibleMarks.add(mark);
         if (!stutters(formula)) throw new GaveUp("a step invariant rejects a step that changes nothing that it reads");
       } else if (kind === "reachable" && canFail(formula) && "failure" in this.#machine.evaluate(formula, state))

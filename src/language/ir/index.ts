@@ -16,7 +16,14 @@
  */
 
 export { type Bound, BoundNames, unknownBound } from "./analysis/bound-names.ts";
-export { type CoverageMarks, coverageMarksOf, type ImplicationMark, type PickStmt } from "./analysis/coverage-marks.ts";
+export {
+  type ConditionMark,
+  type CoverageMarks,
+  coverageMarksOf,
+  isOwnInvariant,
+  type PickStmt,
+  withoutConclusionMarks,
+} from "./analysis/coverage-marks.ts";
 export { type CuttingBounds, cuttingBoundsOf } from "./analysis/cutting-bounds.ts";
 export { accessesOf } from "./analysis/dead-data/accesses.ts";
 export type { DeadSet } from "./analysis/dead-data/control-graph.ts";

@@ -66,7 +66,7 @@ import { warnOfUnmappedParameters } from "./properties/refinement.ts";
 import { lowerRun } from "./properties/scenarios.ts";
 import { TemporalTranslator } from "./properties/temporal.ts";
 import { checkTemporalScopes } from "./properties/temporal-scope.ts";
-import { warnOfUndeclaredFaults } from "./properties/undeclared-faults.ts";
+import { declaredFaults, warnOfUndeclaredFaults } from "./properties/undeclared-faults.ts";
 import { lowerQuery } from "./query.ts";
 
 interface Options {
@@ -241,6 +241,9 @@ function lowerUnit(
     byzantine: forgers,
     attacker: attackerOf(context, declared.names),
     faults: environment.faults,
+    hasDisabledFault: declaredFaults(whole, declared.names).some(
+      (fault) => !environment.faults.some(({ kind }) => kind === fault),
+    ),
     properties: claims.properties,
     behaviours: claims.temporal.behaviours(claims.fairness, actions, constraints, hasForger, forgers),
     terminal: conditions("terminal"),

@@ -80,7 +80,7 @@ class Verifier {
     }
     for (const action of model.actions) this.#action(action);
     for (const property of model.properties) this.#property(property);
-    for (const { formulas } of coverageMarksOf(model).implications) this.#predicates(formulas, "previous state");
+    for (const { formulas } of coverageMarksOf(model).conditions) this.#predicates(formulas, "previous state");
     this.#predicates([...model.terminal, ...model.constraints, ...model.initially, ...atoms]);
     for (const { where } of [...events.flat(), ...fairness.flatMap(({ patterns }) => patterns)])
       for (const { local, value } of where) {

@@ -3,7 +3,7 @@
  * never cleared. The antecedent of an implication is treated like a `reachable` property: it is evaluated in every
  * state until it has been true once.
  */
-import type { CoverageMarks, ImplicationMark } from "../../../language/ir/index.ts";
+import type { ConditionMark, CoverageMarks } from "../../../language/ir/index.ts";
 import { holds } from "../code/evaluate.ts";
 import type { Compilation, Routine, Scope } from "../code/routine.ts";
 import { type Code, call, global, i32 } from "../wasm/instructions.ts";
@@ -22,7 +22,7 @@ export function setMark({ marks, runtime }: Compilation, mark: (marks: CoverageM
  */
 export function checkImplications(
   unit: Compilation,
-  implications: readonly ImplicationMark[],
+  implications: readonly ConditionMark[],
   makeRoutine: () => { readonly routine: Routine; readonly scope: Scope },
   passed: readonly Code[],
 ): Code {

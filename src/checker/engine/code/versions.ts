@@ -1,10 +1,11 @@
 /**
  * The versions of the engine. A checkpoint is valid only for the code that wrote it, so it records a version, which
- * selects the features of the resumed search. Release 0.4.0 has version 3, and earlier releases have version 1.
+ * selects the features of the resumed search. Release 0.5.0 has version 4, 0.4.0 has version 3, and earlier releases
+ * have version 1.
  */
 
 /** The version of a new search. Raise it for the first feature after a release. */
-export const engineVersion = 4;
+export const engineVersion = 5;
 
 /** The features of a search that the given version started. */
 export const featuresOf = (version: number = engineVersion) => ({
@@ -20,6 +21,8 @@ export const featuresOf = (version: number = engineVersion) => ({
   foldProofs: version >= 4,
   /** Symmetry reduction can use `piece-sums.ts`. */
   pieceSums: version >= 4,
+  /** Coverage marks show whether an invariant needs its conclusions. */
+  conclusionMarks: version >= 5,
   /** `enabled` fails if its action does. This is a correction, so every search has it. */
   failingEnabled: true,
   /** A send may replace an envelope in the slack of unlimited duplication. This is a correction too. */

@@ -118,13 +118,16 @@ const definedCandidates = new WeakMap<Define, Map<Use, readonly DefinedCandidate
 /** Counts down, because the ids of a lowering count up. */
 let nextId = Number.MAX_SAFE_INTEGER;
 
+/** Returns a new definition with the same parameters. */
+export const withBody = (define: Define, body: Expr): Define => ({ ...define, id: nextId--, body });
+
 /** All calls share the new definitions, so that equal atoms and symmetric ones are recognized. */
 function collectInDefine(define: Define, use: Use): readonly DefinedCandidate[] {
   const known = cached(definedCandidates, define, () => new Map<Use, readonly DefinedCandidate[]>());
   return cached(known, use, () =>
     collect(define.body, use).map((item) => ({
       ...item,
-      define: { ...define, id: nextId--, body: item.formula },
+      define: withBody(define, item.formula),
     })),
   );
 }
@@ -179,5 +182,5 @@ const both = (left: Expr, right: Expr): Expr => ({
   span: left.span,
 });
 
-const negation = (operand: Expr): Expr => ({ kind: "not", operand, type: bool, span: operand.span });
-const falsehood = (span: Span): Expr => ({ kind: "literal", value: false, type: bool, span });
+export const negation = (operand: Expr): Expr => ({ kind: "not", operand, type: bool, span: operand.span });
+export const falsehood = (span: Span): Expr => ({ kind: "literal", value: false, type: bool, span });

@@ -1,26 +1,31 @@
 /**
  * Assigns the coverage marks used to detect vacuity. A mark is something that must happen at least once in an
- * exhaustive search: each action is taken, a forged message is received, each `pick` has several choices, and each
- * antecedent is true. The search keeps one byte per mark, which is 0 until it is covered; this file assigns the byte
- * indices.
+ * exhaustive search: each action is taken, a forged message is received, each `pick` has several choices, each
+ * antecedent is true, and each invariant needs a conclusion. The search keeps one byte per mark, which is 0 until it is
+ * covered; this file assigns the byte indices.
  */
 import { type Span, spanKey } from "../../../base/source/index.ts";
 import { readsState } from "../model/mentions.ts";
-import type { Action, Binder, Expr, Model, Stmt } from "../model/model.ts";
+import type { Action, Binder, Expr, Model, Property, Stmt } from "../model/model.ts";
 import { blocksOf, boundBy, partsOf } from "../model/parts.ts";
 import { type Antecedent, antecedentsOf } from "./antecedents.ts";
+import { type ConclusionTest, conclusionTestOf } from "./conclusions.ts";
 
 export type PickStmt = Extract<Stmt, { kind: "pick" }>;
 
-/** The mark for a property's implications at one source location. */
-export interface ImplicationMark {
+/** A mark whose formulas are evaluated along with a property. */
+export interface ConditionMark {
   readonly mark: number;
   /** The index in the model's properties. */
   readonly property: number;
-  /** The span of the implication's left side. */
-  readonly span: Span;
   /** The mark is covered when any of these formulas is true. */
   readonly formulas: readonly Expr[];
+}
+
+/** The mark for a property's implications at one source location. */
+interface ImplicationMark extends ConditionMark {
+  /** The span of the implication's left side. */
+  readonly span: Span;
   /** For each formula, the enclosing conditions that depend only on parameters. */
   readonly fixed: readonly (readonly Expr[])[];
   readonly conclusion: Antecedent["conclusion"];
@@ -36,7 +41,18 @@ export interface CoverageMarks {
   /** Covered when the `pick` is reached with at least one choice (`reached`) and with more than one (`several`). */
   readonly picks: ReadonlyMap<PickStmt, { readonly reached: number; readonly several: number }>;
   readonly implications: readonly ImplicationMark[];
+  /** Covered when an invariant needs one of its conclusions. These marks have the highest numbers. */
+  readonly conclusions: readonly (ConditionMark & ConclusionTest)[];
+  /** The marks of `implications` and `conclusions`. */
+  readonly conditions: readonly ConditionMark[];
 }
+
+/**
+ * Whether a property is an invariant or step invariant that a search of this model is meant to test. A lemma serves a
+ * proof for all sizes, and an axiom serves many models.
+ */
+export const isOwnInvariant = ({ kind, isLemma, theory }: Property): boolean =>
+  (kind === "invariant" || kind === "step invariant") && !isLemma && theory === undefined;
 
 const known = new WeakMap<Model, CoverageMarks>();
 
@@ -48,6 +64,14 @@ export function coverageMarksOf(model: Model): CoverageMarks {
   }
   return marks;
 }
+
+/** The marks of a search that started before conclusions had any. */
+export const withoutConclusionMarks = (marks: CoverageMarks): CoverageMarks => ({
+  ...marks,
+  count: marks.count - marks.conclusions.length,
+  conclusions: [],
+  conditions: marks.implications,
+});
 
 function assignMarks(model: Model): CoverageMarks {
   let count = 0;
@@ -71,7 +95,11 @@ function assignMarks(model: Model): CoverageMarks {
       implications.push({ span, formulas, fixed: items.map(({ fixed }) => fixed), conclusion, property, mark: take() });
     }
   }
-  return { count, actions, forged, picks, implications };
+  const conclusions = model.properties.flatMap((one, property) => {
+    const test = isOwnInvariant(one) && conclusionTestOf(one.formula);
+    return test ? { ...test, formulas: [test.formula], property, mark: take() } : [];
+  });
+  return { count, actions, forged, picks, implications, conclusions, conditions: [...implications, ...conclusions] };
 }
 
 /** All `pick` statements whose choices may depend on the state. */

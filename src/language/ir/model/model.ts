@@ -69,6 +69,8 @@ export interface Model {
   readonly attacker?: Attacker;
   /** The enabled faults and their budgets, which verdicts report as their bounds. */
   readonly faults: readonly Fault[];
+  /** Whether the model or another of its configurations has a fault that is off in this one. */
+  readonly hasDisabledFault?: boolean;
   readonly properties: readonly Property[];
   /** The temporal properties and fairness conditions. */
   readonly behaviours: Behaviours;

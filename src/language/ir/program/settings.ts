@@ -19,7 +19,7 @@ export const settingsOfFaults = {
 export type FaultKind = keyof typeof settingsOfFaults;
 export type FaultSetting = (typeof settingsOfFaults)[FaultKind][number];
 
-const faultKinds = Object.keys(settingsOfFaults) as readonly FaultKind[];
+export const faultKinds = Object.keys(settingsOfFaults) as readonly FaultKind[];
 
 /** Earlier releases accepted these for every fault but the attacker, so they cause only a warning where they do not apply. */
 const toleratedSettings: readonly FaultSetting[] = ["atOnce", "who", "forges", "restart"];

@@ -8,12 +8,18 @@ import { conjunctsOf } from "../model/parts.ts";
 import { allCodeIn } from "../model/traversal.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
-import { type FaultKind, settingName } from "../program/settings.ts";
+import { type FaultKind, faultKinds, settingName } from "../program/settings.ts";
+
+/** The faults that the model or any of its configurations mentions, even with a budget of 0. */
+export function declaredFaults(unit: Unit, names: Names): readonly FaultKind[] {
+  const settings = unit.declarations.flatMap((node) => ("settings" in node ? (node.settings ?? []) : []));
+  return faultKinds.filter(
+    (fault) => names.faults.has(fault) || settings.some((setting) => settingName(setting).startsWith(`${fault}.`)),
+  );
+}
 
 export function warnOfUndeclaredFaults(context: Context, unit: Unit, names: Names, model: Model): void {
-  const settings = unit.declarations.flatMap((node) => ("settings" in node ? (node.settings ?? []) : []));
-  const isDeclared = (fault: FaultKind): boolean =>
-    names.faults.has(fault) || settings.some((setting) => settingName(setting).startsWith(`${fault}.`));
+  const declared = declaredFaults(unit, names);
   // A theory may cover faults that this model does not have.
   const formulas = [
     ...model.properties.flatMap(({ theory, formula }) => (theory ? [] : formula)),
@@ -26,7 +32,7 @@ export function warnOfUndeclaredFaults(context: Context, unit: Unit, names: Name
       const isNegated = condition.kind === "not";
       const query = isNegated ? condition.operand : condition;
       const fault = context.absentFaults.get(query);
-      if (!fault || isDeclared(fault) || query.kind !== "literal" || query.value !== isNegated) continue;
+      if (!fault || declared.includes(fault) || query.kind !== "literal" || query.value !== isNegated) continue;
       context.warn({
         rule: "empty-implication",
         span: condition.span,
