@@ -122,8 +122,12 @@ export function selectedPropertiesNotes(job: Job): readonly Footnote[] {
 }
 
 /** Names the invariants that hold whatever the actions do. */
-export const untestedNotes = (names: readonly string[] = []): readonly Footnote[] =>
-  names.length === 0 ? [] : [warning(`untested: ${names.join(", ")} cannot be false at this size`)];
+export function untestedNotes(names: readonly string[] = []): readonly Footnote[] {
+  if (names.length === 0) return [];
+  // Long names must not bury the verdict. The JSON output has them all.
+  const shown = [5, 4, 3, 2].find((count) => names.slice(0, count).join(", ").length <= 100) ?? 1;
+  return [warning(`untested: ${firstItems(names, shown).join(" ")} cannot be false at this size`)];
+}
 
 /** Keeps a search of a model that has a `proof` from being mistaken for that proof. */
 export function proofNotes({ proofsNotRun }: Job): readonly Footnote[] {
