@@ -50,6 +50,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   "checker/counterexample": ["base", "language/ir", "checker/interpreter", "checker/search"],
   "checker/partial-order": ["language/ir", "checker/interpreter", "checker/search", "checker/counterexample"],
   "checker/driver": ["base/source", "language", "checker"],
+  "checker/mutation": ["base/source", "language", "checker"],
   "prover/logic": [],
   "prover/encoding": ["base/source", "language/ir", "prover/logic"],
   "prover/induction": [

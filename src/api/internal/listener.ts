@@ -7,6 +7,7 @@ import type { Machine } from "../../checker/interpreter/index.ts";
 import type { SearchesResult, SimulatedRuns } from "../../output/report/conformance/index.ts";
 import type { Exploration } from "../../output/report/explore/index.ts";
 import type { Checked, Conclusion, FamilySummary } from "../../output/report/index.ts";
+import type { MutationResult } from "../../output/report/mutation/index.ts";
 import type { ProofSummary } from "../../output/report/prover/index.ts";
 import type { ConformanceReport, HistoryReport, KeysReport } from "../../output/report/traces/index.ts";
 import type { liveResult } from "../../output/view/index.ts";
@@ -37,6 +38,7 @@ export type CommandEvent =
    * counterexample.
    */
   | { readonly kind: "family"; readonly summary: FamilySummary; readonly member?: ModelResultEvent }
+  | { readonly kind: "mutation"; readonly result: MutationResult }
   | { readonly kind: "replay"; readonly job: Job; readonly machine: Machine; readonly finding: Finding }
   | { readonly kind: "scenario"; readonly job: Job; readonly name: string }
   | { readonly kind: "proof"; readonly summary: ProofSummary }

@@ -11,7 +11,7 @@ import type { PatternHost } from "../../host/path-pattern.ts";
 import { exitCodes } from "../../output/report/index.ts";
 import { runCheck } from "./check/check.ts";
 import { replayTrace } from "./check/replay.ts";
-import { type CheckRequest, validateDiskOptions } from "./check/requests.ts";
+import { type CheckRequest, validateDiskOptions, validateMutateOptions } from "./check/requests.ts";
 import { subcommandAliases, subcommands } from "./commands/index.ts";
 import { addHelp, documentedOptions, fullHelpFlag, helpArguments, tableName } from "./help.ts";
 import { concludeWithErrors } from "./invocation/conclude.ts";
@@ -127,7 +127,7 @@ function parseWith(
       const given = program.options
         .filter((option) => program.getOptionValueSource(option.attributeName()) === "cli")
         .map((option) => option.name());
-      const conflict = validateDiskOptions(request, given);
+      const conflict = validateMutateOptions(request, given) ?? validateDiskOptions(request, given);
       if (conflict) {
         work = async (context) => concludeWithErrors(request, context, [conflict]);
         return;

@@ -55,6 +55,11 @@ export const check = {
       ...shared.strict,
       help: "exit 15 on warnings, such as actions that are never enabled or vacuous implications",
     },
+    mutate: {
+      flag: "--mutate",
+      library: types.boolean,
+      help: "after a pass, report weak properties, and the edits of the model that no property notices",
+    },
     watch: { flag: "--watch", help: "check again whenever an input file changes" },
   }),
   maxStates: { ...shared.maxStates, library: types.lenientNumber(types.limit) },

@@ -50,6 +50,16 @@ export const vacuityRules = {
     explanation:
       "The behaviours that would violate the property stay in states where a fair step is enabled but is cut off by a bound or constraint, so none of them counts as fair. The warning shows one such run and names the cut action. A larger bound usually just moves the place where the run is stuck.\n\nIf the system must make progress without that action, as with a new request, leave it out of the fairness. The run then becomes a counterexample. For a process, list its other steps:\n\n    fair weak (Server.sync | Server.on Ask)\n\nIf progress does rely on the action, as with a new election, replace its bound with a guard, and claim progress only below that limit:\n\n    property Elects: eventually (hasLeader or term = MaxTerm)\n\nA timelock gets the same warning if only a cut step of an action that is not urgent could end it. No timer expires there, so properties about timers may hold vacuously.",
   },
+  "weak-property": {
+    title: "A property says less than it seems to",
+    explanation:
+      "`--mutate` reports an invariant that is true in every well-typed state, and a conclusion or alternative that no run needs. Either the formula has a mistake, or the model never reaches the case that it is for. Correct it, remove the part, or check a larger size.\n\n    state charges: 0..1 = 0\n    invariant Once: charges <= 1      // the type has no room for a second charge",
+  },
+  "surviving-edit": {
+    title: "The check still passes after an edit of the model",
+    explanation:
+      "`--mutate` removed or weakened a part of a rule, and no property objected. The path ends with a step that only the edited model can take. If that step would be a bug, add a property that forbids it. If the edit loses work, add a property of progress with `leadsto`. Many survivors are harmless, so they never change the exit code, even with `--strict`.\n\n    step invariant StaysCancelled: old(status) = Cancelled => status = Cancelled",
+  },
   unchanged: {
     title: "A variant's replacement is identical to the base declaration",
     explanation:

@@ -5,9 +5,9 @@ import type { RuleId } from "./rules.ts";
 interface WarningRule {
   /**
    * What it takes to know whether a model has such a warning: its `text` alone, the `settings` of each configuration, a
-   * complete `search` of each, or the claims of each `proof`.
+   * complete `search` of each, the claims of each `proof`, or a `mutation`.
    */
-  readonly needs: "text" | "settings" | "search" | "proof";
+  readonly needs: "text" | "settings" | "search" | "proof" | "mutation";
   /** The warning says that one configuration never uses a part of the model. Another one may use it. */
   readonly isAboutUnusedPart?: true;
   /**
@@ -53,6 +53,9 @@ export const modelWarningRules: Readonly<Partial<Record<RuleId, WarningRule>>> =
   "held-up": { needs: "search" },
 
   "only-lemmas": { needs: "proof" },
+
+  "surviving-edit": { needs: "mutation" },
+  "weak-property": { needs: "mutation" },
 };
 
 export const castsDoubt = ({ rule, mayHideViolation }: Diagnostic): boolean =>

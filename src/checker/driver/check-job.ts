@@ -11,6 +11,7 @@ import {
   invariantsThatCannotFail,
   mayHaveShorterTraces,
   runScenario,
+  type Verdict,
   verdictKind,
 } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
@@ -110,18 +111,28 @@ function runJob(job: Job, request: JobRequest, watch: CheckerSupervisor): Promis
   return withRoomForDuplicates(job, (one) => runOnce(one, one === job ? request : local, watch));
 }
 
+/** Runs only the exhaustive search of a job, without walks, scenarios or warnings. */
+export async function searchJob(job: Job, request: JobRequest, watch: CheckerSupervisor): Promise<Verdict> {
+  const search = async (one: Job) => {
+    const machine = watch.cancellable(() => createMachine(one.model));
+    return { verdict: await checkModel(machine, planSearch(one, request, watch), watch) };
+  };
+  return (await withRoomForDuplicates(job, search)).verdict;
+}
+
+const planSearch = (job: Job, request: JobRequest, watch: CheckerSupervisor): JobRequest & SearchRequest => ({
+  ...request,
+  continue: continuesAfterViolation(job, request),
+  deadlock: checksProperty("deadlock", job),
+  renaming: watch.cancellable(() => planSymmetry(job, request)),
+  removesDeadData: planRemoval(job, request),
+  partialOrder: planPartialOrder(job, request),
+});
+
 async function runOnce(job: Job, request: JobRequest, watch: CheckerSupervisor): Promise<JobResult> {
   const machine = watch.cancellable(() => createMachine(job.model));
-  const renaming = watch.cancellable(() => planSymmetry(job, request));
   const { outcomes } = job.configuration;
-  const asked = {
-    ...request,
-    continue: continuesAfterViolation(job, request),
-    deadlock: checksProperty("deadlock", job),
-    renaming,
-    removesDeadData: planRemoval(job, request),
-    partialOrder: planPartialOrder(job, request),
-  };
+  const asked = planSearch(job, request, watch);
   const { sampleAbove = defaultSampleAbove } = request;
   const searched: Pick<JobResult, "guidedWalks" | "verdict" | "simulation" | "disk"> &
     Partial<Pick<JobResult, "machine">> = request.simulate

@@ -4,11 +4,11 @@ export { engineVersion } from "../engine/index.ts";
 export { fairRefinements } from "./abstract-fairness.ts";
 export { DisagreementError } from "./audit/disagreement.ts";
 export { type AxiomVerdict, axiomsOf, type CheckedAxiom, checkAxioms } from "./axioms.ts";
-export { checkJob, hasShortestTraces, unsupportedFeaturesOfJobs, witnessesOf } from "./check-job.ts";
+export { checkJob, hasShortestTraces, searchJob, unsupportedFeaturesOfJobs, witnessesOf } from "./check-job.ts";
 export { checkMembers } from "./check-members.ts";
 export { fewDuplicates, withBoundedDuplicates } from "./duplicate-overflow.ts";
 export type { CheckerEnvironment, CheckerSupervisor } from "./environment.ts";
-export type { Expectation } from "./expectation.ts";
+export { checkExpectation, type Expectation, withoutCounts } from "./expectation.ts";
 export { checkInvariants } from "./invariants.ts";
 export type { JobResult } from "./job-result.ts";
 export { fromPlain, toPlain } from "./plain-states.ts";
@@ -28,12 +28,14 @@ export { identityOf, identityOfFamily } from "./search-identity.ts";
 export {
   blame,
   checksProperty,
+  configurationsOfAll,
   type Family,
   isJob,
   isListed,
   type Job,
   override,
   selectJobs,
+  selectModel,
   uniqueDiagnostics,
 } from "./selection.ts";
 export { parseSettings, settingsByFlag, settingTexts } from "./settings.ts";

@@ -26,6 +26,7 @@ import {
   type Model,
   markAccepted,
   type Program,
+  type PropertyEditor,
   proofsOf,
   propertyUsesHistory,
   type ReleasedText,
@@ -74,7 +75,7 @@ export interface Job {
   /** The settings of the configuration, as overridden by the user. */
   readonly allSettings?: () => readonly Setting[];
   /** The program that the model is from. It is a function, so that traversals do not enter it. */
-  readonly program: () => Pick<Program, "units" | "ignoreComments">;
+  readonly program: () => Program;
   /** Lowers the model with Byzantine processes that refuse every handshake. */
   readonly modelWithRefusals?: () => Model | undefined;
   /** The earlier texts of the bundled models that the job uses. It is a function, so that traversals do not enter them. */
@@ -151,6 +152,7 @@ interface SelectionOptions extends RequestedNames {
   readonly needsClaims?: boolean;
   /** Set when a search is resumed, to select the texts of the bundled models and the analyses that it started with. */
   readonly stored?: StoredSearches | undefined;
+  readonly editProperty?: PropertyEditor | undefined;
 }
 
 /** Resolves `choice` against the file at `path`. */
@@ -201,7 +203,8 @@ export function override(configured: readonly Setting[], given: readonly Setting
   return [...configured.filter((setting) => !last.has(settingName(setting))), ...last.values()];
 }
 
-function selectModel(
+/** Selects the configuration `config` of one model of a linked program, or else those that `choice` asks for. */
+export function selectModel(
   path: string,
   program: Program,
   unit: Unit,
@@ -316,7 +319,11 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
   const settings = [...configuration.settings, ...settingsOfMember(member)];
   const wanted = wantedOf(configuration, choice);
   const judged = choice.judged === undefined ? wanted : [choice.judged];
-  const options = { largeSets: choice.largeSets, looksAt: (name: string) => !judged || isListed(name, judged) };
+  const options = {
+    largeSets: choice.largeSets,
+    editProperty: choice.editProperty,
+    looksAt: (name: string) => !judged || isListed(name, judged),
+  };
   const lowered = (given: readonly Setting[], refusesHandshakes = false) => {
     const phase = lower(program, unit, override(settings, given), { ...options, refusesHandshakes });
     const { foldProofs } = featuresOf(choice.stored?.engineVersion);

@@ -111,6 +111,7 @@ export { cardinality, hasInterchangeable, innerTypesOf, maxTicks } from "./model
 export { valuesOf } from "./model/type-values.ts";
 export * from "./model/types.ts";
 export { isUniformMap, rangesOverKeys } from "./model/uniform-maps.ts";
+export type { PropertyEditor } from "./names/context.ts";
 export type { LoweringListener } from "./names/listener.ts";
 export { type End, placeKey, type Resizing } from "./names/resizing.ts";
 export {

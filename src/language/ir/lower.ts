@@ -43,7 +43,7 @@ import { unusedHistories } from "./histories/usage.ts";
 import { isResettable } from "./model/connections.ts";
 import type { Action, Exception, Message, Model, Network, Run, Variable } from "./model/model.ts";
 import type { ProcessKind } from "./model/types.ts";
-import { Context } from "./names/context.ts";
+import { Context, type PropertyEditor } from "./names/context.ts";
 import { checkHandshakeSends } from "./names/handshake-rules.ts";
 import type { LoweringListener } from "./names/listener.ts";
 import type { Resizing } from "./names/resizing.ts";
@@ -94,6 +94,7 @@ interface Options {
   readonly sizes?: SizeRecorder;
   readonly progress?: ProgressRequest;
   readonly resizing?: Resizing | undefined;
+  readonly editProperty?: PropertyEditor | undefined;
 }
 
 /** Lowers `unit` under `settings`. Returns either a complete model or diagnostics, never a partial model. */
@@ -158,6 +159,7 @@ function lowerUnit(
     sizes,
     progress: request,
     resizing,
+    editProperty,
   }: Options,
   unmonitored: readonly string[],
   recorded: RecordPlan,
@@ -165,6 +167,7 @@ function lowerUnit(
   const context = new Context(lowerExpression, largeSets, listener, sizes);
   context.refusesHandshakes = refusesHandshakes;
   context.resizing = resizing;
+  context.editProperty = editProperty;
   if (refining && given?.values?.size) context.numberAfter(refining);
   for (const warning of program.deprecations) context.deprecate(warning);
   // `unit` may be only a part of a model, whose parameters must keep their names and values.

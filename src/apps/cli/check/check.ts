@@ -119,8 +119,9 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
   const unknown = unknownNames(files, request, jobs.length > 0);
   if (unknown.length > 0) return concludeWithErrors(request, context, [...errors, ...unknown]);
   if (jobs.length === 0 && theories.length > 0 && errors.length === 0) {
-    if (request.disk !== undefined || request.queue !== undefined) {
-      const message = `\`${request.disk === undefined ? "--queue" : "--disk"}\` applies to models, not to theories`;
+    const flag = (["disk", "queue", "mutate"] as const).find((name) => request[name] !== undefined);
+    if (flag) {
+      const message = `\`--${flag}\` applies to models, not to theories`;
       return concludeWithErrors(request, context, [{ rule: "usage", message }]);
     }
     const code = await checkTheories(theories, library, request, context, watch);
@@ -176,6 +177,10 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
     if (outcome.errors.length > 0) return conclude(request, context, { errors: [...errors, ...outcome.errors] });
     resume = outcome.resume;
   }
+  const mutations =
+    request.mutate && !isInterrupted
+      ? await (await import("./mutate.ts")).mutateModels(checked, results, library, request, context, watch)
+      : undefined;
   if (!request.json && !request.quiet && !request.asRun) printWellTyped(theories, context);
   const unreported = theories.map((one) => ({ ...one, warnings: results.unreported(one.warnings) }));
   reportWarnings(unreported, request, context);
@@ -211,6 +216,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
     json: (conclusion) =>
       jsonDocument(results.json, [...errors, ...results.stops], conclusion, {
         ...(results.families.length === 0 ? {} : { families: results.families }),
+        ...(mutations && { mutations }),
         ...(listed.length === 0 ? {} : { theories: listed }),
         ...(resume === undefined ? {} : { resume: resume.command }),
         ...(skipped.length === 0

@@ -23,6 +23,7 @@ export interface CheckRequest extends Omit<JobRequest, "compares" | "coverage">,
   readonly only: readonly string[];
   /** The LCOV output path, or the empty string to print coverage only. */
   readonly coverage?: string;
+  readonly mutate?: boolean;
   /** The folder of a disk-backed search. */
   readonly disk?: string;
   readonly resume?: boolean;
@@ -99,6 +100,29 @@ export function validateDiskOptions(request: CheckRequest, flags: readonly strin
     rule: "usage",
     message: `\`--disk\` cannot be combined with \`${conflict}\``,
     hint: diskConflicts[conflict],
+  };
+}
+
+/** The options that cannot be combined with `--mutate`, and why. */
+const mutationConflicts: Readonly<Record<string, string>> = {
+  simulate: "random walks cannot show that an edit goes unnoticed; mutate a smaller configuration",
+  "max-depth": "only a complete search shows that an edit goes unnoticed; use `--max-states` or `--max-time`",
+  disk: "each edit needs a search of its own; mutate a configuration that fits in memory",
+  queue: "the edits are checked on the cores of this machine",
+  replay: "a replay does not search",
+  scenario: "`--mutate` runs the scenarios together with the search",
+  dot: "`--dot` does not check the model",
+  "as-run": "`--as-run` prints only a counterexample",
+};
+
+/** Returns a usage error if `--mutate` cannot work with `flags`, the options given on the command line. */
+export function validateMutateOptions({ mutate }: CheckRequest, flags: readonly string[]): Diagnostic | undefined {
+  const flag = flags.find((name) => mutate && name in mutationConflicts);
+  if (flag === undefined) return undefined;
+  return {
+    rule: "usage",
+    message: `\`--mutate\` cannot be combined with \`--${flag}\``,
+    hint: mutationConflicts[flag],
   };
 }
 

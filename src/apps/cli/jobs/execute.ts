@@ -31,6 +31,7 @@ async function openBatch(shared: unknown, first: JobContext, host: Host): Promis
   const { kind } = z.object({ kind: z.string() }).parse(shared);
   // Only a local worker has a file, so a queue cannot ask for this kind.
   if (kind === "cases" && first.protocolFile !== undefined) return openCaseBatch(shared, first.protocolFile, host);
+  if (kind === "trials") return openTrialBatch(shared, host);
   if (kind !== "models") return openProtocolBatch(shared, first, host);
   const runner = new ModelJobRunner(modelBatchSchema.parse(shared));
   return async (job, context) => ({ result: await runner.run(job, surroundingsOf(host, context).environment) });
@@ -38,6 +39,11 @@ async function openBatch(shared: unknown, first: JobContext, host: Host): Promis
 
 async function openCaseBatch(shared: unknown, file: string, host: Host): Promise<BatchRunner> {
   const run = await (await import("./run-case-job.ts")).openCases(shared, file, host);
+  return async (job, context) => ({ result: await run(job, surroundingsOf(host, context).environment) });
+}
+
+async function openTrialBatch(shared: unknown, host: Host): Promise<BatchRunner> {
+  const run = (await import("./run-trial-job.ts")).openTrials(shared);
   return async (job, context) => ({ result: await run(job, surroundingsOf(host, context).environment) });
 }
 

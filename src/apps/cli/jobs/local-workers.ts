@@ -1,5 +1,5 @@
 /**
- * Child processes that work ahead of `compare`, `simulate` and `explore` on the other cores. The command runs its own loop, and does
+ * Child processes that work ahead of a command on the other cores. The command runs its own loop, and does
  * whatever they have not done, so a worker that fails costs only time. A short command starts none and loads no more code.
  */
 import { type Definition, usesPrograms } from "../../../api/internal/definition.ts";

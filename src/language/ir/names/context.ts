@@ -55,6 +55,7 @@ export class Context extends Reporter {
   readonly bindings = new Map<number, Binding>();
   /** The constants that stand for a query, such as `up(p)`, about a fault that cannot occur. */
   readonly absentFaults = new WeakMap<object, FaultKind>();
+  editProperty: PropertyEditor | undefined;
   /** The initial values and parameters whose extra keys are dropped. */
   readonly trimmedMaps: Expr[] = [];
   readonly #postponed: (() => void)[] = [];
@@ -139,3 +140,6 @@ export class Context extends Reporter {
     return operands.find(({ type }) => type.kind === "never") ?? { kind: "valueOf", option, type: never, span };
   }
 }
+
+/** Returns the formula to check instead of that of the property which is declared at `span`. */
+export type PropertyEditor = (formula: Expr, span: Span) => Expr;

@@ -67,7 +67,8 @@ export function lowerProperty(
   const isTemporalForm = form === "property" || form === "possible";
   const own = propertyScope(names, modifier ?? (mayBeTemporal || isTemporalForm ? "behaviour" : "state"));
   const mayReach = modifier !== "step" && form !== "reachable" && form !== "lemma";
-  const { formula, temporal, reaching } = formulaOf(context, { ...own, reaching: mayReach }, node.formula);
+  const { formula: written, temporal, reaching } = formulaOf(context, { ...own, reaching: mayReach }, node.formula);
+  const formula = context.editProperty?.(written, span) ?? written;
   if (theory && !modifier && readsOld(whole(formula)))
     context.warn({
       rule: "no-effect",

@@ -1,0 +1,248 @@
+/** Lists the edits of a model's rules. Bounds, ghosts, assertions and histories only observe the model, and have none. */
+import { type Span, spanText } from "../../base/source/index.ts";
+import { shorten } from "../../base/support/index.ts";
+import {
+  type BinaryOperator,
+  type Declaration,
+  type DefineDeclaration,
+  type Expression,
+  namesIn,
+  nodesIn,
+  type Statement,
+  type Unit,
+} from "../../language/syntax/index.ts";
+import { oneLine } from "../counterexample/index.ts";
+
+/** In the order of the report. A survivor of the first kinds most often shows a missing property. */
+export const editKinds = [
+  "condition",
+  "quorum",
+  "durable",
+  "statement",
+  "comparison",
+  "alternative",
+  "send",
+  "fairness",
+] as const;
+
+export interface Edit {
+  readonly kind: (typeof editKinds)[number];
+  readonly span: Span;
+  /** The declaration that it changes: `Server.on Request`. */
+  readonly owner: string;
+  /** What it does, to follow `owner`: "without `holder = None`". */
+  readonly text: string;
+  readonly node: object;
+  /** Undefined removes the node from its list. */
+  readonly replacement: object | undefined;
+  /** The define that has the node, if any. */
+  readonly define?: DefineDeclaration;
+}
+
+type Change = Omit<Edit, "owner">;
+type Node = Expression | Statement;
+
+export const quoted = (span: Span): string => `\`${shorten(oneLine(spanText(span)), 60)}\``;
+
+/** The declarations of a unit, with each process replaced by its own. */
+export const membersOf = ({ declarations }: Unit): readonly Declaration[] =>
+  declarations.flatMap((one): readonly Declaration[] => (one.kind === "process" ? one.body : [one]));
+
+export const isRule = ({ kind }: Declaration): boolean => ["action", "handler", "procedure", "task"].includes(kind);
+
+/** The defines of `units` that `code` names, directly or through others. An earlier unit hides the names of later ones. */
+export function definesUsedBy(code: readonly Node[], units: readonly Unit[]): ReadonlySet<DefineDeclaration> {
+  const defines = units.map((unit) => membersOf(unit).filter((one) => one.kind === "define"));
+  const used = new Set<DefineDeclaration>();
+  const add = (name: string, among = defines): void => {
+    for (const define of among
+      .map((list) => list.filter((one) => one.name.text === name))
+      .find((list) => list.length > 0) ?? [])
+      used.add(define);
+  };
+  const visit = (node: Node): void => {
+    if (node.kind === "name") add(node.name);
+    if ("message" in node && "fields" in node.message)
+      for (const { name, value } of node.message.fields) if (!value) add(name.text);
+    if (node.kind !== "field") return;
+    const theory = units.findIndex(({ name }) => node.object.kind === "name" && node.object.name === name.text);
+    add(node.field.text, [defines[Math.max(0, theory)]!]);
+  };
+  code.forEach(visit);
+  for (const { value } of used) codeIn(value).forEach(visit);
+  return used;
+}
+
+export const codeIn = (part: unknown): readonly Node[] => nodesIn(part) as readonly Node[];
+
+/** Returns the parts of a model's rules that only observe it: bounds, and statements with no other effect. */
+export function observersIn(unit: Unit): ReadonlySet<object> {
+  const found = new Set<object>();
+  for (const scope of unit.declarations) {
+    const own = scope.kind === "process" ? scope.body : [scope];
+    const visible = [...own, ...unit.declarations, ...membersOf(unit)];
+    const declarationOf = (place: Expression): Declaration | undefined => {
+      const named = (name: string) =>
+        visible.find((one) => (one.kind === "field" || one.kind === "procedure") && one.name.text === name);
+      if (place.kind === "name") return named(place.name);
+      if (place.kind === "call") return declarationOf(place.callee);
+      if (place.kind === "field") return declarationOf(place.object) ?? named(place.field.text);
+      return "object" in place ? declarationOf(place.object) : undefined;
+    };
+    const observes = (node: Node): boolean => {
+      const target =
+        "place" in node ? declarationOf(node.place) : "call" in node ? declarationOf(node.call) : undefined;
+      if (target?.kind === "field") return target.storage === "ghost";
+      if (target?.kind === "procedure") return target.body.statements.every(observes);
+      if (node.kind === "for") return node.body.statements.every(observes);
+      if ("elseIf" in node) return [...node.then.statements, ...(node.otherwise?.statements ?? [])].every(observes);
+      return ["assert", "invoke", "respond"].includes(node.kind);
+    };
+    for (const rule of own.filter(isRule)) {
+      if ("bound" in rule && rule.bound) found.add(rule.bound);
+      for (const node of codeIn(rule).filter(observes)) found.add(node);
+    }
+  }
+  return found;
+}
+
+/** `theories` are those whose defines the model can use. */
+export function editsOf(unit: Unit, theories: readonly Unit[]): readonly Edit[] {
+  const units = [unit, ...theories];
+  const observed = new Set([...observersIn(unit)].flatMap(codeIn));
+  const activeIn = (part: unknown): readonly Node[] => codeIn(part).filter((node) => !observed.has(node));
+  const used = definesUsedBy(activeIn(membersOf(unit).filter(isRule)), units);
+  const parameters = units.flatMap(membersOf).flatMap((one) => (one.kind === "param" ? one.name.text : []));
+  // A condition on parameters selects a version of the protocol, which is the job of a configuration.
+  const isSwitch = ({ kind, node }: Change): boolean =>
+    kind !== "statement" &&
+    kind !== "send" &&
+    !codeIn(node).some((one) => one.kind === "sent") &&
+    namesIn(node).every((name) => parameters.includes(name));
+  const inCode = (part: object & { readonly guard?: Expression }): readonly Change[] =>
+    [...withoutConditions(part.guard), ...activeIn(part).flatMap(changesOf)].filter(
+      (change, at, all) =>
+        !isSwitch(change) && at === all.findIndex(({ node, kind }) => node === change.node && kind === change.kind),
+    );
+  const inDeclaration = (declaration: Declaration, process?: string): readonly Edit[] => {
+    const of = (name: string, changes: readonly Change[]): readonly Edit[] =>
+      changes.map((change) => ({ ...change, owner: process ? `${process}.${name}` : name }));
+    switch (declaration.kind) {
+      case "process":
+        return declaration.body.flatMap((member) => inDeclaration(member, declaration.name.text));
+      case "action":
+      case "procedure":
+        return of(declaration.name.text, inCode(declaration));
+      case "handler": {
+        const { event } = declaration;
+        return of(`on ${event.kind === "message" ? event.message.text : event.kind}`, inCode(declaration));
+      }
+      case "task":
+        return declaration.steps.flatMap((step) => of(step.name.text, inCode(step)));
+      case "define":
+        if (!used.has(declaration)) return [];
+        return of(declaration.name.text, inCode(declaration.value)).map((edit) => ({ ...edit, define: declaration }));
+      case "field": {
+        if (declaration.storage !== "durable" || !mayCrash(process, unit)) return [];
+        const replacement = { ...declaration, storage: "volatile" };
+        return of(declaration.name.text, [
+          { kind: "durable", span: declaration.span, text: "is volatile", node: declaration, replacement },
+        ]);
+      }
+      case "fair":
+        return of(
+          `fair ${declaration.strength}`,
+          declaration.targets.map((target, _at, all) => ({
+            ...without("fairness", target),
+            node: all.length > 1 ? target : declaration,
+          })),
+        );
+      default:
+        return [];
+    }
+  };
+  const imported = theories.flatMap(({ declarations }) => declarations.filter(({ kind }) => kind === "define"));
+  return [...unit.declarations, ...imported].flatMap((declaration) => inDeclaration(declaration));
+}
+
+/** Whether a crash fault is declared, other than for other types of process. */
+function mayCrash(process: string | undefined, { declarations }: Unit): boolean {
+  const processes = declarations.filter((one) => one.kind === "process");
+  return declarations.some((one) => {
+    if (one.kind !== "fault" || one.fault.text !== "crash") return false;
+    const names = namesIn(
+      one.settings?.filter(({ target }) => target.kind === "path" && target.names[0]?.text === "of"),
+    );
+    const types = names.map((text) => processes.find(({ name, alias }) => [name.text, alias.text].includes(text)));
+    return types.length === 0 || types.some((type) => !type || type.name.text === process);
+  });
+}
+
+const without = (kind: Edit["kind"], node: { readonly span: Span }, value?: boolean): Change => ({
+  kind,
+  node,
+  span: node.span,
+  text: `without ${quoted(node.span)}`,
+  replacement: value === undefined ? undefined : { kind: "boolean", value, span: node.span },
+});
+
+function withoutConditions(node: Expression | undefined): readonly Change[] {
+  if (node?.kind === "paren") return withoutConditions(node.inner);
+  if (node?.kind === "junction" && node.operator === "and") return node.items.flatMap(withoutConditions);
+  return node ? [without("condition", node, true)] : [];
+}
+
+const shifted: Partial<Record<BinaryOperator, BinaryOperator>> = { "<": "<=", "<=": "<", ">": ">=", ">=": ">" };
+
+function changesOf(node: Node): readonly Change[] {
+  const { span } = node;
+  const replaced = (kind: Edit["kind"], what: string, replacement: Expression): readonly Change[] => [
+    { kind, node, span, replacement, text: `with ${what} in ${quoted(span)}` },
+  ];
+  switch (node.kind) {
+    case "require":
+      return withoutConditions(node.condition);
+    case "if": {
+      const never = {
+        ...without("alternative", node.condition, false),
+        text: `with ${quoted(node.condition.span)} never true`,
+      };
+      const leaves = "elseIf" in node && node.then.statements.some(({ kind }) => kind === "return" || kind === "goto");
+      return [...withoutConditions(node.condition), ...(node.otherwise || leaves ? [never] : [])];
+    }
+    case "for":
+    case "pick":
+    case "choose":
+      return withoutConditions(node.where);
+    case "junction":
+      return node.operator === "and"
+        ? withoutConditions(node)
+        : node.items.map((item) => without("alternative", item, false));
+    case "assign":
+    case "insert":
+    case "remove":
+    case "append":
+    case "start":
+    case "stop":
+      return [without("statement", node)];
+    case "send":
+    case "reply":
+    case "broadcast":
+      return [without("send", node)];
+    case "binary": {
+      const operator = shifted[node.operator];
+      return operator ? replaced("comparison", `\`${operator}\``, { ...node, operator, symbol: operator }) : [];
+    }
+    case "quantifier":
+      return node.quantifier === "forall" ? replaced("quorum", "`exists`", { ...node, quantifier: "exists" }) : [];
+    case "call": {
+      if ("call" in node) return [without("statement", node)];
+      if (node.callee.kind !== "name" || node.callee.name !== "isQuorum") return [];
+      const left = { ...node, callee: { ...node.callee, name: "len" }, arguments: node.arguments.slice(0, 1) };
+      const right = { kind: "integer", value: 0, span } as const;
+      return replaced("quorum", "a quorum of one", { kind: "binary", operator: ">", symbol: ">", left, right, span });
+    }
+    default:
+      return "comprehension" in node ? withoutConditions(node.comprehension.where) : [];
+  }
+}

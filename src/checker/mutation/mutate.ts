@@ -1,0 +1,286 @@
+/**
+ * Mutates a model that has passed its check. It tests the properties, tries each edit in the selected configurations, and
+ * retries the survivors in other ones. Each round has its trials in advance, so the order in which they end has no effect.
+ */
+import { type Diagnostic, encloses } from "../../base/source/index.ts";
+import { Cancelled, type StopReason } from "../../base/support/index.ts";
+import {
+  configurations,
+  defaultConfiguration,
+  expectsFailure,
+  markAccepted,
+  sizeParametersOf,
+  unusedIgnoreWarnings,
+} from "../../language/ir/index.ts";
+import { type CheckerSupervisor, configurationsOfAll, type JobResult } from "../driver/index.ts";
+import { type Edit, editKinds } from "./edits.ts";
+import type { StepComparison } from "./new-steps.ts";
+import type { Objection, Setup, Trial, TrialOutcome, TrialRunner } from "./trials.ts";
+import { WeakProperties, type WeakProperty } from "./weak-properties.ts";
+
+export interface Mutant {
+  readonly edit: Edit;
+  /** `survived`: all selected configurations pass. `invalid`: it does not compile. */
+  readonly verdict: "noticed" | "survived" | "undecided" | "invalid";
+  /** A survivor has this if a retry has noticed it. */
+  readonly noticed?: { readonly setup: Setup; readonly objection: Objection };
+  /** How the steps differ from the original's, and in which configuration. */
+  readonly comparison?: StepComparison & { readonly config: string };
+  /** The limit that left one of its searches undecided. */
+  readonly limit?: string;
+  readonly acceptance?: Diagnostic["acceptance"];
+}
+
+export interface Mutation {
+  /** The first selected configuration that holds. */
+  readonly job: JobResult["job"];
+  readonly configs: readonly string[];
+  readonly weak: readonly WeakProperty[];
+  readonly undecidedProperties: readonly string[];
+  /** By the kind of edit, then in source order. */
+  readonly mutants: readonly Mutant[];
+  /** The other configurations or larger sizes, with the outcome of the original model. Those that pass are used. */
+  readonly retries: readonly { readonly setup: Setup; readonly outcome: TrialOutcome }[];
+  readonly staleComments: readonly Diagnostic[];
+  readonly limit?: StopReason;
+  readonly seconds: number;
+  /** The part of `seconds` that the retries took. */
+  readonly retrySeconds: number;
+}
+
+/** Runs all trials in any order, and passes on each outcome. Throws `Cancelled` at a limit. */
+export type TrialScheduler = (
+  trials: readonly Trial[],
+  runHere: (trial: Trial) => Promise<TrialOutcome>,
+  onOutcome: (at: number, outcome: TrialOutcome) => void,
+) => Promise<void>;
+
+const inOrder: TrialScheduler = async (trials, runHere, onOutcome) => {
+  for (const [at, trial] of trials.entries()) onOutcome(at, await runHere(trial));
+};
+
+/** The limit for a search that is derived from one of `states` states. */
+const stateLimit = (states: number): number => 4 * states + 100_000;
+
+type Passed = Pick<JobResult, "job" | "verdict" | "warnings">;
+
+/** `passed` are the results of the selected configurations. At least one holds, and the others fail as expected. */
+export const mutate = (
+  passed: readonly Passed[],
+  runner: TrialRunner,
+  watch: CheckerSupervisor,
+  schedule = inOrder,
+): Promise<Mutation> => new Mutator(passed, runner, watch, schedule).run();
+
+type Progress = { -readonly [Key in keyof Mutant]: Mutant[Key] } & { passes: number };
+
+/** Of the effects in several configurations, the first in this list counts. */
+const effects: readonly (StepComparison["effect"] | undefined)[] = [
+  "new-step",
+  "unknown",
+  "fewer-steps",
+  "unchanged",
+  undefined,
+];
+
+class Mutator {
+  readonly #passed: readonly Passed[];
+  readonly #holding: readonly Passed[];
+  readonly #runner: TrialRunner;
+  readonly #watch: CheckerSupervisor;
+  readonly #schedule: TrialScheduler;
+  readonly #mutants: readonly Progress[];
+  #retries: Mutation["retries"] = [];
+
+  constructor(passed: readonly Passed[], runner: TrialRunner, watch: CheckerSupervisor, schedule: TrialScheduler) {
+    this.#passed = passed;
+    this.#holding = passed.filter(({ verdict }) => verdict.findings.length === 0);
+    this.#runner = runner;
+    this.#watch = watch;
+    this.#schedule = schedule;
+    this.#mutants = runner.edits.map((edit) => ({ edit, verdict: "undecided", passes: 0 }));
+  }
+
+  async run(): Promise<Mutation> {
+    const watch = this.#watch;
+    let properties: WeakProperties | undefined;
+    let limit: StopReason | undefined;
+    let retriesFrom: number | undefined;
+    watch.enter("mutating");
+    try {
+      const weak = watch.cancellable(() => new WeakProperties(this.#runner, this.#holding.map(configOf)));
+      properties = weak;
+      const selected = this.#passed.map((one) => ({
+        config: configOf(one),
+        expectsFailure: !this.#holding.includes(one),
+      }));
+      const setups = this.#usable(await this.#checkOriginal(selected));
+      for (const setup of setups) await this.#round(`parts of properties in ${setup.config}`, weak.trialsIn(setup));
+      for (const setup of setups) await this.#tryEdits(setup);
+      retriesFrom = watch.seconds;
+      await this.#retry(Math.max(0, ...setups.map(({ counts }) => counts!.states)));
+    } catch (error) {
+      if (!(error instanceof Cancelled)) throw error;
+      limit = error.limit;
+    } finally {
+      watch.clear();
+    }
+    const { seconds } = watch;
+    return { ...this.#findings(properties, limit), limit, seconds, retrySeconds: seconds - (retriesFrom ?? seconds) };
+  }
+
+  async #round(title: string, work: readonly (readonly [Trial, (outcome: TrialOutcome) => void])[]): Promise<void> {
+    let done = 0;
+    const position = (): string => `${done} of ${work.length} ${title}`;
+    const runHere = async (trial: Trial): Promise<TrialOutcome> => {
+      this.#watch.show(position());
+      await this.#watch.pauseOrThrow();
+      return this.#runner.run(trial, this.#watch.part(position()));
+    };
+    await this.#schedule(
+      work.map(([trial]) => trial),
+      runHere,
+      (at, outcome) => {
+        done++;
+        work[at]![1](outcome);
+      },
+    );
+  }
+
+  async #checkOriginal(setups: readonly Setup[]): Promise<Mutation["retries"]> {
+    const checked: Mutation["retries"][number][] = [];
+    await this.#round(
+      "configurations",
+      setups.map((setup, at) => [{ setup }, (outcome) => (checked[at] = { setup, outcome })]),
+    );
+    return checked;
+  }
+
+  /** The setups in which the original passes, with limits for its mutants. The smallest that hold come first. */
+  #usable(checked: Mutation["retries"]): readonly Setup[] {
+    const setups = checked.flatMap(({ outcome }) => (outcome.kind === "passes" ? outcome.setup : []));
+    // Partial-order reduction leaves `reduce` open. It starts only after a long full search, which its counts do not show.
+    const limitOf = ({ counts, reduce }: Setup) =>
+      this.#runner.options.maxStates ?? (reduce && stateLimit(counts!.states));
+    return setups
+      .map((setup) => ({ ...setup, maxStates: limitOf(setup) }))
+      .sort(
+        (a, b) =>
+          Number(a.expectsFailure ?? false) - Number(b.expectsFailure ?? false) || a.counts!.states - b.counts!.states,
+      );
+  }
+
+  #tryEdits(setup: Setup): Promise<void> {
+    const record = (mutant: Progress, outcome: TrialOutcome): void => {
+      if (outcome.kind === "invalid") mutant.verdict = "invalid";
+      else if (outcome.kind === "undecided") mutant.limit = outcome.limit;
+      else if (outcome.kind === "fails") {
+        mutant.verdict = "noticed";
+        mutant.noticed = { setup, objection: outcome.objection };
+      } else {
+        const { comparison } = outcome;
+        if (comparison && effects.indexOf(comparison.effect) < effects.indexOf(mutant.comparison?.effect))
+          mutant.comparison = { ...comparison, config: setup.config };
+        if (++mutant.passes === this.#passed.length) mutant.verdict = "survived";
+      }
+    };
+    const needsSteps = ({ edit, comparison }: Mutant): boolean =>
+      !setup.expectsFailure && edit.kind !== "fairness" && comparison?.effect !== "new-step";
+    return this.#round(
+      `edits in ${setup.config}`,
+      this.#mutants
+        .filter(({ verdict }) => verdict === "undecided")
+        .map((mutant) => [
+          { setup, edit: this.#mutants.indexOf(mutant), compares: needsSteps(mutant) },
+          (outcome) => record(mutant, outcome),
+        ]),
+    );
+  }
+
+  /** `states` is the size of the largest selected configuration. */
+  async #retry(states: number): Promise<void> {
+    const { maxStates = stateLimit(states) } = this.#runner.options;
+    const checked = await this.#checkOriginal(this.#otherSetups().map((setup) => ({ ...setup, maxStates })));
+    this.#retries = checked.filter(({ outcome }) => outcome.kind !== "invalid");
+    for (const setup of this.#usable(checked)) {
+      const record = (mutant: Progress, outcome: TrialOutcome): void => {
+        // A model error at a size that nobody chose is usually a capacity that has not grown with it.
+        if (outcome.kind === "fails" && !(setup.set && outcome.objection.kind === "error"))
+          mutant.noticed = { setup, objection: outcome.objection };
+      };
+      await this.#round(
+        `survivors with ${setup.set ?? setup.config}`,
+        this.#mutants
+          .filter(
+            ({ verdict, noticed, comparison }) =>
+              verdict === "survived" && !noticed && comparison?.effect !== "fewer-steps",
+          )
+          .map((mutant) => [{ setup, edit: this.#mutants.indexOf(mutant) }, (outcome) => record(mutant, outcome)]),
+      );
+    }
+  }
+
+  /** The other configurations that should hold. A model with only one gets each of its sizes raised by one instead. */
+  #otherSetups(): readonly Setup[] {
+    const selected = this.#passed.map(configOf);
+    const others = configurationsOfAll(this.#runner.unit).filter(
+      (one) => !one.family && !expectsFailure(one) && !selected.includes(one.name),
+    );
+    if (others.length > 0 || this.#holding.length > 1) return others.map(({ name }) => ({ config: name }));
+    const { model, configuration } = this.#holding[0]!.job;
+    const sizes = sizeParametersOf(model);
+    return model.parameters
+      .filter(({ name, shown }) => sizes.has(name) && /^\d+$/.test(shown))
+      .map(({ name, shown }) => ({ config: configuration.name, set: `${name}=${Number(shown) + 1}` }));
+  }
+
+  #findings(
+    properties: WeakProperties | undefined,
+    limit: StopReason | undefined,
+  ): Omit<Mutation, "seconds" | "retrySeconds"> {
+    const { unit, subject } = this.#runner;
+    const { ignoreComments, units } = subject.program;
+    const { job } = this.#holding[0]!;
+    const weak = markAccepted(
+      properties?.found(this.#holding.flatMap(({ warnings }) => warnings)) ?? [],
+      ignoreComments,
+    );
+    const undecidedProperties =
+      properties?.undecided ?? [...job.model.properties, ...job.model.behaviours.properties].map(({ name }) => name);
+    const asWarning = ({ edit }: Mutant): Diagnostic => ({
+      rule: "surviving-edit",
+      span: edit.span,
+      message: edit.text,
+    });
+    const mutants = this.#mutants.map(({ edit, verdict, noticed, ...rest }): Mutant => {
+      if (verdict === "undecided") return { edit, verdict, limit: limit ?? rest.limit ?? "memory" };
+      if (verdict !== "survived") return { edit, verdict, noticed };
+      const { acceptance } = markAccepted([asWarning({ edit, verdict })], ignoreComments)[0]!;
+      return { edit, verdict, noticed, comparison: rest.comparison, acceptance };
+    });
+    // Any other selection may notice more than the plain check, for which a comment is still needed. A variant may need it too.
+    const isPlain =
+      this.#passed.length === 1 &&
+      job.isAsWritten &&
+      !job.isNarrowedByUser &&
+      job.configuration.name === defaultConfiguration(configurations(unit)).name &&
+      units.filter(({ kind }) => kind === "model").length === 1;
+    const staleComments = unusedIgnoreWarnings(
+      ignoreComments.filter(({ scope }) => isPlain && encloses(unit.span, { ...scope[0]!, end: scope[0]!.start })),
+      [...weak, ...mutants.filter(({ verdict }) => verdict === "survived" || verdict === "undecided").map(asWarning)],
+      (rule) => rule === "surviving-edit" || (rule === "weak-property" && undecidedProperties.length === 0),
+    );
+    mutants.sort((a, b) => editKinds.indexOf(a.edit.kind) - editKinds.indexOf(b.edit.kind));
+    return {
+      job,
+      configs: this.#passed.map(configOf),
+      weak,
+      undecidedProperties,
+      mutants,
+      retries: this.#retries,
+      staleComments,
+    };
+  }
+}
+
+const configOf = ({ job }: Passed): string => job.configuration.name;

@@ -1,0 +1,127 @@
+/**
+ * Lists the conclusions and alternatives of a property. A part is unneeded if the property still holds when the part is
+ * replaced by the constant that makes that hardest. Premises are left out, because an unneeded premise is no fault.
+ */
+import { encloses, type Span, spanKey } from "../../base/source/index.ts";
+import { bool, type Expr, isFixed, mapParts } from "../../language/ir/index.ts";
+import type { Machine } from "../interpreter/index.ts";
+
+export interface PropertyPart {
+  /** Identifies the part in every lowering. It starts with the key of each part that contains it. */
+  readonly key: string;
+  readonly role: "conclusion" | "alternative";
+  readonly span: Span;
+  /** The expression of which it is an operand. */
+  readonly parent: Span;
+  /** The outermost call of a define that leads to it. */
+  readonly call: Span | undefined;
+  readonly constant: boolean;
+  /** Returns the whole formula with the constant in its place. */
+  replaced(): Expr;
+}
+
+/** Returns the value of a condition if the parameters decide it. */
+type FixedValue = (expr: Expr) => boolean | undefined;
+
+export function fixedValuesIn(machine: Machine): FixedValue {
+  const valueOf: FixedValue = (expr) => {
+    if (isFixed(expr)) {
+      const result = machine.evaluate(expr, machine.assemble([], []));
+      return "value" in result ? result.value : undefined;
+    }
+    const negated = (operand: Expr) => {
+      const value = valueOf(operand);
+      return value === undefined ? undefined : !value;
+    };
+    if (expr.kind === "not") return negated(expr.operand);
+    if (expr.kind === "apply") return valueOf(expr.define.body);
+    if (expr.kind === "letIn") return valueOf(expr.body);
+    if (expr.kind === "if") {
+      const condition = valueOf(expr.condition);
+      return condition === undefined ? undefined : valueOf(condition ? expr.then : expr.otherwise);
+    }
+    if (expr.kind === "quantifier") {
+      const ifEmpty = expr.quantifier === "forall";
+      return valueOf(expr.body) === ifEmpty ? ifEmpty : undefined;
+    }
+    if (expr.kind === "temporal")
+      return expr.operator === "leadsto" ? negated(expr.operands[0]!) || undefined : undefined;
+    if (expr.kind !== "logic" || expr.operator === "iff") return undefined;
+    const values = expr.operands.map((operand, at) =>
+      expr.operator === "implies" && at === 0 ? negated(operand) : valueOf(operand),
+    );
+    const deciding = expr.operator !== "and";
+    return values.includes(deciding) ? deciding : values.includes(undefined) ? undefined : !deciding;
+  };
+  return valueOf;
+}
+
+/** Far from the ids of a lowering, which count up, and from those of coverage marks, which count down. */
+const firstCopyId = 2 ** 40;
+
+/** With `fixedValue`, the parts that parameters disable are left out. */
+export function partsOfProperty(formula: Expr, fixedValue: FixedValue = () => undefined): readonly PropertyPart[] {
+  const parts: PropertyPart[] = [];
+  const visit = (
+    expr: Expr,
+    isPositive: boolean,
+    key: string,
+    call: Span | undefined,
+    rebuild: (expr: Expr) => Expr,
+  ): void => {
+    if (fixedValue(expr) !== undefined) return;
+    if (expr.kind === "apply") {
+      const { define } = expr;
+      if (!isWrittenIn(define.span, define.body)) return;
+      const withBody = (body: Expr) => rebuild({ ...expr, define: { ...define, id: firstCopyId + define.id, body } });
+      visit(define.body, isPositive, key, call ?? expr.span, withBody);
+      return;
+    }
+    for (const [operand, role] of operandsOf(expr, isPositive, fixedValue)) {
+      if (!isWrittenIn(expr.span, operand) || fixedValue(operand) !== undefined) continue;
+      const { span } = operand;
+      const inner = `${key}${span.start}-${span.end}/`;
+      const withOperand = (other: Expr) => rebuild(mapParts(expr, (part) => (part === operand ? other : part)));
+      const replaced = () => withOperand({ kind: "literal", value: !isPositive, type: bool, span });
+      if (role) parts.push({ key: inner, role, span, parent: expr.span, call, constant: !isPositive, replaced });
+      visit(operand, expr.kind === "not" ? !isPositive : isPositive, inner, call, withOperand);
+    }
+  };
+  visit(formula, true, "", undefined, (expr) => expr);
+  return parts;
+}
+
+/** The expressions that lowering generates have the span of their origin. */
+const isWrittenIn = (outer: Span, { span }: Expr): boolean => encloses(outer, span) && spanKey(outer) !== spanKey(span);
+
+type Operand = readonly [expr: Expr, role?: PropertyPart["role"] | false];
+
+/** An operand has no role if its constant would have the same effect as that of `expr`. */
+function operandsOf(expr: Expr, isPositive: boolean, fixedValue: FixedValue): readonly Operand[] {
+  switch (expr.kind) {
+    case "not":
+      return [[expr.operand]];
+    case "letIn":
+      return [[expr.body]];
+    case "quantifier": {
+      const mayBeEmpty = !expr.isLet && expr.binders.some(({ domain }) => domain.kind !== "domain");
+      return [[expr.body, mayBeEmpty && (expr.quantifier === "forall") === isPositive && "conclusion"]];
+    }
+    case "if": {
+      const condition = fixedValue(expr.condition);
+      if (condition !== undefined) return [[condition ? expr.then : expr.otherwise]];
+      return [expr.then, expr.otherwise].map((branch) => [branch, "conclusion"]);
+    }
+    case "match":
+      return expr.arms.map(({ body }) => [body, "conclusion"]);
+    case "logic":
+      if (expr.operator === "iff") return [];
+      if (expr.operator === "implies") return [[expr.operands[1]!, isPositive && "conclusion"]];
+      return expr.operands.map((operand) => [operand, (expr.operator === "or") === isPositive && "alternative"]);
+    case "temporal":
+      if (expr.operator === "leadsto") return [[expr.operands[1]!, isPositive && "conclusion"]];
+      return expr.operands.map((operand, at) => [operand, expr.operator === "until" && at === 0 && "conclusion"]);
+    default:
+      return [];
+  }
+}

@@ -1,0 +1,216 @@
+/** Runs the searches of a mutation. A trial and its outcome are plain data, so any process that has the model can run it. */
+import { type Span, spanKey } from "../../base/source/index.ts";
+import { Cancelled, cached } from "../../base/support/index.ts";
+import { type Expr, type Program, type PropertyEditor, visibleTheories } from "../../language/ir/index.ts";
+import type { Setting, Unit } from "../../language/syntax/index.ts";
+import { type Finding, runScenario, type Verdict } from "../counterexample/index.ts";
+import {
+  type CheckerSupervisor,
+  checkExpectation,
+  defaultRequest,
+  isJob,
+  type Job,
+  type JobRequest,
+  limitOf,
+  parseSettings,
+  searchJob,
+  selectModel,
+  withoutCounts,
+} from "../driver/index.ts";
+import { createMachine } from "../interpreter/index.ts";
+import { withEdit } from "./apply-edit.ts";
+import { type Edit, editsOf } from "./edits.ts";
+import { StepComparer, type StepComparison } from "./new-steps.ts";
+import { partsOfProperty } from "./property-parts.ts";
+
+/** A model, with the user's settings and choice of properties. */
+export interface MutationSubject {
+  readonly program: Program;
+  readonly model: string;
+  readonly settings: readonly Setting[];
+  readonly only: readonly string[];
+}
+
+export const subjectOf = (job: Job): MutationSubject => ({
+  program: job.program(),
+  model: job.model.name,
+  settings: job.settings.filter((setting) => !job.configuration.settings.includes(setting)),
+  only: job.isNarrowedByUser ? job.wanted! : [],
+});
+
+/** A configuration, and how to search it. */
+export interface Setup extends Pick<JobRequest, "maxStates" | "symmetry" | "reduce"> {
+  readonly config: string;
+  /** A setting that makes it larger, such as `Clients=3`. */
+  readonly set?: string;
+  /** Whether the original model has a violation there, as its file expects. */
+  readonly expectsFailure?: boolean;
+  /** Those of the original model. */
+  readonly counts?: { readonly states: number; readonly transitions: number };
+}
+
+/** Without `edit` or `part`, it checks the original model. */
+export interface Trial {
+  readonly setup: Setup;
+  /** A position in `TrialRunner.edits`. */
+  readonly edit?: number;
+  /** Whether to compare the steps of a mutant that passes with the original's. */
+  readonly compares?: boolean;
+  /** A part to replace by its constant. `property` is the key of its property's span. */
+  readonly part?: { readonly property: string; readonly key: string };
+}
+
+/** What makes a check fail. `expectation`: an expected violation is gone. */
+export interface Objection {
+  readonly kind: "property" | "scenario" | "assertion" | "deadlock" | "error" | "expectation";
+  readonly name?: string;
+}
+
+export type TrialOutcome =
+  | { readonly kind: "invalid" }
+  | { readonly kind: "undecided"; readonly limit: NonNullable<Verdict["limit"]> }
+  | { readonly kind: "fails"; readonly objection: Objection }
+  /** `setup` has the counts, and the reductions that the search has used. */
+  | { readonly kind: "passes"; readonly setup: Setup; readonly comparison?: StepComparison };
+
+/** The number of steps to compare. If the counts are as before, a new step is unlikely. */
+const comparedSteps = { sameCounts: 1000, otherCounts: 20_000 };
+
+export type TrialOptions = Partial<
+  Pick<JobRequest, "engine" | "exact" | "seed" | "workers" | "maxMemory" | "maxStates" | "symmetry" | "reduce">
+>;
+
+export class TrialRunner {
+  readonly subject: MutationSubject;
+  readonly unit: Unit;
+  readonly edits: readonly Edit[];
+  readonly options: TrialOptions;
+  /** Only the latest configuration has one, which bounds the memory. */
+  readonly #comparers = new Map<string, StepComparer>();
+
+  constructor(subject: MutationSubject, options: TrialOptions) {
+    // A mutant that does not compile must not be replaced by a released text.
+    this.subject = { ...subject, program: { ...subject.program, releasedTexts: [] } };
+    this.unit = subject.program.models.get(subject.model)!;
+    this.edits = editsOf(this.unit, visibleTheories(this.unit));
+    this.options = options;
+  }
+
+  /** Throws `Cancelled` at the limits of `watch`. */
+  async run(trial: Trial, watch: CheckerSupervisor): Promise<TrialOutcome> {
+    try {
+      return await this.#run(trial, watch);
+    } catch (error) {
+      if (limitOf(error) !== "memory") throw error;
+      return { kind: "undecided", limit: "memory" };
+    }
+  }
+
+  /** Lowers the model without the expected counts, which would notice nearly every edit. Undefined if it has errors. */
+  jobOf(
+    { config, set, expectsFailure }: Setup,
+    editProperty?: PropertyEditor,
+    program = this.subject.program,
+  ): Job | undefined {
+    const { model, only } = this.subject;
+    const settings = [...this.subject.settings, ...(set ? parseSettings([set], []).value! : [])];
+    const job = selectModel(program.path, program, program.models.get(model)!, config, {
+      all: true,
+      continue: !expectsFailure,
+      only,
+      settings,
+      editProperty,
+    }).value?.find(isJob);
+    return (
+      job && { ...job, configuration: { ...job.configuration, outcomes: withoutCounts(job.configuration.outcomes) } }
+    );
+  }
+
+  async #run({ setup, edit, part, compares }: Trial, watch: CheckerSupervisor): Promise<TrialOutcome> {
+    const job = watch.cancellable(() => {
+      if (part) return this.#jobWithout(part, setup);
+      return this.jobOf(
+        setup,
+        undefined,
+        edit === undefined ? undefined : withEdit(this.subject.program, this.unit, this.edits[edit]!),
+      );
+    });
+    if (!job) return { kind: "invalid" };
+    const machine = watch.cancellable(() => createMachine(job.model));
+    const failed =
+      job.withRuns && watch.cancellable(() => job.model.runs.find((run) => runScenario(machine, run).failure));
+    if (failed) return { kind: "fails", objection: { kind: "scenario", name: failed.name } };
+    const { engine = "compiled", exact = false, seed, workers, maxMemory } = this.options;
+    const { maxStates, symmetry = this.options.symmetry, reduce = this.options.reduce } = setup;
+    const request = { ...defaultRequest, engine, exact, seed, workers, maxMemory, maxStates, symmetry, reduce };
+    const verdict = await searchJob(job, { ...request, audit: "off", compares: true }, watch);
+    const outcome = outcomeOf(verdict, job, setup);
+    if (outcome.kind !== "passes" || !compares) return outcome;
+    const { states, transitions } = verdict.statistics;
+    const hasSameCounts = states === setup.counts?.states && transitions === setup.counts.transitions;
+    if (!this.#comparers.has(setup.config)) this.#comparers.clear();
+    const comparer = cached(
+      this.#comparers,
+      setup.config,
+      () => new StepComparer(createMachine(this.jobOf(setup)!.model)),
+    );
+    const compared = await watch.run(
+      comparer.compare(machine, hasSameCounts ? comparedSteps.sameCounts : comparedSteps.otherCounts),
+    );
+    if ("stop" in compared) return { ...outcome, comparison: { effect: "unknown" } };
+    return {
+      ...outcome,
+      comparison: compared.value.effect === "unknown" && hasSameCounts ? { effect: "unchanged" } : compared.value,
+    };
+  }
+
+  /** Returns a job that checks only the property of `part`, with the part replaced. */
+  #jobWithout({ property, key }: NonNullable<Trial["part"]>, setup: Setup): Job | undefined {
+    const isEdited = ({ span }: { readonly span: Span }): boolean => spanKey(span) === property;
+    let replaced: Expr | undefined;
+    const job = this.jobOf(setup, (formula, span) => {
+      if (!isEdited({ span })) return formula;
+      replaced = partsOfProperty(formula)
+        .find((part) => part.key === key)
+        ?.replaced();
+      return replaced ?? formula;
+    });
+    if (!job || !replaced) return undefined;
+    const { model } = job;
+    const properties = model.behaviours.properties.filter(isEdited).map((one) => ({ ...one, antecedents: [] }));
+    return {
+      ...job,
+      withRuns: false,
+      model: {
+        ...model,
+        properties: model.properties.filter(isEdited),
+        behaviours: { ...model.behaviours, properties },
+      },
+    };
+  }
+}
+
+function outcomeOf(verdict: Verdict, { configuration }: Job, setup: Setup): TrialOutcome {
+  const { findings, limit, statistics, symmetry, reduced, partialOrder } = verdict;
+  const [finding] = findings;
+  if (limit === "time" || limit === "interrupted") throw new Cancelled(limit);
+  if (finding?.kind === "error" && finding.failure.cause === "enumeration")
+    return { kind: "undecided", limit: "states" };
+  if (setup.expectsFailure) {
+    const { met } = checkExpectation(configuration.outcomes, verdict);
+    if (met !== true)
+      return limit ? { kind: "undecided", limit } : { kind: "fails", objection: { kind: "expectation" } };
+  } else if (finding) return { kind: "fails", objection: objectionOf(finding) };
+  else if (limit) return { kind: "undecided", limit };
+  const counts = { states: statistics.states, transitions: statistics.transitions };
+  if (partialOrder) return { kind: "passes", setup: { ...setup, counts } };
+  return {
+    kind: "passes",
+    setup: { ...setup, counts, symmetry: symmetry?.types.length ? "auto" : "off", reduce: reduced ? "auto" : "off" },
+  };
+}
+
+function objectionOf(finding: Finding): Objection {
+  if (finding.kind === "error") return { kind: finding.failure.kind };
+  return finding.kind === "deadlock" ? { kind: "deadlock" } : { kind: "property", name: finding.property.name };
+}

@@ -1,0 +1,113 @@
+/** Finds the invariants that cannot be false, and the parts of properties that are never needed. */
+import { type Diagnostic, encloses, type Span, spanKey } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
+import type { Expr } from "../../language/ir/index.ts";
+import { invariantsThatCannotFail } from "../counterexample/index.ts";
+import { createMachine } from "../interpreter/index.ts";
+import { quoted } from "./edits.ts";
+import { fixedValuesIn, type PropertyPart, partsOfProperty } from "./property-parts.ts";
+import type { Setup, Trial, TrialOutcome, TrialRunner } from "./trials.ts";
+
+export interface WeakProperty extends Diagnostic {
+  readonly property: string;
+  readonly kind: "cannot-fail" | PropertyPart["role"];
+  readonly span: Span;
+}
+
+/** A whole property, or one of its parts. It is weak if it is so in every configuration that checks it. */
+interface Candidate {
+  readonly property: { readonly name: string; readonly span: Span };
+  readonly part: PropertyPart | undefined;
+  isNeeded: boolean;
+  /** The configurations that have not decided it. */
+  readonly open: Set<string>;
+}
+
+const workForTypes = 300_000;
+
+export class WeakProperties {
+  readonly #candidates = new Map<string, Candidate>();
+
+  /** `configs` name the selected configurations that hold. */
+  constructor(runner: TrialRunner, configs: readonly string[]) {
+    for (const config of configs) {
+      const formulas = new Map<string, Expr>();
+      const { model } = runner.jobOf({ config }, (formula, span) => {
+        formulas.set(spanKey(span), formula);
+        return formula;
+      })!;
+      const fixedValue = fixedValuesIn(createMachine(model));
+      const trivial = new Set<object>(invariantsThatCannotFail(model, workForTypes));
+      for (const property of [...model.properties, ...model.behaviours.properties]) {
+        const formula = formulas.get(spanKey(property.span));
+        if (!formula || "isLemma" in property || property.kind === "reachable" || property.kind === "possible")
+          continue;
+        if (formula.kind !== "literal" && fixedValue(formula) !== undefined) continue;
+        const candidateOf = (part?: PropertyPart): Candidate =>
+          cached(this.#candidates, `${spanKey(property.span)}/${part?.key ?? ""}`, () => ({
+            property,
+            part,
+            isNeeded: false,
+            open: new Set(),
+          }));
+        candidateOf().isNeeded ||= !trivial.has(property);
+        // A theory has alternatives for all of its models.
+        for (const part of partsOfProperty(formula, fixedValue))
+          if (!property.theory || part.role === "conclusion") candidateOf(part).open.add(config);
+      }
+    }
+  }
+
+  /** The trials that are still needed in a configuration, each with the function that takes its outcome. */
+  trialsIn(setup: Setup): readonly (readonly [Trial, (outcome: TrialOutcome) => void])[] {
+    return this.#outermost()
+      .filter(({ open }) => open.has(setup.config))
+      .map((candidate) => [
+        { setup, part: { property: spanKey(candidate.property.span), key: candidate.part!.key } },
+        ({ kind }) => {
+          if (kind === "fails") candidate.isNeeded = true;
+          if (kind === "passes") candidate.open.delete(setup.config);
+        },
+      ]);
+  }
+
+  /** The names of the properties that have an undecided part. */
+  get undecided(): readonly string[] {
+    return [...new Set(this.#outermost().flatMap(({ open, property }) => (open.size > 0 ? property.name : [])))];
+  }
+
+  /** Leaves out the parts that the check's own `warnings` already report. */
+  found(warnings: readonly Diagnostic[]): readonly WeakProperty[] {
+    const isReported = ({ parent, call }: PropertyPart): boolean =>
+      warnings.some(
+        ({ rule, span }) =>
+          rule === "empty-implication" && span && (encloses(parent, span) || (call && encloses(call, span))),
+      );
+    return this.#outermost()
+      .filter(({ open, part }) => open.size === 0 && !(part && isReported(part)))
+      .map(warningOf);
+  }
+
+  /** The candidates that may be weak, except those inside one that is. */
+  #outermost(): readonly Candidate[] {
+    const left = [...this.#candidates].filter(([, { isNeeded }]) => !isNeeded);
+    const weak = left.filter(([, { open }]) => open.size === 0).map(([key]) => key);
+    return left.filter(([key]) => !weak.some((outer) => outer !== key && key.startsWith(outer))).map(([, one]) => one);
+  }
+}
+
+function warningOf({ property: { name, span }, part }: Candidate): WeakProperty {
+  const common = { rule: "weak-property", property: name } as const;
+  if (!part) {
+    const hint = "correct the formula, or widen a type or raise a parameter so that a violation fits";
+    return { ...common, kind: "cannot-fail", span, message: `${name} cannot be false with these parameters`, hint };
+  }
+  return {
+    ...common,
+    kind: part.role,
+    span: part.call ?? part.span,
+    message: `${name} still holds with \`${part.constant ? "True" : "False"}\` for ${quoted(part.span)}`,
+    hint: "no run needs this part: remove it, or let the model reach the case that it is for",
+    ...(part.call && { related: [{ span: part.span, message: "the part is here" }] }),
+  };
+}

@@ -1,0 +1,28 @@
+/** What a mutation adds to the verdict of a run. Survivors add nothing. */
+import type { Mutation } from "../../../checker/mutation/index.ts";
+import type { Checked } from "../checks/checked.ts";
+import type { Strictness, Warning } from "../checks/warnings.ts";
+import { limitTexts } from "../verdict/verdict-line.ts";
+
+export function checksOfMutation(
+  { job, limit, undecidedProperties }: Mutation,
+  { strict }: Strictness,
+): readonly Checked[] {
+  const check = {
+    suite: job.name,
+    file: job.path,
+    name: "mutation",
+    place: job.configuration.span,
+    verdict: "undecided",
+  } as const;
+  if (limit) return [{ ...check, reason: limitTexts[limit], cause: limit === "interrupted" ? "interrupt" : undefined }];
+  return strict
+    ? undecidedProperties.map((name) => ({ ...check, reason: `it is undecided whether ${name} is weak` }))
+    : [];
+}
+
+/** A comment that is stale here may serve another configuration, so it fails no strict check. */
+export const warningsOfMutation = ({ weak, staleComments }: Mutation): readonly Warning[] => [
+  ...weak,
+  ...staleComments.map((warning) => ({ ...warning, failsOnlyIfDoubtful: true })),
+];
