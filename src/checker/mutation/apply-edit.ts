@@ -61,8 +61,10 @@ function inCopyOf(define: DefineDeclaration, units: readonly Unit[], edit: Rewri
   const isRefining = members.some(({ kind }) => kind === "refines");
   if (!isRefining && !uses([...observers, ...members.filter((one) => !isRule(one) && one.kind !== "define")]))
     return undefined;
-  const copied = members.filter((one) => one.kind === "define").filter((one) => one === define || uses(one.value));
-  const isCopied = (name: string): boolean => copied.some((one) => one.name.text === name);
+  const defines = members.filter((one) => one.kind === "define");
+  const affected = defines.filter((one) => one === define || uses(one.value));
+  const isCopied = (name: string): boolean => affected.some((one) => one.name.text === name);
+  const copied = defines.filter(({ name }) => isCopied(name.text));
   const nameOfCopy = (name: string): string => `${name}__edited`;
   const isField = (name: string): boolean =>
     codeIn(members).some((node) => "fields" in node && node.fields.some((field) => field.name.text === name));

@@ -64,7 +64,8 @@ export function definesUsedBy(code: readonly Node[], units: readonly Unit[]): Re
     if (node.kind === "name") add(node.name);
     if ("message" in node && "fields" in node.message)
       for (const { name, value } of node.message.fields) if (!value) add(name.text);
-    if (node.kind !== "field") return;
+    // The declaration of a variable has this kind too.
+    if (node.kind !== "field" || !("object" in node)) return;
     const theory = units.findIndex(({ name }) => node.object.kind === "name" && node.object.name === name.text);
     add(node.field.text, [defines[Math.max(0, theory)]!]);
   };

@@ -24,36 +24,36 @@ export interface PropertyPart {
 type FixedValue = (expr: Expr) => boolean | undefined;
 
 export function fixedValuesIn(machine: Machine): FixedValue {
-  const valueOf: FixedValue = (expr) => {
+  const fixedValue: FixedValue = (expr) => {
     if (isFixed(expr)) {
       const result = machine.evaluate(expr, machine.assemble([], []));
       return "value" in result ? result.value : undefined;
     }
     const negated = (operand: Expr) => {
-      const value = valueOf(operand);
+      const value = fixedValue(operand);
       return value === undefined ? undefined : !value;
     };
     if (expr.kind === "not") return negated(expr.operand);
-    if (expr.kind === "apply") return valueOf(expr.define.body);
-    if (expr.kind === "letIn") return valueOf(expr.body);
+    if (expr.kind === "apply") return fixedValue(expr.define.body);
+    if (expr.kind === "letIn") return fixedValue(expr.body);
     if (expr.kind === "if") {
-      const condition = valueOf(expr.condition);
-      return condition === undefined ? undefined : valueOf(condition ? expr.then : expr.otherwise);
+      const condition = fixedValue(expr.condition);
+      return condition === undefined ? undefined : fixedValue(condition ? expr.then : expr.otherwise);
     }
     if (expr.kind === "quantifier") {
       const ifEmpty = expr.quantifier === "forall";
-      return valueOf(expr.body) === ifEmpty ? ifEmpty : undefined;
+      return fixedValue(expr.body) === ifEmpty ? ifEmpty : undefined;
     }
     if (expr.kind === "temporal")
       return expr.operator === "leadsto" ? negated(expr.operands[0]!) || undefined : undefined;
     if (expr.kind !== "logic" || expr.operator === "iff") return undefined;
     const values = expr.operands.map((operand, at) =>
-      expr.operator === "implies" && at === 0 ? negated(operand) : valueOf(operand),
+      expr.operator === "implies" && at === 0 ? negated(operand) : fixedValue(operand),
     );
     const deciding = expr.operator !== "and";
     return values.includes(deciding) ? deciding : values.includes(undefined) ? undefined : !deciding;
   };
-  return valueOf;
+  return fixedValue;
 }
 
 /** Far from the ids of a lowering, which count up, and from those of coverage marks, which count down. */

@@ -73,8 +73,9 @@ export type TrialOutcome =
   /** `setup` has the counts, and the reductions that the search has used. */
   | { readonly kind: "passes"; readonly setup: Setup; readonly comparison?: StepComparison };
 
-/** The number of steps to compare. If the counts are as before, a new step is unlikely. */
-const comparedSteps = { sameCounts: 1000, otherCounts: 20_000 };
+/** The number of steps to compare. If a large model has the same counts as before, a new step is unlikely. */
+const comparedSteps = { unlikely: 1000, likely: 20_000 };
+const fewTransitions = 5000;
 
 export type TrialOptions = Partial<
   Pick<JobRequest, "engine" | "exact" | "seed" | "workers" | "maxMemory" | "maxStates" | "symmetry" | "reduce">
@@ -155,8 +156,12 @@ export class TrialRunner {
       () => new StepComparer(createMachine(this.jobOf(setup)!.model)),
     );
     const compared = await watch.run(
-      comparer.compare(machine, hasSameCounts ? comparedSteps.sameCounts : comparedSteps.otherCounts),
+      comparer.compare(
+        machine,
+        hasSameCounts && transitions > fewTransitions ? comparedSteps.unlikely : comparedSteps.likely,
+      ),
     );
+    watch.throwIfStopped();
     if ("stop" in compared) return { ...outcome, comparison: { effect: "unknown" } };
     return {
       ...outcome,

@@ -78,13 +78,11 @@ export class WeakProperties {
 
   /** Leaves out the parts that the check's own `warnings` already report. */
   found(warnings: readonly Diagnostic[]): readonly WeakProperty[] {
-    const isReported = ({ parent, call }: PropertyPart): boolean =>
-      warnings.some(
-        ({ rule, span }) =>
-          rule === "empty-implication" && span && (encloses(parent, span) || (call && encloses(call, span))),
-      );
+    const reported = warnings.flatMap(({ rule, span }) => (rule === "empty-implication" && span ? span : []));
+    const isReported = ({ property, part }: Candidate): boolean =>
+      part !== undefined && reported.some((span) => encloses(part.parent, span) || encloses(span, property.span));
     return this.#outermost()
-      .filter(({ open, part }) => open.size === 0 && !(part && isReported(part)))
+      .filter((one) => one.open.size === 0 && !isReported(one))
       .map(warningOf);
   }
 

@@ -86,6 +86,13 @@ function sectionsOf({ weakProperties, edits, limit }: MutationResult): readonly 
     }),
     section(unnoticed("unchanged"), "is", "are", "not exercised at this size", 2),
     section(undecided, "is", "are", `undecided${advice}`, limit ? 0 : 2),
+    section(
+      edits.filter(({ verdict }) => verdict === "invalid"),
+      "does",
+      "do",
+      "not compile",
+      0,
+    ),
     section(unnoticed("fewer-steps"), "only removes", "only remove", "steps", 0),
     section(
       edits.filter(({ accepted }) => accepted),
