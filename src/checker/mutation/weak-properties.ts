@@ -40,8 +40,9 @@ export class WeakProperties {
       const trivial = new Set<object>(invariantsThatCannotFail(model, workForTypes));
       for (const property of [...model.properties, ...model.behaviours.properties]) {
         const formula = formulas.get(spanKey(property.span));
-        if (!formula || "isLemma" in property || property.kind === "reachable" || property.kind === "possible")
-          continue;
+        // A lemma is written for all sizes, and an axiom for all models of its theory.
+        if ("isLemma" in property || property.theory) continue;
+        if (!formula || property.kind === "reachable" || property.kind === "possible") continue;
         if (formula.kind !== "literal" && fixedValue(formula) !== undefined) continue;
         const candidateOf = (part?: PropertyPart): Candidate =>
           cached(this.#candidates, `${spanKey(property.span)}/${part?.key ?? ""}`, () => ({
@@ -51,9 +52,7 @@ export class WeakProperties {
             open: new Set(),
           }));
         candidateOf().isNeeded ||= !trivial.has(property);
-        // A theory has alternatives for all of its models.
-        for (const part of partsOfProperty(formula, fixedValue))
-          if (!property.theory || part.role === "conclusion") candidateOf(part).open.add(config);
+        for (const part of partsOfProperty(formula, fixedValue)) candidateOf(part).open.add(config);
       }
     }
   }
