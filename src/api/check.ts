@@ -15,6 +15,7 @@ import {
   unsupportedFeaturesOfJobs,
   warningsOfSingleRun,
 } from "../checker/driver/index.ts";
+import { mutate, subjectOf, TrialRunner } from "../checker/mutation/index.ts";
 import {
   allHold,
   type Checked,
@@ -38,6 +39,13 @@ import {
   verdictLine,
   WarningCollector,
 } from "../output/report/index.ts";
+import {
+  checksOfMutation,
+  type MutationResult,
+  mutationData,
+  mutationLines,
+  warningsOfMutation,
+} from "../output/report/mutation/index.ts";
 import { callerOf } from "./caller.ts";
 import type { Diagnostic } from "./diagnostic.ts";
 import { libraryEnvironment } from "./environment.ts";
@@ -54,6 +62,11 @@ export interface CheckOptions extends ModelOptions {
   readonly only?: readonly string[];
   /** Whether the promise rejects if the result is a pass with any warning (default `false`). */
   readonly strict?: boolean;
+  /**
+   * Whether to test, after a pass, if the check would have noticed a bug. The result then has `mutation`, and a warning
+   * for each weak property. It gets `maxTime` again.
+   */
+  readonly mutate?: boolean;
   /** Maximum number of states to explore (default: no limit). If it is reached, the result is inconclusive. */
   readonly maxStates?: number;
   /** Maximum search depth, where initial states have depth 1 (default: no limit). */
@@ -203,6 +216,8 @@ export interface CheckResult extends WithAcceptedWarnings {
     readonly set: Readonly<Record<string, number>>;
     readonly only: readonly string[];
   };
+  /** With `mutate`, after a pass: the weak properties, and what the check makes of each edit of the model. */
+  readonly mutation?: MutationResult;
   /** Every requested check, with its verdict. */
   readonly checks: readonly CheckItem[];
   /**
@@ -233,7 +248,7 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
   const { signal, ...requested } = readOptions("check", options, caller, warnings);
   signal?.throwIfAborted();
   const job = jobOf(model, requested, caller, { isSearched: true, stored: resumedSearches(requested) });
-  const invalid = diskOptionError(requested) ?? walkOptionError(requested);
+  const invalid = mutateOptionError(requested) ?? diskOptionError(requested) ?? walkOptionError(requested);
   if (invalid) throw diagnosticsError(caller, [invalid]);
   const ignored = warnings.add(ignoredOptions("check", requested, { syntax: "options" }));
   for (const { message } of ignored) process.emitWarning(message, "LockstepWarning");
@@ -246,11 +261,19 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
         ? { value: await checkJob(job, request, watch.child(request)), diagnostics: [] }
         : await checkJobOnDisk(job, { ...request, disk }, watch);
     if (!result) throw diagnosticsError(caller, diagnostics);
+    const ofSearch = checksOfResult(result, { strict: requested.strict });
+    const mutation =
+      requested.mutate && allHold(ofSearch)
+        ? await mutate([result], new TrialRunner(subjectOf(result.job), request), watch.child(request))
+        : undefined;
     signal?.throwIfAborted();
-    const own = warnings.add(warningsOfSingleRun(result));
-    const checks = checksOfResult(result, { strict: requested.strict });
+    const own = warnings.add([...warningsOfSingleRun(result), ...(mutation ? warningsOfMutation(mutation) : [])]);
+    const checks = [...ofSearch, ...(mutation ? checksOfMutation(mutation, requested) : [])];
     if (allHold(checks)) rejectWarnings(caller, checks, warnings.all, requested.strict);
-    return { ...resultData({ ...result, warnings: own }, checks, requested), ...acceptedProperty(warnings) };
+    return {
+      ...resultData({ ...result, warnings: own }, checks, requested, mutation && mutationData(mutation)),
+      ...acceptedProperty(warnings),
+    };
   } catch (error) {
     signal?.throwIfAborted();
     if (error instanceof DisagreementError) throw new DisagreementError(error.disagreement, "options");
@@ -274,6 +297,12 @@ const defaultRequest: JobRequest = {
   compares: false,
 };
 
+function mutateOptionError(options: CheckOptions): SourceDiagnostic | undefined {
+  const name = (["simulate", "maxDepth", "disk"] as const).find((one) => options.mutate && options[one]);
+  const hint = "each edit needs a complete search in memory";
+  return name && { rule: "usage", message: `\`mutate\` cannot be combined with \`${name}\``, hint };
+}
+
 function walkOptionError(options: CheckOptions): SourceDiagnostic | undefined {
   const { simulate } = options;
   const misplaced = simulate
@@ -284,12 +313,21 @@ function walkOptionError(options: CheckOptions): SourceDiagnostic | undefined {
   return name && { rule: "usage", message: `\`${name}\` ${problem} \`simulate: true\`` };
 }
 
-function resultData(result: JobResult, checks: readonly Checked[], options: CheckOptions): CheckResult {
+function resultData(
+  result: JobResult,
+  checks: readonly Checked[],
+  options: CheckOptions,
+  mutation?: MutationResult,
+): CheckResult {
   const { job, verdict, machine, runs, warnings } = result;
   const { model, configuration } = job;
   const { findings, limit, statistics } = verdict;
   const [first] = findings;
-  const report = printableLines(failureReport(result, checks, options));
+  const report = printableLines(
+    mutation && !allHold(checks)
+      ? mutationLines(mutation, { paint, width }).join("\n")
+      : failureReport(result, checks, options),
+  );
   const smaller = smallerViolationOf(result);
   const { states, transitions, depth, seconds } = statistics;
   const found = new Map(verdict.properties.map((one) => [one.name, one.verdict]));
@@ -343,6 +381,7 @@ function resultData(result: JobResult, checks: readonly Checked[], options: Chec
     ...(smaller && {
       smaller: { ...(smaller.property && { property: smaller.property }), set: smaller.set, only: smaller.only },
     }),
+    ...(mutation && { mutation }),
     checks: checkItems(checks),
     report,
     card: report,

@@ -26,6 +26,7 @@ import {
   quorumFields,
   warningsField,
 } from "../../output/report/index.ts";
+import type { MutationResult } from "../../output/report/mutation/index.ts";
 import { historyVerdict, verdictName } from "../../output/report/traces/histories/history-outcome.ts";
 import { keysVerdict, logsName, logVerdict } from "../../output/report/traces/index.ts";
 import { answerLocation, type ToolAnswer } from "./answer.ts";
@@ -35,7 +36,10 @@ import { suspectsOf } from "./repair/index.ts";
  * `next` is the advice to give if this part is the first failure. If `verdict` is `holds` or `inconclusive`, the advice
  * applies only if the whole call has that verdict.
  */
-export type AnswerPart = Partial<ToolAnswer>;
+export type AnswerPart = Partial<ToolAnswer> & {
+  /** Whether `next` asks for more work, although the check passes. */
+  readonly needsReview?: boolean;
+};
 
 const adviceFor = {
   violated:
@@ -74,6 +78,27 @@ function adviceOn(finding: Finding, model: Model): string {
   return `The network is full. Unless a bug makes messages pile up (see \`report\`), ${fullNetworkHint(network)}.`;
 }
 
+const adviceOnSurvivors =
+  "No property notices the edits in `report`. For each that would be a bug in the real system, add a property that forbids it, and call again. Leave harmless ones, and never remove a rule because its edit survives.";
+
+function partOfMutation({ edits, limit }: MutationResult): AnswerPart {
+  if (limit)
+    return {
+      verdict: "inconclusive",
+      next: `The check passes, but the mutation needs a higher \`maxTime\` to finish. ${adviceOnSurvivors}`,
+    };
+  const hasSurvivors = edits.some(
+    ({ verdict, accepted, effect }) => verdict === "survived" && !accepted && effect !== "fewer-steps",
+  );
+  return hasSurvivors
+    ? {
+        verdict: "holds",
+        needsReview: true,
+        next: `${adviceOnSurvivors} Report the verdict with the bounds in \`within\`.`,
+      }
+    : {};
+}
+
 const differencesOf = (account: DivergenceExplanation | undefined) =>
   account?.differences.map(({ what, code, model }) => ({ field: what, code, model }));
 
@@ -88,6 +113,8 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
     case "replay":
     case "scenario":
       return {};
+    case "mutation":
+      return partOfMutation(event.result);
     case "errors":
       return { diagnostics: event.diagnostics.map(jsonDiagnostic) };
     case "model": {

@@ -136,8 +136,9 @@ const verdicts: Readonly<Partial<Record<ExitCode, ToolAnswer["verdict"]>>> = {
 
 function nextAfterPass(parts: readonly AnswerPart[], { warnings = [] }: AnswerPart): string {
   const caveats = new Set(parts.flatMap(({ verdict, next }) => (verdict === "holds" && next ? [next] : [])));
+  const withoutWarnings = parts.some(({ needsReview }) => needsReview) ? "The check passes." : "Nothing to fix.";
   return [
-    warnings.length > 0 ? "The check passes, but possibly vacuously or in part. Review `warnings`." : "Nothing to fix.",
+    warnings.length > 0 ? "The check passes, but possibly vacuously or in part. Review `warnings`." : withoutWarnings,
     [...caveats].join(" ") ||
       "The verdict is valid only for the bounds in `within` and the notes in `report`; include them when you report it.",
   ].join(" ");

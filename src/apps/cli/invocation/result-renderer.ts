@@ -52,6 +52,7 @@ function resultOf(event: CommandEvent): LiveResult | ResultData | undefined {
       return keysData(event);
     case "history":
       return historyData(event.explanation);
+    case "mutation":
     case "proof":
     case "conclusion":
     case "errors":

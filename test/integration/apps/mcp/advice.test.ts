@@ -168,3 +168,11 @@ it.each([
     warnings: [{ message: expect.stringContaining(message) }],
   });
 });
+
+it("asks for a property if an edit survives a mutation", async () => {
+  const text = `${counter("Idle", 2)}action reset when x = 2 { x := 0 }\naction skip when x = 1 { x := 2 }`;
+  const { verdict, next, report = [] } = await agent.ask("check", { text, mutate: true, maxTime });
+  expect(verdict).toBe("holds");
+  expect(next).toMatch(/^The check passes\. .*add a property/);
+  expect(report.join("\n")).toContain("skip without `x = 1`");
+});
