@@ -1,4 +1,4 @@
-/** Tests that `compare`, `simulate` and `explore` report the same with local workers as without, and that workers save them work. */
+/** Tests that commands report the same with local workers as without, and that workers save them work. */
 // @module-tag slow
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -93,4 +93,28 @@ it("explore uses a worker's pairs, and reports the same", async () => {
   expect(alone.exit).toBe(12);
   expect(together.output).toContain("a worker");
   expect({ ...together, output: together.output.replaceAll("a worker", "the command") }).toEqual(alone);
+});
+
+it("reports the same mutation of a variant with settings", async () => {
+  const path = join(home, "variant.spec");
+  writeFileSync(path, 'use "lock.spec"\nmodel Variant from Lock');
+  const mutationWith = async (workers: 1 | 2) => {
+    writeFileSync(marks, "");
+    const host = {
+      ...createFakeHost(new Map()),
+      ...{ kind: disk.kind, read: disk.read, list: disk.list, packageFolder: resolve(".") },
+      computer: createComputer(pathToFileURL("dist/worker.js")),
+      localWorkers: { script, intervalMilliseconds: 1 },
+      yieldToEventLoop: () => sleep(workers === 2 && readFileSync(marks).length < 3 ? 100 : 0),
+    };
+    const { exit, output } = await observe(
+      [path, "--mutate", "--set", "Clients=1", "--json", "-w", `${workers}`],
+      host,
+    );
+    return { exit, ...JSON.parse(output).mutations[0] };
+  };
+  const alone = await mutationWith(1);
+  expect(alone.edits).toContainEqual(expect.objectContaining({ effect: "new-step" }));
+  expect(await mutationWith(2)).toEqual(alone);
+  expect(readFileSync(marks).length).toBeGreaterThan(2);
 });

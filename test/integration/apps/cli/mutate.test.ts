@@ -1,0 +1,297 @@
+/** Tests `check --mutate`. Most cases use the interpreter, which is faster on such small models. */
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
+import { describe, expect, it } from "vitest";
+import { check } from "../../../../src/api/check.ts";
+import type { MutationResult } from "../../../../src/output/report/mutation/index.ts";
+import { stoppingAt } from "../../../supervised.ts";
+import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
+import { observe } from "./jobs/fake-queue.ts";
+import { runLine } from "./option-effects.ts";
+
+async function run(text: string, flags = "", others = {}) {
+  const line = `m.spec --mutate --json --engine interpreter ${flags}`.trim();
+  const { exit, output, errors } = await runLine(line, { "m.spec": text, ...others });
+  expect(errors).toBe("");
+  const json = JSON.parse(output);
+  const mutation: MutationResult = json.mutations[0];
+  const edit = (message: string) => mutation.edits.find((one) => one.message === message);
+  return { exit, json, edit, ...mutation };
+}
+
+const parcel = `model Parcel
+state status: Open | Cancelled | Shipped = Open
+state paid: Bool = False
+action pay when status = Open { paid := True }
+action cancel when not paid { status := Cancelled }
+action ship when paid { status := Shipped }
+invariant ShippedIsPaid: status = Shipped => paid
+terminal when True
+`;
+const unpaid = "invariant Unpaid: status = Cancelled => not paid\n";
+const latePayment = "pay without `status = Open`";
+
+const seats = `model Seats
+param Guests = 1
+state seated: Set<1..Guests> = {}
+action sit(g in 1..Guests) when seated = {} { insert g into seated }
+invariant One: len(seated) <= 1
+terminal when True
+`;
+const twoSizes = `${seats}check default { } expect holds, states 2\ncheck two { Guests = 2 } expect holds\n`;
+const crowding = "sit without `seated = {}`";
+
+describe("edits", () => {
+  it("lead to a missing property, and fail no strict check", async () => {
+    const { exit, edit } = await run(parcel, "--strict");
+    expect(exit).toBe(0);
+    expect(edit(latePayment)).toMatchObject({ verdict: "survived", line: 4, path: { steps: ["cancel", "pay"] } });
+    expect(edit("pay without `paid := True`")).toMatchObject({ verdict: "survived", effect: "fewer-steps" });
+    expect((await run(parcel + unpaid)).edit(latePayment)).toMatchObject({
+      verdict: "noticed",
+      noticedBy: { name: "Unpaid" },
+    });
+    expect((await run(parcel + unpaid, "--only ShippedIsPaid")).edit(latePayment)?.verdict).toBe("survived");
+  });
+
+  it("have real and shortest paths, which stay within the constraints", async () => {
+    const walk = (guard: string) => `model Walk
+      state x: 0..20 = 0
+      state marked: Bool = False
+      action one when x < 9 { x += 1 }
+      action three when x < 9 { x += 3 }
+      action mark when ${guard} { marked := True }
+      constraint x != 3 and x != 4
+      terminal when True\n`;
+    const { steps } = (await run(walk("x != 6"))).edit("mark without `x != 6`")!.path!;
+    const exitOf = async (guard: string, path: readonly string[]) =>
+      (await runLine("m.spec --scenario path", { "m.spec": `${walk(guard)}run path { ${path.join("; ")} }` })).exit;
+    expect([
+      await exitOf("True", steps),
+      await exitOf("x != 6", steps.slice(0, -1)),
+      await exitOf("x != 6", steps),
+    ]).toEqual([0, 0, 1]);
+    const { trace } = await check({
+      file: "m.spec",
+      text: `${walk("True")}step invariant Old: old(x) = 6 => marked = old(marked)`,
+    });
+    expect(steps).toHaveLength(trace!.steps.length);
+  });
+
+  it("cover every kind of rule, but no bound, ghost, assertion or switch", async () => {
+    const { edits } = await run(`model Kinds
+      param Fast = True
+      message Hi from P to P
+      network set
+      process P as p[1..2] {
+        durable heard: Set<P> = {}
+        ghost greeted: Bool = False
+        procedure note() { if heard = {} { greeted := True } }
+        action greet when Fast bound len(heard) < 2 { broadcast Hi; note(); assert len(heard) <= 2, "few" }
+        on Hi from q when isQuorum(heard) or len(heard) < 1 { insert q into heard }
+      }
+      fault crash { total: 1 }
+      fair weak P.greet
+      terminal when True`);
+    expect(edits.map(({ kind, line }) => `${kind} ${line}`).join()).toBe(
+      "condition 10,quorum 10,durable 6,statement 10,comparison 10,alternative 10,alternative 10,send 9,fairness 13",
+    );
+    expect(edits.filter(({ verdict }) => verdict === "invalid")).toEqual([]);
+  });
+
+  it("are noticed by scenarios", async () => {
+    const { edit } = await run(`${parcel}run late { cancel; expect disabled pay }`);
+    expect(edit(latePayment)).toMatchObject({ verdict: "noticed", noticedBy: { kind: "scenario", name: "late" } });
+  });
+
+  it("cover what a variant inherits, and not what it replaces", async () => {
+    const text = 'use "base.spec"\nmodel B from Parcel\nreplace action ship when paid = True { status := Shipped }';
+    const { edit } = await run(text, "", { "base.spec": parcel });
+    expect(edit(latePayment)).toMatchObject({ file: "base.spec", line: 4, effect: "new-step" });
+    expect(edit("ship without `paid = True`")).toMatchObject({ file: "m.spec", verdict: "noticed" });
+    expect(edit("ship without `paid`")).toBeUndefined();
+  });
+
+  it.each([
+    ["fits(x + 1)", "x < 2"],
+    ["fits(x + 1)", "fits(x)"],
+    ["Util.fits(x + 1)", "low(x)"],
+  ])("change an imported define for the guard %s, and not for the invariant %s", async (guard, formula) => {
+    const util = "theory Util\ndefine low(n: Int) = n < 2\ndefine fits(n: Int) = low(n)\ndefine unused(n: Int) = n < 5";
+    const text = `use "util.spec"\nmodel M\nstate x: 0..3 = 0\naction up when ${guard} { x += 1 }\ninvariant Fits: ${formula}\nterminal when True`;
+    const { edits } = await run(text, "", { "util.spec": util });
+    expect(edits.filter(({ file }) => file === "util.spec")).toMatchObject([{ line: 2, noticedBy: { name: "Fits" } }]);
+  });
+});
+
+describe("configurations", () => {
+  it.each([
+    ["a larger size", seats, { config: "default", set: "Guests=2" }],
+    ["another configuration", twoSizes, { config: "two" }],
+  ])("retry a survivor in %s", async (_name, text, noticedBy) => {
+    const { edit, exit } = await run(text, "--strict");
+    expect(edit(crowding)).toMatchObject({ verdict: "survived", effect: "unchanged", noticedBy });
+    expect(edit("sit without `insert g into seated`")?.verdict).toBe("survived");
+    expect(exit).toBe(15);
+  });
+
+  it.each(["--all", "--config two", "--set Guests=2"])("are selected by %s", async (flags) => {
+    const { edit, exit } = await run(twoSizes, `--strict ${flags}`);
+    expect([exit, edit(crowding)?.verdict]).toEqual([0, "noticed"]);
+  });
+
+  it("notice nothing at a size where the original fails", async () => {
+    const { edit, retries } = await run(`${seats}invariant First: forall g in seated: g = 1`);
+    expect(retries).toMatchObject([{ set: "Guests=2", verdict: "violated", failure: { name: "First" } }]);
+    expect(edit(crowding)?.noticedBy).toBeUndefined();
+  });
+
+  it("that expect a violation notice only its absence, and cannot be mutated alone", async () => {
+    const text = `${seats}invariant First: forall g in seated: g = 1\ncheck default { } expect holds\ncheck bad { Guests = 2 } expect violates First`;
+    const { edit } = await run(text, "--all");
+    expect(edit(crowding)?.verdict).toBe("survived");
+    expect(edit("sit without `insert g into seated`")?.noticedBy).toEqual({ kind: "expectation", config: "bad" });
+    expect(await run(text, "--config bad")).toMatchObject({ exit: 12, json: { mutations: [] } });
+    expect(await run(text, "--config bad --all")).toMatchObject({ exit: 3, json: { mutations: [] } });
+  });
+
+  it("of a family are mutated one by one", async () => {
+    const text = `${seats}check few for Guests in 1..2 { } expect holds`;
+    expect((await run(text, "--config few")).exit).toBe(3);
+    expect((await run(text, "--config few --set Guests=2")).edit(crowding)?.verdict).toBe("noticed");
+  });
+});
+
+const counter = `model Counter
+param Big = False
+state x: 0..3 = 0
+state y: 0..3 = 0
+action up when x < 2 { x += 1; y := x }
+define either(n: Int) = x != n or y = n
+fair weak up
+terminal when True
+`;
+
+it.each([
+  ["invariant P: x <= 3", ["cannot-fail"]],
+  ["invariant P: x = y or x = 3", ["alternative"]],
+  ["invariant P: not (x = 3 and y = 1)", ["alternative"]],
+  ["invariant P: either(1) and either(3)", ["alternative"]],
+  ["invariant P: if x < 3 then x = y else (y = 1 or y = 2)", ["conclusion"]],
+  ["step invariant P: x >= old(x) or y = 3", ["alternative"]],
+  ["property P: x = 1 leadsto (y = 2 or y = 3)", ["alternative"]],
+  ["property P: eventually always (y = 2 or y = 1)", ["alternative"]],
+  ["property P: x = 1 leadsto y = 2", []],
+  ["invariant P: either(1) and either(2)", []],
+  ["invariant P: x = 1 and y > 0 => y = 1", []],
+  ["invariant P: x = 3 => False", []],
+  ["invariant P: Big => (x = y or x = 3)", []],
+  ["invariant P: x = y or (Big and x = 3)", []],
+  ["reachable P: x = 2 or x = 3", []],
+])("tests the strength of %s", async (property, kinds) => {
+  const { exit, weakProperties, undecidedProperties } = await run(counter + property, "--strict");
+  expect(weakProperties.map(({ kind }) => kind)).toEqual(kinds);
+  expect([exit, undecidedProperties]).toEqual([kinds.length > 0 ? 15 : 0, []]);
+});
+
+describe("lockstep-ignore", () => {
+  const ofEdit = parcel.replace("action pay", "// lockstep-ignore surviving-edit: it is refunded\naction pay");
+  const ofProperty = `${counter}// lockstep-ignore weak-property: for later\ninvariant P: either(1) and either(3)`;
+
+  it("accepts survivors and weak properties", async () => {
+    expect((await run(ofEdit)).edit(latePayment)?.accepted).toBe("it is refunded");
+    const { output } = await runLine("m.spec --mutate --engine interpreter", { "m.spec": ofEdit });
+    expect(output).not.toContain(latePayment);
+    expect(output).toContain("path: pay, cancel");
+    expect(await run(ofProperty, "--strict")).toMatchObject({ exit: 0, weakProperties: [{ accepted: "for later" }] });
+  });
+
+  it("is stale only in a mutation", async () => {
+    const text = `${ofEdit}// lockstep-ignore weak-property: no more\n${unpaid}reachable Paid: paid`;
+    const plain = await runLine("m.spec --strict --all --engine interpreter", { "m.spec": text });
+    expect([plain.exit, plain.output.includes("unused-ignore")]).toEqual([0, false]);
+    const { exit, json } = await run(text, "--strict");
+    expect([exit, json.results[0].warnings]).toMatchObject([0, [{ rule: "unused-ignore" }, { rule: "unused-ignore" }]]);
+  });
+});
+
+describe("limits", () => {
+  it.each(["interpreter", "compiled"])("leave a mutant undecided in the %s engine", async (engine) => {
+    const text =
+      "model M\nstate x: 0..99 = 0\naction up when x != 2 { x := (x + 1) mod 99 }\ninvariant Low: x < 90\nterminal when True";
+    const { exit, output } = await runLine(`m.spec --mutate --json --max-states 9 --engine ${engine}`, {
+      "m.spec": text,
+    });
+    expect([exit, JSON.parse(output).mutations[0].edits[0]]).toMatchObject([
+      0,
+      { verdict: "undecided", limit: "states" },
+    ]);
+  });
+
+  it.each([
+    ["time", 3],
+    ["interrupted", 130],
+  ] as const)("keep the results so far: %s", { tags: "slow" }, async (reason, code) => {
+    const stoppedAt = async (poll: number) => {
+      const { environment, counter } = stoppingAt(poll, reason);
+      const host = { ...createFakeHost(new Map([["m.spec", parcel]])), ...(environment as object) };
+      const { exit, output } = await observe(
+        "m.spec --mutate --json --engine interpreter --max-time 9999".split(" "),
+        host,
+      );
+      return { exit, polls: counter.polls, mutation: JSON.parse(output).mutations?.[0] as MutationResult | undefined };
+    };
+    const whole = await stoppedAt(Infinity);
+    const counts = new Set<number>();
+    for (let poll = 1; poll < whole.polls; poll += 3) {
+      const { exit, mutation } = await stoppedAt(poll);
+      if (!mutation) continue;
+      const decided = mutation.edits.filter(({ verdict }) => verdict !== "undecided");
+      expect(whole.mutation!.edits).toEqual(expect.arrayContaining(decided));
+      expect(mutation.weakProperties).toEqual([]);
+      if (decided.length < mutation.edits.length) expect([exit, mutation.limit]).toEqual([code, reason]);
+      counts.add(decided.length);
+    }
+    expect(counts.size).toBeGreaterThan(3);
+  });
+
+  it("keep no memory of finished mutants", { tags: "slow" }, async () => {
+    setFlagsFromString("--expose-gc");
+    const collect = runInNewContext("gc");
+    const actions = Array.from({ length: 40 }, (_, at) => `action a${at} when x = ${at} { x := ${at + 1} }`);
+    const text = `model Chain\nstate x: 0..40 = 0\n${actions.join("\n")}\nterminal when True`;
+    const sizes: number[] = [];
+    let yields = 0;
+    const yieldToEventLoop = async () => {
+      await new Promise(setImmediate);
+      if (++yields % 20 !== 0) return;
+      collect();
+      const { heapUsed, external } = process.memoryUsage();
+      sizes.push((heapUsed + external) / 2 ** 20);
+    };
+    const { exit } = await observe(["m.spec", "--mutate"], {
+      ...createFakeHost(new Map([["m.spec", text]])),
+      yieldToEventLoop,
+    });
+    expect([exit, sizes.length >= 6]).toEqual([0, true]);
+    expect(Math.min(...sizes.slice(-2)) - Math.min(...sizes.slice(1, 3))).toBeLessThan(5);
+  });
+});
+
+it.each(["--simulate", "--max-depth 3", "--disk d", "--replay t.json", "--scenario s", "--dot", "--as-run"])(
+  "refuses %s",
+  async (flags) => {
+    const { exit, errors } = await runLine(`m.spec --mutate ${flags}`, { "m.spec": parcel });
+    expect(errors).toContain(`\`--mutate\` cannot be combined with \`${flags.split(" ")[0]}\``);
+    expect(exit).toBe(151);
+  },
+);
+
+it("is in the library", { tags: "slow" }, async () => {
+  const model = { file: "m.spec", text: seats };
+  const { report, mutation, warnings } = await check(model, { mutate: true });
+  expect([report, warnings]).toMatchObject(["", [{ rule: "weak-property" }]]);
+  expect(mutation?.edits).toEqual((await run(seats)).edits);
+  await expect(check(model, { mutate: true, strict: true })).rejects.toThrow("One cannot be false");
+  await expect(check(model, { mutate: true, simulate: true })).rejects.toThrow("cannot be combined");
+});
