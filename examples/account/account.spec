@@ -17,6 +17,9 @@ action login(correct in Bool) when not locked {
 action unlock when locked { misses := 0; locked := False }
 
 invariant LocksAtLimit: locked = (misses = Limit)
+invariant WelcomeResets: answer = Welcome => misses = 0
+// Must hold for every step. `old` reads the state before it.
+step invariant NoOtherReset: misses < old(misses) => answer = Welcome or old(locked)
 reachable LockedOut: locked
 
 check default { } expect holds

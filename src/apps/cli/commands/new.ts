@@ -105,6 +105,16 @@ function createSkeleton(wanted: string, path: string, context: CommandContext): 
   return exitCodes.holds;
 }
 
+const noLockout = `// From every state, each client can still get the lock.
+invariant NoLockout: ∀ c ∈ Client: canReach(c.phase = Holding)
+`;
+
+/** The released `lock.spec` is frozen. Its copy gets room for more clients, and a further property. */
+const withLockAmendments = (text: string): string =>
+  text
+    .replace("network unordered capacity 4", "network unordered capacity 2 * Clients")
+    .replace(/^check \w+ \{/m, (check) => `${noLockout}\n${check}`);
+
 /** The folder in `examples` that each starter copies, and its files of code. */
 const examples = {
   protocol: { example: "lock", code: ["index.mjs"] },
@@ -132,15 +142,13 @@ function copyExample(kind: keyof typeof examples, wanted: string, context: Comma
           ? file
           : shellQuote(test ? `${folder}/${file}.test.mjs` : isAbsolute(folder) ? folder : `./${folder}`),
       )
-      // The released example is frozen with room for its default size only.
-      .replace("network unordered capacity 4", "network unordered capacity 2 * Clients")
       .replace(new RegExp(`^(model|#) ${nameFor(example)}$`, "gm"), `$1 ${name}`);
     texts.set(
       join(
         folder,
         part.replace(new RegExp(stem), () => file),
       ),
-      text,
+      part === "lock.spec" ? withLockAmendments(text) : text,
     );
   }
   const failure = saveTexts(texts, host);
