@@ -1,0 +1,67 @@
+/** Mutates the models that new users copy. None has a weak property, and each surviving edit is known to be harmless. */
+import { readdirSync, readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { main } from "../../../src/apps/cli/main.ts";
+import { disk } from "../../../src/host/host.ts";
+import type { MutationResult } from "../../../src/output/report/mutation/index.ts";
+import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
+import { readPage } from "./page.ts";
+import { createSession } from "./session.ts";
+
+const orderSurvivors = [
+  // No order is then cancelled, so a strict check fails with `empty-implication`.
+  "cancel without `status := Cancelled`",
+];
+
+const harmless: Readonly<Record<string, readonly string[]>> = {
+  "order.spec of README.md": orderSurvivors,
+  "order.spec of docs/tutorials/one-model.md": orderSurvivors,
+  "workshop.spec of docs/tutorials/http-service.md": [
+    // For any other guest, the action changes nothing.
+    "cancel without `guest in seated or guest in waiting`",
+  ],
+  "lock.spec of docs/tutorials/model.md": [
+    // `current` matters only while there is a holder, and each grant sets it. The reset only saves states.
+    "Server.on Release without `current := 0`",
+    // A client uses each number once, and the network duplicates nothing, so the two are never equal.
+    "Server.on Request with `>=` in `msg.number > current`",
+  ],
+};
+
+/** The last version of each model on a page that is meant to hold. */
+const shownModels: ReadonlyMap<string, string> = new Map(
+  ["README.md", ...readdirSync("docs/tutorials").map((name) => `docs/tutorials/${name}`)].flatMap((page) =>
+    readPage(readFileSync(page, "utf8")).blocks.flatMap((block) =>
+      block.kind === "spec" && (block.expect ?? "holds") === "holds"
+        ? [[`${block.file ?? `line ${block.line}`} of ${page}`, block.text] as const]
+        : [],
+    ),
+  ),
+);
+
+async function expectSurvivors(model: string, survivors: readonly string[]): Promise<void> {
+  const session = createSession();
+  session.files.set("model.spec", model);
+  const { code, text, output } = await session.run(["model.spec", "--mutate", "--strict", "--json", "-w", "1"]);
+  expect(code, text).toBe(0);
+  const { mutations } = JSON.parse(output) as { readonly mutations: readonly MutationResult[] };
+  expect(mutations).toMatchObject([{ weakProperties: [], undecidedProperties: [] }]);
+  const { edits } = mutations[0]!;
+  expect(edits.length).toBeGreaterThan(survivors.length);
+  expect(edits.filter(({ verdict }) => verdict !== "noticed")).toMatchObject(
+    survivors.map((message) => ({ message, verdict: "survived" })),
+  );
+}
+
+it("lists survivors only for models that are shown", () => {
+  expect(Object.keys(harmless).filter((name) => !shownModels.has(name))).toEqual([]);
+});
+
+it.each([...shownModels])("%s", { tags: "slow" }, (name, model) => expectSurvivors(model, harmless[name] ?? []));
+
+it.each(["new first", "new protocol first", "new system first"])("`%s`", { tags: "slow" }, async (command) => {
+  const host = { ...createFakeHost(new Map()), read: disk.read, packageFolder: "." };
+  expect(await main(command.split(" "), host)).toBe(0);
+  const [, model] = [...host.files].find(([path]) => path.endsWith(".spec"))!;
+  await expectSurvivors(model, []);
+});
