@@ -1,4 +1,4 @@
-/** The table about `--mutate`, with its targets. */
+/** The table about `--mutate`. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { count, lockstep, root, rounded } from "../measure.js";
@@ -32,7 +32,7 @@ const models = {
 };
 
 export const mutation = {
-  columns: ["model", "edits", "CPU seconds", "without retries, in checks", "peak MiB", "target"],
+  columns: ["model", "edits", "CPU seconds", "without retries, in checks", "peak MiB"],
   names: Object.keys(models),
   rows: Object.entries(models).map(([name, pathOf]) => (build, folder) => {
     const args = [pathOf(build, folder), "--workers", "1", "--json"];
@@ -40,10 +40,9 @@ export const mutation = {
     const { cpu, wall, stdout, mebibytes } = lockstep(build, [...args, "--mutate"], { memory: true });
     const [{ edits, retrySeconds }] = JSON.parse(stdout).mutations;
     const checks = (cpu * (1 - retrySeconds / wall)) / plain.cpu;
-    const isMet = name === "Raft" ? checks <= 100 : cpu <= 5;
     return {
       cpu,
-      cells: [name, edits.length, rounded(cpu), rounded(checks), count(mebibytes), isMet ? "met" : "missed"],
+      cells: [name, edits.length, rounded(cpu), rounded(checks), count(mebibytes)],
     };
   }),
 };
