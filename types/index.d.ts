@@ -39,6 +39,11 @@ export interface CheckOptions extends ModelOptions {
   readonly only?: readonly string[];
   /** Whether the promise rejects if the result is a pass with any warning (default `false`). */
   readonly strict?: boolean;
+  /**
+   * Whether to test, after a pass, if the check would have noticed a bug. The result then has `mutation`, and a warning
+   * for each weak property. It gets `maxTime` again.
+   */
+  readonly mutate?: boolean;
   /** Maximum number of states to explore (default: no limit). If it is reached, the result is inconclusive. */
   readonly maxStates?: number;
   /** Maximum search depth, where initial states have depth 1 (default: no limit). */
@@ -136,6 +141,8 @@ export interface CheckResult extends WithAcceptedWarnings {
   readonly otherConfigurations?: readonly string[];
   /** The names of the model's proofs, which only `prove` runs. Absent if there are none. */
   readonly proofsNotRun?: readonly string[];
+  /** The invariants that no state can violate at this size, so that the pass does not test them. Absent if none is known. */
+  readonly cannotFail?: readonly string[];
   /** The wholes that `isQuorum(S)` has inferred for computed sets of integers. Absent if there are none. */
   readonly inferredQuorums?: readonly InferredQuorum[];
   readonly states: number;
@@ -198,6 +205,8 @@ export interface CheckResult extends WithAcceptedWarnings {
     readonly set: Readonly<Record<string, number>>;
     readonly only: readonly string[];
   };
+  /** With `mutate`, after a pass: the weak properties, and what the check makes of each edit of the model. */
+  readonly mutation?: MutationResult;
   /** Every requested check, with its verdict. */
   readonly checks: readonly CheckItem[];
   /**
@@ -2008,6 +2017,71 @@ export interface InferredQuorum {
 /** Something that a pass does not include, because it is outside the scope of the command. */
 export interface UncheckedItem extends Pick<CheckItem, "suite" | "name"> {
   readonly reason: string;
+}
+/** One edit of a model's rules, and what the check makes of it. */
+export interface MutationEdit extends MutationFinding {
+  readonly kind: "condition" | "quorum" | "durable" | "statement" | "comparison" | "alternative" | "send" | "fairness";
+  /** The edited declaration, such as `Server.on Request`. */
+  readonly declaration: string;
+  /** `survived`: all selected configurations pass. `invalid`: the edited model does not compile. */
+  readonly verdict: "noticed" | "survived" | "undecided" | "invalid";
+  /** The first failure. A survivor has one if a retry has noticed it. */
+  readonly noticedBy?: MutationFailure & {
+    readonly config: string;
+    readonly set?: string;
+  };
+  /** How a survivor changes the steps. `unknown`: the first states have no new step. Absent for fairness. */
+  readonly effect?: "new-step" | "fewer-steps" | "unchanged" | "unknown";
+  /** A shortest path that ends with a new step. */
+  readonly path?: {
+    readonly config: string;
+    readonly steps: readonly string[];
+  };
+  /** The limit that left it undecided, such as `states` or `time`. */
+  readonly limit?: string;
+}
+/** What makes a check fail. `expectation`: an expected violation is gone. */
+export interface MutationFailure {
+  readonly kind: "property" | "scenario" | "assertion" | "deadlock" | "error" | "expectation";
+  /** The name of the property or scenario. */
+  readonly name?: string;
+}
+/** A place in a model that a mutation reports. */
+export interface MutationFinding {
+  readonly file: string;
+  readonly line: number;
+  readonly column: number;
+  readonly message: string;
+  /** The reason in the `// lockstep-ignore` comment that accepts it. */
+  readonly accepted?: string;
+}
+/** The result of mutating one model. Field names match those of `check --mutate --json`. */
+export interface MutationResult {
+  readonly model: string;
+  readonly file: string;
+  /** The selected configurations. An edit is noticed if one of them fails. */
+  readonly configs: readonly string[];
+  /** The invariants that cannot be false, and the parts of properties that are never needed. */
+  readonly weakProperties: readonly (MutationFinding & {
+    readonly property: string;
+    readonly kind: "cannot-fail" | "conclusion" | "alternative";
+  })[];
+  /** The properties for which a limit left that open. */
+  readonly undecidedProperties: readonly string[];
+  readonly edits: readonly MutationEdit[];
+  /** The other configurations or larger sizes, with the verdict of the unedited model. Survivors are retried where it holds. */
+  readonly retries: readonly {
+    readonly config: string;
+    /** A raised parameter, such as `Clients=3`. */
+    readonly set?: string;
+    readonly verdict: "holds" | "violated" | "undecided";
+    readonly failure?: MutationFailure;
+  }[];
+  /** Present if the mutation ended early. */
+  readonly limit?: "time" | "interrupted";
+  readonly seconds: number;
+  /** The part of `seconds` that the retries took. */
+  readonly retrySeconds: number;
 }
 /** A property, lemma or loop invariant that a proof claims, or `noModelError` or `deadlock`. */
 export interface ProofClaim {
