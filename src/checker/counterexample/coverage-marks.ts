@@ -3,7 +3,7 @@
  * it, search the `searchable` that `recordMarks` returns instead of the machine.
  */
 
-import { coverageMarksOf, type PickStmt } from "../../language/ir/index.ts";
+import { coverageMarksOf, type Expr, type PickStmt } from "../../language/ir/index.ts";
 import type { Expansion, Machine, Observer, State } from "../interpreter/index.ts";
 import { asSearchable } from "../interpreter/index.ts";
 
@@ -38,15 +38,20 @@ export function recordMarks(machine: Machine, evaluated: () => void = () => {}):
       if (forged) seen[marks.forged] = 1;
     }
   };
-  const markImplications = (property: number, state: State, old: State | undefined): void => {
+  const isTrue = (formula: Expr, state: State, old: State | undefined): boolean => {
+    const result = machine.evaluate(formula, state, old);
+    return "value" in result && result.value;
+  };
+  const markImplications = (property: number, state: State, old: State | undefined, proviso?: Expr): void => {
     for (const { mark, formulas, property: own } of marks.conditions) {
       if (own !== property || seen[mark] === 1) continue;
-      const isSeen = formulas.some((formula) => {
-        const result = machine.evaluate(formula, state, old);
-        return "value" in result && result.value;
-      });
-      if (isSeen) seen[mark] = 1;
+      const isSeen = formulas.some((formula) => isTrue(formula, state, old));
+      if (isSeen && (!proviso || isTrue(proviso, state, old))) seen[mark] = 1;
     }
+  };
+  const markStuttering = (state: State): void => {
+    for (const [property, { kind, formula }] of model.properties.entries())
+      if (kind === "step invariant") markImplications(property, state, state, formula);
   };
   const searchable = asSearchable(machine);
   return {
@@ -57,6 +62,7 @@ export function recordMarks(machine: Machine, evaluated: () => void = () => {}):
       expand: (state) => {
         const expansion = machine.expand(state, undefined, { explainsCuts: true });
         markActions(expansion);
+        if (expansion.cuts.length === 0) markStuttering(state);
         return expansion;
       },
       property: (position, state, old) => {

@@ -31,7 +31,7 @@ import type { Layout } from "./layout/layout.ts";
 import type { Plan } from "./layout/plan.ts";
 import { hasTooManyForgeries } from "./limits.ts";
 import { ReceiverIndex } from "./network/receivers.ts";
-import { compileProperties } from "./properties.ts";
+import { compileProperties, withStutteringMarks } from "./properties.ts";
 import { defineOrbits } from "./symmetry/representatives.ts";
 import { convertInto } from "./values/conversion.ts";
 import { type Code, call, global, i32, i64, local, ret } from "./wasm/instructions.ts";
@@ -65,14 +65,15 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
   const removal = options.deadData && new DeadDataRemoval(unit, options.deadData, next);
   const actions = model.actions.map((action) => actionFunction(unit, slots, action, tables, receivers, removal));
   const expanding = new Routine(unit, expand);
+  const expansion = callActions(
+    expanding,
+    actions.map(({ index }, at) => ({ action: model.actions[at]!, index })),
+    past,
+    receivers,
+  );
   expanding.finish([
     global.set(unit.live, i32.const(0)),
-    callActions(
-      expanding,
-      actions.map(({ index }, at) => ({ action: model.actions[at]!, index })),
-      past,
-      receivers,
-    ),
+    withStutteringMarks(expanding, past, expansion),
     when(i32.eqz(global.get(unit.live)), deadlock(expanding, slots)),
   ]);
 

@@ -9,7 +9,7 @@ import type { Layout } from "./layout/layout.ts";
 import { PropertyGroup } from "./memo/groups.ts";
 import { memoize, notPassed, type PropertyFunction, passed, type StateRef, statesOfStep } from "./memo/properties.ts";
 import { refinementFunction } from "./refinement.ts";
-import { type Code, call, global, i32, local, select, type ValueType } from "./wasm/instructions.ts";
+import { type Code, call, global, i32, i64, local, select, type ValueType } from "./wasm/instructions.ts";
 import { when } from "./wasm/structure.ts";
 
 /** The addresses of the state being expanded and of its working copy. */
@@ -88,6 +88,31 @@ export function compileProperties(
     images,
     cacheFlags: [...cacheFlags, group.entry],
   };
+}
+
+/**
+ * Extends `expansion`, which takes all steps of the state at `past`, to cover the marks of the step invariants on that
+ * state's stuttering step. `ConditionMark` says when it counts.
+ */
+export function withStutteringMarks(expanding: Routine, past: Code, expansion: Code): Code {
+  const { unit } = expanding;
+  if (!unit.features.stutteringMarks) return expansion;
+  const checks = unit.model.properties.flatMap((property, position): readonly Code[] => {
+    const marks = implicationsOf(unit, [[position, property]]);
+    if (property.kind !== "step invariant" || marks.length === 0) return [];
+    const { routine, scope } = stateRoutine(unit, `stuttering ${position}`, ["i32"]);
+    const isTrue = routine.local();
+    routine.finish([routine.trying(() => local.set(isTrue, holds(property.formula, scope)), []), local.get(isTrue)]);
+    const start = () => stateRoutine(unit, `stuttering implications ${position}`);
+    return [checkImplications(unit, marks, start, [past], call(routine.builder.index, past))];
+  });
+  if (checks.length === 0) return expansion;
+  const cutBefore = expanding.local("i64");
+  return [
+    local.set(cutBefore, global.get(unit.cut)),
+    expansion,
+    when(i64.eq(local.get(cutBefore), global.get(unit.cut)), checks),
+  ];
 }
 
 const implicationsOf = ({ marks }: Compilation, properties: readonly Numbered[]) =>

@@ -22,6 +22,7 @@ import { withEdit } from "./apply-edit.ts";
 import { type Edit, editsOf } from "./edits.ts";
 import { StepComparer, type StepComparison } from "./new-steps.ts";
 import { partsOfProperty } from "./property-parts.ts";
+import { isProbeCovered, withProbe } from "./stuttering.ts";
 
 /** A model, with the user's settings and choice of properties. */
 export interface MutationSubject {
@@ -145,6 +146,7 @@ export class TrialRunner {
     const { maxStates, symmetry = this.options.symmetry, reduce = this.options.reduce } = setup;
     const request = { ...defaultRequest, engine, exact, seed, workers, maxMemory, maxStates, symmetry, reduce };
     const verdict = await searchJob(job, { ...request, audit: "off", compares: true }, watch);
+    if (part && isProbeCovered(job.model, verdict)) return { kind: "fails", objection: { kind: "property" } };
     const outcome = outcomeOf(verdict, job, setup);
     if (outcome.kind !== "passes" || !compares) return outcome;
     const { states, transitions } = verdict.statistics;
@@ -172,9 +174,11 @@ export class TrialRunner {
   /** Returns a job that checks only the property of `part`, with the part replaced. */
   #jobWithout({ property, key }: NonNullable<Trial["part"]>, setup: Setup): Job | undefined {
     const isEdited = ({ span }: { readonly span: Span }): boolean => spanKey(span) === property;
+    let original: Expr | undefined;
     let replaced: Expr | undefined;
     const job = this.jobOf(setup, (formula, span) => {
       if (!isEdited({ span })) return formula;
+      original = formula;
       replaced = partsOfProperty(formula)
         .find((part) => part.key === key)
         ?.replaced();
@@ -188,7 +192,7 @@ export class TrialRunner {
       withRuns: false,
       model: {
         ...model,
-        properties: model.properties.filter(isEdited),
+        properties: model.properties.filter(isEdited).flatMap((one) => withProbe(one, original!)),
         behaviours: { ...model.behaviours, properties },
       },
     };

@@ -55,7 +55,9 @@ it("an invariant is reported if it holds with False as its conclusions, and as a
   const lists = fc.noBias(fc.array(fc.nat(), { minLength: 100, maxLength: 100 }));
   for (const numbers of fc.sample(lists, { numRuns: 150, seed: 1 })) {
     const text = randomModel((count) => numbers.pop()! % count);
-    const plain = await examine(modelIn(text.replaceAll("@", "False")), { engine: "interpreter" });
+    // To the invariant, `idle` looks like a stuttering step.
+    const idle = text.includes("step invariant") ? "\nstate z: Bool = False  action idle { z := not z }" : "";
+    const plain = await examine(modelIn(text.replaceAll("@", "False") + idle), { engine: "interpreter" });
     const isVacuous = plain.verdict.findings.length === 0;
     const model = modelIn(text.replaceAll("@", "len({ m for m in Node where m.x + y > 6 }) < 2"));
     const [test] = coverageMarksOf(model).conclusions;

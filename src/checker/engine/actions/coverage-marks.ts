@@ -18,13 +18,15 @@ export function setMark({ marks, runtime }: Compilation, mark: (marks: CoverageM
 
 /**
  * Generates code that evaluates the antecedents of these implications while any of them has not yet been true.
- * `makeRoutine` creates the function that evaluates them, and `passed` holds its arguments.
+ * `makeRoutine` creates the function that evaluates them, and `passed` holds its arguments. With `proviso`, a true
+ * antecedent counts only if that is true too.
  */
 export function checkImplications(
   unit: Compilation,
   implications: readonly ConditionMark[],
   makeRoutine: () => { readonly routine: Routine; readonly scope: Scope },
   passed: readonly Code[],
+  proviso?: Code,
 ): Code {
   const { marks, runtime, module } = unit;
   if (!marks || implications.length === 0) return [];
@@ -32,10 +34,11 @@ export function checkImplications(
   const { routine, scope } = makeRoutine();
   const code = implications.map(({ mark, formulas }) => {
     const address = runtime.frame + marks.offset + mark;
-    const seen = [
+    const set = [
       i32.store8(i32.const(0), i32.const(1), address),
       global.set(left, i32.sub(global.get(left), i32.const(1))),
     ];
+    const seen = proviso ? when(proviso, set) : set;
     const isSeen = i32.load8u(i32.const(0), address);
     return when(
       i32.eqz(isSeen),

@@ -13,7 +13,11 @@ import { type ConclusionTest, conclusionTestOf } from "./conclusions.ts";
 
 export type PickStmt = Extract<Stmt, { kind: "pick" }>;
 
-/** A mark whose formulas are evaluated along with a property. */
+/**
+ * A mark whose formulas are evaluated along with a property. A step invariant may say that nothing changes in a state
+ * that has no steps. So the stuttering step of an expanded state counts too, if the invariant's formula is true of it
+ * and no bound has cut a step there.
+ */
 export interface ConditionMark {
   readonly mark: number;
   /** The index in the model's properties. */
