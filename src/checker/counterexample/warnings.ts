@@ -198,16 +198,16 @@ function premiseParts(model: Model, { properties }: Verdict, seen: SeenMarks): r
       warning: isOnPurpose ? undefined : known.warning,
     });
   };
-  const isPossible = (fixed: readonly Expr[]) => !fixed.some((condition) => seen.rulesOut(condition));
-  for (const { property, span, mark, fixed, conclusion } of coverageMarksOf(model).implications) {
+  const isOff = (switches: readonly Expr[]) => switches.some((condition) => seen.rulesOut(condition));
+  for (const { property, span, mark, switches, conclusion } of coverageMarksOf(model).implications) {
     const verdict = verdicts.get(model.properties[property]?.name ?? "")?.verdict;
     if (verdict === "holds")
-      note(span, seen.mark(mark), !seen.mark(mark) && (seen.rulesOut(conclusion) || !fixed.some(isPossible)));
+      note(span, seen.mark(mark), !seen.mark(mark) && (seen.rulesOut(conclusion) || switches.every(isOff)));
   }
   for (const { name, antecedents } of model.behaviours.properties) {
     const { verdict, empty = [], inapplicable = [] } = verdicts.get(name) ?? {};
     for (const one of verdict === "holds" ? antecedents : []) {
-      const isInapplicable = inapplicable.includes(one.span);
+      const isInapplicable = inapplicable.includes(one.span) || one.switches.every(isOff);
       note(one.span, !isInapplicable && !empty.includes(one.span), isInapplicable, vacuityText(one));
     }
   }

@@ -8,16 +8,20 @@ import { cached } from "../../../base/support/index.ts";
 import { canFail } from "../model/failing.ts";
 import { isFixed, readsState } from "../model/mentions.ts";
 import type { Connective, Define, Expr, MatchArm } from "../model/model.ts";
+import { conjunctsOf } from "../model/parts.ts";
 import { bool } from "../model/types.ts";
 
 export interface Antecedent {
   /** The span of the implication's left side. */
   readonly span: Span;
   readonly formula: Expr;
-  /**
-   * The enclosing conditions that depend only on parameters. If one is false, the implication is intentionally unused.
-   */
+  /** The enclosing conditions that depend only on parameters. A stored temporal search has an atom for each. */
   readonly fixed: readonly Expr[];
+  /**
+   * The conjuncts of the enclosing conditions and of the left side that depend only on parameters. If one is false, the
+   * implication is intentionally unused.
+   */
+  readonly switches: readonly Expr[];
   /** The final conclusion: `c` in `a => (b => c)`. If it is `False`, the implication claims that its premises never hold. */
   readonly conclusion: Expr;
 }
@@ -143,6 +147,7 @@ function collectInLogic(expr: Extract<Expr, { kind: "logic" }>, use: Use): reado
         span: left.span,
         formula: left,
         fixed: [],
+        switches: switchesOf(left),
         varies: readsState(left),
         conclusion: finalConclusion(right),
       };
@@ -171,8 +176,15 @@ function collectInLogic(expr: Extract<Expr, { kind: "logic" }>, use: Use): reado
 const finalConclusion = (expr: Expr): Expr =>
   expr.kind === "logic" && expr.operator === "implies" ? finalConclusion(expr.operands[1]!) : expr;
 
+/** The conjuncts of a condition that depend only on parameters. */
+export const switchesOf = (condition: Expr): readonly Expr[] => conjunctsOf(condition).filter(isFixed);
+
 const guardedBy = (condition: Expr, all: readonly Candidate[]): readonly Candidate[] =>
-  isFixed(condition) ? all.map((item) => ({ ...item, fixed: [...item.fixed, condition] })) : all;
+  all.map((item) => ({
+    ...item,
+    fixed: isFixed(condition) ? [...item.fixed, condition] : item.fixed,
+    switches: [...item.switches, ...switchesOf(condition)],
+  }));
 
 const both = (left: Expr, right: Expr): Expr => ({
   kind: "logic",

@@ -30,8 +30,8 @@ export interface ConditionMark {
 interface ImplicationMark extends ConditionMark {
   /** The span of the implication's left side. */
   readonly span: Span;
-  /** For each formula, the enclosing conditions that depend only on parameters. */
-  readonly fixed: readonly (readonly Expr[])[];
+  /** For each formula, the conditions with which parameters can disable it. */
+  readonly switches: readonly (readonly Expr[])[];
   readonly conclusion: Antecedent["conclusion"];
 }
 
@@ -96,7 +96,8 @@ function assignMarks(model: Model): CoverageMarks {
       if (!first) continue;
       const formulas = items.map((item) => item.formula);
       const { span, conclusion } = first;
-      implications.push({ span, formulas, fixed: items.map(({ fixed }) => fixed), conclusion, property, mark: take() });
+      const switches = items.map((item) => item.switches);
+      implications.push({ span, formulas, switches, conclusion, property, mark: take() });
     }
   }
   const conclusions = model.properties.flatMap((one, property) => {

@@ -116,6 +116,8 @@ export interface Antecedent {
   readonly formulas: readonly Formula[];
   /** The same for only the conditions around it. If they fail, the cause is another antecedent or a parameter. */
   readonly contexts: readonly Formula[];
+  /** For each instance, the conditions with which parameters can disable it. */
+  readonly switches: readonly (readonly Expr[])[];
   readonly span: Span;
 }
 

@@ -6,6 +6,7 @@ import type { Span } from "../../../base/source/index.ts";
 import { cached } from "../../../base/support/index.ts";
 import type { Antecedent, Formula } from "../model/behaviours.ts";
 import { conjunction, constant, negation } from "../model/formulas.ts";
+import type { Expr } from "../model/model.ts";
 
 /** An antecedent for one value of each bound variable. */
 interface Instance {
@@ -19,6 +20,7 @@ interface Instance {
   varies: boolean;
   /** Whether it is evaluated in the state before a step that `taken` selects. */
   isBeforeStep?: boolean;
+  switches?: readonly Expr[];
 }
 
 /** The methods that take `from` apply to the instances that were added since `count` had that value. */
@@ -61,6 +63,11 @@ export class TemporalAntecedents {
     }
   }
 
+  /** The instances are unused on purpose if the parameters make one of `switches` false. */
+  addSwitches(from: number, switches: readonly Expr[]): void {
+    for (const instance of this.#instances.slice(from)) instance.switches = [...(instance.switches ?? []), ...switches];
+  }
+
   /** Like `guard`, for the condition that gives a bound variable its value. */
   bind(from: number, condition: Formula, varies: boolean): void {
     this.guard(from, condition, varies);
@@ -101,6 +108,7 @@ export class TemporalAntecedents {
       isAtStart: group.every(({ isAtStart }) => isAtStart),
       formulas: group.map(({ formula }) => formula),
       contexts: group.map(({ context }) => context),
+      switches: group.map(({ switches = [] }) => switches),
     }));
   }
 }

@@ -7,7 +7,7 @@
 
 import type { Span } from "../../../base/source/index.ts";
 import { unreachable } from "../../../base/support/index.ts";
-import { antecedentsOf } from "../analysis/antecedents.ts";
+import { antecedentsOf, switchesOf } from "../analysis/antecedents.ts";
 import { isSystemAction, timeIsBlocked } from "../environment/timelock.ts";
 import { variesWithState } from "../expressions/frozen-names.ts";
 import type { Antecedent, Behaviours, Formula, StepPattern, TemporalProperty } from "../model/behaviours.ts";
@@ -169,7 +169,7 @@ export class TemporalTranslator {
   #predicate(expr: Expr, names: Substitution): Formula {
     const atom = this.#atoms.formula(expr, names);
     if (!this.#antecedents.isAsserted) return atom;
-    for (const { formula, fixed, span, conclusion } of antecedentsOf(expr, "atom")) {
+    for (const { formula, fixed, switches, span, conclusion } of antecedentsOf(expr, "atom")) {
       // These conditions are evaluated without their guards, which must add no model error.
       if (fixed.some(canFail)) continue;
       const from = this.#antecedents.count;
@@ -177,6 +177,7 @@ export class TemporalTranslator {
       // The premise of `bad => False` keeps its atom, because stored searches have a label for each.
       const condition = this.#atoms.formula(formula, names);
       if (!isDenied) this.#antecedents.add("condition", span, condition, true);
+      this.#antecedents.addSwitches(from, switches);
       for (const one of fixed) this.#antecedents.guard(from, this.#atoms.formula(one, names), false);
     }
     return atom;
@@ -249,6 +250,7 @@ export class TemporalTranslator {
     const from = this.#antecedents.count;
     const [unless, implied] = [negated(left), right()];
     this.#guard(from, left, negation(unless), "condition");
+    this.#antecedents.addSwitches(from, switchesOf(left));
     if (isTemporal(left))
       for (const part of conjunctsOf(left).filter((one) => this.#isSetByParameters(one)))
         this.#antecedents.guard(from, negation(negated(part)), false);

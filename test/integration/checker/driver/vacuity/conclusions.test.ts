@@ -90,6 +90,26 @@ describe("an invariant that needs no conclusion", () => {
   });
 });
 
+describe("a premise that the parameters disable", () => {
+  it.each([
+    "invariant P: forall i in seen: Max > 1 => i in late",
+    "invariant P: match last { None: Max > 1 => x = 0, Some(i): i in seen }",
+    "define big(n: Int) = Max > 1 => n = 2  invariant P: big(x)",
+    "property P: always (forall i in seen: Max > 1 => i in late)",
+  ])("is not reported: %s", async (text) => expect(await warningsIn(model(text))).toEqual([]));
+
+  it.each([
+    "invariant P: forall i in seen: @ and x = 2 => i in late",
+    "invariant P: @ and x = 1 => (late != {} => seen = {})",
+    "property P: @ and x = 2 leadsto x = 0",
+  ])("is reported only once they enable it: %s", async (text) => {
+    expect(await warningsIn(model(text.replace("@", "Max > 1")))).toEqual([]);
+    expect(await warningsIn(model(text.replace("@", "Max > 0")))).toEqual([
+      expect.stringMatching(/^empty-implication/),
+    ]);
+  });
+});
+
 describe("an invariant that cannot be false", () => {
   const small = "invariant Few: len({ n for n in Node where n.busy }) <= 2";
   const note = "untested: Few cannot be false at this size";
