@@ -180,7 +180,7 @@ export function explainFairnessViolation(
     model: machine.model.name,
     condition: condition.name,
     strength: condition.strength,
-    span: condition.span,
+    span: condition.family.span,
     here: here && snapshot(here, machine),
     enabled: [...new Set(labels.map(text))],
   };

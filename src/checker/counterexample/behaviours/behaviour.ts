@@ -21,6 +21,8 @@ export interface FairnessOnLoop {
   readonly name: string;
   /** The name in the declaration, which all of its instances share. */
   readonly declared: string;
+  /** Identifies the declaration, which may list several names. */
+  readonly declaration: string;
   readonly strength: Fairness["strength"];
   /**
    * `taken`: by step `at` (1-based). `disabled`: in the state after step `at`. `never`: it is never enabled. `unmet`:
@@ -152,8 +154,8 @@ export function loopChoices(trace: Trace, machine: Machine): readonly LoopChoice
 export function fairnessOn(trace: Trace, behaviours: Behaviours, machine: Machine): readonly FairnessOnLoop[] {
   const start = loopStart(trace);
   const choices = loopChoices(trace, machine);
-  return behaviours.fairness.map(({ name, strength, patterns, family }): FairnessOnLoop => {
-    const subject = { name, declared: family.name, strength };
+  return behaviours.fairness.map(({ name, strength, patterns, family, span }): FairnessOnLoop => {
+    const subject = { name, declared: family.name, declaration: `${span.source.path}:${span.start}`, strength };
     const isOf = (label: Label) => patterns.some((pattern) => machine.fits(pattern, label));
     const taken = choices.findIndex((one) => one.taken !== undefined && isOf(one.taken));
     if (taken >= 0) return { ...subject, how: "taken", at: start + taken + 1 };

@@ -71,6 +71,7 @@ export interface Fairness {
   readonly ofModel?: boolean;
   readonly family: FairnessFamily;
   readonly patterns: readonly StepPattern[];
+  /** The whole declaration, which may list several families. */
   readonly span: Span;
 }
 

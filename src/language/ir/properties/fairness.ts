@@ -162,7 +162,13 @@ function instancesOf(
   return choices.map(({ shown, patterns }) => {
     const self = kind ? patterns[0]?.self : undefined;
     const base = self === undefined ? name : kind?.single ? name : `${self}: ${name}`;
-    return { name: shown === "" ? base : `${base} (${shown})`, strength: node.strength, family, patterns, span };
+    return {
+      name: shown === "" ? base : `${base} (${shown})`,
+      strength: node.strength,
+      family,
+      patterns,
+      span: node.span,
+    };
   });
 }
 

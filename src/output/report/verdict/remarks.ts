@@ -117,36 +117,41 @@ function loopRemarks(
   const repeated = length === 1 ? `step ${prefix + 1}` : `steps ${prefix + 1} to ${prefix + length}`;
   const text =
     length === 0 ? "no further steps: the system may stay in this state forever" : `${repeated}, repeated forever`;
-  const groups = isFull
-    ? fairness.map((item) => [item])
-    : [...groupBy(fairness, ({ strength, declared }) => `${strength} ${declared}`).values()];
+  const lines = isFull
+    ? fairness.map((one) => `${one.strength} ${instanceText(one, length)}`)
+    : briefFairnessLines(fairness, length);
   return [
     { label: "loop", style: "warning", text, values: changing },
-    ...groups.flatMap((instances, at) => faint(at === 0 ? "fair" : "", [fairnessText(instances, length)])),
+    ...lines.flatMap((line, at) => faint(at === 0 ? "fair" : "", [line])),
   ];
 }
 
-/**
- * Says how the instances of one declaration are met. Of those that are disabled only at times, the first is named, since
- * that is how a process starves under weak fairness.
- */
-function fairnessText(instances: NonNullable<Explanation["lasso"]>["fairness"], length: number): string {
-  const first = instances[0]!;
-  if (instances.length === 1) return `${first.strength} ${first.name}: ${fairnessStatusText(first, length)}`;
-  const groups = groupBy(
-    instances,
-    ({ how, changesNothing, needsForgery }) => `${how} ${changesNothing} ${needsForgery}`,
+type FairnessInstance = NonNullable<Explanation["lasso"]>["fairness"][number];
+
+const instanceText = (one: FairnessInstance, length: number): string =>
+  `${one.name}: ${fairnessStatusText(one, length)}`;
+
+/** At most one line for each declaration, and one for all the instances that are never enabled. */
+function briefFairnessLines(fairness: readonly FairnessInstance[], length: number): readonly string[] {
+  const idle = fairness.filter(
+    ({ how, changesNothing, needsForgery }) => how === "never" && !changesNothing && !needsForgery,
   );
-  const texts = Array.from(groups.values(), (alike) => {
-    const one = alike[0]!;
-    const status = one.how === "taken" ? "taken" : fairnessStatusText(one, length);
-    if (one.how !== "disabled")
-      return groups.size === 1
-        ? `${status} (all ${alike.length})`
-        : `${status} (${alike.length} of ${instances.length})`;
-    return `${status} (${one.name}${alike.length > 1 ? `; ${alike.length - 1} more at some step` : ""})`;
+  const folded = new Set(idle.length > 1 ? idle : []);
+  const listed = fairness.filter((one) => !folded.has(one));
+  const lines = Array.from(groupBy(listed, ({ declaration }) => declaration).values(), (instances) => {
+    const groups = groupBy(instances, (one) => `${one.declared} ${one.how} ${one.changesNothing} ${one.needsForgery}`);
+    const texts = Array.from(groups.values(), ([first, ...alike]) => {
+      const more =
+        alike.length > 0 ? ` (and ${alike.length} more${first!.at === undefined ? "" : " at some step"})` : "";
+      return instanceText(first!, length) + more;
+    });
+    return `${instances[0]!.strength} ${texts.join(" · ")}`;
   });
-  return `${first.strength} ${first.declared}: ${texts.join(" · ")}`;
+  if (folded.size === 0) return lines;
+  return [
+    ...lines,
+    `no ${lines.length > 0 ? "other " : ""}fair step is enabled ${length === 0 ? "here" : "in the loop"}`,
+  ];
 }
 
 const maxListed = 6;
@@ -169,10 +174,7 @@ function missingFairnessRemarks({
   ];
 }
 
-function fairnessStatusText(
-  { how, at, changesNothing, needsForgery }: NonNullable<Explanation["lasso"]>["fairness"][number],
-  length: number,
-): string {
+function fairnessStatusText({ how, at, changesNothing, needsForgery }: FairnessInstance, length: number): string {
   const reason = needsForgery ? "waits for a silent Byzantine process" : changesNothing && "would change nothing";
   const [here, inLoop] = reason ? [reason, reason] : ["not enabled", "never enabled"];
   switch (how) {

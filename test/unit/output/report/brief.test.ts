@@ -52,8 +52,8 @@ describe("a counterexample", () => {
     [
       "each instance of fairness",
       lock,
-      "weak p3:",
-      /weak P.enter: not enabled after step 1 \(p\d: .*1 more at some step\) · taken \(1 of 3\)/,
+      "weak p3: P.leave: never",
+      /weak p\d: P.enter: not enabled after step 1 \(and 1 more at some step\) · p\d: P.enter: taken/,
     ],
     ["the last state of a refinement", refinement, " end ", "p1 n = 0 n = 2"],
     ["unchanged processes of an image", refinement, "p2 n = 0 n = 0", "p1 n = 0 n = 2"],

@@ -39,3 +39,14 @@ it("suggests nothing for an action that changes nothing, and does not call it di
   expect(text).toContain("weak ask: would change nothing here");
   expect(text).not.toContain("`fair");
 });
+
+it("gives a declaration one line, names its instances, and folds those that are never enabled", async () => {
+  const text = await remarks(`action flip { x := 1 - x }
+    process P as p[1..3] ordered { action stay when index(self) = 2 { x := x } action stop when done { x := 0 } }
+    fair weak flip, P.stay
+    fair strong P.stop`);
+  expect(text.split("\n").slice(1, 3)).toEqual([
+    "weak flip: taken in step 1 · p2: P.stay: would change nothing in the loop",
+    "no other fair step is enabled in the loop",
+  ]);
+});
