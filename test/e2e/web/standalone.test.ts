@@ -121,6 +121,7 @@ describe("the standalone report", () => {
 
   it("links a value to the step that wrote it", { tags: "slow" }, async () => {
     await open(checked("--replay", "counterexamples/raft-figure-8.LeaderCompleteness.itf.json"));
+    expect(await page.locator(".why dt").first().textContent()).toBe("why");
     for (const number of [27, 15]) {
       await press(`step ${number}`);
       await page.locator(`#step-${number}[aria-selected=true]`).waitFor();

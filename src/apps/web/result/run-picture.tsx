@@ -8,7 +8,7 @@ import { type Picture, pictureScale } from "../controls/picture.tsx";
 import { locationText } from "./components.tsx";
 import { Diagram } from "./diagram/diagram.tsx";
 import { marks } from "./diagram/marks.ts";
-import { lineHeight, measure, wrapParts } from "./diagram/sheet.ts";
+import { laneHeading, lineHeight, measure, wrapParts } from "./diagram/sheet.ts";
 import type { Reader } from "./reader.ts";
 import { furtherRemarks, lastReads } from "./why.tsx";
 
@@ -68,7 +68,7 @@ function drawing(run: RunData, result: ResultData) {
             ),
           ];
         })}
-        {[...lanes].map(([name, x]) => write("label", x, 18, [name], "middle"))}
+        {[...lanes].map(([name, x]) => write("label", x, 18, [laneHeading(name)], "middle"))}
         {forever && write("small", 44, forever.top + 18, [forever.text])}
         <Diagram marks={marks(run, sheet)} width={width} top={0} bottom={bottom} />
         {write(

@@ -7,7 +7,7 @@ import { Marked } from "./components.tsx";
 import { Diagram } from "./diagram/diagram.tsx";
 import { maxLength } from "./diagram/lists.ts";
 import { marks } from "./diagram/marks.ts";
-import { fitted, headHeight, laneOf, measure, type Sheet } from "./diagram/sheet.ts";
+import { fitted, headHeight, laneHeading, laneOf, measure, type Sheet } from "./diagram/sheet.ts";
 import { firstLoopStep, lastStep, type Reader, stepAfter } from "./reader.ts";
 import { useWatchedColumns, type WatchedColumn } from "./watch.tsx";
 
@@ -126,8 +126,13 @@ function Head({
       ))}
       <span aria-hidden="true" style={lanesCell(sheet)}>
         {[...sheet.lanes].map(([name, x]) => (
-          <code key={name} class={byzantine?.includes(name) ? "by-fault" : undefined} style={{ left: `${x}px` }}>
-            {name}
+          <code
+            key={name}
+            title={name}
+            class={byzantine?.includes(name) ? "by-fault" : undefined}
+            style={{ left: `${x}px` }}
+          >
+            {laneHeading(name)}
           </code>
         ))}
       </span>

@@ -36,7 +36,8 @@ export function tablesByKind(lanes: RunData["lanes"], state: StateData, sample =
       kind,
       members: members.slice(part * maxMembers, (part + 1) * maxMembers),
       variables,
-      isTransposed: width > maxCharacters || members[0] === "",
+      isTransposed:
+        (width > maxCharacters && Math.min(maxMembers, members.length) <= variables.length + 2) || members[0] === "",
     }));
   });
 }

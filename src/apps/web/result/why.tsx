@@ -80,6 +80,9 @@ export function furtherRemarks(run: RunData): RunData["remarks"] {
 const stepLinks = ({ remarks }: RunData): RunData["remarks"] =>
   remarks.flatMap(({ links }) => (links ? { label: "end", lines: links.map(({ line }) => line), links } : []));
 
+/** These remarks come last, so that the cause is visible without scrolling. */
+const backgroundLabels: ReadonlySet<string> = new Set(["loop", "fair", "cites", "again"]);
+
 export function Why({ reader, run }: Props) {
   const step = reader.step.value;
   const isOpen = useSignal(false);
@@ -92,6 +95,12 @@ export function Why({ reader, run }: Props) {
     isEnd || run.loop !== undefined || (!formula && blocked.length === 0) ? furtherRemarks(run) : stepLinks(run);
   const onlyAsks = canAsk && !formula && !isStuck && remarks.length === 0;
   const title = isStuck ? "blocked" : onlyAsks ? "why not another step?" : (formula?.name ?? run.title);
+  const entry = ({ label, ...remark }: RunData["remarks"][number]) =>
+    label === "again" ? (
+      <Command text={remark.lines.join(" ")} />
+    ) : (
+      <Listed name={label} {...remark} onStep={(linked) => (reader.step.value = linked)} />
+    );
 
   return (
     <section class="why" aria-label="Why" tabIndex={0} data-area>
@@ -102,14 +111,9 @@ export function Why({ reader, run }: Props) {
       {formula && <p class="mono">{formula.text}</p>}
       {isStuck && <BlockedTable blocked={blocked} />}
       <dl>
+        {remarks.filter(({ label }) => !backgroundLabels.has(label)).map(entry)}
         <Reads run={run} step={step} />
-        {remarks.map(({ label, ...remark }) =>
-          label === "again" ? (
-            <Command text={remark.lines.join(" ")} />
-          ) : (
-            <Listed name={label} {...remark} onStep={(linked) => (reader.step.value = linked)} />
-          ),
-        )}
+        {remarks.filter(({ label }) => backgroundLabels.has(label)).map(entry)}
       </dl>
       {onlyAsks && <Alternatives reader={reader} run={run} />}
       {canAsk && !onlyAsks && !isStuck && (

@@ -48,6 +48,17 @@ describe("the layout", () => {
     expect(columns.at(-1)?.characters).toBe(72);
   });
 
+  it("indents every continuation of an action", () => {
+    const action = `receives Append{${"previous: {term: 1, index: 2}, ".repeat(4)}last: 0}`;
+    const [, ...rest] = measure(run(abc, [step("a", { action })]), pane).rows[1]!.cells.at(-1)!;
+    expect(new Set(rest.map((line) => line.search(/\S/)))).toEqual(new Set([2]));
+  });
+
+  it("has room for clients that are records", () => {
+    const clients = nodes(6).map((name) => `{client: ${name}, session: 1}`);
+    expect(measure(run([...abc, ...clients], ["a"]), pane).width).toBe(pane.width);
+  });
+
   it("omits empty columns, and on a phone everything but the action", () => {
     const names = (data: RunData, isPhone = false) =>
       measure(data, { ...pane, isPhone }).columns.map(({ name }) => name);
@@ -74,6 +85,7 @@ describe("a message", () => {
     const { texts, spans } = drawn(run(abc, ["b"], { messages, byzantine: ["a"] }));
     expect(texts).toEqual(expect.arrayContaining(["Byzantine", "One", "Two"]));
     expect(spans("lane byzantine")).toHaveLength(1);
+    expect(drawn(run([...abc, ...nodes(10)], ["b"], { messages })).texts).toEqual(["One", "Two"]);
   });
 
   it("shows its fields, its name or nothing, depending on the available width", () => {

@@ -58,9 +58,13 @@ function nameOf(bundle: readonly Route[], sheet: Sheet): Caption[] {
       ? []
       : [0, slack, -slack].map((shift) => named(text, onLine((from + to) / 2 + shift * direction), 0));
   };
+  // A steep line stays visible around a name that is wider than it. A forgery is named nowhere else in its row.
+  const mayOverhang = message.origin === "forged" || endY - startY >= 3 * captionHeight;
+  const centred = named(message.name, onLine((startX + endX) / 2), 0);
   return [
     ...texts.flatMap((text) => stops.slice(1).flatMap((stop, index) => between(text, stops[index]!, stop))),
     ...turns.flatMap(([x]) => between(message.name, startX, x)),
+    ...(mayOverhang && centred.width <= sheet.gap ? [centred] : []),
   ];
 }
 
@@ -119,12 +123,17 @@ export function captionsOf(run: RunData, bundles: readonly (readonly Route[])[],
     run.messages.filter(({ from, to }) => from !== to).map(({ begin, name }) => `${begin} ${name}`),
   );
   const isOwnCopy = ({ message: { from, to, begin, name } }: Route) => from === to && toOthers.has(`${begin} ${name}`);
+  // Forgeries are labelled first, or the name of a line that crosses one would seem to be its own.
+  const rank = ([first]: readonly Route[]) => (first!.message.origin === "forged" ? 0 : 1);
   const candidateLists = [
     ...(run.byzantine ?? []).flatMap((name) => byzantineLabels(name, sheet)),
     ...sidesOf(run, sheet),
     ...bundles.flatMap((bundle) => faultsOf(bundle, sheet)),
     ...run.operations.filter(({ kind }) => !kind).map((operation) => operationOf(operation, sheet)),
-    ...bundles.filter((bundle) => !bundle.some(isOwnCopy)).map((bundle) => nameOf(bundle, sheet)),
+    ...bundles
+      .filter((bundle) => !bundle.some(isOwnCopy))
+      .sort((a, b) => rank(a) - rank(b))
+      .map((bundle) => nameOf(bundle, sheet)),
   ];
   const bands = new Map<number, Caption[]>();
   const bandOf = ({ y }: Caption) => Math.floor(y / captionHeight);

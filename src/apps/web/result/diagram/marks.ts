@@ -139,7 +139,8 @@ function partitions({ steps }: RunData, { lanes, rows, bottom }: Sheet): Stroke[
 function interval({ client, begin, end, fails }: OperationData, { lanes, rows, bottom }: Sheet): Stroke {
   const [x, top, foot] = [lanes.get(client)!, rows[begin]!.y, rows[end ?? -1]?.y ?? bottom];
   const isOpen = end === undefined;
-  const path = `M${x - 4} ${foot}V${top}h8V${foot}${isOpen ? "" : "z"}`;
+  const margin = end === begin ? 7 : 0;
+  const path = `M${x - 4} ${foot + margin}V${top - margin}h8V${foot + margin}${isOpen ? "" : "z"}`;
   return {
     kind: `operation${fails ? " bad" : ""}${isOpen ? " open" : ""}`,
     path,

@@ -61,6 +61,9 @@ const roomyProse = 72;
 
 export const laneOf = ({ process, lane = process }: StepData): string => lane;
 
+/** A client that is a record is headed by its values alone, to leave room for the other lanes. */
+export const laneHeading = (name: string): string => name.replace(/(?<=\{|, )\w+: /g, "");
+
 /** Joins parts into lines of at most `maxCharacters`, without breaking any part. */
 export function wrapParts(parts: readonly string[], maxCharacters: number, separator: string): string[] {
   const lines: string[] = [];
@@ -93,8 +96,7 @@ function column(
 }
 
 /** Each nondeterministic choice, such as `dropped = {b2}`, starts a new line. */
-const actionLines = (action: string, maxCharacters: number): string[] =>
-  action.split(/ (?=\S+ = )/).flatMap((part) => wrapParts(part.split(/(?<=,) /), maxCharacters, " "));
+const actionLines = ({ action }: StepData): string[] => action.split(/ (?=\S+ = )/);
 
 /** A change that is too long breaks before its arrow, unless that takes more lines. */
 const changeLines = (changes: readonly string[], maxCharacters: number): string[] =>
@@ -152,7 +154,7 @@ function rowsOf(
 export function measure(run: RunData, { width, ch, isPhone, watched = [], watchedLines = [] }: LayoutOptions): Sheet {
   const names = run.lanes.flatMap(({ members }) => members);
   const hasStatements = run.layout === "statements";
-  const needs = names.map((name) => Math.max(hasStatements ? 36 : 30, name.length * ch + 10));
+  const needs = names.map((name) => Math.max(hasStatements ? 36 : 30, laneHeading(name).length * ch + 10));
   const hasWords = !hasStatements && run.messages.length + run.operations.length > 0;
   // Operations, and messages that a single process sends to itself, are labelled to the right of their lane.
   const gaps = run.operations.length > 0 || names.length === 1 ? names.length : Math.max(0, names.length - 1);
@@ -182,7 +184,7 @@ export function measure(run: RunData, { width, ch, isPhone, watched = [], watche
     // view.
     const minCharacters = Math.min(24, Math.max(12, charactersLeft(sum(needs)) - 26));
     const forAction = Math.max(minCharacters, Math.floor(charactersLeft(wanted) * 0.45));
-    columns.push(...column(run, "action", forAction, ({ action }) => actionLines(action, forAction)));
+    columns.push(...column(run, "action", forAction, actionLines));
     // Labels of messages give way to a long name of a variable.
     const longestWord = maxLength(run.steps.flatMap(({ changes }) => changes.flatMap((change) => change.split(" "))));
     const forWords = Math.min(32, longestWord, charactersLeft(sum(needs)));
