@@ -78,8 +78,6 @@ interface CompiledResult {
   /** Present with `isAudited`, unless the result is void because it depends on the order of symmetric members. */
   readonly audited?: AuditedSearch;
   readonly mayHaveShorterTrace?: boolean;
-  /** Whether an earlier attempt was abandoned, so that the outcome's time is that of the last attempt only. */
-  readonly isRestarted?: boolean;
   /** If an attempt that recorded the graph ran out of memory: the number of states that it had found. */
   readonly outOfMemoryAt?: number;
 }
@@ -94,17 +92,12 @@ export async function compileAndSearch(machine: Machine, request: CompiledReques
   // second pass to build the graph. So does a disk-backed search.
   const isRecorded = !request.exact && !request.sorts && !request.disk && machine.model.constraints.length === 0;
   const classes = isRecorded ? request.classes : undefined;
-  let attempts = 0;
-  const counted = (layout: Layout, recorded: StepClasses | undefined): Promise<Found | CapacityOverflow> => {
-    attempts += 1;
-    return attempt(machine, layout, request, recorded);
-  };
   const search = async (layout: Layout): Promise<Found | CapacityOverflow> => {
-    const first = await counted(layout, classes);
+    const first = await attempt(machine, layout, request, classes);
     if (!classes || !("outcome" in first) || first.outcome.kind === "holds" || first.outcome.limit !== "memory")
       return first;
     // Without the graph, the states alone may fit in memory.
-    const second = await counted(layout, undefined);
+    const second = await attempt(machine, layout, request, undefined);
     if (!("outcome" in second)) return second;
     const { outcome } = second;
     const outOfMemoryAt = first.outcome.statistics.states;
@@ -116,8 +109,7 @@ export async function compileAndSearch(machine: Machine, request: CompiledReques
   // A resumed search starts with the capacities of its checkpoint.
   const saved = request.disk && savedAttempt(request.disk.storage);
   const slots = saved?.slots.map((count) => count ?? undefined);
-  const found = await withSufficientCapacity(request.deadData?.model ?? machine.model, search, slots);
-  return { ...found, isRestarted: attempts > 1 };
+  return withSufficientCapacity(request.deadData?.model ?? machine.model, search, slots);
 }
 
 async function attempt(

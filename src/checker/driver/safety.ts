@@ -77,7 +77,7 @@ export async function checkSafety(
         states: statistics.states,
         transitions: statistics.transitions,
         depth: statistics.depth,
-        seconds: found.isRestarted ? watch.seconds : statistics.seconds,
+        seconds: watch.seconds,
         cut: statistics.cut + statistics.constrained,
         cutBy: cutsByBound(machine.model, statistics),
         collision: resources?.collision,
@@ -103,11 +103,9 @@ async function auditedOutcome(
   watch: CheckerSupervisor,
 ): Promise<SearchResult["outcome"]> {
   if (!audited || !auditor) return outcome;
-  const started = watch.seconds;
   try {
     await auditor.auditSearch(audited, watch);
-    const { statistics } = outcome;
-    return { ...outcome, statistics: { ...statistics, seconds: statistics.seconds + watch.seconds - started } };
+    return outcome;
   } catch (error) {
     if (!(error instanceof Cancelled)) throw error;
     const properties = outcome.properties.map((one) =>
@@ -135,7 +133,6 @@ interface SearchResult
   readonly resources?: Resources;
   readonly marks: Uint8Array;
   readonly audited?: AuditedSearch;
-  readonly isRestarted?: boolean;
   readonly outOfMemoryAt?: number;
   readonly graph?: ImagedGraph;
 }
@@ -170,7 +167,7 @@ async function runWithPartialOrder(
   const { outcome, marks, searches } = reduced;
   const mayHaveShorterTrace = outcome.kind === "violated" && outcome.violations[0].kind !== "unreached";
   const symmetry = request.renaming && skippedForPartialOrder;
-  return { outcome, marks, symmetry, partialOrder: { searches }, mayHaveShorterTrace, isRestarted: true };
+  return { outcome, marks, symmetry, partialOrder: { searches }, mayHaveShorterTrace };
 }
 
 /**
@@ -207,15 +204,12 @@ async function runFull(
     if (!resumed) deadData = (await runSampled(inMemory, decidesAt)).worthwhile;
     if (!deadData) {
       const { result, worthwhile } = await runSampled(request);
-      if (!worthwhile) return { ...result, isRestarted: !resumed };
+      if (!worthwhile) return result;
       deadData = worthwhile;
     }
   }
   const found = deadData && (await runWithoutDeadData(machine, request, watch, deadData));
-  return {
-    ...(found ?? (await runWithSymmetry(machine, request, watch, {}))),
-    isRestarted: true,
-  };
+  return found ?? runWithSymmetry(machine, request, watch, {});
 }
 
 /** Returns undefined if only a search with the dead data can give the verdict. */
@@ -292,7 +286,6 @@ async function runWithSymmetry(
     return {
       ...(await run(machine, request, watch, { classes, stage: "fallback" })),
       symmetry: skippedForOrderDependence,
-      isRestarted: true,
     };
   return { ...found, symmetry: { ...use, exact: !found.resources?.approximate } };
 }

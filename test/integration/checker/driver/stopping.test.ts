@@ -196,3 +196,14 @@ it("can cancel building and validating a behaviour", async () => {
   const { findings } = await checkModel(machine, usualRequest, new Supervisor(environment));
   expect([findings[0]?.kind, seen.uncancellable]).toEqual(["liveness", 0]);
 });
+
+it("reports the time that the progress line shows, which includes compilation", async () => {
+  let time = 0;
+  const cancellable: CheckerEnvironment["cancellable"] = (work) => {
+    time = 5000;
+    return { value: work() };
+  };
+  const machine = createMachine(modelIn(`${dials} invariant P: ∀ p ∈ Dial: p.x = 0`));
+  const verdict = await checkModel(machine, usualRequest, new Supervisor({ ...idle, now: () => time, cancellable }));
+  expect(verdict.statistics.seconds).toBe(5);
+});
