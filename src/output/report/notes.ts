@@ -91,15 +91,18 @@ export function footnotesOf(result: JobResult, options: NoteOptions, isUnderPass
   ];
 }
 
-export const auditOffNote = "not audited (`--audit off`): a bug in the engine would go unnoticed";
+const auditSubject = "the engine's work";
+export const auditOffNote = notCheckedText(auditSubject, "with `--audit off`, a bug in it goes unnoticed");
 
 /** Says why a result was not audited, unless it is a violation that the interpreter has replayed. */
 export function auditNotes({ audit, findings, properties }: Verdict): readonly string[] {
   if (findings.length > 0 && properties.every(({ verdict }) => verdict !== "holds")) return [];
   if (audit?.off) return [auditOffNote];
   const isEmpty = audit?.states === 0 || audit?.graphStates === 0;
-  if (isEmpty) return ["not audited: no sampled state was within the interpreter's limits"];
-  return (audit?.skippedClaims ?? []).map((name) => `not audited: the claim ${name} exceeds the interpreter's limits`);
+  if (isEmpty) return [notCheckedText(auditSubject, "no state of the audit was within the interpreter's limits")];
+  return (audit?.skippedClaims ?? []).map((name) =>
+    notCheckedText(`${auditSubject} on ${name}`, "its audit exceeds the interpreter's limits"),
+  );
 }
 
 /** A note that names the first few items, if there are any. */
