@@ -409,7 +409,9 @@ function insteadOf(
   const done = [...changes, ...sent];
   if (!stepEffects || stepEffects.interrupted || steps.length === 0 || own?.join() === done.join()) return [];
   const effects = done.length > 0 ? done.join("; ") : "nothing changes";
-  return [{ label: "could", text: `${actionTexts(steps, machine).join(" · ")}: ${effects}` }];
+  return [
+    { label: "could", text: `the model could instead take \`${actionTexts(steps, machine).join(" · ")}\`: ${effects}` },
+  ];
 }
 
 /**

@@ -102,6 +102,11 @@ export function repairsOf(context: HintContext, model: Model): Repairs {
         : `${variable.name} must survive a crash, or ${begins}`,
   };
   if (!isStep || (isOnDisk ? isStored(event, variable.name) : isRestart(event))) return recovered;
+  if (isOnDisk && (difference.isDiskChanged || storesField(event, variable.name)))
+    return {
+      code: `${step} does store ${variable.name} on ${input}, but a different value is recovered: correct what it writes, or how \`recover\` reads it`,
+      model: `no change to the model helps, because the code's own disk and memory disagree about ${variable.name}`,
+    };
   if (isOnDisk || (isInterrupted && variable.storage === "durable"))
     return {
       code: `${step} must \`store\` ${variable.name} on ${input}, before sending anything`,
@@ -148,6 +153,9 @@ function isStored(event: ProductEvent | undefined, name: string): boolean {
   if (!after || !isRecord(after.memory) || !isRecord(after.disk) || !Object.hasOwn(after.disk, name)) return false;
   return canonicalText(after.memory[name], name) === canonicalText(after.disk[name], name);
 }
+
+const storesField = (event: ProductEvent | undefined, name: string): boolean =>
+  event?.kind === "code" && event.effects?.steps.some(({ store }) => Object.hasOwn(store ?? {}, name)) === true;
 
 const missing = (kind: string): string => `${kind} needs an action that does this`;
 

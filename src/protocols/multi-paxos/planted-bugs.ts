@@ -60,7 +60,7 @@ export const plantedBugs = {
   "two servers use the same proposal numbers": {
     rule: "phase 1 (a)",
     edits: [["state.ts", " + me.nodes.Server.indexOf(me.names.Server!)", ""]],
-    shows: "p2→a1 Prepare[1, 1]",
+    shows: "p2→a1 Prepare{number: 1, first: 1}",
     search: 2,
   },
   "an acceptor lowers its promise": {
@@ -129,7 +129,7 @@ export const plantedBugs = {
   "a promise reports only the last slot (Paxi)": {
     link: "https://github.com/ailidani/paxi/commit/f6326832c48e4bcfb9a6a6e0609de4268a64d11b",
     edits: [["acceptor.ts", "slot >= first", "slot >= first && !turn.state.accepted.has(slot + 1)"]],
-    shows: "Promise[2, {1: None, 2:",
+    shows: "{1: None, 2: Some({number: 1, {1: Some(",
     search: 3,
   },
   "promises for one number are counted for the next (Paxi)": {

@@ -29,7 +29,7 @@ export const plantedBugs = {
   "only the write set is validated, which allows write skew": {
     rule: "§3.1, condition 2",
     edits: [["store.ts", "version === (", "!(page in part.writes) || version === ("]],
-    shows: "s2→c1 Vote[1, True] s2→c1 Vote[1, False]",
+    shows: "s2→c1 Vote{attempt: 1, valid: True} s2→c1 Vote{attempt: 1, valid: False}",
     search: 1,
   },
   "validation ignores active transactions that will write the read set": {
@@ -62,7 +62,7 @@ export const plantedBugs = {
   "a read of an absent key is not validated": {
     link: "https://github.com/ydb-platform/ydb/pull/30360",
     edits: [["store.ts", "version === (", "version === 0 || version === ("]],
-    shows: "s2→c1 Vote[1, True] s2→c1 Vote[1, False]",
+    shows: "s2→c1 Vote{attempt: 1, valid: True} s2→c1 Vote{attempt: 1, valid: False}",
     search: 1,
   },
   "the version is reset after a deletion": {

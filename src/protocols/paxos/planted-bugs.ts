@@ -21,7 +21,7 @@ export const plantedBugs = {
   "a promise does not report the accepted proposal": {
     rule: "P2",
     edits: [["node.ts", "accepted: turn.state.accepted", "accepted: null"]],
-    shows: "Promise[2, None]",
+    shows: "a1→p2 Promise{number: 2, accepted: None}",
   },
   "an acceptor keeps its first proposal but acknowledges later ones": {
     rule: "P2a",
@@ -31,7 +31,7 @@ export const plantedBugs = {
   "a proposer always proposes its own value": {
     rule: "P2b",
     edits: [["node.ts", "highest?.value ?? ", ""]],
-    shows: "Accept[2, v2]",
+    shows: "p2→a1 Accept{number: 2, value: v2}",
   },
   "a proposer uses the last promise instead of the highest proposal": {
     rule: "P2c",
@@ -41,7 +41,7 @@ export const plantedBugs = {
   "two proposers use the same proposal numbers": {
     rule: "phase 1 (a), §2.5",
     edits: [["node.ts", "length + placeOf(me)", "length + 1"]],
-    shows: "p2→a1 Prepare[1]",
+    shows: "p2→a1 Prepare{number: 1}",
   },
   "an acceptor lowers its promise": {
     rule: "phase 1 (b)",

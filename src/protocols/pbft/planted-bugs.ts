@@ -179,7 +179,7 @@ export const plantedBugs = {
   "one prepare counts twice in a certificate": {
     link: "https://github.com/besu-eth/besu/issues/1736",
     edits: [["view-change.ts", "prepares.length", "proof.filter((one) => prepares.includes(one)).length"]],
-    shows: "NewView[1, {1: Some(Do(m1))}]",
+    shows: "r1→r2 NewView{view: 1, ordered: {1: Some(Do(m1))}}",
     search: 4,
   },
   "prepared requests are not carried into the next view": {

@@ -20,7 +20,7 @@ export const plantedBugs = {
   "the term of the last discarded entry is forgotten": {
     rule: "§5.1",
     edits: [["../raft/log.ts", " ?? state.snapshot?.lastTerm", ""]],
-    shows: "AppendEntries[1, 1, 0, [], 1]",
+    shows: "prevLogIndex: 1, prevLogTerm: 0, prevLogIndex: 1, prevLogTerm: 1",
   },
   "a restarted server starts with an empty store": {
     rule: "§5.1",
@@ -30,7 +30,7 @@ export const plantedBugs = {
   "a follower that is missing only the last discarded entry is not sent a snapshot": {
     rule: "§5.1",
     edits: [["snapshots.ts", "! > snapshot.lastIndex", "! >= snapshot.lastIndex"]],
-    shows: "s1→s3 AppendEntries[1, 0, 1, [], 1]",
+    shows: "s1→s3 AppendEntries{term: 1, prevLogIndex: 0, prevLogTerm: 1,",
     search: 1,
   },
   "the log grows forever": {
@@ -78,7 +78,7 @@ export const plantedBugs = {
   "a discarded entry is treated as a conflict (Openraft)": {
     link: "https://github.com/databendlabs/openraft/issues/511",
     edits: [["../raft/log.ts", "index < discarded(state) || (", "index >= discarded(state) && ("]],
-    shows: "AppendEntriesResponse[1, False,",
+    shows: "success: False, matchIndex: 0} success: True",
     search: 2,
   },
   "entries from the start of the log are appended again after a snapshot (Redis's Raft)": {

@@ -51,7 +51,7 @@ export const plantedBugs = {
     processes: {
       Server: withBug("RequestVote", (correct, state, input) => correct({ ...state, votedFor: null }, input)),
     },
-    shows: "RequestVoteResponse[1, True] s2→s1 RequestVoteResponse[1, False]",
+    shows: "RequestVoteResponse{term: 1, voteGranted: True} voteGranted: False}",
     search: 1,
     by: "both",
   },
@@ -194,7 +194,7 @@ export const plantedBugs = {
   "a candidate of an older term gets a vote": {
     rule: "figure 2, RequestVote 1",
     edits: [["election.ts", "term === currentTerm && (votedFor", "(votedFor"]],
-    shows: "RequestVoteResponse[2, True]",
+    shows: "RequestVoteResponse{term: 2, voteGranted: True} voteGranted: False}",
     search: 4,
   },
   "a leader ignores a newer term in a response": {
@@ -218,7 +218,7 @@ export const plantedBugs = {
   "a repeated request for a granted vote is refused (willemt/raft)": {
     link: "https://github.com/willemt/raft/pull/116",
     edits: [["election.ts", " || votedFor === candidate", ""]],
-    shows: "RequestVoteResponse[1, False] s2→s1 RequestVoteResponse[1, True]",
+    shows: "RequestVoteResponse{term: 1, voteGranted: False} voteGranted: True}",
   },
   "a heartbeat does not advance the commit index (Amino.Run)": {
     link: "https://github.com/amino-os/Amino.Run/pull/143",

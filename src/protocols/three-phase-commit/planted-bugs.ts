@@ -88,7 +88,7 @@ export const plantedBugs = {
   "a backup does not pass on a decision that it receives": {
     rule: "termination, phase 2",
     edits: [["site.ts", "isDecided(state) || isAsking", "isDecided(state)"]],
-    shows: "Align[Aborted]",
+    shows: "s2→s1 Align{phase: Aborted}",
     search: 1,
   },
   "a prepared backup aborts": {
@@ -114,7 +114,7 @@ export const plantedBugs = {
   "a site votes no when it is asked for its vote again": {
     link: "https://github.com/reboot-dev/reboot/pull/162",
     edits: [["site.ts", "!yes ? { send }", "!yes ? { send: { ...send, yes: false } }"]],
-    shows: "Vote[False]",
+    shows: "s2→s1 Vote{yes: False}",
   },
   "the coordinator waits for an acknowledgement from a failed site (tylermcdonnell/3PC)": {
     link: "https://github.com/tylermcdonnell/3PC/commit/83f801b3e8934add06badf3ec6c104edfacbebcd",
@@ -129,7 +129,7 @@ export const plantedBugs = {
       ["coordinator.ts", "? decide(state, true)", "? { ...decide(state, true), acknowledged: answers }"],
       ["coordinator.ts", '"Decision", to,', '"Decision", to: state.acknowledged ?? to,'],
     ],
-    shows: "no others s1→s2 Decision[True]",
+    shows: "no others s1→s2 Decision{commit: True}",
   },
   "a decision received during recovery is not written to disk (ethanp/three-phase-commit)": {
     link: "https://github.com/ethanp/three-phase-commit/commit/6e5a8c4624e49ae996f72dc3cc6bf8fc4af764f5",

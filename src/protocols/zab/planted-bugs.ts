@@ -10,7 +10,7 @@ export const plantedBugs = {
   "a follower reports its current epoch instead of its last promise": {
     rule: "f.1.1",
     edits: [["election.ts", "epoch: turn.state.acceptedEpoch", "epoch: turn.state.currentEpoch"]],
-    shows: "CEpoch[0] s2→s1 CEpoch[1]",
+    shows: "CEpoch{epoch: 0} s2→s1 CEpoch{epoch: 1}",
     search: 1,
   },
   "an epoch is promised twice": {
@@ -34,7 +34,7 @@ export const plantedBugs = {
   "the leader proposes its own history instead of the selected one": {
     rule: "l.2.1",
     edits: [["synchronization.ts", "acceptLeader(turn, best!.history)", "acceptLeader(turn, turn.state.history)"]],
-    shows: "NewLeader[2, []]",
+    shows: "s1→s2 NewLeader{epoch: 2, history: []}",
     search: 3,
   },
   "a follower accepts the leader but keeps its own history": {
@@ -78,7 +78,7 @@ export const plantedBugs = {
   "a leader proposes before it is established": {
     rule: "§III, primary integrity",
     edits: [["broadcast.ts", 'state.phase !== "Broadcast"', 'state.phase === "Discovery"']],
-    shows: "s2→s1 Propose[1,",
+    shows: "s2→s1 Propose{epoch: 1,",
   },
   "a follower accepts a proposal after a gap": {
     rule: "f.3.1",
@@ -107,7 +107,7 @@ export const plantedBugs = {
   "a late follower is not sent the commit position": {
     rule: "l.3.4",
     edits: [["synchronization.ts", 'else if (phase === "Broadcast")', "else if (false)"]],
-    shows: "no others s2→s1 Commit[1, 0]",
+    shows: "no others s2→s1 Commit{epoch: 1, upTo: 0}",
     search: 1,
   },
   "a command that is in the history twice is executed twice": {

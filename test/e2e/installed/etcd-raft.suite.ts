@@ -59,7 +59,7 @@ const bugs: readonly PlantedBug[] = [
     what: "a heartbeat commits entries that the follower may lack",
     edit: ["raft.go", "min(r.prs.Progress[to].Match, r.raftLog.committed)", "r.raftLog.committed"],
     search: "commands",
-    report: ["s1→s3 Heartbeat[1, 1]"],
+    report: ["messages in flight", "Heartbeat{term: 1, leaderCommit: 1}"],
   },
 ];
 

@@ -3,6 +3,7 @@
  * are compared by their texts.
  */
 import { cached } from "../../../base/support/index.ts";
+import { messageText, valueFormatter } from "../../../checker/counterexample/index.ts";
 import {
   type Envelope,
   ImmutableSet,
@@ -135,6 +136,17 @@ export class InFlightMessages {
     return this.#machine.model.networks
       .flatMap(({ id }) => state.envelopes(id))
       .find(({ envelope }) => this.textOf(envelope) === text)?.envelope;
+  }
+
+  /** Formats a message for a report. `textOf` omits the names of fields, to keep the keys of states short. */
+  format = (envelope: Envelope): string =>
+    `${envelope.from}→${envelope.to} ${messageText(envelope, valueFormatter(this.#machine))}`;
+
+  /** Formats the message with this text, which a step sends or which is in flight around it. */
+  describe(text: string, step: { readonly before: State; readonly sent: readonly Envelope[] }, after: State): string {
+    const envelope =
+      step.sent.find((one) => this.textOf(one) === text) ?? this.find(after, text) ?? this.find(step.before, text);
+    return envelope ? this.format(envelope) : text;
   }
 
   textOf = (envelope: Envelope): string => {
@@ -276,14 +288,14 @@ export class InFlightMessages {
 }
 
 /** Formats the messages that are in `these` but not in `those`. */
-export function onlyIn(these: readonly string[], those: readonly string[]): string {
+export function onlyIn(these: readonly string[], those: readonly string[], describe: (text: string) => string): string {
   const left = [...those];
   const only = these.filter((text) => {
     const at = left.indexOf(text);
     if (at >= 0) left.splice(at, 1);
     return at < 0;
   });
-  return only.length === 0 ? "no others" : only.map((text) => text.replace(/^#\d+ /, "")).join(", ");
+  return only.length === 0 ? "no others" : only.map(describe).join(", ");
 }
 
 /** Removes the last occurrence of a text. Returns whether there was one. */

@@ -61,6 +61,8 @@ export interface Disagreement {
   /** Undefined if the difference is in the in-flight messages. */
   readonly variable?: Variable;
   readonly isOnDisk?: boolean;
+  /** True if the step changed what the node would recover for the variable. */
+  readonly isDiskChanged?: boolean;
   /** True if the model leaves the value as it was before the step. */
   readonly isUnchanged?: boolean;
   /** True if the code has no value of the variable's type. `code` then says why. */
@@ -366,6 +368,7 @@ export class ModelSide {
           model: show(value),
           variable,
           isOnDisk: true,
+          isDiskChanged: before && (kept === undefined || !equal(kept, before.get(variable, owner))),
         };
     }
     if (!expected) return;
@@ -377,8 +380,19 @@ export class ModelSide {
       yield { what: name, code: show(values.code), model: show(values.model), variable, isUnchanged };
     const found = this.inFlightMessages.inFlight(state);
     const wanted = this.#wanted(expected, explained, actor);
-    if (found.length !== wanted.length || found.some((text, at) => text !== wanted[at]))
-      yield { what: "messages in flight", code: onlyIn(wanted, found), model: onlyIn(found, wanted) };
+    if (found.length !== wanted.length || found.some((text, at) => text !== wanted[at])) {
+      const describe = (text: string) => this.inFlightMessages.describe(text, expected, state);
+      // The search only asks whether there is a difference, so the texts are computed on demand.
+      yield {
+        what: "messages in flight",
+        get code() {
+          return onlyIn(wanted, found, describe);
+        },
+        get model() {
+          return onlyIn(found, wanted, describe);
+        },
+      };
+    }
     if (expected.asked)
       for (const { what, asked, taken } of mismatchedParameters(steps, expected.asked))
         yield {

@@ -190,7 +190,7 @@ export function nearestRound(
       const textOf = (node: CodeNode, list: readonly Envelope[]) =>
         list
           .filter(({ from, to }) => node.isCalled(from) && !byzantineSet.has(to))
-          .map(model.inFlightMessages.textOf)
+          .map(model.inFlightMessages.format)
           .sort()
           .join(", ") || "none";
       const differences = shares.flatMap(({ node, effects, failure }): readonly Disagreement[] => {

@@ -17,6 +17,7 @@ import type { SystemFailure } from "../../../conformance/system/index.ts";
 import type { CodeWarning } from "../../../instrumentation/interception/index.ts";
 import {
   type ComparisonResult,
+  comparedActions,
   comparisonContent,
   divergenceExtent,
   repairSuggestions,
@@ -99,7 +100,7 @@ export function divergenceRun(explanation: DivergenceExplanation, again?: string
     const move = moves[at]!;
     followMessages(move, at + 1, traffic, machine);
     return {
-      ...stepOf(row),
+      ...stepOf(row, !move.after),
       ...markOf(move, machine),
       ...colocatedField(move.event),
       fails: !move.after || undefined,
@@ -151,7 +152,7 @@ function systemRun(
     const fails = row.number === explanation.rows.length || undefined;
     const places = linesOfSteps({ model, initial: previous!.state, steps: taken }, model).flat();
     return {
-      ...stepOf(row),
+      ...stepOf(row, fails),
       ...(taken[0] && laneMark(taken[0].label, taken[0].target, model)),
       fails,
       places: fails && place ? [place, ...places] : places,
@@ -166,11 +167,16 @@ function systemRun(
   };
 }
 
-export const stepOf = ({ who, what, actions, changes, sent }: DivergenceExplanation["rows"][number]): StepData => ({
+export const stepOf = (
+  { who, what, actions, changes, sent }: DivergenceExplanation["rows"][number],
+  fails = false,
+): StepData => ({
   ...emptyStep,
   process: who,
   action: what,
-  changes: [...(actions.length > 0 ? [`model: ${actions.join(", ")}`] : []), ...changes],
+  changes: fails
+    ? [...changes, ...comparedActions(actions)]
+    : [...(actions.length > 0 ? [`model: ${actions.join(", ")}`] : []), ...changes],
   messages: sent,
 });
 

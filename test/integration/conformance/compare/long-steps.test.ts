@@ -43,7 +43,7 @@ describe.each([false, true])("a timeout and a request to each peer, Remembers=%s
     const text = await oneLine(
       failureOf(model, { Candidate: wrong }, { set: { Peers: 24, Remembers }, maxMatchStates }),
     );
-    expect(text).toContain("messages in flight candidate→p17 Ask[0] candidate→p17 Ask[1]");
+    expect(text).toContain("messages in flight candidate→p17 Ask{term: 0} candidate→p17 Ask{term: 1}");
     expect(text).toContain(
       Remembers
         ? "askOnce must send the same messages as the code (line 18)"

@@ -39,6 +39,12 @@ it("finds a missing write", async () => {
   6 product states · 0 steps of the code`);
 });
 
+it.each(["c2", null])("does not take a write of the wrong value %s for a missing one", async (holder) => {
+  const report = await reportOf(changed((step) => (step && "store" in step ? { ...step, store: { holder } } : step)));
+  expect(report).toContain("does store holder on Request");
+  expect(report).not.toMatch(/volatile|before sending/);
+});
+
 it("finds a reply that is sent before the write", async () => {
   const hasty = changed((step) =>
     step && "send" in step ? [{ send: step.send }, { ...step, send: undefined }] : step,
@@ -73,7 +79,7 @@ it("finds an ignored message", async () => {
   4  c1      takes a step                release     phase: Holding → Idle
                                                      c1 ─Release→ server
   5  server  receives Release from c1    on Release
-  could  on Release: holder: Some(c1) → None
+  could  the model could instead take \`on Release\`: holder: Some(c1) → None
   differ
     variable       the code  the model
     server.holder  Some(c1)  None

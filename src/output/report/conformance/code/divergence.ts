@@ -39,6 +39,10 @@ export const divergenceExtent = ({ rows, calm }: PrintedTrace, origin = "shortes
 export const repairSuggestions = ({ repairs }: PrintedTrace): Readonly<Record<string, string>> =>
   repairs ? { code: `if the model is right: ${repairs.code}`, model: `if the code is right: ${repairs.model}` } : {};
 
+/** Ends a failing step. In front of the step's effects, the actions would make those seem to be the model's. */
+export const comparedActions = (actions: readonly string[]): readonly string[] =>
+  actions.length > 0 ? [`(compared with the model's ${actions.join(", ")})`] : [];
+
 export function formatDivergence(
   explanation: PrintedTrace,
   { again, origin, firstRow, isUndecided, actionsHeading = "model", eventWidth, avoidsBreaks }: DivergenceOptions,
@@ -107,6 +111,7 @@ export function codeStepLines(
   const steps = rows.map(({ number, who, what, actions, changes, sent }, at): Step => {
     const bad = isLastBad && at === rows.length - 1 ? paint.bad : undefined;
     const matched = { text: `${actionsHeading}: ${actions.join(", ")}`, paint: bad ?? paint.faint };
+    const isCompared = bad && actionsHeading === "model";
     return {
       number: String(number),
       actor: who,
@@ -114,7 +119,9 @@ export function codeStepLines(
       extra: { pieces: actions.length === 0 ? ["–"] : actions, paint: bad, keepsWords: actionsHeading === "source" },
       changes: { pieces: changes, stacked: true },
       messages: sent,
-      paragraph: { title: what, lead: actionsHeading && actions.length > 0 ? [matched] : [], messages: sent },
+      paragraph: isCompared
+        ? { title: what, lead: [], messages: [...sent, ...comparedActions(actions)] }
+        : { title: what, lead: actionsHeading && actions.length > 0 ? [matched] : [], messages: sent },
     };
   });
   const fallback: Fallback = avoidsBreaks ? { layout: "changes below", avoidsBreaks } : { layout: "paragraphs" };
