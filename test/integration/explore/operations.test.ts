@@ -58,7 +58,7 @@ describe("pairs", () => {
     expect(ignoring.operations.ignore).toEqual(["db.n"]);
     const accepting = await explore({ ...counter, accept: [["increment", "increment"]] });
     expect(accepting.checks[0]).toMatchObject({
-      name: "increment + increment (not checked: its outcomes: listed in `accept`)",
+      name: "increment + increment (accepted, so not compared)",
       verdict: "holds",
     });
     expect((await outcomeOf({ ...counter, ignore: ["db.m"] })).warnings).toEqual([

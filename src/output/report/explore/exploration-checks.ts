@@ -1,6 +1,5 @@
 /** The list of checks for an exploration of async code, from which its verdict and exit code are derived. */
 
-import { notCheckedText } from "../../../base/support/index.ts";
 import {
   type CoveredBound,
   type ExploreOutcome,
@@ -102,8 +101,7 @@ function caseCheck(
       rule: kind === "pair" ? "race" : "not-idempotent",
       reason: raceSummary(race),
     };
-  if (check.verdict === "holds")
-    return isAccepted ? { ...check, name: `${name} (${notCheckedText("its outcomes", "listed in `accept`")})` } : check;
+  if (check.verdict === "holds") return isAccepted ? { ...check, name: `${name} (accepted, so not compared)` } : check;
   // The order of the operations does not matter if none of them has run.
   return serialOrder && !hasPrepareFailed
     ? { ...check, reason: `in the serial run of ${orderText(serialOrder)}: ${check.reason}` }
