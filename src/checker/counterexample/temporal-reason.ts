@@ -135,7 +135,7 @@ class TemporalDescent {
     const isConstant = (part: "facts" | "values"): boolean =>
       reasons.every((one) => `${one?.[part]}` === `${first?.[part]}`);
     if (first && isConstant("facts")) {
-      const fields = this.#originFields(term, truth, at);
+      const fields = this.#originFields(term, truth, this.#trace.steps.length);
       const varying = !isConstant("values") && { values: [], origins: { ...fields.origins, writes: [] } };
       return this.#timed(first, `${since}, forever`, at, { ...fields, ...varying });
     }

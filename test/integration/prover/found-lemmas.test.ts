@@ -79,7 +79,7 @@ describe("lemmas", () => {
         1  c1       draw    ticket: 0 → 1 · next: 1 → 2
         why    c1.ticket > 0 ∧ c1.ticket = c2.ticket   (line 10: p = c1, q = c2)
                c1.ticket = 1 · c2.ticket = 1
-               step 1 wrote c1.ticket · initial value: c2.ticket
+               step 1 wrote c1.ticket
         sizes  Clients=2, Max=1
         hint   this state may be unreachable; if so, add a lemma that excludes it
 

@@ -95,8 +95,11 @@ function outcomeLines(claim: ClaimResult, { job }: ProofResult, options: Failure
   const trace = "trace" in finding ? finding.trace : undefined;
   if (!trace) return heading(`is not inductive for ${claim.step}`);
   const machine = createMachine(trace.model);
+  const { origins, ...rest } = explainFinding(finding, machine);
   const explanation = {
-    ...explainFinding(finding, machine),
+    ...rest,
+    // The first state is arbitrary, so its values are not initial ones.
+    origins: origins && { ...origins, writes: origins.writes.filter(({ step }) => step > 0) },
     title: `${titleOf(claim)} is not inductive`,
     steps: undefined,
   };

@@ -71,6 +71,11 @@ ${claim}`;
     ["action fail when log[2] = 0 { log := [] }", "push a(1)", "step 1 wrote log"],
     ["invariant I: log[2] = 0", "push a(1)", "step 1 wrote log"],
     ["property L: always eventually p1.v = 0", "p1.set push", "step 1 wrote p1.v"],
+    [
+      "property L: eventually level = 1\ndefine level = match best { None: 0, Some(x): x.b }",
+      "push open",
+      "step 2 wrote best",
+    ],
   ])("%s after %s", (claim, steps, expected) => {
     const { remarks } = explained(store(claim), steps);
     expect(remarks.flatMap(({ link, text }) => (link ? text : [])).join("; ")).toBe(expected);
