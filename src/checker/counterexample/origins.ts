@@ -79,6 +79,10 @@ const hiddenRoles: ReadonlySet<Variable["role"]> = new Set([
 const variablesAssignedBy = (action: Action): ReadonlySet<Variable> =>
   new Set(allCodeIn(action).flatMap((code) => (code.kind === "assign" ? code.place.root.variable : [])));
 
+/** The locations that contain this one: `m` and `m[1]` for `m[1].a`. */
+const wholesOf = ({ of, isOld }: Source): readonly Source[] =>
+  "variable" in of ? of.path.map((_, end) => ({ of: { ...of, path: of.path.slice(0, end) }, isOld })) : [];
+
 class WriteHistory {
   readonly #trace: Trace;
   readonly #machine: Machine;
@@ -94,7 +98,7 @@ class WriteHistory {
 
   lastWrites(sources: readonly Source[], at: number): readonly LastWrite[] {
     const named = new Map(sources.map((source) => [this.#nameOf(source), source]));
-    return [...named].flatMap(([name, { of, isOld }]): readonly LastWrite[] => {
+    const all = [...named].flatMap(([name, { of, isOld }]): readonly LastWrite[] => {
       if ("variable" in of && hiddenRoles.has(of.variable.role)) return [];
       const valueAfter = (step: number) => this.#inspector.valueIn(stateAt(this.#trace, step), of);
       let step = isOld ? at - 1 : at;
@@ -110,6 +114,12 @@ class WriteHistory {
       const by = kind === "crash" || kind === "restart" ? kind : undefined;
       return [{ name, step, ...(by && { by }), ...(step > changed && { unchangedSince: changed }) }];
     });
+    // A part adds nothing to a whole that has the same history.
+    const key = (name: string, { step, unchangedSince }: LastWrite) => `${name} ${step} ${unchangedSince}`;
+    const keys = new Set(all.map((one) => key(one.name, one)));
+    return all.filter(
+      (one) => !wholesOf(named.get(one.name)!).some((whole) => keys.has(key(this.#nameOf(whole), one))),
+    );
   }
 
   #assigns(step: number, { variable, owner, path }: Omit<Assignment, "isUpdate">): boolean {

@@ -58,6 +58,8 @@ ${claim}`;
     ["invariant I: m[1].a = 0", "a(1) push a(1) push", "step 3 wrote m[1].a (unchanged since step 1)"],
     ["invariant I: log[1] = 0", "push push", "step 1 wrote log[1]"],
     ["invariant I: best.value.a = 0", "open edit", "step 1 wrote best.value.a"],
+    ["invariant I: best = None or best.value.a = 0", "open", "step 1 wrote best"],
+    ["invariant I: best = None or best.value.a = 0", "open edit", "step 2 wrote best; step 1 wrote best.value.a"],
     ["invariant I: values[p1] = 0", "p1.set p2.set", "step 1 wrote p1.v"],
     ["invariant I: small(p2.v)", "p2.set push", "step 1 wrote p2.v"],
     ["invariant I: count(p in P where p.v = 1) < 2", "p1.set p2.set", "step 2 wrote p2.v; step 1 wrote p1.v"],
@@ -66,7 +68,7 @@ ${claim}`;
     [
       'action fail { m[2].a := 3; assert log = [] or m[2].a = 0, "no" }',
       "push p1.set",
-      "step 3 wrote m[2].a, m[2], m; step 1 wrote log",
+      "step 3 wrote m; step 1 wrote log",
     ],
     ["action fail when log[2] = 0 { log := [] }", "push a(1)", "step 1 wrote log"],
     ["invariant I: log[2] = 0", "push a(1)", "step 1 wrote log"],
