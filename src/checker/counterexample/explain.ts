@@ -13,6 +13,7 @@ import {
   type Connective,
   type Expr,
   type Local,
+  mentions,
   partsOf,
   type SetOperator,
   type Type,
@@ -63,7 +64,10 @@ export function explainValue(
   const evaluator = new Descent(machine, state, old);
   const all = evaluator.blame(formula, truth, scope);
   // Prefer facts about the state. A constant one, such as `1 ≠ 2`, explains nothing.
-  const informative = all.filter((fact) => fact.expression === undefined || !isStateless(fact.expression));
+  const informative = all.filter(
+    ({ expression, isConclusion }) =>
+      !expression || (isConclusion ? evaluator.dependsOnState(expression) : !isStateless(expression)),
+  );
   const facts = informative.length > 0 ? informative : all;
   const quantifiers = evaluator.quantifiers();
   const first = facts.find(({ span }) => quantifiers.every((outer) => inside(span, outer))) ?? facts[0];
@@ -113,6 +117,8 @@ interface Fact {
   readonly subject?: Expr;
   /** If the text has only values, because it is in a definition: the arguments that they come from. */
   readonly sources?: readonly Closure[];
+  /** Which side of the innermost false implication it comes from, if any. */
+  readonly isConclusion?: boolean;
   readonly truth: boolean;
   readonly scope: Frame;
 }
@@ -141,6 +147,8 @@ class Descent {
   readonly passed: Closure[] = [];
   readonly #bound = new Map<string, { readonly value: Value; readonly type: Type }>();
   readonly #quantifierOf = new Map<string, Span>();
+  /** The ids of the bound names whose values come from the state. */
+  readonly #derived = new Set<number>();
   readonly #show: Show;
   readonly #machine: Machine;
   readonly #state: State;
@@ -181,6 +189,7 @@ class Descent {
         const { local, body } = expression;
         const value = this.#value(expression.value, scope);
         if (value === undefined) return leaf();
+        this.#derive(local, expression.value);
         const facts = this.blame(body, truth, { ...scope, bindings: new Map(scope.bindings).set(local.id, value) });
         this.#remember(local, value);
         this.domains.unshift({ expression: expression.value, scope });
@@ -193,6 +202,8 @@ class Descent {
         if (!inner) return leaf();
         const given = expression.arguments.map((argument) => ({ expression: argument, scope }));
         this.passed.push(...given);
+        for (const [at, local] of expression.define.parameters.entries())
+          this.#derive(local, expression.arguments[at]!);
         return this.blame(expression.define.body, truth, inner).map((fact) =>
           fact.expression && isStateless(fact.expression)
             ? { ...fact, sources: [...given, ...(fact.sources ?? [])] }
@@ -216,8 +227,13 @@ class Descent {
     switch (operator) {
       case "implies": {
         const [first, second] = operands as readonly [Expr, Expr];
-        if (!truth) return this.#together([first, true], [second, false], scope);
-        return this.#is(first, false, scope) ? this.blame(first, false, scope) : this.blame(second, true, scope);
+        if (truth)
+          return this.#is(first, false, scope) ? this.blame(first, false, scope) : this.blame(second, true, scope);
+        const facts = [
+          ...this.blame(first, true, scope).map((fact) => ({ isConclusion: false, ...fact })),
+          ...this.blame(second, false, scope).map((fact) => ({ isConclusion: true, ...fact })),
+        ];
+        return facts.length > maxFacts ? undefined : facts;
       }
       case "and":
       case "or": {
@@ -252,6 +268,7 @@ class Descent {
     arm.binds.forEach((local, index) => {
       const value = subject.arguments.get(index);
       if (local && value !== undefined) bindings.set(local.id, value);
+      if (local) this.#derive(local, expression.subject);
     });
     const text = `${substitutedText(expression.subject, scope, this.#machine)} = ${this.#show(subject, type)}`;
     const fact: Fact = { text, span: expression.span, subject: expression.subject, truth: true, scope };
@@ -275,6 +292,7 @@ class Descent {
   #witness(binders: readonly Binder[], body: Expr, truth: boolean, scope: Frame): Frame | undefined {
     const [binder, ...rest] = binders;
     if (!binder) return this.#is(body, truth, scope) ? scope : undefined;
+    this.#derive(binder.local, binder.domain);
     for (const item of this.#machine.items(binder.domain, this.#state, this.#old, scope.bindings, scope.self) ?? []) {
       const found = this.#witness(rest, body, truth, {
         ...scope,
@@ -286,6 +304,15 @@ class Descent {
       return found;
     }
     return undefined;
+  }
+
+  /** Whether `expression` reads the state, itself or through a name that the descent bound. */
+  dependsOnState(expression: Expr): boolean {
+    return !isStateless(expression) || mentions(expression, this.#derived);
+  }
+
+  #derive({ id }: Local, source: Expr): void {
+    if (this.dependsOnState(source)) this.#derived.add(id);
   }
 
   #remember(local: Local, value: Value): void {

@@ -83,6 +83,14 @@ ${claim}`;
     expect(remarks.flatMap(({ link, text }) => (link ? text : [])).join("; ")).toBe(expected);
   });
 
+  test.each([
+    ["log != [] => forall n in toSet(log): n < 3 => n = 2", ["log != []", "1 ≠ 2"]],
+    ["log != [] => small(log[1])", ["log != []", "1 ≥ 1"]],
+    ["forall p, q in P: p.v = q.v => p = q", ["p1.v = p2.v"]],
+  ])("a conclusion is stated if its values come from the state: %s", (claim, facts) => {
+    expect(explained(store(`invariant I: ${claim}`), "push").explanation.reason?.facts).toEqual(facts);
+  });
+
   test("are in JSON, and link to their steps", () => {
     const { explanation, run } = explained(store("invariant I: p1.v = 0"), "push p1.set push");
     expect(causeJson(explanation)).toMatchObject({ why: [{ writes: [{ name: "p1.v", step: 2 }] }] });
