@@ -97,7 +97,8 @@ const operationText = ({ text, answer, client }: Interval): string =>
 
 function withSteps(one: Interval, events: readonly TracedEvent[]): string {
   const first = events[one.begin]!.step;
-  const last = events[one.end]?.step ?? first;
+  const last = events[one.end]?.step;
+  if (last === undefined) return `${operationText(one)} (pending since step ${first})`;
   return `${operationText(one)} (${first === last ? `step ${first}` : `steps ${first}–${last}`})`;
 }
 
@@ -117,7 +118,8 @@ function staleText(
   const [write, overwrite] = [order[fits.lastIndexOf(false, last)], order[last]];
   if (!overwrite) return undefined;
   const source = write ? `the value of ${withSteps(write, events)}` : "the initial value";
-  return `it returned ${source}, which ${withSteps(overwrite, events)} replaced`;
+  const effect = Number.isFinite(overwrite.end) ? "replaced" : "replaces in the last valid order";
+  return `it returned ${source}, which ${withSteps(overwrite, events)} ${effect}`;
 }
 
 /**

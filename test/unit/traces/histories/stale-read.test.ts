@@ -48,3 +48,21 @@ invariant Atomic: linearizable(ops)`);
     "it returned the value of write(1) → 1 by c (step 1), which write(2) → 2 by c (step 2) replaced",
   );
 });
+
+it("says that the later write is pending", () => {
+  const machine = machineOf(`model Flicker
+object Cell {
+  state value: 0..1 = 0
+  op read(): 0..1 { return value }
+  op write(v: 0..1) { value := v }
+}
+history ops: Cell by Client
+process Client as c[1..2] {
+  action write { invoke ops.write(1) }
+  action read(v in 0..1) { invoke ops.read(); respond ops with v }
+}
+invariant Atomic: linearizable(ops)`);
+  const trace = walk(machine, "c1.write", "c2.read(1)", "c2.read(0)");
+  const { unexplained } = explainFinding({ kind: "violated", property: machine.model.properties[0]!, trace }, machine);
+  expect(unexplained?.stale).toContain("write(1) by c1 (pending since step 1) replaces in the last valid order");
+});
