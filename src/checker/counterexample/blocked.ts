@@ -5,8 +5,15 @@
 
 import type { Span } from "../../base/source/index.ts";
 import type { Action } from "../../language/ir/index.ts";
-import { type Blocked, ImmutableMap, type Machine, type State, type Value } from "../interpreter/index.ts";
-import { explain, type Reason } from "./explain.ts";
+import {
+  type Blocked,
+  ImmutableMap,
+  type Machine,
+  type Question,
+  type State,
+  type Value,
+} from "../interpreter/index.ts";
+import { evidenceOf, explain, type Reason } from "./explain.ts";
 import type { Frame } from "./text/expressions.ts";
 import { messageText } from "./text/label.ts";
 import { valueFormatter } from "./text/show.ts";
@@ -55,9 +62,25 @@ export function blockedActions(state: State, machine: Machine): readonly Blocked
   }));
 }
 
+/** Returns all that the false guards are computed from, except for those of faults. */
+export const blockingEvidence = (state: State, machine: Machine): readonly Question[] =>
+  machine
+    .blocked(state, maxBlocked)
+    .flatMap((item) =>
+      item.formula && ordinaryKinds.includes(item.action.kind)
+        ? evidenceOf(machine, { expression: item.formula, scope: frameOf(item) }, false, state)
+        : [],
+    );
+
 /** Returns the facts that make the guard false, unless they only restate the guard, and the values that it reads. */
-function factsOf({ formula, action, self, parameters, envelope }: Blocked, state: State, machine: Machine): string[] {
+function factsOf(item: Blocked, state: State, machine: Machine): string[] {
+  const { formula } = item;
   if (!formula) return [];
+  const reason = explain(machine, formula, state, undefined, frameOf(item));
+  return reason ? [...subexpressionFacts(reason, formula.span), ...reason.values] : [];
+}
+
+function frameOf({ action, self, parameters, envelope }: Blocked): Frame {
   const bindings = new Map<number, Value>();
   for (const [at, { value }] of parameters.entries()) {
     const local = action.parameters[at]?.local;
@@ -71,9 +94,7 @@ function factsOf({ formula, action, self, parameters, envelope }: Blocked, state
       ImmutableMap(message.fields.map(({ name }, at): [string, Value] => [name, fields.get(at)!])),
     );
   }
-  const scope: Frame = { bindings, self };
-  const reason = explain(machine, formula, state, undefined, scope);
-  return reason ? [...subexpressionFacts(reason, formula.span), ...reason.values] : [];
+  return { bindings, self };
 }
 
 /**

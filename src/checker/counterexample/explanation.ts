@@ -15,7 +15,7 @@ import {
 } from "../../language/ir/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 import { explainFairnessViolation, type FairnessViolation } from "./abstract-fairness.ts";
-import { type FairnessOnLoop, fairnessOn, loopStart } from "./behaviours/behaviour.ts";
+import { endsInStuttering, type FairnessOnLoop, fairnessOn, loopStart } from "./behaviours/behaviour.ts";
 import { valueOfPrefix } from "./behaviours/finite-prefix.ts";
 import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
 import { type BlockedAction, blockedActions } from "./blocked.ts";
@@ -35,10 +35,11 @@ import { type FullNetwork, fullNetworkOf } from "./full-network.ts";
 import { explainRefinementViolation, type RefinementExplanation } from "./image.ts";
 import { explainLinearizability, type LinearizabilityViolation, withoutMonitor } from "./linearizability.ts";
 import { cutTargets, type MissingFairness, missingFairness } from "./missing-fairness.ts";
-import { type Origins, originsOf, originsOfFailure } from "./origins.ts";
+import { type Origins, originsOf, originsOfDeadlock, originsOfFailure } from "./origins.ts";
 import { type TimedReason, whyViolated } from "./temporal-reason.ts";
 import { inside, oneLine } from "./text/expressions.ts";
 import { valueFormatter } from "./text/show.ts";
+import { type UnreadMessage, unreadMessages } from "./unread-messages.ts";
 import type { Finding } from "./verdict.ts";
 
 export interface Explanation {
@@ -57,7 +58,7 @@ export interface Explanation {
   /** The messages of the last state, without those of `set` networks that the formula does not read. */
   readonly relevantMessages?: readonly string[];
   readonly reason?: Reason;
-  /** Where the values of `reason`, `failure` or `image` come from. */
+  /** Where the values of `reason`, `failure`, `blocked` or `image` come from. */
   readonly origins?: Origins;
   /** Why a temporal property is false on the trace. Empty if the trace alone does not show it. */
   readonly timedReasons?: readonly TimedReason[];
@@ -74,6 +75,8 @@ export interface Explanation {
   /** Whether the trace is a finite prefix that decides the property for every continuation. */
   readonly isFinitePrefix?: boolean;
   readonly blocked: readonly BlockedAction[];
+  /** For a run that stops: the messages that it never received, and cannot receive. */
+  readonly unread?: readonly UnreadMessage[];
   readonly failure?: { readonly message: string; readonly span: Span; readonly values: readonly string[] };
   /** The property that was being evaluated, if the failing expression is outside its text. */
   readonly caller?: { readonly name: string; readonly span: Span };
@@ -153,6 +156,10 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
         ...(finding.property.kind === "possible"
           ? {}
           : {
+              unread:
+                finding.trace.loop !== undefined && endsInStuttering(finding.trace)
+                  ? unreadMessages(finding.trace, machine)
+                  : undefined,
               timedReasons: whyViolated(finding.property, finding.trace, machine),
               missingFairness: needsLoop(finding.trace, finding.property, machine)
                 ? missingFairness(finding.trace, machine, finding.cutBy)
@@ -172,6 +179,8 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
         cites: [],
         ...traceFields(finding.trace, machine),
         blocked: blockedActions(lastState(finding.trace), machine),
+        origins: originsOfDeadlock(finding.trace, machine),
+        unread: unreadMessages(finding.trace, machine),
         advice: deadlockAdvice(finding.trace, machine),
       };
     case "error": {

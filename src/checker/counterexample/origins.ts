@@ -11,6 +11,7 @@ import {
   type Source,
 } from "../interpreter/index.ts";
 import { lastState, stateAt, type Trace } from "./behaviours/trace.ts";
+import { blockingEvidence } from "./blocked.ts";
 import { type CountedForgery, forgeriesOf } from "./counted-forgeries.ts";
 import { inspectorOf } from "./inspector.ts";
 import { patternText } from "./text/label.ts";
@@ -48,6 +49,13 @@ export function originsOf(
     writes: new WriteHistory(trace, machine).lastWrites(sources, at),
     forged: forgeriesOf(questions, state, old, machine),
   };
+}
+
+/** Returns the origins of the values that block the actions at the end of `trace`. */
+export function originsOfDeadlock(trace: Trace, machine: Machine): Origins {
+  const state = lastState(trace);
+  const sources = blockingEvidence(state, machine).flatMap((one) => inspectorOf(machine).sourcesOf(one, state));
+  return { writes: new WriteHistory(trace, machine).lastWrites(sources, trace.steps.length), forged: [] };
 }
 
 /** Returns the origins of the values of a step that fails after the end of `trace`. Its row shows its forgeries. */

@@ -64,7 +64,7 @@ export function remarksOf(explanation: Explanation, path: string, isFull = false
   if (owed) remarks.push(...abstractFairnessRemarks(owed, path));
   if (failure)
     remarks.push(strong("why", failure.message, { quoted: failure.span }), ...faint("values", failure.values));
-  if (failure || image) remarks.push(...originLines(explanation));
+  if (failure || image || explanation.blocked.length > 0) remarks.push(...originLines(explanation));
   if (caller) remarks.push(strong("in", caller.name, { aside: `(${lineName(caller.span, path)})`, span: caller.span }));
   if (explanation.fullNetwork) remarks.push(...fullNetworkRemarks(explanation.fullNetwork));
   if (unexplained)
@@ -93,9 +93,30 @@ export function remarksOf(explanation: Explanation, path: string, isFull = false
           : "the formula is false for this behaviour",
       ),
     );
+  if (explanation.unread?.length) remarks.push(...unreadRemarks(explanation.unread, isFull));
   if (explanation.missingFairness) remarks.push(...missingFairnessRemarks(explanation.missingFairness));
   if (advice) remarks.push(...faint("hint", [advice]));
   return remarks;
+}
+
+const maxUnread = 4;
+
+/** Outside `--trace full`, the latest message stands for all that its receiver refuses for the same reason. */
+function unreadRemarks(all: NonNullable<Explanation["unread"]>, isFull: boolean): readonly Remark[] {
+  const groups = [...groupBy(all, ({ to, reason }) => `${to} ${reason}`).values()];
+  const shown = isFull ? all : groups.slice(0, maxUnread).map((group) => group[0]!);
+  const share = shown.length < all.length ? ` (${shown.length} of ${all.length}, see --trace full)` : "";
+  return [
+    ...faint("unread", [`never received, and blocked at the end${share}:`]),
+    ...shown.map(
+      ({ step, text, reason }): Remark => ({
+        label: "",
+        style: "faint",
+        text: `step ${step}: ${text}: ${reason}`,
+        link: { text: `step ${step}`, step },
+      }),
+    ),
+  ];
 }
 
 function reasonRemark(label: string, when: string, reason: NonNullable<Explanation["reason"]>, path: string): Remark {

@@ -185,3 +185,40 @@ action load { x := 2; done := True }`,
   expect(explanation.image?.nearest?.action).toBe("load");
   expect(run().formula?.text).toBe(mapping);
 });
+
+describe("a run that stops", () => {
+  const epochs = (network: string): string => `model Epochs
+message Ack { epoch: 0..2 } from A to B
+network ${network}
+process A as a {
+  durable next: 0..3 = 0
+  action tell when next < 3 { send Ack { epoch: next } to b; next += 1 }
+}
+process B as b {
+  durable epoch: 0..3 = 0
+  action skip when epoch < 3 { epoch := 3 }
+  on Ack when msg.epoch = epoch { epoch += 1 }
+}
+property L: eventually b.epoch = 2`;
+  const steps = ["a.tell", "b.on Ack", "a.tell", "a.tell", "b.skip"];
+
+  test.each([
+    ["set", [4, 3]],
+    ["fifo { capacity: 3 }", [3]],
+  ])("names the blocked messages of a %s network, and the writes behind a deadlock", (network, sentIn) => {
+    const machine = machineOf(epochs(network));
+    const explanation = explainFinding({ kind: "deadlock", trace: walk(machine, ...steps) }, machine);
+    expect(explanation.unread?.map(({ step }) => step)).toEqual(sentIn);
+    expect(remarksOf(explanation, "test.spec").flatMap(({ link, text }) => (link ? text : []))).toEqual([
+      "step 5 wrote b.epoch",
+      "step 4 wrote a.next",
+      expect.stringMatching(/^step \d: a ─Ack.*→ b: msg.epoch = epoch is false$/),
+    ]);
+  });
+
+  test("does not call a message blocked if it can be received", () => {
+    expect(explained(epochs("set"), "a.tell a.tell").explanation.unread).toMatchObject([
+      { step: 2, text: "a ─Ack{epoch: 1}→ b" },
+    ]);
+  });
+});
