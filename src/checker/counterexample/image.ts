@@ -4,10 +4,12 @@
  */
 
 import type { Span } from "../../base/source/index.ts";
-import type { Property } from "../../language/ir/index.ts";
-import type { Image, Machine, State } from "../interpreter/index.ts";
-import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
+import { groupBy } from "../../base/support/index.ts";
+import { allCodeIn, type Property, type Variable } from "../../language/ir/index.ts";
+import { type Image, is, type Label, type Machine, type State } from "../interpreter/index.ts";
+import { lastState, stateAt, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
 import { type Snapshot, snapshot } from "./formatted-trace.ts";
+import type { LastWrite } from "./origins.ts";
 import { stateChanges } from "./text/changes.ts";
 import { oneLine } from "./text/expressions.ts";
 import { actionText } from "./text/label.ts";
@@ -28,6 +30,9 @@ export interface RefinementExplanation {
     /** The changes that the action would make. Empty if it would lead to the same state. */
     readonly instead: readonly string[];
     readonly span: Span;
+    /** The variables that the action reads and the last step leaves unchanged, and the steps that last changed them. */
+    readonly inputs: Snapshot["groups"];
+    readonly lastChanges: readonly LastWrite[];
   };
 }
 
@@ -52,16 +57,19 @@ export function explainRefinementViolation(
     before: before && snapshot(before, machine),
     after: snapshot(after, machine),
     changes: before ? changesBetween(before, after, machine) : [],
-    nearest: before && nearestOf(image, before, after),
+    nearest: before && nearestOf(image, before, after, trace),
   };
 }
 
-function nearestOf(image: Image, before: State, after: State): RefinementExplanation["nearest"] {
+function nearestOf(image: Image, before: State, after: State, trace: Trace): RefinementExplanation["nearest"] {
   const { machine } = image;
   const found = image.nearest(before, after);
   if (!found) return undefined;
   const { label, refusal, target } = found;
   const show = valueFormatter(machine);
+  const inputs = variablesReadBy(label, machine).filter(({ variable, owner }) =>
+    is(before.get(variable, owner), after.get(variable, owner)),
+  );
   return {
     action: label.self === undefined ? actionText(label, show) : `${label.self}.${actionText(label, show)}`,
     refusal: refusal && {
@@ -74,7 +82,35 @@ function nearestOf(image: Image, before: State, after: State): RefinementExplana
     },
     instead: machine.key(target) === machine.key(after) ? [] : changesBetween(before, target, machine),
     span: label.action.span,
+    inputs: [...groupBy(inputs, ({ owner = "" }) => owner)].flatMap(([owner, own]) => {
+      const others = machine.model.variables.filter((other) => !own.some(({ variable }) => variable === other));
+      return snapshot(before, machine, new Set(others)).groups.filter((group) => group.owner === owner);
+    }),
+    lastChanges: inputs.flatMap(({ variable, owner }) => {
+      const step =
+        1 +
+        trace.steps.findLastIndex((_, at) => {
+          const earlier = image.of(stateAt(trace, at));
+          return "value" in earlier && !is(earlier.value.get(variable, owner), before.get(variable, owner));
+        });
+      return step === 0 ? [] : { name: owner ? `${owner}.${variable.name}` : variable.name, step };
+    }),
   };
+}
+
+function variablesReadBy(
+  { action, self }: Label,
+  { model }: Machine,
+): readonly { readonly variable: Variable; readonly owner: string | undefined }[] {
+  const code = allCodeIn(action);
+  // In the definition behind `other.name`, `self` is that other process.
+  const hasOneSelf = !code.some((part) => part.kind === "apply" && part.self && part.self.kind !== "self");
+  return model.variables.flatMap((variable) => {
+    const reads = code.flatMap((part) => (part.kind === "read" && part.variable === variable ? [part] : []));
+    if (reads.length === 0) return [];
+    const isOwn = hasOneSelf && reads.every(({ owner }) => owner?.kind === "self");
+    return (isOwn ? [self] : (variable.process?.members ?? [undefined])).map((owner) => ({ variable, owner }));
+  });
 }
 
 const changesBetween = (before: State, after: State, machine: Machine): readonly string[] =>

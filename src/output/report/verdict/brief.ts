@@ -18,11 +18,19 @@ export function briefExplanation(explanation: Explanation): Explanation {
   };
 }
 
+/** Of the processes whose image has not changed, keeps only what the nearest action reads. */
 function withoutUnchanged(image: RefinementExplanation): RefinementExplanation {
-  const { before, after } = image;
+  const { before, after, nearest } = image;
   if (!before) return image;
   const valuesIn = ({ groups }: Snapshot, owner: string): string | undefined =>
     groups.find((group) => group.owner === owner)?.values.join("\n");
-  const groups = after.groups.filter(({ owner }) => valuesIn(before, owner) !== valuesIn(after, owner));
-  return { ...image, after: { ...after, groups } };
+  const brief = (state: Snapshot): Snapshot => ({
+    ...state,
+    groups: state.groups.flatMap((group) =>
+      valuesIn(before, group.owner) === valuesIn(after, group.owner)
+        ? (nearest?.inputs.filter(({ owner }) => owner === group.owner) ?? [])
+        : [group],
+    ),
+  });
+  return { ...image, before: brief(before), after: brief(after) };
 }

@@ -14,7 +14,7 @@ interface OriginLine {
 const limits = { lines: 12, names: 8 };
 
 /** Returns one line for each step that wrote a value, with the latest first, and one for each forgery. */
-export function originRemarks(origins: Origins | undefined, isFull: boolean): readonly OriginLine[] {
+export function originRemarks(origins: Origins | undefined, isFull: boolean, verb = "wrote"): readonly OriginLine[] {
   const { writes = [], forged = [] } = origins ?? {};
   const groups = [
     ...groupBy(
@@ -27,7 +27,7 @@ export function originRemarks(origins: Origins | undefined, isFull: boolean): re
     const names = group.slice(0, isFull ? undefined : limits.names).map(nameText);
     const more = group.length > names.length ? ` and ${group.length - names.length} more` : "";
     const link = { step, text: step === 0 ? "initial" : `step ${step}` };
-    const lead = step === 0 ? "initial value:" : `${link.text}${by ? ` (${by})` : ""} ${message ?? "wrote"}`;
+    const lead = step === 0 ? "initial value:" : `${link.text}${by ? ` (${by})` : ""} ${message ?? verb}`;
     return { ...line(`${lead} ${names.join(", ")}${more}`), link };
   });
   return [

@@ -61,6 +61,8 @@ export function remarksOf(explanation: Explanation, path: string, isFull = false
     originRemarks(hasSteps ? origins : origins && { ...origins, writes: [] }, isFull);
   if (lasso) remarks.push(...loopRemarks(lasso, isFull));
   if (image) remarks.push(...refinementRemarks(image, path));
+  if (image?.nearest)
+    remarks.push(...originRemarks({ writes: image.nearest.lastChanges, forged: [] }, isFull, "changed the abstract"));
   if (owed) remarks.push(...abstractFairnessRemarks(owed, path));
   if (failure)
     remarks.push(strong("why", failure.message, { quoted: failure.span }), ...faint("values", failure.values));

@@ -1,7 +1,7 @@
 /** Tests that a counterexample names the steps that wrote its values, and the forgeries that it relies on. */
 import { describe, expect, test } from "vitest";
 import { explainFinding, type Finding, lastState } from "../../../../src/checker/counterexample/index.ts";
-import { causeJson, remarksOf } from "../../../../src/output/report/index.ts";
+import { briefExplanation, causeJson, remarksOf } from "../../../../src/output/report/index.ts";
 import { liveFinding } from "../../../../src/output/view/run/counterexamples.ts";
 import { mermaid } from "../../../../src/output/view/run/index.ts";
 import { machineOf, walk } from "./fixtures.ts";
@@ -221,4 +221,29 @@ property L: eventually b.epoch = 2`;
       { step: 2, text: "a ─Ack{epoch: 1}→ b" },
     ]);
   });
+});
+
+test("a short image keeps what the nearest action reads, and names its last change", () => {
+  const { explanation } = explained(
+    `model Lower
+state x: 0..2 = 0
+process P as p[1..2] {
+  shared copy: 0..2 = 0
+  action guess { copy := 2 }
+}
+action set { x := 1 }
+refines Upper with { chosen = x, other = 0, copy = { p: p.copy for p in P } }
+model Upper
+state chosen: 0..2 = 0
+state other: 0..2 = 0
+process P as p[1..2] {
+  shared copy: 0..2 = 0
+  action learn { copy := chosen }
+}
+action decide { chosen := 1 }`,
+    "set set p1.guess",
+  );
+  const remarks = remarksOf(briefExplanation(explanation), "test.spec");
+  expect(remarks[0]!.states!.slice(1).map(String)).toEqual(["model,chosen = 1,chosen = 1", "p1,copy = 0,copy = 2"]);
+  expect(remarks.at(-1)!.text).toBe("step 1 changed the abstract chosen");
 });
