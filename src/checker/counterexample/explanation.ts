@@ -19,7 +19,7 @@ import { endsInStuttering, type FairnessOnLoop, fairnessOn, loopStart } from "./
 import { valueOfPrefix } from "./behaviours/finite-prefix.ts";
 import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
 import { type BlockedAction, blockedActions } from "./blocked.ts";
-import { forgeriesOf } from "./counted-forgeries.ts";
+import { countedSends, forgeriesOf } from "./counted-forgeries.ts";
 import { evidenceOf, explain, type Reason } from "./explain.ts";
 import { failingProperties } from "./failing-property.ts";
 import {
@@ -186,9 +186,20 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
     case "error": {
       const { trace } = finding;
       const failure = withoutMonitor(finding.failure, machine.model);
-      const formattedTrace = trace && formatTrace(trace, machine);
+      const sends = trace && countedSends(trace, machine, finding.label);
+      const formattedTrace = trace && formatTrace(trace, machine, sends);
       const extra: readonly Row[] =
-        trace && finding.label ? [failedRow(trace.steps.length + 1, finding.label, lastState(trace), machine)] : [];
+        trace && finding.label
+          ? [
+              failedRow(
+                trace.steps.length + 1,
+                finding.label,
+                lastState(trace),
+                machine,
+                sends?.get(trace.steps.length + 1),
+              ),
+            ]
+          : [];
       return {
         title: failure.kind === "assertion" ? "assertion failed" : `model error (${failure.rule})`,
         span: failure.span,
@@ -324,7 +335,7 @@ function headingFields(
 }
 
 function traceFields(trace: Trace, machine: Machine): Pick<Explanation, "formattedTrace" | "steps"> {
-  return { formattedTrace: formatTrace(trace, machine), steps: trace.steps.length };
+  return { formattedTrace: formatTrace(trace, machine, countedSends(trace, machine)), steps: trace.steps.length };
 }
 
 function deadlockAdvice(trace: Trace, machine: Machine): string | undefined {

@@ -52,7 +52,12 @@ export interface FormattedTrace {
   readonly loop?: number;
 }
 
-export function formatTrace(trace: Trace, machine: Machine): FormattedTrace {
+/** `sends` is the result of `countedSends`, for a trace that is shown with its own step numbers. */
+export function formatTrace(
+  trace: Trace,
+  machine: Machine,
+  sends?: ReadonlyMap<number, readonly number[]>,
+): FormattedTrace {
   const show = valueFormatter(machine);
   const choices = initialChoices(trace, machine);
   const rows: Row[] = [];
@@ -78,6 +83,7 @@ export function formatTrace(trace: Trace, machine: Machine): FormattedTrace {
       ...messageFields(
         dispatches(step, show, (envelope) => sentIn(envelope, index + 1)),
         forgeriesOfStep(step.label, before, machine),
+        sends?.get(index + 1),
       ),
       history: events.filter((event) => event.step === index + 1).map(({ text }) => text),
       state: snapshot(step.target, machine),
@@ -87,14 +93,20 @@ export function formatTrace(trace: Trace, machine: Machine): FormattedTrace {
 }
 
 /** The row of a step that failed partway, and so changed nothing. */
-export function failedRow(number: number, label: Label, state: State, machine: Machine): Row {
+export function failedRow(
+  number: number,
+  label: Label,
+  state: State,
+  machine: Machine,
+  sends?: readonly number[],
+): Row {
   const show = valueFormatter(machine);
   return {
     number,
     process: actor(label),
     action: actionText(label, show),
     changes: [],
-    ...messageFields(dispatches({ label, sent: [] }, show), forgeriesOfStep(label, state, machine)),
+    ...messageFields(dispatches({ label, sent: [] }, show), forgeriesOfStep(label, state, machine), sends),
     state: snapshot(state, machine),
   };
 }
@@ -103,9 +115,12 @@ export function failedRow(number: number, label: Label, state: State, machine: M
 function messageFields(
   messages: readonly Dispatch[],
   counted: readonly CountedForgery[],
+  sends: readonly number[] = [],
 ): Pick<Row, "messages" | "counted"> {
   if (counted.length === 0) return { messages };
   const added = counted.map((one): Dispatch => ({ kind: "counted", text: `counts forged ${forgeryText(one)}` }));
+  if (sends.length > 0)
+    added.push({ kind: "counted", text: `with honest ${sends.map((step) => `#${step}`).join(", ")}` });
   return {
     messages: messages.toSpliced(messages.findIndex(({ kind }) => kind === "received") + 1, 0, ...added),
     counted,

@@ -8,13 +8,13 @@ import { stored } from "./create-machine.ts";
 import { evaluatorOf } from "./evaluate.ts";
 import { contains } from "./expressions/membership.ts";
 import { type Evaluator, evaluate, Scope } from "./expressions/scope.ts";
-import { type Forged, neededForgeries } from "./inspection/forgeries.ts";
+import { type Forged, neededForgeries, neededSends } from "./inspection/forgeries.ts";
 import { type Location, partAt, type Read, recordingReads } from "./inspection/reads.ts";
 import type { Bindings } from "./machine.ts";
 import { attempt } from "./states/failure.ts";
 import { copiesInFlight, type Pattern } from "./states/network.ts";
 import { type Branch, keyOf, StoredState, type View } from "./states/state.ts";
-import type { Failure, Label, State } from "./states/steps.ts";
+import type { Envelope, Failure, Label, State } from "./states/steps.ts";
 import { Universe } from "./states/universe.ts";
 import type { Value } from "./values/values.ts";
 
@@ -96,10 +96,22 @@ export class Inspector {
 
   /** Returns the forgeries without which the step would be disabled or have another effect. */
   forgeriesOfStep(label: Label, before: State): readonly Forged[] {
-    return neededForgeries(this.#plain, (evaluator) => {
-      const { branch, failure } = this.#repeat(evaluator, label, before) ?? {};
-      return failure ? failureKey(failure) : branch && keyOf(evaluator.universe, branch);
-    });
+    return neededForgeries(this.#plain, (evaluator) => this.#effect(evaluator, label, before));
+  }
+
+  /** Returns the earlier steps whose messages the step needs through `sent`, besides `forgeries`. */
+  sendsOfStep(
+    label: Label,
+    before: State,
+    forgeries: readonly Forged[],
+    sentIn: (envelope: Envelope) => number | undefined,
+  ): readonly number[] {
+    return neededSends(this.#plain, (evaluator) => this.#effect(evaluator, label, before), forgeries, sentIn);
+  }
+
+  #effect(evaluator: Evaluator, label: Label, before: State): string | undefined {
+    const { branch, failure } = this.#repeat(evaluator, label, before) ?? {};
+    return failure ? failureKey(failure) : branch && keyOf(evaluator.universe, branch);
   }
 
   /** Returns the forgeries without which some question would have another answer. */

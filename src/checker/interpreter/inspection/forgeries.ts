@@ -6,7 +6,8 @@ import { allCodeIn, type Expr } from "../../../language/ir/index.ts";
 import { patternOf } from "../expressions/pattern.ts";
 import { type Evaluator, evaluate, holds, type Scope } from "../expressions/scope.ts";
 import { attempt } from "../states/failure.ts";
-import { forgersOf, isInFlight, type Pattern } from "../states/network.ts";
+import { forgersOf, type Pattern, sentLike } from "../states/network.ts";
+import type { Envelope } from "../states/steps.ts";
 import { equal, type Value } from "../values/values.ts";
 
 /** A forged message. Its receiver and fields are undefined where any value would do. */
@@ -17,18 +18,55 @@ export interface Forged extends Pattern {
 type Query = Extract<Expr, { kind: "sent" }>;
 
 /**
- * Without a forgery, an expression may go on to search a huge domain. A trial is given up, and the forgery kept, once it
+ * Without a forgery, an expression may go on to search a huge domain. A trial is given up, and the message kept, once it
  * takes this much more work than the original evaluation.
  */
 const trialWork = { base: 200_000, factor: 10 };
 
 class TrialTooLong extends Error {}
 
+type Outcome = (evaluator: Evaluator) => string | undefined;
+
 /** Returns a set of forgeries that suffices for the result of `outcome`, and of which none can be left out. */
-export function neededForgeries(
+export function neededForgeries(plain: Evaluator, outcome: Outcome): readonly Forged[] {
+  const asked = new Map<string, Forged>();
+  const record = (candidates: readonly Forged[]): boolean => {
+    for (const one of candidates) {
+      const fields = one.fields.map((field) => (field === undefined ? "" : plain.universe.order.text(field)));
+      asked.set(`${one.message.id} ${one.from} ${one.to} ${fields}`, one);
+    }
+    return true;
+  };
+  return minimized<Forged>(plain, asked, (evaluator, allowed) =>
+    outcome(restricted(evaluator, allowed ? isAmong(allowed) : record)),
+  );
+}
+
+/** Returns such a set of the steps whose messages `outcome` needs besides `forgeries`. */
+export function neededSends(
   plain: Evaluator,
-  outcome: (evaluator: Evaluator) => string | undefined,
-): readonly Forged[] {
+  outcome: Outcome,
+  forgeries: readonly Forged[],
+  sentIn: (envelope: Envelope) => number | undefined,
+): readonly number[] {
+  const asked = new Set<number>();
+  return minimized<number>(plain, asked, (evaluator, allowed) => {
+    const isKept = (envelope: Envelope): boolean => {
+      const step = sentIn(envelope);
+      if (step === undefined) return true;
+      asked.add(step);
+      return allowed?.includes(step) ?? true;
+    };
+    return outcome(restricted(evaluator, isAmong(forgeries), isKept));
+  });
+}
+
+/** Runs `trial` without a restriction, which fills `asked`, and then drops from that all that its result does not need. */
+function minimized<T>(
+  plain: Evaluator,
+  asked: { values(): Iterable<T> },
+  trial: (evaluator: Evaluator, allowed?: readonly T[]) => string | undefined,
+): readonly T[] {
   let [work, maxWork] = [0, Infinity];
   const working = (amount: number): void => {
     work += amount;
@@ -38,23 +76,13 @@ export function neededForgeries(
     ...plain,
     observer: { evaluated: () => working(1), executed: () => working(1), working },
   };
-  const asked = new Map<string, Forged>();
-  const expected = outcome(
-    restricted(metered, (candidates) => {
-      for (const one of candidates) {
-        const fields = one.fields.map((field) => (field === undefined ? "" : plain.universe.order.text(field)));
-        asked.set(`${one.message.id} ${one.from} ${one.to} ${fields}`, one);
-      }
-      return true;
-    }),
-  );
+  const expected = trial(metered);
   if (expected === undefined) return [];
   maxWork = trialWork.base + trialWork.factor * work;
-  const suffices = (allowed: readonly Forged[]): boolean => {
-    const isAllowed = (one: Forged) => allowed.some((given) => answers(given, one));
+  const suffices = (allowed: readonly T[]): boolean => {
     work = 0;
     try {
-      return outcome(restricted(metered, (candidates) => candidates.some(isAllowed))) === expected;
+      return trial(metered, allowed) === expected;
     } catch (problem) {
       if (problem instanceof TrialTooLong) return false;
       throw problem;
@@ -78,13 +106,25 @@ const answers = (given: Forged, wanted: Forged): boolean =>
   fits(given.to, wanted.to) &&
   wanted.fields.every((field, at) => fits(given.fields[at], field));
 
-/** Returns an evaluator that asks `isSent` whenever a query is true only if one of the candidates is forged. */
-function restricted(plain: Evaluator, isSent: (candidates: readonly Forged[]) => boolean): Evaluator {
+const isAmong =
+  (allowed: readonly Forged[]) =>
+  (candidates: readonly Forged[]): boolean =>
+    candidates.some((one) => allowed.some((given) => answers(given, one)));
+
+/**
+ * Returns an evaluator that asks `isSent` whenever a query is true only if one of the candidates is forged. Its queries
+ * see only the real messages that `isKept` accepts.
+ */
+function restricted(
+  plain: Evaluator,
+  isSent: (candidates: readonly Forged[]) => boolean,
+  isKept: (envelope: Envelope) => boolean = () => true,
+): Evaluator {
   function answer(pattern: Pattern, from: Value | undefined, { universe, view }: Scope): boolean {
     const forgers = forgersOf(universe, view, pattern.message).filter((one) => fits(one, from));
-    return (
-      forgers.length === 0 || isInFlight(view, pattern) || isSent(forgers.map((one) => ({ ...pattern, from: one })))
-    );
+    const real = sentLike(view, pattern);
+    if (real.some(({ envelope }) => isKept(envelope))) return true;
+    return forgers.length === 0 ? real.length === 0 : isSent(forgers.map((one) => ({ ...pattern, from: one })));
   }
 
   function compute(expr: Expr, scope: Scope): Value {

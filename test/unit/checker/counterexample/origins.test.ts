@@ -139,7 +139,16 @@ invariant I: ${claim}`;
     [' { assert votes(1) < 2, "no" }', "", [first, second]],
   ])("go%s after %s", (action, steps, expected) => {
     const { messages } = explained(voting(action), steps).explanation.formattedTrace!.rows.at(-1)!;
-    expect(messages.map(({ text }) => text)).toEqual(expected.map((text) => `counts forged ${text}`));
+    const honest = expected.length > 0 && steps.startsWith("n3.vote") ? ["with honest #1"] : [];
+    expect(messages.map(({ text }) => text)).toEqual([...expected.map((text) => `counts forged ${text}`), ...honest]);
+  });
+
+  test.each([
+    ["votes(1) >= 3", "with honest #1, #2"],
+    ["sent(Vote { value: 1 } from n0) and votes(1) >= 2", "with honest #2"],
+  ])("come with only the honest messages that %s needs", (guard, expected) => {
+    const { rows } = explained(voting(guarded(guard)), "n3.vote n2.vote n2.go").explanation.formattedTrace!;
+    expect(rows.at(-1)!.messages.map(({ text }) => text)).toEqual([`counts forged ${first}`, expected]);
   });
 
   test("names only the recorded forgery that a branch read", () => {
