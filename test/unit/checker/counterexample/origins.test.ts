@@ -73,11 +73,7 @@ ${claim}`;
     ["action fail when log[2] = 0 { log := [] }", "push a(1)", "step 1 wrote log"],
     ["invariant I: log[2] = 0", "push a(1)", "step 1 wrote log"],
     ["property L: always eventually p1.v = 0", "p1.set push", "step 1 wrote p1.v"],
-    [
-      "property L: eventually level = 1\ndefine level = match best { None: 0, Some(x): x.b }",
-      "push open",
-      "step 2 wrote best",
-    ],
+    ["property L: eventually large[p1]\ndefine large = { p: p.v > 1 for p in P }", "push p1.set", "step 2 wrote p1.v"],
   ])("%s after %s", (claim, steps, expected) => {
     const { remarks } = explained(store(claim), steps);
     expect(remarks.flatMap(({ link, text }) => (link ? text : [])).join("; ")).toBe(expected);
@@ -213,7 +209,7 @@ property L: eventually b.epoch = 2`;
 
   test.each([
     ["set", [4, 3]],
-    ["fifo { capacity: 3 }", [3]],
+    ["fifo capacity 3", [3]],
   ])("names the blocked messages of a %s network, and the writes behind a deadlock", (network, sentIn) => {
     const machine = machineOf(epochs(network));
     const explanation = explainFinding({ kind: "deadlock", trace: walk(machine, ...steps) }, machine);
@@ -241,7 +237,7 @@ process P as p[1..2] {
   action guess { copy := 2 }
 }
 action set { x := 1 }
-refines Upper with { chosen = x, other = 0, copy = { p: p.copy for p in P } }
+refines Upper with { chosen = x, other = 0, P.copy = copy }
 model Upper
 state chosen: 0..2 = 0
 state other: 0..2 = 0
