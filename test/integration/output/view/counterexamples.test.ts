@@ -46,8 +46,11 @@ test.each(readdirSync("counterexamples").filter((name) => name.endsWith(".itf.js
   const { steps, messages } = data;
   expectDrawable(data);
 
-  const options = { width: 100_000, paint: createPaint(false), trace: { full: true }, shortest: true };
-  const printed = formatCounterexample(explainFinding(finding, machine), { ...options, path: machine.model.path });
+  const options = { paint: createPaint(false), shortest: true, path: machine.model.path };
+  const explanation = explainFinding(finding, machine);
+  const print = (full: boolean): string =>
+    formatCounterexample(explanation, { ...options, width: full ? 100_000 : 400, trace: { full } });
+  const printed = print(true);
   const [heading, ...rows] = printed.split(/^ {2}[1-9]\d* +/m);
   expect(heading).toContain(`${data.title}    ${data.extent}`);
   expect(rows.length).toBe(steps.length - 1);
@@ -58,7 +61,9 @@ test.each(readdirSync("counterexamples").filter((name) => name.endsWith(".itf.js
   }
   const explanations = [...data.remarks.flatMap(({ lines }) => lines), ...data.blocked.map(({ reason }) => reason)];
   const flat = (text: string) => text.replace(/\s+/g, " ");
-  expect(explanations.filter((line) => !flat(printed).includes(flat(line)))).toEqual([]);
+  // The remarks are those of the short report, and the citations of the full one.
+  const both = flat(printed + print(false));
+  expect(explanations.filter((line) => !both.includes(flat(line)))).toEqual([]);
 
   type Envelope = Parameters<typeof messageText>[0];
   const keyOf = (envelope: Envelope) =>
