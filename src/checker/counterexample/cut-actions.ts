@@ -16,11 +16,7 @@ import {
  * may change what it reads.
  */
 export function cutActionsOf(model: Model, cutBy?: readonly string[]): readonly Action[] {
-  const { bounds, indices } = cuttingBoundsOf(model);
-  const cuts = (cause: Expr | Network): boolean => {
-    const at = indices.get(cause);
-    return at !== undefined && (cutBy?.includes(bounds[at]!.text) ?? true);
-  };
+  const cuts = cutTest(model, cutBy);
   const constrained = accessesOf(model.constraints.flatMap(conjunctsOf).filter(cuts));
   const isCut = (action: Action): boolean => {
     const { writes, sent } = accessesOf(action);
@@ -35,4 +31,16 @@ export function cutActionsOf(model: Model, cutBy?: readonly string[]): readonly 
   return model.actions.filter(
     (action) => isCut(action) || handshakeReceiversOf(model, action).some(({ handlers }) => handlers.some(isCut)),
   );
+}
+
+/** Whether a state may fail a constraint. Every action is cut there. */
+export const hasCuttingConstraint = (model: Model, cutBy?: readonly string[]): boolean =>
+  model.constraints.flatMap(conjunctsOf).some(cutTest(model, cutBy));
+
+function cutTest(model: Model, cutBy: readonly string[] | undefined): (cause: Expr | Network) => boolean {
+  const { bounds, indices } = cuttingBoundsOf(model);
+  return (cause) => {
+    const at = indices.get(cause);
+    return at !== undefined && (cutBy?.includes(bounds[at]!.text) ?? true);
+  };
 }

@@ -34,7 +34,7 @@ import {
 import { type FullNetwork, fullNetworkOf } from "./full-network.ts";
 import { explainRefinementViolation, type RefinementExplanation } from "./image.ts";
 import { explainLinearizability, type LinearizabilityViolation, withoutMonitor } from "./linearizability.ts";
-import { cutTargets, type MissingFairness, missingFairness } from "./missing-fairness.ts";
+import { cutObstacles, type MissingFairness, missingFairness } from "./missing-fairness.ts";
 import { type Origins, originsOf, originsOfDeadlock, originsOfFailure } from "./origins.ts";
 import { type TimedReason, whyViolated } from "./temporal-reason.ts";
 import { inside, oneLine } from "./text/expressions.ts";
@@ -346,7 +346,7 @@ function deadlockAdvice(trace: Trace, machine: Machine): string | undefined {
   const hints = [
     end &&
       !end.fair &&
-      !cutTargets(machine).has(end.kind) &&
+      !cutObstacles(machine)(end.kind) &&
       `without \`fair weak ${end.kind}\`, the fault may last forever`,
     machine.model.terminal.length === 0 && "if the model may stop here, declare `terminal when …`",
   ];

@@ -5,7 +5,7 @@ import type { Machine } from "../interpreter/index.ts";
 import { endsInStuttering, fairnessOn, loopStart } from "./behaviours/behaviour.ts";
 import { lastState, type Trace } from "./behaviours/trace.ts";
 import { cutActionsOf } from "./cut-actions.ts";
-import { endsOutsideConstraints, qualifiedName } from "./missing-fairness.ts";
+import { qualifiedName } from "./missing-fairness.ts";
 import { actionText, arrow } from "./text/label.ts";
 import { valueFormatter } from "./text/show.ts";
 
@@ -30,6 +30,13 @@ export function explainStuckRun(run: Trace, machine: Machine): Pick<Diagnostic, 
     hint: `a bound cuts ${names} there. To get this run as a counterexample, leave ${them} out of the fairness${example}. If progress does rely on ${them}, replace the bound with a guard, and claim progress only below that limit`,
   };
 }
+
+/** Whether the last state fails a constraint, which cuts every step that changes it. */
+const endsOutsideConstraints = (trace: Trace, machine: Machine): boolean =>
+  machine.model.constraints.some((constraint) => {
+    const result = machine.evaluate(constraint, lastState(trace));
+    return !("value" in result && result.value);
+  });
 
 const namesOf = (actions: readonly Action[]): readonly string[] => [...new Set(actions.map(qualifiedName))];
 

@@ -179,16 +179,29 @@ function briefFairnessLines(fairness: readonly FairnessInstance[], length: numbe
 
 const maxListed = 6;
 
-function missingFairnessRemarks({
-  strength,
-  steps,
-  targets,
-}: NonNullable<Explanation["missingFairness"]>): readonly Remark[] {
+type MissingFairness = NonNullable<Explanation["missingFairness"]>;
+
+function obstacleText(obstacle: NonNullable<MissingFairness["obstacle"]>): string {
+  switch (obstacle.kind) {
+    case "cut":
+      return "a bound can cut such steps, so fairness for them could hide failures";
+    case "constraint":
+      return "a constraint can cut any step, so more fairness could hide failures";
+    case "fairActionCut":
+      return `a bound can cut the fair action \`${obstacle.action}\`, so more fairness could hide failures`;
+    case "sameChannel":
+      return "fairness is satisfied by any message with the same type, sender and receiver. If the real system guarantees this delivery, give the message its own type";
+  }
+}
+
+function missingFairnessRemarks({ strength, steps, targets, obstacle }: MissingFairness): readonly Remark[] {
   const often = strength === "weak" ? "enabled forever" : "enabled again and again";
   const more = steps.length > maxListed ? ` · and ${steps.length - maxListed} more` : "";
   const lines = targets.slice(0, maxListed).map((target) => `\`fair ${strength} ${target}\``);
+  const fact = faint("hint", [`${often}, but never taken: ${steps.slice(0, maxListed).join(" · ")}${more}`]);
+  if (obstacle) return [...fact, ...faint("", [obstacleText(obstacle)])];
   return [
-    ...faint("hint", [`${often}, but never taken: ${steps.slice(0, maxListed).join(" · ")}${more}`]),
+    ...fact,
     ...faint("", [
       `fairness may be missing. ${lines.length > 1 ? "Each of these lines" : "This line"} rules the trace out:`,
     ]),

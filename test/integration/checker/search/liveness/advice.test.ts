@@ -16,7 +16,7 @@ async function followedFairness(text: string): Promise<readonly string[]> {
   const { title, missingFairness: missing } = await explained(text);
   expect(title).toBe("property Served violated");
   const lines = missing?.targets.map((target) => `fair ${missing.strength} ${target}`);
-  return lines ? [...lines, ...(await followedFairness([text, ...lines].join("\n")))] : [];
+  return lines?.length ? [...lines, ...(await followedFairness([text, ...lines].join("\n")))] : [];
 }
 
 /** The bug: the last request is served only when another one arrives. */

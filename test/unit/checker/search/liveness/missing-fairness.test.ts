@@ -50,3 +50,29 @@ it("gives a declaration one line, names its instances, and folds those that are 
     "no other fair step is enabled in the loop",
   ]);
 });
+
+it.each([
+  ["count", "a bound can cut such steps", "action count bound x < 1 { x += 1 }"],
+  [
+    "retry",
+    "a bound can cut the fair action `begin`",
+    `state busy: Bool = False action begin when not busy bound x < 1 { x += 1; busy := True }
+    action retry when busy { busy := False } fair weak begin`,
+  ],
+  ["finish", "a constraint can cut", "action finish { done := True } action leave { x := 1 } constraint x = 0"],
+  [
+    "deliver n ─Go{last: True}→ n",
+    "give the message its own type",
+    `message Go { last: Bool } from Node to Node network set
+    process Node as n {
+      action ask { send Go { last: True } to n; send Go { last: False } to n }
+      on Go { if msg.last { done := True } else { x := 1 - x } }
+    }
+    fair weak Node.ask, deliver`,
+  ],
+])("names `%s`, and says why it suggests no line", async (step, reason, model) => {
+  const text = await remarks(model);
+  expect(text).toContain(`enabled forever, but never taken: ${step}`);
+  expect(text).toContain(reason);
+  expect(text).not.toContain("`fair");
+});
