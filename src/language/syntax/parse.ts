@@ -142,7 +142,11 @@ export function blameUnfinishedLine(errors: readonly Diagnostic[]): readonly Dia
 }
 
 /** Adds the items that the parser recorded in its latest run. */
-const attemptOf = ({ diagnostics }: Phase<File>): ParseAttempt => ({ diagnostics, items: getGrammar().items });
+const attemptOf = ({ value, diagnostics }: Phase<File>): ParseAttempt => ({
+  diagnostics,
+  units: value?.units ?? [],
+  items: getGrammar().items,
+});
 
 const unfinishedLinesOf = (source: Source): UnfinishedLines =>
   new UnfinishedLines(source, (insertions) => attemptOf(parseWith(source, insertions)));
@@ -173,8 +177,12 @@ function parseWith(source: Source, insertions: readonly Insertion[]): Phase<File
     ...withoutErrorsAfterDroppedSymbol(tokens, [...withoutFollowOnErrors(tokens, errors), ...ruleErrors]),
   );
   diagnostics.push(...unmatchedClosers(tokens, diagnostics));
-  // A tree with inserted tokens does not match the text.
-  if (insertions.length > 0) return { diagnostics: diagnostics.sort(byPosition).slice(0, maxDiagnostics) };
+  // A tree with inserted tokens does not match the text, so it gets no layout warnings.
+  if (insertions.length > 0)
+    return {
+      value: file && { ...file, comments: [] },
+      diagnostics: diagnostics.sort(byPosition).slice(0, maxDiagnostics),
+    };
   const layoutWarnings =
     file && diagnostics.length === 0 ? layoutWarningsOf(source, file.units, grammar.legacyForms) : [];
   const { units, deprecations } = modernize(file?.units ?? [], grammar.legacyForms, layoutWarnings);

@@ -9,11 +9,14 @@ import { endOfLineError } from "./grammar/syntax-error.ts";
 import { type Lexeme, lexemesOf } from "./lexemes.ts";
 import { level, operatorForSpelling } from "./lexer/operators.ts";
 import { type Insertion, tokenize } from "./lexer/tokenize.ts";
+import type { Name, Unit } from "./tree/index.ts";
+import { nodesIn } from "./tree/walk.ts";
 import { ViablePrefix } from "./viable-prefix.ts";
 
 /** The outcome of one run of the parser. */
 export interface ParseAttempt {
   readonly diagnostics: readonly Diagnostic[];
+  readonly units: readonly Unit[];
   /** The declarations and statements, including those with errors. */
   readonly items: readonly Span[];
 }
@@ -49,6 +52,23 @@ const errorsBetween = ({ diagnostics }: ParseAttempt, start: number, end: number
   diagnostics.filter((one) => one.span && start <= one.span.start && one.span.start <= end && !isLexical(one));
 
 const startsItem = ({ items }: ParseAttempt, line: Line): boolean => items.some(({ start }) => start === line.start);
+
+/**
+ * Any name parses as a call or as a step of a scenario, so a line is known to be one only if the file declares that
+ * procedure or action. Other items are recognized by their syntax.
+ */
+function standsAlone({ units }: ParseAttempt, line: Line): boolean {
+  const nodes = nodesIn(units);
+  const here = nodes.filter(({ span }) => (span as Span | undefined)?.start === line.start);
+  const isCall = here[0]?.kind === "call";
+  if (!isCall && !here.some((node) => node.kind === "action" && "picks" in node)) return true;
+  const declared = nodes.flatMap((node): unknown => {
+    if (isCall) return node.kind === "procedure" ? node : [];
+    return node.kind === "task" ? node.steps : node.kind === "action" && "body" in node ? node : [];
+  }) as readonly { readonly name: Name }[];
+  const used = line.lexemes.find(({ text }, at) => text !== "." && line.lexemes[at + 1]?.text !== ".");
+  return declared.some(({ name }) => name.text === used?.text);
+}
 
 const extended = (prefix: ViablePrefix, lexemes: readonly Lexeme[]): ViablePrefix | undefined =>
   lexemes.reduce<ViablePrefix | undefined>((shorter, lexeme) => shorter?.after(lexeme), prefix);
@@ -123,7 +143,8 @@ export class UnfinishedLines {
       if (original.diagnostics.length > 0 || startsItem(original, next)) continue;
       for (const optional of optionalTokens)
         for (const completed of this.#completions(original, at, optional))
-          if (completed.diagnostics.length === 0 && startsItem(completed, next)) return this.#errorFor(completed);
+          if (completed.diagnostics.length === 0 && startsItem(completed, next) && standsAlone(completed, next))
+            return this.#errorFor(completed);
     }
     return undefined;
   }

@@ -47,6 +47,11 @@ it.each([
   "action a {\n  x :=\n    x := 1 //!\n}",
   "action a {\n  x :=\n    missing() //!\n}",
   "action a {\n  x :=\n  min(missing, 1) //!\n}",
+  "action a {\n  x :=\n  mni(x, 1) //!\n}",
+  "action a {\n  x :=\n  a(x) //!\n}",
+  "action a {\n  require x = 0 and\n  isRedy(x) //!\n  x := 1\n}",
+  "define f(n: 0..1) = n\naction a {\n  x := 0 +\n  f(x, x) //!\n}",
+  "process P as p { action a { } }\nrun r {\n  expect\n  p.missing //!\n}",
 ])("blames the continuation of %j", expectMarkedErrors);
 
 cutLineTests(standardSample);
