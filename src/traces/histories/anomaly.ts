@@ -6,10 +6,11 @@
  * Operations invoked within the prefix may be linearized in it, with the results that they return later.
  */
 import type { Datum } from "./datum.ts";
+import { isPrimitive, requiredValue } from "./objects/primitive.ts";
 import type { Operation } from "./operation.ts";
 import type { OperationTable } from "./operation-table.ts";
 import type { Linearization } from "./search.ts";
-import type { SequentialObject } from "./sequential-object.ts";
+import type { Effect, SequentialObject } from "./sequential-object.ts";
 import type { States } from "./state-table.ts";
 
 /** An open operation that is not in the linearization. */
@@ -100,18 +101,25 @@ export function anomalyOf(
     order,
     states: deadEnds.map((end) => object.describe(states.state(end.state))),
     unplaced,
-    ...staleField(order, readFits),
+    ...staleField(read, (deadEnds[0]?.order ?? []).map(effectOf), readFits),
   };
 }
 
-/** `readFits[n]` says whether the failing read is valid after the first n operations of `order`. */
-function staleField(order: Anomaly["order"], readFits: readonly boolean[]): Pick<Anomaly, "stale"> {
+/**
+ * `readFits[n]` says whether the failing read is valid after the first n effects of `order`. A state that is built up,
+ * like that of a queue or a counter, is not the value of any one operation.
+ */
+function staleField(
+  read: Effect | undefined,
+  order: readonly (Effect | undefined)[],
+  readFits: readonly boolean[],
+): Pick<Anomaly, "stale"> {
+  const overwrites = (effect: Effect | undefined): boolean => isPrimitive(effect) && effect.update.kind === "set";
   const overwrite = readFits.lastIndexOf(true);
-  if (overwrite < 0 || overwrite === order.length) return {};
-  const first = order[readFits.lastIndexOf(false, overwrite)];
-  if (!first) return { stale: { overwrite } };
-  // The same value may have been written again.
-  return { stale: { write: order.findLastIndex(({ text }, at) => at < overwrite && text === first.text), overwrite } };
+  if (!isPrimitive(read) || requiredValue(read, "is") === undefined || !overwrites(order[overwrite])) return {};
+  const write = order.findLastIndex((effect, at) => at < overwrite && !effect?.isReadOnly);
+  if (write < 0) return { stale: { overwrite } };
+  return overwrites(order[write]) ? { stale: { write, overwrite } } : {};
 }
 
 /** Says which write a stale read returned. `describe` names an operation. */

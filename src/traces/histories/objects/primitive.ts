@@ -37,6 +37,9 @@ export const preconditionsKey = (preconditions: readonly Precondition[]): string
 
 export type PrimitiveEffect = Effect & Primitive;
 
+export const isPrimitive = (effect: Effect | undefined): effect is PrimitiveEffect =>
+  effect !== undefined && "update" in effect;
+
 /** A long history has an effect per operation, so all effects share their methods instead of allocating closures. */
 export function effectOfPrimitive(primitive: Primitive, text: string, refusal: Effect["refusal"]): PrimitiveEffect {
   const { preconditions, update } = primitive;

@@ -22,6 +22,14 @@ it("tells the initial value from one that was never written", async () => {
   expect([exit, text.includes("stale")]).toEqual([12, false]);
 });
 
+it.each([
+  ["counter", op("add", "5") + op("add", "1") + op("add", "1") + op("read", "nil", "6")],
+  ["queue", op("enqueue", "1") + op("dequeue", "nil", "1") + op("enqueue", "2") + op("dequeue", "nil")],
+])("names no write for a %s", async (_name, history) => {
+  const { exit, text } = await runHistory(history, []);
+  expect([exit, text.includes("stale")]).toEqual([12, false]);
+});
+
 it("names a writer that is not in the cycle of an isolation anomaly", async () => {
   const history = ["[:append :x 1]", "[:append :x 2]", "[:r :x [1]]", "[:r :x [1 2]]"].map((one) =>
     op("txn", `[${one}]`),
