@@ -23,6 +23,7 @@ import {
 import type { Trace } from "./behaviours/trace.ts";
 import { eventsOf, type Invocation, type TracedEvent } from "./client-events.ts";
 import { sameValue } from "./match.ts";
+import { overwrites } from "./overwrites.ts";
 import { valueFormatter } from "./text/show.ts";
 
 export interface LinearizabilityViolation {
@@ -117,6 +118,8 @@ function staleText(
   const last = fits.lastIndexOf(true);
   const [write, overwrite] = [order[fits.lastIndexOf(false, last)], order[last]];
   if (!overwrite) return undefined;
+  const operationOf = ({ history, call }: Interval) => history.object.operations[(call as Variant).index]!;
+  if ([write, overwrite].some((one) => one && !overwrites(operationOf(one), operationOf(read)))) return undefined;
   const source = write ? `the value of ${withSteps(write, events)}` : "the initial value";
   const effect = Number.isFinite(overwrite.end) ? "replaced" : "replaces in the last valid order";
   return `it returned ${source}, which ${withSteps(overwrite, events)} ${effect}`;
