@@ -42,6 +42,11 @@ export function lowerFairness(context: Context, names: Names, node: FairDeclarat
   for (const atom of node.targets.flatMap(({ atoms }) => atoms))
     if (atom.kind !== "name")
       rejectHandshakeDelivery(context, names, names.messages.get(atom.message.text), atom.message.span);
+    else if (isKeyword(names, atom, "deliver")) {
+      const received = names.actions.flatMap(({ receives }) => receives?.message ?? []);
+      if (received.every((message) => isHandshake(names, message)))
+        rejectHandshakeDelivery(context, names, received[0], atom.name.span);
+    }
   return conditions;
 }
 

@@ -1,6 +1,6 @@
 /** Tests `fair weak deliver` without a message type. */
 import { expect, it } from "vitest";
-import { modelOf } from "./program.ts";
+import { diagnose, modelOf } from "./program.ts";
 
 const conditionsOf = (declarations: string, second = "Pong"): readonly string[] =>
   modelOf(`model M
@@ -43,4 +43,11 @@ it.each(["Pong", "check", "terminal"])("takes the message type %s from the next 
 
 it("means an action of that name", () => {
   expect(conditionsOf("action deliver { } fair weak deliver")).toEqual(["weak deliver of deliver"]);
+});
+
+it("is an error if there are only handshakes", () => {
+  const text = `model M message Go from A to B network fifo capacity 0
+    process A as a { action ask { send Go to b } } process B as b { on Go { } } fair weak deliver`;
+  expect(diagnose(text)).toMatchObject([{ rule: "handshake" }]);
+  expect(diagnose(`${text} when False`)).toEqual([]);
 });
