@@ -147,22 +147,25 @@ export class StatementGrammar extends TypeGrammar {
     });
   });
 
-  /** `t`, `p.t` or `Kind[i].t`. */
+  /** `t`, or a path that ends in it, such as `p.t` or `peers[i].value.t`. */
   readonly #timer = this.RULE("timerName", (): { owner?: Expression; name: Name } => {
     const first = this.LA(1);
-    const name = this.SUBRULE(this.name);
-    const qualified = this.OPTION(() => {
-      let owner: Expression = { kind: "name", name: name.text, span: name.span };
-      this.OPTION2(() => {
+    let timer: { owner?: Expression; name: Name } = { name: this.SUBRULE(this.name) };
+    this.MANY(() => {
+      const { owner: object, name } = timer;
+      let owner: Expression = object
+        ? { kind: "field", object, field: name, on: false, span: this.spanFrom(first) }
+        : { kind: "name", name: name.text, span: name.span };
+      this.MANY2(() => {
         this.CONSUME(LeftBracket);
         const index = this.SUBRULE(this.expression);
         this.CONSUME(RightBracket);
         owner = { kind: "index", object: owner, index, span: this.spanFrom(first) };
       });
       this.CONSUME(Dot);
-      return { owner, name: this.SUBRULE2(this.name) };
+      timer = { owner, name: this.SUBRULE2(this.name) };
     });
-    return qualified ?? { name };
+    return timer;
   });
 
   readonly #conditionalStatement = this.RULE("conditionalStatement", (): Statement => {
