@@ -14,7 +14,7 @@ import { correctIf, type Direction, type Influence, Influences, type Query, type
 export type Byzantine = NonNullable<Model["byzantine"]>;
 
 /** The members of `type` that the fault can affect. */
-export function suspectsOf({ variable }: Byzantine, type: Type): readonly string[] {
+export function suspectsOf({ variable }: Pick<Byzantine, "variable">, type: Type): readonly string[] {
   const membersOf = (of: Type) => (of.kind === "process" ? of.kinds.flatMap(({ members }) => members) : []);
   const { value } = variable.initial;
   const listed = value.kind === "set" ? value.items : undefined;

@@ -2,6 +2,7 @@
 
 import { cover, type Span, spanText } from "../../../base/source/index.ts";
 import type { Expression, Name, Statement } from "../../syntax/tree.ts";
+import { suspectsOf } from "../byzantine/queries.ts";
 import { stepInto } from "../expressions/access.ts";
 import { coerce, expression, mismatchKind, typed } from "../expressions/expected.ts";
 import { assignedValue, type LocalPlace } from "../expressions/locals.ts";
@@ -273,7 +274,18 @@ function timerOf(context: Context, scope: Scope, object: Expression, field: Name
     return undefined;
   }
   const { variable, owner } = target;
-  if (owner?.kind !== "self") scope.names.timersSetByOthers.add(variable);
+  const { byzantine } = scope.names.hidden;
+  if (byzantine && owner && owner.kind !== "self" && suspectsOf({ variable: byzantine }, owner.type).length > 0) {
+    context.report(
+      "not-assignable",
+      span,
+      `cannot set \`${spanText(span)}\`, because a process of its owner's type can be Byzantine`,
+      {
+        hint: "the timers of a Byzantine process never run; declare the timer in the honest process that relies on it",
+      },
+    );
+    return undefined;
+  }
   return { variable, owner };
 }
 

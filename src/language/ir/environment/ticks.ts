@@ -60,10 +60,10 @@ export function ticks(context: Context, parts: TimedParts): ActionDraft[] | unde
   return plan ? [tick, drift(context, timers, plan, waits)] : [tick];
 }
 
-function timerOf(variable: Variable, { hidden: { byzantine }, timersSetByOthers }: Names): Timer {
+function timerOf(variable: Variable, { hidden: { byzantine } }: Names): Timer {
   const { value } = variable.initial;
   const startsStopped = value.kind === "construct" && value.caseIndex === 0;
-  return { variable, frozen: startsStopped && !timersSetByOthers.has(variable) ? undefined : byzantine };
+  return { variable, frozen: startsStopped ? undefined : byzantine };
 }
 
 function isCounting(timer: Variable, frozen: Timer["frozen"], owner: Expr, span: Span): Expr {

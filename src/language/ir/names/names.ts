@@ -185,8 +185,6 @@ export class Names implements ConstantNames {
   readonly messages = new Map<string, Message>();
   /** By the name of a message, the process types whose code sends it. */
   readonly senders = new Map<string, Set<ProcessKind>>();
-  /** The shared timers that code outside their process starts or stops. */
-  readonly timersSetByOthers = new Set<Variable>();
   readonly networks: Network[] = [];
   /** The value is undefined if the declaration has an error. */
   readonly histories = new Map<string, HistoryEntry | undefined>();
