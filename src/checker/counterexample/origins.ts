@@ -151,6 +151,8 @@ class WriteHistory {
 
   #nameOf({ of, isOld }: Source): string {
     const show = valueFormatter(this.#machine);
+    const last = "variable" in of ? of.path.at(-1) : undefined;
+    if (last?.isMember) return `${show(last.key, last.keyType!)} ∈ ${this.#nameOf(wholesOf({ of, isOld }).at(-1)!)}`;
     const parts =
       "variable" in of
         ? [

@@ -1,5 +1,5 @@
 /** Records which parts of the state decide the value of an expression, down to map entries and record fields. */
-import { List } from "immutable";
+import { type Set as ImmutableSet, List } from "immutable";
 import type { Expr, Type, Variable } from "../../../language/ir/index.ts";
 import { assignments, bind, itemsOf } from "../expressions/bind.ts";
 import { fieldOf } from "../expressions/paths.ts";
@@ -15,6 +15,8 @@ interface Selector {
   readonly keyType?: Type;
   /** For an option or a variant: the position of the field in each case, or -1. */
   readonly positions?: readonly number[];
+  /** Selects whether a set contains `key`. */
+  readonly isMember?: true;
 }
 
 /** A variable, or the part of it at `path`. */
@@ -32,6 +34,7 @@ export interface Read {
 /** Returns the part of `value` at `path`, or undefined if it is not stored. */
 export function partAt(value: Value | undefined, [first, ...rest]: Location["path"]): Value | undefined {
   if (value === undefined || !first) return value;
+  if (first.isMember) return (value as ImmutableSet<Value>).has(first.key);
   if (first.positions) {
     const { index, arguments: fields } = value as CaseValue;
     const position = first.positions[index]!;
@@ -84,7 +87,8 @@ export function recordingReads(plain: Evaluator, reads: Read[]): Evaluator {
     if (expr.kind === "sent") reads.push({ of: patternOf(expr, scope), view });
     if (expr.kind === "read") {
       const owner = expr.owner && (evaluate(expr.owner, scope) as string);
-      reads.push({ of: { variable: expr.variable, owner, path }, view });
+      const isAbsent = path.at(-1)?.isMember && !partAt(evaluate(expr, new Scope(plain, view, scope)), path);
+      reads.push({ of: { variable: expr.variable, owner, path: isAbsent ? path.slice(0, -1) : path }, view });
     }
     selection = selectionIn(expr, path, scope);
     return plain.compute(expr, scope);
@@ -107,6 +111,11 @@ function selectionIn(expr: Expr, path: Location["path"], scope: Scope): Selectio
         operands: [expr.collection],
         path: [{ key: evaluate(expr.index, scope), keyType: expr.index.type }, ...path],
       };
+    case "setOperation": {
+      const { operator, left, right } = expr;
+      if ((operator !== "in" && operator !== "notin") || right.type.kind !== "set") return undefined;
+      return { operands: [right], path: [{ key: evaluate(left, scope), keyType: left.type, isMember: true }] };
+    }
     case "valueOf":
       return { operands: [expr.option], path: [{ key: "value", positions: [-1, 0] }, ...path] };
     case "caseField": {
