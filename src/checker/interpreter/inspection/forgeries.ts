@@ -2,9 +2,10 @@
  * Finds the forged messages that a result depends on. `sent` is true of all that a Byzantine process could send, so the
  * result is computed again with fewer and fewer of them.
  */
-import { allCodeIn, type Expr } from "../../../language/ir/index.ts";
+import { cached } from "../../../base/support/index.ts";
+import { allCodeIn, type Expr, type Stmt } from "../../../language/ir/index.ts";
 import { patternOf } from "../expressions/pattern.ts";
-import { type Evaluator, evaluate, holds, type Scope } from "../expressions/scope.ts";
+import { type Evaluator, evaluate, holds, Scope } from "../expressions/scope.ts";
 import { attempt } from "../states/failure.ts";
 import { forgersOf, type Pattern, sentLike } from "../states/network.ts";
 import type { Envelope } from "../states/steps.ts";
@@ -127,6 +128,18 @@ function restricted(
     return forgers.length === 0 ? real.length === 0 : isSent(forgers.map((one) => ({ ...pattern, from: one })));
   }
 
+  /** The processes that `excuse` finds to be Byzantine, if it holds. */
+  function excusedBy(excuse: Expr, scope: Scope): readonly Value[] {
+    const found: Value[] = [];
+    const watching = computingWith(scope, (part, inner) => {
+      const value = plain.compute(part, inner);
+      if (value === true && part.kind === "setOperation" && part.operator === "in" && isByzantineSet(part.right))
+        found.push(evaluate(part.left, inner));
+      return value;
+    });
+    return holds(excuse, watching) ? found : [];
+  }
+
   function compute(expr: Expr, scope: Scope): Value {
     const value = plain.compute(expr, scope);
     if (value !== true) return value;
@@ -138,14 +151,26 @@ function restricted(
       const witness = search?.kind === "quantifier" ? scope.locals.get(search.binders[0]!.local.id) : undefined;
       return answer(pattern, pattern.from ?? witness, scope);
     }
-    const excused = excusedQuery(expr);
-    if (!excused) return true;
+    if (expr.kind !== "logic") return true;
+    const { excuses, others } = cached(alternatives, expr, () => alternativesOf(expr));
+    if (excuses.length === 0) return true;
     const result = attempt(() => {
-      const pattern = patternOf(excused.query, scope);
+      const excused = excuses.flatMap((one) => excusedBy(one, scope));
+      const othersHold = (isSentBy: (pattern: Pattern, inner: Scope) => boolean): boolean => {
+        const assuming = computingWith(scope, (part, inner) => {
+          const asked = queryOf(part);
+          const pattern = asked && patternOf(asked, inner);
+          return pattern?.from && excused.includes(pattern.from)
+            ? isSentBy(pattern, inner)
+            : plain.compute(part, inner);
+        });
+        return others.some((one) => holds(one, assuming));
+      };
+      // Being Byzantine stands for the forgeries that would satisfy another alternative, if there are any.
       return (
-        pattern.from !== evaluate(excused.sender, scope) ||
-        excused.others.some((one) => holds(one, scope)) ||
-        answer(pattern, pattern.from, scope)
+        excused.length === 0 ||
+        !othersHold(() => true) ||
+        othersHold((pattern, inner) => answer(pattern, pattern.from, inner))
       );
     });
     // The model does not evaluate these operands, so they may have no value.
@@ -164,22 +189,28 @@ function queryOf(expr: Expr): Query | undefined {
   return allCodeIn(recorded).some((code) => code.kind === "read" && code.variable.role === "forged") ? real : undefined;
 }
 
-/** Recognizes `byzantine(p) or sent(… from p)` and `correct(p) implies sent(… from p)`, which assume a forgery. */
-function excusedQuery(expr: Expr): { query: Query; sender: Expr; others: readonly Expr[] } | undefined {
-  if (expr.kind !== "logic") return undefined;
-  const [first, ...rest] = expr.operands;
-  const disjuncts =
-    expr.operator === "implies" && first?.kind === "not"
-      ? [first.operand, ...rest]
-      : expr.operator === "or"
-        ? expr.operands
-        : [];
-  const asking = disjuncts.find(queryOf);
-  for (const test of asking ? disjuncts : []) {
-    if (test.kind !== "setOperation" || test.operator !== "in") continue;
-    if (test.right.kind !== "read" || test.right.variable.role !== "byzantine") continue;
-    const others = disjuncts.filter((one) => one !== test && one !== asking);
-    return { query: queryOf(asking!)!, sender: test.left, others };
-  }
-  return undefined;
+/** The new scope has no memo table, whose values would come from another `compute`. */
+const computingWith = (
+  { evaluator, view, before, self, locals, inboxes }: Scope,
+  compute: Evaluator["compute"],
+): Scope => new Scope({ ...evaluator, compute }, view, { before, self, locals, inboxes });
+
+const isByzantineSet = (code: Expr | Stmt): boolean => code.kind === "read" && code.variable.role === "byzantine";
+
+/** The disjuncts of a formula like `byzantine(p) or voted(p)`. The excuses ask who is Byzantine, but not what was sent. */
+interface Alternatives {
+  readonly excuses: readonly Expr[];
+  readonly others: readonly Expr[];
+}
+
+const alternatives = new WeakMap<Expr, Alternatives>();
+
+function alternativesOf({ operator, operands, type, span }: Extract<Expr, { kind: "logic" }>): Alternatives {
+  const asks = (one: Expr): boolean => allCodeIn(one).some(({ kind }) => kind === "sent");
+  if ((operator !== "or" && operator !== "implies") || !operands.some(asks)) return { excuses: [], others: [] };
+  const all = operands.map(
+    (operand, at): Expr => (operator === "implies" && at === 0 ? { kind: "not", operand, type, span } : operand),
+  );
+  const excuses = all.filter((one) => !asks(one) && allCodeIn(one).some(isByzantineSet));
+  return { excuses, others: all.filter((one) => !excuses.includes(one)) };
 }

@@ -87,6 +87,17 @@ ${claim}`;
     expect(explained(store(`invariant I: ${claim}`), "push").explanation.reason?.facts).toEqual(facts);
   });
 
+  test.each([
+    ["3 not in s", "step 1 wrote 3 ∈ s"],
+    ["not (3 in s)", "step 1 wrote 3 ∈ s"],
+    ["2 in s", "step 2 wrote s"],
+  ])("follow a member of a set: %s", (claim, expected) => {
+    const text = `model M state s: Set<1..3> = {} action add(n in 1..3) { insert n into s } invariant I: ${claim}`;
+    expect(explained(text, "add(3) add(1)").remarks.flatMap(({ link, text }) => (link ? text : []))).toEqual([
+      expected,
+    ]);
+  });
+
   test("are in JSON, and link to their steps", () => {
     const { explanation, run } = explained(store("invariant I: p1.v = 0"), "push p1.set push");
     expect(causeJson(explanation)).toMatchObject({ why: [{ writes: [{ name: "p1.v", step: 2 }] }] });
@@ -110,6 +121,8 @@ describe("counted forgeries", () => {
 message Vote { value: 1..2 } from Node to Node
 network set
 define votes(v: 1..2) = count(q in Node where sent(Vote { value: v } from q))
+define voted(q: Node) = sent(Vote { value: 1 } from q)
+define faulty(q: Node) = not correct(q)
 process Node as n[0..3] ordered {
   durable done: 0..4 = 0
   action vote { broadcast Vote { value: 1 } }
@@ -128,6 +141,10 @@ invariant I: ${claim}`;
     [guarded("sent(Vote to self)"), "n2.go", ["Vote from n0 to n2"]],
     [guarded("sent(Vote from n1) and sent(Vote { value: 1 } from n1)"), "n2.go", [second]],
     [guarded("count(q in Node where byzantine(q) or sent(Vote { value: 1 } from q)) >= 2"), "n3.vote n2.go", [first]],
+    [guarded("count(q in Node where faulty(q) or voted(q)) >= 2"), "n3.vote n2.go", [first]],
+    [guarded("byzantine(n1) or (voted(n1) and done = 0)"), "n2.go", [second]],
+    [guarded("byzantine(n1) or (voted(n1) and done = 1)"), "n2.go", []],
+    [guarded("byzantine(n1) or voted(n0)"), "n2.go", []],
     [guarded("forall q in {n1, n3}: correct(q) => sent(Vote { value: 1 } from q)"), "n3.vote n2.go", [second]],
     ["(q in { q for q in Node where sent(Vote { value: 1 } from q) }) { done := 1 }", "n2.go(n1)", [second]],
     [' { assert not (sent(Vote { value: 1 } from n0) or exists a, b, c in 0..999: a + b + c < 0), "no" }', "", [first]],
