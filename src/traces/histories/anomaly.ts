@@ -6,7 +6,6 @@
  * Operations invoked within the prefix may be linearized in it, with the results that they return later.
  */
 import type { Datum } from "./datum.ts";
-import { isPrimitive, requiredValue } from "./objects/primitive.ts";
 import type { Operation } from "./operation.ts";
 import type { OperationTable } from "./operation-table.ts";
 import type { Linearization } from "./search.ts";
@@ -114,9 +113,9 @@ function staleField(
   order: readonly (Effect | undefined)[],
   readFits: readonly boolean[],
 ): Pick<Anomaly, "stale"> {
-  const overwrites = (effect: Effect | undefined): boolean => isPrimitive(effect) && effect.update.kind === "set";
+  const overwrites = (effect: Effect | undefined): boolean => effect?.registerStep === "write";
   const overwrite = readFits.lastIndexOf(true);
-  if (!isPrimitive(read) || requiredValue(read, "is") === undefined || !overwrites(order[overwrite])) return {};
+  if (read?.registerStep !== "read" || !overwrites(order[overwrite])) return {};
   const write = order.findLastIndex((effect, at) => at < overwrite && !effect?.isReadOnly);
   if (write < 0) return { stale: { overwrite } };
   return overwrites(order[write]) ? { stale: { write, overwrite } } : {};

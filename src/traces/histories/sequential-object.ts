@@ -17,6 +17,8 @@ export interface Effect {
   readonly grows?: boolean;
   /** For a read: whether it is valid in `state` or may become valid after monotonic updates. Undefined if unknown. */
   readonly canBecomeValid?: (state: Datum) => boolean;
+  /** Set if the effect is known to return the whole state, or to replace it. */
+  readonly registerStep?: "read" | "write";
   /** The same effect as a FIFO queue step, if it is one. It must agree with `apply`. */
   readonly queueStep?: QueueStep;
   /** Returns the next state, or undefined if the operation cannot have had its result in this state. */

@@ -37,12 +37,10 @@ export const preconditionsKey = (preconditions: readonly Precondition[]): string
 
 export type PrimitiveEffect = Effect & Primitive;
 
-export const isPrimitive = (effect: Effect | undefined): effect is PrimitiveEffect =>
-  effect !== undefined && "update" in effect;
-
 /** A long history has an effect per operation, so all effects share their methods instead of allocating closures. */
 export function effectOfPrimitive(primitive: Primitive, text: string, refusal: Effect["refusal"]): PrimitiveEffect {
   const { preconditions, update } = primitive;
+  const readsState = update.kind === "keep" && requiredValue(primitive, "is") !== undefined;
   return {
     preconditions,
     update,
@@ -50,7 +48,8 @@ export function effectOfPrimitive(primitive: Primitive, text: string, refusal: E
     identity,
     isReadOnly: update.kind === "keep",
     grows: update.kind === "append" || (update.kind === "add" && update.value >= 0),
-    canBecomeValid: update.kind === "keep" && requiredValue(primitive, "is") !== undefined ? canBecomeValid : undefined,
+    canBecomeValid: readsState ? canBecomeValid : undefined,
+    registerStep: readsState ? "read" : update.kind === "set" ? "write" : undefined,
     queueStep: queueStepOf(primitive),
     apply,
     refusal,
