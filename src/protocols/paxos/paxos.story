@@ -27,24 +27,25 @@ $ COLUMNS=110 check lockstep paxos --model nobody-learns.spec --config default -
 |   #  who, what happens, what changed, messages
 |   1  p1  input prepare  model: prepare · round: 0 → 1 · phase: Idle → Preparing
 |          p1 ─Prepare{number: 1}→ a1, a2
-|   2  p1  receives Prepare{number: 1} from p1  model: on Prepare · promised: 0 → 1
+|   2  a1  receives Prepare{number: 1} from p1  model: on Prepare · promised: 0 → 1
 |          a1 ─Promise{number: 1, accepted: None}→ p1
 |   3  p1  receives Promise{number: 1, accepted: None} from a1  model: on Promise · promises: + a1
-|   4  p2  receives Prepare{number: 1} from p1  model: on Prepare · promised: 0 → 1
+|   4  a2  receives Prepare{number: 1} from p1  model: on Prepare · promised: 0 → 1
 |          a2 ─Promise{number: 1, accepted: None}→ p1
 |   5  p1  receives Promise{number: 1, accepted: None} from a2  model: on Promise, accept
 |          phase: Preparing → Accepting · promises: + a2 · p1 ─Accept{number: 1, value: v1}→ a1, a2
-|   6  p1  receives Accept{number: 1, value: v1} from p1  model: on Accept
+|   6  a1  receives Accept{number: 1, value: v1} from p1  model: on Accept
 |          accepted: None → Some({number: 1, value: v1}) · a1 ─Accepted{number: 1, value: v1}→ l1
-|   7  p1  receives Accepted{number: 1, value: v1} from a1
-|   8  p2  receives Accept{number: 1, value: v1} from p1  model: on Accept
+|   7  l1  receives Accepted{number: 1, value: v1} from a1
+|   8  a2  receives Accept{number: 1, value: v1} from p1  model: on Accept
 |          accepted: None → Some({number: 1, value: v1}) · a2 ─Accepted{number: 1, value: v1}→ l1
-|   9  p1  receives Accepted{number: 1, value: v1} from a2  model: on Accepted · decided: None → Some(v1)
-|   could  on Accepted: nothing changes
+|   9  l1  receives Accepted{number: 1, value: v1} from a2  decided: None → Some(v1)
+|          (compared with the model's on Accepted)
+|   could  the model could instead take `on Accepted`: nothing changes
 |   differ
 |     variable    the code  the model
 |     l1.decided  Some(v1)  None
-|   code   if the model is right: `step` of Learner must set l1.decided to None on Accepted
+|   code   if the model is right: `step` of Learner must leave l1.decided unchanged on Accepted
 |   model  if the code is right: on Accepted must set it to Some(v1) (line 4)
 |   again  check compare paxos --model nobody-learns.spec --config default --fault restart.total=0
 | ✗ paxos does not conform to NobodyLearns for Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 (within
@@ -71,30 +72,31 @@ $ COLUMNS=110 check lockstep paxos --model stubborn.spec --config default --faul
 |   #   who, what happens, what changed, messages
 |   1   p1  input prepare  model: prepare · round: 0 → 1 · phase: Idle → Preparing
 |           p1 ─Prepare{number: 1}→ a1, a2
-|   2   p1  receives Prepare{number: 1} from p1  model: on Prepare · promised: 0 → 1
+|   2   a1  receives Prepare{number: 1} from p1  model: on Prepare · promised: 0 → 1
 |           a1 ─Promise{number: 1, accepted: None}→ p1
 |   3   p1  receives Promise{number: 1, accepted: None} from a1  model: on Promise · promises: + a1
-|   4   p2  receives Prepare{number: 1} from p1  model: on Prepare · promised: 0 → 1
+|   4   a2  receives Prepare{number: 1} from p1  model: on Prepare · promised: 0 → 1
 |           a2 ─Promise{number: 1, accepted: None}→ p1
 |   5   p1  receives Promise{number: 1, accepted: None} from a2  model: on Promise, accept
 |           phase: Preparing → Accepting · promises: + a2 · p1 ─Accept{number: 1, value: v1}→ a1, a2
-|   6   p1  receives Accept{number: 1, value: v1} from p1  model: on Accept
+|   6   a1  receives Accept{number: 1, value: v1} from p1  model: on Accept
 |           accepted: None → Some({number: 1, value: v1}) · a1 ─Accepted{number: 1, value: v1}→ l1
 |   7   p2  input prepare  model: prepare · round: 0 → 1 · phase: Idle → Preparing
 |           p2 ─Prepare{number: 2}→ a1, a2
-|   8   p1  receives Prepare{number: 2} from p2  model: on Prepare · promised: 1 → 2
+|   8   a1  receives Prepare{number: 2} from p2  model: on Prepare · promised: 1 → 2
 |           a1 ─Promise{number: 2, accepted: Some({number: 1, value: v1})}→ p2
-|   9   p2  receives Prepare{number: 2} from p2  model: on Prepare · promised: 1 → 2
+|   9   a2  receives Prepare{number: 2} from p2  model: on Prepare · promised: 1 → 2
 |           a2 ─Promise{number: 2, accepted: None}→ p2
 |   10  p2  receives Promise{number: 2, accepted: Some({number: 1, value: v1})} from a1  model: on Promise
 |           promises: + a1 · highest: None → Some({number: 1, value: v1})
-|   11  p2  receives Promise{number: 2, accepted: None} from a2  model: on Promise, accept
-|           phase: Preparing → Accepting · promises: + a2 · p2 ─Accept{number: 2, value: v1}→ a1, a2
-|   could  on Promise · accept: phase: Preparing → Accepting; promises: + a2; p2 ─Accept{number: 2, value: v2}→
-|          a1, a2
+|   11  p2  receives Promise{number: 2, accepted: None} from a2  phase: Preparing → Accepting · promises: + a2
+|           p2 ─Accept{number: 2, value: v1}→ a1, a2 · (compared with the model's on Promise, accept)
+|   could  the model could instead take `on Promise · accept`: phase: Preparing → Accepting; promises: + a2; p2
+|          ─Accept{number: 2, value: v2}→ a1, a2
 |   differ
-|     variable            the code                                  the model
-|     messages in flight  p2→a1 Accept[2, v1], p2→a2 Accept[2, v1]  p2→a1 Accept[2, v2], p2→a2 Accept[2, v2]
+|     variable            the code                                    the model
+|     messages in flight  p2→a1 Accept{number: 2, value: v1}, p2→a2   p2→a1 Accept{number: 2, value: v2}, p2→a2
+|                           Accept{number: 2, value: v1}                Accept{number: 2, value: v2}
 |   code   if the model is right: `step` of Proposer must send the same messages as the model on Promise
 |   model  if the code is right: accept must send the same messages as the code (line 6)
 |   again  check compare paxos --model stubborn.spec --config default --fault restart.total=0

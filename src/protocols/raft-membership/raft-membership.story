@@ -10,7 +10,7 @@ $ check lockstep raft-membership --search small --set MaxLog=1
 |     InFlight = 1, 5 by MaxElections = 1
 |   inferred matches: reconfigure: clientRequest · removeServer: clientRequest
 |   to require just the requested action, add `matching: "exact"` to the process
-|   not compared: states excluded by the definition's `within`
+|   not checked: some states: excluded by the definition's `within`
 |   never taken by the code: changeMembership, leaveJointConfiguration
 |   never reached by the code: ChangeCommitted, CandidateDisregarded
 |   the design satisfies ElectionSafety, LeaderAppendOnly, LogMatching,

@@ -42,11 +42,11 @@ $ COLUMNS=110 check lockstep raft --model nobody-leads.spec --config default
 |                                                                            voteGranted: True}→ s1
 |   4  s1   receives RequestVoteResponse{term: 1,  on RequestVoteResponse  role: Candidate → Leader
 |             voteGranted: True} from s2                                   votesGranted: − s1
-|   could  on RequestVoteResponse: votesGranted: − s1
+|   could  the model could instead take `on RequestVoteResponse`: votesGranted: − s1
 |   differ
 |     variable  the code  the model
 |     s1.role   Leader    Candidate
-|   code   if the model is right: `step` of Server must set s1.role to Candidate on RequestVoteResponse
+|   code   if the model is right: `step` of Server must leave s1.role unchanged on RequestVoteResponse
 |   model  if the code is right: on RequestVoteResponse must set it to Leader (models/raft.spec:117); role is
 |          written by `role := Candidate` in timeout (models/raft.spec:97), `role := Follower` in becomeFollower
 |          (models/raft.spec:141)
@@ -87,13 +87,13 @@ $ COLUMNS=110 check lockstep raft --model nothing-is-committed.spec --config def
 |   7  s2  receives AppendEntries{term: 1, prevLogIndex: 0, prevLogTerm: 0, entries: [{term: 1, value: v1}],
 |            leaderCommit: 0} from s1  model: on AppendEntries · log[1]: + {term: 1, value: v1}
 |          s2 ─AppendEntriesResponse{term: 1, success: True, matchIndex: 1}→ s1
-|   8  s1  receives AppendEntriesResponse{term: 1, success: True, matchIndex: 1} from s2
-|          model: on AppendEntriesResponse · commitIndex: 0 → 1 · nextIndex[s2]: 1 → 2 · matchIndex[s2]: 0 → 1
-|   could  on AppendEntriesResponse: nextIndex[s2]: 1 → 2; matchIndex[s2]: 0 → 1
+|   8  s1  receives AppendEntriesResponse{term: 1, success: True, matchIndex: 1} from s2  commitIndex: 0 → 1
+|          nextIndex[s2]: 1 → 2 · matchIndex[s2]: 0 → 1 · (compared with the model's on AppendEntriesResponse)
+|   could  the model could instead take `on AppendEntriesResponse`: nextIndex[s2]: 1 → 2; matchIndex[s2]: 0 → 1
 |   differ
 |     variable        the code  the model
 |     s1.commitIndex  1         0
-|   code   if the model is right: `step` of Server must set s1.commitIndex to 0 on AppendEntriesResponse
+|   code   if the model is right: `step` of Server must leave s1.commitIndex unchanged on AppendEntriesResponse
 |   model  if the code is right: on AppendEntriesResponse must set it to 1 (models/raft.spec:209); commitIndex
 |          is written by `commitIndex := max(commitIndex, index)` in commitUpTo (models/raft.spec:239)
 |   again  check compare raft --model nothing-is-committed.spec --config default
@@ -123,7 +123,8 @@ $ COLUMNS=110 check lockstep raft --model forgotten-vote.spec --config default
 |                                   votesGranted: + s1
 |   2  s1   crashes        –
 |   3  s1   restarts       restart
-|   could  restart: votedFor: Some(s1) → None; role: Candidate → Follower; votesGranted: − s1
+|   could  the model could instead take `restart`: votedFor: Some(s1) → None; role: Candidate → Follower;
+|          votesGranted: − s1
 |   differ
 |     variable     the code  the model
 |     s1.votedFor  Some(s1)  None
