@@ -62,9 +62,9 @@ const inOrder: TrialScheduler = async (trials, runHere, onOutcome) => {
 /** The limit for a search that is derived from one of `states` states. */
 const stateLimit = (states: number): number => 4 * states + 100_000;
 
-type Passed = Pick<JobResult, "job" | "verdict" | "warnings">;
+type Passed = Pick<JobResult, "job" | "warnings">;
 
-/** `passed` are the results of the selected configurations. At least one holds, and the others fail as expected. */
+/** `passed` are the results of the selected configurations that hold. There is at least one. */
 export const mutate = (
   passed: readonly Passed[],
   runner: TrialRunner,
@@ -85,7 +85,6 @@ const effects: readonly (StepComparison["effect"] | undefined)[] = [
 
 class Mutator {
   readonly #passed: readonly Passed[];
-  readonly #holding: readonly Passed[];
   readonly #runner: TrialRunner;
   readonly #watch: CheckerSupervisor;
   readonly #schedule: TrialScheduler;
@@ -94,7 +93,6 @@ class Mutator {
 
   constructor(passed: readonly Passed[], runner: TrialRunner, watch: CheckerSupervisor, schedule: TrialScheduler) {
     this.#passed = passed;
-    this.#holding = passed.filter(({ verdict }) => verdict.findings.length === 0);
     this.#runner = runner;
     this.#watch = watch;
     this.#schedule = schedule;
@@ -108,12 +106,9 @@ class Mutator {
     let retriesFrom: number | undefined;
     watch.enter("mutating");
     try {
-      const weak = watch.cancellable(() => new WeakProperties(this.#runner, this.#holding.map(configOf)));
+      const weak = watch.cancellable(() => new WeakProperties(this.#runner, this.#passed.map(configOf)));
       properties = weak;
-      const selected = this.#passed.map((one) => ({
-        config: configOf(one),
-        expectsFailure: !this.#holding.includes(one),
-      }));
+      const selected = this.#passed.map((one) => ({ config: configOf(one) }));
       const setups = this.#usable(await this.#checkOriginal(selected));
       for (const setup of setups) await this.#round(`parts of properties in ${setup.config}`, weak.trialsIn(setup));
       for (const setup of setups) await this.#tryEdits(setup);
@@ -156,7 +151,7 @@ class Mutator {
     return checked;
   }
 
-  /** The setups in which the original passes, with limits for its mutants. The smallest that hold come first. */
+  /** The setups in which the original passes, with limits for its mutants. The smallest come first. */
   #usable(checked: Mutation["retries"]): readonly Setup[] {
     const setups = checked.flatMap(({ outcome }) => (outcome.kind === "passes" ? outcome.setup : []));
     // Partial-order reduction leaves `reduce` open. It starts only after a long full search, which its counts do not show.
@@ -164,10 +159,7 @@ class Mutator {
       this.#runner.options.maxStates ?? (reduce && stateLimit(counts!.states));
     return setups
       .map((setup) => ({ ...setup, maxStates: limitOf(setup) }))
-      .sort(
-        (a, b) =>
-          Number(a.expectsFailure ?? false) - Number(b.expectsFailure ?? false) || a.counts!.states - b.counts!.states,
-      );
+      .sort((a, b) => a.counts!.states - b.counts!.states);
   }
 
   #tryEdits(setup: Setup): Promise<void> {
@@ -185,7 +177,7 @@ class Mutator {
       }
     };
     const needsSteps = ({ edit, comparison }: Mutant): boolean =>
-      !setup.expectsFailure && edit.kind !== "fairness" && comparison?.effect !== "new-step";
+      edit.kind !== "fairness" && comparison?.effect !== "new-step";
     return this.#round(
       `edits in ${setup.config}`,
       this.#mutants
@@ -226,8 +218,8 @@ class Mutator {
     const others = configurationsOfAll(this.#runner.unit).filter(
       (one) => !one.family && !expectsFailure(one) && !selected.includes(one.name),
     );
-    if (others.length > 0 || this.#holding.length > 1) return others.map(({ name }) => ({ config: name }));
-    const { model, configuration } = this.#holding[0]!.job;
+    if (others.length > 0 || this.#passed.length > 1) return others.map(({ name }) => ({ config: name }));
+    const { model, configuration } = this.#passed[0]!.job;
     const sizes = sizeParametersOf(model);
     return model.parameters
       .filter(({ name, shown }) => sizes.has(name) && /^\d+$/.test(shown))
@@ -240,9 +232,9 @@ class Mutator {
   ): Omit<Mutation, "seconds" | "retrySeconds"> {
     const { unit, subject } = this.#runner;
     const { ignoreComments, units } = subject.program;
-    const { job } = this.#holding[0]!;
+    const { job } = this.#passed[0]!;
     const weak = markAccepted(
-      properties?.found(this.#holding.flatMap(({ warnings }) => warnings)) ?? [],
+      properties?.found(this.#passed.flatMap(({ warnings }) => warnings)) ?? [],
       ignoreComments,
     );
     const undecidedProperties =

@@ -6,7 +6,6 @@ import type { Setting, Unit } from "../../language/syntax/index.ts";
 import { type Finding, runScenario, type Verdict } from "../counterexample/index.ts";
 import {
   type CheckerSupervisor,
-  checkExpectation,
   defaultRequest,
   isJob,
   type Job,
@@ -44,8 +43,6 @@ export interface Setup extends Pick<JobRequest, "maxStates" | "symmetry" | "redu
   readonly config: string;
   /** A setting that makes it larger, such as `Clients=3`. */
   readonly set?: string;
-  /** Whether the original model has a violation there, as its file expects. */
-  readonly expectsFailure?: boolean;
   /** Those of the original model. */
   readonly counts?: { readonly states: number; readonly transitions: number };
 }
@@ -61,9 +58,9 @@ export interface Trial {
   readonly part?: { readonly property: string; readonly key: string };
 }
 
-/** What makes a check fail. `expectation`: an expected violation is gone. */
+/** What makes a check fail. */
 export interface Objection {
-  readonly kind: "property" | "scenario" | "assertion" | "deadlock" | "error" | "expectation";
+  readonly kind: "property" | "scenario" | "assertion" | "deadlock" | "error";
   readonly name?: string;
 }
 
@@ -109,16 +106,12 @@ export class TrialRunner {
   }
 
   /** Lowers the model without the expected counts, which would notice nearly every edit. Undefined if it has errors. */
-  jobOf(
-    { config, set, expectsFailure }: Setup,
-    editProperty?: PropertyEditor,
-    program = this.subject.program,
-  ): Job | undefined {
+  jobOf({ config, set }: Setup, editProperty?: PropertyEditor, program = this.subject.program): Job | undefined {
     const { model, only } = this.subject;
     const settings = [...this.subject.settings, ...(set ? parseSettings([set], []).value! : [])];
     const job = selectModel(program.path, program, program.models.get(model)!, config, {
       all: true,
-      continue: !expectsFailure,
+      continue: true,
       only,
       settings,
       editProperty,
@@ -147,7 +140,7 @@ export class TrialRunner {
     const request = { ...defaultRequest, engine, exact, seed, workers, maxMemory, maxStates, symmetry, reduce };
     const verdict = await searchJob(job, { ...request, audit: "off", compares: true }, watch);
     if (part && isProbeCovered(job.model, verdict)) return { kind: "fails", objection: { kind: "property" } };
-    const outcome = outcomeOf(verdict, job, setup);
+    const outcome = outcomeOf(verdict, setup);
     if (outcome.kind !== "passes" || !compares) return outcome;
     const { states, transitions } = verdict.statistics;
     const hasSameCounts = states === setup.counts?.states && transitions === setup.counts.transitions;
@@ -199,18 +192,14 @@ export class TrialRunner {
   }
 }
 
-function outcomeOf(verdict: Verdict, { configuration }: Job, setup: Setup): TrialOutcome {
+function outcomeOf(verdict: Verdict, setup: Setup): TrialOutcome {
   const { findings, limit, statistics, symmetry, reduced, partialOrder } = verdict;
   const [finding] = findings;
   if (limit === "time" || limit === "interrupted") throw new Cancelled(limit);
   if (finding?.kind === "error" && finding.failure.cause === "enumeration")
     return { kind: "undecided", limit: "states" };
-  if (setup.expectsFailure) {
-    const { met } = checkExpectation(configuration.outcomes, verdict);
-    if (met !== true)
-      return limit ? { kind: "undecided", limit } : { kind: "fails", objection: { kind: "expectation" } };
-  } else if (finding) return { kind: "fails", objection: objectionOf(finding) };
-  else if (limit) return { kind: "undecided", limit };
+  if (finding) return { kind: "fails", objection: objectionOf(finding) };
+  if (limit) return { kind: "undecided", limit };
   const counts = { states: statistics.states, transitions: statistics.transitions };
   if (partialOrder) return { kind: "passes", setup: { ...setup, counts } };
   return {

@@ -46,12 +46,13 @@ export async function mutateModels(
     }
     for (const check of checks)
       if (!isJob(check)) omit(check, "it is a family; select a member with `--config` and `--set`");
-    if (passed.every(({ verdict }) => verdict.findings.length > 0)) {
+    const holding = passed.filter(({ verdict }) => verdict.findings.length === 0);
+    if (holding.length === 0) {
       for (const { job } of passed) omit(job, "it expects a violation; select a configuration that holds");
       continue;
     }
     const shown = withProgressLine(host, passed[0]!.job.model.name, hidesProgress(request, host));
-    const mutation = await mutateOnAllCores(passed, library, request, host, watch.child(request, shown));
+    const mutation = await mutateOnAllCores(holding, library, request, host, watch.child(request, shown));
     const { job, staleComments } = mutation;
     const warnings = context.warnings.add(warningsOfMutation(mutation), {
       suite: job.name,

@@ -24,7 +24,6 @@ const trialSchema = z.object({
   setup: request.pick({ maxStates: true, symmetry: true, reduce: true }).extend({
     config: z.string(),
     set: z.string().optional(),
-    expectsFailure: z.boolean().optional(),
     counts: z.object({ states: z.number(), transitions: z.number() }).optional(),
   }),
   edit: z.int().optional(),

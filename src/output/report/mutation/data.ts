@@ -6,7 +6,7 @@ import type { Mutation } from "../../../checker/mutation/index.ts";
 export interface MutationResult {
   readonly model: string;
   readonly file: string;
-  /** The selected configurations. An edit is noticed if one of them fails. */
+  /** The selected configurations that hold. An edit is noticed if one of them fails. */
   readonly configs: readonly string[];
   /** The invariants that cannot be false, and the parts of properties that are never needed. */
   readonly weakProperties: readonly (MutationFinding & {
@@ -58,9 +58,9 @@ export interface MutationEdit extends MutationFinding {
   readonly limit?: string;
 }
 
-/** What makes a check fail. `expectation`: an expected violation is gone. */
+/** What makes a check fail. */
 export interface MutationFailure {
-  readonly kind: "property" | "scenario" | "assertion" | "deadlock" | "error" | "expectation";
+  readonly kind: "property" | "scenario" | "assertion" | "deadlock" | "error";
   /** The name of the property or scenario. */
   readonly name?: string;
 }

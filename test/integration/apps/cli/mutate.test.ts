@@ -146,11 +146,12 @@ describe("configurations", () => {
     expect(edit(crowding)?.noticedBy).toBeUndefined();
   });
 
-  it("that expect a violation notice only its absence, and cannot be mutated alone", async () => {
+  it("that expect a violation are left out, and cannot be mutated alone", async () => {
     const text = `${seats}invariant First: forall g in seated: g = 1\ncheck default { } expect holds\ncheck bad { Guests = 2 } expect violates First`;
-    const { edit } = await run(text, "--all");
+    const { edit, configs } = await run(text, "--all");
+    expect(configs).toEqual(["default"]);
     expect(edit(crowding)?.verdict).toBe("survived");
-    expect(edit("sit without `insert g into seated`")?.noticedBy).toEqual({ kind: "expectation", config: "bad" });
+    expect(edit("sit without `insert g into seated`")?.verdict).toBe("survived");
     expect(await run(text, "--config bad")).toMatchObject({ exit: 12, json: { mutations: [] } });
     expect(await run(text, "--config bad --all")).toMatchObject({ exit: 3, json: { mutations: [] } });
   });
