@@ -16,7 +16,7 @@ import {
   selectModel,
   withoutCounts,
 } from "../driver/index.ts";
-import { createMachine } from "../interpreter/index.ts";
+import { createMachine, isEvaluatorLimit } from "../interpreter/index.ts";
 import { withEdit } from "./apply-edit.ts";
 import { type Edit, editsOf } from "./edits.ts";
 import { StepComparer, type StepComparison } from "./new-steps.ts";
@@ -66,7 +66,7 @@ export interface Objection {
 
 export type TrialOutcome =
   | { readonly kind: "invalid" }
-  | { readonly kind: "undecided"; readonly limit: NonNullable<Verdict["limit"]> }
+  | { readonly kind: "undecided"; readonly limit: NonNullable<Verdict["limit"]> | "evaluation" }
   | { readonly kind: "fails"; readonly objection: Objection }
   /** `setup` has the counts, and the reductions that the search has used. */
   | { readonly kind: "passes"; readonly setup: Setup; readonly comparison?: StepComparison };
@@ -196,8 +196,7 @@ function outcomeOf(verdict: Verdict, setup: Setup): TrialOutcome {
   const { findings, limit, statistics, symmetry, reduced, partialOrder } = verdict;
   const [finding] = findings;
   if (limit === "time" || limit === "interrupted") throw new Cancelled(limit);
-  if (finding?.kind === "error" && finding.failure.cause === "enumeration")
-    return { kind: "undecided", limit: "states" };
+  if (finding?.kind === "error" && isEvaluatorLimit(finding.failure)) return { kind: "undecided", limit: "evaluation" };
   if (finding) return { kind: "fails", objection: objectionOf(finding) };
   if (limit) return { kind: "undecided", limit };
   const counts = { states: statistics.states, transitions: statistics.transitions };
