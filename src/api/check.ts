@@ -64,7 +64,7 @@ export interface CheckOptions extends ModelOptions {
   readonly strict?: boolean;
   /**
    * Whether to test, after a pass, if the check would have noticed a bug. The result then has `mutation`, and a warning
-   * for each weak property. It gets `maxTime` again.
+   * for each weak property. It gets `maxTime` again, and at that limit the result is inconclusive.
    */
   readonly mutate?: boolean;
   /** Maximum number of states to explore (default: no limit). If it is reached, the result is inconclusive. */
@@ -269,7 +269,7 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
     signal?.throwIfAborted();
     const own = warnings.add([...warningsOfSingleRun(result), ...(mutation ? warningsOfMutation(mutation) : [])]);
     const checks = [...ofSearch, ...(mutation ? checksOfMutation(mutation, requested) : [])];
-    if (allHold(checks)) rejectWarnings(caller, checks, warnings.all, requested.strict);
+    if (allHold(ofSearch)) rejectWarnings(caller, checks, warnings.all, requested.strict);
     return {
       ...resultData({ ...result, warnings: own }, checks, requested, mutation && mutationData(mutation)),
       ...acceptedProperty(warnings),
@@ -321,12 +321,12 @@ function resultData(
 ): CheckResult {
   const { job, verdict, machine, runs, warnings } = result;
   const { model, configuration } = job;
-  const { findings, limit, statistics } = verdict;
+  const { findings, statistics } = verdict;
+  const limit = verdict.limit ?? mutation?.limit;
+  const isMutationUndecided = mutation !== undefined && !allHold(checks);
   const [first] = findings;
   const report = printableLines(
-    mutation && !allHold(checks)
-      ? mutationLines(mutation, { paint, width }).join("\n")
-      : failureReport(result, checks, options),
+    isMutationUndecided ? mutationLines(mutation, { paint, width }).join("\n") : failureReport(result, checks, options),
   );
   const smaller = smallerViolationOf(result);
   const { states, transitions, depth, seconds } = statistics;
@@ -336,7 +336,7 @@ function resultData(
   return {
     model: model.name,
     config: configuration.name,
-    verdict: verdictKind(verdict),
+    verdict: isMutationUndecided ? "inconclusive" : verdictKind(verdict),
     ...(first && "property" in first && first.property ? { property: first.property.name } : {}),
     ...(failure
       ? {

@@ -311,3 +311,16 @@ it("is in the library", { tags: "slow" }, async () => {
   await expect(check(model, { mutate: true, strict: true })).rejects.toThrow("One cannot be false");
   await expect(check(model, { mutate: true, simulate: true })).rejects.toThrow("cannot be combined");
 });
+
+it("shows a time limit in the library as on the command line", { tags: "slow" }, async () => {
+  const text = `model M
+    state x: 0..999999999 = 0
+    action up when x != 2 { x := (x + 1) mod 999999999 }
+    state y: 0..1 = 0
+    invariant Typed: y <= 1
+    terminal when True`;
+  const options = { mutate: true, maxTime: 2, maxStates: 1e9, workers: 1 };
+  expect(await check({ file: "m.spec", text }, options)).toMatchObject({ verdict: "inconclusive", limit: "time" });
+  await expect(check({ file: "m.spec", text }, { ...options, strict: true })).rejects.toThrow("Typed cannot be false");
+  expect(await run(text, "--strict --max-time 2 --max-states 1000000000")).toMatchObject({ exit: 15, limit: "time" });
+});
