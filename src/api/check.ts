@@ -165,7 +165,7 @@ export interface CheckResult extends WithAcceptedWarnings {
   readonly otherConfigurations?: readonly string[];
   /** The names of the model's proofs, which only `prove` runs. Absent if there are none. */
   readonly proofsNotRun?: readonly string[];
-  /** The invariants that no state can violate at this size, so that the pass does not test them. Absent if none is known. */
+  /** The invariants that no state can violate with these parameters, so that the pass does not test them. Absent if none is known. */
   readonly cannotFail?: readonly string[];
   /** The wholes that `isQuorum(S)` has inferred for computed sets of integers. Absent if there are none. */
   readonly inferredQuorums?: readonly InferredQuorum[];

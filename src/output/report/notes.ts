@@ -129,7 +129,7 @@ export function untestedNotes(names: readonly string[] = []): readonly Footnote[
   if (names.length === 0) return [];
   // Long names must not bury the verdict. The JSON output has them all.
   const shown = [5, 4, 3, 2].find((count) => names.slice(0, count).join(", ").length <= 100) ?? 1;
-  return [warning(`untested: ${firstItems(names, shown).join(" ")} cannot be false at this size`)];
+  return [warning(`untested: ${firstItems(names, shown).join(" ")} cannot be false with these parameters`)];
 }
 
 /** Keeps a search of a model that has a `proof` from being mistaken for that proof. */
