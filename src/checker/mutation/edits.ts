@@ -187,11 +187,23 @@ const without = (kind: Edit["kind"], node: { readonly span: Span }, value?: bool
   replacement: value === undefined ? undefined : { kind: "boolean", value, span: node.span },
 });
 
-function withoutConditions(node: Expression | undefined): readonly Change[] {
-  if (node?.kind === "paren") return withoutConditions(node.inner);
-  if (node?.kind === "junction" && node.operator === "and") return node.items.flatMap(withoutConditions);
-  return node ? [without("condition", node, true)] : [];
+/** Outside a guard, "without" would read as if a guard were removed. */
+const withConstant = (node: Expression, value: boolean): Change => ({
+  ...without(value ? "condition" : "alternative", node, value),
+  text: `with ${quoted(node.span)} ${value ? "always" : "never"} true`,
+});
+
+function conditionsIn(node: Expression | undefined): readonly Expression[] {
+  if (node?.kind === "paren") return conditionsIn(node.inner);
+  if (node?.kind === "junction" && node.operator === "and") return node.items.flatMap(conditionsIn);
+  return node ? [node] : [];
 }
+
+const withoutConditions = (guard: Expression | undefined): readonly Change[] =>
+  conditionsIn(guard).map((one) => without("condition", one, true));
+
+const withTrueConditions = (node: Expression | undefined): readonly Change[] =>
+  conditionsIn(node).map((one) => withConstant(one, true));
 
 const shifted: Partial<Record<BinaryOperator, BinaryOperator>> = { "<": "<=", "<=": "<", ">": ">=", ">=": ">" };
 
@@ -204,21 +216,16 @@ function changesOf(node: Node): readonly Change[] {
     case "require":
       return withoutConditions(node.condition);
     case "if": {
-      const never = {
-        ...without("alternative", node.condition, false),
-        text: `with ${quoted(node.condition.span)} never true`,
-      };
+      const never = withConstant(node.condition, false);
       const leaves = "elseIf" in node && node.then.statements.some(({ kind }) => kind === "return" || kind === "goto");
-      return [...withoutConditions(node.condition), ...(node.otherwise || leaves ? [never] : [])];
+      return [...withTrueConditions(node.condition), ...(node.otherwise || leaves ? [never] : [])];
     }
     case "for":
     case "pick":
     case "choose":
-      return withoutConditions(node.where);
+      return withTrueConditions(node.where);
     case "junction":
-      return node.operator === "and"
-        ? withoutConditions(node)
-        : node.items.map((item) => without("alternative", item, false));
+      return node.operator === "and" ? withTrueConditions(node) : node.items.map((item) => withConstant(item, false));
     case "assign":
     case "insert":
     case "remove":
@@ -244,6 +251,6 @@ function changesOf(node: Node): readonly Change[] {
       return replaced("quorum", "a quorum of one", { kind: "binary", operator: ">", symbol: ">", left, right, span });
     }
     default:
-      return "comprehension" in node ? withoutConditions(node.comprehension.where) : [];
+      return "comprehension" in node ? withTrueConditions(node.comprehension.where) : [];
   }
 }

@@ -62,6 +62,8 @@ export interface Trial {
 export interface Objection {
   readonly kind: "property" | "scenario" | "assertion" | "deadlock" | "error";
   readonly name?: string;
+  /** The message of an error that is only an exceeded capacity, such as a full network. */
+  readonly capacity?: string;
 }
 
 export type TrialOutcome =
@@ -208,6 +210,9 @@ function outcomeOf(verdict: Verdict, setup: Setup): TrialOutcome {
 }
 
 function objectionOf(finding: Finding): Objection {
-  if (finding.kind === "error") return { kind: finding.failure.kind };
+  if (finding.kind === "error") {
+    const { kind, rule, message } = finding.failure;
+    return rule === "capacity" || rule === "overflow" ? { kind, capacity: message } : { kind };
+  }
   return finding.kind === "deadlock" ? { kind: "deadlock" } : { kind: "property", name: finding.property.name };
 }

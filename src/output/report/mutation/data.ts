@@ -63,6 +63,8 @@ export interface MutationFailure {
   readonly kind: "property" | "scenario" | "assertion" | "deadlock" | "error";
   /** The name of the property or scenario. */
   readonly name?: string;
+  /** The message of an error that is only an exceeded capacity, such as a full network. */
+  readonly capacity?: string;
 }
 
 const placeOf = ({ source, start }: Span) => ({ file: source.path, ...positionAt(source, start) });

@@ -1,4 +1,5 @@
 /** Formats a mutation. What most likely leads to a missing property comes first, and the rest is shortened or counted. */
+import { distinct } from "../../../base/support/index.ts";
 import { packLines, separated } from "../text/lists.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
@@ -20,9 +21,9 @@ type Section = readonly [heading: string, items: readonly Item[], shown: number]
 export function mutationLines(result: MutationResult, options: Options): readonly string[] {
   const { paint, width, verbose } = options;
   const sections = sectionsOf(result).filter(([, items]) => items.length > 0);
-  const [listed, counted] = [true, false].map((wanted) =>
-    sections.filter(([, , shown]) => (verbose === true || shown > 0) === wanted),
-  );
+  const shortened = verbose ? sections.map(([heading, items]) => ({ heading, items, kept: items })) : shorten(sections);
+  const listed = shortened.filter(({ kept }) => kept.length > 0);
+  const counted = shortened.filter(({ kept }) => kept.length === 0);
   const tried = result.edits.filter(({ verdict }) => verdict !== "invalid");
   const noticed = tried.filter(({ verdict }) => verdict === "noticed").length;
   const summary =
@@ -31,24 +32,38 @@ export function mutationLines(result: MutationResult, options: Options): readonl
       : `the check notices ${noticed} of ${plural(tried.length, "edit")}`;
   const indented = (text: string): readonly string[] => wrap(text, width - 2, "  ").map((line) => `  ${line}`);
   const failures = result.retries.flatMap(({ failure, ...setup }) =>
-    failure
+    failure && !failure.capacity
       ? indented(`the unedited model fails with ${flagOf(setup)} (${failureText(failure)})`).map(paint.warning)
       : [],
   );
-  const notes = [...counted!.map(([heading]) => heading), ...notesOf(result)];
+  const notes = [...counted.map(({ heading }) => heading), ...notesOf(result)];
   return [
     `${paint.strong(`mutation of ${result.model}`)}: ${summary}`,
     ...(result.limit ? [`  ${paint.warning("incomplete")}: ${limitTexts[result.limit]}`] : []),
     ...failures,
-    ...listed!.flatMap(([heading, items, shown]) => {
-      const kept = verbose || items.length === shown + 1 ? items : items.slice(0, shown);
+    ...listed.flatMap(({ heading, items, kept }) => {
       const more =
         kept.length < items.length ? [paint.faint(`    and ${items.length - kept.length} more (see --verbose)`)] : [];
       return ["", ...indented(heading).map(paint.strong), ...itemLines(kept, result, options), ...more];
     }),
-    ...(notes.length > 0 && listed!.length > 0 ? [""] : []),
+    ...(notes.length > 0 && listed.length > 0 ? [""] : []),
     ...notes.flatMap(indented).map(paint.faint),
   ];
+}
+
+/** Selects the items to list. Edits of the same place often show the same gap, so only the first is listed. */
+function shorten(
+  sections: readonly Section[],
+): readonly { heading: string; items: readonly Item[]; kept: readonly Item[] }[] {
+  const placeOf = ({ file, line, column }: Item): string => `${file}:${line}:${column}`;
+  const places = new Set<string>();
+  return sections.map(([heading, items, shown]) => {
+    if (shown === Infinity) return { heading, items, kept: items };
+    const fresh = distinct(items, placeOf).filter((item) => !places.has(placeOf(item)));
+    const kept = shown > 0 && items.length === shown + 1 ? fresh : fresh.slice(0, shown);
+    for (const item of kept) places.add(placeOf(item));
+    return { heading, items, kept };
+  });
 }
 
 function sectionsOf({ weakProperties, edits, limit }: MutationResult): readonly Section[] {
@@ -84,7 +99,13 @@ function sectionsOf({ weakProperties, edits, limit }: MutationResult): readonly 
       const failures = new Set(own.map(({ noticedBy }) => failureText(noticedBy!)));
       return section(own, "is", "are", `noticed only with ${flag} (${[...failures].join(", ")})`, 2);
     }),
-    section(unnoticed("unchanged"), "is", "are", "not exercised at this size", 2),
+    section(
+      unnoticed("unchanged"),
+      "changes",
+      "change",
+      "no step: redundant, or not exercised with these parameters",
+      2,
+    ),
     section(undecided, "is", "are", `undecided${advice}`, limit ? 0 : 2),
     section(
       edits.filter(({ verdict }) => verdict === "invalid"),
@@ -130,6 +151,9 @@ function notesOf({ retries, undecidedProperties }: MutationResult): readonly str
   const large = retries.filter(({ verdict }) => verdict === "undecided").map(({ config, set }) => set ?? config);
   return [
     ...(undecidedProperties.length > 0 ? [`undecided whether weak: ${undecidedProperties.join(", ")}`] : []),
+    ...retries.flatMap(({ failure, ...setup }) =>
+      failure?.capacity ? `no retry with ${flagOf(setup)}: ${failure.capacity}` : [],
+    ),
     ...(large.length > 0 ? [`too large for a retry without a higher --max-states: ${large.join(", ")}`] : []),
   ];
 }

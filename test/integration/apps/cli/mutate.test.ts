@@ -163,6 +163,33 @@ describe("configurations", () => {
   });
 });
 
+describe("the report", () => {
+  const reportOf = async (text: string, flags = "") =>
+    (await runLine(`m.spec --mutate --engine interpreter${flags}`, { "m.spec": text })).output;
+
+  it("lists one edit of a place, unless it is verbose", async () => {
+    const text = "model M\nstate x: 0..2 = 0\naction go { if x = 0 { x := 1 } else { x := 2 } }";
+    const edits = /go with `x = 0` \w+ true/g;
+    expect((await reportOf(text)).match(edits)).toEqual(["go with `x = 0` always true"]);
+    expect((await reportOf(text, " --verbose")).match(edits)).toHaveLength(2);
+  });
+
+  it("only notes a capacity that a larger size exceeds", async () => {
+    const report = await reportOf(`model M
+      param N = 1
+      message Hi from P to P
+      network unordered capacity 1
+      process P as p[1..N] {
+        durable greeted: Bool = False
+        action greet when not greeted { greeted := True; send Hi to self }
+        on Hi { }
+      }
+      terminal when True`);
+    expect(report).toMatch(/no retry with `--set N=2`: .*network/);
+    expect(report).not.toContain("fails");
+  });
+});
+
 const counter = `model Counter
 param Big = False
 state x: 0..3 = 0
