@@ -74,7 +74,7 @@ export type TrialOutcome =
   | { readonly kind: "passes"; readonly setup: Setup; readonly comparison?: StepComparison };
 
 /** The number of steps to compare. If a large model has the same counts as before, a new step is unlikely. */
-const comparedSteps = { unlikely: 1000, likely: 20_000 };
+const comparedSteps = { unlikely: 5000, likely: 400_000 };
 const fewTransitions = 5000;
 
 export type TrialOptions = Partial<
@@ -159,7 +159,11 @@ export class TrialRunner {
       ),
     );
     watch.throwIfStopped();
-    if ("stop" in compared) return { ...outcome, comparison: { effect: "unknown" } };
+    if ("stop" in compared) {
+      // Later searches need the memory.
+      this.#comparers.clear();
+      return { ...outcome, comparison: { effect: "unknown" } };
+    }
     return {
       ...outcome,
       comparison: compared.value.effect === "unknown" && hasSameCounts ? { effect: "unchanged" } : compared.value,

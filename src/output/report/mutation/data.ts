@@ -53,7 +53,12 @@ export interface MutationEdit extends MutationFinding {
   /** How a survivor changes the steps. `unknown`: the first states have no new step. Absent for fairness. */
   readonly effect?: "new-step" | "fewer-steps" | "unchanged" | "unknown";
   /** A shortest path that ends with a new step. */
-  readonly path?: { readonly config: string; readonly steps: readonly string[] };
+  readonly path?: {
+    readonly config: string;
+    /** If there are several initial states, the values that identify its own, such as `n1.active = True`. */
+    readonly initial?: readonly string[];
+    readonly steps: readonly string[];
+  };
   /** The limit that left it undecided, such as `states` or `time`. */
   readonly limit?: string;
 }
@@ -90,7 +95,7 @@ export const mutationData = (mutation: Mutation): MutationResult => ({
     verdict,
     ...(noticed && { noticedBy: { ...noticed.objection, ...setupOf(noticed.setup) } }),
     ...(comparison && { effect: comparison.effect }),
-    ...(comparison?.effect === "new-step" && { path: { config: comparison.config, steps: comparison.path } }),
+    ...(comparison?.effect === "new-step" && { path: { config: comparison.config, ...comparison.path } }),
     ...(limit && { limit }),
     ...(acceptance && { accepted: acceptance.reason }),
   })),

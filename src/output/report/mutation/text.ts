@@ -142,7 +142,8 @@ function itemLines(items: readonly Item[], result: MutationResult, { paint, widt
     const steps = path
       ? [result.configs.length > 1 ? `path in ${path.config}:` : "path:", ...separated(path.steps)]
       : [];
-    const lines = [...wrap(message, room), ...(path ? packLines(steps, room).map(paint.faint) : [])];
+    const start = path?.initial ? packLines(["from:", ...separated(path.initial)], room).map(paint.faint) : [];
+    const lines = [...wrap(message, room), ...start, ...(path ? packLines(steps, room).map(paint.faint) : [])];
     return lines.map((line, row) => `    ${(row === 0 ? places[at]! : "").padEnd(column)}${line}`);
   });
 }

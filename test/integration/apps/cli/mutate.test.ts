@@ -78,6 +78,33 @@ describe("edits", () => {
     expect(steps).toHaveLength(trace!.steps.length);
   });
 
+  it("have paths that name one of several initial states", async () => {
+    const text =
+      "model M\nstate x: 0..2 in 0..2\nstate y: 0..1 = 0\naction go when x != 1 { y := 1 }\nterminal when True";
+    expect((await run(text)).edit("go without `x != 1`")?.path).toMatchObject({ initial: ["x = 1"], steps: ["go"] });
+    expect((await runLine("m.spec --mutate --engine interpreter", { "m.spec": text })).output).toContain("from: x = 1");
+  });
+
+  it("have paths to steps that they allow in other actions", async () => {
+    const { edit } = await run(`model M
+      state x: 0..1 = 0
+      action idle when x = 1 { }
+      action go when enabled(idle) { x := 1 }
+      terminal when True`);
+    expect(edit("idle without `x = 1`")?.path?.steps).toEqual(["go"]);
+  });
+
+  it("have paths to deep steps", { tags: "slow" }, async () => {
+    const { edit } = await run(`model M
+      state x: 0..120 = 0
+      state y: 0..120 = 0
+      state marked: Bool = False
+      action right bound x < 120 { x += 1 }
+      action up bound y < 120 { y += 1 }
+      action mark when x = 0 bound x + y = 240 { marked := True }`);
+    expect(edit("mark without `x = 0`")?.path?.steps).toHaveLength(241);
+  });
+
   it("cover every kind of rule, but no bound, ghost, assertion or switch", async () => {
     const { edits } = await run(`model Kinds
       param Fast = True
